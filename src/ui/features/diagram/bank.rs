@@ -1,4 +1,6 @@
-//! The layer that a bank adds to the picture of a cluster: clients, payments and proved lies.
+//! The bank-specific layer of the diagram: clients, payments and proved lies.
+//!
+//! A cluster from a parsed log is drawn without this layer.
 
 use super::captions::Saying;
 use super::{ClientMark, Emphasis, ServerMark, Tone};
@@ -42,7 +44,8 @@ impl<'a> BankLayer<'a> {
         }
     }
 
-    /// The caption of a server: that it lied, the usual one, or which disputed block it shows.
+    /// Chooses a server's caption. A proved lie comes first, then `usual`, then the payments in a
+    /// disputed block that the server holds.
     pub fn saying(&self, mark: &ServerMark, usual: Option<Saying>) -> Option<Saying> {
         let world = self.simulation.world();
         if self.liars.contains(&mark.id) {
@@ -56,8 +59,8 @@ impl<'a> BankLayer<'a> {
     }
 }
 
-/// A client's money by the committed chain. Servers that call another chain committed have broken a
-/// promise; then it is what they say, beside what it was.
+/// Builds a client's mark from the committed chain. If the servers report a different committed
+/// chain, which violates an invariant, the mark shows their balance beside the original one.
 fn client(
     simulation: &Simulation,
     id: ClientId,
@@ -95,7 +98,8 @@ fn client(
 }
 
 impl Emphasis {
-    /// What differs between two branches: what a server does, and what a client has.
+    /// Highlights the servers whose role, and the clients whose balance, differs between two
+    /// branches.
     pub fn on_differences(one: &Simulation, other: &Simulation) -> Self {
         let condition = |simulation: &Simulation, id: ServerId| {
             let world = simulation.world();

@@ -1,13 +1,13 @@
-//! Words beside servers, placed where nothing else stands.
+//! Places captions beside servers so that they overlap nothing.
 //!
-//! Each has a long form and shorter ones; the first that has room is said. What has none at all is
-//! left out: a shape and its colour say it, too.
+//! Each caption has a long form and shorter ones, and the first that fits is used. If none fits,
+//! the caption is left out: the server's shape and colour carry the same information.
 
 use super::geometry::Rect;
 use super::layout::{CANDIDATE, Layout, Spot, width};
 use super::{Caption, Sizes, Tone};
 
-/// Something to say, the best form first.
+/// The alternative texts of one caption, longest first.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Saying {
     pub forms: Vec<String>,
@@ -20,7 +20,8 @@ impl Saying {
     }
 }
 
-/// The box of a server's blocks, if its shape reaches so far.
+/// Returns the bounding box of a server's row of blocks. `shape` is the extent of its shape, in
+/// radii.
 pub fn tail(spot: Spot, shape: f64, sizes: &Sizes) -> Rect {
     let (near, width) = (sizes.tail_from(shape), sizes.tail());
     let height = sizes.tail_height();
@@ -28,7 +29,7 @@ pub fn tail(spot: Spot, shape: f64, sizes: &Sizes) -> Rect {
     Rect::new(spot.at.x - width / 2.0, y, width, height)
 }
 
-/// The baseline of a caption beyond a server's blocks.
+/// Returns the baseline of a caption on the far side of a server's blocks.
 pub fn baseline(tail: &Rect, up: bool, sizes: &Sizes) -> f64 {
     match up {
         true => tail.y - 0.5 * sizes.caption,
@@ -36,14 +37,14 @@ pub fn baseline(tail: &Rect, up: bool, sizes: &Sizes) -> f64 {
     }
 }
 
-/// The box of words that stand on a line, around a middle.
+/// Returns the bounding box of a text centred at `middle` on the baseline `line`.
 fn words(text: &str, middle: f64, line: f64, size: f64) -> Rect {
     let wide = width(text, size);
     Rect::new(middle - wide / 2.0, line - 0.8 * size, wide, 1.05 * size)
 }
 
-/// Says what there is to say, as far as there is room. Each saying has the servers beside which it may
-/// stand, by their places; `shapes` tells how far each of all servers reaches.
+/// Places as many captions as fit, and returns one slot per server. Each request lists the servers
+/// that it may go beside. `shapes` holds the extent of every server's shape.
 pub fn beside_servers(
     sayings: &[(Vec<usize>, Saying)],
     shapes: &[f64],
@@ -72,13 +73,13 @@ pub fn beside_servers(
     captions
 }
 
-/// How far something has to go sideways so that all of it is in view.
+/// Returns the horizontal shift that brings a box fully into view.
 fn into_view(at: &Rect, layout: &Layout) -> f64 {
     let area = layout.cards.area;
     (area.x + 4.0 - at.x).max(0.0) + (area.right() - 4.0 - at.right()).min(0.0)
 }
 
-/// True if no other server stands there, with its blocks.
+/// Whether a box is clear of all other servers and their blocks.
 fn is_free(at: &Rect, own: usize, tails: &[Rect], layout: &Layout) -> bool {
     let body = layout.sizes.radius * CANDIDATE + 3.0;
     let is_clear = |(place, spot): (usize, &Spot)| {

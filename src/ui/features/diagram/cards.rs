@@ -1,50 +1,51 @@
-//! Where the clients' cards stand, the form of one that pays, and the key.
+//! Lays out the client cards, the open payment form and the legend, and leaves the remaining area
+//! to the servers.
 
 use super::geometry::Rect;
 use super::layout::Needs;
 
-/// From how many clients on each takes one line.
+/// Number of clients from which each card shrinks to one line.
 pub const MANY: usize = 5;
 
-/// Below this width, clients stand below the servers.
+/// Pane width below which the cards go under the servers.
 const NARROW: f64 = 600.0;
 
-/// What the key keeps clear below the cards, with the drawing of an entry that it begins with.
+/// Height reserved below the cards, including the legend's first row (the sample log entry).
 const KEY_MARGIN: f64 = 56.0;
 
-/// The least pane that has room for cards.
+/// Smallest pane, as width and height, that has room for cards.
 const LEAST: (f64, f64) = (200.0, 130.0);
 
-/// How high the form is below its card, and how much higher each further row of names makes it.
+/// Height of the form when it is below its card, and the extra height per further row of payees.
 const FORM: f64 = 176.0;
 const ROW: f64 = 32.0;
 
-/// The same where it stands beside its card.
+/// The same two heights when the form is beside its card.
 const FORM_BESIDE: f64 = 128.0;
 const ROW_BESIDE: f64 = 44.0;
 
-/// How many names stand in a row of the form, and of one beside its card.
+/// Payees per row of the form, below and beside its card.
 pub const NAMES: usize = 3;
 pub const NAMES_BESIDE: usize = 4;
 
-/// The clients' cards, and what they leave.
+/// The layout of the client cards.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Cards {
-    /// One for each client; none while there is no room beside an open form.
+    /// One rectangle per client; `None` for a card that is hidden to make room for the form.
     pub places: Vec<Option<Rect>>,
-    /// Where the open form stands.
+    /// The open payment form.
     pub form: Option<Rect>,
-    /// True if a card is one line: the name and the balance.
+    /// Whether each card is a single line with name and balance.
     pub lines: bool,
-    /// True if a card is too narrow for the balance to come.
+    /// Whether the cards are too narrow to show the pending balance.
     pub is_narrow: bool,
-    /// What is left for the servers.
+    /// The area left for the servers.
     pub area: Rect,
-    /// How much room there is for the key's signs at the bottom left, below the cards.
+    /// Height available for the legend, at the bottom left below the cards.
     pub key: f64,
 }
 
-/// Places the cards.
+/// Lays out the cards in a column or in rows, depending on the pane's shape.
 pub fn place(needs: &Needs) -> Cards {
     let pane = Rect::new(0.0, 0.0, f64::from(needs.pane.width), f64::from(needs.pane.height));
     let is_tiny = pane.width < LEAST.0 || pane.height < LEAST.1;
@@ -59,21 +60,21 @@ pub fn place(needs: &Needs) -> Cards {
             key,
         };
     }
-    // A column beside the servers would leave a high pane half empty.
+    // A column beside the servers would leave a tall pane half empty.
     let is_high = pane.height > 1.1 * pane.width;
     if pane.width < NARROW || is_high { rows(needs, pane) } else { column(needs, pane) }
 }
 
-/// How many rows of names there are after the first, if so many stand in one.
+/// Returns how many rows of payees follow the first, with `names` per row.
 fn more_rows(needs: &Needs, names: usize) -> f64 {
     needs.clients.saturating_sub(1).div_ceil(names).saturating_sub(1) as f64
 }
 
-/// A column at the left: cards while there is room for them, else lines. Around an open form the
-/// neighbours make room; where they cannot, they go until it is closed.
+/// Lays out a column at the left: full cards if they fit, otherwise single lines. The other cards
+/// move aside for an open form, or are hidden until it closes if there is no room.
 fn column(needs: &Needs, pane: Rect) -> Cards {
     let (x, width) = match needs.pane.is_far {
-        // Below the first letter of the sentence.
+        // Aligns with the first letter of the projector's caption.
         true => (pane.width / 30.0, 120.0),
         false if pane.width < 1000.0 => (24.0, 120.0),
         false => (32.0, 128.0),
@@ -124,7 +125,7 @@ fn column(needs: &Needs, pane: Rect) -> Cards {
     }
 }
 
-/// Rows below the servers, as on a phone. An open form takes the place beside its card.
+/// Lays out rows below the servers, as on a phone. An open form goes beside its card.
 fn rows(needs: &Needs, pane: Rect) -> Cards {
     let lines = needs.clients >= MANY;
     let in_row = if lines { needs.clients.div_ceil(2) } else { needs.clients.max(1) };

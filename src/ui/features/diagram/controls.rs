@@ -1,4 +1,4 @@
-//! What stands in the picture's pane beside the drawing: the key, and the form of a client who pays.
+//! View models for the controls beside the diagram: the legend and the payment form.
 
 pub use crate::ui::model::command::StageCommand as Ask;
 
@@ -10,47 +10,47 @@ use crate::base::{AccountId, ClientId, ServerId, majority};
 use crate::sim::{Flight, World};
 use crate::ui::model::queries;
 
-/// How high a line of the key is.
+/// Height of a legend row.
 const LINE: f64 = 22.0;
 
-/// The most lines of the key.
+/// Maximum number of legend rows.
 const LINES_MAX: usize = 6;
 
-/// Key and form.
+/// The legend and the payment form.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Controls {
     pub signs: Vec<Sign>,
-    /// The term whose tint the key has.
+    /// The term whose colour the legend's symbols use.
     pub term: u64,
     pub form: Option<PayForm>,
 }
 
-/// The form of a client who pays.
+/// The payment form of one client.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PayForm {
     pub client: ClientId,
-    /// Whom it can pay.
+    /// The possible payees.
     pub others: Vec<AccountId>,
-    /// What it holds once all that is on its way is done.
+    /// Its balance once all pending payments commit.
     pub holds: Option<u64>,
-    /// The servers that it can be told to ask first. Empty where that makes no difference.
+    /// The servers that it can send the request to first. Empty if the choice makes no difference.
     pub servers: Vec<ServerId>,
     pub place: Rect,
-    /// True if it stands beside its card, else below.
+    /// Whether the form is beside its card rather than below it.
     pub is_beside: bool,
 }
 
-/// Something in the picture that the key explains.
+/// A symbol in the diagram that the legend explains.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Sign {
     Timer,
     Mining,
     VoteRequest,
-    /// What is answered to that.
+    /// The reply to a vote request.
     Ballot,
     Vote,
-    /// A candidate's hexagon, which so many votes close. In the help, for whatever bank, nobody knows
-    /// how many.
+    /// A candidate's hexagon, with the number of votes it needs. `None` in the help, which applies
+    /// to any cluster size.
     Candidate(Option<usize>),
     Block,
     Stored,
@@ -64,7 +64,7 @@ pub enum Sign {
 }
 
 impl Sign {
-    /// All of them, for any bank.
+    /// Every symbol, for the help.
     pub const ALL: [Self; 15] = [
         Self::Timer,
         Self::VoteRequest,
@@ -83,7 +83,7 @@ impl Sign {
         Self::Lost,
     ];
 
-    /// What the key says.
+    /// Returns the legend's label.
     pub fn words(self) -> String {
         let words = match self {
             Self::Timer => "time left without a leader",
@@ -109,7 +109,7 @@ impl Sign {
         words.to_owned()
     }
 
-    /// What it looks like, in a square of 14 pixels.
+    /// Returns the symbol as SVG markup for a 14-pixel square.
     pub fn drawing(self) -> &'static str {
         match self {
             Self::Timer => {
@@ -140,7 +140,7 @@ impl Sign {
 }
 
 impl Controls {
-    /// The controls of a picture. `signs` are those that were in it lately.
+    /// Builds the controls of a picture. `signs` are the recently visible symbols.
     pub fn of(world: &World, picture: &Picture, mut signs: Vec<Sign>) -> Self {
         let room = (picture.layout.cards.key / LINE).max(0.0) as usize;
         signs.truncate(LINES_MAX.min(room));
@@ -169,13 +169,13 @@ impl PayForm {
         Some(form)
     }
 
-    /// Lets the client choose which server it asks first.
+    /// Offers a choice of the server that receives the request first.
     pub fn offer_servers(&mut self, world: &World) {
         self.servers = world.nodes().map(|(id, _)| id).collect();
     }
 }
 
-/// The sign of a message on its way.
+/// Returns the symbol of a message in flight.
 pub fn sign(world: &World, flight: &Flight) -> Sign {
     match kind(world, flight.to, flight.from, &flight.packet).0 {
         MarkKind::Block(_) => Sign::Block,
@@ -187,7 +187,7 @@ pub fn sign(world: &World, flight: &Flight) -> Sign {
     }
 }
 
-/// What is in the picture now, in the key's order.
+/// Returns the symbols that are currently visible, in legend order.
 pub fn signs(world: &World, picture: &Picture, moving: &Moving) -> Vec<Sign> {
     let mut signs = Vec::new();
     let has = |is_so: fn(&MarkKind) -> bool| moving.marks.iter().any(|mark| is_so(&mark.kind));

@@ -1,7 +1,8 @@
-//! The picture as SVG text, in pixels. What it looks like is said in stage.css.
+//! Renders the static part of the diagram as SVG markup, in pixels. The diagram's stylesheet
+//! supplies the colours.
 //!
-//! Servers and clients are drawn around their own place, so that their text stays the same while
-//! they go somewhere else.
+//! Servers and clients are drawn relative to their own origin, so their markup stays the same when
+//! they move.
 
 use super::captions::{baseline, tail};
 use super::geometry::{Point, Rect};
@@ -18,19 +19,19 @@ use crate::ui::text::words::escaped;
 use crate::ui::widgets::entry::{index_text, term_text};
 use std::fmt::Write as _;
 
-/// Adds to a text. Writing to a text never fails.
+/// Appends formatted text to a `String`, which cannot fail.
 macro_rules! put {
     ($text:expr, $($what:tt)*) => { let _ = write!($text, $($what)*); };
 }
 
-/// The corners of a hexagon that stands on its tip.
+/// Returns the corners of a pointy-top hexagon.
 fn hexagon(radius: f64) -> String {
     let (x, y) = (tenths(radius * 0.866), tenths(radius / 2.0));
     let r = tenths(radius);
     format!("0,-{r} {x},-{y} {x},{y} 0,{r} -{x},{y} -{x},-{y}")
 }
 
-/// A path through some places.
+/// Returns SVG path data through the points.
 fn path(places: &[Point]) -> String {
     let mut text = String::new();
     for (place, at) in places.iter().enumerate() {
@@ -43,7 +44,7 @@ fn line(class: &str, from: Point, to: Point) -> String {
     format!("<path class=\"{class}\" d=\"{}\"/>", path(&[from, to]))
 }
 
-/// What lies below messages and servers: ground, links, votes, cuts.
+/// Draws the background layer: group backdrops, links, votes and partition lines.
 pub fn back(picture: &Picture, standings: &[Standing]) -> String {
     let (sizes, layout) = (&picture.layout.sizes, &picture.layout);
     let mut text = String::new();
@@ -67,8 +68,8 @@ pub fn back(picture: &Picture, standings: &[Standing]) -> String {
     text
 }
 
-/// A link that is not like the others: both of its directions while it is selected; else what
-/// is wrong with it, on the side of who does not hear.
+/// Draws a faulty or selected link. A selected link shows both directions; otherwise each fault is
+/// drawn on the receiver's half.
 fn link(mark: &LinkMark, standings: &[Standing], sizes: &Sizes) -> String {
     let ends = [standings[mark.ends.0].spot.at, standings[mark.ends.1].spot.at];
     let length = ends[0].distance(ends[1]).max(1.0);
@@ -138,7 +139,7 @@ fn text(class: &str, x: f64, y: f64, size: f64, words: &str) -> String {
     )
 }
 
-/// The class of a server's element.
+/// Returns the CSS classes of a server's element.
 pub fn server_class(mark: &ServerMark) -> String {
     let role = match mark.condition {
         Condition::Leader => "leader",
@@ -158,12 +159,12 @@ fn faint(is_dimmed: bool) -> &'static str {
     if is_dimmed { " faint" } else { "" }
 }
 
-/// How far the line below a server's name is from its middle.
+/// Returns the offset from a server's centre to the line below its name.
 pub fn second_line(sizes: &Sizes) -> f64 {
     sizes.name * 0.1 + sizes.term * 1.3
 }
 
-/// A server, around its middle.
+/// Draws a server around the origin.
 pub fn server(mark: &ServerMark, up: bool, dial: Dial, sizes: &Sizes) -> String {
     let r = sizes.radius;
     let mut svg = String::new();
@@ -207,7 +208,7 @@ pub fn server(mark: &ServerMark, up: bool, dial: Dial, sizes: &Sizes) -> String 
     let spot = Spot { at: Point::default(), up };
     let blocks = tail(spot, mark.shape(), sizes);
     let step = sizes.block.0 + sizes.gap;
-    // A young chain has fewer blocks than there is room for.
+    // Centre the row: a short chain has fewer blocks than slots.
     let begin = (sizes.gap - step * mark.blocks.len() as f64) / 2.0;
     for (place, mark) in mark.blocks.iter().enumerate() {
         svg += &block(mark, begin + place as f64 * step, blocks.bottom() - sizes.block.1, sizes);
@@ -250,7 +251,7 @@ fn block(mark: &BlockMark, x: f64, y: f64, sizes: &Sizes) -> String {
     svg + "</g>"
 }
 
-/// The sign of what differs from another branch.
+/// Draws the "≠" badge that marks a difference from the compared branch.
 fn unlike(at: Point) -> String {
     let (x, y) = (tenths(at.x), tenths(at.y));
     format!(
@@ -259,7 +260,7 @@ fn unlike(at: Point) -> String {
     )
 }
 
-/// The class of a client's element.
+/// Returns the CSS classes of a client's element.
 pub fn client_class(mark: &ClientMark) -> String {
     let on = if mark.is_selected { " on" } else { "" };
     let was = match (mark.balance, mark.was) {
@@ -270,7 +271,7 @@ pub fn client_class(mark: &ClientMark) -> String {
     format!("client{on}{was}{}", faint(mark.is_dimmed && !mark.is_selected))
 }
 
-/// A client's card, around its upper left corner: one line, or two with the balance to come.
+/// Draws a client's card from its top-left corner: one line, or two with the pending balance.
 pub fn client(mark: &ClientMark, card: &Rect, is_line: bool) -> String {
     let Rect { width: wide, height, .. } = *card;
     let mut svg = format!(
@@ -281,7 +282,7 @@ pub fn client(mark: &ClientMark, card: &Rect, is_line: bool) -> String {
     );
     let name = mark.id.to_string();
     let balance = mark.balance.map_or("–".to_owned(), |balance| balance.to_string());
-    // An amount may have any number of digits; a card has not.
+    // Shrink the font so that a long balance fits the card.
     let fit = |size: f64, room: f64| size.min(room / (balance.len() as f64 * 0.6)).max(7.0);
     if is_line {
         let (small, pad) =

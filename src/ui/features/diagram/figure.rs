@@ -1,6 +1,7 @@
-//! The whole picture as one SVG text, with a caption and a key below it if they are wanted.
+//! Renders the whole diagram as one SVG string, optionally with a legend and a caption below it.
 //!
-//! Its colours are those of stage.css. Who saves it as a file gives each element its own.
+//! The markup relies on the page's stylesheet for colours. Code that saves it as a file must inline
+//! them.
 
 use super::controls::{Sign, signs};
 use super::geometry::Point;
@@ -15,35 +16,35 @@ use crate::ui::text::decimal::tenths;
 use crate::ui::text::words::escaped;
 use std::fmt::Write as _;
 
-/// How large the key's text is, how high one of its lines, and how far apart its signs are.
+/// The legend's font size, line height, and gap between entries.
 const KEY: f64 = 13.0;
 const KEY_LINE: f64 = 24.0;
 const KEY_GAP: f64 = 24.0;
 
-/// How large the caption's text is, and how high one of its lines.
+/// The caption's font size and line height.
 const CAPTION: f64 = 17.0;
 const CAPTION_LINE: f64 = 24.0;
 
-/// How far text keeps from the edges.
+/// Margin between text and the figure's edges.
 const EDGE: f64 = 24.0;
 
-/// What a figure shows of a moment.
+/// Options for rendering a figure.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Figure {
     pub look: ViewState,
     pub emphasis: Emphasis,
     pub has_key: bool,
-    /// Nothing if it is empty.
+    /// No caption is drawn if this is empty.
     pub caption: String,
 }
 
-/// Adds to a text. Writing to a text never fails.
+/// Appends formatted text to a `String`, which cannot fail.
 macro_rules! put {
     ($text:expr, $($what:tt)*) => { let _ = write!($text, $($what)*); };
 }
 
 impl Figure {
-    /// Draws a moment.
+    /// Renders the simulation's current moment.
     pub fn svg(&self, simulation: &Simulation) -> String {
         let (wide, high) = (self.look.pane.width, self.look.pane.height);
         let (middle, room) = (f64::from(wide) / 2.0, f64::from(wide) - 2.0 * EDGE);
@@ -81,7 +82,8 @@ impl Figure {
         svg + "</svg>"
     }
 
-    /// What stands and what moves, above so much room. Nobody sees a cross go that is in a file.
+    /// Builds the picture and its messages, leaving `below` pixels free at the bottom. Crosses for
+    /// lost messages are omitted, because they only make sense in an animation.
     fn picture(&self, simulation: &Simulation, below: f64) -> (Picture, Moving) {
         let pane = self.look.pane;
         let pane = Pane { height: pane.height.saturating_sub(below as u32), ..pane };
@@ -93,7 +95,7 @@ impl Figure {
     }
 }
 
-/// All layers, in the order in which the page has them.
+/// Renders all layers, in the same order as on the page.
 pub fn inside(picture: &Picture, moving: &Moving) -> String {
     let (standings, sizes) = (picture.standings(), &picture.layout.sizes);
     let mut shapes = Shapes::default();
@@ -137,7 +139,7 @@ fn sign_width(sign: Sign) -> f64 {
     20.0 + width(&sign.words(), KEY)
 }
 
-/// Puts things with their widths into lines.
+/// Wraps items of the given widths into lines.
 fn lines<T>(things: impl Iterator<Item = (T, f64)>, gap: f64, room: f64) -> Vec<Vec<(T, f64)>> {
     let mut lines: Vec<Vec<(T, f64)>> = Vec::new();
     let mut left = 0.0;
@@ -152,7 +154,7 @@ fn lines<T>(things: impl Iterator<Item = (T, f64)>, gap: f64, room: f64) -> Vec<
     lines
 }
 
-/// Signs with their words, side by side around a middle.
+/// Renders one centred line of the legend.
 fn key_line(line: &[(Sign, f64)], middle: f64, y: f64) -> String {
     let whole: f64 = line.iter().map(|(_, wide)| wide + KEY_GAP).sum::<f64>() - KEY_GAP;
     let mut x = middle - whole / 2.0;

@@ -1,20 +1,21 @@
-//! The ground that groups stand on, and where the network is cut between them.
+//! Geometry of a partition: the shaded backdrop behind each group of servers, and the lines drawn
+//! between groups.
 
 use super::geometry::{Point, Rect, between, distance, hull};
 use super::layout::core;
 use super::{Layout, Standing};
 
-/// How long a cut's line is at most, in radii, between two groups and between several.
+/// Maximum length of a partition line, in server radii, with two groups and with more.
 const LONG: f64 = 18.0;
 const SHORT: f64 = 6.0;
 
-/// How far it keeps from ground that it comes to, and by which steps it goes on.
+/// A line's clearance from a backdrop, and the step by which the line is extended.
 const CLEAR: f64 = 8.0;
 const STEP: f64 = 8.0;
 
-/// The outline through which a group's ground is drawn: it reaches [`Sizes::soft`](super::Sizes::soft)
-/// further. Those who stand side by side have their ground's edge at one height, whoever of them has
-/// a caption.
+/// Returns the convex outline of a group's backdrop. The drawn backdrop extends
+/// [`Sizes::soft`](super::Sizes::soft) beyond it. Servers side by side get a level edge, even if
+/// only one of them has a caption.
 pub fn outline(members: &[usize], standings: &[Standing], layout: &Layout) -> Vec<Point> {
     let sizes = &layout.sizes;
     let places = members.iter().flat_map(|member| {
@@ -28,16 +29,16 @@ pub fn outline(members: &[usize], standings: &[Standing], layout: &Layout) -> Ve
     hull(places.collect())
 }
 
-/// Where the network is cut between two groups.
+/// The line drawn between two partitioned groups.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Cut {
     pub from: Point,
     pub to: Point,
-    /// Where the scissors are.
+    /// The position of the scissors icon.
     pub at: Point,
 }
 
-/// A cut for each two groups that have nobody between them.
+/// Returns a line for each pair of groups that has no third group between them.
 pub fn cuts(outlines: &[Vec<Point>], layout: &Layout) -> Vec<Cut> {
     let mut cuts = Vec::new();
     for (place, one) in outlines.iter().enumerate() {
@@ -53,7 +54,7 @@ pub fn cuts(outlines: &[Vec<Point>], layout: &Layout) -> Vec<Cut> {
                 let end = |sign: f64| end(at, sign * along.x, sign * along.y, outlines, layout);
                 let (from, to) = (end(-1.0), end(1.0));
                 let (from, to) = if from.x <= to.x { (from, to) } else { (to, from) };
-                // The scissors are in the middle of the line, and it is no longer than it need be.
+                // Centre the scissors on the line, and cap the line's length.
                 let at = from.towards(to, 0.5);
                 let most = layout.sizes.radius * if outlines.len() > 2 { SHORT } else { LONG };
                 let part = (most / from.distance(to).max(1.0)).min(1.0);
@@ -65,7 +66,7 @@ pub fn cuts(outlines: &[Vec<Point>], layout: &Layout) -> Vec<Cut> {
     cuts
 }
 
-/// How far a cut's line goes in a direction: until it comes to an edge or to other ground.
+/// Extends a line in the direction (`x`, `y`) until it reaches the pane's edge or another backdrop.
 fn end(at: Point, x: f64, y: f64, outlines: &[Vec<Point>], layout: &Layout) -> Point {
     let Rect { x: left, y: top, width, height } = layout.cards.area;
     let view = Rect::new(left + 8.0, top + 16.0, width - 16.0, height - 32.0);

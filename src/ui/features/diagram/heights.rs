@@ -1,4 +1,5 @@
-//! Which blocks the picture shows of each server's log, and how they stand to the committed chain.
+//! Chooses which blocks of each server's log the diagram shows, and compares them with the
+//! committed chain.
 
 use super::{BlockMark, BlockState};
 use crate::base::Index;
@@ -6,8 +7,8 @@ use crate::ui::model::selection::{Selection, ViewState};
 use crate::view::{ClusterView, Entry, ServerView, Slot, Status};
 use std::ops::RangeInclusive;
 
-/// The last heights, at most `count`. If a log has many uncommitted blocks, as that of a leader who was
-/// cut off, the window ends before them, so that what all logs share stays in view.
+/// Returns the last `count` indexes. If a log has many uncommitted blocks, as an isolated leader's
+/// does, the window ends before them, so that the shared prefix stays in view.
 pub fn window(view: &ClusterView, count: usize) -> RangeInclusive<u64> {
     let (count, committed) = (count as u64, view.commit_index().0);
     let top = view.last_index().0.clamp(committed, committed + (count / 2).max(1));
@@ -22,7 +23,7 @@ pub fn block(view: &ClusterView, server: &ServerView, index: Index, look: &ViewS
         Slot::Entry(_) | Slot::Damaged => BlockState::Open,
         _ => BlockState::Missing,
     };
-    // Nothing fits above the block at which recovery found damage.
+    // Every block from the damaged one on is marked as faulty.
     let is_loose = matches!(server.status, Some(Status::Unreadable(Some(at))) if at <= index);
     let is_claimed = |entry: Entry| {
         view.up().any(|it| it.commit >= Some(index) && it.log.entry(index) == Some(entry))

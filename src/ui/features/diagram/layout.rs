@@ -1,89 +1,91 @@
-//! Where everything stands, in real pixels of the picture's pane.
+//! Computes the diagram's layout, in the pane's real pixels.
 //!
-//! Text keeps its size and distances give: a pane is never scaled. Clients stand in a column at the
-//! left, or in rows below on a phone. What is left is the servers': they stand on a ring that fills
-//! it. While the network is divided, the members of a group stand next to each other and the groups
-//! apart. The largest servers are taken for which nothing touches anything else; where there is no
-//! room even for small ones, they show fewer blocks.
+//! The pane is never scaled: text keeps its size and distances shrink. Clients go in a column at
+//! the left, or in rows at the bottom on a phone. The servers form a ring that fills the remaining
+//! area. During a partition, each group's members are adjacent and the groups are set apart. The
+//! layout picks the largest server size at which nothing overlaps, and shows fewer blocks if even
+//! small servers do not fit.
 //!
-//! Room for a caption is kept beside each server, whether it has one or not, so that the ring stays
-//! where it is when somebody begins to speak.
+//! Room for a caption is reserved beside every server, so that the ring does not move when a
+//! caption appears.
 
 use super::cards::{self, Cards};
 use super::geometry::{Point, Rect, between, direction, hull};
 use crate::base::shared_sort;
 use crate::ui::model::selection::Pane;
 
-/// From how many servers on there is a crowd, which shows less of each.
+/// Number of servers from which the diagram is crowded and shows less detail.
 pub const CROWD: usize = 7;
 
-/// The smallest server whose name can be read.
+/// Smallest server radius at which the name is legible.
 const RADIUS_MIN: f64 = 12.0;
 
-/// How far text and shapes keep from the pane's edges.
+/// Margin at the pane's edges.
 const EDGE: f64 = 5.0;
 
-/// What must have room.
+/// The inputs that determine a layout.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Needs {
     pub pane: Pane,
-    /// The servers by their places in the list, in their groups: one group while all can talk.
+    /// The servers' positions in the list, by partition group. There is one group without a
+    /// partition.
     pub groups: Vec<Vec<usize>>,
     pub clients: usize,
-    /// The client whose form is open, by its place.
+    /// The position of the client whose payment form is open.
     pub paying: Option<usize>,
-    /// How many characters the longest index or term of a block has; 0 if there is no block.
+    /// Length of the longest block index or term label, or 0 if there are no blocks.
     pub digits: usize,
 }
 
-/// Where everything stands, and how large it is.
+/// The position and size of everything in the diagram.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Layout {
     pub needs: Needs,
     pub sizes: Sizes,
     pub servers: Vec<Spot>,
     pub cards: Cards,
-    /// False if there is no room even for the smallest servers.
+    /// False if even the smallest servers overlap.
     pub fits: bool,
 }
 
-/// Where a server stands.
+/// A server's position.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Spot {
     pub at: Point,
-    /// True if its blocks stand above it, else below.
+    /// Whether its blocks are drawn above it rather than below.
     pub up: bool,
 }
 
-/// How large a server and what belongs to it are. All but the radius are of a few sizes, which a
-/// pane decides.
+/// The sizes of a server and its labels, in pixels. All of them follow from the radius and the
+/// pane.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Sizes {
     pub radius: f64,
     /// A block's width and height, and the gap between two.
     pub block: (f64, f64),
     pub gap: f64,
-    /// How many blocks a server shows.
+    /// Number of blocks shown per server.
     pub blocks: usize,
-    /// True if there is room for captions beside servers.
+    /// Whether there is room for captions beside servers.
     pub captions: bool,
-    /// True if links and the terms of followers are shown: there is no crowd.
+    /// Whether links and followers' terms are shown. False in a crowded diagram.
     pub all: bool,
     pub name: f64,
     pub term: f64,
     pub number: f64,
     pub caption: f64,
-    /// Half the side of a block on its way.
+    /// Half the side length of a block in flight.
     pub message: f64,
 }
 
 impl Sizes {
     fn of(radius: f64, blocks: usize, captions: bool, needs: &Needs) -> Self {
-        // From a phone's 28 to a desk's 43 pixels, and a little on in both directions.
+        // Interpolate between a phone's radius (28 px) and a desktop's (43 px), extrapolating a
+        // little.
         let part = (radius - 28.0) / 15.0;
         let size = |phone: f64, desk: f64| phone + (desk - phone) * part;
         let number = size(11.5, 13.0).max(10.0);
-        // What is read from afar never has less than the text of a desk.
+        // On a projector, text is never smaller than on a desktop.
         let at_least =
             |least: f64, size: f64| if needs.pane.is_far { size.max(least) } else { size };
         let number = at_least(14.0, number);
@@ -103,61 +105,62 @@ impl Sizes {
         }
     }
 
-    /// How wide a server's blocks are.
+    /// Returns the width of a server's row of blocks.
     pub fn tail(&self) -> f64 {
         (self.blocks as f64 * (self.block.0 + self.gap) - self.gap).max(0.0)
     }
 
-    /// How high a server's blocks are, with their indexes above them.
+    /// Returns the height of the row of blocks, including the indexes above it.
     pub fn tail_height(&self) -> f64 {
         if self.blocks > 0 { self.block.1 + (1.1 * self.number).round() } else { 0.0 }
     }
 
-    /// How far the blocks' near edge is from the middle of a shape that reaches so far, in radii.
+    /// Returns the distance from a server's centre to its blocks. `shape` is its extent, in radii.
     pub fn tail_from(&self, shape: f64) -> f64 {
         self.radius * (shape + 0.26)
     }
 
-    /// How far a server, its blocks and its caption reach at most.
+    /// Returns the largest distance from a server's centre to the far edge of its blocks and
+    /// caption.
     pub fn reach(&self) -> f64 {
         let caption = if self.captions { 1.5 * self.caption } else { 0.0 };
         self.tail_from(CANDIDATE) + self.tail_height() + caption
     }
 
-    /// How far the ground reaches around the places that it is drawn through.
+    /// Returns the padding of a group's backdrop around its outline.
     pub fn soft(&self) -> f64 {
         self.radius * 1.75
     }
 
-    /// How far a server's ground reaches sideways.
+    /// Returns how far the backdrop extends sideways from a server's centre.
     fn side(&self) -> f64 {
         (self.radius * 0.2).max(self.tail() / 2.0 - self.soft() * 0.62) + self.soft()
     }
 }
 
-/// How far a follower's shape reaches, a leader's, and a candidate's, in radii.
+/// Extent of a follower's, a leader's and a candidate's shape, in radii.
 pub const DISC: f64 = 1.07;
 pub const LEADER: f64 = 1.3;
 pub const CANDIDATE: f64 = 1.42;
 
-/// The most blocks that stand beside a server.
+/// Maximum number of blocks shown per server.
 pub const MAX_BLOCKS: usize = 4;
 
-/// How far the ground reaches beyond a server's blocks or caption, in radii.
+/// Extent of the backdrop beyond a server's blocks or caption, in radii.
 const PAD: f64 = 0.45;
 
-/// How wide a digit is, and a letter of a caption on average, in parts of the text's size. Fonts
-/// differ: that is a good sixth more than most need.
+/// Width of a digit and of an average letter, relative to the font size. Fonts differ, so this is
+/// about a sixth more than most need.
 pub const DIGIT: f64 = 0.62;
 pub const LETTER: f64 = 0.55;
 
-/// How wide a text is at most.
+/// Estimates an upper bound for a text's width.
 pub fn width(text: &str, size: f64) -> f64 {
     text.chars().count() as f64 * size * LETTER
 }
 
-/// The places through which a server's ground is drawn: its middle, and its blocks as far as `reach`
-/// tells. Around them the ground reaches [`Sizes::soft`] further.
+/// Returns the points that one server adds to its group's outline: at its centre, and at its
+/// blocks, `reach` away. The backdrop extends [`Sizes::soft`] beyond them.
 pub fn core(spot: Spot, reach: f64, wide: f64, sizes: &Sizes) -> [Point; 4] {
     let soft = sizes.soft();
     let (narrow, up) = (sizes.radius * 0.2, if spot.up { -1.0 } else { 1.0 });
@@ -172,11 +175,10 @@ pub fn core(spot: Spot, reach: f64, wide: f64, sizes: &Sizes) -> [Point; 4] {
 }
 
 impl Layout {
-    /// Lays everything out.
     pub fn new(needs: Needs) -> Self {
         let cards = cards::place(&needs);
         let (mut sizes, servers, fits) = largest(&needs, &cards);
-        // Until there is a block, captions stand close to their servers.
+        // Until there is a block, captions go close to their servers.
         if needs.digits == 0 {
             sizes.blocks = 0;
         }
@@ -184,7 +186,7 @@ impl Layout {
     }
 }
 
-/// The largest servers for which there is room, and whether there is any.
+/// Finds the largest server size that fits. The flag is false if none does.
 fn largest(needs: &Needs, cards: &Cards) -> (Sizes, Vec<Spot>, bool) {
     let servers: usize = needs.groups.iter().map(Vec::len).sum();
     let area = cards.area;
@@ -218,8 +220,9 @@ fn largest(needs: &Needs, cards: &Cards) -> (Sizes, Vec<Spot>, bool) {
     (sizes, spots, false)
 }
 
-/// Which part of a turn from the top each server stands at. Each group takes one place a member, and
-/// a gap if there are several; all turn so that they go as little as they can.
+/// Returns each server's angle, as a fraction of a turn from the top. Each group takes one slot per
+/// member, plus a gap if there are several groups. The ring is then rotated to move the servers as
+/// little as possible.
 fn turns(groups: &[Vec<usize>], servers: usize, gap: f64) -> Vec<f64> {
     let home = |server: usize| server as f64 / servers as f64;
     if groups.len() < 2 {
@@ -249,7 +252,7 @@ fn turns(groups: &[Vec<usize>], servers: usize, gap: f64) -> Vec<f64> {
     at.iter().map(|at| at + best).collect()
 }
 
-/// The members of a group as they follow each other on the ring, after its widest gap.
+/// Orders a group's members around the ring, starting after the widest gap between them.
 fn in_turn(group: &[usize], servers: usize) -> Vec<usize> {
     let count = group.len();
     let gap = |place: usize| {
@@ -260,7 +263,7 @@ fn in_turn(group: &[usize], servers: usize) -> Vec<usize> {
     group.iter().cycle().skip(first).take(count).copied().collect()
 }
 
-/// The servers on their ring, which fills the area.
+/// Places the servers on a ring that fills the area.
 fn ring(
     groups: &[Vec<usize>],
     servers: usize,
@@ -269,7 +272,7 @@ fn ring(
     cards: &Cards,
 ) -> Vec<Spot> {
     let area = cards.area;
-    // Two stand side by side.
+    // Two servers go side by side.
     let begin = if servers == 2 { 0.5 } else { -0.25 };
     let units: Vec<Point> =
         turns(groups, servers, gap).into_iter().map(|turn| direction(turn + begin)).collect();
@@ -285,7 +288,7 @@ fn ring(
     let beside = sizes.side() + margin.max(EDGE);
     let (width, height) =
         ((area.width - 2.0 * beside).max(1.0), (area.height - reach - below).max(1.0));
-    // Neither a flat ring nor a steep one says more than a round one.
+    // Limit how flat or tall the ring can get.
     let spread = width.min((2.4 * height).max((6.0 + 3.0 * servers as f64) * sizes.radius));
     let rise = height.min(1.15 * width);
     let middle = area.middle().x;
@@ -298,7 +301,7 @@ fn ring(
     };
     let mut spots: Vec<Spot> = units.iter().map(spot).collect();
     level_out(&mut spots, 0.8 * sizes.radius);
-    // Who stands above the others of its group has its blocks above too: below are its links.
+    // A server above the rest of its group has its blocks above it, clear of its links.
     for group in groups.iter().filter(|group| group.len() > 1) {
         let mean = group.iter().map(|one| spots[*one].at.y).sum::<f64>() / group.len() as f64;
         for server in group {
@@ -309,7 +312,7 @@ fn ring(
     spots
 }
 
-/// Those who stand almost at one height stand at one height: a slant that small says nothing.
+/// Aligns servers that are at almost the same height, since a slight slant looks accidental.
 fn level_out(spots: &mut [Spot], slack: f64) {
     for one in 0..spots.len() {
         for other in one + 1..spots.len() {
@@ -321,7 +324,7 @@ fn level_out(spots: &mut [Spot], slack: f64) {
     }
 }
 
-/// True if nothing touches anything else, and all of it is in view.
+/// Whether nothing overlaps and everything is inside the area.
 fn fits(spots: &[Spot], needs: &Needs, sizes: &Sizes, area: Rect) -> bool {
     let tails: Vec<Rect> = spots.iter().map(|spot| reserved(*spot, sizes)).collect();
     let body = sizes.radius * (CANDIDATE + 0.1);
@@ -356,7 +359,7 @@ fn fits(spots: &[Spot], needs: &Needs, sizes: &Sizes, area: Rect) -> bool {
         })
 }
 
-/// The box that is kept for a server's blocks and its caption.
+/// Returns the box reserved for a server's blocks and caption.
 fn reserved(spot: Spot, sizes: &Sizes) -> Rect {
     let (near, far) = (sizes.tail_from(DISC), sizes.reach());
     let width = sizes.tail().max(width("leader", sizes.caption));

@@ -1,15 +1,16 @@
-//! The picture: who pays, the servers of the bank, and what passes between them.
+//! The cluster diagram: servers, clients, and the messages between them.
 //!
-//! Three things are apart because they change at different rates. A [`Layout`] changes with the pane,
-//! the members and the partition; a [`Picture`] when something happens (a role, a vote, a block, a
-//! cut); a [`Moving`] with every frame. All three are plain values, made from a world and tested
-//! natively. [`draw`] and [`shapes`] turn them into SVG text. On the page, a painter puts into the
-//! document what has changed of it; a [`figure`] is all of it in one text, for a file or a preview.
+//! It is split into three values that change at different rates. A [`Layout`] changes with the pane
+//! size, the membership and the partition. A [`Picture`] changes when something happens, such as a
+//! new role, vote, block or cut link. A [`Motion`] changes with every frame. All three are plain
+//! values, built from a world and tested natively. [`draw`] and [`shapes`] turn them into SVG text.
+//! On the page, a painter patches the DOM with whatever changed; a [`figure`] is the whole diagram
+//! as one SVG string, for export or a preview.
 //!
-//! The shape of a server says what it is: a disc follows, a black hexagon leads, a dashed amber
-//! hexagon wants to lead and closes with each vote. Its last blocks stand outside of it, at the same
-//! heights for all, so that a gap is seen at once. Servers that can reach each other stand on common
-//! ground, and groups drift apart.
+//! A server's shape shows its role: a disc is a follower, a black hexagon is the leader, and a
+//! dashed amber hexagon is a candidate, whose outline fills in with each vote. Beside each server
+//! are its last blocks, at the same indexes for all servers, so that gaps stand out. Servers that
+//! can reach each other share a shaded backdrop, and partitioned groups move apart.
 
 mod bank;
 mod captions;
@@ -39,72 +40,75 @@ pub use reach::Standing;
 use crate::base::{ClientId, ServerId};
 use crate::ui::model::queries::Condition;
 
-/// What stands in the picture.
+/// The static part of the diagram: everything except messages and timers.
+///
+/// Servers and clients are referred to by their position in `servers` and `clients`.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Picture {
     pub layout: Layout,
     pub servers: Vec<ServerMark>,
     pub clients: Vec<ClientMark>,
-    /// Those who can reach each other, by their places. One group while the network is whole.
+    /// Groups of servers that can reach each other. There is one group unless the network is
+    /// partitioned.
     pub groups: Vec<Vec<usize>>,
-    /// Links on common ground that are not like the others, and the one that is selected.
+    /// Faulty links within a group, and the selected link.
     pub links: Vec<LinkMark>,
-    /// Votes that candidates have: who gave it, and to whom, by their places.
+    /// Votes that candidates have received, as (voter, candidate).
     pub votes: Vec<(usize, usize)>,
 }
 
-/// A server in the picture.
+/// A server as it is drawn.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ServerMark {
     pub id: ServerId,
-    /// The name that is shown.
+    /// The display name.
     pub label: String,
     pub condition: Condition,
     pub term: u64,
-    /// The height up to which it knows the chain to be committed.
+    /// Its commit index.
     pub commit: u64,
-    /// The line below its name.
+    /// The line below its name: its term, its vote or a fault.
     pub note: Option<String>,
     pub caption: Option<Caption>,
-    /// How much of its hexagon is closed, if it asks for votes: 1 with a majority.
+    /// A candidate's progress towards a majority, from 0 to 1.
     pub won: Option<f64>,
     pub blocks: Vec<BlockMark>,
     pub is_selected: bool,
-    /// True if the spotlight is on others.
+    /// Whether the spotlight is on other servers.
     pub is_dimmed: bool,
-    /// True if what it is in another branch differs.
+    /// Whether its role differs in the branch that this one is compared with.
     pub differs: bool,
-    /// A challenge's goal for it, and whether that is reached.
+    /// Set if a challenge wants this server to lead; true once it does.
     pub goal: Option<bool>,
 }
 
 impl ServerMark {
-    /// Its accessible name: `Server S1, leader, term 3, commit 7`.
+    /// Returns its accessible name: `Server S1, leader, term 3, commit 7`.
     pub fn name(&self) -> String {
         let Self { label, condition, term, commit, .. } = self;
         format!("Server {label}, {condition}, term {term}, commit {commit}")
     }
 }
 
-/// Words beside a server.
+/// A short text beside a server.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Caption {
     pub words: String,
     pub tone: Tone,
-    /// How far it stands to the right of its place, so that it stays in view.
+    /// Horizontal offset that keeps the caption inside the pane.
     pub aside: f64,
 }
 
-/// What kind of thing a caption says.
+/// The colour of a caption.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Tone {
     #[default]
     Plain,
     /// Something is undecided or missing.
     Open,
-    /// It is what somebody is asked to do.
+    /// The goal of a challenge.
     Goal,
-    /// A lie is proved.
+    /// A proved lie.
     Broken,
 }
 
@@ -115,42 +119,42 @@ pub struct BlockMark {
     pub term: u64,
     pub state: BlockState,
     pub is_selected: bool,
-    /// True if a server calls it committed, and it is not the block that was committed there, or if
-    /// a liar made it and another one in its place.
+    /// Whether the block is marked as faulty: a server reports it committed although another block
+    /// was committed at that index, or a lying leader signed two versions of it.
     pub is_broken: bool,
 }
 
-/// How a block stands.
+/// The state of a block in one server's log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BlockState {
-    /// Committed: it stays.
+    /// Committed.
     Final,
     /// Committed, and replaced by a snapshot.
     Compacted,
-    /// Not committed, or another one is.
+    /// Not committed, or another block is committed at its index.
     Open,
     /// The server does not have it.
     Missing,
 }
 
-/// A client in the picture.
+/// A client as it is drawn.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ClientMark {
     pub id: ClientId,
-    /// What its account holds in committed blocks, if anybody knows.
+    /// Its committed balance, if any server knows it.
     pub balance: Option<u64>,
-    /// What it will hold once the leader's blocks are committed, if that differs.
+    /// Its balance once the leader's pending blocks commit, if that differs.
     pub soon: Option<u64>,
-    /// What it held by the committed chain, if the servers have broken with that.
+    /// Its balance on the originally committed chain, if the servers have diverged from that chain.
     pub was: Option<u64>,
     pub is_selected: bool,
-    /// True if the spotlight is on others.
+    /// Whether the spotlight is on others.
     pub is_dimmed: bool,
     pub differs: bool,
 }
 
 impl ClientMark {
-    /// Its accessible name: `Alice, 90, soon 80`.
+    /// Returns its accessible name: `Alice, 90, soon 80`.
     pub fn name(&self) -> String {
         let balance = self.balance.map_or("balance unknown".to_owned(), |it| it.to_string());
         let soon = self.soon.map_or(String::new(), |soon| format!(", soon {soon}"));
@@ -162,18 +166,18 @@ impl ClientMark {
 /// A link, drawn once for both directions.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct LinkMark {
-    /// Its ends, by their places.
+    /// Positions of its two servers.
     pub ends: (usize, usize),
-    /// From the first to the second, and back.
+    /// The direction from the first server to the second, then the reverse.
     pub ways: [Way; 2],
     pub is_selected: bool,
 }
 
-/// One direction of a link.
+/// The state of one direction of a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Way {
     Open,
-    /// It has a delay or a loss of its own.
+    /// The link has its own delay or loss setting.
     Own,
     Cut,
 }

@@ -1,4 +1,5 @@
-//! What moves with every frame: messages on their way, election timers, proof of work.
+//! The part of the diagram that changes with every frame: messages in flight, election timeouts and
+//! mining.
 
 use super::geometry::Point;
 use super::layout::LEADER;
@@ -11,14 +12,14 @@ use crate::sim::{Simulation, World};
 use crate::trace::{Envelope, Event, EventKind, MessageId};
 use crate::view::{MessageKind, MessageView, Party};
 
-/// The most messages that are drawn, and the most crosses for those that were lost.
+/// Maximum number of messages drawn, and of crosses for lost ones.
 pub const MARKS_MAX: usize = 250;
 pub const LOST_MAX: usize = 40;
 
-/// How many events are looked through for what was lost a moment ago.
+/// Number of recent events searched for lost messages.
 const RECENT_MAX: usize = 400;
 
-/// What moves, at one moment.
+/// The moving elements at one moment.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Moving {
     pub marks: Vec<Mark>,
@@ -26,56 +27,55 @@ pub struct Moving {
     pub dials: Vec<Dial>,
 }
 
-/// A message, or the cross that a lost one leaves.
+/// A message in flight, or the cross that marks where one was lost.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Mark {
     pub message: MessageId,
     pub from: End,
     pub to: End,
-    /// How much of its way it has come.
+    /// The fraction of its path that it has travelled.
     pub part: f64,
     pub kind: MarkKind,
-    /// The height that it carries, or 0.
+    /// The index of the block that it carries, or 0.
     pub number: u64,
 }
 
-/// An end of a message's way, by its place in the picture.
+/// A message's sender or receiver, by its position in the picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum End {
     Server(usize),
     Client(usize),
 }
 
-/// What a message says. Each has a shape of its own; what answers is hollow.
+/// The kind of a message. Each kind has its own shape, and replies are hollow.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum MarkKind {
-    /// A block on its way, with its term.
+    /// A block being replicated, with its term.
     Block(u64),
-    /// "I have it", with the term of who says so.
+    /// An acknowledgement of new blocks, with the sender's term.
     Stored(u64),
-    /// "Vote for me."
     VoteRequest,
     Vote,
     Heartbeat,
     HeartbeatReply,
     Payment,
     PaymentReply,
-    /// Where a message was lost.
+    /// The cross left by a lost message.
     Lost,
 }
 
-/// What goes round a server.
+/// The indicator ring around a server.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Dial {
     Still,
-    /// The part of its election timeout that is left, 1 to 0.
+    /// The remaining fraction of its election timeout, from 1 to 0.
     Timer(f64),
-    /// Proof of work: attempts so far.
+    /// Mining, with the number of hashes tried so far.
     Mining(u64),
 }
 
 impl Moving {
-    /// What moves in a picture at the world's time.
+    /// Builds the moving elements of a picture at the simulation's current time.
     pub fn of(simulation: &Simulation, picture: &Picture) -> Self {
         let world = simulation.world();
         let mut marks = Self::draw(&messages(world), picture).marks;
@@ -87,7 +87,7 @@ impl Moving {
         Self { marks, dials: (0..picture.servers.len()).map(dial).collect() }
     }
 
-    /// The messages of any cluster's view.
+    /// Builds the moving elements from the messages of any cluster view.
     pub fn draw(messages: &[MessageView], picture: &Picture) -> Self {
         let mut marks: Vec<Mark> = messages.iter().filter_map(|it| flying(picture, it)).collect();
         if !picture.layout.sizes.all {
@@ -97,7 +97,7 @@ impl Moving {
         Self { marks, dials: vec![Dial::Still; picture.servers.len()] }
     }
 
-    /// The message that is nearest to a place, if one is within reach.
+    /// Returns the message nearest to a point, if one is within `reach`.
     pub fn nearest(
         &self,
         at: Point,
@@ -115,14 +115,14 @@ impl Moving {
     }
 }
 
-/// How far apart the two directions of a selected link are from its middle.
+/// Offset of each direction of a selected link from its centre line.
 pub const ASIDE: f64 = 9.0;
 
-/// Where a message's way begins and ends: at the rims of its two ends. On a link that is selected,
-/// each direction has a line of its own.
+/// Returns the start and end of a message's path, at the rims of its sender and receiver. On a
+/// selected link, each direction has its own line.
 pub fn way(mark: &Mark, picture: &Picture, standings: &[Standing]) -> Option<(Point, Point)> {
     let layout = &picture.layout;
-    // A message is whole beside the largest shape.
+    // Keep the whole message clear of the largest server shape.
     let rim = layout.sizes.radius * LEADER + layout.sizes.message;
     let place = |end: End| match end {
         End::Server(place) => standings.get(place).map(|it| (it.spot.at, rim)),
@@ -140,7 +140,7 @@ pub fn way(mark: &Mark, picture: &Picture, standings: &[Standing]) -> Option<(Po
 }
 
 impl Picture {
-    /// True if both ends of a message's way are outside the spotlight.
+    /// Whether both ends of a message are outside the spotlight.
     pub(super) fn dims(&self, mark: &Mark) -> bool {
         [mark.from, mark.to].into_iter().all(|end| match end {
             End::Server(place) => self.servers[place].is_dimmed,
@@ -167,7 +167,7 @@ fn flying(picture: &Picture, message: &MessageView) -> Option<Mark> {
     Some(Mark { message: MessageId(message.id), from, to, part: message.progress, kind, number })
 }
 
-/// In a crowd, heartbeats are left out, and of the blocks on a link all but the newest.
+/// Thins out a crowded diagram: drops heartbeats, and keeps only the newest block on each link.
 fn newest_of_each(marks: Vec<Mark>) -> Vec<Mark> {
     let mut kept: Vec<Mark> = Vec::with_capacity(marks.len());
     for mark in marks {
@@ -190,7 +190,7 @@ fn newest_of_each(marks: Vec<Mark>) -> Vec<Mark> {
     kept
 }
 
-/// What a message looks like, and the number on it.
+/// Returns a packet's kind of mark, and the index shown on it.
 pub fn kind(world: &World, to: Endpoint, from: Endpoint, packet: &Packet) -> (MarkKind, u64) {
     shape(message_kind(world, to, from, packet))
 }
@@ -208,7 +208,8 @@ fn shape(kind: MessageKind) -> (MarkKind, u64) {
     }
 }
 
-/// A cross for each message that was lost a moment ago, except at a cut, which is drawn itself.
+/// Returns a cross for each recently lost message, except at a cut link or partition, which is
+/// drawn anyway.
 fn lost(simulation: &Simulation, picture: &Picture) -> Vec<Mark> {
     let now = simulation.world().now();
     let moment = simulation.world().channel().settings().delay_max;
@@ -223,8 +224,8 @@ fn lost(simulation: &Simulation, picture: &Picture) -> Vec<Mark> {
     dropped.take(LOST_MAX).collect()
 }
 
-/// How far a lost message had come: near its sender if it was lost at once, near its receiver if it
-/// was not let in, and where it was if somebody took it off the link.
+/// Returns how far a lost message had travelled: near the sender if it was dropped at once, near
+/// the receiver if it was dropped on arrival, and its last position if an action removed it.
 fn part_when_lost(
     simulation: &Simulation,
     event: &Event,
@@ -241,8 +242,8 @@ fn part_when_lost(
     }
 }
 
-/// How far a message had come when somebody took it off. When it would have arrived is known no
-/// more, so that its link's middle delay stands for its own.
+/// Estimates how far a removed message had travelled. Its arrival time is no longer known, so the
+/// link's mean delay is used.
 fn part_when_removed(simulation: &Simulation, event: &Event, passage: &Envelope) -> f64 {
     let is_it = |earlier: &&Event| match &earlier.what {
         EventKind::Sent(it) | EventKind::Duplicated(it) => it.message == passage.message,

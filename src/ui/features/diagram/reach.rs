@@ -1,4 +1,5 @@
-//! Where a server stands at a moment, and how far it and what belongs to it reach.
+//! Geometry queries on a picture: each server's position and extent, where a client's messages
+//! start, and which link is under the pointer.
 
 use super::geometry::Point;
 use super::layout::{CANDIDATE, DISC, LEADER, Spot};
@@ -6,16 +7,16 @@ use super::{Layout, Picture, ServerMark, Sizes};
 use crate::base::ServerId;
 use crate::ui::model::queries::Condition;
 
-/// A server's place while groups drift: between an old layout and a new one.
+/// A server's position and extent, which are interpolated while the layout is animated.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Standing {
     pub spot: Spot,
-    /// How far its blocks and its caption reach from its middle.
+    /// Distance from its centre to the far edge of its blocks and caption.
     pub reach: f64,
 }
 
 impl Standing {
-    /// The place that lies `part` (0 to 1) of the way to another one.
+    /// Interpolates towards `other` by `part`, from 0 to 1.
     pub fn towards(self, other: Self, part: f64) -> Self {
         let at = self.spot.at.towards(other.spot.at, part);
         let reach = self.reach + (other.reach - self.reach) * part;
@@ -24,7 +25,7 @@ impl Standing {
 }
 
 impl ServerMark {
-    /// How far its shape reaches, in radii.
+    /// Returns the extent of its shape, in radii.
     pub fn shape(&self) -> f64 {
         match (self.condition, self.won, self.goal) {
             (Condition::Leader, _, Some(_)) => 1.58,
@@ -34,7 +35,7 @@ impl ServerMark {
         }
     }
 
-    /// How far its blocks and its caption reach.
+    /// Returns the distance from its centre to the far edge of its blocks and caption.
     pub fn reach(&self, sizes: &Sizes) -> f64 {
         let caption = if self.caption.is_some() { 1.5 * sizes.caption } else { 0.0 };
         sizes.tail_from(self.shape()) + sizes.tail_height() + caption
@@ -42,7 +43,7 @@ impl ServerMark {
 }
 
 impl Picture {
-    /// Where all servers stand once nothing drifts.
+    /// Returns every server's placement at the end of any animation.
     pub fn standings(&self) -> Vec<Standing> {
         let all = self.servers.iter().zip(&self.layout.servers);
         all.map(|(mark, spot)| Standing { spot: *spot, reach: mark.reach(&self.layout.sizes) })
@@ -51,7 +52,7 @@ impl Picture {
 }
 
 impl Layout {
-    /// Where a client's payments leave from: its card's edge.
+    /// Returns the point on a client's card where its messages start and end.
     pub fn door(&self, client: usize) -> Option<Point> {
         let card = (*self.cards.places.get(client)?)?;
         Some(match self.cards.is_narrow {
@@ -62,8 +63,8 @@ impl Layout {
 }
 
 impl Picture {
-    /// The link that lies nearest to a place, if one is within reach, by its ends. In a crowd links
-    /// are not drawn, and none is found but the selected one.
+    /// Returns the ends of the link nearest to a point, if one is within `reach`. A crowded diagram
+    /// draws no ordinary links, so those are not found.
     pub fn link_at(
         &self,
         at: Point,
@@ -80,8 +81,8 @@ impl Picture {
         Some((self.servers[one].id, self.servers[other].id))
     }
 
-    /// The links that are like all others: between servers that are up and can reach each other. In a
-    /// crowd they say nothing.
+    /// Returns the ordinary links: those between servers that are up and can reach each other. A
+    /// crowded diagram has none.
     pub fn wires(&self) -> Vec<(usize, usize)> {
         let mut wires = Vec::new();
         if !self.layout.sizes.all {

@@ -1,4 +1,4 @@
-//! A server that is taken from one group to another, or goes to stand alone.
+//! Turns dragging a server into network actions: it joins another partition group, or is isolated.
 
 use super::geometry::{Point, distance};
 use super::ground::outline;
@@ -7,16 +7,17 @@ use crate::base::{Endpoint, ServerId};
 use crate::channel::Groups;
 use crate::sim::{Action, World};
 
-/// Where a server goes.
+/// The destination of a moved server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Goes {
-    /// To the group with this place.
+    /// The group at this position.
     To(usize),
     Alone,
 }
 
 impl Picture {
-    /// Where a server goes that is dropped at a place: to the group on whose ground that lies.
+    /// Returns the destination of a server dropped at a point: the group whose backdrop is there,
+    /// if any.
     pub fn dropped(&self, server: usize, at: Point, standings: &[Standing]) -> Goes {
         let soft = self.layout.sizes.soft();
         let far = |members: &[usize]| {
@@ -35,8 +36,8 @@ impl Picture {
         }
     }
 
-    /// The picture while a server is carried somewhere: it stands on the ground of those whom it
-    /// would join if it were let go there.
+    /// Returns a preview for a drag, with the server in the group that it would join if dropped
+    /// here.
     pub fn carrying(&self, server: usize, at: Point, standings: &[Standing]) -> Self {
         let goes = self.dropped(server, at, standings);
         let mut picture = self.clone();
@@ -51,7 +52,7 @@ impl Picture {
         picture
     }
 
-    /// The group after that of a server, or before it; `None` while there is one.
+    /// Returns the group after or before a server's own, or `None` if there is only one.
     pub fn next_group(&self, server: usize, forward: bool) -> Option<Goes> {
         let count = self.groups.len();
         let own = self.groups.iter().position(|group| group.contains(&server))?;
@@ -59,7 +60,7 @@ impl Picture {
         (next != own).then_some(Goes::To(next))
     }
 
-    /// What has to be done so that a server goes there; nothing if it is there.
+    /// Returns the actions that move a server to a destination; none if it is already there.
     pub fn regroup(&self, world: &World, server: usize, goes: Goes) -> Vec<Action> {
         let id = |place: &usize| self.servers[*place].id;
         let mut groups: Vec<Vec<ServerId>> =
@@ -91,7 +92,7 @@ impl Picture {
     }
 }
 
-/// Mends what was cut between a server and those whom it joins.
+/// Returns the actions that restore the cut links between a server and the group it joins.
 fn mends(world: &World, server: ServerId, others: &[ServerId]) -> Vec<Action> {
     let ways = others.iter().flat_map(|other| {
         let (one, other) = (Endpoint::Server(server), Endpoint::Server(*other));
@@ -101,7 +102,8 @@ fn mends(world: &World, server: ServerId, others: &[ServerId]) -> Vec<Action> {
     cut.map(|(from, to)| Action::Mend { from, to }).collect()
 }
 
-/// Clients that the partition names stay with most of the servers that they reached.
+/// Puts each client that the current partition names into the group with most of the servers that
+/// it could reach.
 fn with_clients(world: &World, groups: Vec<Vec<ServerId>>) -> Vec<Vec<Endpoint>> {
     let named = world.channel().groups();
     let mut all: Vec<Vec<Endpoint>> = Vec::with_capacity(groups.len());

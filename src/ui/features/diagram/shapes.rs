@@ -1,4 +1,4 @@
-//! Messages as SVG paths: all that look alike are one path, however many fly.
+//! Renders messages as SVG paths. All messages of one style share one path, however many there are.
 
 use super::geometry::Point;
 use super::moving::{Dial, Mark, MarkKind, way};
@@ -8,27 +8,28 @@ use crate::ui::model::queries::term_tint;
 use crate::ui::text::decimal::tenths;
 use std::fmt::Write as _;
 
-/// How many tints, and colours of trails: those, votes, payments, heartbeats.
+/// Number of term colours, and of trail colours: the terms', then votes, payments and heartbeats.
 const TINTS: usize = 6;
 const TRAILS: usize = TINTS + 3;
 
-/// Two trails for each colour, one half as long as the other, then the heads.
+/// The styles are ordered: a long and a short trail per colour, then the message shapes ("heads").
 const HEADS: usize = 2 * TRAILS;
 const LOOKS: usize = HEADS + 2 * TINTS + 7;
 
-/// What flies at one moment.
+/// The SVG paths and labels of all messages at one moment.
 pub struct Shapes {
-    /// One path for each look, the lowest first: all dimmed, then all in full. [`class`] tells what it looks like.
+    /// One path per style, in drawing order: all dimmed styles, then all normal ones. [`class`]
+    /// gives each path's CSS classes.
     pub paths: Vec<String>,
     /// The ring around a selected message.
     pub ring: String,
-    /// The terms in blocks.
+    /// The term labels inside blocks.
     pub terms: Digits,
     /// The indexes above blocks, and the terms of dimmed ones, which need dark text.
     pub numbers: Digits,
 }
 
-/// The text on blocks: one text, each character in its place.
+/// Labels merged into one SVG `text` element, with coordinates for each character.
 #[derive(Default)]
 pub struct Digits {
     pub text: String,
@@ -44,7 +45,7 @@ impl Default for Shapes {
 }
 
 impl Shapes {
-    /// Draws a moment in the place of the one before.
+    /// Replaces the contents with the given moment, reusing the buffers.
     pub fn draw(
         &mut self,
         picture: &Picture,
@@ -83,8 +84,8 @@ impl Shapes {
 }
 
 impl Dial {
-    /// The dashes that show how much of a timer is left, and where they begin. A gap goes round a
-    /// leader that looks for a block, a quarter of a turn for every thousand attempts.
+    /// Returns the ring's dash array and dash offset. A timer shows its remaining fraction. While
+    /// mining, a gap circles the leader, a quarter turn per thousand hashes.
     pub fn dashes(self, is_leader: bool) -> (String, String) {
         let (dashes, offset) = match self {
             Self::Timer(left) => (format!("{} 100", tenths(100.0 * left)), 0),
@@ -96,7 +97,7 @@ impl Dial {
     }
 }
 
-/// The colour of a kind's trail, by its place.
+/// Returns the index of a message kind's trail colour.
 fn colour(kind: MarkKind) -> usize {
     match kind {
         MarkKind::Block(term) | MarkKind::Stored(term) => (term % TINTS as u64) as usize,
@@ -106,7 +107,7 @@ fn colour(kind: MarkKind) -> usize {
     }
 }
 
-/// The place of a kind's head among the heads.
+/// Returns the index of a message kind's shape among the heads.
 fn head(kind: MarkKind) -> usize {
     match kind {
         MarkKind::Heartbeat => 0,
@@ -121,7 +122,7 @@ fn head(kind: MarkKind) -> usize {
     }
 }
 
-/// The class of a look, by its place.
+/// Returns the CSS classes of the style at an index.
 pub fn class(place: usize) -> String {
     look(place % LOOKS) + if place < LOOKS { " faint" } else { "" }
 }
@@ -150,12 +151,12 @@ fn look(place: usize) -> String {
     plain.to_owned()
 }
 
-/// Adds to a path. Writing to a text never fails.
+/// Appends formatted text to a `String`, which cannot fail.
 macro_rules! put {
     ($text:expr, $($what:tt)*) => { let _ = write!($text, $($what)*); };
 }
 
-/// The way that a message has come: a stroke that grows thin, twice, so that it fades.
+/// Draws a message's trail as two tapering strokes of different length, so that it fades.
 fn trail(paths: &mut [String], kind: MarkKind, from: Point, at: Point, sizes: &Sizes) {
     let come = from.distance(at);
     if come < 2.0 || kind == MarkKind::Lost {
@@ -173,7 +174,7 @@ fn trail(paths: &mut [String], kind: MarkKind, from: Point, at: Point, sizes: &S
     }
 }
 
-/// Half the width of a block with this term in it.
+/// Returns half the width of a block labelled with this term.
 fn half(term: u64, sizes: &Sizes) -> f64 {
     let digits = term.checked_ilog10().unwrap_or(0) + 2;
     sizes.message.max(f64::from(digits) * sizes.message * 0.34 + 3.0)
@@ -218,7 +219,7 @@ fn square(path: &mut String, at: Point, wide: f64, high: f64, corner: f64) {
 }
 
 fn circle(path: &mut String, at: Point, radius: f64) {
-    // In whole tenths: half a circle that is wider than two radii would be drawn as an oval.
+    // Round to tenths first: an arc wider than twice its radius would be drawn as an oval.
     let radius = (10.0 * radius).round() / 10.0;
     let (r, d) = (tenths(radius), tenths(2.0 * radius));
     put!(

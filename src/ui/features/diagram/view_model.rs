@@ -1,4 +1,4 @@
-//! The picture from a view of a cluster.
+//! Builds a [`Picture`] from a [`ClusterView`], for a simulated bank or a parsed log.
 
 use super::bank::BankLayer;
 use super::captions::{Saying, beside_servers};
@@ -15,8 +15,8 @@ use crate::ui::model::selection::{Selection, ViewState};
 use crate::view::{ClusterView, LinkFault, ServerView, Status, Tally};
 
 impl Picture {
-    /// What stands in the picture. `before` is an earlier picture, whose layout is kept if nothing
-    /// asks for another one.
+    /// Builds the picture of a simulation. The layout of the earlier picture `before` is reused if
+    /// its inputs are unchanged.
     pub fn of(
         simulation: &Simulation,
         look: &ViewState,
@@ -28,13 +28,13 @@ impl Picture {
             Some(Selection::Message(id)) => simulation.world().flight(id),
             _ => None,
         };
-        // A selected message takes the spotlight to its two ends.
+        // A selected message moves the spotlight to its sender and receiver.
         let on_ends = flight.map(|it| Emphasis { lit: vec![it.from, it.to], ..emphasis.clone() });
         let emphasis = on_ends.as_ref().unwrap_or(emphasis);
         Self::draw(&view, Some(&BankLayer::of(simulation)), look, emphasis, before)
     }
 
-    /// The same for any cluster, with or without a bank.
+    /// Builds the picture of any cluster, with or without a bank.
     pub fn draw(
         view: &ClusterView,
         bank: Option<&BankLayer>,
@@ -144,7 +144,7 @@ fn leads(view: &ClusterView, id: ServerId, is_divided: bool) -> Option<Saying> {
     Some(Saying::new(tone(is_open), forms.into_iter().chain(["leader".to_owned()])))
 }
 
-/// What is said of a group that can decide nothing and has no leader who says so.
+/// Returns the caption of a group that lacks a majority, unless a leader in it already says so.
 fn minority(view: &ClusterView, group: &[ServerId]) -> Option<Saying> {
     let shares = Tally::of(view.members()?, |id| group.contains(&id)).shares();
     let short = shares.into_iter().find(|it| (1..it.needed).contains(&it.counted))?;
@@ -181,8 +181,8 @@ fn server(
     }
 }
 
-/// The line below a server's name: what is special, or else its term. In a crowd those who follow
-/// the leader's term need not say it; nor does a server that has no room.
+/// Returns the line below a server's name: a fault, its vote, or else its term. In a crowded
+/// diagram, followers in the leader's term omit the term. A line that does not fit is omitted too.
 fn note(
     view: &ClusterView,
     server: &ServerView,
@@ -203,17 +203,17 @@ fn note(
         (_, Some(candidate)) => format!("chose {}", candidate.name),
         _ => format!("term {}", server.term.filter(|_| sizes.all || !is_plain)?),
     };
-    // Fonts differ by that sixth; a word in a shape may use it up.
+    // Text widths are overestimated by a sixth; inside a shape, that margin may be used.
     (0.85 * width(&note, sizes.term) < room(condition, sizes)).then_some(note)
 }
 
-/// How wide a server's shape is where its second line stands.
+/// Returns the width of a server's shape at its second line.
 fn room(condition: Condition, sizes: &Sizes) -> f64 {
     let (line, radius) = (second_line(sizes), sizes.radius);
     if condition != Condition::Leader {
         return 2.0 * (radius * radius - line * line).max(0.0).sqrt();
     }
-    // A hexagon that stands on its tip gets narrower from half of its height on.
+    // A pointy-top hexagon narrows below half of its radius.
     let radius = 1.1 * radius;
     let low = (2.0 * line / radius - 1.0).clamp(0.0, 1.0);
     1.73 * radius * (1.0 - low)

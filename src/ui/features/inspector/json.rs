@@ -1,9 +1,9 @@
-//! JSON as people read it: with blanks, in lines of a bearable length, names told from values.
+//! Pretty-prints JSON as HTML for the inspector's disk view, with short lines and highlighted keys.
 
-/// How long a line gets before it is broken at a comma.
+/// Line length after which a line is broken at a comma.
 const LINE: usize = 38;
 
-/// A text as HTML. What is no JSON, since somebody damaged it, comes out as it stands.
+/// Formats JSON as HTML. Damaged text that is not valid JSON is still shown, escaped.
 pub fn html(text: &str) -> String {
     let mut out = String::with_capacity(text.len() * 2);
     let (mut depth, mut column) = (0_usize, 0);
@@ -37,7 +37,7 @@ pub fn html(text: &str) -> String {
     out
 }
 
-/// How long the next item of an object or a list is.
+/// Returns the length of the next item of an object or array.
 fn item(text: &str) -> usize {
     let (mut at, mut depth) = (0, 0);
     while let Some(first) = text[at..].chars().next() {
@@ -52,7 +52,7 @@ fn item(text: &str) -> usize {
     at
 }
 
-/// How long the token at the beginning is.
+/// Returns the length of the token at the start of the text.
 fn length(text: &str, first: char) -> usize {
     match first {
         '"' => {
@@ -73,7 +73,7 @@ fn length(text: &str, first: char) -> usize {
     }
 }
 
-/// How much of a hash or a signature is shown, with its quote.
+/// Number of characters shown of a hash or signature, including the opening quote.
 const HASH: usize = 13;
 
 fn wrap(out: &mut String, tag: char, token: &str) {

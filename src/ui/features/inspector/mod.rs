@@ -1,12 +1,13 @@
-//! The inspector: what is selected, or what somebody asked the reason of.
+//! The inspector: a sidebar panel with details of the selected object, or the answer to a "Why?"
+//! question.
 //!
-//! It stands in the column and always has the same order: the cause in one sentence or two, facts,
-//! what can be done, how it came to this, what happens next. One [`Inspector`] serves for a server,
-//! a link, a message, a client, a block, a payment and an answer to 'Why?'; each fills in the parts
-//! that it has. In a lesson only the name and the facts are shown, in a small card; a message opens in
-//! the column even then.
+//! Its sections always come in the same order: an explanation in one or two sentences, facts,
+//! actions, history, and what happens next. One [`Inspector`] type serves for servers, links,
+//! messages, clients, blocks, payments and answers; each fills in the sections that apply. During a
+//! lesson, a small card shows only the name and the facts, but a message still opens in the
+//! sidebar.
 //!
-//! What is offered can be done at this moment: each [`ActionButton`] was checked against the world.
+//! Every [`ActionButton`] has been checked against the world, so it can be performed now.
 
 #[cfg(target_arch = "wasm32")]
 pub mod component;
@@ -37,17 +38,17 @@ use std::sync::Arc;
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Inspector {
     pub kind: &'static str,
-    /// Its name: `S2`.
+    /// The object's name: `S2`.
     pub name: String,
-    /// The cause, in one sentence or two.
+    /// The explanation, in one or two sentences.
     pub say: String,
     pub ask: Option<Question>,
     pub facts: Vec<Fact>,
-    /// The same facts of two blocks that differ: the blocks' names, then the rows.
+    /// A side-by-side comparison of two conflicting blocks.
     pub contrast: Option<Contrast>,
     pub edit: Option<Edit>,
     pub copies: Option<Copies>,
-    /// How it came to this, the earliest first.
+    /// The events that led here, earliest first.
     pub causes: Vec<Cause>,
     pub next: Option<String>,
     pub deeds: Vec<ActionButton>,
@@ -68,7 +69,7 @@ pub struct Moment {
     pub when: String,
 }
 
-/// A fact, perhaps with the moment since which it is so.
+/// A labelled value, optionally with the moment since which it holds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fact {
     pub what: &'static str,
@@ -85,7 +86,7 @@ pub struct Contrast {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Edit {
     pub payments: Vec<EditedPayment>,
-    /// What no longer fits, a sentence each.
+    /// The checks that the edited block fails, one sentence each.
     pub broken: Vec<String>,
     pub hiding: Option<String>,
 }
@@ -104,7 +105,7 @@ pub struct Copies {
     pub height: u64,
     pub term: u64,
     pub servers: Vec<(ServerId, bool)>,
-    /// How many there are, and how many it takes: `2 of 5, needs 3`.
+    /// The number of copies and the number needed: `2 of 5, needs 3`.
     pub count: String,
     pub is_enough: bool,
 }
@@ -117,14 +118,14 @@ pub struct Cause {
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct ActionButton {
-    /// What its button says: `Crash`.
+    /// The visible label: `Crash`.
     pub words: String,
-    /// Its name, where the words alone do not say to whom: `Crash S2`.
+    /// The accessible name, which adds the target if the label lacks it: `Crash S2`.
     pub name: String,
     pub key: Option<&'static str>,
-    /// One after the other.
+    /// The commands to send, in order.
     pub does: Vec<Command>,
-    /// True if it answers the sentence. One deed at most does.
+    /// Whether this is the primary button. At most one is.
     pub is_best: bool,
 }
 
@@ -141,10 +142,11 @@ pub struct Direction {
     pub from: Endpoint,
     pub to: Endpoint,
     pub is_cut: bool,
-    /// True if the two are in different groups: to mend the link alone would change nothing.
+    /// Whether a partition separates the two ends, so that restoring the link alone would change
+    /// nothing.
     pub is_apart: bool,
     pub settings: LinkSettings,
-    /// True if mending it answers the sentence.
+    /// Whether restoring this direction is the primary action.
     pub is_best: bool,
 }
 
@@ -152,9 +154,9 @@ pub struct Direction {
 pub struct Chain {
     pub server: ServerId,
     pub blocks: Vec<Cell>,
-    /// The newest height of the blocks before these, if there are any.
+    /// The index of the block before the first one shown, if there is one.
     pub earlier: Option<u64>,
-    /// True if no later block is left out.
+    /// Whether the newest block is among those shown.
     pub is_newest: bool,
 }
 
@@ -170,7 +172,7 @@ pub struct Cell {
 pub enum CellState {
     Committed,
     Pending,
-    /// The leader has it, this server has not.
+    /// The leader has the block, but this server does not.
     Missing,
 }
 
@@ -187,19 +189,19 @@ pub struct Item {
     pub id: RequestId,
     /// `Pay Bob 10`.
     pub what: String,
-    /// How it stands: `committed at height 8`.
+    /// The request's status: `committed in block 8`.
     pub stands: String,
-    /// The same in a word: `pending`, `done` or `refused`.
+    /// The status as a CSS class: `pending`, `done` or `refused`.
     pub state: &'static str,
 }
 
 impl Inspector {
-    /// True if it takes the column even from a lesson, because a card has no room for it.
+    /// Whether this needs the sidebar even during a lesson, because it does not fit a card.
     pub fn needs_column(&self) -> bool {
         self.kind == "Message"
     }
 
-    /// The same with only those deeds that are allowed.
+    /// Removes the actions that `allows` rejects.
     pub fn allowed(mut self, allows: impl Fn(&[Action]) -> bool) -> Self {
         let action = |command: &Command| match command {
             Command::Act(action) => Some(action.clone()),
@@ -218,7 +220,7 @@ impl Inspector {
         self
     }
 
-    /// About something of which there is nothing to tell but this.
+    /// Creates an inspector with only a title and an explanation.
     fn only(kind: &'static str, name: impl Into<String>, say: impl Into<String>) -> Self {
         Self { kind, name: name.into(), say: say.into(), ..Self::default() }
     }

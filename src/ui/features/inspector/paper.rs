@@ -1,19 +1,20 @@
-//! *In the paper*: a server or a message under the names of the Raft paper's Figures 2 and 13.
+//! View models for the inspector's *In the paper* section, which shows a server or a message under
+//! the field names of Figures 2 and 13 of the Raft paper.
 //!
-//! The paper's names are its own; all explanations are ours. What a receiver decided comes from
-//! [`why::delivery`](crate::why::delivery), and is only put into words here.
+//! The names are the paper's; the explanations are ours. The receiver's decision comes from
+//! [`why::delivery`](crate::why::delivery), and is only worded here.
 
 use crate::trace::MessageId;
 use crate::ui::widgets::entry::EntryState;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct InPaper {
-    /// Where it is described: `Figure 2, §5.3`.
+    /// The reference to the paper: `Figure 2, §5.3`.
     pub source: &'static str,
     pub tables: Vec<Fields>,
-    /// What there is to say of the tables.
+    /// A remark on the tables.
     pub note: Option<String>,
-    /// What the receiver of a message does with it.
+    /// For a message: how its receiver handles it.
     pub receiver: Option<Receiver>,
 }
 
@@ -30,9 +31,9 @@ pub struct Field {
     pub meaning: String,
     /// The newest entries of a log or a message: index, term and state.
     pub entries: Vec<(u64, u64, EntryState)>,
-    /// False if the paper's figures have no such field.
+    /// Whether the paper's figures have this field.
     pub is_in_figure: bool,
-    /// True if the deciding check reads it.
+    /// Whether the deciding check reads this field.
     pub decides: bool,
 }
 
@@ -40,7 +41,7 @@ pub struct Field {
 pub struct Receiver {
     /// `What S2 did with it`.
     pub title: String,
-    /// Why there are no checks, or that they are a forecast.
+    /// The reason why there are no checks, or a warning that they are a forecast.
     pub note: Option<String>,
     pub checks: Vec<Check>,
     pub reply: Option<Reply>,
@@ -48,7 +49,7 @@ pub struct Receiver {
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Check {
-    /// In the receiver's voice: `Do I have a block 6 from term 3?`
+    /// The check, phrased by the receiver: `Do I have a block 6 from term 3?`
     pub text: String,
     pub answer: String,
     pub detail: Option<String>,
@@ -66,7 +67,7 @@ pub enum CheckState {
 pub struct Reply {
     pub rows: Vec<Field>,
     pub note: Option<String>,
-    /// The reply itself, once it has left.
+    /// The reply message, once it has been sent.
     pub message: Option<MessageId>,
 }
 
@@ -80,7 +81,7 @@ impl Field {
         Self { name, value, meaning, entries: Vec::new(), is_in_figure: true, decides: false }
     }
 
-    /// A field that the paper's figures do not have.
+    /// Creates a field that the paper's figures do not have.
     pub(super) fn extra(
         name: &'static str,
         value: impl ToString,
@@ -91,7 +92,7 @@ impl Field {
 }
 
 impl InPaper {
-    /// All its prose, to be typeset.
+    /// Returns all its prose, for typesetting.
     pub(super) fn texts(&mut self) -> Vec<&mut String> {
         let mut texts: Vec<&mut String> = self.note.iter_mut().collect();
         let mut rows: Vec<&mut Field> =

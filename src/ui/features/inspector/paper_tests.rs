@@ -1,7 +1,8 @@
-//! *In the paper* against the engine, in random runs with faults, lies and rules switched off.
+//! Checks the inspector's *In the paper* section against the engine, in random runs with faults,
+//! lying servers and rules switched off.
 //!
-//! Just before a request arrives, a copy of its receiver is given it directly. That copy's reply and state
-//! are what the inspector must show: as a forecast, at the arrival, and long after.
+//! Just before a request arrives, it is delivered to a copy of its receiver. The inspector must
+//! show that copy's reply and decision three times: as a forecast, on arrival, and long afterwards.
 
 use super::Inspector;
 use super::paper::{CheckState, Field, InPaper};
@@ -26,7 +27,7 @@ fn raft(packet: &Packet) -> Option<&Message<Block>> {
     if let Packet::Raft(message, _) = packet { Some(message) } else { None }
 }
 
-/// What a copy of a server answers to a packet, once its disk has everything.
+/// Returns the reply that a copy of a server gives to a packet, once its disk has synced.
 fn real_reply(
     server: &Server,
     from: Endpoint,
@@ -48,7 +49,7 @@ fn real_reply(
     replies(receiver).into_iter().nth(replies(server.clone()).len())
 }
 
-/// The decision that the receiver's own state explains; `None` if it does not reply.
+/// Derives the receiver's decision from its state and reply. Returns `None` if it does not reply.
 fn real_decision(
     server: &Server,
     passage: &Envelope,
@@ -62,7 +63,8 @@ fn real_decision(
             if state.withholds_vote_from(request.last_log) {
                 return Some(Decision::Abstains);
             }
-            // Only a voter that stays with its leader refuses a pre-vote for the best of all logs.
+            // Probe with a pre-vote for a better log: only a voter that still hears its leader
+            // refuses it.
             let term = Term(state.term().0 + 1);
             let last_log = Position { term, index: state.last_index().next() };
             let probe =
@@ -127,7 +129,8 @@ fn compare(told: &Delivery, expected: &Expected, counts: &mut Counts, context: &
     }
 }
 
-/// The section highlights one check, and that says "No" exactly if the reply does.
+/// Checks that the section highlights one check, whose answer is "No" exactly if the reply is a
+/// refusal.
 fn check_words(paper: &InPaper, context: &str) {
     let Some(receiver) = &paper.receiver else { return };
     let deciding: Vec<_> =
@@ -144,7 +147,8 @@ fn check_words(paper: &InPaper, context: &str) {
     }
 }
 
-/// A result is processed exactly if its receiver was in its term, and in the role that waits for it.
+/// Checks that a reply is processed exactly if its receiver is in the same term and in the role
+/// that awaits it.
 fn check_result(before: &World, simulation: &Simulation, passage: &Envelope, context: &str) {
     let (Endpoint::Server(id), Some(message)) = (passage.to, raft(&passage.packet)) else { return };
     let waiting = match message {
@@ -166,7 +170,7 @@ fn check_result(before: &World, simulation: &Simulation, passage: &Envelope, con
     assert!([expected, Decision::Lying].contains(&handling.decision), "{context}: {handling:?}");
 }
 
-/// The message that arrives with the world's next step, if one does.
+/// Returns the message that arrives in the world's next step, if any.
 fn next_arrival(world: &World) -> Option<Envelope> {
     let mut next = world.clone();
     next.step();
@@ -182,7 +186,7 @@ fn examine(seed: u64, rules: Rules, counts: &mut Counts) {
     for turn in 0..TURNS {
         let before = replay.simulation().world().clone();
         let arrival = next_arrival(&before);
-        // Plain heartbeats are most of a run, and need no such attention.
+        // Heartbeats make up most of a run, so only some are sampled.
         let arrival = arrival.filter(|it| {
             turn % 5 == 0 || !matches!(it.packet.kind().name(), "heartbeat" | "append reply")
         });

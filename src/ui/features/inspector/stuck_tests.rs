@@ -1,5 +1,5 @@
-//! A payment that a leader without a majority has: as long as it is stuck, the inspector names the
-//! cause, and offers what ends it.
+//! Tests the inspector on a payment that is stuck at a leader without a majority: it must name the
+//! cause throughout, and offer an action that ends it.
 
 use super::Inspector;
 use crate::bank::RequestId;
@@ -39,7 +39,7 @@ fn the_cause_is_named_all_the_time_while_a_payment_is_stuck() {
     }
 }
 
-/// Cuts the leader off with so many others, and lets Alice pay there.
+/// Partitions the leader off with `followers` others, and sends Alice's payment to it.
 fn pay_in_minority(simulation: &mut Simulation, leader: ServerId, company: usize) -> RequestId {
     let others = simulation.world().nodes().map(|(id, _)| id).filter(|id| *id != leader);
     let others: Vec<String> = others.map(|id| id.to_string()).collect();
@@ -59,7 +59,7 @@ fn is_pending(world: &World, id: RequestId) -> bool {
     state(world, id).status == Status::Pending
 }
 
-/// True if it is on no way, and with no server that could commit it.
+/// Whether a request is neither in flight nor held by a server that could commit it.
 fn is_stuck(world: &World, id: RequestId) -> bool {
     let flies = world.in_flight().any(|(_, flight)| match &*flight.packet {
         Packet::Request(request) | Packet::Relay { request, .. } => request.id == id,
@@ -82,7 +82,7 @@ fn look(simulation: &Simulation, request: RequestId, leader: ServerId, at: &str)
     let look = ViewState { selection: Some(Selection::Request(request)), ..ViewState::default() };
     let watch = Watch { look, ..Watch::default() };
     let shown = Inspector::of(simulation, &watch, &|_| None).expect("it was selected");
-    // The second try may reach another server of the leader's group.
+    // A retry may reach another server of the leader's group.
     let is_first = state(world, request).attempts == 1;
     let group = world.nodes().map(|(id, _)| id);
     let mut group = group.filter(|id| *id == leader || (!is_first && can_talk(world, leader, *id)));
@@ -93,7 +93,7 @@ fn look(simulation: &Simulation, request: RequestId, leader: ServerId, at: &str)
     assert!(cut, "{at}: {shown:#?}");
     assert!(shown.next.is_some_and(|next| next.contains("asks again")), "{at}");
 
-    // The blue deed frees it.
+    // The primary action must unblock the payment.
     let best = shown.deeds.iter().find(|deed| deed.is_best).expect("something can be done");
     let mut after = simulation.clone();
     for command in &best.does {

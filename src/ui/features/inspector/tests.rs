@@ -1,5 +1,5 @@
-//! Everything is selected and asked about at random moments of random runs: what is said must be
-//! so, what is offered must be accepted, and no moment may lead nowhere.
+//! Inspects every object and asks every question at random moments of random runs. Each statement
+//! must be true, each offered action must be accepted, and each linked moment must exist.
 
 use super::view_model::share_of_voters;
 use super::{Inspector, Moment};
@@ -19,11 +19,11 @@ use crate::ui::text::time::exact;
 use crate::why::Question;
 use rand::RngExt;
 
-/// How many runs are looked at, and at how many moments of each, about.
+/// Number of runs, and approximate number of moments per run.
 const RUNS: u64 = 20;
 const MOMENTS: u64 = 12;
 
-/// The most words of a sentence.
+/// Maximum number of words per sentence.
 const WORDS: usize = 20;
 
 #[test]
@@ -65,7 +65,7 @@ fn what_is_said_is_so_and_what_is_offered_can_be_done() {
     assert_eq!(kinds, all.into());
 }
 
-/// All that can be selected or asked, and a little that is not there.
+/// Lists every possible selection and question, plus some that refer to nothing.
 fn everything(world: &World) -> Vec<Watch> {
     let servers: Vec<ServerId> = ServerId::first(world.config().servers + 1).collect();
     let last = world.nodes().filter_map(|(_, node)| node.server());
@@ -120,7 +120,7 @@ fn wrong(
         })
 }
 
-/// Why a server leads, and how it won below that, are told of the same votes.
+/// Checks that a leader's explanation and its history count the same votes.
 fn contradicts_itself(shown: &Inspector) -> Option<String> {
     let mut won = shown.causes.iter().filter_map(|it| it.text.split_once("with the votes of "));
     let (_, why) = shown.say.split_once(" leads because ")?;
@@ -132,7 +132,7 @@ fn contradicts_itself(shown: &Inspector) -> Option<String> {
     (!is_so).then(|| format!("{votes} votes"))
 }
 
-/// Sentences are short and whole.
+/// Checks that a text consists of short, complete sentences.
 fn badly_said(text: &str) -> Option<String> {
     let sentences = text.split_inclusive(". ");
     let long = sentences.into_iter().find(|it| it.split_whitespace().count() > WORDS);
@@ -155,7 +155,7 @@ fn leads_nowhere(trace: &Trace, moment: &Moment) -> Option<String> {
     (!is_so).then(|| format!("{moment:?} leads nowhere"))
 }
 
-/// Carries out what is offered, each in a world of its own.
+/// Performs each offered action on a copy of the world, and reports any that fails.
 fn refused(world: &World, shown: &Inspector, tried: &mut Vec<Vec<Action>>) -> Option<String> {
     let best = shown.deeds.iter().filter(|deed| deed.is_best).count();
     let best = best + shown.directions.iter().filter(|way| way.is_best).count();
@@ -184,7 +184,7 @@ fn refused(world: &World, shown: &Inspector, tried: &mut Vec<Vec<Action>>) -> Op
     None
 }
 
-/// What the sentence about a server claims, looked up again.
+/// Checks the explanation of a server against the world.
 fn untrue_of_server(world: &World, id: ServerId, say: &str) -> Option<String> {
     let name = id.to_string();
     let Some(node) = world.node(id) else {
@@ -225,7 +225,7 @@ fn untrue_of_server(world: &World, id: ServerId, say: &str) -> Option<String> {
     (!is_so).then(|| format!("{:?} in term {}", raft.role(), raft.term()))
 }
 
-/// `that made three of five`: a majority, and not more than there are.
+/// Checks that `that made three of five` names a majority of the actual voters.
 fn majority_is_true(world: &World, say: &str) -> bool {
     let Some((_, share)) = say.split_once("that made ") else { return true };
     let share = share.trim_end_matches('.');

@@ -1,4 +1,4 @@
-//! What is said aloud of the things that happen, in the words of the column.
+//! Screen-reader announcements of important events: elections, crashes, restarts and violations.
 
 use super::violation;
 use super::words::by;
@@ -8,7 +8,7 @@ use crate::trace::{Event, EventId, EventKind, StopReason};
 
 const SAID_MAX: usize = 3;
 
-/// What is said of everything that has happened after an event; nothing if it is not worth it.
+/// Returns an announcement of the events after `last_seen`, or `None` if none of them is important.
 pub fn since(simulation: &Simulation, heard: EventId) -> Option<String> {
     let mut news: Vec<String> = simulation.trace().after(heard).filter_map(of).collect();
     let fresh = simulation.checkers().violations().filter(|found| found.event > heard).count();

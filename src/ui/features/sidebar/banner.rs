@@ -1,5 +1,7 @@
-//! What the page itself has to say: that nothing is kept, that a run cannot be opened, that there is a
-//! newer version. What cannot wait speaks before the bank does; the rest stands at the column's foot.
+//! Notices about the page rather than the cluster: storage problems, runs that cannot be opened, a
+//! new version.
+//!
+//! An urgent notice replaces the sidebar's narration. The others appear in its footer.
 
 use super::{Foot, Suggestion, Tone, Voice, Way, WayLook};
 use crate::base::ServerId;
@@ -13,31 +15,31 @@ use crate::ui::widgets::Icon;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Banner {
-    /// The browser keeps nothing for this page.
+    /// The browser blocks storage for this page.
     Blocked,
-    /// Another tab keeps the bank, and this one shows a copy.
+    /// Another tab owns the saved bank, and this tab shows a copy.
     Elsewhere,
-    /// There is no room for a new bank.
+    /// The storage has no room for a new bank.
     NoRoom,
-    /// Somebody deleted what was kept while the bank is open.
+    /// The saved bank was deleted while it was open.
     Emptied,
-    /// What the browser had not written in time cannot be put back.
+    /// Writes that the browser had not flushed are in the journal, but cannot be restored.
     NotRestored { why: String },
-    /// What the browser had not written in time is lost.
+    /// Writes that the browser had not flushed are lost.
     Older { why: String },
-    /// Somebody removed these keys while no page was open.
+    /// These keys were removed while the page was closed.
     Removed { keys: Vec<String> },
-    /// What is kept under this key cannot be read.
+    /// The value under this key cannot be read.
     Unreadable { key: String, why: String },
-    /// A client's session could not be read. `copy` is the key under which it is kept now.
+    /// A client's session could not be read. `copy` is the key of a backup of the unreadable value.
     LostSession { client: String, key: String, why: String, copy: Option<String> },
     /// Servers stopped, because their bank has filled the browser's storage.
     Full,
-    /// A server does not start from what is on its disk.
+    /// A server refuses to start, because its disk is damaged.
     Damaged { server: ServerId, can_repair: bool },
-    /// The server has a newer version of the page than the one that is shown.
+    /// A newer version of the page is available.
     NewVersion,
-    /// The lesson that was wanted could not be fetched, or there is none of this name.
+    /// The requested lesson could not be fetched, or does not exist (`None`).
     NoLesson { lesson: Option<&'static Entry> },
     /// A link or a file could not be opened.
     NotOpened { why: String },
@@ -55,25 +57,26 @@ pub enum Banner {
     NoRoomToReplace { can_delete: bool },
     /// The storage refused a write in the middle of a replacement.
     Unfinished,
-    /// Somebody deleted the saved bank while another one was shown.
+    /// The saved bank was deleted while another one was shown.
     OldBankDeleted,
     /// The reminder that stays after the reason why the bank is not saved was dismissed.
     NotSaved,
 }
 
-/// The first thing that cannot wait.
+/// Returns the first urgent banner as a narration.
 pub fn urgent(banners: &[Banner]) -> Option<Voice> {
     let mut voices = banners.iter().enumerate();
     voices.find_map(|(place, banner)| banner.voice(Command::Dismiss(place)))
 }
 
-/// Why something that was asked for is not shown. That is said at once, even in a lesson.
+/// Returns the explanation of why a requested lesson or run was not opened. It is shown at once,
+/// even during a lesson.
 pub fn refused(banners: &[Banner]) -> Option<Voice> {
     let place = banners.iter().position(Banner::is_refusal)?;
     banners[place].voice(Command::Dismiss(place))
 }
 
-/// What can wait, as the column's foot.
+/// Returns the first non-urgent banner as the sidebar's footer.
 pub fn news(banners: &[Banner]) -> Option<Foot> {
     let repairable =
         banners.iter().filter(|it| matches!(it, Banner::Damaged { can_repair: true, .. }));
@@ -116,7 +119,7 @@ pub fn news(banners: &[Banner]) -> Option<Foot> {
 }
 
 impl Banner {
-    /// Returns whether it stays when another bank replaces the one that is shown.
+    /// Whether the banner concerns the browser, and so stays when another bank is opened.
     pub fn is_of_the_browser(&self) -> bool {
         matches!(self, Self::NoJournal | Self::NewVersion)
     }
@@ -151,7 +154,7 @@ impl Banner {
         })
     }
 
-    /// What it is about, what happened, and what that means. Nothing if it can wait.
+    /// Returns the title, the sentence and the explanation, or `None` if the banner is not urgent.
     fn words(&self) -> Option<(&'static str, &'static str, String)> {
         const KEPT: &str = "Your saved bank";
         Some(match self {

@@ -1,4 +1,5 @@
-//! What the column says while somebody works at a challenge.
+//! The sidebar's contents during a challenge: the goal, the permitted actions, and the outcome of
+//! each attempt.
 
 use super::lesson::{way_on, wish};
 use super::moves::Move;
@@ -20,10 +21,10 @@ use crate::ui::widgets::Icon;
 
 const MEANS_MAX: usize = 4;
 
-/// The most moves that are listed.
+/// Maximum number of moves listed.
 const MOVES_MAX: usize = 40;
 
-/// The goal, what may be done for it, and what came of it.
+/// Builds the narration for the challenge's current state.
 pub(super) fn voice(reader: &Reader, trial: &Trial, simulation: &Simulation) -> Voice {
     let Some(challenge) = &reader.playback().challenge else { return Voice::default() };
     let goal = &challenge.goal;
@@ -71,7 +72,7 @@ fn open(voice: Voice, goal: &Goal, trial: &Trial, world: &World) -> Voice {
     }
 }
 
-/// True if servers stand in several groups. The picture draws no links between those.
+/// Whether the servers form several groups. The diagram draws no links between groups.
 fn is_split(world: &World) -> bool {
     is_cut(world) && world.view().groups().len() > 1
 }
@@ -112,7 +113,7 @@ fn won(voice: Voice, reader: &Reader, trial: &Trial, challenge: &Challenge) -> V
     }
 }
 
-/// Moves as the column lists them.
+/// Formats moves as a list under a heading.
 pub(super) fn listed(
     heading: &'static str,
     moves: &[Move],
@@ -141,7 +142,7 @@ fn solution(voice: Voice, reader: &Reader, goal: &Goal) -> Voice {
     }
 }
 
-/// What may be done now that could help, and how.
+/// Lists the kinds of action that are permitted and useful now, with how to perform each.
 fn means(trial: &Trial, world: &World) -> Vec<Suggestion> {
     let servers = || world.nodes().map(|(id, _)| id);
     let can = |action: &dyn Fn(ServerId) -> Action| servers().any(|id| trial.allows(&action(id)));
@@ -177,7 +178,7 @@ fn means(trial: &Trial, world: &World) -> Vec<Suggestion> {
     possible.map(deed).collect()
 }
 
-/// What may not be done here that somebody might try, and what only a few times.
+/// Describes the actions that the challenge forbids or limits.
 fn switched_off(trial: &Trial) -> String {
     const NAMES: [(&str, &str); 5] = [
         ("crash", "crashing"),

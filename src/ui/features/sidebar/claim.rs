@@ -1,7 +1,7 @@
-//! What the column can claim of a world, and how it says that.
+//! The statements that the sidebar can make about the cluster, and their wording.
 //!
-//! A claim is data: names and numbers that can be held against the world. Its sentences are made
-//! from nothing else, so what is true of the claim is true of what people read.
+//! A claim is plain data: names and numbers that a test can check against the world. Its sentences
+//! are derived from that data alone, so a true claim gives a true sentence.
 
 use super::repair;
 use super::words::{block, by, count, moment, more_copies, number, share};
@@ -12,10 +12,10 @@ use crate::ui::model::queries::repair::repair_sentence;
 use crate::ui::text::words::{capital, list};
 use crate::why::Question;
 
-/// Something that is so at a moment. What each means stands in its sentence: see [`Claim::now`].
+/// A statement that is true at one moment. [`Claim::now`] gives the meaning of each variant.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Claim {
-    // While a majority is missing, or nobody leads it.
+    // While no leader has a majority.
     AllDown { servers: usize, needed: usize },
     FewUp { up: Vec<ServerId>, needed: usize, of: usize },
     NoGroup { needed: usize, of: usize },
@@ -43,17 +43,17 @@ pub enum Claim {
     MembersChange,
     Refill { server: ServerId, leader: ServerId },
     Repair { server: ServerId, stage: RepairStage },
-    // So many copies are missing until the block is final.
+    // `missing` is the number of further copies needed to commit the block.
     Copying { leader: ServerId, height: Index, cargo: Cargo, missing: Option<usize> },
     Mining { leader: ServerId, height: Index, cargo: Cargo },
     Request { payment: Payment, to: ServerId, then: Then },
     Relay { payment: Payment, from: ServerId, to: ServerId },
     Busy { leader: ServerId, rate: u64, cut_off: Vec<ServerId> },
-    // What stays so for a while.
+    // Conditions that last for a while.
     TwoLeaders { new: ServerId, old: ServerId, apart: bool },
     Behind { server: ServerId, leader: ServerId, blocks: u64 },
     CutOff { leader: ServerId, servers: Vec<ServerId> },
-    // If the leader leads all the other members, `left` is how many they are.
+    // `left` is the number of remaining members, if the leader reaches all of them.
     Without { leader: ServerId, servers: Vec<ServerId>, why: Why, left: Option<usize> },
     Lossy { leader: ServerId, percent: u32 },
     Learner { server: ServerId },
@@ -62,7 +62,7 @@ pub enum Claim {
     Calm { leader: ServerId },
 }
 
-/// Why nobody leads.
+/// The reason why there is no leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Gone {
     NotYet,
@@ -70,7 +70,7 @@ pub enum Gone {
     Otherwise,
 }
 
-/// Why a server is down.
+/// The reason why a server is down.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Why {
     Crashed,
@@ -79,7 +79,7 @@ pub enum Why {
     Stopped,
 }
 
-/// What a server will do with a payment that reaches it.
+/// The way in which a server will handle a payment that reaches it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Then {
     Writes,
@@ -97,7 +97,7 @@ pub struct Payment {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Cargo {
-    /// Nothing: it opens a term.
+    /// An empty block that opens a term.
     Nothing,
     Members,
     Payment(Payment),
@@ -106,7 +106,7 @@ pub enum Cargo {
 }
 
 impl Claim {
-    /// The claim in one or two sentences, for now.
+    /// Words the claim in the present tense, in one or two sentences.
     pub fn now(&self) -> String {
         match self {
             Self::AllDown { servers: 1, .. } => {
@@ -308,7 +308,7 @@ impl Claim {
         }
     }
 
-    /// The claim in a sentence, for a moment of the past.
+    /// Words the claim in one sentence, for a moment in the past.
     pub fn at(&self, time: Time) -> String {
         let then = match self {
             Self::Copying { leader, height, cargo, .. } => {
@@ -322,7 +322,7 @@ impl Claim {
         format!("At {}, {then}.", moment(time))
     }
 
-    /// What 'Why?' asks beside the sentence.
+    /// Returns the question that the "Why?" button beside the sentence asks.
     pub fn question(&self) -> Question {
         match self {
             Self::Candidate { server, .. }
@@ -360,14 +360,14 @@ impl Claim {
     }
 }
 
-/// The verbs of the sentences above, each with its past.
+/// The verbs of the sentences above, each followed by its past tense.
 const PAST: &str = "is was, are were, has had, have had, hasn’t hadn’t, can could, can’t couldn’t, \
     leads led, leaves left, ask asked, asks asked, wants wanted, answer answered, follow followed, \
     holds held, says said, needs needed, keeps kept, passes passed, thinks thought, sends sent, \
     carries carried, voted had voted, loses lost, decides decided, fall fell, falls fell, gets got, waits waited, \
     now then";
 
-/// The first sentence of a text in the past tense, to stand within another one.
+/// Converts the first sentence of a text to the past tense, for use inside another sentence.
 fn past(text: &str) -> String {
     let sentence = text.split_once(". ").map_or(text.trim_end_matches('.'), |(first, _)| first);
     let in_past = |word: &str| {
@@ -414,7 +414,7 @@ impl Payment {
 }
 
 impl Cargo {
-    /// What becomes final with the block.
+    /// Returns a clause that says what committing the block achieves.
     fn is_final(&self) -> String {
         match self {
             Self::Nothing => "it is final".to_owned(),
@@ -425,7 +425,7 @@ impl Cargo {
         }
     }
 
-    /// What is inside, as a sentence.
+    /// Describes the block's contents as a sentence.
     fn inside(&self) -> String {
         match self {
             Self::Nothing => "It is the first block of a new term".to_owned(),
@@ -434,7 +434,7 @@ impl Cargo {
         }
     }
 
-    /// The same at the end of a sentence.
+    /// Describes the block's contents as the end of a sentence.
     fn with(&self) -> String {
         let with = if *self == Self::Nothing { ", " } else { " with " };
         format!("{with}{}", self.contents())

@@ -1,4 +1,5 @@
-//! What the column looks at in a world: who is up, who leads, who can talk with whom.
+//! The facts about a cluster that the sidebar needs: which servers are up, which one leads, and
+//! which can reach each other.
 
 use crate::base::{Membership, ServerId, majority};
 use crate::server::Server;
@@ -31,17 +32,17 @@ impl<'a> ClusterSummary<'a> {
         self.members.voters().len()
     }
 
-    /// How many of them decide.
+    /// Returns the size of a majority of the voters.
     pub fn needed(&self) -> usize {
         majority(self.voters())
     }
 
-    /// True if the server is up and does not stand still.
+    /// Whether a server is up and not paused.
     pub fn runs(&self, id: ServerId) -> bool {
         self.view.is_running(id)
     }
 
-    /// True if messages pass between two servers, both ways.
+    /// Whether messages pass between two servers in both directions.
     pub fn talk(&self, one: ServerId, other: ServerId) -> bool {
         !self.view.is_cut(one, other)
     }
@@ -50,7 +51,7 @@ impl<'a> ClusterSummary<'a> {
         self.view.can_commit(leader.id())
     }
 
-    /// The other voters that a server reaches.
+    /// Returns the other voters that a server reaches.
     pub fn company(&self, id: ServerId) -> Vec<ServerId> {
         self.view.reach(id).map(|reach| reach.others(id)).unwrap_or_default()
     }
@@ -59,7 +60,7 @@ impl<'a> ClusterSummary<'a> {
         self.members.all().filter(|id| self.world.server(*id).is_none()).collect()
     }
 
-    /// The members that are up, but cannot talk with this one.
+    /// Returns the members that are up but cut off from a server.
     pub fn cut_off_from(&self, id: ServerId) -> Vec<ServerId> {
         let up = self.members.all().filter(|other| self.world.server(*other).is_some());
         up.filter(|other| !self.talk(id, *other)).collect()

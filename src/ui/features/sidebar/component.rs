@@ -1,4 +1,4 @@
-//! The column as elements of the page.
+//! The Yew component that renders a [`Narration`] in the sidebar.
 
 use super::{Bet, BetState, Check, Foot, Signed, Suggestion, Tone, Voice, Way, WayLook};
 use crate::scenario::prose;
@@ -155,7 +155,7 @@ fn verb(deed: &Suggestion, send: &Callback<Command>) -> Html {
     }
 }
 
-/// A sentence; terms of art that it introduces lean.
+/// Renders a sentence, with newly introduced terms in italics.
 fn words(text: &str) -> Html {
     let part = |(part, is_term): (&str, bool)| match is_term {
         true => html! { <em>{ part.to_owned() }</em> },

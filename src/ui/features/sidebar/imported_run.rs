@@ -1,7 +1,8 @@
-//! What stands in the place of the visitor's own bank.
+//! Describes a run that is shown instead of the visitor's own bank: one from a link, a file, a
+//! lesson or a search.
 //!
-//! A run from a link or a file, a scenario, a lesson: each is a guest. It lives in memory, while
-//! the visitor's own bank waits as it was, in the browser's storage and on the page.
+//! An imported run lives only in memory. The visitor's own bank stays unchanged, both in the
+//! browser's storage and on the page.
 
 use crate::sim::run::Finding;
 use std::rc::Rc;
@@ -10,11 +11,12 @@ use std::rc::Rc;
 pub struct ImportedRun {
     pub origin: Origin,
     pub name: Option<Rc<str>>,
-    /// A sentence that it brings along.
+    /// The caption that came with the run.
     pub caption: Option<Rc<str>>,
-    /// What must be said if it is not what it was where it was made.
+    /// A warning, if the replay differs from the original run.
     pub warning: Option<Rc<str>>,
-    /// The turn at which it opened, if it is announced before anything happens in it.
+    /// If the run opens with a cover: the turn at which it opened. The cover stays until the turn
+    /// changes.
     pub cover_until: Option<u64>,
 }
 
@@ -23,9 +25,9 @@ pub enum Origin {
     Link,
     File,
     Lesson,
-    /// The logs of the Log lab.
+    /// Logs set up in the Log lab.
     Lab,
-    /// A bug, before which the visitor went back.
+    /// The run as it was just before a bug.
     Bug,
     /// A search for a failure.
     Search,
@@ -44,7 +46,7 @@ impl ImportedRun {
     }
 }
 
-/// What must be said of a run, after a replay, if it is not what it was.
+/// Returns a warning if a replay differs from the run's recorded checksum.
 pub fn warning(finding: &Finding) -> Option<String> {
     let Finding::Differs { said, seen, skipped } = finding else { return None };
     let said = said.map_or_else(|| "carries no seal".to_owned(), |said| format!("had {said}"));

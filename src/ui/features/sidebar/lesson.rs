@@ -1,4 +1,4 @@
-//! What the column says while a lesson is read.
+//! The sidebar's contents during a lesson: the current step, its question, and the closing summary.
 
 use super::reader::{Phase, Reader};
 use super::{Bet, BetState, Foot, Tone, Voice, Way, WayLook, challenge, rules};
@@ -9,7 +9,8 @@ use crate::sim::Simulation;
 use crate::ui::model::command::{Command, LessonCommand};
 use crate::ui::text::typeset::typeset;
 
-/// What a reader sees. Nothing once he does something of his own.
+/// Builds the narration for the lesson's current step. Returns `None` once the visitor has left the
+/// script by acting.
 pub fn voice(reader: &Reader, simulation: &Simulation) -> Option<Voice> {
     if reader.is_away() {
         return None;
@@ -22,7 +23,7 @@ pub fn voice(reader: &Reader, simulation: &Simulation) -> Option<Voice> {
     Some(Voice { leave: Some(("Leave", Command::Return)), ..voice })
 }
 
-/// The same for a room: a few words and the question, and nothing to press.
+/// Builds the projector's version: a short caption and the question, without buttons.
 pub fn caption(reader: &Reader, simulation: &Simulation) -> Option<Voice> {
     let caption = reader.step().and_then(|step| step.caption.clone());
     let voice = voice(reader, simulation)?;
@@ -83,12 +84,13 @@ fn because_of(question: &Question, chosen: Option<usize>) -> (&'static str, Stri
     (verdict, typeset(answer.because.as_deref().unwrap_or_default()))
 }
 
-/// What the reader knows now, and where he can go from here.
+/// Builds the closing summary, with buttons for where to go next.
 fn the_end(reader: &Reader) -> Voice {
     let playback = reader.playback();
     let back = wish("Back", WayLook::Button, LessonCommand::Back);
     let ways = [back, wish("Try it yourself", WayLook::Button, LessonCommand::Free)];
-    // Whoever saw what happens without a rule may see the same with it, unless another run showed that.
+    // Offer to rerun with the missing rule on, unless another run of the lesson already showed
+    // that.
     let shown = playback.run.config.rules;
     let runs = reader.prepared().runs();
     let is_never_on = |rule: &Rule| runs.iter().all(|it| !it.run.config.rules.is_on(*rule));
@@ -105,7 +107,7 @@ fn the_end(reader: &Reader) -> Voice {
     }
 }
 
-/// The lesson after this one. Challenges come last, and begin again from the first.
+/// Returns the next lesson. After the last challenge, it wraps around to the first challenge.
 fn next(lesson: &Entry) -> Option<&'static Entry> {
     let place = LIBRARY.iter().position(|entry| entry.name == lesson.name)?;
     LIBRARY.get(place + 1).or_else(|| Chapter::Challenges.lessons().next())

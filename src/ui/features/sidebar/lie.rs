@@ -1,5 +1,5 @@
-//! A proved lie: who lied, the two texts that prove it side by side, and what can be done about it.
-//! Whoever doubts it checks the signatures step by step.
+//! The sidebar's contents when a server is proved to have lied: the two contradictory signed
+//! statements, the possible responses, and a step-by-step check of the signatures.
 
 use super::words::{block as block_name, moment, number};
 use super::{Check, Foot, Signed, Suggestion, Tone, Voice, Way, WayLook};
@@ -17,10 +17,10 @@ use crate::ui::text::words::{capital, list};
 use crate::ui::widgets::Icon;
 use std::cmp::Ordering;
 
-/// How much is shown of a hash, a key or a signature.
+/// Number of characters shown of a hash, key or signature.
 const LETTERS_SHOWN: usize = 8;
 
-/// The steps of a check: the key, the two signatures, and what they prove together.
+/// The steps of a check: the key, the two signatures, and the conclusion.
 const STEPS: usize = 4;
 
 pub fn voice(simulation: &Simulation, proved: EventId, found: &Conviction) -> Voice {
@@ -71,7 +71,7 @@ fn says(lie: &Lie) -> String {
     }
 }
 
-/// What the column says at a step of the check. Nothing where nobody signs.
+/// Builds the narration for one step of the signature check. Returns `None` if signatures are off.
 pub fn checked(world: &World, found: &Conviction, step: usize) -> Option<Voice> {
     let (says, because) = findings(world, found, step)?;
     let mut signed = cards(world, found);
@@ -180,7 +180,7 @@ fn signed(world: &World, lie: &Lie, text: &Text, signature: &Signature) -> Optio
     Some(Signed { to, says: typeset(&says), rows, signer: lie.liar, check })
 }
 
-/// The beginning of what is too long to be read.
+/// Shortens a long value to its first characters.
 fn shown(text: &str) -> String {
     text.chars().take(LETTERS_SHOWN).chain(['…']).collect()
 }

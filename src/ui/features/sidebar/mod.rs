@@ -1,9 +1,12 @@
-//! The story column: one voice at a time, always in the same four parts. Who speaks, one sentence or
-//! two short ones, up to three choices, and the way on.
+//! The sidebar, which narrates the simulation.
 //!
-//! A proved lie speaks first, then a broken promise, then a lesson, then what happens now. What the column
-//! says of a world is a [`Claim`], made of names and numbers, so that tests can hold it against the
-//! world; the [`Narrator`] sees to it that a sentence stays long enough to be read.
+//! It shows one [`Narration`] at a time, always in four parts: a title, one or two sentences, up to
+//! three suggested actions, and a footer with buttons. A proved lie takes precedence, then a
+//! violated invariant, then a lesson, then the current state of the cluster.
+//!
+//! Each statement about the cluster is a [`Claim`] made of names and numbers, so that tests can
+//! check it against the world. The [`Narrator`] picks one, and keeps it on screen long enough to be
+//! read.
 
 pub mod announce;
 pub mod banner;
@@ -47,33 +50,34 @@ use crate::why::Question;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Voice {
-    /// True if it speaks before what is selected: a proved lie, a broken promise, or a lesson.
+    /// Whether this takes precedence over the inspector, as a proved lie, a violation or a lesson
+    /// does.
     pub comes_first: bool,
     pub who: String,
     pub tone: Tone,
-    /// What stands at the end of the first line, and what it does.
+    /// The button at the end of the title line, with its command.
     pub leave: Option<(&'static str, Command)>,
     pub says: String,
     pub why: Option<Question>,
-    /// The rule that is off, and so let a promise be broken.
+    /// A rule that is switched off and allowed a violation, with the command that turns it on.
     pub rule: Option<(Rule, Command)>,
     pub signed: Vec<Signed>,
     pub ask: Option<(String, Vec<Bet>)>,
-    /// Its first words are strong.
+    /// An explanation: a bold lead-in, then the text.
     pub because: Option<(&'static str, String)>,
     pub deeds: Vec<Suggestion>,
-    /// What else there is to know, in small letters.
+    /// Extra information in small print.
     pub note: String,
-    /// A heading, and moves with their times.
+    /// A heading and a list of moves, each with its time.
     pub moves: Option<(&'static str, Vec<(String, String)>)>,
-    /// What came of attempts, the last one at the end.
+    /// The outcomes of attempts at a challenge, oldest first.
     pub tries: Vec<String>,
     pub foot: Foot,
-    /// What this speaks of, where the picture lights it.
+    /// The servers and clients to spotlight in the diagram.
     pub lit: Vec<Endpoint>,
-    /// The server that is to lead, and whether it does.
+    /// The server that a challenge wants as leader, and whether it leads.
     pub goal: Option<(ServerId, bool)>,
-    /// What the top bar says of the rules.
+    /// Number of switched-off rules that the top bar reports.
     pub rules_off: usize,
 }
 
@@ -82,34 +86,34 @@ impl Voice {
         self.tone == Tone::Done || self.foot.steps.is_some() || self.acts_in_picture()
     }
 
-    /// True if its deeds are done in the picture: there is nothing to press here.
+    /// Whether the suggestions are instructions for the diagram rather than buttons.
     pub fn acts_in_picture(&self) -> bool {
         self.deeds.first().is_some_and(|deed| deed.command.is_none())
     }
 }
 
-/// How the first line looks.
+/// The style of the title line.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Tone {
     #[default]
     Plain,
-    /// It speaks of what happens now, and often says something else.
+    /// Live commentary, which changes often.
     Live,
-    /// It is the name of a lesson or of a run.
+    /// The name of a lesson or run.
     Name,
-    /// The same, and it is done.
+    /// The name of a completed lesson.
     Done,
-    /// A promise is broken, or a lie is proved.
+    /// A violated invariant or a proved lie.
     Alarm,
 }
 
-/// A text that a server signed, as a card.
+/// A card that shows a statement signed by a server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Signed {
-    /// Who knows of it, or when it was said.
+    /// The recipients of the statement, or the term in which it was made.
     pub to: String,
     pub says: String,
-    /// What it names, and the signature.
+    /// The signed fields and the signature.
     pub rows: Vec<(&'static str, String)>,
     pub signer: ServerId,
     pub check: Check,
@@ -118,10 +122,10 @@ pub struct Signed {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Check {
     Waits,
-    /// This is the one that the column speaks of.
+    /// The signature that the current step checks.
     Now,
     Done,
-    /// The signature does not fit.
+    /// The signature is invalid.
     Failed,
 }
 
@@ -129,10 +133,10 @@ pub enum Check {
 pub struct Suggestion {
     pub icon: Icon,
     pub name: String,
-    /// What comes of it, or how it is done.
+    /// The action's effect, or how to perform it.
     pub about: String,
     pub key: Option<&'static str>,
-    /// Nothing if it is done in the picture.
+    /// `None` if the action is performed in the diagram.
     pub command: Option<Command>,
 }
 
@@ -159,13 +163,13 @@ pub struct Bet {
 pub enum BetState {
     Open,
     Right,
-    /// It turned out to be wrong, or can be chosen no more.
+    /// The answer was wrong, or can no longer be chosen.
     Past,
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Foot {
-    /// How many steps are done, and how many there are.
+    /// A lesson's progress: steps done, and steps in total.
     pub steps: Option<(usize, usize)>,
     pub says: String,
     pub ways: Vec<Way>,
@@ -192,10 +196,10 @@ impl Way {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum WayLook {
-    /// The way that most will take.
+    /// The primary button.
     Main,
     Button,
-    /// One that stands back.
+    /// A borderless, secondary button.
     Bare,
     Link,
 }

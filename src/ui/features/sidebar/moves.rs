@@ -1,8 +1,8 @@
-//! Moves: what somebody did, counted by presses. One press can be several actions, such as the two
-//! directions of a link, or all the links of a server that rejoins.
+//! Groups the actions of a challenge solution into moves, one per click. One click can produce
+//! several actions, such as cutting both directions of a link or restoring all links of a server.
 //!
-//! Moves are derived from the actions alone. So a reader, a shared link and a challenge's own
-//! solution are all counted alike.
+//! Moves are derived from the actions alone, so the visitor's attempt, a shared link and the
+//! challenge's own solution are all counted alike.
 
 use crate::bank::Operation;
 use crate::base::{Endpoint, Time};
@@ -13,11 +13,11 @@ use crate::ui::text::words::list;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Move {
     pub at: Time,
-    /// What happened, without a full stop.
+    /// A description without a full stop.
     pub says: String,
 }
 
-/// The moves among actions in a cluster of so many servers.
+/// Groups actions into moves. `servers` is the cluster's size.
 pub fn moves(actions: &[Stamped], servers: usize) -> Vec<Move> {
     let mut moves = Vec::new();
     for together in
@@ -35,7 +35,8 @@ pub fn moves(actions: &[Stamped], servers: usize) -> Vec<Move> {
     moves
 }
 
-/// Mends of one server's links that come from one press: Rejoin, or a drag into a group.
+/// Recognizes one server's links being restored by a single click: Rejoin, or a drag into a group.
+/// Returns the number of actions and their description.
 fn rejoin(actions: &[&Action], servers: usize) -> Option<(usize, String)> {
     let mend = |action: &&Action| match action.kind() {
         ActionKind::Mend { from, to } => Some((from, to)),
@@ -52,7 +53,7 @@ fn rejoin(actions: &[&Action], servers: usize) -> Option<(usize, String)> {
     {
         return Some((links.len() + 1, describe(regroup)));
     }
-    // Pressing links one by one gives both directions of each in turn.
+    // Clicking links one by one gives both directions of each in turn.
     let is_one_by_one = links.chunks(2).all(|pair| matches!(pair, [a, b] if *a == (b.1, b.0)));
     let is_symmetric = links.iter().all(|(from, to)| links.contains(&(*to, *from)));
     let is_every_link = links.len() == 2 * servers.saturating_sub(1);
@@ -60,7 +61,7 @@ fn rejoin(actions: &[&Action], servers: usize) -> Option<(usize, String)> {
     is_rejoin.then(|| (links.len(), format!("{own} rejoins")))
 }
 
-/// The same change to both directions of a link.
+/// Recognizes the same change to both directions of a link.
 fn both_ways(actions: &[&Action]) -> Option<(usize, String)> {
     use ActionKind::{Cut, Link, Mend};
     let (link, back, verb) = match [actions.first()?.kind(), actions.get(1)?.kind()] {
@@ -72,7 +73,7 @@ fn both_ways(actions: &[&Action]) -> Option<(usize, String)> {
     (link == back).then(|| (2, format!("The link {}–{} {verb}", link.0, link.1)))
 }
 
-/// One action as a sentence without its full stop.
+/// Describes one action, without a full stop.
 pub fn describe(action: &Action) -> String {
     match action.kind() {
         ActionKind::Submit { client, operation, via } => {
@@ -96,7 +97,7 @@ mod tests {
     use super::*;
     use crate::scenario::parse_action;
 
-    /// The moves of actions that are all taken while time stands still.
+    /// Describes the moves of actions that all happen at the same instant.
     fn said(servers: usize, actions: &str) -> Vec<String> {
         let action = |text| parse_action(text).unwrap();
         let stamp = |text| Stamped { at: Time::ZERO, after_steps: 0, action: action(text) };

@@ -1,4 +1,5 @@
-//! Who speaks, and what stands below the sentence.
+//! Chooses what the sidebar shows: a loading notice, a receipt, an alarm, a lesson, a banner or
+//! live commentary, and the footer below it.
 
 use super::banner::{self, Banner};
 use super::claim::Claim;
@@ -23,31 +24,31 @@ use crate::ui::text::words::capital;
 const WHAT_RAFT_IS_FOR: &str =
     "New here? Raft lets several servers act as one, even when some of them fail.";
 
-/// How many requests must wait before the column points at them.
+/// Number of pending requests from which the footer mentions them.
 const WAITING_MIN: usize = 4;
 
-/// How many deeds somebody does before he is not new any more.
+/// Number of actions after which the tour is no longer offered.
 const DEEDS_OF_THE_NEW: usize = 3;
 
-/// How long, in milliseconds, the column offers to undo something.
+/// Time for which Undo is offered, in milliseconds.
 const UNDO_MS: f64 = 12_000.0;
 
 pub struct NarrationInput<'a> {
     pub simulation: &'a Simulation,
-    /// True if that is a moment of the past.
+    /// Whether the simulation shows a moment in the past.
     pub looks_back: bool,
     pub tempo: Tempo,
     pub at_ms: f64,
     pub lesson: Option<&'a Reader>,
-    /// True where only a few words can be read, from ten metres.
+    /// Whether the page is in projector mode, where only a few words are legible.
     pub is_projector: bool,
     pub banners: &'a [Banner],
-    /// What takes a while before it can be shown, and how far it is.
+    /// A progress message, while something is loading.
     pub opening: Option<String>,
     pub guest: Option<&'a ImportedRun>,
-    /// What was done last, if it can be undone.
+    /// A description of the last operation, if it can be undone.
     pub undone: Option<&'static str>,
-    /// True within another page, where no other bank waits.
+    /// Whether the page is embedded in another one, and so has no saved bank to return to.
     pub is_frame: bool,
     pub offers_tour: bool,
 }
@@ -62,22 +63,22 @@ impl NarrationInput<'_> {
     }
 }
 
-/// Decides who speaks, and remembers what has been said.
+/// Chooses the sidebar's narration, and remembers what the visitor has seen.
 #[derive(Clone, Debug, Default)]
 pub struct Narrator {
     steady: Steady,
-    /// The broken promises and proved lies that somebody has read of.
+    /// The violations and proved lies that the visitor has dismissed.
     heard: Set<EventId>,
-    /// At which step somebody checks the signatures that prove a lie.
+    /// The current step of the signature check for a proved lie.
     pub checked: Option<usize>,
-    /// What is said of a receipt that somebody lets the page check.
+    /// The result of checking a receipt, while it is shown.
     pub receipt: Option<Voice>,
-    /// What can be undone, how many deeds there were when that was said first, and when.
+    /// The undoable operation, with the action count and the time at which it was first offered.
     undone: Option<(&'static str, usize, f64)>,
 }
 
 impl Narrator {
-    /// Somebody has read of the promise that this event broke, or of the lie that it proved.
+    /// Dismisses the alarm for the violation or proved lie at this event.
     pub fn hear(&mut self, event: EventId) {
         self.heard.insert(event);
         self.checked = None;
@@ -108,20 +109,21 @@ impl Narrator {
             if let Some(attempt) = voice.tries.last_mut().filter(|_| waits) {
                 attempt.push_str(" Press Play to go on.");
             }
-            // In a frame there is nothing to go back to.
+            // An embedded page has no bank to return to.
             let leave = voice.leave.clone().filter(|_| !scene.is_frame);
             return Voice { leave, ..voice };
         }
         banner::urgent(scene.banners).unwrap_or_else(|| self.now(scene))
     }
 
-    /// A proved lie or a broken promise of which nobody has read yet.
+    /// Returns the first proved lie or violation that has not been dismissed.
     fn alarm(&self, scene: &NarrationInput) -> Option<Voice> {
         let simulation = scene.simulation;
         let trial = simulation.checkers().trial();
         let all_honest = trial.is_none_or(|trial| trial.liars().is_empty());
         let all_well = all_honest && rules::are_safe(simulation.world().config().rules);
-        // A lesson that switches a safety rule off, or has liars, tells itself what becomes of it.
+        // A lesson that switches off a safety rule or has lying servers explains the outcome
+        // itself.
         if scene.lesson.is_some() && !all_well {
             return None;
         }
@@ -138,14 +140,14 @@ impl Narrator {
         broken.map(|found| violation::voice(simulation, found))
     }
 
-    /// What was done a moment ago and can be undone.
+    /// Returns a footer that offers to undo a recent operation.
     fn undone(&mut self, scene: &NarrationInput) -> Option<Foot> {
         let says = scene.undone?;
         let deeds = scene.simulation.world().actions().len();
         if self.undone.is_none_or(|(said, ..)| said != says) {
             self.undone = Some((says, deeds, scene.at_ms));
         }
-        // Who has done something since has moved on.
+        // Any later action withdraws the offer.
         let is_new = self.undone.is_some_and(|(_, deeds_then, since)| {
             deeds == deeds_then && scene.at_ms - since < UNDO_MS
         });
@@ -183,8 +185,8 @@ impl Narrator {
 }
 
 impl Voice {
-    /// What a shared run is announced with, until somebody lets time pass. Without a name it is the
-    /// sentence of its moment.
+    /// Builds the cover that introduces a shared run until it is played. Without a name, it shows
+    /// the sentence `says`.
     pub fn cover(who: &str, name: &str, caption: &str, says: &str) -> Self {
         let filled = |text: &str| Some(text.trim().to_owned()).filter(|text| !text.is_empty());
         let watch = Way::new("Watch", WayLook::Main, Command::Play(true));
@@ -210,7 +212,7 @@ fn on_its_way(says: &str) -> Voice {
     }
 }
 
-/// The same in a run that is not the visitor's own bank.
+/// Adapts the live commentary to an imported run.
 fn of_guest(voice: Voice, guest: &ImportedRun, scene: &NarrationInput) -> Voice {
     let (name, caption) = (guest.name.as_deref(), guest.caption.as_deref());
     let foot = match scene.lesson {
@@ -263,7 +265,7 @@ fn foot(scene: &NarrationInput, claim: &Claim) -> Foot {
     suggestion(claim).unwrap_or_default()
 }
 
-/// A lesson that answers what somebody may ask at this moment.
+/// Suggests a lesson that answers a question which the current claim may raise.
 fn suggestion(claim: &Claim) -> Option<Foot> {
     let (question, file) = match claim {
         Claim::Rivals { .. } => ("What if nobody gets enough votes?", "why_the_timers_are_random"),

@@ -1,7 +1,7 @@
-//! What happens now: everything that the column could claim, the most important first.
+//! Collects all claims that are true of the cluster now, the most important first.
 //!
-//! While a majority is missing, or nobody leads it, that comes first. Otherwise it is the leader's
-//! work, step by step; and where time passes too quickly to follow steps, how much is done.
+//! A missing majority or a missing leader comes first. Otherwise the claims follow the leader's
+//! work step by step, or give the throughput if playback is too fast to follow.
 
 use super::claim::{Claim, Gone, Why};
 use super::cluster_summary::ClusterSummary;
@@ -14,39 +14,39 @@ use crate::sim::{Down, Node, Simulation, World};
 use crate::trace::StopReason;
 use crate::view::{Obstacle, Tally};
 
-/// How quickly time passes for who watches.
+/// The playback speed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Tempo {
-    /// Virtual microseconds that pass in a real millisecond; 0 while time stands still.
+    /// Virtual microseconds per real millisecond; 0 while paused.
     pub us_per_ms: u64,
 }
 
-/// The least time, in real milliseconds, that a message must take so that steps can be followed.
+/// Real time, in milliseconds, that a message must take for single steps to be followed.
 const STEP_MS: u64 = 600;
 
-/// How long, in real milliseconds, something counts as new.
+/// Real time, in milliseconds, for which an event counts as recent.
 const NEW_MS: u64 = 3_000;
 
-/// The same in virtual time while time stands still.
+/// Virtual time for which an event counts as recent while paused.
 const NEW: Span = Span::ms(20);
 
 impl Tempo {
     pub const STILL: Self = Self { us_per_ms: 0 };
 
-    /// True if a message is on its way long enough to be seen.
+    /// Whether messages are in flight long enough to be seen.
     fn shows_steps(self, world: &World) -> bool {
         let network = world.channel().settings();
         let delay = (network.delay_min.0 + network.delay_max.0) / 2;
         self.us_per_ms * STEP_MS <= delay
     }
 
-    /// For how long something is news, in virtual time.
+    /// Returns the virtual time for which an event counts as recent.
     pub fn news(self) -> Span {
         if self == Self::STILL { NEW } else { Span::us(self.us_per_ms * NEW_MS) }
     }
 }
 
-/// Everything that is so and worth a sentence, the most important first. There is always something.
+/// Returns all true claims, the most important first. There is always at least one.
 pub fn claims(simulation: &Simulation, tempo: Tempo) -> Vec<Claim> {
     let sight = ClusterSummary::of(simulation.world());
     match sight.leader.filter(|leader| sight.decides(leader)) {
@@ -55,7 +55,7 @@ pub fn claims(simulation: &Simulation, tempo: Tempo) -> Vec<Claim> {
     }
 }
 
-/// What is so while no server leads a majority.
+/// Returns the claims for a cluster in which no leader has a majority.
 fn not_led(sight: &ClusterSummary, steps: bool) -> Vec<Claim> {
     let (needed, of) = (sight.needed(), sight.voters());
     // A majority is one number only if no change of members is in progress or unknown to a server.
@@ -103,7 +103,7 @@ fn not_led(sight: &ClusterSummary, steps: bool) -> Vec<Claim> {
     claims
 }
 
-/// A leader that cannot talk with a majority, because links are cut.
+/// Detects a leader that cut links keep from reaching a majority.
 fn stranded(sight: &ClusterSummary) -> Option<Claim> {
     let leader = sight.leader.filter(|leader| sight.runs(leader.id()))?.id();
     let company = sight.company(leader);
@@ -141,7 +141,7 @@ fn election(sight: &ClusterSummary) -> Option<Claim> {
     Some(Claim::Rivals { candidates: ids, open: open.map(Server::id), nobody_leads })
 }
 
-/// True if the votes that a candidate has, or can still get, are enough.
+/// Whether the votes that a candidate has or can still get make a quorum.
 fn may_win(sight: &ClusterSummary, candidate: &Server) -> bool {
     let (id, raft) = (candidate.id(), candidate.raft());
     let answers = |voter: ServerId| {
@@ -162,14 +162,14 @@ fn may_win(sight: &ClusterSummary, candidate: &Server) -> bool {
     .is_quorum()
 }
 
-/// True if a server still has its vote of a term.
+/// Whether a server can still vote in a term.
 fn is_free(server: &Server, term: Term) -> bool {
     let raft = server.raft();
     let may_vote = !raft.is_abstaining() || raft.vote_threshold().is_some();
     may_vote && (raft.term() < term || (raft.term() == term && raft.vote().is_none()))
 }
 
-/// True if a server that has its vote gives it to this candidate, if it is asked.
+/// Whether a server that has not voted would grant this candidate's request.
 fn would_choose(sight: &ClusterSummary, voter: &Server, candidate: &Server) -> bool {
     let (raft, config) = (voter.raft(), voter.raft().config());
     let waited = raft.election_timer().is_some_and(|timer| {
@@ -179,16 +179,17 @@ fn would_choose(sight: &ClusterSummary, voter: &Server, candidate: &Server) -> b
     !is_loyal && accepts_log(voter, candidate) && sight.talk(voter.id(), candidate.id())
 }
 
-/// True if a candidate's log is as up to date as the voter's, and as any that the voter has lost.
+/// Whether a candidate's log is as up to date as the voter's, including any entries that the voter
+/// lost.
 fn accepts_log(voter: &Server, candidate: &Server) -> bool {
     let last = candidate.raft().log().last();
     last >= voter.raft().log().last() && !voter.raft().withholds_vote_from(last)
 }
 
-/// Whose timer runs out first, while nobody leads or asks for votes.
+/// Predicts which server times out first, while there is no leader and no candidate.
 fn timers(sight: &ClusterSummary) -> Option<Claim> {
     let world = sight.world;
-    // Whoever thinks that it belongs to the bank may ask, whatever the others think.
+    // Any server that considers itself a member may start an election, whatever the others think.
     let up = || world.nodes().filter_map(|(_, node)| node.server());
     let running = || up().filter(|server| sight.runs(server.id()));
     if running().any(|server| server.raft().role() != Role::Follower) {
@@ -201,7 +202,8 @@ fn timers(sight: &ClusterSummary) -> Option<Claim> {
     let (_, first) = ends.min()?;
     let latest = running().max_by_key(|server| server.raft().term())?;
     let last = latest.raft().leader().filter(|leader| world.server(*leader).is_none());
-    // What the last leader has sent starts timers again. So does a vote.
+    // Messages from the last leader, and vote requests, reset election timeouts and void the
+    // prediction.
     use PacketKind::{Append, Heartbeat, Snapshot, TimeoutNow, VoteRequest};
     let moves = [Append, Heartbeat, Snapshot, VoteRequest, TimeoutNow];
     if world.in_flight().any(|(_, flight)| moves.contains(&flight.packet.kind())) {
@@ -215,7 +217,7 @@ fn timers(sight: &ClusterSummary) -> Option<Claim> {
     Some(Claim::Timers { first, gone })
 }
 
-/// What is so while a server leads a majority.
+/// Returns the claims for a cluster whose leader has a majority.
 fn led(
     simulation: &Simulation,
     sight: &ClusterSummary,
@@ -270,7 +272,7 @@ fn old_leader(sight: &ClusterSummary, leader: &Server) -> Option<Claim> {
     Some(Claim::TwoLeaders { new, old, apart: !sight.talk(new, old) })
 }
 
-/// How many final blocks a server must lack at least to have missed them.
+/// Number of committed blocks that a server must lack to count as behind.
 const MISSED: u64 = 2;
 
 fn behind(sight: &ClusterSummary, leader: &Server) -> Option<Claim> {
@@ -283,7 +285,7 @@ fn behind(sight: &ClusterSummary, leader: &Server) -> Option<Claim> {
     (blocks >= MISSED).then(|| Claim::Behind { server: most.id(), leader: id, blocks })
 }
 
-/// What stays so for a while.
+/// Returns the claims about lasting conditions, ending with a general one.
 fn lasting(sight: &ClusterSummary, leader: &Server) -> Vec<Claim> {
     let (id, world) = (leader.id(), sight.world);
     let mut claims = Vec::new();
@@ -310,7 +312,7 @@ fn lasting(sight: &ClusterSummary, leader: &Server) -> Vec<Claim> {
     claims
 }
 
-/// Which servers are down, for one and the same reason.
+/// Reports the servers that are down for the same reason as the first of them.
 fn without(sight: &ClusterSummary, leader: &Server) -> Option<Claim> {
     let down = sight.down();
     let why = |id: &ServerId| sight.world.node(*id).and_then(Node::down).map(why);

@@ -1,10 +1,11 @@
-//! Somebody who reads a lesson: at which step he is, what he answered, how he does with a challenge.
+//! The state machine of an open lesson: the current step, the visitor's answers, and progress in a
+//! challenge.
 //!
-//! Time stands still while a sentence is read. Going on lets it pass up to where the step's question
-//! is answered. What only prepares the next step then happens at once.
+//! The simulation is paused while a step is read. Continuing plays it up to the point where the
+//! step's question is answered. Any setup for the next step is then fast-forwarded.
 //!
-//! A reader decides where the lesson goes next, and not how the page gets there: each wish gives a
-//! [`Course`], which the runtime takes. It touches no world; it is shown one.
+//! The player never changes the world. Each command returns a [`PlaybackRequest`], which the
+//! runtime carries out.
 
 use super::moves::{Move, moves};
 use super::trial::Trial;
@@ -18,18 +19,18 @@ use crate::ui::features::timeline::{SPEED_DEFAULT, SPEEDS};
 use crate::ui::model::workspace::Tab;
 use std::rc::Rc;
 
-/// The longest that a step lasts for who watches it, in milliseconds, if he chose no speed.
+/// Longest real time that a step plays for, in milliseconds, unless the visitor chose a speed.
 const STEP_MS: u64 = 4_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Course {
-    /// Time stands still: the reader reads, or it is over.
+    /// Stay paused: the visitor is reading, or the lesson is over.
     Stay,
-    /// Let time pass, up to where the reader stops.
+    /// Play up to [`LessonPlayer::stop`].
     Play,
-    /// Go to where the reader stops, at once.
+    /// Jump straight to [`LessonPlayer::stop`].
     Rush,
-    /// Begin the reader's run anew, and go to this moment.
+    /// Restart the lesson's run and jump to this moment.
     From(Moment),
 }
 
@@ -37,20 +38,20 @@ pub enum Course {
 pub enum Phase {
     Reading,
     Watching,
-    /// Its question is answered, and the answer is explained.
+    /// The step's question is answered, and the explanation is shown.
     Explained,
-    /// What only prepares the next step happens.
+    /// The setup for the next step is being fast-forwarded.
     Preparing,
 }
 
-/// Where a lesson's text comes from.
+/// The origin of a lesson's text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Source {
-    /// The course itself.
+    /// The built-in course.
     Course(&'static Entry),
-    /// A link, a file or the editor; with its fingerprint.
+    /// A link, a file or the editor, with the text's fingerprint.
     Text(String),
-    /// The same, and it is named like a challenge of the course that it is not.
+    /// Like `Text`, but it has the name of a built-in challenge from which it differs.
     Altered(Difference, String),
 }
 
@@ -70,20 +71,20 @@ impl Source {
 #[derive(Clone, Debug)]
 pub struct Reader {
     source: Source,
-    /// Somebody else's solution, while that is shown.
+    /// A shared solution and its grade, while it is under review.
     review: Option<Rc<(Submission, Grade)>>,
     prepared: Rc<PreparedLesson>,
-    /// The step, counted across all runs; after the last one, the end or the challenge.
+    /// The step index across all runs. One past the last step is the summary or the challenge.
     place: usize,
     phase: Phase,
     chosen: Vec<Option<usize>>,
     trial: Trial,
-    /// True if the reader did something himself, so that the run is another now.
+    /// Whether the visitor has acted, so that the run has left the lesson's script.
     is_away: bool,
 }
 
 impl Reader {
-    /// Somebody who begins at this place, where he had left the lesson.
+    /// Opens a lesson at a step.
     pub fn new(prepared: Rc<PreparedLesson>, source: Source, place: usize) -> Self {
         Self {
             source,
@@ -97,7 +98,7 @@ impl Reader {
         }
     }
 
-    /// Somebody who looks at a graded solution, at its end.
+    /// Switches to reviewing a graded solution, at its end.
     pub fn reviewing(mut self, submission: Submission, grade: Grade) -> Self {
         (self.place, self.phase) = (self.prepared.step_count(), Phase::Explained);
         self.trial.shows_solution = true;
@@ -108,39 +109,39 @@ impl Reader {
         &self.source
     }
 
-    /// The grade of the solution that is reviewed.
+    /// Returns the grade of the solution under review.
     pub fn grade(&self) -> Option<&Grade> {
         self.review.as_deref().map(|(_, grade)| grade)
     }
 
-    /// The solution that is reviewed, or the reader's own once the challenge is won.
+    /// Returns the solution under review, or the visitor's own once the challenge is won.
     pub fn submission(&self) -> Option<Submission> {
         let own = || self.trial.is_won().then(|| Submission::new(self.trial.actions.clone()));
         self.review.as_deref().map(|(submission, _)| submission.clone()).or_else(own)
     }
 
-    /// The moves among some actions in this run.
+    /// Groups actions of this run into moves.
     pub(super) fn moves(&self, actions: &[Stamped]) -> Vec<Move> {
         moves(actions, self.playback().run.config.servers.into())
     }
 
-    /// The moves of the solution that is reviewed, or else of the challenge's own.
+    /// Returns the moves of the solution under review, or else of the challenge's own solution.
     pub(super) fn solution_moves(&self) -> Vec<Move> {
         let Playback { run, challenge, .. } = self.playback();
         self.moves(challenge.as_ref().map_or(&[], |it| &run.actions[it.from.actions..]))
     }
 
-    /// Tells a challenge whether another branch is shown than its own.
+    /// Records whether a branch other than the graded one is shown.
     pub fn see_branch(&mut self, is_other: bool) {
         self.trial.is_on_other_branch = is_other;
     }
 
-    /// The whole lesson.
+    /// Returns the whole lesson.
     pub fn prepared(&self) -> &Rc<PreparedLesson> {
         &self.prepared
     }
 
-    /// The run that is shown.
+    /// Returns the run that is shown.
     pub fn playback(&self) -> &Playback {
         self.grade().map_or(&self.prepared.runs()[self.run_index()], |grade| &grade.playback)
     }
@@ -153,7 +154,7 @@ impl Reader {
         self.prepared.steps().nth(self.place)
     }
 
-    /// The view of the workspace that this step opens.
+    /// Returns the workspace view that this step opens.
     pub fn view(&self) -> Option<Tab> {
         match self.lesson_step().filter(|_| !self.is_away)?.view? {
             View::Ledger => Some(Tab::Ledger),
@@ -162,14 +163,14 @@ impl Reader {
         }
     }
 
-    /// The lesson of the course that this is, if it is one.
+    /// Returns the matching entry of the built-in course, if there is one.
     pub fn lesson(&self) -> Option<&'static Entry> {
         let (title, claim) = (self.prepared.title(), self.prepared.claim());
         let found = LIBRARY.iter().find(|entry| entry.title == title && entry.summary == claim);
         found.filter(|_| !matches!(self.source, Source::Altered(..)))
     }
 
-    /// The step's place, from 0 on. The end and the challenge are behind the last one.
+    /// Returns the step index, from 0. The summary and the challenge come after the last step.
     pub fn place(&self) -> usize {
         self.place
     }
@@ -178,7 +179,7 @@ impl Reader {
         self.phase
     }
 
-    /// The step that is read; none at the end, and in a challenge.
+    /// Returns the current step, or `None` at the summary and in a challenge.
     pub fn step(&self) -> Option<&Step> {
         self.lesson_step().map(|it| it.step)
     }
@@ -187,12 +188,12 @@ impl Reader {
         self.chosen.get(self.place).copied().flatten()
     }
 
-    /// True if the reader left the lesson by doing something himself.
+    /// Whether the visitor has left the lesson's script by acting.
     pub fn is_away(&self) -> bool {
         self.is_away
     }
 
-    /// His attempts at the challenge, if that is what is read.
+    /// Returns the visitor's attempts, if the challenge has been reached.
     pub fn trial(&self) -> Option<&Trial> {
         self.is_challenged().then_some(&self.trial)
     }
@@ -201,7 +202,7 @@ impl Reader {
         self.step().is_none() && self.playback().challenge.is_some()
     }
 
-    /// True once there is nothing more to read, or to achieve.
+    /// Whether the lesson is finished, or its challenge won.
     pub fn is_done(&self) -> bool {
         match self.trial() {
             Some(trial) => trial.is_won(),
@@ -217,7 +218,7 @@ impl Reader {
         }
     }
 
-    /// The moment at which to stop; none while the reader himself acts.
+    /// Returns the moment at which playback must pause, or `None` while the visitor is in control.
     pub fn stop(&self) -> Option<Moment> {
         match self.step() {
             _ if self.is_away => None,
@@ -228,7 +229,7 @@ impl Reader {
         }
     }
 
-    /// What the lesson does from a moment on, as far as the reader does not act himself.
+    /// Returns the lesson's scripted actions from a moment on, up to where the visitor takes over.
     pub fn script(&self, from: Moment) -> &[Stamped] {
         let actions = &self.playback().run.actions;
         let end = match &self.playback().challenge {
@@ -238,7 +239,8 @@ impl Reader {
         &actions[from.actions.min(end)..end]
     }
 
-    /// The speed's place among those on offer with which this step is not too long.
+    /// Returns the index of the slowest speed, from the default up, at which this step is not too
+    /// long.
     pub fn pace(&self) -> usize {
         let end = match self.step() {
             Some(step) => Some(step.stop),
@@ -250,7 +252,7 @@ impl Reader {
         place.max(SPEED_DEFAULT)
     }
 
-    /// Goes on: lets time pass, or what is left of it at once, or goes to the next step.
+    /// Continues: plays the step, skips the rest of it, or moves to the next step.
     pub fn go_on(&mut self) -> Course {
         match self.phase {
             _ if self.is_away || (self.step().is_none() && !self.trial.shows_solution) => {
@@ -289,7 +291,7 @@ impl Reader {
         Course::Stay
     }
 
-    /// Goes back to the beginning of this step, or of the one before where this has just begun.
+    /// Goes back to the start of this step, or to the previous step if this one has not started.
     pub fn back(&mut self, simulation: &Simulation) -> Course {
         if let Some(review) = self.review.take() {
             let course = self.solve(simulation);
@@ -322,7 +324,7 @@ impl Reader {
         Course::Stay
     }
 
-    /// Answers the step's question, and lets time pass to see. An answer is not changed later.
+    /// Records the answer to the step's question and plays the step. An answer cannot be changed.
     pub fn answer(&mut self, answer: usize) -> Course {
         match self.chosen.get_mut(self.place) {
             Some(chosen) if self.phase == Phase::Reading => *chosen = Some(answer),
@@ -331,20 +333,21 @@ impl Reader {
         self.go_on()
     }
 
-    /// Begins an attempt, once the world is where the challenge is set.
+    /// Begins an attempt. The simulation must be at the challenge's starting point.
     pub fn begin_attempt(&mut self, simulation: &Simulation) {
         if let (true, Some(challenge)) = (self.is_challenged(), self.prepared.challenge()) {
             self.trial.begin(challenge, simulation);
         }
     }
 
-    /// Is shown the world after something has happened in it; true if that decides the challenge.
+    /// Grades the attempt after the simulation has advanced. Returns true if that decides the
+    /// challenge.
     pub fn look(&mut self, simulation: &Simulation) -> bool {
         !self.trial.shows_solution && self.trial.look(simulation)
     }
 
-    /// The reader does something himself. That is what a challenge asks for; a lesson ends there,
-    /// until he goes back to it.
+    /// Records that the visitor acted. A challenge expects that; a lesson is suspended until the
+    /// visitor returns to it.
     pub fn act(&mut self) {
         self.is_away = !self.is_challenged() || self.trial.shows_solution;
     }

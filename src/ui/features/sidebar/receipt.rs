@@ -1,4 +1,5 @@
-//! A receipt that somebody lets the page check: what it proves, and whether this bank agrees.
+//! Checks a payment receipt that the visitor opens: what it proves, and whether this bank's chains
+//! agree.
 
 use super::{Foot, Tone, Voice, lie};
 use crate::audit::{Conviction, Excerpt, NoProof, ParseError, Proof, Report};
@@ -12,7 +13,7 @@ use crate::ui::model::command::Command;
 use crate::ui::text::typeset::typeset;
 use crate::ui::text::words::{list, sentence};
 
-/// How a receipt compares with the bank that is shown.
+/// The result of comparing a receipt with the bank that is shown.
 enum Comparison {
     /// A server has committed its block.
     Agrees,
@@ -27,7 +28,7 @@ enum Comparison {
     Pruned,
 }
 
-/// What the column says of a file that wants to be a receipt, or a server's chain or disk.
+/// Builds the narration for a file that claims to be a receipt, or a server's chain or disk.
 pub fn voice(world: &World, text: &str) -> Voice {
     let checked = parse(text).and_then(|receipt| check(world, &receipt));
     let (says, comparison) = checked.unwrap_or_else(|why| {
@@ -69,7 +70,7 @@ fn parse(text: &str) -> Result<Excerpt, NoProof> {
     })
 }
 
-/// Audits it together with this bank's chains. Returns what it proves, and how it compares.
+/// Audits a receipt together with this bank's chains. Returns what it proves, and how it compares.
 fn check(world: &World, receipt: &Excerpt) -> Result<(String, Comparison), NoProof> {
     let chains = world.nodes().filter_map(|(id, node)| {
         let chain = match node.server() {

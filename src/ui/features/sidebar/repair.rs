@@ -1,4 +1,4 @@
-//! What the column says and offers while disks are damaged.
+//! The sidebar's claims and suggestions while disks are damaged or being repaired.
 
 use super::Suggestion;
 use super::claim::Claim;
@@ -12,7 +12,7 @@ use crate::ui::text::words::list;
 use crate::ui::widgets::Icon;
 use crate::view::Status;
 
-/// Why damage keeps the servers from electing a leader, if it does.
+/// Detects that disk damage prevents an election.
 pub fn no_election(sight: &ClusterSummary) -> Option<Claim> {
     let sound = sight.view.sound_voters().filter(|_| sight.leader.is_none())?;
     if !sound.is_quorum() {
@@ -22,7 +22,7 @@ pub fn no_election(sight: &ClusterSummary) -> Option<Claim> {
     (!servers.is_empty()).then_some(Claim::Abstain { servers })
 }
 
-/// The first repair that a leader is carrying out.
+/// Reports the first repair that the leader is carrying out.
 pub fn progress(sight: &ClusterSummary, leader: ServerId) -> Option<Claim> {
     sight.world.nodes().find_map(|(server, node)| {
         let is_reached = sight.runs(server) && sight.talk(leader, server);
@@ -46,7 +46,7 @@ pub fn abstain(servers: &[ServerId]) -> String {
     format!("{} {have} lost blocks, and no candidate can get enough votes.", list(servers))
 }
 
-/// A repair to ask for; or a new start, once nothing else can open the bank.
+/// Suggests a repair, or a new bank if nothing else can recover this one.
 pub fn deed(sight: &ClusterSummary, claim: &Claim) -> Option<Suggestion> {
     let world = sight.world;
     let ids = world.nodes().map(|(id, _)| id);

@@ -1,4 +1,4 @@
-//! Somebody's solution of a challenge, from a link, after it was graded again.
+//! The sidebar's verdict on a shared challenge solution, after it was replayed and graded again.
 
 use super::challenge::listed;
 use super::lesson::wish;
@@ -8,7 +8,8 @@ use crate::scenario::{Goal, Grade};
 use crate::ui::model::command::LessonCommand;
 use crate::ui::text::typeset::typeset;
 
-/// The verdict. Its headline is fixed text, so that no title or sentence from the link can imitate it.
+/// Builds the verdict. Its headline is fixed text, so that no title or sentence from the link can
+/// imitate it.
 pub(super) fn voice(reader: &Reader, grade: &Grade, goal: &Goal) -> Voice {
     let task = format!("The task: {}", goal.sentence);
     let (tone, says, because) = match (reader.source(), &grade.result) {

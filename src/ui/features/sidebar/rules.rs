@@ -1,21 +1,24 @@
-//! Which rules a lesson lacks. Pre-vote and check-quorum are extensions: with both off, and nothing
-//! else, a lesson shows Raft as the paper has it.
+//! Decides which switched-off rules are worth reporting.
+//!
+//! Pre-vote and check-quorum are extensions of Raft. A lesson with only these two off shows Raft as
+//! the paper describes it, so they are not reported as missing.
 
 use crate::base::{Rule, Rules};
 
 const EXTENSIONS: [Rule; 2] = [Rule::PreVote, Rule::CheckQuorum];
 
-/// How many rules the top bar reports as off.
+/// Returns how many rules the top bar reports as off.
 pub(super) fn count_off(rules: Rules, is_lesson: bool) -> usize {
     if is_lesson { missing(rules).count() } else { rules.off().count() }
 }
 
-/// The rules that are off to show what they are for. An extension counts only if it is off alone.
+/// Returns the rules that a lesson switches off to show their purpose. An extension counts only if
+/// the other one is on.
 pub(super) fn missing(rules: Rules) -> impl Iterator<Item = Rule> {
     rules.off().filter(move |rule| !(lacks_extensions(rules) && EXTENSIONS.contains(rule)))
 }
 
-/// True if no rule is off that a safety property depends on.
+/// Whether every rule that a safety property depends on is on.
 pub(super) fn are_safe(rules: Rules) -> bool {
     rules.off().all(|rule| EXTENSIONS.contains(&rule))
 }

@@ -1,9 +1,9 @@
-//! The step at which a link opens a lesson.
+//! Parses the step number at which a link opens a lesson.
 
 use super::words::count;
 use crate::base::quote;
 
-/// Why a lesson does not open at the step that its link names.
+/// The error for a link that names a step which the lesson does not have.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("the link asks for step “{}”, but this lesson has {}. It opens at the beginning", quote(.asked), count(*.steps, "step"))]
 pub struct NoSuchStep {
@@ -11,7 +11,7 @@ pub struct NoSuchStep {
     steps: usize,
 }
 
-/// The index of a step that a link counts from 1.
+/// Converts a link's step number, which counts from 1, to an index.
 pub fn step_index(asked: &str, steps: usize) -> Result<usize, NoSuchStep> {
     let number = asked.parse::<usize>().ok().filter(|number| (1..=steps).contains(number));
     number.map(|number| number - 1).ok_or_else(|| NoSuchStep { asked: asked.to_owned(), steps })

@@ -1,36 +1,36 @@
-//! A sentence stays long enough to be read, unless it is not true any more.
+//! Debounces the sidebar's sentence: it stays long enough to be read, unless it stops being true.
 
 use super::claim::Claim;
 use crate::base::Time;
 use crate::sim::World;
 
-/// How long, in milliseconds, a sentence stays while it is true.
+/// Minimum time that a true sentence stays, in milliseconds.
 const READING_MS: f64 = 1_800.0;
 
-/// What is true for a shorter time than this, in milliseconds, does not replace a sentence that has
-/// just ceased to be: nobody could read it.
+/// Time, in milliseconds, for which a new claim must hold before it replaces a sentence that just
+/// became false. Anything shorter could not be read.
 const GLIMPSE_MS: f64 = 190.0;
 
-/// A sentence that is not true any more is gone after so many milliseconds in any case; one that has
-/// just come stays for as long.
+/// Maximum time that a false sentence lingers, and minimum time that a new one stays, in
+/// milliseconds.
 const STALE_MS: f64 = 500.0;
 
 #[derive(Clone, Debug, Default)]
 pub struct Steady {
     shown: Option<Claim>,
     since: f64,
-    /// When it was last seen to be true.
+    /// The last time at which the shown claim was true.
     true_at: f64,
-    /// What would replace it, and since when.
+    /// The claim waiting to replace it, and since when.
     next: Option<(Claim, f64)>,
-    /// The moment of the run that was looked at, and how many actions had been taken.
+    /// The virtual time and the action count at the previous call.
     seen: (Time, usize),
-    /// True if time passed then.
+    /// Whether the simulation was playing at the previous call.
     passed: bool,
 }
 
 impl Steady {
-    /// What to say now, of what is true, the most important first. `passes` tells whether time does.
+    /// Chooses the claim to show from the true `claims`, which are ordered by importance.
     pub fn choose(&mut self, claims: Vec<Claim>, world: &World, at_ms: f64, passes: bool) -> Claim {
         let seen = (world.now(), world.actions().len());
         let before = std::mem::replace(&mut self.seen, seen);
@@ -38,7 +38,7 @@ impl Steady {
         let first = claims.first().expect("something is always so").clone();
         let Some(shown) = self.shown.clone() else { return self.show(first, at_ms) };
         let is_true = claims.iter().any(|claim| claim.is_like(&shown));
-        // A moment that somebody went to has its own sentence, and so has what he did.
+        // After a seek or an action, the sentence changes at once.
         let is_still = !passes && !passed;
         let is_elsewhere = seen.1 != before.1 || seen.0 < before.0 || (is_still && seen != before);
         if is_true && !is_elsewhere {
@@ -66,7 +66,7 @@ impl Steady {
 }
 
 impl Claim {
-    /// True if two claims say the same, but for a rate that goes up and down a little.
+    /// Whether two claims are equal, ignoring small changes in throughput.
     fn is_like(&self, other: &Self) -> bool {
         match (self, other) {
             (

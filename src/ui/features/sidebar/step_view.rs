@@ -1,11 +1,11 @@
-//! Opens the view of the workspace that a step asks for, and closes it afterwards.
+//! Opens the workspace view that a lesson step asks for, and restores the workspace afterwards.
 
 use crate::ui::model::workspace::{Open, Tab};
 
-/// What a lesson has done to the workspace.
+/// The changes that a lesson has made to the workspace.
 #[derive(Clone, Debug, Default)]
 pub struct StepView {
-    /// The step that was last followed, and its view.
+    /// The last step applied, and its view.
     step: Option<(usize, Tab)>,
     borrowed: Option<Borrowed>,
 }
@@ -19,8 +19,8 @@ struct Borrowed {
 }
 
 impl StepView {
-    /// Makes the workspace fit `step`; true if that may have changed it. Once the reader closes the
-    /// workspace or chooses other views, it is theirs and stays as they left it.
+    /// Adjusts the workspace to `step`, and returns true if it may have changed. If the visitor
+    /// closes the workspace or chooses other views, it stays as they left it.
     pub fn follow(
         &mut self,
         step: Option<(usize, Tab)>,
@@ -65,7 +65,7 @@ mod tests {
             Self(StepView::default(), is_open, Open::named("charts"))
         }
 
-        /// The views in sight at a step.
+        /// Applies a step and returns the visible views.
         fn at(&mut self, step: Option<(usize, Tab)>) -> Vec<Tab> {
             self.0.follow(step, &mut self.1, &mut self.2);
             if self.1 { self.2.shown() } else { Vec::new() }

@@ -1,4 +1,4 @@
-//! What is most worth trying at this moment. Each deed is possible and changes something.
+//! Chooses the actions that the sidebar suggests. Each one is possible now and changes something.
 
 use super::Suggestion;
 use super::claim::{Claim, Why};
@@ -16,7 +16,7 @@ use std::cmp::Reverse;
 
 pub const DEEDS_MAX: usize = 3;
 
-/// The deeds that suit a moment and what is said of it, the best first.
+/// Returns the suggestions that suit the current claim, the best first.
 pub fn of(world: &World, claim: &Claim, looks_back: bool) -> Vec<Suggestion> {
     let sight = ClusterSummary::of(world);
     let sight = &sight;
@@ -116,7 +116,7 @@ fn heal(sight: &ClusterSummary) -> Option<Suggestion> {
     Some(deed(Icon::Heal, "Heal the network", about, Action::Heal).on_key("H"))
 }
 
-/// The servers that can come back.
+/// Suggests restarting each server that is down and can start.
 fn restart(sight: &ClusterSummary) -> Vec<Suggestion> {
     let is_readable = |id: &ServerId| {
         let down = sight.world.node(*id).and_then(|node| node.down());
@@ -130,7 +130,7 @@ fn restart(sight: &ClusterSummary) -> Vec<Suggestion> {
         };
         let name = format!("Restart {server}");
         let restart = deed(Icon::Restart, name, about, Action::Restart { server });
-        // The key restarts a server only while there is no leader to crash.
+        // The shortcut restarts a server only while there is no leader to crash.
         if sight.leader.is_none() && place == 0 { restart.on_key("C") } else { restart }
     });
     deeds.collect()
@@ -143,7 +143,7 @@ fn resume(sight: &ClusterSummary) -> Option<Suggestion> {
     Some(deed(Icon::Run, name, about, Action::Resume { server }))
 }
 
-/// Stops what happens by itself.
+/// Suggests switching off the generated load or the random faults.
 fn quiet(world: &World) -> Option<Suggestion> {
     let (load, chaos) = (world.load(), world.chaos());
     if load.is_on() {
@@ -157,7 +157,8 @@ fn quiet(world: &World) -> Option<Suggestion> {
     (chaos != Chaos::Off).then(|| deed(Icon::Load, "Stop the random faults", about, off))
 }
 
-/// While nobody asks for votes: another server than the first begins.
+/// While there is no candidate, suggests starting an election on a server that would not time out
+/// first.
 fn nudge(sight: &ClusterSummary, claim: &Claim) -> Option<Suggestion> {
     let Claim::Timers { first, .. } = claim else { return None };
     let may = |server: ServerId| server != *first && sight.runs(server);
@@ -168,7 +169,8 @@ fn nudge(sight: &ClusterSummary, claim: &Claim) -> Option<Suggestion> {
     Some(deed(Icon::Lead, name, about, Action::Nudge { server }))
 }
 
-/// While two servers want the same vote: the one whose request would come first is held back.
+/// While two candidates compete for one vote, suggests delaying the request that would arrive
+/// first.
 fn hold_back(sight: &ClusterSummary, claim: &Claim) -> Option<Suggestion> {
     let Claim::Rivals { candidates, open: Some(voter), .. } = claim else { return None };
     let requests = sight.world.in_flight().filter_map(|(message, flight)| {
@@ -195,5 +197,5 @@ fn hold_back(sight: &ClusterSummary, claim: &Claim) -> Option<Suggestion> {
     })
 }
 
-/// By how much a message that is held back comes after the other one.
+/// Time by which a delayed message arrives after its rival.
 const MARGIN: Span = Span::ms(5);

@@ -1,24 +1,24 @@
-//! Somebody's attempts at a challenge.
+//! Tracks and grades the visitor's attempts at a challenge.
 
 use crate::scenario::{Attempt, Challenge, Outcome, Past};
 use crate::sim::{Action, Simulation, Stamped, World};
 
 const OTHER_BRANCH: &str = "Acting in the past began another branch, and that is not graded.";
 
-/// The attempt that is under way, and what came of those before.
+/// The current attempt, and the outcomes of earlier ones.
 #[derive(Clone, Debug, Default)]
 pub struct Trial {
     attempt: Option<Attempt>,
     past: Past,
-    /// How many actions there were before the attempt.
+    /// Number of actions in the run before the attempt began.
     actions_before: usize,
-    /// What was done in it, until it was decided.
+    /// The attempt's actions, up to the point where it was decided.
     pub actions: Vec<Stamped>,
-    /// True while another branch is shown than the one that is graded.
+    /// Whether a branch other than the graded one is shown.
     pub is_on_other_branch: bool,
     pub failures: Vec<String>,
     pub has_hint: bool,
-    /// True while somebody watches how it is done.
+    /// Whether the solution is being shown.
     pub shows_solution: bool,
 }
 
@@ -30,13 +30,13 @@ impl Trial {
         self.look(simulation);
     }
 
-    /// Ends the attempt. If something was done in it, it leaves a sentence.
+    /// Ends the attempt, and records its outcome if it has one.
     pub(super) fn end(&mut self, simulation: &Simulation) {
         self.failures.extend(self.standing(simulation.world()));
         (self.attempt, self.actions, self.shows_solution) = (None, Vec::new(), false);
     }
 
-    /// Is shown the world after something has happened in it; true if that decides the attempt.
+    /// Grades the attempt after the simulation has advanced. Returns true if that decides it.
     pub(super) fn look(&mut self, simulation: &Simulation) -> bool {
         let Some(attempt) = self.attempt.as_mut().filter(|it| *it.outcome() == Outcome::Open)
         else {
@@ -50,7 +50,7 @@ impl Trial {
         *attempt.outcome() != Outcome::Open
     }
 
-    /// How the attempt stands, once something was done in it.
+    /// Describes why the attempt has failed or not yet succeeded, once the visitor has acted.
     pub(super) fn standing(&self, world: &World) -> Option<String> {
         let attempt = self.attempt.as_ref().filter(|_| !self.shows_solution)?;
         match attempt.outcome() {
@@ -73,12 +73,12 @@ impl Trial {
         self.attempt.as_ref().is_some_and(|it| matches!(it.outcome(), Outcome::Met(_)))
     }
 
-    /// Whether this may be done now.
+    /// Whether the challenge permits this action now.
     pub fn allows(&self, action: &Action) -> bool {
         self.allows_all(std::slice::from_ref(action))
     }
 
-    /// The same for the actions of one press, which must not stop halfway.
+    /// Whether the challenge permits all actions of one click, which must not stop halfway.
     pub fn allows_all(&self, actions: &[Action]) -> bool {
         let may = |attempt: &Attempt| {
             actions.iter().all(|it| attempt.goal().is_fair(it)) && attempt.allows_all(actions)

@@ -1,8 +1,8 @@
-//! A broken promise: what happened to whom, the rule that would have prevented it, and the way to the
-//! moment that did it.
+//! The sidebar's contents when an invariant is violated: what happened to whom, the rule that would
+//! have prevented it, and a jump to the cause.
 //!
-//! The judges say which promise was broken, and by which event. Whom it concerns is found in that
-//! event, in the run before it, and in what clients were told. What cannot be found is not said.
+//! The checkers report the invariant and the event. The details come from that event, the trace
+//! before it, and the replies that clients received. Details that cannot be found are left out.
 
 use super::claim::Payment;
 use super::words::{block, moment};
@@ -22,7 +22,8 @@ use crate::ui::text::words::list;
 use crate::ui::widgets::Icon;
 use crate::why::holds;
 
-/// The broken promise to speak of: one that a rule defends which is off, or else the first.
+/// Returns the violation to report: preferably one that a switched-off rule would have prevented,
+/// otherwise the earliest.
 pub fn first(simulation: &Simulation) -> Option<&Violation> {
     let off = simulation.world().config().rules.off();
     let defended: Vec<RuleEffect> = off.map(RuleEffect::of).collect();
@@ -64,7 +65,8 @@ fn blame(simulation: &Simulation) -> String {
     }
 }
 
-/// The rule that is off and would have kept the promise.
+/// Returns the switched-off rule that would have protected the invariant, or else any rule that is
+/// off.
 fn culprit(simulation: &Simulation, property: Property) -> Option<Rule> {
     let off = || simulation.world().config().rules.off();
     let defends = |rule: &Rule| RuleEffect::of(*rule) == RuleEffect::Safety(property);
@@ -98,7 +100,7 @@ fn unasked_members(event: &Event) -> Option<String> {
         .then(|| "The members have changed, although nobody asked for that.".to_owned())
 }
 
-/// What it means that a promise is broken, by whom.
+/// Returns a general description of a violation, with `{who}` standing for the server.
 fn in_general(property: Property) -> &'static str {
     match property {
         Property::ElectionSafety => "{who} leads without enough votes.",
@@ -127,7 +129,7 @@ fn in_general(property: Property) -> &'static str {
     }
 }
 
-/// The server that an event is about, or that sent what it is about.
+/// Returns the server that an event concerns, or the sender of its message.
 fn subject(what: &EventKind) -> Option<ServerId> {
     let sender = || match what.passage()?.from {
         Endpoint::Server(server) => Some(server),
@@ -136,11 +138,11 @@ fn subject(what: &EventKind) -> Option<ServerId> {
     what.server().or_else(sender)
 }
 
-/// A payment that a client was told is final, and that the chain does not hold any more.
+/// A payment that was reported to its client as committed, but is no longer in the chain.
 struct Lost {
     payment: Payment,
     height: Index,
-    /// The leader without it, and whether it has written another block there.
+    /// The leader that lacks it, and whether that leader has written another block at its index.
     leader: Option<(ServerId, bool)>,
 }
 
@@ -197,7 +199,7 @@ fn two_leaders(simulation: &Simulation, event: &Event) -> Option<String> {
     Some(format!("{former} and {now} were both elected in term\u{a0}{term}."))
 }
 
-/// The vote that an event tells of: who gave it, to whom, in which term.
+/// Returns the voter, the candidate and the term, if the event sends a granted vote.
 fn vote(event: &Event) -> Option<(ServerId, ServerId, Term)> {
     let EventKind::Sent(passage) = &event.what else { return None };
     match (passage.from, passage.to, &*passage.packet) {
@@ -227,8 +229,8 @@ fn stale(event: &Event) -> Option<String> {
     Some(format!("{from} told {client} a balance from an outdated chain."))
 }
 
-/// The way to the vote that let a leader in without a final block, or else to the event at which the
-/// promise broke.
+/// Suggests jumping to the vote that elected a leader without a committed block, or else to the
+/// violating event.
 fn way_there(simulation: &Simulation, found: &Violation) -> Option<Suggestion> {
     let go = |name, about, to: EventId| {
         Some(Suggestion::new(Icon::Restart, name, about, Command::Jump(to.0)))
@@ -247,7 +249,7 @@ fn way_there(simulation: &Simulation, found: &Violation) -> Option<Suggestion> {
     }
 }
 
-/// The first vote for a leader that lacks a payment, by a server that had it.
+/// Finds the first vote for a leader that lacks a payment, by a server that had the payment.
 fn wrong_vote(simulation: &Simulation) -> Option<(&Event, ServerId, ServerId)> {
     let world = simulation.world();
     let Lost { payment, leader: Some((leader, _)), .. } = lost(world)? else { return None };

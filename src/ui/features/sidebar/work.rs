@@ -1,4 +1,5 @@
-//! What a leader is at work on, and what has just come of it.
+//! Claims about the leader's work: its election, incoming payments, mining, replication, replies
+//! and throughput.
 
 use super::claim::{Cargo, Claim, Payment, Then};
 use super::cluster_summary::ClusterSummary;
@@ -33,7 +34,7 @@ pub fn elected(
     (votes >= sight.needed()).then_some(Claim::Elected { leader: id, votes, of })
 }
 
-/// The newest answer that a client has, or that is on its way to one.
+/// Reports the newest reply that a client has received or is about to receive.
 pub fn answered(sight: &ClusterSummary, news: Span) -> Option<Claim> {
     let since = since(sight.world, news);
     let on_its_way = sight.world.in_flight().filter_map(|(_, flight)| match &*flight.packet {
@@ -59,8 +60,8 @@ pub fn answered(sight: &ClusterSummary, news: Span) -> Option<Claim> {
     })
 }
 
-/// The block that is copied: the first of the leader's own term that is not final. With it, what
-/// stands before it is final too (paper §5.4.2).
+/// Reports the block being replicated: the first uncommitted one of the leader's own term.
+/// Committing it commits all earlier blocks too (paper §5.4.2).
 pub fn copying(simulation: &Simulation, sight: &ClusterSummary, leader: &Server) -> Option<Claim> {
     let (id, raft) = (leader.id(), leader.raft());
     let by_own_term = sight.world.config().rules.is_on(Rule::CommitCurrentTerm);
@@ -82,7 +83,7 @@ pub fn mining(leader: &Server) -> Option<Claim> {
     Some(Claim::Mining { leader: leader.id(), height: mining.height(), cargo })
 }
 
-/// A payment on its way to the leader: the one that was sent first.
+/// Reports the oldest payment that is in flight to a server.
 pub fn asked(sight: &ClusterSummary) -> Option<Claim> {
     let asked = sight.world.in_flight().filter_map(|(_, flight)| {
         let Endpoint::Server(to) = flight.to else { return None };
@@ -101,7 +102,7 @@ pub fn asked(sight: &ClusterSummary) -> Option<Claim> {
     asked.min_by_key(|(at, _)| *at).map(|(_, claim)| claim)
 }
 
-/// How much is carried out under load, and who cannot take part.
+/// Reports the throughput under load, and the servers that are cut off.
 pub fn rate(
     simulation: &Simulation,
     sight: &ClusterSummary,
@@ -129,7 +130,7 @@ fn then(world: &World, server: ServerId) -> Then {
     }
 }
 
-/// What a request of a client is, if it is a payment that the client still knows.
+/// Looks up a request, if it is a payment that its client still remembers.
 pub fn payment(world: &World, id: RequestId) -> Option<Payment> {
     let requests = world.client(id.client)?.requests();
     Payment::of(&requests.iter().find(|state| state.request.id == id)?.request)

@@ -1,5 +1,7 @@
-//! The key: it names only what is in the picture now. The list of all signs is behind *Help*, and where
-//! the key has no room, as on a phone, a button opens that.
+//! The diagram's legend, which lists only the symbols that are currently visible.
+//!
+//! The full list is under *Help*. Where the legend does not fit, as on a phone, a button opens that
+//! list.
 
 use crate::ui::features::diagram::controls::{Controls, Sign};
 use crate::ui::model::command::Command;
@@ -19,7 +21,7 @@ pub fn view(controls: &Controls, send: &Callback<Command>) -> Html {
     }
 }
 
-/// All signs, with what they mean.
+/// Renders every symbol with its meaning.
 pub fn all() -> Html {
     html! { <ul class={classes!("signs", term_tint(1))}>{ entry_line() }{ for Sign::ALL.iter().map(line) }</ul> }
 }
@@ -37,7 +39,7 @@ fn line(sign: &Sign) -> Html {
     html! { <li key={sign.words()}>{ drawing(*sign) }{ sign.words() }</li> }
 }
 
-/// A sign alone.
+/// Renders one symbol without its label.
 pub fn drawing(sign: Sign) -> Html {
     let drawing =
         format!(r#"<svg viewBox="0 0 14 14" aria-hidden="true">{}</svg>"#, sign.drawing());

@@ -1,4 +1,5 @@
-//! The picture as the page shows it: what stands in it, what moves, and who is dragged.
+//! The diagram's state between frames: the current picture, the layout animation, and the server
+//! being dragged.
 
 use super::paint::Painter;
 use crate::base::{ServerId, shared_sort};
@@ -11,34 +12,34 @@ use crate::ui::model::selection::{Selection, ViewState};
 use crate::ui::platform::browser;
 use std::rc::Rc;
 
-/// For how long, in milliseconds, groups drift.
+/// Duration of the animation from one layout to the next, in milliseconds.
 const DRIFT_MS: f64 = 350.0;
 
-/// For how long the key tells of what was in the picture.
+/// Time for which a symbol stays in the legend after it has left the diagram, in milliseconds.
 const KEY_MS: f64 = 2500.0;
 
-/// How near a pointer must be to a link.
+/// Hit radius around a link, in pixels.
 const REACH_OF_LINK: f64 = 9.0;
 
-/// The picture, and the painter who shows it.
+/// A diagram on the page, together with the painter that writes it to the DOM.
 pub struct LivePicture {
     painter: Painter,
     picture: Option<Rc<Picture>>,
     moving: Moving,
-    /// Where everything stands now.
+    /// The servers' current positions.
     standings: Vec<Standing>,
-    /// Where it stood before, and since when it drifts.
+    /// While a layout change is animated: the starting positions and the start time.
     drift: Option<(Vec<Standing>, f64)>,
-    /// The server that is dragged, by its place, and where it is.
+    /// The dragged server's position in the list, and the pointer's location.
     drag: Option<(usize, Point)>,
-    /// True if what stands must be painted.
+    /// Whether the static elements need repainting.
     is_old: bool,
-    /// When each sign was in the picture last.
+    /// The last time each symbol was visible.
     seen: Vec<(Sign, f64)>,
 }
 
 impl LivePicture {
-    /// Shows the picture in the `svg` element with this name.
+    /// Creates a diagram that paints into the `svg` element with this id.
     pub fn new(name: &'static str) -> Self {
         Self {
             painter: Painter::new(name),
@@ -52,7 +53,7 @@ impl LivePicture {
         }
     }
 
-    /// Makes the picture anew. Who stands somewhere else than before drifts there.
+    /// Rebuilds the picture, and starts an animation if any server has moved.
     pub fn look(&mut self, simulation: &Simulation, look: &ViewState, emphasis: &Emphasis) {
         let picture = Picture::of(simulation, look, emphasis, self.picture.as_deref());
         if self.picture.as_deref() == Some(&picture) {
@@ -75,13 +76,13 @@ impl LivePicture {
         self.is_old = true;
     }
 
-    /// Paints this moment. True if something drifts, so that another frame is due.
+    /// Paints one frame. Returns true while an animation needs another frame.
     pub fn paint(&mut self, simulation: &Simulation, look: &ViewState) -> bool {
         let Some(mut picture) = self.picture.clone() else { return false };
         let now = browser::clock_ms();
         if let Some((from, since)) = &self.drift {
             let part = ((now - since) / DRIFT_MS).clamp(0.0, 1.0);
-            // It slows down as it arrives.
+            // Cubic ease-out.
             let eased = 1.0 - (1.0 - part) * (1.0 - part) * (1.0 - part);
             let goal = picture.standings();
             let way = from.iter().zip(&goal).map(|(from, to)| from.towards(*to, eased));
@@ -112,8 +113,8 @@ impl LivePicture {
         self.drift.is_some()
     }
 
-    /// The key and the form that belong to the picture. While time passes, the key still tells of
-    /// what was there a moment ago, so that it can be read.
+    /// Builds the legend and the payment form. While the simulation plays, symbols stay in the
+    /// legend briefly after they disappear, so that they can be read.
     pub fn controls(&mut self, world: &World, playing: bool) -> Controls {
         let Some(picture) = self.picture.clone() else { return Controls::default() };
         let now = browser::clock_ms();
@@ -128,7 +129,7 @@ impl LivePicture {
         Controls::of(world, &picture, self.seen.iter().map(|(sign, _)| *sign).collect())
     }
 
-    /// What lies at a place: a message, or else a link.
+    /// Returns the message, or else the link, at a point.
     pub fn hit(&self, at: Point, reach: f64) -> Option<Selection> {
         let picture = self.picture.as_deref()?;
         let message = self.moving.nearest(at, reach, picture, &self.standings);
@@ -140,7 +141,7 @@ impl LivePicture {
         })
     }
 
-    /// Takes a server along with the pointer, or puts it down. What is to be done comes back.
+    /// Handles dragging, dropping or moving a server, and returns the resulting partition actions.
     pub fn carry(&mut self, world: &World, ask: Ask) -> Vec<Action> {
         let Some(picture) = self.picture.clone() else { return Vec::new() };
         let place = |id: ServerId| picture.servers.iter().position(|server| server.id == id);

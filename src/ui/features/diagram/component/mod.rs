@@ -1,5 +1,5 @@
-//! The picture's pane: the drawing, the key, the form of a client who pays, and what pointer and keys
-//! do in it. The drawing itself is painted by the [`LivePicture`].
+//! The Yew component of the diagram pane: the SVG element, the legend, the payment form, and
+//! pointer and keyboard handling. [`LiveDiagram`] paints the contents of the SVG.
 
 pub mod key;
 mod live;
@@ -21,15 +21,15 @@ use wasm_bindgen::prelude::*;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The name of the drawing, and of another branch's beside it.
+/// Element ids of the diagram, and of the compared branch's diagram beside it.
 pub const PICTURE: &str = "picture";
 pub const OTHER_PICTURE: &str = "other-picture";
 
-/// How near a pointer must be to a message; a finger is less exact.
+/// Hit radius around a message, in pixels, for a mouse and for touch.
 const REACH: f64 = 14.0;
 const REACH_OF_FINGER: f64 = 24.0;
 
-/// How far a pointer goes before it takes a server along.
+/// Distance that the pointer must move before a press becomes a drag.
 const SLACK: f64 = 8.0;
 
 #[derive(Properties, PartialEq)]
@@ -38,7 +38,7 @@ pub struct Props {
     pub send: Callback<Command>,
 }
 
-/// What the pointer holds: a server, and whether it has gone along already.
+/// A pointer press on a server, and whether it has become a drag.
 #[derive(Clone, Copy)]
 struct Grip {
     server: ServerId,
@@ -50,7 +50,7 @@ struct Grip {
 pub fn DiagramPane(props: &Props) -> Html {
     let svg = use_node_ref();
     let grip = use_mut_ref(|| None::<Grip>);
-    // A click ends each drag, and is none.
+    // The browser fires a click after each drag, which must be ignored.
     let dragged = use_mut_ref(|| false);
     use_effect_with(svg.clone(), {
         let send = props.send.clone();
@@ -141,28 +141,29 @@ pub fn DiagramPane(props: &Props) -> Html {
     }
 }
 
-/// Another branch's picture. It is there to be looked at: what is done is done to the one that is
-/// shown.
+/// Renders the SVG element for the compared branch. It is inert, because actions apply only to the
+/// current branch.
 pub fn other_picture() -> Html {
     html! { <svg id={OTHER_PICTURE} role="img" aria-label="Picture of the other branch" inert=true /> }
 }
 
-/// Whose element an event hit.
+/// Parses the attribute `name` of the event's target or its closest ancestor that has it.
 fn named<T: FromStr>(event: &web_sys::Event, name: &str) -> Option<T> {
     let target = event.target()?.dyn_into::<Element>().ok()?;
     let element = target.closest(&format!("[{name}]")).ok()??;
     element.get_attribute(name)?.parse().ok()
 }
 
-/// The event's place in the picture.
+/// Returns the event's position in diagram coordinates.
 fn place(svg: &NodeRef, event: &MouseEvent) -> Point {
     let Some(svg) = svg.cast::<Element>() else { return Point::default() };
     let pane = svg.get_bounding_client_rect();
     Point::new(f64::from(event.client_x()) - pane.left(), f64::from(event.client_y()) - pane.top())
 }
 
-/// What a key means on a server or on a client. Enter and Space press it. Arrows go from one server
-/// to the next; with Shift they take it along: to the next group, or up and down to stand alone.
+/// Handles a key on a focused server or client. Enter and Space activate it, and arrows move the
+/// focus. Shift with Left or Right moves a server to the next group; with Up or Down it isolates
+/// the server.
 fn pressed(event: &KeyboardEvent) -> Option<Command> {
     if event.ctrl_key() || event.meta_key() || event.alt_key() {
         return None;
@@ -192,7 +193,7 @@ fn pressed(event: &KeyboardEvent) -> Option<Command> {
     }
 }
 
-/// Moves the focus to the next server or client, or to the one before; Tab comes back to it.
+/// Moves the focus to the next or previous server or client, and makes that server the tab stop.
 fn go_on(event: &KeyboardEvent, forward: bool) -> Option<()> {
     let target = event.target()?.dyn_into::<Element>().ok()?;
     let here = target.closest("[role=button]").ok()??;

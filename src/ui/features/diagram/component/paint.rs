@@ -1,11 +1,10 @@
-//! Puts the picture into the document: of what stands, what has changed; of what moves, all of it.
+//! Updates the diagram's SVG: diffs the static elements and redraws the moving ones.
 //!
-//! The painter owns everything within the picture's `svg`, and nobody else touches it. A server or a
-//! client is an element that stays, so that the focus stays on it; its inside is replaced when it
-//! looks otherwise.
+//! The painter owns everything inside the `svg` element. Each server and client keeps one element,
+//! so that it keeps the focus; only its contents are replaced when they change.
 //!
-//! To move hundreds of elements in each frame costs more than a frame has. All messages that look
-//! alike are therefore one path, and a frame writes a dozen attributes however many fly.
+//! Moving hundreds of elements per frame would be too slow. So all messages of one style share one
+//! path, and a frame writes about a dozen attributes however many messages are in flight.
 
 use crate::trace::MessageId;
 use crate::ui::features::diagram::geometry::Point;
@@ -18,13 +17,13 @@ use web_sys::{Document, Element};
 
 const SVG: &str = "http://www.w3.org/2000/svg";
 
-/// Writes a picture into the document.
+/// Writes a picture into the DOM.
 pub struct Painter {
-    /// The name of the `svg` element: there may be two pictures.
+    /// The id of the `svg` element. The page may show two diagrams.
     name: &'static str,
     document: Option<Document>,
     layers: Option<Layers>,
-    /// What was written to the lowest layer and to the highest one last.
+    /// The markup last written to the background layer.
     back: String,
     servers: Vec<Kept>,
     clients: Vec<Kept>,
@@ -33,7 +32,7 @@ pub struct Painter {
     pane: Pane,
 }
 
-/// The layers, from the lowest to the highest.
+/// The SVG's layers.
 struct Layers {
     svg: Element,
     back: Element,
@@ -46,7 +45,7 @@ struct Layers {
     numbers: Element,
 }
 
-/// An element that stays, and what was written to it last.
+/// A server's or client's persistent element, with the values last written to it.
 #[derive(Default)]
 struct Kept {
     element: Option<Element>,
@@ -57,7 +56,7 @@ struct Kept {
     dial: Option<Element>,
 }
 
-/// The element of all marks that look alike.
+/// The path element shared by all messages of one style.
 #[derive(Default)]
 struct PathStyle {
     element: Option<Element>,
@@ -79,8 +78,8 @@ impl Painter {
         }
     }
 
-    /// Makes sure that the layers are those in the document; new ones are empty. False while there
-    /// is no picture in the document.
+    /// Whether the layers are still in the document. If not, looks the `svg` element up again and
+    /// resets the caches, so the caller must repaint.
     pub fn find(&mut self) -> bool {
         if self.layers.as_ref().is_some_and(|layers| layers.svg.is_connected()) {
             return true;
@@ -97,12 +96,12 @@ impl Painter {
         false
     }
 
-    /// True if there is something to paint on.
+    /// Whether the `svg` element was found.
     pub fn is_there(&self) -> bool {
         self.layers.is_some()
     }
 
-    /// Paints what stands.
+    /// Paints the static elements.
     pub fn paint(&mut self, picture: &Picture, standings: &[Standing]) {
         let (Some(document), Some(layers)) = (&self.document, &self.layers) else { return };
         let pane = picture.layout.needs.pane;
@@ -142,7 +141,7 @@ impl Painter {
         }
     }
 
-    /// Paints what moves, with a ring around the message that is selected.
+    /// Paints the messages and timers, with a ring around the selected message.
     pub fn move_on(
         &mut self,
         picture: &Picture,
@@ -185,7 +184,7 @@ impl Layers {
     }
 }
 
-/// Elements that are too many go.
+/// Resizes the list, removing surplus elements from the DOM.
 fn resize(all: &mut Vec<Kept>, count: usize) {
     for kept in all.drain(count.min(all.len())..) {
         if let Some(element) = kept.element {
@@ -200,7 +199,7 @@ fn set(element: &Element, name: &str, value: &str) {
 }
 
 impl Kept {
-    /// Makes the element, if there is none yet. `id` says whose it is.
+    /// Creates the element if it does not exist yet, with the attribute `data` set to `id`.
     fn begin(&mut self, document: &Document, layer: &Element, data: &str, id: &str, stop: bool) {
         if self.element.is_some() {
             return;
@@ -235,7 +234,7 @@ impl Kept {
         }
     }
 
-    /// Shows how much of a timer is left, or that a leader looks for a block.
+    /// Updates the ring that shows the election timeout or mining.
     fn turn(&mut self, dial: Dial) {
         let Some(element) = &self.dial else { return };
         let (dashes, offset) = dial.dashes(self.class.contains("leader"));
@@ -245,14 +244,14 @@ impl Kept {
 }
 
 impl PathStyle {
-    /// Writes the path, unless it was empty and is.
+    /// Writes the path, unless it was and still is empty.
     fn write(&mut self, path: &str, document: &Document, layer: &Element, place: usize) {
         let is_empty = path.is_empty();
         if is_empty && (self.was_empty || self.element.is_none()) {
             return;
         }
         if self.element.is_none() {
-            // Heads lie above trails: each finds its place among those that are there.
+            // Insert in style order, so that messages are drawn above their trails.
             let Ok(element) = document.create_element_ns(Some(SVG), "path") else { return };
             set(&element, "class", &class(place));
             set(&element, "data-look", &place.to_string());

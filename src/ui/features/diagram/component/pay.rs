@@ -1,5 +1,5 @@
-//! The form that a client's card grows into: whom to pay, how much, and where it matters, through
-//! which server.
+//! The payment form that opens from a client's card: payee, amount and, where it matters, the
+//! server to send it to.
 
 use crate::bank::Operation;
 use crate::base::{AccountId, ServerId};
@@ -15,7 +15,7 @@ use crate::ui::widgets::press::{on, press, value_of};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// What a client pays if nobody says how much.
+/// The default amount.
 const AMOUNT: &str = "10";
 
 #[derive(Properties, PartialEq)]
@@ -32,14 +32,14 @@ pub fn PayCard(props: &Props) -> Html {
     let to = use_state(|| None::<AccountId>);
     let chosen_server = use_state(|| None::<ServerId>);
     let field = use_node_ref();
-    // Who opened it with a pointer or a key goes on in it. On a phone that would cover half of it.
+    // Focus the amount on opening, except on a phone, where the keyboard would cover the form.
     use_effect_with(field.clone(), move |field| {
         if let Some(field) = field.cast::<HtmlInputElement>().filter(|_| !is_beside) {
             let _ = field.focus();
             field.select();
         }
     });
-    // Another bank may have fewer accounts than the one in which somebody was chosen.
+    // The chosen payee may not exist after a switch to a bank with fewer accounts.
     let payee = {
         let (to, others) = (to.clone(), others.clone());
         move || to.filter(|to| others.contains(to)).or(others.first().copied())

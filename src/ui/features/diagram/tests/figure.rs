@@ -1,11 +1,12 @@
-//! Pictures that stand alone.
+//! Tests the diagram as a standalone SVG: exported slides, the projector, and the placeholder shown
+//! while the page loads.
 
 use super::room::faults;
 use super::*;
 use crate::ui::features::diagram::figure::Figure;
 use crate::ui::features::share::{SHAPES, ShareOptions};
 
-/// All texts of a drawing with their sizes.
+/// Extracts every text of an SVG with its font size.
 fn texts(svg: &str) -> Vec<(String, f64)> {
     let texts = svg.split("<text").skip(1).map(|text| {
         let size = text.split("font-size=\"").nth(1).and_then(|it| it.split('"').next());
@@ -71,7 +72,7 @@ fn clients_can_be_left_out() {
 #[test]
 fn the_page_opens_with_the_picture_of_a_new_bank() {
     let mut bank = simulation(5, 42);
-    // The page leaves out most of the time before the first election.
+    // The page skips most of the time before the first election.
     pass(&mut bank, 282);
     let still = |width, height| {
         let look = ViewState { pane: Pane::new(width, height), ..ViewState::default() };

@@ -1,4 +1,4 @@
-//! A proved lie in the picture.
+//! Tests how the diagram shows a server that is proved to have lied.
 
 use super::super::Tone;
 use super::*;

@@ -1,4 +1,4 @@
-//! The picture held against worlds: that all of it can be read, and that it is true.
+//! Tests the diagram against simulated worlds: it must be legible and accurate.
 
 mod figure;
 mod lies;
@@ -23,7 +23,7 @@ fn picture(simulation: &Simulation) -> Picture {
     Picture::of(simulation, &ViewState::default(), &Emphasis::default(), None)
 }
 
-/// Steps until something is so.
+/// Steps the simulation until the condition holds.
 fn step_until(simulation: &mut Simulation, is_so: impl Fn(&Simulation) -> bool) {
     for _ in 0..100_000 {
         if is_so(simulation) {
@@ -38,7 +38,7 @@ fn leads(simulation: &Simulation) -> ServerId {
     crate::ui::model::queries::leader_id(simulation.world()).expect("somebody leads")
 }
 
-/// Chance that is the same every time.
+/// A small deterministic random number generator (xorshift).
 struct Dice(u64);
 
 impl Dice {

@@ -1,4 +1,5 @@
-//! Nothing lies on anything else, and nothing is out of view: over random moments, crowds and panes.
+//! Tests that nothing in the diagram overlaps or leaves the pane, over random moments, cluster
+//! sizes and pane sizes.
 
 use super::super::captions::{baseline, tail};
 use super::super::geometry::{Rect, distance};
@@ -10,13 +11,13 @@ use crate::bank::Operation;
 use crate::base::{AccountId, ClientId, Endpoint};
 use crate::sim::LoadRate;
 
-/// How far ground keeps from the sides of a pane at least.
+/// Minimum distance between a group's backdrop and the sides of the pane.
 const MARGIN: f64 = 12.0;
 
-/// A box that somebody reads, and what it is.
+/// A bounding box with a name for error messages.
 type Named = (String, Rect);
 
-/// The boxes of all words and blocks outside of servers' shapes.
+/// Returns the boxes of all captions, rows of blocks, cards and forms.
 fn boxes(picture: &Picture) -> Vec<Named> {
     let (layout, sizes) = (&picture.layout, &picture.layout.sizes);
     let words = |text: &str, x: f64, line: f64| {
@@ -42,7 +43,7 @@ fn boxes(picture: &Picture) -> Vec<Named> {
     boxes
 }
 
-/// What is wrong with a picture's layout.
+/// Lists the overlaps and clipped elements of a picture.
 pub fn faults(picture: &Picture) -> Vec<String> {
     let layout = &picture.layout;
     let pane = Rect::new(
@@ -97,7 +98,7 @@ pub fn faults(picture: &Picture) -> Vec<String> {
     faults
 }
 
-/// Something that a person, or bad luck, may do.
+/// Returns a random fault, recovery or payment.
 fn fault(rng: &mut Dice, simulation: &Simulation) -> Action {
     let servers = simulation.world().nodes().count() as u64;
     let mut one = || server(1 + rng.below(servers) as u8);
@@ -149,7 +150,7 @@ fn nothing_lies_on_anything_else_and_nothing_is_out_of_view() {
         simulation.act(Action::Load { rate: LoadRate(5000) }).expect("it can always be set");
         for _ in 0..60 {
             pass(&mut simulation, rng.below(400));
-            // What cannot be done now is not done.
+            // An action that is impossible now is skipped.
             let action = fault(&mut rng, &simulation);
             let _ = simulation.act(action);
             let paying = ClientId::new(1 + rng.below(clients) as u8).filter(|_| rng.below(4) == 0);

@@ -1,4 +1,4 @@
-//! What the picture says is so.
+//! Tests that the diagram's captions, blocks, balances and interactions match the simulated world.
 
 use super::super::controls::{Controls, Sign, signs};
 use super::super::moving::{Dial, MarkKind, way};
@@ -17,7 +17,7 @@ fn pay(simulation: &mut Simulation, amount: u64) {
     simulation.act(Action::Submit { client, operation, via: None }).expect("a client may ask");
 }
 
-/// Each server with its second line and its caption.
+/// Lists each server with its second line and its caption.
 fn words(picture: &Picture) -> Vec<String> {
     let servers = picture.servers.iter().map(|mark| {
         let caption = mark.caption.as_ref().map_or("", |caption| &caption.words);
@@ -26,7 +26,8 @@ fn words(picture: &Picture) -> Vec<String> {
     servers.collect()
 }
 
-/// A leader that is cut off with one other server, and the whole of the picture's groups.
+/// Partitions five servers so that the leader keeps one follower. Returns the simulation, that
+/// leader and that follower.
 fn divided() -> (Simulation, ServerId, ServerId) {
     let mut simulation = simulation(5, 42);
     pass(&mut simulation, 2000);
@@ -118,7 +119,7 @@ fn a_block_is_open_until_it_is_committed_and_missing_where_it_is_not() {
     step_until(&mut simulation, |it| states(it).0 == Some(BlockState::Final));
     assert!(states(&simulation).1 >= 3, "a majority has it");
     pass(&mut simulation, 500);
-    // It is on the disk of one that crashes, with its term.
+    // A crashed server still shows the block and its term, from its disk.
     let server = leads(&simulation);
     simulation.act(Action::Crash { server }).expect("it is up");
     let picture = picture(&simulation);
@@ -178,13 +179,13 @@ fn a_dragged_server_joins_a_group_or_stands_alone() {
     let after = picture(&simulation);
     let sizes: Vec<usize> = after.groups.iter().map(Vec::len).collect();
     assert!(sizes == [1, 4] || sizes == [4, 1], "{sizes:?}");
-    // The last one comes back, and the network is whole.
+    // The last server rejoins, which ends the partition.
     let next = after.next_group(place(with), true).expect("there are two");
     for action in after.regroup(simulation.world(), place(with), next) {
         simulation.act(action).expect("it can be done");
     }
     assert_eq!(simulation.world().channel().groups(), None);
-    // One that was isolated by cuts can talk again where it is put.
+    // A server isolated by cut links has them restored when it is moved into a group.
     simulation.act(Action::Isolate { server: old }).expect("it is there");
     let alone = picture(&simulation);
     assert_eq!(alone.groups.len(), 2);
@@ -227,7 +228,7 @@ fn a_lost_message_leaves_a_cross_except_at_a_cut() {
         pass(&mut simulation, 5);
         assert_eq!(lost(&simulation), 0);
     }
-    // Nobody lets the leader's messages in there.
+    // The leader's messages to the crashed follower are dropped on arrival.
     simulation.act(Action::Crash { server: with }).expect("it is up");
     assert!(simulation.world().server(old).is_some());
     step_until(&mut simulation, |it| lost(it) > 0);
@@ -270,8 +271,8 @@ fn the_key_names_what_is_on_its_way() {
     }
 }
 
-/// Without the rule that votes go to complete logs only, a server that missed a payment may lead:
-/// that run, with who led before and who leads now.
+/// Without the election restriction, a server that missed a payment can become leader. Returns such
+/// a run with the old and the new leader, if this seed produces one.
 fn overwritten(seed: u64) -> Option<(Simulation, ServerId, ServerId)> {
     let rules = Rules::ALL_ON.without(Rule::ElectionRestriction);
     let config = Config { servers: 3, rules, ..Config::default() };

@@ -1,4 +1,5 @@
-//! The inspector's forms: one direction of a link, a block that somebody changes, a server's lies.
+//! The inspector's forms: the settings of one link direction, the block editor, and the lies that a
+//! server can be made to tell.
 
 use crate::sim::Action;
 use crate::ui::features::inspector::{Direction, Edit, TrickChoice};
@@ -19,7 +20,7 @@ pub struct DirectionProps {
 #[component]
 pub fn DirectionForm(props: &DirectionProps) -> Html {
     let Direction { from, to, is_cut, is_apart, settings, is_best } = props.way;
-    // What is typed, until it is taken over, and what is wrong with it.
+    // The uncommitted input, and its validation error.
     let draft = use_state(|| None::<([String; 3], Option<String>)>);
     let (texts, problem) = (*draft).clone().unwrap_or_else(|| {
         ([ms(settings.delay_min), ms(settings.delay_max), loss(settings.loss)], None)
@@ -80,9 +81,9 @@ fn wrong(problem: Option<&String>) -> Html {
         .unwrap_or_default()
 }
 
-/// The form in which somebody changes a block.
+/// Renders the form for tampering with a block's payments.
 pub fn edit(edit: &Edit, send: &Callback<Command>) -> Html {
-    // One listener for all fields. Each has its place as its name.
+    // One listener serves all fields; each field's name is its position.
     let oninput = send.reform(|event: InputEvent| {
         let field = event.target_unchecked_into::<HtmlInputElement>();
         let place = field.name().parse().unwrap_or(usize::MAX);
@@ -122,7 +123,7 @@ pub struct TricksProps {
     pub send: Callback<Command>,
 }
 
-/// The lies that a server can be made to tell. They wait until somebody wants them.
+/// A collapsible list of the lies that a server can be made to tell.
 #[component]
 pub fn TricksView(props: &TricksProps) -> Html {
     let TricksProps { name, choices, send } = props;

@@ -1,4 +1,5 @@
-//! The inspector in the column, and its small card in a lesson.
+//! The Yew components of the inspector: the sidebar panel, and the compact forms used during a
+//! lesson.
 
 mod forms;
 mod paper;
@@ -18,11 +19,11 @@ pub struct Props {
     pub send: Callback<Command>,
 }
 
-/// What is selected, or what was asked, with all that there is to tell and to do.
+/// The full inspector panel.
 #[component]
 pub fn InspectorView(props: &Props) -> Html {
     let Props { inspector: shown, send } = props;
-    // On a phone, the deeds, the paper's names and the disk wait until somebody wants them.
+    // On a phone, further actions, the paper's fields and the disk are collapsed until requested.
     let wants = use_state_eq(|| (false, false, false));
     let want = |next: (bool, bool, bool)| {
         let wants = wants.clone();
@@ -92,7 +93,7 @@ fn who(shown: &Inspector, send: &Callback<Command>) -> Html {
     html! { <p class="who"><b>{ shown.kind }</b>{ &shown.name }{ close }</p> }
 }
 
-/// A message in a lesson's column: its sentence, and what the paper calls it.
+/// Renders a message during a lesson: its explanation and its fields as the Raft paper names them.
 pub fn in_lesson(shown: &Inspector, send: &Callback<Command>) -> Html {
     html! {
         <section class="inspect brief" aria-label="Inspector">
@@ -105,7 +106,7 @@ pub fn in_lesson(shown: &Inspector, send: &Callback<Command>) -> Html {
     }
 }
 
-/// In a lesson: the name and the facts, and no sentence of its own.
+/// Renders the small card used during a lesson: the name and the facts, without an explanation.
 pub fn facts_card(shown: &Inspector, send: &Callback<Command>) -> Html {
     if shown.needs_column() {
         return Html::default();

@@ -1,4 +1,5 @@
-//! *In the paper* as elements of the page.
+//! Renders the inspector's *In the paper* section, which shows a server or message under the Raft
+//! paper's field names.
 
 use crate::ui::features::inspector::paper::{Check, CheckState, Field, InPaper, Receiver};
 use crate::ui::model::command::Command;
@@ -7,10 +8,10 @@ use crate::ui::widgets::entry::entry;
 use crate::ui::widgets::press::press;
 use yew::prelude::*;
 
-/// A value with more characters than this takes the room of its meaning, which goes below it.
+/// Length above which a value takes the whole row, and its meaning moves below it.
 const SHORT: usize = 10;
 
-/// The whole section. `draws_entries` is false where the same log is drawn beside it.
+/// Renders the whole section. `draws_entries` is false if the same log is already drawn nearby.
 pub fn section(paper: &InPaper, draws_entries: bool, send: &Callback<Command>) -> Html {
     html! {
         <section class="in-paper" aria-label="In the paper">

@@ -1,4 +1,4 @@
-//! The inspector's parts. Each is there only if there is something to tell.
+//! Renders the inspector's sections. A section without content renders nothing.
 
 use crate::base::{Index, ServerId, Span};
 use crate::sim::ActionKind;
@@ -95,7 +95,7 @@ pub fn causes(shown: &Inspector, send: &Callback<Command>) -> Html {
     }
 }
 
-/// The buttons: many stand in two columns, few beside each other.
+/// Renders the action buttons: a few in a row, many in two columns.
 pub fn deeds(shown: &Inspector, send: &Callback<Command>) -> Html {
     if shown.deeds.is_empty() {
         return Html::default();
@@ -128,7 +128,7 @@ fn button(deed: &ActionButton, send: &Callback<Command>) -> Html {
     }
 }
 
-/// On a phone, the first deeds are cards with an icon.
+/// Returns the icon for an action. On a phone, the first actions are shown as cards with icons.
 fn icon(does: Option<&Command>) -> Html {
     let Some(Command::Act(action)) = does else { return Html::default() };
     let icon = match action.kind() {
@@ -142,9 +142,9 @@ fn icon(does: Option<&Command>) -> Html {
     icon.view()
 }
 
-/// Where a request's time went, part by part.
+/// Renders a request's latency, broken down by stage.
 pub fn way(shown: &Inspector) -> Html {
-    // What was held back is a part of the way to the server.
+    // Time for which a message was delayed is already part of the network stage.
     let legs = || shown.way.iter().filter(|leg| leg.part != "held");
     if legs().next().is_none() {
         return Html::default();
@@ -173,7 +173,7 @@ pub fn way(shown: &Inspector) -> Html {
     }
 }
 
-/// What a part of the way is called here, and its colour.
+/// Returns the label and the colour of a stage.
 fn named(part: &'static str) -> (&'static str, &'static str) {
     match part {
         "client" => ("waiting", "mark"),
@@ -246,7 +246,7 @@ pub fn requests(shown: &Inspector, send: &Callback<Command>) -> Html {
     }
 }
 
-/// What a server's disk holds, record by record.
+/// Renders the records on a server's disk.
 pub fn disk(server: ServerId, files: &[File], send: &Callback<Command>) -> Html {
     let raw = |text: &str| Html::from_html_unchecked(json::html(text).into());
     let download = press(send, Command::Download(Download::Persisted(server)));

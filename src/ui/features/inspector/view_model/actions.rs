@@ -1,4 +1,4 @@
-//! What can be done to a server now.
+//! The action buttons in a server's inspector: crash, isolate, pause, change membership and so on.
 
 use crate::base::{ServerId, Span};
 use crate::raft::Role;
@@ -14,7 +14,7 @@ use crate::ui::model::queries::{can_talk, leader};
 /// The sync time of a slow disk, unless all disks take more than half of that.
 const SLOW_SYNC: Span = Span::ms(800);
 
-/// The deeds that the world would accept, those first that people do most.
+/// Returns the actions that the world would accept now, the most common first.
 pub fn of_server(world: &World, id: ServerId) -> Vec<ActionButton> {
     let server = world.server(id);
     let is_paused = world.node(id).is_some_and(|node| node.is_paused());
@@ -44,7 +44,7 @@ pub fn of_server(world: &World, id: ServerId) -> Vec<ActionButton> {
     let best = deeds.iter().position(|deed| deed.is_best);
     for (place, deed) in deeds.iter_mut().enumerate() {
         deed.is_best = best == Some(place);
-        // Longer words say enough to whoever does not see the rest.
+        // A short label needs the server's name to make sense to a screen reader.
         if deed.words.split(' ').count() < 3 {
             deed.name = format!("{} {id}", deed.words);
         }
@@ -52,7 +52,7 @@ pub fn of_server(world: &World, id: ServerId) -> Vec<ActionButton> {
     deeds
 }
 
-/// True if the world would accept what a deed does first: the rest follows from that.
+/// Whether the world would accept a button's first command. The others follow from it.
 pub fn is_possible(world: &World, deed: &ActionButton) -> bool {
     match deed.does.first() {
         Some(Command::Act(action)) => world.check(action).is_ok(),

@@ -1,4 +1,4 @@
-//! An answer to 'Why?', in the same form as what is selected.
+//! Builds the inspector for the answer to a "Why?" question.
 
 use super::payment::remedies;
 use super::{block, moment, payment, server};
@@ -12,7 +12,7 @@ use crate::ui::text::words::list;
 use crate::view::Tally;
 use crate::why::{self, Claim, Question, Reason};
 
-/// How deep a reason behind a reason is told, and how many there are at most.
+/// Maximum depth of nested reasons, and maximum number of reasons shown.
 const DEPTH: usize = 2;
 const TOLD: usize = 8;
 
@@ -41,7 +41,7 @@ pub fn of(simulation: &Simulation, question: &Question) -> Inspector {
     let mut causes = Vec::new();
     answer.reasons.iter().for_each(|reason| tell(reason, trace, DEPTH, &mut causes));
     causes.truncate(TOLD);
-    // What is so now comes after what happened.
+    // Reasons about the present go after past events.
     shared_sort::sort_by_key(&mut causes, |cause| {
         cause.at.as_ref().map_or(u64::MAX, |at| at.event)
     });

@@ -1,4 +1,5 @@
-//! A block of a server's chain: whether it is final, and beside the leader's if that is another.
+//! Builds the inspector for a block in a server's chain: whether it is committed, and a comparison
+//! with the leader's block if that differs.
 
 use super::payment::{copies_of, receipt, remedies};
 use super::story::mined;
@@ -45,7 +46,6 @@ pub fn of(simulation: &Simulation, id: ServerId, height: Index, watch: &Watch) -
     let own =
         own.map(|(block, log)| deeds(world, block, log, shows(Tab::Chain))).unwrap_or_default();
     let say = say(simulation, id, height, &answer.claim);
-    // The workspace speaks the field's words.
     let say = if watch.look.workspace { say.replace(" final", " committed") } else { say };
     Inspector {
         ask: Some(question),
@@ -68,7 +68,7 @@ pub fn of(simulation: &Simulation, id: ServerId, height: Index, watch: &Watch) -
     }
 }
 
-/// What can be done with a block of this log.
+/// Returns the actions for a block of this log.
 fn deeds(world: &World, block: &Block, log: &Log, is_in_chain: bool) -> Vec<ActionButton> {
     let open = Command::Dock(Ask::Open(Tab::Chain));
     let open = (!is_in_chain).then(|| ActionButton::show("Open it in Chain", vec![open]));
@@ -143,7 +143,7 @@ fn open(simulation: &Simulation, id: ServerId, height: Index) -> String {
     }
 }
 
-/// What becomes of a block in whose place the leader has another.
+/// Predicts what happens to a block that conflicts with the leader's.
 fn next(world: &World, id: ServerId, block: &Block, leader: &Server) -> String {
     let (height, leads) = (block.height(), leader.id());
     let when = if will_or_may(world, block) == "may" {
@@ -169,7 +169,7 @@ fn next(world: &World, id: ServerId, block: &Block, leader: &Server) -> String {
     }
 }
 
-/// Where the leader has a request, from a height on.
+/// Returns the index at which the leader's log holds a request, searching from `from`.
 fn place_of(leader: &Server, from: Index, id: RequestId) -> Option<Index> {
     let heights = (from.0..=leader.raft().last_index().0).map(Index);
     let mut blocks = heights.filter_map(|height| leader.block_at(height));
@@ -197,13 +197,13 @@ fn facts(simulation: &Simulation, block: &Block, is_final: bool) -> Vec<Fact> {
     facts
 }
 
-/// How many of the voters have a block: `3 of 5`.
+/// Counts the voters that have a block: `3 of 5`.
 fn count(simulation: &Simulation, block: &Block) -> String {
     let copies = block_copies(simulation, block);
     format!("{} of {}", copies.counted.len(), copies.counted.len() + copies.absent().len())
 }
 
-/// The beginning of a hash, which is enough to tell it.
+/// Shortens a hash to a prefix that is enough to identify it.
 fn header_hash(hash: &str) -> String {
     format!("{}…", &hash[..hash.len().min(16)])
 }

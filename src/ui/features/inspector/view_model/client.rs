@@ -1,4 +1,4 @@
-//! A client: its money, and what it asked for.
+//! Builds the inspector for a client: its balance and its recent requests.
 
 use super::actions::is_possible;
 use super::fact;

@@ -1,4 +1,5 @@
-//! A promise: whether it holds, how often it was put to the test, and the rules that keep it.
+//! Builds the inspector for an invariant: whether it holds, how often it was checked, and which
+//! rules protect it.
 
 use super::{cause, fact};
 use crate::base::Rule;

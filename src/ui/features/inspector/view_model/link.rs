@@ -1,4 +1,4 @@
-//! A link, one direction at a time.
+//! Builds the inspector for a network link, with a form for each direction.
 
 use super::actions::is_possible;
 use crate::base::Endpoint;
@@ -28,7 +28,7 @@ pub fn of(world: &World, one: Endpoint, other: Endpoint) -> Inspector {
     }
 }
 
-/// Clients have no links among each other.
+/// Whether the link exists. Clients have no links to each other.
 fn is_there(world: &World, one: Endpoint, other: Endpoint) -> bool {
     let exists = |end: Endpoint| match end {
         Endpoint::Server(id) => world.node(id).is_some(),
@@ -66,7 +66,7 @@ fn say(world: &World, [one, other]: [Endpoint; 2], [there, back]: [Direction; 2]
     }
 }
 
-/// Messages pass from the first to the second, and not back.
+/// Describes a link that passes messages from `from` to `to`, but not back.
 fn one_way(world: &World, from: Endpoint, to: Endpoint) -> String {
     let leads = |end: Endpoint| match end {
         Endpoint::Server(id) => {
@@ -112,7 +112,7 @@ fn open(world: &World, [one, other]: [Endpoint; 2], [there, back]: [LinkSettings
     }
 }
 
-/// `One message in ten`.
+/// Words a loss rate: `About one message in nine`.
 fn one_in(loss: Ppm) -> String {
     let in_how_many = (CERTAIN + loss / 2) / loss.max(1);
     match in_how_many {

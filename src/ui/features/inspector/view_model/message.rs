@@ -1,4 +1,5 @@
-//! A message: what it says, and what became of it.
+//! Builds the inspector for a message: its contents, and whether it is in flight, delivered or
+//! lost.
 
 use super::actions::is_possible;
 use super::{fact, paper, since};
@@ -80,7 +81,7 @@ fn has_blocks(packet: &Packet) -> bool {
     matches!(packet, Packet::Raft(Message::AppendEntries(append), _) if !append.entries.is_empty())
 }
 
-/// What a message on its way says.
+/// Describes the contents of a message in flight.
 fn says(from: Endpoint, to: Endpoint, packet: &Packet) -> String {
     let says = match packet {
         Packet::Raft(message, _) => raft_says(from, to, message),
@@ -153,7 +154,7 @@ fn raft_says(from: Endpoint, to: Endpoint, message: &Message<Block>) -> String {
     }
 }
 
-/// How a message ended: a sentence, and the name of its last moment.
+/// Describes how a message ended. Returns a sentence and a label for its last event.
 fn ended(passage: &Envelope, how: &EventKind) -> (String, &'static str) {
     let (from, to, what) = (passage.from, passage.to, name(&passage.packet));
     match how {

@@ -1,4 +1,4 @@
-//! The inspector from the world, and from the trace of what happened.
+//! Builds an [`Inspector`] from the world and its trace, with one submodule per kind of object.
 
 mod actions;
 mod answer;
@@ -26,12 +26,11 @@ use crate::ui::model::selection::{Selection, Watch};
 use crate::ui::text::time::bare;
 use crate::ui::text::typeset::typeset;
 
-/// Reads what the storage holds under a whole key.
+/// Reads the value that persistent storage holds under a full key.
 type Kept<'a> = &'a dyn Fn(&str) -> Option<String>;
 
 impl Inspector {
-    /// What the column shows of what is selected, or of what was asked. Nothing if nothing is.
-    /// `kept` reads the storage that outlives the program.
+    /// Builds the inspector for the current question or selection, if there is one.
     pub fn of(simulation: &Simulation, watch: &Watch, kept: Kept) -> Option<Self> {
         if let Some(question) = &watch.why {
             return Some(answer::of(simulation, question).typeset());
@@ -52,13 +51,13 @@ impl Inspector {
             Selection::Request(id) => payment::of(simulation, id),
             Selection::Block(server, height) => block::of(simulation, server, height, watch),
             Selection::Promise(promise) => invariant::of(simulation, promise),
-            // Only the whole run knows what was measured then.
+            // A moment needs the whole run's history: see `Inspector::of_moment`.
             Selection::Moment(_) => return None,
         };
         Some(shown.typeset())
     }
 
-    /// The same, with its sentences set for reading.
+    /// Applies typographic quotes and non-breaking spaces to all sentences.
     fn typeset(mut self) -> Self {
         let causes = self.causes.iter_mut().map(|cause| &mut cause.text);
         let facts = self.facts.iter_mut().map(|fact| &mut fact.value);

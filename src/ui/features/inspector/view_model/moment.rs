@@ -1,4 +1,5 @@
-//! A moment of the run: who led, what was measured, and what came before it.
+//! Builds the inspector for a moment on the timeline: the leader, the chart values, and the
+//! preceding events.
 
 use super::fact;
 use crate::base::Time;

@@ -1,4 +1,4 @@
-//! A payment or a balance check: why it waits, or how it was done.
+//! Builds the inspector for a payment or balance check: why it is waiting, or how it completed.
 
 use super::server_says::reached;
 use super::story::{Story, cut_off};
@@ -53,14 +53,14 @@ fn follow(id: RequestId) -> ActionButton {
     ActionButton::show("Follow it", vec![select, Command::Dock(Ask::Open(Tab::Follow))])
 }
 
-/// Saves what proves to others what became of a payment, if its client was given that.
+/// Returns a button that downloads a payment's signed receipt, if its client has one.
 pub fn receipt(world: &World, id: RequestId) -> Option<ActionButton> {
     let is_held = world.receipts(id.client).any(|(request, _)| request == id);
     let words = format!("Save {}’s receipt", id.client);
     is_held.then(|| ActionButton::show(&words, vec![Command::Download(Download::Receipt(id))]))
 }
 
-/// What would help, as buttons. The first answers the sentence.
+/// Turns an answer's remedies into buttons. The first is the primary one.
 pub fn remedies(answer: &Answer) -> impl Iterator<Item = ActionButton> {
     let remedies = answer.remedies.iter().enumerate();
     remedies.map(|(place, remedy)| {
@@ -70,7 +70,7 @@ pub fn remedies(answer: &Answer) -> impl Iterator<Item = ActionButton> {
     })
 }
 
-/// Who has a copy of a block, and whether that is enough.
+/// Lists the voters that have a block, and whether they are a quorum.
 pub fn copies_of(simulation: &Simulation, block: &Block) -> Copies {
     let copies = block_copies(simulation, block);
     let shares = copies
@@ -149,7 +149,7 @@ fn waits(simulation: &Simulation, what: &str, state: &RequestState, stage: Stage
     }
 }
 
-/// Why a server can make nothing final: it stands still, or reaches too few others.
+/// Says why a server cannot commit: it is paused, or reaches too few others.
 fn halted(world: &World, id: ServerId) -> String {
     if world.node(id).is_some_and(|node| node.is_paused()) {
         return format!("{id} is paused");
@@ -157,7 +157,7 @@ fn halted(world: &World, id: ServerId) -> String {
     format!("{id} can reach {}", reached(world, id))
 }
 
-/// The leader has it in a block that the others are getting.
+/// Describes a payment in a block that the leader is replicating.
 fn copying(simulation: &Simulation, what: &str, leader: ServerId, height: Index) -> String {
     let server = simulation.world().server(leader);
     let Some((server, block)) = server.and_then(|it| Some((it, it.block_at(height)?))) else {

@@ -1,4 +1,5 @@
-//! A server: why it is what it is, its chain, its disk, and the lies that it can be made to tell.
+//! Builds the inspector for a server: its state, its chain, its disk, and the lies that it can be
+//! made to tell.
 
 use super::server_says::{Elected, say};
 use super::{Kept, actions, fact, paper, since};
@@ -48,7 +49,7 @@ pub fn of(simulation: &Simulation, id: ServerId, newest: Option<u64>, kept: Kept
     }
 }
 
-/// The sentence about a server alone.
+/// Returns only the explanation of a server's state.
 pub fn sentence(simulation: &Simulation, id: ServerId) -> String {
     let (world, trace) = (simulation.world(), simulation.trace());
     let Some(node) = world.node(id) else { return format!("There is no {id} in this bank.") };
@@ -56,7 +57,7 @@ pub fn sentence(simulation: &Simulation, id: ServerId) -> String {
     say((world, trace), id, node, elected.as_ref())
 }
 
-/// The sync time of a disk that differs from the others.
+/// Reports the disk's sync time, if it differs from the cluster's default.
 fn disk_speed(world: &World, id: ServerId) -> Option<Fact> {
     let (own, usual) = (world.disk_sync(id), world.config().disk_sync);
     (own != usual).then(|| fact("Disk sync", format!("{} ms, normally {} ms", ms(own), ms(usual))))
@@ -93,7 +94,7 @@ fn facts(simulation: &Simulation, server: &Server, elected: Option<&Elected>) ->
     facts
 }
 
-/// The last sign of life of the leader that a server follows.
+/// Finds the last append or snapshot that a server received from its leader.
 fn heard<'a>(trace: &'a Trace, server: &Server) -> Option<(ServerId, &'a Event)> {
     use crate::raft::Message::{AppendEntries, InstallSnapshot};
     use crate::server::Packet::Raft;
@@ -108,7 +109,7 @@ fn heard<'a>(trace: &'a Trace, server: &Server) -> Option<(ServerId, &'a Event)>
     Some((leader, event?))
 }
 
-/// What the first block needs that it does not know to be final.
+/// Reports what the first block after the server's commit index is waiting for.
 fn waiting(simulation: &Simulation, server: &Server) -> Option<Fact> {
     let (world, raft) = (simulation.world(), server.raft());
     let next = raft.commit().next();
@@ -140,7 +141,7 @@ fn tries_of(tries: u64) -> String {
     if tries == 1 { "1 try".to_owned() } else { format!("{} tries", thousands(tries)) }
 }
 
-/// The newest blocks of a server's chain, and those that the leader has and it lacks.
+/// Builds a window on a server's chain, including the next block if only the leader has it.
 pub fn chain(
     simulation: &Simulation,
     id: ServerId,
@@ -152,14 +153,14 @@ pub fn chain(
     let own = server.raft().last_index().0;
     let ahead = leader(world).map_or(own, |leader| leader.raft().last_index().0);
     let end = own.max(ahead.min(own + 1));
-    // A block that is selected is among them, unless somebody looks elsewhere.
+    // Keep the selected block in the window, unless the visitor has paged elsewhere.
     let far = selected.map(|height| height.0).filter(|height| height + BLOCKS <= end);
     let last = newest.or(far).map_or(end, |newest| newest.clamp(1, end.max(1)));
     let first = (server.base().0 + 1).max((last + 1).saturating_sub(BLOCKS));
     let commit = server.raft().commit().0;
     let cell = |height: u64| {
         let block = server.block_at(Index(height));
-        // As in the picture: a block may be final before this server hears of it.
+        // As in the diagram, a block may be committed before this server learns of it.
         let agreed = checkers.committed().block(Index(height));
         Cell {
             height,
@@ -184,15 +185,17 @@ pub fn chain(
     })
 }
 
-/// How many of the older blocks can be read here. A download has them all.
+/// Number of older blocks that can be read here. A download has all of them.
 const OLDER: usize = 8;
 
-/// A key, and its text as the world knows it.
+/// A disk key and its value in the simulation.
 type Record<'a> = (&'a Arc<str>, &'a Arc<str>);
 
-/// The records: the state, a snapshot, the newest block, and the older ones together.
+/// Lists a disk's records: the state, any snapshot, the newest block, and the older blocks as one
+/// entry.
 ///
-/// Their texts are those of the storage, which somebody may have changed by hand.
+/// Values are read from the browser's storage where possible, because the visitor may have edited
+/// them by hand.
 fn files(id: ServerId, image: &Image, kept: Kept) -> Vec<File> {
     let prefix = server_prefix(id);
     let file = |name: String, records: &[Record]| {
@@ -236,8 +239,8 @@ fn size_of(bytes: usize) -> String {
     }
 }
 
-/// The lies to choose from. Where nobody signs, no lie could be proved: there the bank begins again with
-/// signatures.
+/// Lists the lies to choose from. Without signatures no lie could be proved, so the only choice
+/// then is to rerun with them on.
 fn tricks(world: &World, server: ServerId) -> Vec<TrickChoice> {
     let Some(node) = world.node(server) else { return Vec::new() };
     let honest = Action::Lie { server, trick: None };
@@ -247,7 +250,7 @@ fn tricks(world: &World, server: ServerId) -> Vec<TrickChoice> {
         let about = "the same run again, in which lies can be proved";
         return vec![TrickChoice { name, about, is_told: false, does }];
     }
-    // What comes of a lie shows in the picture and in the column, so the inspector makes room.
+    // Close the inspector, so that the lie's effect is visible in the sidebar.
     let lie = |trick| vec![Command::Act(Action::Lie { server, trick }), Command::Select(None)];
     let choice = |trick: Trick| {
         let (name, about) = words(trick);

@@ -1,4 +1,5 @@
-//! What happened to a request, moment by moment.
+//! Collects the history of one client request from the trace: sent, mined, replicated, committed,
+//! answered.
 
 use super::{cause, moment};
 use crate::bank::RequestId;
@@ -13,14 +14,14 @@ use crate::ui::text::prose::{needed, number};
 use crate::ui::text::words::list;
 use crate::{client, why};
 
-/// How many moments are told at most: the first, and the newest.
+/// Maximum number of events shown: the first one and the newest ones.
 const TOLD: usize = 8;
 
 pub struct Story {
     id: RequestId,
     needed: String,
     told: Vec<Cause>,
-    /// The block that holds it, once one was mined.
+    /// The block that holds the request, once it is mined.
     pub block: Option<Block>,
     stored_by: Set<ServerId>,
     is_final: bool,
@@ -48,7 +49,7 @@ impl Story {
         story
     }
 
-    /// The moments, with one more that led to it. The earliest comes first.
+    /// Returns the events, plus an optional extra cause, earliest first.
     pub fn causes(&self, also: Option<Cause>) -> Vec<Cause> {
         let mut causes: Vec<Cause> = self.told.iter().cloned().chain(also).collect();
         shared_sort::sort_by_key(&mut causes, |cause| cause.at.as_ref().map(|at| at.event));
@@ -93,7 +94,7 @@ impl Story {
         }
     }
 
-    /// Another server has the block on its disk.
+    /// Describes another server storing the block on its disk.
     fn stored(&mut self, who: ServerId, kept: &[DiskRecord]) -> Option<String> {
         let block: Hash = self.block.as_ref()?.hash();
         let is_it =
@@ -106,7 +107,7 @@ impl Story {
     }
 }
 
-/// What keeps a server from its majority now, if something does.
+/// Returns the event that separates a server from a majority now, if there is one.
 pub fn cut_off(simulation: &Simulation, server: ServerId) -> Option<Cause> {
     let (world, trace) = (simulation.world(), simulation.trace());
     let at = moment(trace, why::cut_off(world, trace, server)?)?;

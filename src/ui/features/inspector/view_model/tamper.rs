@@ -1,5 +1,5 @@
-//! A block that somebody changes: what no longer fits, what it takes to hide that, and what the
-//! servers make of it.
+//! Builds the inspector for tampering with a block: which checks the edit fails, the cost of hiding
+//! it, and how the servers react.
 
 use super::cause;
 use crate::chain::{Block, forge};
@@ -16,7 +16,7 @@ use crate::ui::text::prose::{by, number};
 use crate::ui::text::words::{list, thousands};
 use crate::view::Tally;
 
-/// How many events are searched for what the others say.
+/// Number of recent events searched for a refusal of the block.
 const EVENTS_MAX: usize = 4_000;
 
 pub fn of(simulation: &Simulation, edit: &Tampering) -> Inspector {
@@ -102,7 +102,7 @@ fn broken(links: &[(Block, Link)]) -> Vec<String> {
     broken
 }
 
-/// What it costs to do the work again, and who knows better.
+/// Describes the cost of mining the blocks again, and which servers still have the original.
 fn hiding(
     simulation: &Simulation,
     logs: &Logs,
@@ -138,7 +138,7 @@ fn hiding(
     format!("Mine {blocks} again: about {} tries, or {time}. {others}", thousands(attempts))
 }
 
-/// A stretch of milliseconds, in the largest unit of which there are two.
+/// Formats milliseconds in the largest unit that gives a value of at least two.
 fn duration(ms: u64) -> String {
     let units =
         [(86_400_000, "days"), (3_600_000, "hours"), (60_000, "minutes"), (1_000, "seconds")];
@@ -148,7 +148,7 @@ fn duration(ms: u64) -> String {
     }
 }
 
-/// What the servers make of what was written.
+/// Describes how the servers react once the edit is on disk.
 fn written(simulation: &Simulation, logs: &Logs, edit: &Tampering, shown: Inspector) -> Inspector {
     let (server, height) = (edit.server, edit.height());
     let node = simulation.world().node(server);
@@ -189,7 +189,7 @@ fn written(simulation: &Simulation, logs: &Logs, edit: &Tampering, shown: Inspec
     Inspector { say, next, deeds, causes, ..shown }
 }
 
-/// The last refusal of a block that the server was part of.
+/// Finds the latest block refusal that involves the tampered server.
 fn refusal(simulation: &Simulation, edit: &Tampering) -> Option<Cause> {
     simulation.trace().iter().rev().take(EVENTS_MAX).find_map(|event| match &event.what {
         EventKind::Server(server, Fact::BlockRefused { from, height, .. })

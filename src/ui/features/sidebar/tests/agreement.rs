@@ -1,4 +1,5 @@
-//! The column, the inspector, Why and the views say the same about one moment.
+//! Tests that the sidebar, the inspector, the "Why?" answers, the diagram and the workspace views
+//! agree about the same moment.
 
 use super::super::claim::Claim;
 use super::super::now::{Tempo, claims};
@@ -70,7 +71,7 @@ fn a_block_that_can_still_win_is_not_said_to_be_lost() {
     );
 }
 
-/// The lesson on figure 8 of the paper, at the beginning of a step.
+/// Replays the lesson on figure 8 of the Raft paper up to the start of a step.
 fn old_blocks(step: usize) -> Branches {
     let text = library::find("old_blocks_do_not_count").unwrap().text();
     let lesson = prepare_exactly(&Scenario::parse(text).unwrap()).unwrap();
@@ -79,7 +80,7 @@ fn old_blocks(step: usize) -> Branches {
     Branches::new(replay.into_history())
 }
 
-/// The definition, written without the view.
+/// Whether a leader can commit, computed independently of `ClusterView`.
 fn can_commit(world: &World, leader: &Server) -> bool {
     let runs = |id| !world.node(id).unwrap().is_paused();
     let passes =

@@ -1,4 +1,4 @@
-//! Every deed is possible and changes something.
+//! Tests that every suggested action is possible and changes something.
 
 use super::super::now::{Tempo, claims};
 use super::super::{Suggestion, suggestions};
@@ -6,7 +6,7 @@ use crate::sim::{Action, Simulation};
 use crate::ui::model::command::Command;
 use crate::ui::testing::{act, fresh, pass, watch};
 
-/// What a deed does.
+/// Returns a suggestion's action.
 fn action(deed: &Suggestion) -> &Action {
     match &deed.command {
         Some(Command::Act(action)) => action,
@@ -14,7 +14,7 @@ fn action(deed: &Suggestion) -> &Action {
     }
 }
 
-/// The parts of a world that somebody sees.
+/// Summarizes the visible state of the world.
 fn seen(simulation: &Simulation) -> String {
     let world = simulation.world();
     let state = |(id, it): (_, &crate::sim::Node)| {

@@ -1,4 +1,4 @@
-//! What the column says of proved lies, and of receipts.
+//! Tests the sidebar's narration of proved lies and of receipts.
 
 use super::super::narrator::Narrator;
 use super::super::{Check, NarrationInput, Tempo, Voice, lie, receipt};
@@ -148,7 +148,7 @@ fn a_receipt_is_held_against_the_chains_of_this_bank() {
     );
 }
 
-/// What the column says of a run in which no lesson is read.
+/// Returns the narration of a run outside any lesson.
 fn says(simulation: &Simulation) -> Voice {
     Narrator::default().voice(&NarrationInput {
         simulation,

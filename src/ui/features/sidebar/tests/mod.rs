@@ -1,4 +1,4 @@
-//! The column is held against the world that it speaks of.
+//! Tests that check the sidebar against the simulated world that it describes.
 
 mod agreement;
 mod deeds;

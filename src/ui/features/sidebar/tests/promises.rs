@@ -1,4 +1,4 @@
-//! Broken promises, in people's words.
+//! Tests the sidebar's narration of violated invariants.
 
 use super::super::violation;
 use crate::base::Rule;
@@ -8,7 +8,7 @@ use crate::trace::EventId;
 use crate::ui::model::command::Command;
 use expect_test::expect;
 
-/// The end of a scenario in which a promise breaks.
+/// Plays a scenario to its end.
 pub fn broken(text: &str) -> Simulation {
     let told =
         prepare_exactly(&Scenario::parse(text).expect("it can be read")).expect("it can be played");
@@ -17,7 +17,7 @@ pub fn broken(text: &str) -> Simulation {
     replay.into_simulation()
 }
 
-/// What is said of the promise that breaks without a rule, and of the way to the moment that did it.
+/// Returns the narration of the violation that occurs without a rule, with its suggested jump.
 fn told(rule: Rule) -> String {
     let name = rule.name().replace('-', "_");
     let text =

@@ -1,4 +1,4 @@
-//! Reading a lesson step by step, and working at a challenge.
+//! Tests stepping through a lesson and attempting a challenge.
 
 use crate::base::{Rule, Span};
 use crate::scenario::{
@@ -11,7 +11,7 @@ use crate::ui::features::timeline::{SPEED_DEFAULT, SPEEDS};
 use crate::ui::model::workspace::Tab;
 use std::rc::Rc;
 
-/// The longest that somebody watches a step, in milliseconds.
+/// Longest real time that a step may play for, in milliseconds.
 const STEP_MS: u64 = 4_000;
 
 const LESSON: &str = "# A claim.\ntitle \"A name\"\n\
@@ -36,7 +36,7 @@ fn reader(text: &str) -> Reader {
     )
 }
 
-/// The world of a moment of the lesson.
+/// Replays the lesson up to a moment.
 fn world_at(reader: &Reader, moment: Moment) -> Simulation {
     let mut replay = moment.part_of(&reader.playback().run).replay().expect("it has a run");
     while !replay.advance(1_000).expect("it is repeated as it was") {}
@@ -166,7 +166,7 @@ fn run(reader: &mut Reader, simulation: &mut Simulation, span: Span) -> bool {
     reader.look(simulation)
 }
 
-/// At the beginning of the challenge.
+/// Returns a player and a simulation at the start of the challenge.
 fn challenged() -> (Reader, Simulation) {
     let mut reader = reader(CHALLENGE);
     let simulation = world_at(&reader, reader.from());
@@ -219,7 +219,7 @@ fn attempts_leave_a_sentence_and_success_says_why() {
     assert_eq!(moves, ["S3 pauses", "S1 is cut off"]);
     assert_eq!(won.note, "There is a solution with only one move.");
 
-    // What is done after the win is no part of the solution.
+    // Actions after the win are not part of the solution.
     simulation.act(parse_action("heal").unwrap()).unwrap();
     reader.look(&simulation);
     assert_eq!(reader.submission().unwrap().actions().len(), 2);
@@ -271,11 +271,11 @@ fn a_solution_can_be_watched() {
     assert_eq!(reader.stop(), None, "now he acts himself");
 }
 
-/// It is for the first visit, when nobody waits for long.
+/// The tour is for first-time visitors, who will not wait long.
 #[test]
 fn the_tour_takes_two_to_three_minutes() {
     const WORDS_A_MINUTE: f64 = 130.0;
-    // To look at the picture, and to decide.
+    // Time to look at the diagram and decide.
     const SECONDS_A_STEP: f64 = 8.0;
     let tour = reader(library::find(library::TOUR).expect("it is there").text());
     let playback = tour.playback();

@@ -1,4 +1,4 @@
-//! A sentence can be read before it goes, however quickly time passes.
+//! Tests that the sidebar's sentence stays long enough to be read at every playback speed.
 
 use super::super::now::{Tempo, claims};
 use super::super::steady::Steady;
@@ -7,13 +7,13 @@ use crate::sim::Simulation;
 use crate::ui::features::timeline::SPEEDS;
 use crate::ui::testing::{act, fresh, pass};
 
-/// How often the page is made anew.
+/// Interval between renders of the page.
 const LOOK_MS: u64 = 100;
 
-/// How long each sentence stays at least, whatever happens.
+/// Minimum time that any sentence must stay.
 const LEAST_MS: u64 = 500;
 
-/// The sentences that somebody sees at a speed, and for how many milliseconds each.
+/// Returns the sentences shown at a speed, each with its duration in milliseconds.
 fn seen(simulation: &mut Simulation, us_per_ms: u64, looks: u64) -> Vec<(String, u64)> {
     let mut steady = Steady::default();
     let mut seen: Vec<(String, u64)> = Vec::new();

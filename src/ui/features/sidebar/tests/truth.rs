@@ -1,5 +1,5 @@
-//! What the column claims is so: read once more, from definitions, over a thousand random moments.
-//! What it claims of the next moments is tried out in a copy of the run.
+//! Checks every claim of the sidebar against an independent oracle, at over a thousand random
+//! moments. Predictions are checked by running a copy of the simulation forward.
 
 use super::super::claim::{Cargo, Claim, Gone, Then, Why};
 use super::super::now::{Tempo, claims};
@@ -13,7 +13,7 @@ use crate::sim::{Down, Simulation, World};
 use crate::trace::{EventKind, StopReason};
 use crate::ui::testing::{at, fresh, watch};
 
-/// The speeds at which a run is looked at: still, at a fiftieth, at a fifth, ten times as quick.
+/// The playback speeds tested: paused, 1/50, 1/5 and 10 times real time.
 const TEMPOS: [u64; 4] = [0, 20, 200, 10_000];
 
 #[test]
@@ -39,7 +39,7 @@ fn what_it_says_is_true_at_random_moments() {
     assert!(kinds.len() > 12, "random runs hardly reach these: {kinds:?}");
 }
 
-/// A world, read by definitions alone.
+/// Checks claims directly against the world, without the sidebar's helpers.
 struct Truth<'a> {
     simulation: &'a Simulation,
     world: &'a World,
@@ -266,7 +266,7 @@ impl Truth<'_> {
         self.server(id).map(Server::raft).ok_or_else(|| format!("{id} is down"))
     }
 
-    /// Those who lead, by term.
+    /// Returns the servers in the leader's role, by ascending term.
     fn leaders(&self) -> Vec<&Server> {
         let mut leaders = self.up();
         leaders.retain(|server| server.raft().role() == Role::Leader);
@@ -288,12 +288,12 @@ impl Truth<'_> {
         one == other || (channel.passes(one, other).is_ok() && channel.passes(other, one).is_ok())
     }
 
-    /// The servers that are up and that this one talks with, itself included.
+    /// Returns the servers that are up and connected to this one, including itself.
     fn reach(&self, id: ServerId) -> Vec<ServerId> {
         self.up().iter().map(|server| server.id()).filter(|other| self.talk(id, *other)).collect()
     }
 
-    /// All of them ask for votes, in one term.
+    /// Checks that all are candidates in the same term, and returns that term.
     fn stand(&self, candidates: &[ServerId]) -> Result<Term, String> {
         let mut terms = Set::new();
         for id in candidates {
@@ -305,7 +305,7 @@ impl Truth<'_> {
         Ok(*terms.first().expect("there is one"))
     }
 
-    /// The next event of a kind, in a copy of the run in which nobody acts.
+    /// Runs a copy of the simulation without further actions, and returns the next matching event.
     fn next(&self, within: Span, mut is_it: impl FnMut(&EventKind) -> bool) -> Option<EventKind> {
         let mut copy = self.simulation.clone();
         let (end, mut seen) = (self.world.now() + within, copy.trace().last_id());
@@ -318,7 +318,7 @@ impl Truth<'_> {
         None
     }
 
-    /// Whichever of them asks the voter first gets its vote.
+    /// Checks that the voter votes for whichever candidate asks it first.
     fn first_come_first_served(&self, voter: ServerId, of: &[ServerId], term: Term) -> Checked {
         let is_asked = |what: &EventKind| match what {
             EventKind::Arrived(passage) if passage.packet.kind() == PacketKind::VoteRequest => {
@@ -330,7 +330,7 @@ impl Truth<'_> {
         let mut first = None;
         let vote = self.next(Span::secs(1), |what| {
             first = first.or(is_asked(what));
-            // A change of term, of a timer or by chance makes it another story.
+            // A new term, a timeout, a crash or an action voids the prediction.
             is_action(what)
                 || matches!(what, EventKind::Timer(_) | EventKind::Crashed { .. } | EventKind::Stopped(..))
                 || matches!(what, EventKind::Server(id, Fact::EnteredTerm(to)) if *id == voter && *to > term)
@@ -346,7 +346,7 @@ impl Truth<'_> {
         }
     }
 
-    /// Nobody wants to lead before this one does.
+    /// Checks that no server starts an election before `first`.
     fn first_timer(&self, first: ServerId, gone: Gone) -> Checked {
         self.nobody_leads()?;
         let wants = |what: &EventKind| match what {
@@ -368,7 +368,8 @@ impl Truth<'_> {
         }
     }
 
-    /// What the chain that the judges know says of a request at a height.
+    /// Returns whether a request was applied in the committed block at an index, if the checkers
+    /// know that block.
     fn receipt(&self, id: RequestId, height: Index) -> Result<Option<bool>, String> {
         let Some(block) = self.simulation.checkers().committed().block(height) else {
             return Ok(None);
@@ -438,7 +439,7 @@ impl Truth<'_> {
     }
 }
 
-/// True if somebody does something, or what was switched on does.
+/// Whether an event is an action, by the visitor or by generated load or faults.
 fn is_action(what: &EventKind) -> bool {
     matches!(what, EventKind::Acted(_))
 }

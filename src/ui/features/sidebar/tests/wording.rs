@@ -1,4 +1,5 @@
-//! Sentences are short, and say the names and numbers of what they claim.
+//! Tests the wording of claims: sentences are short, and mention the names and numbers in the
+//! claim.
 
 use super::super::claim::Claim;
 use super::super::now::{Tempo, claims};
@@ -9,7 +10,7 @@ use crate::ui::testing::{act, at, fresh, pass, watch};
 use expect_test::expect;
 use std::collections::BTreeMap;
 
-/// The most words of a sentence.
+/// Maximum number of words per sentence.
 const WORDS_MAX: usize = 20;
 
 fn check_length(text: &str) {
@@ -22,7 +23,7 @@ fn check_length(text: &str) {
     assert!(!text.contains('\''), "an apostrophe is ’: {text}");
 }
 
-/// The servers that a claim names, and its small numbers, from how it is written for programmers.
+/// Extracts the servers that a claim mentions from its `Debug` output.
 fn named(claim: &Claim) -> Vec<String> {
     let written = format!("{claim:?}");
     let servers = written.match_indices("ServerId(").filter_map(|(at, found)| {
@@ -34,7 +35,7 @@ fn named(claim: &Claim) -> Vec<String> {
 
 #[test]
 fn every_sentence_is_short_and_names_whom_it_speaks_of() {
-    // The past tense is made from the present: an example of each kind of claim.
+    // The past tense is derived from the present, so keep an example of each kind of claim.
     let mut past: BTreeMap<Option<String>, String> = BTreeMap::new();
     for seed in 200..212 {
         watch(seed, 101, |simulation| {

@@ -1,7 +1,8 @@
-//! A receiver's checks in its own voice, in the order in which the engine makes them.
+//! Lists the checks that a message's receiver makes, phrased in the first person and in the
+//! engine's order.
 //!
-//! Nothing is compared here. The [`Decision`] names the check that stopped the message, so those before it
-//! passed and those after it were skipped.
+//! Nothing is evaluated here. The [`Decision`] names the check that stopped the message, so earlier
+//! checks passed and later ones were skipped.
 
 use super::state::range;
 use crate::base::{Endpoint, Index, Rule, Rules};
@@ -12,7 +13,7 @@ use crate::trace::Envelope;
 use crate::ui::features::inspector::paper::{Check, CheckState};
 use crate::why::{Decision, Handling, Response};
 
-/// The checks of a message; none if they are unknown, or the paper has none for it.
+/// Returns the checks for a message; none if they are unknown or the paper has none for it.
 pub fn of(rules: Rules, passage: &Envelope, handling: &Handling) -> Vec<Check> {
     let Packet::Raft(message, _) = &*passage.packet else { return Vec::new() };
     let is_unverified =
@@ -35,7 +36,7 @@ pub fn of(rules: Rules, passage: &Envelope, handling: &Handling) -> Vec<Check> {
     list.checks
 }
 
-/// The fields for which a message was refused.
+/// Returns the fields that caused a message to be refused.
 pub fn deciding_fields(decision: &Decision) -> &'static [&'static str] {
     match decision {
         Decision::StaleTerm(_) | Decision::NewerTerm => &["term"],
@@ -60,7 +61,7 @@ impl List<'_> {
         self.checks.iter().any(|check| check.state == CheckState::Deciding && check.answer == "No")
     }
 
-    /// Adds a step, unless the message was stopped before it.
+    /// Adds a step, marked as skipped if an earlier check stopped the message.
     fn step(&mut self, text: impl Into<String>, answer: impl Into<String>, detail: Option<String>) {
         let text = text.into();
         self.checks.push(match self.has_stopped() {
@@ -74,7 +75,7 @@ impl List<'_> {
         });
     }
 
-    /// Adds a question. It stops the message if there is a `refusal`, which says why.
+    /// Adds a yes-or-no check. A `refusal` stops the message and gives the reason.
     fn ask(&mut self, text: impl Into<String>, refusal: Option<String>) {
         self.step(text, if refusal.is_some() { "No" } else { "Yes" }, None);
         if let Some(refusal) = refusal {
@@ -82,7 +83,7 @@ impl List<'_> {
         }
     }
 
-    /// Makes the last step the deciding one, if the message came that far.
+    /// Marks the last step as the deciding one, if the message got that far.
     fn decide(&mut self, detail: String) {
         if let Some(last) = self.checks.last_mut().filter(|it| it.state == CheckState::Passed) {
             last.state = CheckState::Deciding;
@@ -105,7 +106,7 @@ impl List<'_> {
         self.fact(|fact| if let Fact::Committed(index) = fact { Some(*index) } else { None })
     }
 
-    /// What the receiver does about a later term, if the message has one.
+    /// Describes the receiver's move to a later term, if the message caused one.
     fn new_term(&self) -> Option<String> {
         let term =
             self.fact(|fact| if let Fact::EnteredTerm(term) = fact { Some(*term) } else { None })?;
@@ -281,7 +282,7 @@ impl List<'_> {
         self.step("Replace my log and my balances with it.", format!("up to {last}"), None);
     }
 
-    /// What comes first for every result: its term, and whether the receiver still waits for it.
+    /// Adds the first two checks for any reply: its term, and whether the receiver still awaits it.
     fn result_term(&mut self, role: &str) {
         let refusal = match self.handling.decision {
             Decision::StaleTerm(own) => {

@@ -1,4 +1,4 @@
-//! A message's fields under the paper's names.
+//! Lists a message's fields under the names that the Raft paper uses.
 
 use super::state::{ENTRIES_MAX, range};
 use crate::base::Endpoint;

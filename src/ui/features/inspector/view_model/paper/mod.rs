@@ -1,4 +1,4 @@
-//! Makes *In the paper* for a server or a message.
+//! Builds the inspector's *In the paper* section for a server or a message.
 
 mod checks;
 mod fields;
@@ -25,7 +25,7 @@ pub fn of_message(world: &World, delivery: &Delivery) -> InPaper {
     InPaper { receiver: receiver(world, delivery), ..paper }
 }
 
-/// Why the receiver says no, as a sentence; `None` if it does not.
+/// Explains in one sentence why the receiver refuses a message, if it does.
 pub fn refusal(delivery: &Delivery) -> Option<String> {
     let DeliveryOutcome::Handled(Handling { decision, response: Some(_), .. }) = &delivery.outcome
     else {
@@ -92,7 +92,7 @@ fn receiver(world: &World, delivery: &Delivery) -> Option<Receiver> {
     Some(Receiver { title, note, checks, reply })
 }
 
-/// What is known of a message for which no checks can be listed.
+/// Describes the handling of a message for which no checks can be listed.
 fn without_checks(to: Endpoint, handling: &Handling) -> Option<String> {
     let effect = handling.facts.iter().find_map(|fact| match fact {
         Fact::Queued(_) => Some("puts it in line for the next block".to_owned()),

@@ -1,4 +1,4 @@
-//! A server's state under the names of Figure 2.
+//! Lists a server's state under the names of Figure 2 of the Raft paper.
 
 use crate::base::{Index, MAX_SERVERS, ServerId, Term};
 use crate::disk::layout::ServerKey;
@@ -10,7 +10,7 @@ use crate::ui::features::inspector::paper::{Field, Fields, InPaper};
 use crate::ui::model::queries::logs::Log;
 use crate::ui::widgets::entry::EntryState;
 
-/// How many of a log's newest entries are drawn.
+/// Number of a log's newest entries that are drawn.
 pub const ENTRIES_MAX: usize = 5;
 
 const PIPELINING: &str = "Unlike in Figure 2, nextIndex moves on as blocks are sent, once the logs match (dissertation §10.2.2).";
@@ -47,7 +47,7 @@ pub fn of_server(world: &World, id: ServerId, node: &Node) -> InPaper {
     InPaper { source: "Figure 2", tables, note, receiver: None }
 }
 
-/// The term and the vote on a disk. An empty disk is in term 0.
+/// Reads the term and the vote from a disk. An empty disk is in term 0.
 fn stored_state(node: &Node) -> Option<(Term, Option<ServerId>)> {
     let Some(text) = node.disk().image().get(ServerKey::State.to_string().as_str()) else {
         return Some((Term(0), None));
@@ -77,7 +77,7 @@ fn log(world: &World, log: &Log) -> Field {
     Field { entries: entries.collect(), ..Field::new("log[]", range(first, log.last.0), meaning) }
 }
 
-/// `4 to 7`, `7` or `empty`.
+/// Formats an index range: `4 to 7`, `7` or `empty`.
 pub fn range(first: u64, last: u64) -> String {
     match last.checked_sub(first) {
         None => "empty".to_owned(),
