@@ -79,6 +79,7 @@ pub use legacy::*;
 pub use question::Question;
 pub use reply::Response;
 pub use request_history::{holds, is_about};
+pub use server::state as server_state;
 pub use words::took;
 
 use crate::bank::RequestId;
