@@ -38,7 +38,7 @@ pub mod trial {
 }
 
 pub mod words {
-    pub use crate::ui::features::sidebar::words::{NBSP, by, count, more_copies, number};
+    pub use crate::ui::text::prose::{NBSP, by, count, more_copies, number};
 }
 
 #[cfg(target_arch = "wasm32")]

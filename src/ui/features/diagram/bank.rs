@@ -10,16 +10,26 @@ use crate::sim::Simulation;
 use crate::ui::model::queries::logs::Log;
 use crate::ui::model::queries::{self, Condition, lies};
 use crate::ui::model::selection::{Selection, ViewState};
+use crate::view::ClusterView;
+use crate::why::server_state::ServerStatus;
 
+/// The details of a simulated bank that a [`ClusterView`] lacks.
 pub struct BankLayer<'a> {
     simulation: &'a Simulation,
+    /// Servers that signed two contradictory statements.
     liars: Set<ServerId>,
+    /// Blocks of which a lying leader signed two versions.
     disputed: Vec<&'a Block>,
 }
 
 impl<'a> BankLayer<'a> {
     pub fn of(simulation: &'a Simulation) -> Self {
         Self { simulation, liars: lies::liars(simulation), disputed: lies::disputed(simulation) }
+    }
+
+    /// Classifies a server with everything that the world knows about it.
+    pub fn status(&self, view: &ClusterView, id: ServerId) -> Option<ServerStatus> {
+        ServerStatus::in_world(self.simulation.world(), view, id)
     }
 
     pub fn clients(&self, look: &ViewState, emphasis: &Emphasis) -> Vec<ClientMark> {
@@ -49,7 +59,7 @@ impl<'a> BankLayer<'a> {
     pub fn saying(&self, mark: &ServerMark, usual: Option<Saying>) -> Option<Saying> {
         let world = self.simulation.world();
         if self.liars.contains(&mark.id) {
-            let did = if lies::is_accused(world, mark.id) { "lied" } else { "broke its word" };
+            let did = if lies::is_accused(world, mark.id) { "lied" } else { "signed twice" };
             return Some(Saying::new(Tone::Broken, [did.to_owned()]));
         }
         let mut shown =

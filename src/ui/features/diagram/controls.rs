@@ -4,11 +4,12 @@ pub use crate::ui::model::command::StageCommand as Ask;
 
 use super::geometry::Rect;
 use super::moving::{Dial, MarkKind, kind};
-use super::view_model::in_words;
+
 use super::{BlockState, Moving, Picture, Way};
 use crate::base::{AccountId, ClientId, ServerId, majority};
 use crate::sim::{Flight, World};
 use crate::ui::model::queries;
+use crate::ui::text::prose::number;
 
 /// Height of a legend row.
 const LINE: f64 = 22.0;
@@ -86,25 +87,25 @@ impl Sign {
     /// Returns the legend's label.
     pub fn words(self) -> String {
         let words = match self {
-            Self::Timer => "time left without a leader",
+            Self::Timer => "election timeout",
             Self::Mining => "mining a block",
-            Self::VoteRequest => "“Vote for me”",
-            Self::Ballot => "the answer",
-            Self::Vote => "a vote given",
-            Self::Candidate(None) => "a candidate: needs a majority",
-            Self::Candidate(Some(1)) => "a candidate: needs one vote",
+            Self::VoteRequest => "vote request",
+            Self::Ballot => "vote reply",
+            Self::Vote => "vote granted",
+            Self::Candidate(None) => "candidate: needs a majority",
+            Self::Candidate(Some(1)) => "candidate: needs one vote",
             Self::Candidate(Some(needed)) => {
-                return format!("a candidate: needs {} votes", in_words(needed));
+                return format!("candidate: needs {} votes", number(needed));
             }
-            Self::Block => "a block on its way",
-            Self::Stored => "“I have it”",
-            Self::Open => "not final yet",
+            Self::Block => "block in flight",
+            Self::Stored => "acknowledgement",
+            Self::Open => "not committed",
             Self::Compacted => "replaced by a snapshot",
-            Self::Payment => "a payment",
-            Self::Heartbeat => "“I still lead”",
-            Self::Cut => "cut",
-            Self::Slow => "a link with its own delay",
-            Self::Lost => "a lost message",
+            Self::Payment => "payment",
+            Self::Heartbeat => "heartbeat",
+            Self::Cut => "cut link",
+            Self::Slow => "slow or lossy link",
+            Self::Lost => "lost message",
         };
         words.to_owned()
     }

@@ -149,7 +149,7 @@ fn lines<T>(things: impl Iterator<Item = (T, f64)>, gap: f64, room: f64) -> Vec<
             left = room;
         }
         left -= wide + gap;
-        lines.last_mut().expect("there is one").push((thing, wide));
+        lines.last_mut().expect("a line was just pushed").push((thing, wide));
     }
     lines
 }

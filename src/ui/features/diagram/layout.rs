@@ -216,7 +216,7 @@ fn largest(needs: &Needs, cards: &Cards) -> (Sizes, Vec<Spot>, bool) {
             radius *= 0.93;
         }
     }
-    let (sizes, spots) = last.expect("some were tried");
+    let (sizes, spots) = last.expect("at least one size was tried");
     (sizes, spots, false)
 }
 

@@ -12,7 +12,8 @@ use crate::raft::Role;
 use crate::sim::Simulation;
 use crate::ui::model::queries::Condition;
 use crate::ui::model::selection::{Selection, ViewState};
-use crate::view::{ClusterView, LinkFault, ServerView, Status, Tally};
+use crate::view::{ClusterView, LinkFault, ServerView, Tally};
+use crate::why::server_state::ServerStatus;
 
 impl Picture {
     /// Builds the picture of a simulation. The layout of the earlier picture `before` is reused if
@@ -61,8 +62,10 @@ impl Picture {
         };
         let (mut servers, mut sayings) = (Vec::new(), Vec::new());
         for own in &view.servers {
-            let mut mark = server(view, own, &layout, look, emphasis);
-            let mut saying = saying(view, &mark, groups.len() > 1);
+            let status = bank.and_then(|bank| bank.status(view, own.id));
+            let status = status.unwrap_or_else(|| ServerStatus::in_view(view, own));
+            let mut mark = server(view, own, &status, &layout, look, emphasis);
+            let mut saying = role_caption(&status, mark.goal, groups.len() > 1);
             if let Some(bank) = bank {
                 bank.mark_blocks(&mut mark, look);
                 saying = bank.saying(&mark, saying);
@@ -96,52 +99,16 @@ fn digits(number: u64) -> usize {
     number.checked_ilog10().map_or(1, |log| log as usize + 1)
 }
 
-/// How a caption looks that may say something undecided.
-fn tone(is_open: bool) -> Tone {
-    if is_open { Tone::Open } else { Tone::Plain }
-}
-
-/// Numbers up to the most servers there can be, in words.
-const NUMBERS: [&str; 10] =
-    ["none", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
-
-/// A number of servers or votes, in words.
-pub fn in_words(number: usize) -> &'static str {
-    NUMBERS.get(number).copied().unwrap_or("many")
-}
-
-/// What is said beside a server: what a leader leads, and what is undecided or odd.
-fn saying(view: &ClusterView, mark: &ServerMark, is_divided: bool) -> Option<Saying> {
-    let only = |tone, words: &str| Some(Saying::new(tone, [words.to_owned()]));
-    match mark.condition {
-        Condition::Leader => leads(view, mark.id, is_divided).or(only(Tone::Plain, "leader")),
-        _ if mark.goal == Some(false) => only(Tone::Goal, "should lead"),
-        Condition::Candidate => {
-            let shares = view.votes(mark.id)?.shares().into_iter();
-            let votes: Vec<_> =
-                shares.map(|it| format!("{} of {}", it.counted, it.needed)).collect();
-            Some(Saying::new(Tone::Open, [votes.join(" and ") + " votes", votes.join(" and ")]))
-        }
-        Condition::Outsider => only(Tone::Open, "not a member"),
-        Condition::Learner => only(Tone::Open, "has no vote yet"),
-        _ => None,
+/// Chooses the caption beside a server: its role, unless a challenge wants it to lead instead.
+fn role_caption(status: &ServerStatus, goal: Option<bool>, is_partitioned: bool) -> Option<Saying> {
+    let activity = &status.activity;
+    if goal == Some(false) && !activity.is_leader() {
+        return Some(Saying::new(Tone::Goal, ["should lead".to_owned()]));
     }
-}
-
-/// How many servers a leader leads, if that is worth saying.
-fn leads(view: &ClusterView, id: ServerId, is_divided: bool) -> Option<Saying> {
-    let authority = view.authority(id)?;
-    let is_open = authority.obstacle.is_some();
-    let forms = match authority.supporters.shares()[..] {
-        _ if !view.is_running(id) => vec![],
-        [_] if !is_open && !is_divided => return None,
-        [it] => vec![
-            format!("leads {} of {}", in_words(it.counted), in_words(it.voters)),
-            format!("{} of {}", it.counted, it.voters),
-        ],
-        _ => vec!["leader, needs two majorities".to_owned(), "two majorities".to_owned()],
-    };
-    Some(Saying::new(tone(is_open), forms.into_iter().chain(["leader".to_owned()])))
+    let is_healthy_leader = activity.is_leader() && !activity.is_blocked_leader();
+    let tone = if is_healthy_leader { Tone::Plain } else { Tone::Open };
+    let forms = status.role_captions(is_partitioned);
+    (!forms.is_empty()).then(|| Saying::new(tone, forms))
 }
 
 /// Returns the caption of a group that lacks a majority, unless a leader in it already says so.
@@ -149,19 +116,20 @@ fn minority(view: &ClusterView, group: &[ServerId]) -> Option<Saying> {
     let shares = Tally::of(view.members()?, |id| group.contains(&id)).shares();
     let short = shares.into_iter().find(|it| (1..it.needed).contains(&it.counted))?;
     let is_led = view.up().any(|it| it.role == Some(Role::Leader) && group.contains(&it.id));
-    let words = format!("{} of {}", in_words(short.counted), in_words(short.voters));
-    (!is_led).then(|| Saying::new(Tone::Open, [words]))
+    let count = format!("{} of {}", short.counted, short.voters);
+    (!is_led).then(|| Saying::new(Tone::Open, [format!("minority: {count}"), count]))
 }
 
 fn server(
     view: &ClusterView,
     server: &ServerView,
+    status: &ServerStatus,
     layout: &Layout,
     look: &ViewState,
     emphasis: &Emphasis,
 ) -> ServerMark {
-    let (id, condition) = (server.id, Condition::in_view(view, server));
-    let shares = view.votes(id).into_iter().flat_map(|votes| votes.shares());
+    let (id, condition) = (server.id, Condition::from_status(status));
+    let shares = status.tally.iter().flat_map(Tally::shares);
     let won = shares.map(|it| it.counted as f64 / it.needed as f64).reduce(f64::min);
     let window = heights::window(view, layout.sizes.blocks);
     ServerMark {
@@ -170,7 +138,7 @@ fn server(
         condition,
         term: server.term.unwrap_or_default().0,
         commit: server.commit.unwrap_or_default().0,
-        note: note(view, server, condition, &layout.sizes),
+        note: note(view, server, status, &layout.sizes),
         caption: None,
         won: (condition == Condition::Candidate).then(|| won.unwrap_or_default().min(1.0)),
         blocks: window.map(|height| heights::block(view, server, Index(height), look)).collect(),
@@ -186,21 +154,17 @@ fn server(
 fn note(
     view: &ClusterView,
     server: &ServerView,
-    condition: Condition,
+    status: &ServerStatus,
     sizes: &Sizes,
 ) -> Option<String> {
+    let condition = Condition::from_status(status);
     let chosen = server.vote.filter(|id| *id != server.id).and_then(|id| view.server(id));
     let chosen = chosen.filter(|it| it.role == Some(Role::Candidate) && it.term == server.term);
     let is_plain =
         condition != Condition::Leader && view.leader().is_some_and(|it| it.term == server.term);
-    let note = match (condition, chosen) {
-        (Condition::Down, _) => "crashed".to_owned(),
-        (Condition::DiskFull, _) => "disk full".to_owned(),
-        (Condition::Unreadable, _) => "bad disk".to_owned(),
-        _ if server.status == Some(Status::Paused) => "paused".to_owned(),
-        _ if server.vote_threshold.is_some() => "lost blocks".to_owned(),
-        _ if server.abstains => "no vote".to_owned(),
-        (_, Some(candidate)) => format!("chose {}", candidate.name),
+    let note = match (status.fault_caption(), chosen) {
+        (Some(fault), _) => fault.to_owned(),
+        (_, Some(candidate)) => format!("voted {}", candidate.name),
         _ => format!("term {}", server.term.filter(|_| sizes.all || !is_plain)?),
     };
     // Text widths are overestimated by a sixth; inside a shape, that margin may be used.

@@ -35,13 +35,16 @@ use crate::ui::model::command::Command;
 use crate::why::{Leg, Question};
 use std::sync::Arc;
 
+/// The view model of the inspector. Sections that do not apply are empty.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Inspector {
+    /// The kind of object: `Server`, `Block`.
     pub kind: &'static str,
     /// The object's name: `S2`.
     pub name: String,
     /// The explanation, in one or two sentences.
     pub say: String,
+    /// The question behind the "Why?" button.
     pub ask: Option<Question>,
     pub facts: Vec<Fact>,
     /// A side-by-side comparison of two conflicting blocks.
@@ -50,9 +53,13 @@ pub struct Inspector {
     pub copies: Option<Copies>,
     /// The events that led here, earliest first.
     pub causes: Vec<Cause>,
+    /// A prediction of what happens next.
     pub next: Option<String>,
+    /// The action buttons.
     pub deeds: Vec<ActionButton>,
+    /// The lies that a server can be made to tell.
     pub tricks: Vec<TrickChoice>,
+    /// A request's latency, by stage.
     pub way: Vec<Leg>,
     pub directions: Vec<Direction>,
     pub chain: Option<Chain>,
@@ -62,6 +69,7 @@ pub struct Inspector {
     pub requests: Vec<Item>,
 }
 
+/// A link to a trace event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Moment {
     pub event: u64,
@@ -83,11 +91,13 @@ pub struct Contrast {
     pub rows: Vec<(&'static str, [String; 2])>,
 }
 
+/// The form for tampering with a block.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Edit {
     pub payments: Vec<EditedPayment>,
     /// The checks that the edited block fails, one sentence each.
     pub broken: Vec<String>,
+    /// The cost of hiding the edit by mining again.
     pub hiding: Option<String>,
 }
 
@@ -133,6 +143,7 @@ pub struct ActionButton {
 pub struct TrickChoice {
     pub name: &'static str,
     pub about: &'static str,
+    /// Whether the server currently tells this lie.
     pub is_told: bool,
     pub does: Vec<Command>,
 }
@@ -184,6 +195,7 @@ pub struct File {
     pub texts: Vec<Arc<str>>,
 }
 
+/// A row in a client's list of requests.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Item {
     pub id: RequestId,

@@ -164,8 +164,8 @@ fn check_result(before: &World, simulation: &Simulation, passage: &Envelope, con
         _ if state.role() == waiting => Decision::Accepted,
         _ => Decision::NotWaiting,
     };
-    let told =
-        delivery(simulation.world(), simulation.trace(), passage.message).expect("it is kept");
+    let told = delivery(simulation.world(), simulation.trace(), passage.message)
+        .expect("it is still recorded");
     let DeliveryOutcome::Handled(handling) = told.outcome else { panic!("{context}: {told:?}") };
     assert!([expected, Decision::Lying].contains(&handling.decision), "{context}: {handling:?}");
 }
@@ -181,7 +181,7 @@ fn next_arrival(world: &World) -> Option<Envelope> {
 }
 
 fn examine(seed: u64, rules: Rules, counts: &mut Counts) {
-    let mut replay = swarm::sample(seed, rules).replay().expect("it can be repeated");
+    let mut replay = swarm::sample(seed, rules).replay().expect("the run replays");
     let mut waiting: Vec<(u64, Expected)> = Vec::new();
     for turn in 0..TURNS {
         let before = replay.simulation().world().clone();
@@ -194,7 +194,7 @@ fn examine(seed: u64, rules: Rules, counts: &mut Counts) {
             .as_ref()
             .filter(|_| turn % 4 == 0)
             .and_then(|it| delivery(&before, replay.simulation().trace(), it.message));
-        if replay.advance_once().expect("it goes on") {
+        if replay.advance_once().expect("the replay advances") {
             break;
         }
         let simulation = replay.simulation();
@@ -202,7 +202,7 @@ fn examine(seed: u64, rules: Rules, counts: &mut Counts) {
         let context = format!("seed {seed}, {rules:?}, at {}", world.now());
         for (_, expected) in waiting.extract_if(.., |(due, _)| *due <= turn) {
             compare(
-                &delivery(world, trace, expected.message).expect("it is kept"),
+                &delivery(world, trace, expected.message).expect("it is still recorded"),
                 &expected,
                 counts,
                 &context,
@@ -238,7 +238,7 @@ fn examine(seed: u64, rules: Rules, counts: &mut Counts) {
             compare(&forecast, &expected, counts, &context);
         }
         compare(
-            &delivery(world, trace, passage.message).expect("it is kept"),
+            &delivery(world, trace, passage.message).expect("it is still recorded"),
             &expected,
             counts,
             &context,

@@ -52,7 +52,7 @@ fn pay_in_minority(simulation: &mut Simulation, leader: ServerId, company: usize
 
 fn state(world: &World, id: RequestId) -> &RequestState {
     let requests = world.client(id.client).expect("the client is there").requests();
-    requests.into_iter().find(|state| state.request.id == id).expect("it is kept")
+    requests.into_iter().find(|state| state.request.id == id).expect("it is still recorded")
 }
 
 fn is_pending(world: &World, id: RequestId) -> bool {
@@ -89,7 +89,10 @@ fn look(simulation: &Simulation, request: RequestId, leader: ServerId, at: &str)
     let names =
         |id| shown.say.starts_with(&format!("Alice’s payment is stuck because {id} can reach "));
     assert!(group.any(names), "{at}: {shown:#?}");
-    let cut = shown.causes.iter().any(|cause| cause.text.contains("cut"));
+    let cut = shown
+        .causes
+        .iter()
+        .any(|cause| cause.text.contains("cut off") || cause.text.contains("partitioned"));
     assert!(cut, "{at}: {shown:#?}");
     assert!(shown.next.is_some_and(|next| next.contains("asks again")), "{at}");
 

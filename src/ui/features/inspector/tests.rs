@@ -1,7 +1,6 @@
 //! Inspects every object and asks every question at random moments of random runs. Each statement
 //! must be true, each offered action must be accepted, and each linked moment must exist.
 
-use super::view_model::share_of_voters;
 use super::{Inspector, Moment};
 use crate::bank::RequestId;
 use crate::base::random::stream;
@@ -12,7 +11,7 @@ use crate::raft::Role;
 use crate::sim::{Action, Simulation, World, swarm};
 use crate::trace::{EventId, MessageId, Trace};
 use crate::ui::model::command::Command;
-use crate::ui::model::queries::{leader, votes_needed};
+use crate::ui::model::queries::{leader, members, votes_needed};
 use crate::ui::model::selection::{Selection, ViewState, Watch};
 use crate::ui::text::prose::number;
 use crate::ui::text::time::exact;
@@ -35,7 +34,8 @@ fn what_is_said_is_so_and_what_is_offered_can_be_done() {
         let mut rng = stream(seed, "selections");
         let mut replay = run.replay().expect("a run that was made can be replayed");
         loop {
-            let is_over = replay.advance(rng.random_range(1..=2 * pace)).expect("it goes on");
+            let is_over =
+                replay.advance(rng.random_range(1..=2 * pace)).expect("the replay advances");
             let simulation = replay.simulation();
             let mut tried = Vec::new();
             for watch in everything(simulation.world()) {
@@ -59,7 +59,7 @@ fn what_is_said_is_so_and_what_is_offered_can_be_done() {
         "Payment",
         "Balance check",
         "Block",
-        "Promise",
+        "Invariant",
         "Why?",
     ];
     assert_eq!(kinds, all.into());
@@ -160,7 +160,7 @@ fn refused(world: &World, shown: &Inspector, tried: &mut Vec<Vec<Action>>) -> Op
     let best = shown.deeds.iter().filter(|deed| deed.is_best).count();
     let best = best + shown.directions.iter().filter(|way| way.is_best).count();
     if best > 1 {
-        return Some(format!("{best} deeds are the best"));
+        return Some(format!("{best} buttons are primary"));
     }
     for deed in &shown.deeds {
         let actions = deed.does.iter().filter_map(|command| match command {
@@ -229,7 +229,10 @@ fn untrue_of_server(world: &World, id: ServerId, say: &str) -> Option<String> {
 fn majority_is_true(world: &World, say: &str) -> bool {
     let Some((_, share)) = say.split_once("that made ") else { return true };
     let share = share.trim_end_matches('.');
-    (votes_needed(world)..=9).any(|some| share_of_voters(world, some).as_deref() == Some(share))
+    let members = members(world);
+    let voters = members.voters().len();
+    let is_named = |votes| share == format!("{} of {}", number(votes), number(voters));
+    !members.is_joint() && (votes_needed(world)..=9).any(is_named)
 }
 
 fn untrue_of_request(world: &World, id: RequestId, shown: &Inspector) -> Option<String> {
@@ -240,7 +243,7 @@ fn untrue_of_request(world: &World, id: RequestId, shown: &Inspector) -> Option<
         return Some("it is answered, and nothing comes next".to_owned());
     }
     let copies = shown.copies.as_ref()?;
-    let members = crate::ui::model::queries::members(world);
+    let members = members(world);
     let sets = [members.voters(), members.outgoing()].into_iter().filter(|set| !set.is_empty());
     let shares = sets.map(|set| {
         let have = copies.servers.iter().filter(|(id, has)| *has && set.contains(id)).count();

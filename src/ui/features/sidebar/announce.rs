@@ -1,10 +1,10 @@
 //! Screen-reader announcements of important events: elections, crashes, restarts and violations.
 
 use super::violation;
-use super::words::by;
 use crate::server::Fact;
 use crate::sim::Simulation;
 use crate::trace::{Event, EventId, EventKind, StopReason};
+use raftbank_text::plural;
 
 const SAID_MAX: usize = 3;
 
@@ -14,9 +14,11 @@ pub fn since(simulation: &Simulation, heard: EventId) -> Option<String> {
     let fresh = simulation.checkers().violations().filter(|found| found.event > heard).count();
     if fresh > 0 {
         let found = violation::first(simulation).filter(|found| found.event > heard);
-        let broken = by(fresh, "A promise is broken.", "Several promises are broken.");
+        let broken = plural(fresh, "An invariant is violated.", "Several invariants are violated.");
         news.push(match found {
-            Some(found) => format!("A promise is broken. {}", violation::says(simulation, found)),
+            Some(found) => {
+                format!("An invariant is violated. {}", violation::says(simulation, found))
+            }
             None => broken.to_owned(),
         });
     }

@@ -13,6 +13,7 @@ use crate::ui::model::queries::repair::REPAIR;
 use crate::ui::model::selection::Selection;
 use crate::ui::widgets::Icon;
 
+/// A notice about the page. `why` fields hold the underlying error message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Banner {
     /// The browser blocks storage for this page.
@@ -136,11 +137,11 @@ impl Banner {
                     Some(lesson) => ("Try again", Command::Lesson(lesson.name)),
                     None => ("See all lessons", Command::Learn),
                 };
-                let go_on = Way::new("Go on", WayLook::Button, dismiss);
+                let go_on = Way::new("Continue", WayLook::Button, dismiss);
                 vec![go_on, Way::new(other.0, WayLook::Main, other.1)]
             }
             Self::Superseded => vec![Way::new("Continue here", WayLook::Main, Command::Reload)],
-            _ => vec![Way::new("Go on", WayLook::Main, dismiss)],
+            _ => vec![Way::new("Continue", WayLook::Main, dismiss)],
         };
         Some(Voice {
             comes_first: *self == Self::Superseded,
@@ -165,14 +166,14 @@ impl Banner {
             | Self::Damaged { .. }
             | Self::NewVersion => return None,
             Self::Blocked => (
-                "Nothing is kept",
+                "Nothing is saved",
                 "Your bank won’t be saved. This browser blocks storage for this page.",
                 "Allow site data, or your bank is gone when you reload.".into(),
             ),
             Self::Elsewhere => (
                 "Open twice",
                 "Your bank is open in another tab. This is a copy, and it won’t be saved.",
-                "To go on here, close the other tab and reload.".into(),
+                "To continue here, close the other tab and reload.".into(),
             ),
             Self::Superseded => (
                 "Open twice",
@@ -254,7 +255,7 @@ impl Banner {
                     "{key}: {why}. {client} starts a new session. A payment that had no answer yet \
                      may have been made or not.{copy}"
                 );
-                (KEPT, "What a client had asked for can’t be read. The bank is whole.", because)
+                (KEPT, "A client’s saved requests can’t be read. The bank is intact.", because)
             }
             Self::NoLesson { lesson: Some(_) } => (
                 "Learn",

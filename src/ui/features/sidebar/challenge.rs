@@ -5,7 +5,6 @@ use super::lesson::{way_on, wish};
 use super::moves::Move;
 use super::reader::{Phase, Reader};
 use super::trial::Trial;
-use super::words::{by, count, moment};
 use super::{Foot, Suggestion, Tone, Voice, Way, WayLook, review};
 use crate::base::{Endpoint, ServerId, Span};
 use crate::scenario::{Challenge, Condition, Goal, Outcome, ServerState};
@@ -15,9 +14,10 @@ use crate::ui::model::command::{Command, LessonCommand};
 use crate::ui::model::queries::actions::{cut_in_two, is_cut};
 use crate::ui::model::selection::Panel;
 use crate::ui::model::workspace::{Ask, Tab};
+use crate::ui::text::prose::{count, moment};
 use crate::ui::text::typeset::typeset;
-use crate::ui::text::words::{capital, list};
 use crate::ui::widgets::Icon;
+use raftbank_text::{capitalize, list_or_nobody, plural};
 
 const MEANS_MAX: usize = 4;
 
@@ -164,12 +164,12 @@ fn means(trial: &Trial, world: &World) -> Vec<Suggestion> {
     };
     let mend = if is_split(world) { "choose them under “Show links”" } else { "press a link" };
     let all = [
-        (is_cut(world) && mends, Icon::Heal, "Mend links", mend, None),
+        (is_cut(world) && mends, Icon::Heal, "Restore links", mend, None),
         (restarts, Icon::Restart, "Restart servers", "press one that is down", None),
         (cuts, Icon::Cut, "Cut links", cut.0, cut.1),
         (crashes, Icon::Crash, "Crash servers", "press a server", Some("C")),
         (true, Icon::Pay, "Pay, or check a balance", "press a client, choose a server", Some("P")),
-        (holds, Icon::Hold, "Hold back a message", "press it on its way", None),
+        (holds, Icon::Hold, "Hold back a message", "press it in flight", None),
     ];
     let possible = all.into_iter().filter(|(is_possible, ..)| *is_possible).take(MEANS_MAX);
     let deed = |(_, icon, name, about, key): (bool, Icon, &str, &str, Option<&'static str>)| {
@@ -183,7 +183,7 @@ fn switched_off(trial: &Trial) -> String {
     const NAMES: [(&str, &str); 5] = [
         ("crash", "crashing"),
         ("pause", "pausing"),
-        ("transfer leadership", "handing over"),
+        ("transfer leadership", "transferring leadership"),
         ("partition", "dragging servers"),
         ("heal", "healing all at once"),
     ];
@@ -193,8 +193,8 @@ fn switched_off(trial: &Trial) -> String {
     let off: Vec<&str> = off.collect();
     let mut says = Vec::new();
     if !off.is_empty() {
-        let are = by(off.len(), "is", "are");
-        says.push(capital(&format!("{} {are} switched off here.", list(&off))));
+        let are = plural(off.len(), "is", "are");
+        says.push(capitalize(&format!("{} {are} switched off here.", list_or_nobody(&off))));
     }
     says.extend(used().filter(|(it, _)| it.at_most > 0).map(|(forbidden, used)| {
         let left = count(forbidden.at_most.saturating_sub(used), &forbidden.words);

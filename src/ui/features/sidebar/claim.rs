@@ -4,13 +4,14 @@
 //! are derived from that data alone, so a true claim gives a true sentence.
 
 use super::repair;
-use super::words::{block, by, count, moment, more_copies, number, share};
 use crate::bank::RequestId;
 use crate::base::{AccountId, Endpoint, Index, ServerId, Time};
 use crate::sim::RepairStage;
-use crate::ui::model::queries::repair::repair_sentence;
-use crate::ui::text::words::{capital, list};
+use crate::ui::text::prose::{block, count, moment, more_copies, number, share};
+use raftbank_text::{capitalize, list_or_nobody, plural};
+
 use crate::why::Question;
+use crate::why::server_state::{Activity, Impairment};
 
 /// A statement that is true at one moment. [`Claim::now`] gives the meaning of each variant.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -95,6 +96,7 @@ pub struct Payment {
     pub amount: u64,
 }
 
+/// A summary of a block's contents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Cargo {
     /// An empty block that opens a term.
@@ -119,23 +121,24 @@ impl Claim {
             ),
             Self::FewUp { up, needed, of } => format!(
                 "Only {} {} up. It takes {} servers to decide anything.",
-                list(up),
-                by(up.len(), "is", "are"),
+                list_or_nobody(up),
+                plural(up.len(), "is", "are"),
                 share(*needed, *of)
             ),
             Self::NoGroup { needed, of } => format!(
-                "The cut leaves no group with {} servers, so nobody can lead.",
+                "The partition leaves no group with {} servers, so nobody can lead.",
                 share(*needed, *of)
             ),
-            Self::Stuck => "Too few servers can talk with each other, so nobody can lead.".to_owned(),
+            Self::Stuck => "Too few servers can reach each other, so nobody can lead.".to_owned(),
             Self::TooDamaged { servers } => repair::too_damaged(servers),
             Self::Abstain { servers } => repair::abstain(servers),
-            Self::Repair { server, stage } => repair_sentence(*server, *stage),
+            Self::Repair { server, stage } => Impairment::Repair(*stage).sentence(*server),
             Self::Refill { server, leader } => {
                 format!("{server} has lost blocks. {leader} sends them again.")
             }
             Self::Rivals { candidates, open, nobody_leads } => {
-                let (who, both) = (list(candidates), by(candidates.len() - 1, "both", "all"));
+                let (who, both) =
+                    (list_or_nobody(candidates), plural(candidates.len() - 1, "both", "all"));
                 let nobody = if *nobody_leads { "Nobody leads: " } else { "" };
                 let open = open.map_or(String::new(), |voter| {
                     format!(" {voter} votes for whoever asks it first.")
@@ -143,9 +146,9 @@ impl Claim {
                 format!("{nobody}{who} {both} ask for votes.{open}")
             }
             Self::SplitVote { candidates } => format!(
-                "{} have split the votes, so {} can win. The next timer starts another election.",
-                list(candidates),
-                by(candidates.len() - 1, "neither", "none of them")
+                "{} have split the votes, so {} can win. The next election timeout starts another election.",
+                list_or_nobody(candidates),
+                plural(candidates.len() - 1, "neither", "none of them")
             ),
             Self::Candidate { server, share: of, nobody_leads } => {
                 let nobody = if *nobody_leads { "Nobody leads, so " } else { "" };
@@ -154,38 +157,34 @@ impl Claim {
                 });
                 format!("{nobody}{server} asks the others for their votes.{wins}")
             }
-            Self::Asks { server } => {
-                format!("{server} wants to lead. First it asks who would vote for it: a pre-vote, an extension of Raft.")
-            }
+            Self::Asks { server } => Activity::PreCandidate { cause: None }.sentence(*server, None),
             Self::Stranded { leader, company, of } => {
                 let left = match company.as_slice() {
                     [] => "alone".to_owned(),
-                    _ => format!("only {}", list(company)),
+                    _ => format!("only {}", list_or_nobody(company)),
                 };
-                let few = capital(&share(company.len() + 1, *of));
+                let few = capitalize(&share(company.len() + 1, *of));
                 format!(
-                    "{leader} still leads, but the cut leaves it {left}. {few} servers can’t decide \
+                    "{leader} still leads, but the partition leaves it {left}. {few} servers can’t decide \
                      anything."
                 )
             }
             Self::Paused { server, leads: true } => {
                 format!("{server} leads, but it is paused. The others hear nothing from it.")
             }
-            Self::Paused { server, leads: false } => {
-                format!("{server} is paused. It neither sends nor answers until it goes on.")
-            }
+            Self::Paused { server, leads: false } => Impairment::Paused.sentence(*server),
             Self::LeaderLost { leader } => format!(
-                "{leader} has crashed, so nobody leads. The others find out when a timer runs out."
+                "{leader} has crashed, so nobody leads. The others find out when they time out."
             ),
             Self::Timers { first, gone } => {
-                let timer = format!("{first}’s timer will run out first");
+                let timer = format!("{first} will time out first");
                 match gone {
                     Gone::Crashed(leader) => {
                         format!("{leader} has crashed, so nobody leads. {timer}.")
                     }
                     _ => {
                         let yet = if *gone == Gone::NotYet { " yet" } else { "" };
-                        format!("Nobody leads{yet}. {timer}, and then it asks for votes.")
+                        format!("Nobody leads{yet}. {timer}, and then it starts an election.")
                     }
                 }
             }
@@ -193,21 +192,20 @@ impl Claim {
             Self::Unanswered { leader } => {
                 format!("{leader} leads, but too few servers answer it to decide anything.")
             }
-            Self::Outdated { leader } => {
-                format!("{leader} leads, but too many servers are in a later term. It can’t decide anything.")
-            }
+            Self::Outdated { leader } => Activity::OutdatedLeader.sentence(*leader, None),
             Self::HandsOver { from, to } => {
-                format!("{from} is handing the lead to {to}. New payments wait during this leadership transfer, an extension of Raft.")
+                Activity::Transferring { successor: *to }.sentence(*from, None)
+                    + " New payments wait during the transfer, an extension of Raft."
             }
             Self::Elected { leader, votes, of } if votes == of => {
                 format!("All {} servers voted for {leader}, so it leads now.", number(*of))
             }
             Self::Elected { leader, votes, of } => format!(
                 "{} servers voted for {leader}, so it leads now.",
-                capital(&share(*votes, *of))
+                capitalize(&share(*votes, *of))
             ),
             Self::Paid { payment, height } => format!(
-                "The leader has confirmed {}, so {} is final.",
+                "The leader has committed {}, which holds {}.",
                 block(*height),
                 payment.of_whom_to_whom()
             ),
@@ -223,34 +221,40 @@ impl Claim {
                  all balances instead."
             ),
             Self::MembersChange => {
-                "The bank’s members are changing. For now, the old and the new ones must both agree."
+                "The membership is changing. For now, the old and the new members must both agree."
                     .to_owned()
             }
             Self::Copying { leader, height, cargo, missing } => {
-                let copying = format!("{leader} is copying {} to the other servers.", block(*height));
-                let is_final = cargo.is_final();
+                let copying =
+                    format!("{leader} is copying {} to the other servers.", block(*height));
+                let commit_clause = cargo.commit_clause();
                 match missing {
                     None => copying,
                     Some(0) => format!(
-                        "Most servers have {} now. Once {leader} knows that, {is_final}.",
+                        "A majority has {} now. Once {leader} knows that, {commit_clause}.",
                         block(*height)
                     ),
                     Some(missing) => {
-                        format!("{copying} {} and {is_final}.", capital(&more_copies(*missing)))
+                        format!(
+                            "{copying} {} and {commit_clause}.",
+                            capitalize(&more_copies(*missing))
+                        )
                     }
                 }
             }
-            Self::Mining { leader, height, cargo } => format!(
-                "{leader} is looking for the number that seals {}. {}.",
-                block(*height),
-                cargo.inside()
-            ),
+            Self::Mining { leader, height, cargo } => {
+                format!("{leader} is mining {}. {}.", block(*height), cargo.inside())
+            }
             Self::Request { payment, to, then } => {
                 let then = match then {
                     Then::Writes => format!("{to} leads, so it writes the block."),
-                    Then::PassesOn(leader) => format!("{to} passes that on to {leader}, the leader."),
+                    Then::PassesOn(leader) => {
+                        format!("{to} passes that on to {leader}, the leader.")
+                    }
                     Then::Keeps => format!("{to} keeps that until it knows a leader."),
-                    Then::Nothing => format!("{to} is down, so {} asks again later.", payment.id.client),
+                    Then::Nothing => {
+                        format!("{to} is down, so {} asks again later.", payment.id.client)
+                    }
                 };
                 let Payment { id, to: payee, amount } = payment;
                 format!("{} asks {to} to pay {payee}\u{a0}{amount}. {then}", id.client)
@@ -263,14 +267,17 @@ impl Claim {
                 format!("{old} still leads, but only {new} can move money.")
             }
             Self::TwoLeaders { new, old, apart: false } => {
-                format!("{new} leads now. {old} hasn’t heard that yet and still thinks that it leads.")
+                format!(
+                    "{new} leads now. {old} hasn’t heard that yet and still thinks that it leads."
+                )
             }
             Self::Behind { server, leader, blocks } => format!(
                 "{server} has missed {}, so {leader} sends what is missing.",
                 count(usize::try_from(*blocks).unwrap_or(usize::MAX), "block")
             ),
             Self::Busy { leader, rate, cut_off } => {
-                let payments = by(usize::try_from(*rate).unwrap_or(usize::MAX), "payment", "payments");
+                let payments =
+                    plural(usize::try_from(*rate).unwrap_or(usize::MAX), "payment", "payments");
                 let busy = format!("{leader} carries out {rate}\u{a0}{payments} a second.");
                 match cut_off.as_slice() {
                     [] => busy,
@@ -281,7 +288,7 @@ impl Claim {
                 format!("{leader} leads, but {}.", fall_behind(servers))
             }
             Self::Without { leader, servers, why, left } => {
-                let away = format!("{} {}", list(servers), why.happened(servers.len()));
+                let away = format!("{} {}", list_or_nobody(servers), why.happened(servers.len()));
                 match left {
                     None => format!("{away}, and {leader} leads a majority."),
                     Some(1) => format!("{away}, and {leader} goes on alone."),
@@ -297,13 +304,15 @@ impl Claim {
             Self::Learner { server } => {
                 format!("{server} is new and has no vote yet. It copies the chain first.")
             }
-            Self::Unheard { leader, by } => format!("{leader} leads, but {by} hasn’t heard that yet."),
+            Self::Unheard { leader, by } => {
+                format!("{leader} leads, but {by} hasn’t heard that yet.")
+            }
             Self::Alone { server } => format!(
                 "{server} is the only server, so it decides alone. If it crashes, the bank is closed."
             ),
             Self::Calm { leader } => format!(
-                "{leader} leads, and the others follow. Whenever they hear from it, their timers start \
-                 again."
+                "{leader} leads, and the others follow. Each heartbeat resets their election \
+                 timeouts."
             ),
         }
     }
@@ -386,14 +395,14 @@ fn past(text: &str) -> String {
 fn fall_behind(servers: &[ServerId]) -> String {
     format!(
         "{} {} behind",
-        list(servers),
-        by(servers.len(), "is cut off and falls", "are cut off and fall")
+        list_or_nobody(servers),
+        plural(servers.len(), "is cut off and falls", "are cut off and fall")
     )
 }
 
 impl Why {
     fn happened(self, number: usize) -> String {
-        let (have, are) = (by(number, "has", "have"), by(number, "is", "are"));
+        let (have, are) = (plural(number, "has", "have"), plural(number, "is", "are"));
         match self {
             Self::Crashed => format!("{have} crashed"),
             Self::DiskFull => format!("{have} stopped, because there is no room on disk"),
@@ -415,13 +424,13 @@ impl Payment {
 
 impl Cargo {
     /// Returns a clause that says what committing the block achieves.
-    fn is_final(&self) -> String {
+    fn commit_clause(&self) -> String {
         match self {
-            Self::Nothing => "it is final".to_owned(),
-            Self::Members => "the new members are final".to_owned(),
-            Self::Payment(payment) => format!("{} is final", payment.of_whom()),
+            Self::Nothing => "it is committed".to_owned(),
+            Self::Members => "the new members are committed".to_owned(),
+            Self::Payment(payment) => format!("{} is committed", payment.of_whom()),
             Self::Refusal(payment) => format!("{} is refused for good", payment.of_whom()),
-            Self::Payments(number) => format!("its {} are final", count(*number, "payment")),
+            Self::Payments(number) => format!("its {} are committed", count(*number, "payment")),
         }
     }
 

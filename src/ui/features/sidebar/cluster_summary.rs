@@ -6,11 +6,14 @@ use crate::server::Server;
 use crate::sim::World;
 use crate::ui::model::queries;
 use crate::view::ClusterView;
+use crate::why::server_state::ServerStatus;
 
+/// A world with the answers to the sidebar's most frequent queries.
 pub struct ClusterSummary<'a> {
     pub world: &'a World,
     pub view: ClusterView,
     pub members: Membership,
+    /// The voters that are up.
     pub up: Vec<&'a Server>,
     /// The leader of the latest term.
     pub leader: Option<&'a Server>,
@@ -26,6 +29,10 @@ impl<'a> ClusterSummary<'a> {
             up: queries::voters_up(world),
             leader,
         }
+    }
+
+    pub fn status(&self, id: ServerId) -> Option<ServerStatus> {
+        ServerStatus::in_world(self.world, &self.view, id)
     }
 
     pub fn voters(&self) -> usize {
@@ -56,6 +63,7 @@ impl<'a> ClusterSummary<'a> {
         self.view.reach(id).map(|reach| reach.others(id)).unwrap_or_default()
     }
 
+    /// Returns the members that are down.
     pub fn down(&self) -> Vec<ServerId> {
         self.members.all().filter(|id| self.world.server(*id).is_none()).collect()
     }

@@ -34,6 +34,7 @@ pub enum Origin {
 }
 
 impl ImportedRun {
+    /// Returns the title that names the run's origin.
     pub fn what(&self) -> &'static str {
         match self.origin {
             Origin::Link => "A shared run",
@@ -49,7 +50,8 @@ impl ImportedRun {
 /// Returns a warning if a replay differs from the run's recorded checksum.
 pub fn warning(finding: &Finding) -> Option<String> {
     let Finding::Differs { said, seen, skipped } = finding else { return None };
-    let said = said.map_or_else(|| "carries no seal".to_owned(), |said| format!("had {said}"));
+    let said =
+        said.map_or_else(|| "carries no replay checksum".to_owned(), |said| format!("had {said}"));
     let skipped = match skipped {
         0 => String::new(),
         1 => " 1 of its actions was not possible here.".to_owned(),

@@ -1,7 +1,6 @@
 //! The sidebar's contents when a server is proved to have lied: the two contradictory signed
 //! statements, the possible responses, and a step-by-step check of the signatures.
 
-use super::words::{block as block_name, moment, number};
 use super::{Check, Foot, Signed, Suggestion, Tone, Voice, Way, WayLook};
 use crate::audit::{Conviction, Lie};
 use crate::base::Endpoint;
@@ -12,9 +11,10 @@ use crate::ui::model::command::Command;
 use crate::ui::model::queries::lies::{find, payments};
 use crate::ui::model::queries::membership::take_out;
 use crate::ui::model::queries::{copies, members};
+use crate::ui::text::prose::{block as block_name, moment, number};
 use crate::ui::text::typeset::typeset;
-use crate::ui::text::words::{capital, list};
 use crate::ui::widgets::Icon;
+use raftbank_text::{capitalize, list_or_nobody};
 use std::cmp::Ordering;
 
 /// Number of characters shown of a hash, key or signature.
@@ -28,8 +28,8 @@ pub fn voice(simulation: &Simulation, proved: EventId, found: &Conviction) -> Vo
     let liar = lie.liar;
     let take_out = take_out(world, liar).map(|action| {
         let others = number(members(world).all().count() - 1);
-        let about = format!("the other {others} go on without it");
-        let name = format!("Take {liar} out of the bank");
+        let about = format!("the other {others} continue without it");
+        let name = format!("Remove {liar} from the cluster");
         Suggestion::new(Icon::Leave, name, about, Command::Act(action))
     });
     let go = simulation.trace().get(proved).map(|event| {
@@ -119,9 +119,9 @@ fn findings(world: &World, found: &Conviction, step: usize) -> Option<(String, S
             let (verdict, why) = match fits(step - 1) {
                 true => (
                     "is genuine",
-                    "It fits this text alone: change one letter, and it fits no more.",
+                    "It is valid for this text alone: changing one letter invalidates it.",
                 ),
-                false => ("is not genuine", "It does not fit this text."),
+                false => ("is not genuine", "It is not valid for this text."),
             };
             let because =
                 format!("Your browser has just checked it with {liar}'s public key. {why}");
@@ -156,10 +156,10 @@ fn signed(world: &World, lie: &Lie, text: &Text, signature: &Signature) -> Optio
             holders.retain(|server| *server != lie.liar);
             let to = match holders.is_empty() {
                 true => "On no other server".to_owned(),
-                false => format!("To {}", list(&holders)),
+                false => format!("To {}", list_or_nobody(&holders)),
             };
             let says = block.map_or_else(|| block_name(id.height), payments);
-            (to, capital(&says), "Block", id)
+            (to, capitalize(&says), "Block", id)
         }
         Text::Answer(id) => {
             let says = format!("“I have {}”", block_name(id.height));

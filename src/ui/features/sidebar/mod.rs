@@ -41,30 +41,34 @@ pub use claim::Claim;
 pub use narrator::{NarrationInput, Narrator};
 pub use now::{Tempo, claims};
 
-pub use crate::ui::text::prose as words;
-
 use crate::base::{Endpoint, Rule, ServerId};
 use crate::ui::model::command::Command;
 use crate::ui::widgets::Icon;
 use crate::why::Question;
 
+/// The complete contents of the sidebar.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Voice {
     /// Whether this takes precedence over the inspector, as a proved lie, a violation or a lesson
     /// does.
     pub comes_first: bool,
+    /// The title line: `Now`, or a lesson's name.
     pub who: String,
     pub tone: Tone,
     /// The button at the end of the title line, with its command.
     pub leave: Option<(&'static str, Command)>,
+    /// The main sentence.
     pub says: String,
+    /// The question behind the "Why?" button.
     pub why: Option<Question>,
     /// A rule that is switched off and allowed a violation, with the command that turns it on.
     pub rule: Option<(Rule, Command)>,
     pub signed: Vec<Signed>,
+    /// A lesson's question and its possible answers.
     pub ask: Option<(String, Vec<Bet>)>,
     /// An explanation: a bold lead-in, then the text.
     pub because: Option<(&'static str, String)>,
+    /// The suggested actions.
     pub deeds: Vec<Suggestion>,
     /// Extra information in small print.
     pub note: String,
@@ -112,6 +116,7 @@ pub enum Tone {
 pub struct Signed {
     /// The recipients of the statement, or the term in which it was made.
     pub to: String,
+    /// The statement in words.
     pub says: String,
     /// The signed fields and the signature.
     pub rows: Vec<(&'static str, String)>,
@@ -119,6 +124,7 @@ pub struct Signed {
     pub check: Check,
 }
 
+/// The state of a signature in the step-by-step check.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Check {
     Waits,
@@ -129,6 +135,7 @@ pub enum Check {
     Failed,
 }
 
+/// An action that the sidebar suggests.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Suggestion {
     pub icon: Icon,
@@ -152,6 +159,7 @@ impl Suggestion {
     }
 }
 
+/// One possible answer to a lesson's question.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Bet {
     pub words: String,
@@ -167,11 +175,14 @@ pub enum BetState {
     Past,
 }
 
+/// The sidebar's footer: a remark or a lesson's progress, and buttons.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Foot {
     /// A lesson's progress: steps done, and steps in total.
     pub steps: Option<(usize, usize)>,
+    /// The remark.
     pub says: String,
+    /// The buttons.
     pub ways: Vec<Way>,
 }
 

@@ -8,7 +8,7 @@ use crate::bank::Operation;
 use crate::base::{Endpoint, Time};
 use crate::sim::{Action, ActionKind, Stamped};
 use crate::ui::features::timeline::deed_name;
-use crate::ui::text::words::list;
+use raftbank_text::list_or_nobody;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Move {
@@ -66,7 +66,7 @@ fn both_ways(actions: &[&Action]) -> Option<(usize, String)> {
     use ActionKind::{Cut, Link, Mend};
     let (link, back, verb) = match [actions.first()?.kind(), actions.get(1)?.kind()] {
         [Cut { from, to }, Cut { from: a, to: b }] => ((from, to), (b, a), "is cut"),
-        [Mend { from, to }, Mend { from: a, to: b }] => ((from, to), (b, a), "is mended"),
+        [Mend { from, to }, Mend { from: a, to: b }] => ((from, to), (b, a), "is restored"),
         [Link { from, to, .. }, Link { from: a, to: b, .. }] => ((from, to), (b, a), "changes"),
         _ => return None,
     };
@@ -84,9 +84,9 @@ pub fn describe(action: &Action) -> String {
             }
         }
         ActionKind::Partition { groups } => {
-            let names = |group| list(&Vec::from_iter(group));
+            let names = |group| list_or_nobody(&Vec::from_iter(group));
             let groups: Vec<String> = groups.iter().map(names).collect();
-            format!("The network splits: {}", groups.join(" | "))
+            format!("The network is partitioned: {}", groups.join(" | "))
         }
         _ => deed_name(action),
     }
@@ -118,7 +118,7 @@ mod tests {
         );
         assert_eq!(
             said(3, "mend S1 -> S2, mend S2 -> S1, partition S1 S2 | S3"),
-            ["The network splits: S1 and S2 | S3"]
+            ["The network is partitioned: S1 and S2 | S3"]
         );
     }
 
@@ -126,7 +126,7 @@ mod tests {
     fn separate_presses_stay_separate_while_time_stands_still() {
         assert_eq!(
             said(5, "mend S2 -> S3, mend S3 -> S2, mend S2 -> S4, mend S4 -> S2"),
-            ["The link S2–S3 is mended", "The link S2–S4 is mended"]
+            ["The link S2–S3 is restored", "The link S2–S4 is restored"]
         );
         assert_eq!(said(3, "cut S1 -> S2, cut S1 -> S3").len(), 2);
         assert_eq!(

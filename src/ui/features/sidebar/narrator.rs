@@ -7,7 +7,6 @@ use super::imported_run::{ImportedRun, Origin};
 use super::now::{Tempo, claims};
 use super::reader::Reader;
 use super::steady::Steady;
-use super::words::count;
 use super::{Foot, Tone, Voice, Way, WayLook, lesson, lie, rules, suggestions, violation};
 use crate::base::Set;
 use crate::check::Trial;
@@ -17,8 +16,9 @@ use crate::trace::EventId;
 use crate::ui::model::command::Command;
 use crate::ui::model::queries::lies::is_accused;
 use crate::ui::model::workspace::{Ask, Tab};
+use crate::ui::text::prose::count;
 use crate::ui::text::typeset::typeset;
-use crate::ui::text::words::capital;
+use raftbank_text::capitalize;
 
 /// The first screen's introduction.
 const WHAT_RAFT_IS_FOR: &str =
@@ -33,11 +33,13 @@ const DEEDS_OF_THE_NEW: usize = 3;
 /// Time for which Undo is offered, in milliseconds.
 const UNDO_MS: f64 = 12_000.0;
 
+/// The state of the page that the narration depends on.
 pub struct NarrationInput<'a> {
     pub simulation: &'a Simulation,
     /// Whether the simulation shows a moment in the past.
     pub looks_back: bool,
     pub tempo: Tempo,
+    /// The real time, in milliseconds.
     pub at_ms: f64,
     pub lesson: Option<&'a Reader>,
     /// Whether the page is in projector mode, where only a few words are legible.
@@ -45,6 +47,7 @@ pub struct NarrationInput<'a> {
     pub banners: &'a [Banner],
     /// A progress message, while something is loading.
     pub opening: Option<String>,
+    /// The imported run, if one is shown.
     pub guest: Option<&'a ImportedRun>,
     /// A description of the last operation, if it can be undone.
     pub undone: Option<&'static str>,
@@ -107,7 +110,7 @@ impl Narrator {
                 .is_some_and(|it| it.has_acted() && !it.is_on_other_branch);
             let waits = has_acted && voice.acts_in_picture() && scene.tempo.us_per_ms == 0;
             if let Some(attempt) = voice.tries.last_mut().filter(|_| waits) {
-                attempt.push_str(" Press Play to go on.");
+                attempt.push_str(" Press Play to continue.");
             }
             // An embedded page has no bank to return to.
             let leave = voice.leave.clone().filter(|_| !scene.is_frame);
@@ -223,7 +226,7 @@ fn of_guest(voice: Voice, guest: &ImportedRun, scene: &NarrationInput) -> Voice 
             vec![Way::new("Back to the Log lab", WayLook::Button, Command::Lab(None))],
         ),
         None => Foot::new(
-            "Your own bank waits as you left it.",
+            "Your own bank is unchanged.",
             vec![Way::new("Keep this one", WayLook::Button, Command::Adopt)],
         ),
     };
@@ -258,7 +261,7 @@ fn foot(scene: &NarrationInput, claim: &Claim) -> Foot {
     }
     let waiting: usize = world.clients().map(|client| client.unanswered()).sum();
     if waiting >= WAITING_MIN {
-        let says = format!("{} are waiting for an answer.", capital(&count(waiting, "request")));
+        let says = format!("{} are waiting for an answer.", capitalize(&count(waiting, "request")));
         let show = Command::Dock(Ask::Open(Tab::History));
         return Foot::new(says, vec![Way::new("Show them", WayLook::Button, show)]);
     }

@@ -10,9 +10,9 @@ use super::work;
 use crate::base::{Endpoint, ServerId, Span, Term};
 use crate::raft::{Flow, Role};
 use crate::server::{PacketKind, Server};
-use crate::sim::{Down, Node, Simulation, World};
-use crate::trace::StopReason;
-use crate::view::{Obstacle, Tally};
+use crate::sim::{Simulation, World};
+use crate::view::Tally;
+use crate::why::server_state::{Activity, Impairment, MemberKind, Outage, ServerStatus};
 
 /// The playback speed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -81,14 +81,16 @@ fn not_led(sight: &ClusterSummary, steps: bool) -> Vec<Claim> {
     if steps {
         claims.extend(election(sight));
     }
-    claims.extend(stranded(sight));
-    if let Some(leader) = sight.leader.filter(|leader| !sight.runs(leader.id())) {
-        claims.push(Claim::Paused { server: leader.id(), leads: true });
-    }
-    if let Some(leader) = sight.leader {
-        claims.push(match sight.view.authority(leader.id()).and_then(|it| it.obstacle) {
-            Some(Obstacle::Outdated) => Claim::Outdated { leader: leader.id() },
-            _ => Claim::Unanswered { leader: leader.id() },
+    if let Some(status) = sight.leader.and_then(|leader| sight.status(leader.id())) {
+        let leader = status.id;
+        claims.extend(match &status.activity {
+            Activity::IsolatedLeader { reach } => stranded(sight, leader, reach),
+            Activity::PausedLeader { .. } => Some(Claim::Paused { server: leader, leads: true }),
+            _ => None,
+        });
+        claims.push(match status.activity {
+            Activity::OutdatedLeader => Claim::Outdated { leader },
+            _ => Claim::Unanswered { leader },
         });
     } else if !sight.view.connected_voters().is_empty() {
         if steps {
@@ -103,12 +105,10 @@ fn not_led(sight: &ClusterSummary, steps: bool) -> Vec<Claim> {
     claims
 }
 
-/// Detects a leader that cut links keep from reaching a majority.
-fn stranded(sight: &ClusterSummary) -> Option<Claim> {
-    let leader = sight.leader.filter(|leader| sight.runs(leader.id()))?.id();
-    let company = sight.company(leader);
-    let is_cut_off = sight.up.iter().any(|it| !sight.talk(leader, it.id()))
-        && !sight.view.reach(leader)?.is_quorum();
+/// Reports a leader that reaches no majority, if cut links are part of the reason.
+fn stranded(sight: &ClusterSummary, leader: ServerId, reach: &Tally) -> Option<Claim> {
+    let company = reach.others(leader);
+    let is_cut_off = sight.up.iter().any(|it| !sight.talk(leader, it.id()));
     let of = sight.voters();
     (is_cut_off && !sight.members.is_joint() && sight.members.is_voter(leader))
         .then_some(Claim::Stranded { leader, company, of })
@@ -293,11 +293,13 @@ fn lasting(sight: &ClusterSummary, leader: &Server) -> Vec<Claim> {
     if !cut_off.is_empty() {
         claims.push(Claim::CutOff { leader: id, servers: cut_off });
     }
-    claims.extend(without(sight, leader));
-    let paused = sight.members.all().find(|it| world.node(*it).is_some_and(Node::is_paused));
-    claims.extend(paused.map(|server| Claim::Paused { server, leads: false }));
-    let learner = sight.members.learners().iter().copied().find(|id| sight.runs(*id));
-    claims.extend(learner.map(|server| Claim::Learner { server }));
+    let members: Vec<ServerStatus> =
+        sight.members.all().filter_map(|it| sight.status(it)).collect();
+    claims.extend(without(sight, leader, &members));
+    let paused = members.iter().find(|it| it.impairment == Some(Impairment::Paused));
+    claims.extend(paused.map(|it| Claim::Paused { server: it.id, leads: false }));
+    let learner = members.iter().find(|it| it.member == MemberKind::Learner && sight.runs(it.id));
+    claims.extend(learner.map(|it| Claim::Learner { server: it.id }));
     let percent = world.channel().settings().loss / 10_000;
     if percent > 0 {
         claims.push(Claim::Lossy { leader: id, percent });
@@ -313,22 +315,23 @@ fn lasting(sight: &ClusterSummary, leader: &Server) -> Vec<Claim> {
 }
 
 /// Reports the servers that are down for the same reason as the first of them.
-fn without(sight: &ClusterSummary, leader: &Server) -> Option<Claim> {
-    let down = sight.down();
-    let why = |id: &ServerId| sight.world.node(*id).and_then(Node::down).map(why);
-    let first = down.first().and_then(why)?;
-    let servers: Vec<ServerId> = down.iter().copied().filter(|id| why(id) == Some(first)).collect();
+fn without(sight: &ClusterSummary, leader: &Server, members: &[ServerStatus]) -> Option<Claim> {
+    let first = members.iter().find_map(down_reason)?;
+    let alike = members.iter().filter(|status| down_reason(status) == Some(first));
+    let servers: Vec<ServerId> = alike.map(|status| status.id).collect();
     let others = sight.company(leader.id()).len() + 1;
     let is_rest = others + servers.len() == sight.members.all().count();
     let left = is_rest.then_some(others);
     Some(Claim::Without { leader: leader.id(), servers, why: first, left })
 }
 
-pub fn why(down: &Down) -> Why {
-    match down {
-        Down::Crashed => Why::Crashed,
-        Down::Stopped(StopReason::DiskFull { .. }) => Why::DiskFull,
-        Down::Stopped(StopReason::Unreadable(_)) => Why::Unreadable,
-        Down::Stopped(StopReason::Planned) => Why::Stopped,
-    }
+/// Returns why a server is down, or `None` if it is up.
+pub fn down_reason(status: &ServerStatus) -> Option<Why> {
+    let Activity::Down(outage) = &status.activity else { return None };
+    Some(match outage {
+        Outage::DiskFull { .. } => Why::DiskFull,
+        Outage::Unreadable { .. } => Why::Unreadable,
+        Outage::ShutDown => Why::Stopped,
+        _ => Why::Crashed,
+    })
 }

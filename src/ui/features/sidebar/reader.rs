@@ -22,6 +22,7 @@ use std::rc::Rc;
 /// Longest real time that a step plays for, in milliseconds, unless the visitor chose a speed.
 const STEP_MS: u64 = 4_000;
 
+/// The playback that the player asks the runtime for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Course {
     /// Stay paused: the visitor is reading, or the lesson is over.
@@ -34,9 +35,12 @@ pub enum Course {
     From(Moment),
 }
 
+/// The progress within one step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Phase {
+    /// Paused at the start of the step.
     Reading,
+    /// The step is playing.
     Watching,
     /// The step's question is answered, and the explanation is shown.
     Explained,
@@ -68,6 +72,7 @@ impl Source {
     }
 }
 
+/// An open lesson and the visitor's position in it.
 #[derive(Clone, Debug)]
 pub struct Reader {
     source: Source,
@@ -210,6 +215,7 @@ impl Reader {
         }
     }
 
+    /// Returns the moment at which the current step or challenge starts.
     pub fn from(&self) -> Moment {
         match (self.step(), &self.playback().challenge) {
             (Some(step), _) => step.from,
@@ -271,6 +277,7 @@ impl Reader {
         }
     }
 
+    /// Moves to the next phase once playback has reached [`stop`](Self::stop).
     pub fn arrive(&mut self) -> Course {
         let asks = self.step().is_none_or(|step| step.question.is_some());
         match self.phase {

@@ -11,7 +11,7 @@ use crate::server::excerpt_of_disk;
 use crate::sim::{World, chain_of_file};
 use crate::ui::model::command::Command;
 use crate::ui::text::typeset::typeset;
-use crate::ui::text::words::{list, sentence};
+use raftbank_text::{list_or_nobody, sentence};
 
 /// The result of comparing a receipt with the bank that is shown.
 enum Comparison {
@@ -151,7 +151,7 @@ impl Comparison {
                 format!(
                     "The chain of {} contradicts it. Either it is from another run, or {liar} lied. \
                      Two runs of one seed look the same.",
-                    list(by)
+                    list_or_nobody(by)
                 )
             }
             Self::NoProof(why) => sentence(&why.to_string()),

@@ -3,14 +3,13 @@
 use super::Suggestion;
 use super::claim::Claim;
 use super::cluster_summary::ClusterSummary;
-use super::words::by;
 use crate::base::ServerId;
 use crate::sim::{Action, RepairStage};
 use crate::ui::model::command::Command;
 use crate::ui::model::queries::repair::{REPAIR, needs_repair};
-use crate::ui::text::words::list;
 use crate::ui::widgets::Icon;
 use crate::view::Status;
+use raftbank_text::{list_or_nobody, plural};
 
 /// Detects that disk damage prevents an election.
 pub fn no_election(sight: &ClusterSummary) -> Option<Claim> {
@@ -37,13 +36,19 @@ pub fn progress(sight: &ClusterSummary, leader: ServerId) -> Option<Claim> {
 }
 
 pub fn too_damaged(servers: &[ServerId]) -> String {
-    let disks = by(servers.len(), "has a damaged disk", "have damaged disks");
-    format!("{} {disks}. Too few servers can vote, so the bank stays closed.", list(servers))
+    let disks = plural(servers.len(), "has a damaged disk", "have damaged disks");
+    format!(
+        "{} {disks}. Too few servers can vote, so the bank stays closed.",
+        list_or_nobody(servers)
+    )
 }
 
 pub fn abstain(servers: &[ServerId]) -> String {
-    let have = by(servers.len(), "has", "have");
-    format!("{} {have} lost blocks, and no candidate can get enough votes.", list(servers))
+    let have = plural(servers.len(), "has", "have");
+    format!(
+        "{} {have} lost blocks, and no candidate can get enough votes.",
+        list_or_nobody(servers)
+    )
 }
 
 /// Suggests a repair, or a new bank if nothing else can recover this one.

@@ -1,7 +1,7 @@
 //! Parses the step number at which a link opens a lesson.
 
-use super::words::count;
 use crate::base::quote;
+use crate::ui::text::prose::count;
 
 /// The error for a link that names a step which the lesson does not have.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]

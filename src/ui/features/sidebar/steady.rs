@@ -15,6 +15,7 @@ const GLIMPSE_MS: f64 = 190.0;
 /// milliseconds.
 const STALE_MS: f64 = 500.0;
 
+/// The claim on screen, and the timing that decides when it is replaced.
 #[derive(Clone, Debug, Default)]
 pub struct Steady {
     shown: Option<Claim>,
@@ -35,7 +36,7 @@ impl Steady {
         let seen = (world.now(), world.actions().len());
         let before = std::mem::replace(&mut self.seen, seen);
         let passed = std::mem::replace(&mut self.passed, passes);
-        let first = claims.first().expect("something is always so").clone();
+        let first = claims.first().expect("there is always a claim").clone();
         let Some(shown) = self.shown.clone() else { return self.show(first, at_ms) };
         let is_true = claims.iter().any(|claim| claim.is_like(&shown));
         // After a seek or an action, the sentence changes at once.

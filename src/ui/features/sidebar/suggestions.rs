@@ -3,15 +3,15 @@
 use super::Suggestion;
 use super::claim::{Claim, Why};
 use super::cluster_summary::ClusterSummary;
-use super::words::{by, number};
 use crate::base::{Endpoint, ServerId, Span, shared_sort};
 use crate::raft::Role;
 use crate::server::{PacketKind, Server};
 use crate::sim::{Action, ActionKind, Chaos, LoadRate, World};
 use crate::ui::model::command::Command;
 use crate::ui::model::queries::actions::{cut_in_two, is_cut, pay};
-use crate::ui::text::words::list;
+use crate::ui::text::prose::number;
 use crate::ui::widgets::Icon;
+use raftbank_text::{list_or_nobody, plural};
 use std::cmp::Reverse;
 
 pub const DEEDS_MAX: usize = 3;
@@ -82,7 +82,7 @@ fn crash(sight: &ClusterSummary, claim: &Claim) -> Option<Suggestion> {
     let left = sight.company(server).len();
     let about = match claim {
         Claim::Copying { height, .. } | Claim::Mining { height, .. } => {
-            format!("before {} is final", super::words::block(*height))
+            format!("before {} is committed", crate::ui::text::prose::block(*height))
         }
         _ if sight.voters() == 1 || !sight.decides(leader) => "and restart it later".to_owned(),
         _ if left < sight.needed() => "and see the bank stop".to_owned(),
@@ -96,9 +96,13 @@ fn cut(world: &World) -> Option<Suggestion> {
     let mut sizes: Vec<usize> = groups.iter().map(|group| group.len()).collect();
     shared_sort::sort_by_key(&mut sizes, |size| Reverse(*size));
     let [many, few] = sizes.as_slice() else { return None };
-    let about =
-        format!("into {} {} and {}", number(*many), by(*many, "server", "servers"), number(*few));
-    Some(deed(Icon::Cut, "Cut the network", about, Action::Partition { groups }).on_key("X"))
+    let about = format!(
+        "into {} {} and {}",
+        number(*many),
+        plural(*many, "server", "servers"),
+        number(*few)
+    );
+    Some(deed(Icon::Cut, "Partition the network", about, Action::Partition { groups }).on_key("X"))
 }
 
 fn heal(sight: &ClusterSummary) -> Option<Suggestion> {
@@ -109,7 +113,7 @@ fn heal(sight: &ClusterSummary) -> Option<Suggestion> {
     let decides = sight.leader.is_some_and(|leader| sight.decides(leader));
     let about = match cut_off.len() {
         1..=3 if decides => {
-            format!("{} {} up", list(&cut_off), by(cut_off.len(), "catches", "catch"))
+            format!("{} {} up", list_or_nobody(&cut_off), plural(cut_off.len(), "catches", "catch"))
         }
         _ => "and see them agree again".to_owned(),
     };
@@ -119,8 +123,8 @@ fn heal(sight: &ClusterSummary) -> Option<Suggestion> {
 /// Suggests restarting each server that is down and can start.
 fn restart(sight: &ClusterSummary) -> Vec<Suggestion> {
     let is_readable = |id: &ServerId| {
-        let down = sight.world.node(*id).and_then(|node| node.down());
-        down.is_some_and(|down| super::now::why(down) != Why::Unreadable)
+        let reason = sight.status(*id).as_ref().and_then(super::now::down_reason);
+        reason.is_some_and(|reason| reason != Why::Unreadable)
     };
     let deeds = sight.down().into_iter().filter(is_readable).enumerate().map(|(place, server)| {
         let about = match sight.leader {
@@ -139,7 +143,7 @@ fn restart(sight: &ClusterSummary) -> Vec<Suggestion> {
 fn resume(sight: &ClusterSummary) -> Option<Suggestion> {
     let paused = sight.world.nodes().find(|(_, node)| node.is_paused() && node.server().is_some());
     let (server, _) = paused?;
-    let (name, about) = (format!("Resume {server}"), "it goes on where it stopped");
+    let (name, about) = (format!("Resume {server}"), "it continues where it stopped");
     Some(deed(Icon::Run, name, about, Action::Resume { server }))
 }
 
@@ -148,12 +152,12 @@ fn quiet(world: &World) -> Option<Suggestion> {
     let (load, chaos) = (world.load(), world.chaos());
     if load.is_on() {
         let rate = load.0.div_ceil(1000) as usize;
-        let about = format!("{rate}\u{a0}{} a second", by(rate, "payment", "payments"));
+        let about = format!("{rate}\u{a0}{} a second", plural(rate, "payment", "payments"));
         let off = Action::Load { rate: LoadRate::OFF };
         return Some(deed(Icon::Load, "Stop the load", about, off));
     }
     let off = Action::Chaos { strength: Chaos::Off };
-    let about = "they come and go by themselves";
+    let about = "no more automatic crashes or cuts";
     (chaos != Chaos::Off).then(|| deed(Icon::Load, "Stop the random faults", about, off))
 }
 
@@ -164,8 +168,8 @@ fn nudge(sight: &ClusterSummary, claim: &Claim) -> Option<Suggestion> {
     let may = |server: ServerId| server != *first && sight.runs(server);
     let voting = sight.up.iter().filter(|server| !server.raft().is_abstaining());
     let server = voting.map(|server| server.id()).find(|id| may(*id))?;
-    let about = format!("before {first}’s timer runs out");
-    let name = format!("Let {server} ask for votes");
+    let about = format!("before {first} times out");
+    let name = format!("Start an election on {server}");
     Some(deed(Icon::Lead, name, about, Action::Nudge { server }))
 }
 

@@ -5,7 +5,6 @@
 //! before it, and the replies that clients received. Details that cannot be found are left out.
 
 use super::claim::Payment;
-use super::words::{block, moment};
 use super::{Foot, Suggestion, Tone, Voice, Way, WayLook, work};
 use crate::bank::{RequestId, Verdict};
 use crate::base::{Endpoint, Index, Rule, ServerId, Term};
@@ -18,9 +17,10 @@ use crate::trace::{Event, EventId, EventKind};
 use crate::ui::model::command::Command;
 use crate::ui::model::queries::{leader, lies, most_advanced};
 use crate::ui::model::workspace::{Ask, Tab};
-use crate::ui::text::words::list;
+use crate::ui::text::prose::{block, moment};
 use crate::ui::widgets::Icon;
 use crate::why::holds;
+use raftbank_text::list_or_nobody;
 
 /// Returns the violation to report: preferably one that a switched-off rule would have prevented,
 /// otherwise the earliest.
@@ -45,14 +45,14 @@ pub fn voice(simulation: &Simulation, found: &Violation) -> Voice {
     let see = Way::new("See them all", WayLook::Link, Command::Dock(Ask::Open(Tab::Safety)));
     Voice {
         comes_first: true,
-        who: "A promise is broken".to_owned(),
+        who: "An invariant is violated".to_owned(),
         tone: Tone::Alarm,
         leave: Some(("Close", Command::HearPromise(found.event))),
         says: says(simulation, found),
         because: rule.is_none().then(|| ("", blame(simulation))),
         rule,
         deeds: way_there(simulation, found).into_iter().chain(again).collect(),
-        foot: Foot::new(format!("{held} of {all} promises still hold."), vec![see]),
+        foot: Foot::new(format!("{held} of {all} invariants still hold."), vec![see]),
         ..Voice::default()
     }
 }
@@ -61,7 +61,7 @@ fn blame(simulation: &Simulation) -> String {
     let liars: Vec<ServerId> = lies::liars(simulation).into_iter().collect();
     match liars.as_slice() {
         [] => "All the rules are on.".to_owned(),
-        liars => format!("{} lied. No rule prevents that.", list(liars)),
+        liars => format!("{} lied. No rule prevents that.", list_or_nobody(liars)),
     }
 }
 
@@ -73,6 +73,7 @@ fn culprit(simulation: &Simulation, property: Property) -> Option<Rule> {
     off().find(defends).or_else(|| off().next())
 }
 
+/// Describes a violation in one or two sentences.
 pub fn says(simulation: &Simulation, found: &Violation) -> String {
     let world = simulation.world();
     if let Some(lost) = lost(world) {
@@ -107,13 +108,15 @@ fn in_general(property: Property) -> &'static str {
         Property::OneVote => "{who} voted twice in one term.",
         Property::ExactlyOnce => "The bank carried out one payment twice.",
         Property::Linearizability => "Clients can tell that this isn’t one single bank.",
-        Property::LeaderCompleteness => "{who} can lead without a block that is final.",
+        Property::LeaderCompleteness => "{who} can lead without a block that is committed.",
         Property::LeaderAppendOnly => "{who} leads, and yet it changed its own chain.",
         Property::LogMatching => {
             "{who} shares a block with another server, but not the blocks before it."
         }
-        Property::StateMachineSafety => "{who} has another final block than the servers before it.",
-        Property::ValidChain => "{who} has taken a block that doesn’t check out.",
+        Property::StateMachineSafety => {
+            "{who} committed a different block than the servers before it."
+        }
+        Property::ValidChain => "{who} has accepted an invalid block.",
         Property::Conservation => "Money has appeared or disappeared.",
         Property::NoOverdraft => "A payment went through without the money for it.",
         Property::AcknowledgedStays => "What the bank told a client isn’t true any more.",
@@ -121,11 +124,13 @@ fn in_general(property: Property) -> &'static str {
             "{who} has the same blocks as the others, but other balances."
         }
         Property::NothingGoesBack => "{who} went back to an earlier state.",
-        Property::OrderedHeights => "{who} moved money for a block that isn’t final.",
+        Property::OrderedHeights => "{who} moved money for a block that isn’t committed.",
         Property::TrueSnapshot => "{who} has a snapshot with the wrong balances.",
-        Property::NoPhantoms => "{who} answered a payment before the answer was in a final block.",
+        Property::NoPhantoms => {
+            "{who} answered a payment before the answer was in a committed block."
+        }
         Property::SoundDisk => "{who} could not start again from what is on its disk.",
-        Property::Durability => "A block is called final, but too few disks have it.",
+        Property::Durability => "A block counts as committed, but too few disks have it.",
     }
 }
 

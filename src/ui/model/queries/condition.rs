@@ -1,35 +1,47 @@
-//! What a server is doing, as far as somebody who looks at it can tell.
+//! A server's role or outage as a single word, for shapes, CSS classes and accessible names.
+//!
+//! [`Condition`] is a coarse projection of the engine's [`ServerStatus`], which does the classifying.
 
 use crate::base::ServerId;
-use crate::raft::Role;
-use crate::sim::view::{status, stored_term};
+use crate::sim::view::stored_term;
 use crate::sim::{Node, World};
-use crate::view::{ClusterView, ServerView, Status};
+use crate::view::{ClusterView, ServerView};
+use crate::why::server_state::{Activity, MemberKind, Outage, ServerStatus};
 use std::fmt;
 
+/// A server's role, or the reason why it is down. A pre-candidate counts as a follower.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Condition {
     Leader,
     Candidate,
     Follower,
     Learner,
+    /// Not a member of the cluster.
     Outsider,
+    /// Crashed or shut down.
     Down,
     DiskFull,
+    /// Down because its disk is damaged.
     Unreadable,
+    /// A parsed log does not tell.
     Unknown,
 }
 
 impl Condition {
-    pub fn in_view(view: &ClusterView, server: &ServerView) -> Self {
-        match (server.role, view.members()) {
-            (None, _) => server.status.map_or(Self::Unknown, Self::without_role),
-            (Some(Role::Leader), _) => Self::Leader,
-            (Some(Role::Candidate), _) => Self::Candidate,
-            (_, Some(members)) if !members.contains(server.id) => Self::Outsider,
-            (_, Some(members)) if !members.is_voter(server.id) => Self::Learner,
+    pub fn from_status(status: &ServerStatus) -> Self {
+        match (&status.activity, status.member) {
+            (Activity::Down(outage), _) => Self::from_outage(outage),
+            (Activity::Unknown, _) => Self::Unknown,
+            (Activity::Candidate { .. }, _) => Self::Candidate,
+            (activity, _) if activity.is_leader() => Self::Leader,
+            (_, MemberKind::NonMember) => Self::Outsider,
+            (_, MemberKind::Learner) => Self::Learner,
             _ => Self::Follower,
         }
+    }
+
+    pub fn in_view(view: &ClusterView, server: &ServerView) -> Self {
+        Self::from_status(&ServerStatus::in_view(view, server))
     }
 
     pub fn of(world: &World, id: ServerId, node: &Node) -> Self {
@@ -37,16 +49,16 @@ impl Condition {
         view.server(id).map_or(Self::stopped(node), |server| Self::in_view(&view, server))
     }
 
+    /// Returns the condition of a node that is down.
     pub fn stopped(node: &Node) -> Self {
-        Self::without_role(status(node))
+        node.down().map_or(Self::Unknown, |down| Self::from_outage(&Outage::of(down)))
     }
 
-    fn without_role(status: Status) -> Self {
-        match status {
-            Status::Down => Self::Down,
-            Status::DiskFull => Self::DiskFull,
-            Status::Unreadable(_) => Self::Unreadable,
-            _ => Self::Unknown,
+    fn from_outage(outage: &Outage) -> Self {
+        match outage {
+            Outage::DiskFull { .. } => Self::DiskFull,
+            Outage::Unreadable { .. } => Self::Unreadable,
+            _ => Self::Down,
         }
     }
 
@@ -60,7 +72,7 @@ impl Condition {
             Self::Candidate => "candidate",
             Self::Follower => "follower",
             Self::Learner => "learner",
-            Self::Outsider => "no member",
+            Self::Outsider => "not a member",
             Self::Down => "down",
             Self::DiskFull => "disk full",
             Self::Unreadable => "unreadable",
@@ -68,7 +80,7 @@ impl Condition {
         }
     }
 
-    /// The word as the name of a style.
+    /// Returns the CSS class.
     pub fn class(self) -> &'static str {
         match self {
             Self::DiskFull => "disk-full",
@@ -84,8 +96,8 @@ impl fmt::Display for Condition {
     }
 }
 
-/// A server's term, and the height up to which it knows the chain to be committed. One that is down
-/// has its term on its disk, and knows of no commit until it is back.
+/// Returns a server's term and commit index. For a server that is down, these are the term on its
+/// disk and 0.
 pub fn term_and_commit(node: &Node) -> (u64, u64) {
     match node.server() {
         Some(server) => (server.raft().term().0, server.raft().commit().0),
@@ -100,7 +112,7 @@ mod tests {
     use crate::ui::testing::{act, begun, pass};
 
     #[test]
-    fn who_has_no_vote_is_told_from_who_has() {
+    fn non_members_and_learners_are_distinguished_from_voters() {
         let mut simulation = begun(Config { servers: 4, spares: 1, ..Config::default() }, 1);
         let words = |simulation: &Simulation| {
             let world = simulation.world();
@@ -109,7 +121,7 @@ mod tests {
         };
         pass(&mut simulation, 2_000);
         let before = words(&simulation);
-        assert_eq!(before[3], "no member");
+        assert_eq!(before[3], "not a member");
         assert!(before[..3].contains(&"leader"), "{before:?}");
         act(&mut simulation, "members S1-S2-S3 learners S4");
         pass(&mut simulation, 2_000);

@@ -16,7 +16,7 @@ pub fn view(controls: &Controls, send: &Callback<Command>) -> Html {
         if controls.signs.is_empty() {
             <button type="button" class="key-button" onclick={press(send, Command::Show(Some(Panel::Help)))}>{ "Legend" }</button>
         } else {
-            <ul class={classes!("key", tint)} aria-label="Key">{ entry_line() }{ for controls.signs.iter().map(line) }</ul>
+            <ul class={classes!("key", tint)} aria-label="Legend">{ entry_line() }{ for controls.signs.iter().map(line) }</ul>
         }
     }
 }

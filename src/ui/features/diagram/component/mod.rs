@@ -131,7 +131,7 @@ pub fn DiagramPane(props: &Props) -> Html {
     };
     html! {
         <>
-            <svg id={PICTURE} ref={svg} role="group" aria-label="Picture of the cluster" {onpointerdown} {onpointermove}
+            <svg id={PICTURE} ref={svg} role="group" aria-label="Diagram of the cluster" {onpointerdown} {onpointermove}
                 onpointerup={let_go(Ask::Drop)} onpointercancel={let_go(Ask::Keep)} {onclick} {onkeydown} />
             if let Some(form) = &props.controls.form {
                 <PayCard key={form.client.number()} form={form.clone()} send={props.send.clone()} />
@@ -144,7 +144,7 @@ pub fn DiagramPane(props: &Props) -> Html {
 /// Renders the SVG element for the compared branch. It is inert, because actions apply only to the
 /// current branch.
 pub fn other_picture() -> Html {
-    html! { <svg id={OTHER_PICTURE} role="img" aria-label="Picture of the other branch" inert=true /> }
+    html! { <svg id={OTHER_PICTURE} role="img" aria-label="Diagram of the other branch" inert=true /> }
 }
 
 /// Parses the attribute `name` of the event's target or its closest ancestor that has it.

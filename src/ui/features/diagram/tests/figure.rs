@@ -21,7 +21,7 @@ fn texts(svg: &str) -> Vec<(String, f64)> {
 fn a_slide_can_be_read_from_afar() {
     let mut simulation = simulation(5, 42);
     pass(&mut simulation, 2_000);
-    simulation.act(Action::Isolate { server: leads(&simulation) }).expect("it is possible");
+    simulation.act(Action::Isolate { server: leads(&simulation) }).expect("the action is accepted");
     pass(&mut simulation, 600);
     let says = "Two servers lead, but only one of them can commit a payment, since only one has a majority.";
     for (shape, is) in SHAPES.iter().enumerate() {
@@ -35,7 +35,7 @@ fn a_slide_can_be_read_from_afar() {
             assert!(size * scale >= 25.0, "“{text}” has {} pixels in {}", size * scale, is.name);
         }
         let said: Vec<String> = texts(&svg).into_iter().map(|(text, _)| text).collect();
-        assert!(said.iter().any(|text| text == "time left without a leader"), "{said:?}");
+        assert!(said.iter().any(|text| text == "election timeout"), "{said:?}");
         assert!(says.ends_with(said.last().expect("there is text")), "{said:?}");
     }
 }
@@ -47,7 +47,7 @@ fn nothing_collides_on_a_wall() {
         pass(&mut simulation, 1_500 + 37 * seed);
         if seed % 2 == 0 {
             let server = server(1 + (seed % 3) as u8);
-            simulation.act(Action::Isolate { server }).expect("it is possible");
+            simulation.act(Action::Isolate { server }).expect("the action is accepted");
             pass(&mut simulation, 500);
         }
         for (width, height) in [(1920, 1080), (1920, 800), (1280, 720), (1080, 1080)] {

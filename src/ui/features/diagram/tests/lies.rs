@@ -14,17 +14,17 @@ fn a_liar_is_marked_and_each_server_says_what_it_believes() {
     pass(&mut simulation, 2000);
     let liar = leads(&simulation);
     let lie = Action::Lie { server: liar, trick: Some(Trick::TwoChains) };
-    simulation.act(lie).expect("it signs");
+    simulation.act(lie).expect("signatures are on");
     pass(&mut simulation, 200);
     let [alice, bob] = [1, 2].map(|number| ClientId::new(number).expect("a client"));
     let operation = Operation::Transfer { to: bob.account(), amount: 4 };
     let pays = Action::Submit { client: alice, operation, via: None };
-    simulation.act(pays).expect("a client may ask");
+    simulation.act(pays).expect("the request is accepted");
     pass(&mut simulation, 300);
     let picture = picture(&simulation);
     let mut says: Vec<(&str, usize)> = Vec::new();
     for mark in &picture.servers {
-        let caption = mark.caption.as_ref().expect("each has a story");
+        let caption = mark.caption.as_ref().expect("every server has a caption");
         assert_eq!(caption.tone == Tone::Broken, mark.id == liar);
         assert!(mark.blocks.iter().any(|block| block.is_broken), "{} has one of the two", mark.id);
         match says.iter_mut().find(|(words, _)| *words == caption.words) {

@@ -12,7 +12,7 @@ use crate::ui::model::selection::{Pane, Selection, ViewState};
 use crate::ui::testing::{begun, pass};
 
 fn server(number: u8) -> ServerId {
-    ServerId::new(number).expect("a number of a server")
+    ServerId::new(number).expect("a valid server number")
 }
 
 fn simulation(servers: u8, seed: u64) -> Simulation {
@@ -31,7 +31,7 @@ fn step_until(simulation: &mut Simulation, is_so: impl Fn(&Simulation) -> bool) 
         }
         assert!(simulation.step());
     }
-    panic!("it never came to be so");
+    panic!("the condition never held");
 }
 
 fn leads(simulation: &Simulation) -> ServerId {

@@ -60,13 +60,13 @@ pub fn faults(picture: &Picture) -> Vec<String> {
         }
         for (other, there) in &boxes[place + 1..] {
             if at.is_near(there, 0.0) {
-                faults.push(format!("{name} lies on {other}"));
+                faults.push(format!("{name} overlaps {other}"));
             }
         }
         for (mark, spot) in picture.servers.iter().zip(&layout.servers) {
             let shape = mark.shape() * layout.sizes.radius;
             if at.distance(spot.at) < shape {
-                faults.push(format!("{name} lies on {}", mark.id));
+                faults.push(format!("{name} overlaps {}", mark.id));
             }
         }
     }
@@ -77,7 +77,7 @@ pub fn faults(picture: &Picture) -> Vec<String> {
         }
         for other in &layout.servers[place + 1..] {
             if spot.at.distance(other.at) < body {
-                faults.push(format!("S{} lies on another server", place + 1));
+                faults.push(format!("S{} overlaps another server", place + 1));
             }
         }
     }
@@ -86,12 +86,12 @@ pub fn faults(picture: &Picture) -> Vec<String> {
         let outline = outline(group, &standings, layout);
         let beside = outline.iter().map(|at| at.x.min(pane.width - at.x) - layout.sizes.soft());
         if beside.fold(f64::MAX, f64::min) < MARGIN {
-            faults.push("ground touches the side of the pane".to_owned());
+            faults.push("a backdrop touches the side of the pane".to_owned());
         }
         for card in layout.cards.places.iter().flatten().chain(&layout.cards.form) {
             let near = outline.iter().map(|at| card.distance(*at)).fold(f64::MAX, f64::min);
             if near < layout.sizes.soft() - 1.0 || distance(&outline, card.middle()) == 0.0 {
-                faults.push(format!("a card lies on ground: {near}"));
+                faults.push(format!("a card overlaps a backdrop: {near}"));
             }
         }
     }
@@ -103,7 +103,7 @@ fn fault(rng: &mut Dice, simulation: &Simulation) -> Action {
     let servers = simulation.world().nodes().count() as u64;
     let mut one = || server(1 + rng.below(servers) as u8);
     let (one, other) = (one(), one());
-    let client = ClientId::new(1).expect("there is one");
+    let client = ClientId::new(1).expect("it exists");
     match rng.below(9) {
         0 | 1 => Action::Crash { server: one },
         2 => Action::Restart { server: one },
@@ -123,7 +123,7 @@ fn fault(rng: &mut Dice, simulation: &Simulation) -> Action {
             Action::Cut { from: Endpoint::Server(one), to: Endpoint::Server(other) }
         }
         _ => {
-            let to = AccountId::new(1).expect("there is one");
+            let to = AccountId::new(1).expect("it exists");
             let operation = Operation::Transfer { to, amount: 5 };
             Action::Submit { client, operation, via: None }
         }

@@ -14,7 +14,9 @@ fn pay(simulation: &mut Simulation, amount: u64) {
     let client = ClientId::new(1).expect("there is a first client");
     let to = AccountId::new(2).expect("there is a second account");
     let operation = Operation::Transfer { to, amount };
-    simulation.act(Action::Submit { client, operation, via: None }).expect("a client may ask");
+    simulation
+        .act(Action::Submit { client, operation, via: None })
+        .expect("the request is accepted");
 }
 
 /// Lists each server with its second line and its caption.
@@ -50,9 +52,9 @@ fn a_leader_says_whom_it_leads() {
     assert!(words(&picture(&simulation))[place].ends_with(": term 1 | leader"));
     let (simulation, old, _) = divided();
     let picture = picture(&simulation);
-    let mark = picture.servers.iter().find(|mark| mark.id == old).expect("it is there");
+    let mark = picture.servers.iter().find(|mark| mark.id == old).expect("it exists");
     let caption = mark.caption.as_ref().expect("it leads");
-    assert_eq!((caption.words.as_str(), caption.tone), ("leads two of five", Tone::Open));
+    assert_eq!((caption.words.as_str(), caption.tone), ("leader, reaches 2 of 5", Tone::Open));
     assert_eq!(picture.groups.len(), 2);
 }
 
@@ -68,7 +70,7 @@ fn after_a_cut_the_majority_has_a_leader_and_the_rest_says_how_few_it_is() {
     };
     assert_eq!(
         (said(&rest), said(&most)),
-        (vec!["two of five".into()], vec!["leads three of five".into()])
+        (vec!["minority: 2 of 5".into()], vec!["leader, reaches 3 of 5".into()])
     );
 }
 
@@ -86,7 +88,7 @@ fn votes_close_the_hexagon_and_voters_say_whom_they_chose() {
                 assert_eq!(raft.role(), Role::Candidate);
                 assert_eq!(raft.votes().get(&voter.id), Some(&true));
                 assert!(mark.won.is_some_and(|won| won > 0.3 && won < 1.0), "{:?}", mark.won);
-                let chose = format!("chose {}", mark.id);
+                let chose = format!("voted {}", mark.id);
                 if voter.term == mark.term && voter.condition.is_up() {
                     assert_eq!(voter.note.as_deref(), Some(chose.as_str()));
                 }
@@ -126,7 +128,7 @@ fn a_block_is_open_until_it_is_committed_and_missing_where_it_is_not() {
     let mark = &picture.servers[leader];
     assert_eq!((mark.term, mark.note.as_deref()), (1, Some("crashed")));
     assert!(mark.blocks.iter().any(|it| it.height == 2 && it.state == BlockState::Final));
-    let client = RequestId { client: ClientId::new(1).expect("there is one"), seq: 1 };
+    let client = RequestId { client: ClientId::new(1).expect("it exists"), seq: 1 };
     let look = ViewState { selection: Some(Selection::Request(client)), ..ViewState::default() };
     let picture = Picture::of(&simulation, &look, &Emphasis::default(), None);
     let selected = picture.servers.iter().flat_map(|mark| &mark.blocks).filter(|it| it.is_selected);
@@ -145,7 +147,11 @@ fn a_client_has_its_final_balance_and_the_one_to_come() {
     for server in ServerId::first(5) {
         simulation.act(Action::Crash { server }).expect("it is up");
     }
-    assert_eq!(picture(&simulation).clients[0].name(), "Alice, 90", "it stays so");
+    assert_eq!(
+        picture(&simulation).clients[0].name(),
+        "Alice, 90",
+        "the committed balance stays visible"
+    );
 }
 
 #[test]
@@ -154,7 +160,7 @@ fn a_payment_that_waits_at_an_old_leader_is_still_to_come() {
     let client = ClientId::new(1).expect("there is a first client");
     let operation = Operation::Transfer { to: AccountId::new(2).expect("a second"), amount: 10 };
     let pay = Action::Submit { client, operation, via: Some(old) };
-    simulation.act(pay).expect("a client may ask");
+    simulation.act(pay).expect("the request is accepted");
     step_until(&mut simulation, |it| leads(it) != old);
     assert_eq!(picture(&simulation).clients[0].name(), "Alice, 100, soon 90");
     step_until(&mut simulation, |it| picture(it).clients[0].name() == "Alice, 90");
@@ -168,13 +174,16 @@ fn a_dragged_server_joins_a_group_or_stands_alone() {
     let standings = before.standings();
     let at = standings[place(with)].spot.at;
     let own = before.dropped(place(old), at, &standings);
-    assert!(before.regroup(simulation.world(), place(old), own).is_empty(), "it stands there");
+    assert!(
+        before.regroup(simulation.world(), place(old), own).is_empty(),
+        "it is already in that group"
+    );
     let other = before.next_group(place(old), true).expect("there are two");
     let Goes::To(group) = other else { panic!("{other:?}") };
     let there = standings[before.groups[group][0]].spot.at;
     assert_eq!(before.dropped(place(old), there, &standings), other);
     for action in before.regroup(simulation.world(), place(old), other) {
-        simulation.act(action).expect("it can be done");
+        simulation.act(action).expect("the action is accepted");
     }
     let after = picture(&simulation);
     let sizes: Vec<usize> = after.groups.iter().map(Vec::len).collect();
@@ -182,16 +191,16 @@ fn a_dragged_server_joins_a_group_or_stands_alone() {
     // The last server rejoins, which ends the partition.
     let next = after.next_group(place(with), true).expect("there are two");
     for action in after.regroup(simulation.world(), place(with), next) {
-        simulation.act(action).expect("it can be done");
+        simulation.act(action).expect("the action is accepted");
     }
     assert_eq!(simulation.world().channel().groups(), None);
     // A server isolated by cut links has them restored when it is moved into a group.
-    simulation.act(Action::Isolate { server: old }).expect("it is there");
+    simulation.act(Action::Isolate { server: old }).expect("it exists");
     let alone = picture(&simulation);
     assert_eq!(alone.groups.len(), 2);
     let next = alone.next_group(place(old), true).expect("there are two");
     for action in alone.regroup(simulation.world(), place(old), next) {
-        simulation.act(action).expect("it can be done");
+        simulation.act(action).expect("the action is accepted");
     }
     assert_eq!(picture(&simulation).groups.len(), 1);
     assert!(queries::can_talk(simulation.world(), old, with));
@@ -280,7 +289,7 @@ fn overwritten(seed: u64) -> Option<(Simulation, ServerId, ServerId)> {
     pass(&mut simulation, 2000);
     let old = leads(&simulation);
     let missing = ServerId::first(3).find(|id| *id != old).expect("there are others");
-    simulation.act(Action::Isolate { server: missing }).expect("it is there");
+    simulation.act(Action::Isolate { server: missing }).expect("it exists");
     pay(&mut simulation, 10);
     step_until(&mut simulation, |it| picture(it).clients[0].name() == "Alice, 90");
     simulation.act(Action::Crash { server: old }).expect("it is up");
@@ -292,7 +301,7 @@ fn overwritten(seed: u64) -> Option<(Simulation, ServerId, ServerId)> {
 #[test]
 fn a_broken_promise_is_marked_where_it_broke() {
     let (mut simulation, old, missing) =
-        (0..50).find_map(overwritten).expect("one of them comes first");
+        (0..50).find_map(overwritten).expect("some seed elects the stale server");
     step_until(&mut simulation, |simulation| {
         simulation.world().server(missing).is_some_and(|it| it.applied().0 >= 2)
     });

@@ -53,8 +53,8 @@ pub fn DirectionForm(props: &DirectionProps) -> Html {
         }
     };
     let (state, verb, action) = match (is_cut, is_apart) {
-        (true, _) => ("cut", "Mend", Action::Mend { from, to }),
-        (false, true) => ("apart", "Cut", Action::Cut { from, to }),
+        (true, _) => ("cut", "Restore", Action::Mend { from, to }),
+        (false, true) => ("partitioned", "Cut", Action::Cut { from, to }),
         (false, false) => ("open", "Cut", Action::Cut { from, to }),
     };
     let title = format!("{from} to {to}");
@@ -105,7 +105,7 @@ pub fn edit(edit: &Edit, send: &Callback<Command>) -> Html {
                 </>
             }) }
             if !edit.broken.is_empty() {
-                <h2>{ "What no longer fits" }</h2>
+                <h2>{ "Failed checks" }</h2>
                 <ul class="checks">{ for edit.broken.iter().map(|words| html! { <li>{ words }</li> }) }</ul>
             }
             if let Some(hiding) = &edit.hiding {

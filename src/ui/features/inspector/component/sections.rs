@@ -177,12 +177,12 @@ pub fn way(shown: &Inspector) -> Html {
 fn named(part: &'static str) -> (&'static str, &'static str) {
     match part {
         "client" => ("waiting", "mark"),
-        "channel" => ("on its way", "money"),
-        "mempool" => ("in line", "mark"),
+        "channel" => ("network", "money"),
+        "mempool" => ("queued", "mark"),
         "mining" => ("mining", "ink-2"),
-        "replication" => ("copying", "open"),
-        "confirmation" => ("asking", "open"),
-        "reply" => ("answer", "money"),
+        "replication" => ("replication", "open"),
+        "confirmation" => ("read check", "open"),
+        "reply" => ("reply", "money"),
         other => (other, "mark"),
     }
 }

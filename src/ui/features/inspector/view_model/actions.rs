@@ -85,8 +85,8 @@ fn leadership(world: &World, server: &Server) -> Option<ActionButton> {
     }
     let hand_to = |to: ServerId| Action::TransferLeadership { to };
     if server.raft().role() != Role::Leader {
-        let lead = ActionButton::act("Let it lead", vec![hand_to(id)]);
-        let ask = ActionButton::act("Ask for votes now", vec![Action::Nudge { server: id }]);
+        let lead = ActionButton::act("Transfer leadership here", vec![hand_to(id)]);
+        let ask = ActionButton::act("Start an election", vec![Action::Nudge { server: id }]);
         let may_ask = server.raft().membership().is_voter(id);
         return if leader(world).is_some() { Some(lead) } else { may_ask.then_some(ask) };
     }
@@ -96,17 +96,17 @@ fn leadership(world: &World, server: &Server) -> Option<ActionButton> {
     let heirs =
         heirs.filter(|peer| world.server(*peer).is_some_and(|it| !it.raft().is_abstaining()));
     let heir = heirs.max_by_key(|peer| (matched(*peer), std::cmp::Reverse(*peer)))?;
-    Some(ActionButton::act("Hand over leadership", vec![hand_to(heir)]))
+    Some(ActionButton::act("Transfer leadership", vec![hand_to(heir)]))
 }
 
 fn membership(world: &World, id: ServerId) -> Vec<ActionButton> {
     let Some(leader) = leader(world) else { return Vec::new() };
     let members = leader.raft().membership();
-    let out = ("Take out of the bank", false, false);
+    let out = ("Remove from cluster", false, false);
     let changes = match (members.contains(id), members.is_voter(id)) {
-        (false, _) => [("Take into the bank", true, false), ("Let it learn", false, true)],
-        (true, true) => [out, ("Take its vote away", false, true)],
-        (true, false) => [out, ("Give it a vote", true, false)],
+        (false, _) => [("Add to cluster", true, false), ("Add as learner", false, true)],
+        (true, true) => [out, ("Make non-voting", false, true)],
+        (true, false) => [out, ("Promote to voter", true, false)],
     };
     let deed = |(words, votes, learns)| {
         let membership = with(members, id, votes, learns)?;

@@ -7,10 +7,10 @@ use crate::sim::{Simulation, World};
 use crate::trace::Trace;
 use crate::ui::features::inspector::{Cause, Inspector};
 use crate::ui::model::queries::{leader, members, voters_up};
-use crate::ui::text::prose::{by, needed, number};
-use crate::ui::text::words::list;
+use crate::ui::text::prose::{needed, number};
 use crate::view::Tally;
 use crate::why::{self, Claim, Question, Reason};
+use raftbank_text::{list_or_nobody, plural};
 
 /// Maximum depth of nested reasons, and maximum number of reasons shown.
 const DEPTH: usize = 2;
@@ -72,11 +72,11 @@ fn nobody_leads(world: &World) -> String {
     if let abstaining @ [_, ..] = &view.blocking_abstainers()[..] {
         return format!(
             "Nobody leads because {} lost blocks, and no candidate can get enough votes.",
-            list(abstaining)
+            list_or_nobody(abstaining)
         );
     }
     if !Tally::of(&members, |id| world.server(id).is_some()).is_quorum() {
-        let (are, needed) = (by(up.len(), "is", "are"), needed(&members));
+        let (are, needed) = (plural(up.len(), "is", "are"), needed(&members));
         let up = number(up.len());
         return format!(
             "Nobody leads because only {up} of the servers {are} up. It takes {needed}."
@@ -88,8 +88,10 @@ fn nobody_leads(world: &World) -> String {
     let candidates = up.iter().filter(|server| !server.raft().votes().is_empty());
     let candidates: Vec<ServerId> = candidates.map(|server| server.id()).collect();
     match candidates.as_slice() {
-        [] => "Nobody leads yet. The server whose timer runs out first asks for votes.".to_owned(),
+        [] => "Nobody leads yet. The first server to time out starts an election.".to_owned(),
         [one] => format!("Nobody leads yet. {one} asks the others for votes."),
-        several => format!("Nobody leads yet, because {} ask for votes at once.", list(several)),
+        several => {
+            format!("Nobody leads yet, because {} ask for votes at once.", list_or_nobody(several))
+        }
     }
 }

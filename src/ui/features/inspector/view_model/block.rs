@@ -39,23 +39,23 @@ pub fn of(simulation: &Simulation, id: ServerId, height: Index, watch: &Watch) -
         .as_ref()
         .zip(other)
         .map(|(own, (leader, theirs))| contrast(simulation, [(id, own), (leader, theirs)]));
-    let is_final = matches!(answer.claim, Claim::Committed { .. });
+    let is_committed = matches!(answer.claim, Claim::Committed { .. });
     let shows = |tab: Tab| watch.look.workspace && watch.dock.open.shown().contains(&tab);
     let is_listed = shows(Tab::Chain) || shows(Tab::Ledger);
     let own = block.as_ref().zip(log.as_ref());
     let own =
         own.map(|(block, log)| deeds(world, block, log, shows(Tab::Chain))).unwrap_or_default();
     let say = say(simulation, id, height, &answer.claim);
-    let say = if watch.look.workspace { say.replace(" final", " committed") } else { say };
+
     Inspector {
         ask: Some(question),
         facts: match &block {
-            Some(block) if contrast.is_none() => facts(simulation, block, is_final),
+            Some(block) if contrast.is_none() => facts(simulation, block, is_committed),
             _ => Vec::new(),
         },
         copies: block
             .as_ref()
-            .filter(|_| !is_final && contrast.is_none())
+            .filter(|_| !is_committed && contrast.is_none())
             .map(|block| copies_of(simulation, block)),
         next: block
             .filter(|_| contrast.is_some())
@@ -83,19 +83,19 @@ pub fn say(simulation: &Simulation, id: ServerId, height: Index, claim: &Claim) 
     let counts_own_term = simulation.world().config().rules.is_on(Rule::CommitCurrentTerm);
     match claim {
         Claim::Committed { hash: None, .. } => {
-            format!("Block {height} is final. {id} keeps a snapshot in its place.")
+            format!("Block {height} is committed. {id} keeps a snapshot in its place.")
         }
         Claim::Committed { .. } if height == Index::ZERO => {
             "Block 0 holds the opening balances. Every server begins with it.".to_owned()
         }
         Claim::Committed { .. } if !counts_own_term => {
             format!(
-                "Block {height} is final: a leader counted its copies. The rule about terms is switched off."
+                "Block {height} is committed: a leader counted its copies. The rule about terms is switched off."
             )
         }
         Claim::Committed { .. } => {
             format!(
-                "Block {height} is final: a leader copied it, or a later block, to a majority during that block's term."
+                "Block {height} is committed: a leader copied it, or a later block, to a majority during that block's term."
             )
         }
         Claim::Mining { .. } => format!("{id} is still mining block {height}."),
@@ -103,7 +103,7 @@ pub fn say(simulation: &Simulation, id: ServerId, height: Index, claim: &Claim) 
             format!("{id} dropped this block {height}: its leader had another.")
         }
         Claim::Refused { .. } => {
-            format!("{id} refused block {height}, because it did not check out.")
+            format!("{id} refused block {height}, because it is invalid.")
         }
         Claim::NotCommitted { .. } => open(simulation, id, height),
         _ => match simulation.world().server(id) {
@@ -116,7 +116,7 @@ pub fn say(simulation: &Simulation, id: ServerId, height: Index, claim: &Claim) 
 fn open(simulation: &Simulation, id: ServerId, height: Index) -> String {
     let world = simulation.world();
     let Some(leader) = leader(world) else {
-        return format!("Block {height} is not final, because nobody leads.");
+        return format!("Block {height} is not committed, because nobody leads.");
     };
     let own = world
         .node(id)
@@ -133,13 +133,13 @@ fn open(simulation: &Simulation, id: ServerId, height: Index) -> String {
     };
     match block_copies(simulation, block).missing() {
         0 if block.term() < leader.raft().term() => {
-            format!("Block {height} is from an older term, so copies alone do not make it final.")
+            format!("Block {height} is from an older term, so copies alone do not commit it.")
         }
         0 if !world.view().can_commit(leader.id()) => {
-            format!("Block {height} has enough copies, but {} cannot make it final.", leader.id())
+            format!("Block {height} has enough copies, but {} cannot commit it.", leader.id())
         }
         0 => format!("Block {height} has enough copies. {} will soon know.", leader.id()),
-        more => format!("Block {height} is not final, because it needs {}.", more_copies(more)),
+        more => format!("Block {height} is not committed, because it needs {}.", more_copies(more)),
     }
 }
 
@@ -177,7 +177,7 @@ fn place_of(leader: &Server, from: Index, id: RequestId) -> Option<Index> {
     Some(block.height())
 }
 
-fn facts(simulation: &Simulation, block: &Block, is_final: bool) -> Vec<Fact> {
+fn facts(simulation: &Simulation, block: &Block, is_committed: bool) -> Vec<Fact> {
     let header = block.header();
     let mut facts = Vec::new();
     facts.extend(mined(simulation.trace().iter(), block.hash()).map(|event| {
@@ -189,8 +189,8 @@ fn facts(simulation: &Simulation, block: &Block, is_final: bool) -> Vec<Fact> {
     if let Some(members) = &block.body().membership {
         facts.push(fact("Members", members.to_string()));
     }
-    facts.extend(is_final.then(|| fact("Copies", count(simulation, block))));
-    facts.push(fact("State", state(is_final)));
+    facts.extend(is_committed.then(|| fact("Copies", count(simulation, block))));
+    facts.push(fact("State", state(is_committed)));
     facts.push(fact("Hash", header_hash(&block.hash().to_string())));
     facts.push(fact("Parent", header_hash(&header.parent.to_string())));
     facts.push(fact("Nonce", header.nonce.to_string()));

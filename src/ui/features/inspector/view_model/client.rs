@@ -10,7 +10,7 @@ use crate::ui::features::inspector::{ActionButton, Inspector, Item};
 use crate::ui::model::command::Command;
 use crate::ui::model::queries::{balance_to_come, most_advanced};
 use crate::ui::text::prose::number;
-use crate::ui::text::words::capital;
+use raftbank_text::capitalize;
 
 const SHOWN: usize = 12;
 
@@ -20,16 +20,16 @@ pub fn of(world: &World, id: ClientId) -> Inspector {
         return Inspector::only("Client", id.to_string(), say);
     };
     let account = id.account();
-    let final_balance =
+    let committed_balance =
         most_advanced(world).and_then(|server| server.committed_ledger().balance(account));
     let soon = balance_to_come(world, id);
     let requests = client.requests();
     let open = requests.iter().filter(|state| state.status == Status::Pending).count();
     let mut facts = Vec::new();
-    if let Some(balance) = final_balance {
+    if let Some(balance) = committed_balance {
         facts.push(fact("Balance", balance.to_string()));
         let coming = soon.filter(|soon| *soon != balance);
-        facts.extend(coming.map(|soon| fact("Soon", soon.to_string())));
+        facts.extend(coming.map(|soon| fact("Pending balance", soon.to_string())));
     }
     let check = Action::Submit { client: id, operation: Operation::Balance, via: None };
     let mut deeds = vec![
@@ -37,7 +37,7 @@ pub fn of(world: &World, id: ClientId) -> Inspector {
         ActionButton::act("Check balance", vec![check]),
     ];
     deeds.retain(|deed| is_possible(world, deed));
-    let say = say(id, final_balance, soon, open);
+    let say = say(id, committed_balance, soon, open);
     Inspector {
         facts,
         deeds,
@@ -53,11 +53,11 @@ fn say(id: ClientId, balance: Option<u64>, soon: Option<u64>, open: usize) -> St
     let waits = match open {
         0 => String::new(),
         1 => " One request has no answer yet.".to_owned(),
-        more => format!(" {} requests have no answer yet.", capital(&number(more))),
+        more => format!(" {} requests have no answer yet.", capitalize(&number(more))),
     };
     match soon.filter(|soon| *soon != balance) {
         Some(soon) => {
-            format!("{id} has {balance}, and {soon} once the newest payments are final.{waits}")
+            format!("{id} has {balance}, and {soon} once the newest payments are committed.{waits}")
         }
         None => format!("{id} has {balance}.{waits}"),
     }
@@ -87,9 +87,9 @@ fn item(state: &RequestState) -> Item {
 fn answered(verdict: &Verdict) -> (String, &'static str) {
     let refused = |why: String| (format!("refused: {why}"), "refused");
     match verdict {
-        Verdict::Committed { height } => (format!("committed at height {height}"), "done"),
+        Verdict::Committed { height } => (format!("committed in block {height}"), "done"),
         Verdict::Refused { refusal: Refusal::InsufficientFunds { balance }, .. } => {
-            refused(format!("only {balance} there"))
+            refused(format!("insufficient funds ({balance})"))
         }
         Verdict::Balance { committed, .. } => (committed.to_string(), "done"),
         Verdict::Invalid { reason } => refused(reason.to_string()),

@@ -10,7 +10,7 @@ use crate::ui::features::sidebar::violation::says;
 use crate::ui::model::command::Command;
 use crate::ui::model::queries::invariants::sentence;
 use crate::ui::model::queries::rules::{label, see_it_break};
-use crate::ui::text::words::thousands;
+use raftbank_text::thousands;
 
 pub fn of(simulation: &Simulation, property: Property) -> Inspector {
     let Some(ruling) = simulation.checkers().verdicts().find(|it| it.property == property) else {
@@ -25,11 +25,11 @@ pub fn of(simulation: &Simulation, property: Property) -> Inspector {
         1 => "once".to_owned(),
         more => format!("{} times", thousands(more)),
     };
-    let mut facts = vec![fact("Tested", tested), fact("Stated in", property.source())];
+    let mut facts = vec![fact("Checked", tested), fact("Stated in", property.source())];
     if broken.is_some() {
-        facts.insert(0, fact("Promised", sentence(property)));
+        facts.insert(0, fact("Statement", sentence(property)));
     }
-    facts.extend(rules.iter().map(|rule| fact("Kept by", label(*rule))));
+    facts.extend(rules.iter().map(|rule| fact("Protected by", label(*rule))));
     let go = broken.map(|found| ("Go to the moment", Command::Jump(found.event.0)));
     let see = || {
         let story = rules.iter().find_map(|rule| see_it_break(*rule))?;
@@ -39,8 +39,11 @@ pub fn of(simulation: &Simulation, property: Property) -> Inspector {
     let say = broken.map_or_else(|| sentence(property).into(), |found| says(simulation, found));
     Inspector {
         facts,
-        causes: moment.map(|event| cause(event, "The promise broke.")).into_iter().collect(),
+        causes: moment
+            .map(|event| cause(event, "The invariant was violated."))
+            .into_iter()
+            .collect(),
         deeds: deed.into_iter().collect(),
-        ..Inspector::only("Promise", property.name(), say)
+        ..Inspector::only("Invariant", property.name(), say)
     }
 }

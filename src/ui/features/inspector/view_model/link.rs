@@ -56,7 +56,7 @@ fn direction(world: &World, from: Endpoint, to: Endpoint) -> Direction {
 
 fn say(world: &World, [one, other]: [Endpoint; 2], [there, back]: [Direction; 2]) -> String {
     if there.is_apart || back.is_apart {
-        return format!("{one} and {other} cannot talk: the cut in the network runs between them.");
+        return format!("{one} and {other} cannot talk: a partition separates them.");
     }
     match (there.is_cut, back.is_cut) {
         (true, true) => format!("{one} and {other} cannot talk: their link is cut both ways."),
@@ -116,7 +116,7 @@ fn open(world: &World, [one, other]: [Endpoint; 2], [there, back]: [LinkSettings
 fn one_in(loss: Ppm) -> String {
     let in_how_many = (CERTAIN + loss / 2) / loss.max(1);
     match in_how_many {
-        0 | 1 => "Most of what goes".to_owned(),
+        0 | 1 => "Most traffic".to_owned(),
         more => format!("About one message in {}", number(more as usize)),
     }
 }
@@ -133,7 +133,7 @@ fn deeds(world: &World, directions: [Direction; 2]) -> Vec<ActionButton> {
     let channel = world.channel();
     let has_own = directions.iter().any(|way| channel.own_settings(way.from, way.to).is_some());
     let both = if cut.is_empty() {
-        let mend = ActionButton::act("Mend both ways", mend);
+        let mend = ActionButton::act("Restore both ways", mend);
         if is_apart { mend } else { mend.best() }
     } else {
         ActionButton::act("Cut both ways", cut)

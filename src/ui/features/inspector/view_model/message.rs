@@ -32,8 +32,7 @@ fn whereabouts(simulation: &Simulation, id: MessageId) -> Inspector {
     }
     let events: Vec<&Event> = trace.iter().rev().filter(is_about).collect();
     let Some(end) = events.first() else {
-        let say =
-            "Cannot tell what became of this message: it is not among the events that are kept.";
+        let say = "Cannot tell what became of this message: the trace no longer holds its events.";
         return Inspector::only("Message", format!("m{}", id.0), say);
     };
     let Some(passage) = end.what.passage() else { return Inspector::default() };
@@ -50,7 +49,7 @@ fn flies(world: &World, id: MessageId, flight: &Flight, sent: Option<&Event>) ->
     let mut facts: Vec<Fact> = sent.map(|event| since("Sent", event, "")).into_iter().collect();
     let blocked = world.channel().passes(from, to).is_err();
     let arrives = match took(flight.arrives_at.since(now)) {
-        _ if flight.arrives_at <= now => format!("once {to} goes on"),
+        _ if flight.arrives_at <= now => format!("once {to} resumes"),
         left if blocked => format!("never: the link is cut. It will be lost in {left}"),
         left => format!("in {left}"),
     };
@@ -71,7 +70,7 @@ fn deeds(world: &World, message: MessageId, flight: &Flight) -> Vec<ActionButton
     if let (Endpoint::Server(from), Endpoint::Server(to), true) =
         (flight.from, flight.to, has_blocks(&flight.packet))
     {
-        deeds.push(ActionButton::act("Change it on its way", vec![Action::Tamper { from, to }]));
+        deeds.push(ActionButton::act("Tamper with it", vec![Action::Tamper { from, to }]));
     }
     deeds.retain(|deed| is_possible(world, deed));
     deeds
@@ -96,7 +95,7 @@ fn says(from: Endpoint, to: Endpoint, packet: &Packet) -> String {
         }
         Packet::Reply(reply, _) => match reply.verdict {
             Verdict::Committed { height } => {
-                format!("tells {to} that the payment is final, in block {height}")
+                format!("tells {to} that the payment is committed in block {height}")
             }
             Verdict::Refused { .. } | Verdict::Invalid { .. } => {
                 format!("tells {to} that the payment is refused")
@@ -127,25 +126,25 @@ fn raft_says(from: Endpoint, to: Endpoint, message: &Message<Block>) -> String {
             format!("{votes} for {to}")
         }
         Message::AppendEntries(append) if append.entries.is_empty() => {
-            format!("tells {to} that it still leads")
+            format!("sends {to} a heartbeat")
         }
         Message::AppendEntries(append) => format!("sends {to} {}", blocks(&append.entries)),
         Message::AppendEntriesReply(reply) => match reply.outcome {
             AppendOutcome::Accepted { match_index: Index::ZERO } => {
-                format!("tells {to} that it still follows")
+                format!("acknowledges {to}'s heartbeat")
             }
             AppendOutcome::Accepted { match_index } => {
                 format!("tells {to} that it has everything up to block {match_index}")
             }
             AppendOutcome::Rejected { prev_index, .. } => {
-                format!("tells {to} that its own block {prev_index} is another one, or missing")
+                format!("tells {to} that its own block {prev_index} is different or missing")
             }
             AppendOutcome::Stale => format!("tells {to} that its term is over"),
         },
         Message::InstallSnapshot(part) => {
-            format!("sends {to} all balances up to block {}", part.last.index)
+            format!("sends {to} a snapshot of all balances up to block {}", part.last.index)
         }
-        Message::InstallSnapshotReply(_) => format!("tells {to} how much of the balances it has"),
+        Message::InstallSnapshotReply(_) => format!("tells {to} how much of the snapshot it has"),
         Message::TimeoutNow(_) => format!("tells {to} to take over now"),
         Message::ReadIndex(_) => format!("asks {to} which blocks a balance must include"),
         Message::ReadIndexReply(reply) => {

@@ -11,12 +11,9 @@ mod moment;
 mod paper;
 mod payment;
 mod server;
-mod server_says;
+
 mod story;
 mod tamper;
-
-#[cfg(all(test, not(target_arch = "wasm32")))]
-pub use server_says::share_of_voters;
 
 use super::paper::InPaper;
 use super::{Cause, Fact, Inspector, Moment};

@@ -11,7 +11,7 @@ use crate::ui::model::command::{Command, Travel};
 use crate::ui::model::selection::Watch;
 use crate::ui::model::workspace::axis::Window;
 use crate::ui::text::time::{bare, exact};
-use crate::ui::text::words::{list, sentence};
+use raftbank_text::{list_or_nobody, sentence};
 
 const CAUSES: usize = 4;
 
@@ -49,14 +49,14 @@ fn say(charts: &Charts, faults: &Faults, time: Time) -> String {
     }
     let value =
         |title: &str| charts.charts.iter().find(|it| it.title == title).and_then(|it| it.at(time));
-    let leaders = list(&leaders);
+    let leaders = list_or_nobody(&leaders);
     let is_cut = faults.of_kind(FaultKind::Cut).next().is_some();
     match (value("Committed"), value("Waiting")) {
         (Some(committed), _) if committed > 0.0 => {
             format!("{leaders} led, and payments were committed.")
         }
         (_, Some(waiting)) if waiting > 0.0 && is_cut => {
-            format!("{leaders} led, but the network was cut and nothing was committed.")
+            format!("{leaders} led, but the network was partitioned and nothing was committed.")
         }
         (_, Some(waiting)) if waiting > 0.0 => {
             format!("{leaders} led, but nothing was committed yet.")

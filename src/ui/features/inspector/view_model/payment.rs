@@ -1,6 +1,5 @@
 //! Builds the inspector for a payment or balance check: why it is waiting, or how it completed.
 
-use super::server_says::reached;
 use super::story::{Story, cut_off};
 use crate::bank::{Operation, Refusal, RequestId, Verdict};
 use crate::base::{Index, ServerId};
@@ -14,13 +13,14 @@ use crate::ui::model::queries::{block_copies, leader};
 use crate::ui::model::selection::Selection;
 use crate::ui::model::workspace::{Ask, Tab};
 use crate::ui::text::prose::more_copies;
+use crate::why::server_state::reach_phrase;
 use crate::why::{self, Answer, Claim, Question, Stage};
 
 pub fn of(simulation: &Simulation, id: RequestId) -> Inspector {
     let (world, trace) = (simulation.world(), simulation.trace());
     let requests = world.client(id.client).map(Client::requests).unwrap_or_default();
     let Some(state) = requests.into_iter().find(|state| state.request.id == id) else {
-        let say = format!("Nothing is kept of this request. {} may have been reset.", id.client);
+        let say = format!("This request is no longer recorded. {} may have been reset.", id.client);
         return Inspector::only("Payment", id.to_string(), say);
     };
     let answer = why::answer(world, trace, &Question::Request(id));
@@ -107,12 +107,10 @@ fn done(what: &str, state: &RequestState, verdict: &Verdict) -> String {
     let client = state.request.id.client;
     match (verdict, state.request.operation) {
         (Verdict::Committed { height }, Operation::Transfer { to, amount }) => {
-            format!(
-                "{client} paid {to} {amount}. It is final because a leader committed block {height}."
-            )
+            format!("{client} paid {to} {amount}. A leader committed it in block {height}.")
         }
         (Verdict::Refused { refusal: Refusal::InsufficientFunds { balance }, .. }, _) => {
-            format!("{what} was refused because only {balance} was there.")
+            format!("{what} was refused for insufficient funds: the balance was {balance}.")
         }
         (Verdict::Balance { committed, height, .. }, _) => {
             format!(
@@ -132,7 +130,7 @@ fn waits(simulation: &Simulation, what: &str, state: &RequestState, stage: Stage
         Stage::OnItsWay(to) => format!("{what} is on its way to {to}."),
         Stage::SentAway(from) => format!("{from} is too busy for {what}. {client} will ask again."),
         Stage::Held(at) => format!("{what} waits at {at}, which knows no leader."),
-        Stage::InLine(at) => format!("{what} waits in line for {at}'s next block."),
+        Stage::InLine(at) => format!("{what} is queued for {at}'s next block."),
         Stage::Mining(at, height) => format!("{at} is mining block {height} with {what}."),
         Stage::Reading(at) => format!("{at} checks who leads before it tells the balance."),
         Stage::Decided => format!("The bank is done with {what}, but {client} has no answer yet."),
@@ -154,7 +152,8 @@ fn halted(world: &World, id: ServerId) -> String {
     if world.node(id).is_some_and(|node| node.is_paused()) {
         return format!("{id} is paused");
     }
-    format!("{id} can reach {}", reached(world, id))
+    let reach = world.view().reach(id).map(|reach| reach_phrase(id, &reach));
+    format!("{id} can reach {}", reach.as_deref().unwrap_or("no other server"))
 }
 
 /// Describes a payment in a block that the leader is replicating.

@@ -1,12 +1,13 @@
 //! Builds the inspector for a server: its state, its chain, its disk, and the lies that it can be
 //! made to tell.
 
-use super::server_says::{Elected, say};
 use super::{Kept, actions, fact, paper, since};
 use crate::action::Trick;
 use crate::base::{Endpoint, Index, Rule, ServerId, shared_sort};
 use crate::disk::Image;
 use crate::disk::layout::{ServerKey, server_prefix};
+use raftbank_text::{count, thousands};
+
 use crate::raft::Role;
 use crate::server::Server;
 use crate::sim::{Action, Simulation, World};
@@ -16,8 +17,8 @@ use crate::ui::model::command::Command;
 use crate::ui::model::queries::{block_copies, leader};
 use crate::ui::text::link::ms;
 use crate::ui::text::prose::more_copies;
-use crate::ui::text::words::{count, thousands};
 use crate::why::Question;
+use crate::why::server_state::{ElectionWin, ServerStatus};
 use std::cmp::Reverse;
 use std::sync::Arc;
 
@@ -29,11 +30,11 @@ pub fn of(simulation: &Simulation, id: ServerId, newest: Option<u64>, kept: Kept
         return Inspector::only("Server", id.to_string(), sentence(simulation, id));
     };
     let server = node.server();
-    let elected = server.and_then(|server| Elected::of(trace, server));
+
     let disk = files(id, node.disk().image(), kept);
-    let say = say((world, trace), id, node, elected.as_ref());
+    let say = sentence(simulation, id);
     let mut facts = match server {
-        Some(server) => facts(simulation, server, elected.as_ref()),
+        Some(server) => facts(simulation, server),
         None => down_since(trace, id).into_iter().collect(),
     };
     facts.extend(disk_speed(world, id));
@@ -51,10 +52,8 @@ pub fn of(simulation: &Simulation, id: ServerId, newest: Option<u64>, kept: Kept
 
 /// Returns only the explanation of a server's state.
 pub fn sentence(simulation: &Simulation, id: ServerId) -> String {
-    let (world, trace) = (simulation.world(), simulation.trace());
-    let Some(node) = world.node(id) else { return format!("There is no {id} in this bank.") };
-    let elected = node.server().and_then(|server| Elected::of(trace, server));
-    say((world, trace), id, node, elected.as_ref())
+    let status = ServerStatus::with_history(simulation.world(), simulation.trace(), id);
+    status.map_or_else(|| format!("There is no {id} in this bank."), |status| status.sentence())
 }
 
 /// Reports the disk's sync time, if it differs from the cluster's default.
@@ -71,15 +70,15 @@ fn down_since(trace: &Trace, id: ServerId) -> Option<Fact> {
     Some(since("Down since", ended, ""))
 }
 
-fn facts(simulation: &Simulation, server: &Server, elected: Option<&Elected>) -> Vec<Fact> {
+fn facts(simulation: &Simulation, server: &Server) -> Vec<Fact> {
     let (world, trace) = (simulation.world(), simulation.trace());
     let raft = server.raft();
     let term = raft.term();
-    let mut facts = match (raft.role(), elected) {
-        (Role::Leader, Some(elected)) => {
-            vec![since("Leads since", elected.at, format!("in term {term}"))]
-        }
-        _ => {
+    let is_leader = raft.role() == Role::Leader;
+    let win = is_leader.then(|| ElectionWin::find(trace, server.id(), term)).flatten();
+    let mut facts = match win.and_then(|win| trace.get(win.event)) {
+        Some(won) => vec![since("Leads since", won, format!("in term {term}"))],
+        None => {
             let heard = heard(trace, server);
             let heard = heard.map(|(from, at)| since("Last heard", at, format!("from {from}")));
             heard.into_iter().chain([fact("Term", term.to_string())]).collect()
@@ -88,7 +87,7 @@ fn facts(simulation: &Simulation, server: &Server, elected: Option<&Elected>) ->
     let commit = raft.commit();
     let last =
         if commit == Index::ZERO { "nothing yet".into() } else { format!("up to block {commit}") };
-    facts.push(fact("Final", last));
+    facts.push(fact("Committed", last));
     facts.extend(waiting(simulation, server));
     facts.extend(work(world, server));
     facts
@@ -118,8 +117,8 @@ fn waiting(simulation: &Simulation, server: &Server) -> Option<Fact> {
     let missing = block_copies(simulation, block).missing();
     let is_final = simulation.checkers().committed().block(next) == Some(block);
     let needs = match missing {
-        _ if is_final => format!("to hear that block {next} is final"),
-        _ if !is_leader => format!("block {next} is not final yet"),
+        _ if is_final => format!("to hear that block {next} is committed"),
+        _ if !is_leader => format!("block {next} is not committed yet"),
         0 if block.term() < raft.term() => format!("for a block of term {}", raft.term()),
         0 => format!("block {next} has enough copies"),
         more => format!("block {next} needs {}", more_copies(more)),
@@ -133,12 +132,12 @@ fn work(world: &World, server: &Server) -> Vec<Fact> {
         fact("Mining", format!("block {}, {} so far", mining.height(), tries_of(tries)))
     });
     let line = server.mempool().iter().count();
-    let line = (line > 0).then(|| fact("In line", count(line, "request")));
+    let line = (line > 0).then(|| fact("Queued", count(line, "request")));
     mining.into_iter().chain(line).collect()
 }
 
 fn tries_of(tries: u64) -> String {
-    if tries == 1 { "1 try".to_owned() } else { format!("{} tries", thousands(tries)) }
+    if tries == 1 { "1 hash".to_owned() } else { format!("{} hashes", thousands(tries)) }
 }
 
 /// Builds a window on a server's chain, including the next block if only the leader has it.
@@ -270,7 +269,7 @@ fn words(trick: Trick) -> (&'static str, &'static str) {
         Trick::InventPayments => {
             ("Invent payments", "nobody takes them, because the payer has not signed")
         }
-        Trick::TwoChains => ("Show two chains", "as leader, it tells one server another story"),
+        Trick::TwoChains => ("Show two chains", "as leader, it sends one server a different chain"),
         Trick::VoteForAll => ("Vote for everybody", "two servers may lead at the same time"),
         Trick::ForgetBlocks => {
             ("Forget blocks", "it says that it has them, so a payment can get lost")

@@ -11,8 +11,8 @@ use crate::trace::{DiskRecord, Event, EventKind};
 use crate::ui::features::inspector::Cause;
 use crate::ui::model::queries::{can_talk, members};
 use crate::ui::text::prose::{needed, number};
-use crate::ui::text::words::list;
 use crate::{client, why};
+use raftbank_text::list_or_nobody;
 
 /// Maximum number of events shown: the first one and the newest ones.
 const TOLD: usize = 8;
@@ -115,7 +115,10 @@ pub fn cut_off(simulation: &Simulation, server: ServerId) -> Option<Cause> {
     let kept: Vec<ServerId> = others.filter(|id| can_talk(world, server, *id)).collect();
     let text = match kept.as_slice() {
         [] => format!("{server} was cut off from all others."),
-        kept => format!("The network was cut. {server} kept only {}.", list(kept)),
+        kept => format!(
+            "The network was partitioned. {server} could reach only {}.",
+            list_or_nobody(kept)
+        ),
     };
     Some(Cause { at: Some(at), text })
 }

@@ -12,9 +12,9 @@ use crate::ui::model::queries::logs::Logs;
 use crate::ui::model::queries::members;
 use crate::ui::model::queries::repair::{REPAIR, needs_repair};
 use crate::ui::model::tamper::{Link, TamperCommand, Tampering};
-use crate::ui::text::prose::{by, number};
-use crate::ui::text::words::{list, thousands};
+use crate::ui::text::prose::number;
 use crate::view::Tally;
+use raftbank_text::{list_or_nobody, plural, thousands};
 
 /// Number of recent events searched for a refusal of the block.
 const EVENTS_MAX: usize = 4_000;
@@ -69,11 +69,13 @@ fn say(edit: &Tampering, links: &[(Block, Link)], all_fits: bool) -> String {
     let height = edit.height();
     let after = links.len().saturating_sub(1);
     match (links.len(), edit.mining) {
-        (0, _) => format!("Change an amount in block {height}, and see what no longer fits."),
+        (0, _) => format!("Change an amount in block {height}, and see which checks fail."),
         (_, Some(total)) => {
             format!("{} of {total} blocks are mined again.", edit.mined.len())
         }
-        _ if all_fits => format!("All blocks fit again. {} would believe its disk.", edit.server),
+        _ if all_fits => {
+            format!("All blocks are valid again. {} would believe its disk.", edit.server)
+        }
         (1, _) => format!("Your edit breaks block {height}."),
         (2, _) => format!("Your edit breaks block {height}, and cuts off the block after it."),
         _ => format!(
@@ -86,11 +88,10 @@ fn say(edit: &Tampering, links: &[(Block, Link)], all_fits: bool) -> String {
 fn broken(links: &[(Block, Link)]) -> Vec<String> {
     let mut broken = Vec::new();
     if let Some((block, Link::Changed)) = links.first() {
-        broken.push("The payments do not match the block's own sum.".to_owned());
+        broken.push("The payments do not match the block's body root.".to_owned());
         let (zeros, needed) = (forge::mend(block).work_bits(), block.header().difficulty.into());
         if zeros < needed {
-            let few = if zeros < 4 { "no zeros" } else { "too few zeros" };
-            broken.push(format!("The hash has {few}: the work is gone."));
+            broken.push("The hash no longer meets the difficulty.".to_owned());
         }
     }
     let orphan = links.iter().find(|(_, link)| *link == Link::ParentGone);
@@ -129,13 +130,17 @@ fn hiding(
                 true => format!(", so nobody would believe {}", edit.server),
                 false => String::new(),
             };
-            format!("{} still {} the real one{so}.", list(&honest), by(some, "has", "have"))
+            format!(
+                "{} still {} the real one{so}.",
+                list_or_nobody(&honest),
+                plural(some, "has", "have")
+            )
         }
     };
     if !edit.mined.is_empty() {
-        return format!("You did the work again. {others}");
+        return format!("You mined the blocks again. {others}");
     }
-    format!("Mine {blocks} again: about {} tries, or {time}. {others}", thousands(attempts))
+    format!("Mine {blocks} again: about {} hashes, or {time}. {others}", thousands(attempts))
 }
 
 /// Formats milliseconds in the largest unit that gives a value of at least two.
@@ -159,9 +164,9 @@ fn written(simulation: &Simulation, logs: &Logs, edit: &Tampering, shown: Inspec
     let own = logs.get(server).and_then(|log| logs.at(log, height).block());
     let (say, next, deeds) = match node.and_then(|node| node.down()) {
         Some(Down::Stopped(StopReason::Unreadable(_))) => (
-            format!("{server} refuses to start, because its blocks no longer fit."),
+            format!("{server} refuses to start, because its chain is invalid."),
             Some(format!(
-                "A server never mends its own disk. Undo puts the real block {height} back."
+                "A server never repairs its own disk. Undo puts the real block {height} back."
             )),
             [undo.best()].into_iter().chain(repair).collect(),
         ),
@@ -174,7 +179,7 @@ fn written(simulation: &Simulation, logs: &Logs, edit: &Tampering, shown: Inspec
             (format!("{server} has the real block {height} again."), None, vec![undo])
         }
         None => (
-            format!("{server} believes your block {height}, because its work is done."),
+            format!("{server} believes your block {height}, because its proof of work is valid."),
             Some(match repair {
                 Some(_) => format!(
                     "{server} refuses the leader's blocks. Its chain differs, so it doesn't vote."

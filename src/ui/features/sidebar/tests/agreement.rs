@@ -41,7 +41,9 @@ fn a_leader_with_three_of_four_followers_paused_commits_nothing() {
     }
     assert_eq!(
         inspector(&simulation, leader),
-        format!("{leader} leads, but can reach only one other server. Nothing new becomes final.")
+        format!(
+            "{leader} leads, but can reach only one other server. It cannot commit new blocks."
+        )
     );
 }
 
@@ -113,12 +115,19 @@ fn check_leadership(simulation: &Simulation, picture: &Picture, context: &str) -
         let commits = commits && leader.map(Server::id) == Some(id);
         let says = inspector(simulation, id);
         assert_eq!(
-            says.contains("leads because") || says.contains("handing over"),
+            says.contains("leads because") || says.contains("transferring leadership"),
             commits,
             "{context}: {says}"
         );
         let headline = why(Question::Server(id));
-        let is_well = headline.contains("a majority voted") || waits(&headline);
+        let is_well = headline.contains("leads because")
+            || headline.contains("transferring leadership")
+            || waits(&headline);
+        // Why adds to the sentence of the inspector only what the trace shows.
+        assert!(
+            headline.contains(&says) || waits(&headline) || says.contains("is paused"),
+            "{context}: {headline} / {says}"
+        );
         assert_eq!(is_well, commits, "{context}: {headline}");
         let caption = &picture.servers[usize::from(id.number() - 1)].caption;
         assert!(caption.iter().all(|it| (it.tone == Tone::Plain) == commits), "{context}");

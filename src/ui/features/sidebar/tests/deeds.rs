@@ -10,7 +10,7 @@ use crate::ui::testing::{act, fresh, pass, watch};
 fn action(deed: &Suggestion) -> &Action {
     match &deed.command {
         Some(Command::Act(action)) => action,
-        other => panic!("{other:?} is no deed in the world"),
+        other => panic!("{other:?} is not an action"),
     }
 }
 
@@ -70,16 +70,19 @@ fn each_deed_is_possible_and_changes_something() {
 #[test]
 fn deeds_change_with_the_moment() {
     let mut simulation = fresh(5);
-    assert_eq!(names(&simulation), ["Pay Bob 10", "Cut the network", "Let S1 ask for votes"]);
+    assert_eq!(
+        names(&simulation),
+        ["Pay Bob 10", "Partition the network", "Start an election on S1"]
+    );
     pass(&mut simulation, 2_000);
-    assert_eq!(names(&simulation), ["Pay Bob 10", "Crash the leader", "Cut the network"]);
+    assert_eq!(names(&simulation), ["Pay Bob 10", "Crash the leader", "Partition the network"]);
     let cut = offered(&simulation).remove(2);
     assert_eq!(cut.about, "into three servers and two");
-    simulation.act(action(&cut).clone()).expect("it is possible");
+    simulation.act(action(&cut).clone()).expect("the action is accepted");
     assert_eq!(names(&simulation), ["Heal the network", "Pay Bob 10", "Crash the leader"]);
     act(&mut simulation, "heal");
     act(&mut simulation, "load 20/s");
-    assert_eq!(names(&simulation), ["Crash the leader", "Stop the load", "Cut the network"]);
+    assert_eq!(names(&simulation), ["Crash the leader", "Stop the load", "Partition the network"]);
     act(&mut simulation, "load off");
     for server in 1..=5 {
         act(&mut simulation, &format!("crash S{server}"));
@@ -93,8 +96,10 @@ fn the_cut_leaves_the_leader_in_the_minority() {
         let mut simulation = fresh(servers);
         pass(&mut simulation, 3_000);
         let cut = offered(&simulation).into_iter().find(|deed| deed.key == Some("X"));
-        simulation.act(action(&cut.expect("nothing is cut")).clone()).expect("it is possible");
+        simulation
+            .act(action(&cut.expect("nothing is cut")).clone())
+            .expect("the action is accepted");
         let says = claims(&simulation, Tempo::STILL)[0].now();
-        assert!(says.contains("still leads, but the cut leaves it"), "{servers}: {says}");
+        assert!(says.contains("still leads, but the partition leaves it"), "{servers}: {says}");
     }
 }

@@ -65,8 +65,8 @@ fn each_signature_is_checked_in_its_turn() {
     assert_eq!(checks, [[waits, waits], [now, waits], [done, now], [done, done]]);
     expect![[r#"
         In this run, only S3 signs as S3. It signs with a secret key. Its public key, z6TzK1lb…, checks what it signed. That key is in the bank’s first block, so everybody has it. The keys are simulated: whoever has this run can compute them.
-        The first signature is genuine. Your browser has just checked it with S3’s public key. It fits this text alone: change one letter, and it fits no more.
-        The second signature is genuine. Your browser has just checked it with S3’s public key. It fits this text alone: change one letter, and it fits no more.
+        The first signature is genuine. Your browser has just checked it with S3’s public key. It is valid for this text alone: changing one letter invalidates it.
+        The second signature is genuine. Your browser has just checked it with S3’s public key. It is valid for this text alone: changing one letter invalidates it.
         So S3 has signed both, and it lied. An honest leader makes one chain in its term. Anybody can check that, without trusting anybody."#]].assert_eq(&says.join("\n").replace('\u{a0}', " "));
 }
 
@@ -171,7 +171,7 @@ fn a_server_without_a_rule_is_not_called_a_liar() {
     let forgets = include_str!(
         "../../../../../crates/engine/src/scenario/library/chain/to_forget_is_to_lie.txt"
     );
-    for (text, who) in [(forgets, "A promise is broken"), (TWO_CHAINS, "A lie is proved")] {
+    for (text, who) in [(forgets, "An invariant is violated"), (TWO_CHAINS, "A lie is proved")] {
         let simulation = broken(text);
         let trial = simulation.checkers().trial().expect("servers sign");
         assert!(trial.lies().next().is_some(), "its signatures contradict each other");

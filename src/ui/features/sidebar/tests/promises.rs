@@ -10,10 +10,10 @@ use expect_test::expect;
 
 /// Plays a scenario to its end.
 pub fn broken(text: &str) -> Simulation {
-    let told =
-        prepare_exactly(&Scenario::parse(text).expect("it can be read")).expect("it can be played");
-    let mut replay = told.run.replay().expect("it can be repeated");
-    while !replay.advance(1_000).expect("it is repeated") {}
+    let told = prepare_exactly(&Scenario::parse(text).expect("the scenario parses"))
+        .expect("the scenario plays");
+    let mut replay = told.run.replay().expect("the run replays");
+    while !replay.advance(1_000).expect("the replay advances") {}
     replay.into_simulation()
 }
 
@@ -21,15 +21,15 @@ pub fn broken(text: &str) -> Simulation {
 fn told(rule: Rule) -> String {
     let name = rule.name().replace('-', "_");
     let text =
-        std::fs::read_to_string(format!("tests/data/rules/{name}.txt")).expect("it has a run");
+        std::fs::read_to_string(format!("tests/data/rules/{name}.txt")).expect("the run exists");
     let simulation = broken(&text);
-    let found = violation::first(&simulation).expect("a promise is broken");
+    let found = violation::first(&simulation).expect("an invariant is violated");
     let voice = violation::voice(&simulation, found);
     assert_eq!(voice.rule.as_ref().map(|(rule, _)| *rule), Some(rule));
     let [go, again] = voice.deeds.as_slice() else { panic!("{:?}", voice.deeds) };
     assert_eq!(again.name, "Run it again with the rule on");
     let Some(Command::Jump(event)) = go.command else { panic!("{go:?}") };
-    assert!(simulation.trace().get(EventId(event)).is_some(), "the run has forgotten it");
+    assert!(simulation.trace().get(EventId(event)).is_some(), "the event is not in the trace");
     format!("{}\n- {}: {}\n  {}\n", voice.says, go.name, go.about, voice.foot.says)
 }
 

@@ -28,9 +28,9 @@ const CHALLENGE: &str = "# A claim.\ncluster servers=3 seed=1 leader=S1 Alice=10
     solution\nisolate S1\nrun 3s\n";
 
 fn reader(text: &str) -> Reader {
-    let scenario = Scenario::parse(text).expect("it can be read");
+    let scenario = Scenario::parse(text).expect("the scenario parses");
     Reader::new(
-        Rc::new(prepare_lesson(&scenario).expect("it can be played")),
+        Rc::new(prepare_lesson(&scenario).expect("the scenario plays")),
         Source::Text(scenario.fingerprint()),
         0,
     )
@@ -38,14 +38,14 @@ fn reader(text: &str) -> Reader {
 
 /// Replays the lesson up to a moment.
 fn world_at(reader: &Reader, moment: Moment) -> Simulation {
-    let mut replay = moment.part_of(&reader.playback().run).replay().expect("it has a run");
-    while !replay.advance(1_000).expect("it is repeated as it was") {}
+    let mut replay = moment.part_of(&reader.playback().run).replay().expect("the run exists");
+    while !replay.advance(1_000).expect("the replay advances") {}
     replay.into_simulation()
 }
 
 fn voice(reader: &Reader) -> Voice {
     let simulation = world_at(reader, reader.from());
-    lesson::voice(reader, &simulation).expect("he reads")
+    lesson::voice(reader, &simulation).expect("the lesson is open")
 }
 
 fn ways(voice: &Voice) -> Vec<&str> {
@@ -70,7 +70,7 @@ fn a_lesson_is_read_step_by_step() {
     assert_eq!(ways(&voice(&reader)), ["Back", "Skip"]);
     assert_eq!(reader.answer(0), Course::Play, "an answer lets time pass");
     assert_eq!(reader.answer(1), Course::Stay);
-    assert_eq!(reader.chosen(), Some(0), "it stays");
+    assert_eq!(reader.chosen(), Some(0), "the first answer stands");
     assert_eq!(voice(&reader).because, None, "it is not decided yet");
     assert_eq!(reader.arrive(), Course::Stay);
     let two = voice(&reader);
@@ -98,7 +98,7 @@ fn back_goes_to_the_beginning_of_the_step_and_then_to_the_one_before() {
     assert_eq!(reader.back(&simulation), Course::From(steps[1].from));
     assert_eq!((reader.chosen(), reader.phase()), (None, Phase::Reading), "it asks again");
     assert_eq!(reader.back(&simulation), Course::From(steps[0].from));
-    assert_eq!(reader.back(&simulation), Course::From(steps[0].from), "before it is nothing");
+    assert_eq!(reader.back(&simulation), Course::From(steps[0].from), "there is no earlier step");
 }
 
 #[test]
@@ -151,7 +151,7 @@ fn who_acts_leaves_the_lesson_until_he_goes_back() {
 fn a_projector_shows_a_few_words() {
     let reader = reader(LESSON);
     let simulation = world_at(&reader, reader.from());
-    let voice = lesson::caption(&reader, &simulation).expect("he reads");
+    let voice = lesson::caption(&reader, &simulation).expect("the lesson is open");
     assert_eq!((voice.says.as_str(), voice.lit.len(), ways(&voice).len()), ("A few words.", 2, 0));
 }
 
@@ -170,7 +170,7 @@ fn run(reader: &mut Reader, simulation: &mut Simulation, span: Span) -> bool {
 fn challenged() -> (Reader, Simulation) {
     let mut reader = reader(CHALLENGE);
     let simulation = world_at(&reader, reader.from());
-    assert_eq!(reader.script(reader.from()), [], "nothing is done for him");
+    assert_eq!(reader.script(reader.from()), [], "no actions are scripted");
     reader.begin_attempt(&simulation);
     (reader, simulation)
 }
@@ -178,7 +178,7 @@ fn challenged() -> (Reader, Simulation) {
 #[test]
 fn a_challenge_lets_nobody_do_what_it_forbids() {
     let (mut reader, mut simulation) = challenged();
-    let trial = reader.trial().expect("it is one");
+    let trial = reader.trial().expect("it is a challenge");
     assert!(!trial.allows(&parse_action("crash S1").unwrap()));
     assert!(trial.allows(&parse_action("crash S2").unwrap()));
     for cut in ["cut S1 -> S2", "cut S1 -> S3"] {
@@ -187,7 +187,7 @@ fn a_challenge_lets_nobody_do_what_it_forbids() {
         reader.act();
         reader.look(&simulation);
     }
-    assert!(!reader.is_away(), "he is asked to act");
+    assert!(!reader.is_away(), "a challenge expects actions");
     assert!(!reader.trial().unwrap().allows(&parse_action("cut S2 -> S1").unwrap()));
     let says = lesson::voice(&reader, &simulation).unwrap().note;
     assert_eq!(says, "You have no cuts left.");
@@ -268,7 +268,7 @@ fn a_solution_can_be_watched() {
     assert_eq!(reader.go_on(), Course::Rush);
     assert_eq!((reader.arrive(), reader.go_on()), (Course::Stay, Course::Stay));
     assert_eq!(reader.restart(&simulation), Course::From(from));
-    assert_eq!(reader.stop(), None, "now he acts himself");
+    assert_eq!(reader.stop(), None, "the visitor is in control again");
 }
 
 /// The tour is for first-time visitors, who will not wait long.
@@ -277,7 +277,7 @@ fn the_tour_takes_two_to_three_minutes() {
     const WORDS_A_MINUTE: f64 = 130.0;
     // Time to look at the diagram and decide.
     const SECONDS_A_STEP: f64 = 8.0;
-    let tour = reader(library::find(library::TOUR).expect("it is there").text());
+    let tour = reader(library::find(library::TOUR).expect("it exists").text());
     let playback = tour.playback();
     let mut waited_ms = 0;
     for (place, step) in playback.steps.iter().enumerate() {

@@ -28,7 +28,7 @@ fn what_it_says_is_true_at_random_moments() {
                 let truth = Truth { simulation, world: simulation.world() };
                 if let Err(why) = truth.check(&claim) {
                     let now = simulation.world().now();
-                    panic!("seed {seed} at {now}: {:?} is not so: {why}", claim.now());
+                    panic!("seed {seed} at {now}: {:?} is false: {why}", claim.now());
                 }
                 checked += 1;
                 kinds.insert(format!("{claim:?}").split([' ', '{']).next().map(str::to_owned));
@@ -36,7 +36,7 @@ fn what_it_says_is_true_at_random_moments() {
         });
     }
     assert!(moments > 1_000 && checked > 1_000, "{checked} claims of {moments} moments");
-    assert!(kinds.len() > 12, "random runs hardly reach these: {kinds:?}");
+    assert!(kinds.len() > 12, "random runs reach too few kinds of claim: {kinds:?}");
 }
 
 /// Checks claims directly against the world, without the sidebar's helpers.
@@ -45,10 +45,21 @@ struct Truth<'a> {
     world: &'a World,
 }
 
-type Checked = Result<(), String>;
+/// The way in which a claim is false.
+#[derive(Debug, PartialEq, thiserror::Error)]
+#[error("{0}")]
+struct FalseClaim(String);
 
-fn so(is_so: bool, what: &str) -> Checked {
-    if is_so { Ok(()) } else { Err(what.to_owned()) }
+impl From<&str> for FalseClaim {
+    fn from(reason: &str) -> Self {
+        Self(reason.to_owned())
+    }
+}
+
+type Checked<T = ()> = Result<T, FalseClaim>;
+
+fn so(condition: bool, otherwise: &str) -> Checked {
+    if condition { Ok(()) } else { Err(otherwise.into()) }
 }
 
 impl Truth<'_> {
@@ -112,11 +123,14 @@ impl Truth<'_> {
             Claim::Candidate { server, share, nobody_leads } => {
                 self.stand(&[*server])?;
                 let voters = self.raft(*server)?.membership().voters().len();
-                so(share.is_none_or(|share| share == (voters / 2 + 1, voters)), "the share")?;
+                so(
+                    share.is_none_or(|share| share == (voters / 2 + 1, voters)),
+                    "the majority is wrong",
+                )?;
                 so(*nobody_leads == self.leaders().is_empty(), "whether somebody leads")
             }
             Claim::Asks { server } => {
-                so(self.raft(*server)?.role() == Role::PreCandidate, "it does not ask")
+                so(self.raft(*server)?.role() == Role::PreCandidate, "it is not a pre-candidate")
             }
             Claim::Stranded { leader, company, of } => {
                 self.leads(*leader)?;
@@ -174,14 +188,14 @@ impl Truth<'_> {
             }
             Claim::MembersChange => {
                 let leader = self.leaders().last().copied().ok_or("nobody leads")?;
-                so(leader.raft().membership().is_joint(), "they do not")
+                so(leader.raft().membership().is_joint(), "the membership is not joint")
             }
             Claim::Copying { leader, height, cargo, missing } => {
                 self.copying(*leader, *height, *cargo, *missing)
             }
             Claim::Mining { leader, height, .. } => {
                 let mining = self.server(*leader).and_then(Server::mining);
-                so(mining.is_some_and(|it| it.height() == *height), "it does not")
+                so(mining.is_some_and(|it| it.height() == *height), "it is not mining that block")
             }
             Claim::Request { payment, to, then } => {
                 self.flies(PacketKind::Request, Endpoint::Client(payment.id.client), *to)?;
@@ -227,7 +241,7 @@ impl Truth<'_> {
             }
             Claim::Unheard { leader, by } => {
                 self.leads(*leader)?;
-                so(self.raft(*by)?.leader() != Some(*leader), "it has")
+                so(self.raft(*by)?.leader() != Some(*leader), "it knows the leader")
             }
             Claim::Alone { server } => {
                 self.leads(*server)?;
@@ -262,8 +276,8 @@ impl Truth<'_> {
         self.up().into_iter().find(|server| server.id() == id)
     }
 
-    fn raft(&self, id: ServerId) -> Result<&Raft<Block>, String> {
-        self.server(id).map(Server::raft).ok_or_else(|| format!("{id} is down"))
+    fn raft(&self, id: ServerId) -> Checked<&Raft<Block>> {
+        self.server(id).map(Server::raft).ok_or_else(|| FalseClaim(format!("{id} is down")))
     }
 
     /// Returns the servers in the leader's role, by ascending term.
@@ -294,7 +308,7 @@ impl Truth<'_> {
     }
 
     /// Checks that all are candidates in the same term, and returns that term.
-    fn stand(&self, candidates: &[ServerId]) -> Result<Term, String> {
+    fn stand(&self, candidates: &[ServerId]) -> Checked<Term> {
         let mut terms = Set::new();
         for id in candidates {
             let raft = self.raft(*id)?;
@@ -302,7 +316,7 @@ impl Truth<'_> {
             terms.insert(raft.term());
         }
         so(terms.len() == 1, "they ask in several terms")?;
-        Ok(*terms.first().expect("there is one"))
+        Ok(*terms.first().expect("it exists"))
     }
 
     /// Runs a copy of the simulation without further actions, and returns the next matching event.
@@ -361,7 +375,7 @@ impl Truth<'_> {
         }
         match gone {
             Gone::NotYet => {
-                so(self.up().iter().all(|it| it.raft().term() == Term(0)), "there was one")
+                so(self.up().iter().all(|it| it.raft().term() == Term(0)), "there was an election")
             }
             Gone::Crashed(leader) => so(self.server(leader).is_none(), "it is up"),
             Gone::Otherwise => Ok(()),
@@ -370,13 +384,13 @@ impl Truth<'_> {
 
     /// Returns whether a request was applied in the committed block at an index, if the checkers
     /// know that block.
-    fn receipt(&self, id: RequestId, height: Index) -> Result<Option<bool>, String> {
+    fn receipt(&self, id: RequestId, height: Index) -> Checked<Option<bool>> {
         let Some(block) = self.simulation.checkers().committed().block(height) else {
             return Ok(None);
         };
         let mut receipts = block.receipts();
         let receipt = receipts.find(|(transaction, _)| transaction.id == id);
-        let (_, outcome) = receipt.ok_or("it does not stand there")?;
+        let (_, outcome) = receipt.ok_or("the block does not hold it")?;
         Ok(Some(outcome == Outcome::Applied))
     }
 
@@ -390,7 +404,10 @@ impl Truth<'_> {
         self.leads(leader)?;
         let raft = self.raft(leader)?;
         let block = raft.log().get(height).ok_or("it has no such block")?;
-        so(height > raft.commit() && block.term() == raft.term(), "it is final, or another's")?;
+        so(
+            height > raft.commit() && block.term() == raft.term(),
+            "it is committed, or of another term",
+        )?;
         let payments = match cargo {
             Cargo::Nothing | Cargo::Members => 0,
             Cargo::Payment(_) | Cargo::Refusal(_) => 1,
@@ -398,7 +415,7 @@ impl Truth<'_> {
         };
         so(block.body().transactions.len() == payments, "it holds something else")?;
         let Some(missing) = missing else {
-            return so(raft.membership().is_joint(), "say how many");
+            return so(raft.membership().is_joint(), "the number of missing copies is omitted");
         };
         let voters = raft.membership().voters();
         let key = format!("block/{height}");

@@ -3,10 +3,10 @@
 
 use super::super::claim::Claim;
 use super::super::now::{Tempo, claims};
-use super::super::words::number;
 use crate::sim::Simulation;
 use crate::ui::model::queries::leader_id;
 use crate::ui::testing::{act, at, fresh, pass, watch};
+use crate::ui::text::prose::number;
 use expect_test::expect;
 use std::collections::BTreeMap;
 

@@ -216,7 +216,7 @@ impl List<'_> {
             self.decide("So I accept the message.".to_owned());
         }
         if self.rules.is_on(Rule::Verification) && !append.is_heartbeat() {
-            self.verify("Do the new blocks check out? (Not in Figure 2: this bank's own check.)");
+            self.verify("Are the new blocks valid? (Not in Figure 2: this bank's own check.)");
         }
         let dropped =
             self.fact(|fact| if let Fact::Truncated(from) = fact { Some(*from) } else { None });
@@ -253,7 +253,7 @@ impl List<'_> {
     fn snapshot_request(&mut self, part: &InstallSnapshot) {
         self.request_term();
         if matches!(self.handling.decision, Decision::Invalid(..)) {
-            self.verify("Does the snapshot check out? (Not in Figure 13: this bank's own check.)");
+            self.verify("Is the snapshot valid? (Not in Figure 13: this bank's own check.)");
         }
         let is_installed =
             self.handling.facts.iter().any(|fact| matches!(fact, Fact::SnapshotInstalled { .. }));

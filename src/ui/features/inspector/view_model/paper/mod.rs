@@ -49,7 +49,7 @@ pub fn refusal(delivery: &Delivery) -> Option<String> {
                 _ => format!("it lacks the leader's block {index}"),
             }
         }
-        Decision::Invalid(index, _) => format!("block {index} does not check out"),
+        Decision::Invalid(index, _) => format!("block {index} is invalid"),
         _ => return None,
     };
     Some(format!("{to} {}: {reason}.", if will { "will refuse" } else { "refuses" }))
@@ -76,7 +76,7 @@ fn receiver(world: &World, delivery: &Delivery) -> Option<Receiver> {
         }
         DeliveryOutcome::Paused => {
             return only(format!(
-                "Nothing yet. {to} is paused, and reads no message until it goes on."
+                "Nothing yet. {to} is paused, and reads no message until it resumes."
             ));
         }
         _ => return only("Nothing yet. It has not arrived.".to_owned()),
@@ -95,7 +95,7 @@ fn receiver(world: &World, delivery: &Delivery) -> Option<Receiver> {
 /// Describes the handling of a message for which no checks can be listed.
 fn without_checks(to: Endpoint, handling: &Handling) -> Option<String> {
     let effect = handling.facts.iter().find_map(|fact| match fact {
-        Fact::Queued(_) => Some("puts it in line for the next block".to_owned()),
+        Fact::Queued(_) => Some("queues it for the next block".to_owned()),
         Fact::Relayed(_, leader) => Some(format!("passes it on to the leader, {leader}")),
         Fact::Held(_) => Some("keeps it until it knows a leader".to_owned()),
         Fact::Replied(reply) => Some(format!("answers {}", reply.id.client)),
@@ -132,7 +132,7 @@ fn reply(request: &Envelope, response: &Response, is_forecast: bool) -> Reply {
         Response::Due(reply) if is_forecast => Reply { rows: rows(reply), ..Reply::default() },
         Response::Due(reply) => Reply {
             rows: rows(reply),
-            ..note(format!("It leaves once {to}'s disk has saved what it promises."))
+            ..note(format!("It leaves once {to}'s disk has saved the state that it reports."))
         },
         Response::Pending => note(format!("None yet. Replies wait for {to}'s disk.")),
         Response::WentDown => note(format!("None: {to} goes down before a reply leaves.")),
