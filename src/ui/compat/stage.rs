@@ -1,5 +1,8 @@
 //! The items of `ui::stage` in release 0.1.1.
 
+use crate::ui::features::diagram::Destination;
+use crate::ui::widgets::geometry::Point;
+
 pub use crate::ui::features::diagram::{
     Caption, Emphasis, Layout, LinkMark, Moving, Needs, Picture, Sizes, Standing, Way,
 };
@@ -9,6 +12,23 @@ pub mod component {
     pub use crate::ui::features::diagram::component::{
         LivePicture, OTHER_PICTURE, PICTURE, Props, other_picture,
     };
+
+    use crate::sim::{Action, Simulation, World};
+    use crate::ui::features::diagram::controls::Ask;
+    use crate::ui::model::selection::{Emphasis, ViewState};
+
+    #[allow(deprecated)]
+    impl LivePicture {
+        #[deprecated(note = "renamed to `update`")]
+        pub fn look(&mut self, simulation: &Simulation, view: &ViewState, emphasis: &Emphasis) {
+            self.update(simulation, view, emphasis);
+        }
+
+        #[deprecated(note = "renamed to `drag`")]
+        pub fn carry(&mut self, world: &World, ask: Ask) -> Vec<Action> {
+            self.drag(world, ask)
+        }
+    }
 
     pub mod key {
         pub use crate::ui::features::diagram::component::key::{all, view};
@@ -21,7 +41,7 @@ pub mod controls {
 
 pub mod draw {
     pub use crate::ui::features::diagram::draw::{
-        back, client, client_class, second_line, server_class,
+        background as back, client, client_class, second_line, server_class,
     };
 }
 
@@ -36,11 +56,55 @@ pub mod geometry {
 }
 
 pub mod moving {
-    pub use crate::ui::features::diagram::moving::{
-        ASIDE, LOST_MAX, MARKS_MAX, MarkKind, Moving, kind, way,
+    pub use crate::ui::features::diagram::motion::{
+        ASIDE, LOST_MAX, MARKS_MAX, MarkKind, Moving, endpoints as way, kind,
     };
 }
 
 pub mod shapes {
     pub use crate::ui::features::diagram::shapes::{Shapes, class};
+}
+
+// Methods that have been renamed since.
+
+#[allow(deprecated)]
+impl Picture {
+    #[deprecated(note = "renamed to `placements`")]
+    pub fn standings(&self) -> Vec<Standing> {
+        self.placements()
+    }
+
+    #[deprecated(note = "renamed to `drop_destination`")]
+    pub fn dropped(&self, server: usize, at: Point, placements: &[Standing]) -> Destination {
+        self.drop_destination(server, at, placements)
+    }
+
+    #[deprecated(note = "renamed to `drag_preview`")]
+    pub fn carrying(&self, server: usize, at: Point, placements: &[Standing]) -> Self {
+        self.drag_preview(server, at, placements)
+    }
+}
+
+impl Layout {
+    #[deprecated(note = "renamed to `card_anchor`")]
+    pub fn door(&self, client: usize) -> Option<Point> {
+        self.card_anchor(client)
+    }
+}
+
+impl Sizes {
+    #[deprecated(note = "renamed to `blocks_width`")]
+    pub fn tail(&self) -> f64 {
+        self.blocks_width()
+    }
+
+    #[deprecated(note = "renamed to `blocks_offset`")]
+    pub fn tail_from(&self, shape: f64) -> f64 {
+        self.blocks_offset(shape)
+    }
+
+    #[deprecated(note = "renamed to `backdrop_padding`")]
+    pub fn soft(&self) -> f64 {
+        self.backdrop_padding()
+    }
 }

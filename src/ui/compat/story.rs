@@ -1,5 +1,9 @@
 //! The items of `ui::story` in release 0.1.1.
 
+use crate::sim::Simulation;
+use crate::trace::EventId;
+use crate::ui::features::sidebar::reader::Reader;
+
 pub use crate::ui::features::sidebar::{
     Bet, BetState, Claim, Foot, NarrationInput as Scene, Narrator as Teller, Tempo, Voice, Way,
     WayLook, claims,
@@ -14,7 +18,7 @@ pub mod banner {
 }
 
 pub mod deeds {
-    pub use crate::ui::features::sidebar::suggestions::{DEEDS_MAX, of};
+    pub use crate::ui::features::sidebar::suggestions::{SUGGESTIONS_MAX as DEEDS_MAX, of};
 }
 
 pub mod guest {
@@ -44,4 +48,42 @@ pub mod words {
 #[cfg(target_arch = "wasm32")]
 pub mod component {
     pub use crate::ui::features::sidebar::component::Props;
+}
+
+// Methods that have been renamed since.
+
+#[allow(deprecated)]
+impl Teller {
+    #[deprecated(note = "renamed to `narration`")]
+    pub fn voice(&mut self, input: &Scene) -> Voice {
+        self.narration(input)
+    }
+
+    #[deprecated(note = "renamed to `dismiss`")]
+    pub fn hear(&mut self, event: EventId) {
+        self.dismiss(event);
+    }
+}
+
+#[allow(deprecated)]
+impl Reader {
+    #[deprecated(note = "renamed to `step_index`")]
+    pub fn place(&self) -> usize {
+        self.step_index()
+    }
+
+    #[deprecated(note = "renamed to `proceed`")]
+    pub fn go_on(&mut self) -> reader::Course {
+        self.proceed()
+    }
+
+    #[deprecated(note = "renamed to `on_stop_reached`")]
+    pub fn arrive(&mut self) -> reader::Course {
+        self.on_stop_reached()
+    }
+
+    #[deprecated(note = "renamed to `observe`")]
+    pub fn look(&mut self, simulation: &Simulation) -> bool {
+        self.observe(simulation)
+    }
 }

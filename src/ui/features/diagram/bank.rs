@@ -2,7 +2,7 @@
 //!
 //! A cluster from a parsed log is drawn without this layer.
 
-use super::captions::Saying;
+use super::captions::CaptionText;
 use super::{ClientMark, Emphasis, ServerMark, Tone};
 use crate::base::{ClientId, Endpoint, Index, ServerId, Set};
 use crate::chain::Block;
@@ -32,23 +32,23 @@ impl<'a> BankLayer<'a> {
         ServerStatus::in_world(self.simulation.world(), view, id)
     }
 
-    pub fn clients(&self, look: &ViewState, emphasis: &Emphasis) -> Vec<ClientMark> {
+    pub fn clients(&self, view_state: &ViewState, emphasis: &Emphasis) -> Vec<ClientMark> {
         let clients = self.simulation.world().clients().filter(|_| !emphasis.is_without_clients);
-        clients.map(|it| client(self.simulation, it.id(), look, emphasis)).collect()
+        clients.map(|it| client(self.simulation, it.id(), view_state, emphasis)).collect()
     }
 
     /// Marks the blocks that are disputed or hold the selected payment.
-    pub fn mark_blocks(&self, server: &mut ServerMark, look: &ViewState) {
+    pub fn mark_blocks(&self, server: &mut ServerMark, view_state: &ViewState) {
         let world = self.simulation.world();
-        let is_needed =
-            matches!(look.selection, Some(Selection::Request(_))) || !self.disputed.is_empty();
+        let is_needed = matches!(view_state.selection, Some(Selection::Request(_)))
+            || !self.disputed.is_empty();
         let Some(node) = world.node(server.id).filter(|_| is_needed) else { return };
         let log = Log::of(server.id, node);
         for mark in &mut server.blocks {
             if let Some(block) = log.at(Index(mark.height), &world.setup().genesis, None).block() {
                 let mut payments = block.body().transactions.iter();
                 mark.is_selected |=
-                    payments.any(|it| look.selection == Some(Selection::Request(it.id)));
+                    payments.any(|it| view_state.selection == Some(Selection::Request(it.id)));
                 mark.is_broken |= self.disputed.contains(&&block);
             }
         }
@@ -56,16 +56,20 @@ impl<'a> BankLayer<'a> {
 
     /// Chooses a server's caption. A proved lie comes first, then `usual`, then the payments in a
     /// disputed block that the server holds.
-    pub fn saying(&self, mark: &ServerMark, usual: Option<Saying>) -> Option<Saying> {
+    pub fn caption_text(
+        &self,
+        mark: &ServerMark,
+        usual: Option<CaptionText>,
+    ) -> Option<CaptionText> {
         let world = self.simulation.world();
         if self.liars.contains(&mark.id) {
             let did = if lies::is_accused(world, mark.id) { "lied" } else { "signed twice" };
-            return Some(Saying::new(Tone::Broken, [did.to_owned()]));
+            return Some(CaptionText::new(Tone::Broken, [did.to_owned()]));
         }
         let mut shown =
             mark.blocks.iter().filter_map(|it| world.server(mark.id)?.block_at(Index(it.height)));
         let believed = shown.find(|block| self.disputed.contains(block));
-        usual.or_else(|| Some(Saying::new(Tone::Plain, [lies::payments(believed?)])))
+        usual.or_else(|| Some(CaptionText::new(Tone::Plain, [lies::payments(believed?)])))
     }
 }
 
@@ -74,27 +78,34 @@ impl<'a> BankLayer<'a> {
 fn client(
     simulation: &Simulation,
     id: ClientId,
-    look: &ViewState,
+    view_state: &ViewState,
     emphasis: &Emphasis,
 ) -> ClientMark {
     let world = simulation.world();
     let account = id.account();
     let committed = simulation.checkers().committed();
     let ahead = queries::most_advanced(world);
-    let said = ahead.and_then(|server| {
-        let said = server.committed_ledger().balance(account)?;
-        Some((said, committed.balance_at(account, server.applied()).filter(|was| *was != said)))
+    let reported = ahead.and_then(|server| {
+        let reported = server.committed_ledger().balance(account)?;
+        Some((
+            reported,
+            committed.balance_at(account, server.applied()).filter(|was| *was != reported),
+        ))
     });
-    let (balance, was) = match said {
-        Some((said, Some(was))) if !simulation.checkers().is_clean() => (Some(said), Some(was)),
-        Some((said, _)) => (committed.balance_at(account, committed.height()).or(Some(said)), None),
+    let (balance, was) = match reported {
+        Some((reported, Some(was))) if !simulation.checkers().is_clean() => {
+            (Some(reported), Some(was))
+        }
+        Some((reported, _)) => {
+            (committed.balance_at(account, committed.height()).or(Some(reported)), None)
+        }
         None => (committed.balance_at(account, committed.height()), None),
     };
     let soon = queries::balance_to_come(world, id);
-    let selected = match look.selection {
+    let selected = match view_state.selection {
         Some(Selection::Client(client)) => Some(client),
         Some(Selection::Request(request)) => Some(request.client),
-        _ => look.paying,
+        _ => view_state.paying,
     };
     ClientMark {
         id,

@@ -9,12 +9,12 @@ use super::{Caption, Sizes, Tone};
 
 /// The alternative texts of one caption, longest first.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Saying {
+pub struct CaptionText {
     pub forms: Vec<String>,
     pub tone: Tone,
 }
 
-impl Saying {
+impl CaptionText {
     pub fn new(tone: Tone, forms: impl IntoIterator<Item = String>) -> Self {
         Self { forms: forms.into_iter().collect(), tone }
     }
@@ -22,18 +22,18 @@ impl Saying {
 
 /// Returns the bounding box of a server's row of blocks. `shape` is the extent of its shape, in
 /// radii.
-pub fn tail(spot: Spot, shape: f64, sizes: &Sizes) -> Rect {
-    let (near, width) = (sizes.tail_from(shape), sizes.tail());
-    let height = sizes.tail_height();
+pub fn blocks_box(spot: Spot, shape: f64, sizes: &Sizes) -> Rect {
+    let (near, width) = (sizes.blocks_offset(shape), sizes.blocks_width());
+    let height = sizes.blocks_height();
     let y = if spot.up { spot.at.y - near - height } else { spot.at.y + near };
     Rect::new(spot.at.x - width / 2.0, y, width, height)
 }
 
 /// Returns the baseline of a caption on the far side of a server's blocks.
-pub fn baseline(tail: &Rect, up: bool, sizes: &Sizes) -> f64 {
+pub fn baseline(blocks: &Rect, up: bool, sizes: &Sizes) -> f64 {
     match up {
-        true => tail.y - 0.5 * sizes.caption,
-        false => tail.bottom() + 1.25 * sizes.caption,
+        true => blocks.y - 0.5 * sizes.caption,
+        false => blocks.bottom() + 1.25 * sizes.caption,
     }
 }
 
@@ -46,26 +46,34 @@ fn words(text: &str, middle: f64, line: f64, size: f64) -> Rect {
 /// Places as many captions as fit, and returns one slot per server. Each request lists the servers
 /// that it may go beside. `shapes` holds the extent of every server's shape.
 pub fn beside_servers(
-    sayings: &[(Vec<usize>, Saying)],
+    requests: &[(Vec<usize>, CaptionText)],
     shapes: &[f64],
     layout: &Layout,
 ) -> Vec<Option<Caption>> {
     let sizes = &layout.sizes;
-    let tails: Vec<Rect> =
-        layout.servers.iter().zip(shapes).map(|(spot, shape)| tail(*spot, *shape, sizes)).collect();
-    let mut said: Vec<Rect> = Vec::new();
+    let block_boxes: Vec<Rect> = layout
+        .servers
+        .iter()
+        .zip(shapes)
+        .map(|(spot, shape)| blocks_box(*spot, *shape, sizes))
+        .collect();
+    let mut placed: Vec<Rect> = Vec::new();
     let mut captions = vec![None; layout.servers.len()];
-    for (places, saying) in sayings.iter().filter(|_| sizes.captions) {
-        let ways = saying.forms.iter().flat_map(|form| places.iter().map(move |it| (form, *it)));
-        for (form, place) in ways.filter(|(_, place)| captions[*place].is_none()) {
-            let spot = layout.servers[place];
-            let line = baseline(&tails[place], spot.up, sizes);
+    for (places, caption_text) in requests.iter().filter(|_| sizes.captions) {
+        let ways =
+            caption_text.forms.iter().flat_map(|form| places.iter().map(move |it| (form, *it)));
+        for (form, position) in ways.filter(|(_, position)| captions[*position].is_none()) {
+            let spot = layout.servers[position];
+            let line = baseline(&block_boxes[position], spot.up, sizes);
             let at = words(form, spot.at.x, line, sizes.caption);
             let aside = into_view(&at, layout);
             let at = Rect { x: at.x + aside, ..at };
-            if is_free(&at, place, &tails, layout) && !said.iter().any(|it| at.is_near(it, 6.0)) {
-                said.push(at);
-                captions[place] = Some(Caption { words: form.clone(), tone: saying.tone, aside });
+            if is_free(&at, position, &block_boxes, layout)
+                && !placed.iter().any(|it| at.is_near(it, 6.0))
+            {
+                placed.push(at);
+                captions[position] =
+                    Some(Caption { words: form.clone(), tone: caption_text.tone, aside });
                 break;
             }
         }
@@ -80,10 +88,10 @@ fn into_view(at: &Rect, layout: &Layout) -> f64 {
 }
 
 /// Whether a box is clear of all other servers and their blocks.
-fn is_free(at: &Rect, own: usize, tails: &[Rect], layout: &Layout) -> bool {
+fn is_free(at: &Rect, own: usize, block_boxes: &[Rect], layout: &Layout) -> bool {
     let body = layout.sizes.radius * CANDIDATE + 3.0;
-    let is_clear = |(place, spot): (usize, &Spot)| {
-        place == own || (at.distance(spot.at) > body && !at.is_near(&tails[place], 4.0))
+    let is_clear = |(position, spot): (usize, &Spot)| {
+        position == own || (at.distance(spot.at) > body && !at.is_near(&block_boxes[position], 4.0))
     };
     at.y >= 2.0 && layout.servers.iter().enumerate().all(is_clear)
 }

@@ -3,7 +3,7 @@
 pub use crate::ui::model::command::StageCommand as Ask;
 
 use super::geometry::Rect;
-use super::moving::{Dial, MarkKind, kind};
+use super::motion::{Dial, MarkKind, kind};
 
 use super::{BlockState, Moving, Picture, Way};
 use crate::base::{AccountId, ClientId, ServerId, majority};
@@ -141,19 +141,19 @@ impl Sign {
 }
 
 impl Controls {
-    /// Builds the controls of a picture. `signs` are the recently visible symbols.
-    pub fn of(world: &World, picture: &Picture, mut signs: Vec<Sign>) -> Self {
-        let room = (picture.layout.cards.key / LINE).max(0.0) as usize;
+    /// Builds the controls of a diagram. `signs` are the recently visible symbols.
+    pub fn of(world: &World, diagram: &Picture, mut signs: Vec<Sign>) -> Self {
+        let room = (diagram.layout.cards.key / LINE).max(0.0) as usize;
         signs.truncate(LINES_MAX.min(room));
         let term = queries::most_advanced(world).map_or(0, |server| server.raft().term().0);
-        Self { signs, term, form: PayForm::of(world, picture) }
+        Self { signs, term, form: PayForm::of(world, diagram) }
     }
 }
 
 impl PayForm {
-    fn of(world: &World, picture: &Picture) -> Option<Self> {
-        let layout = &picture.layout;
-        let client = picture.clients.get(layout.needs.paying?)?;
+    fn of(world: &World, diagram: &Picture) -> Option<Self> {
+        let layout = &diagram.layout;
+        let client = diagram.clients.get(layout.needs.paying?)?;
         let account = client.id.account();
         let accounts = AccountId::first(world.config().clients);
         let mut form = Self {
@@ -189,33 +189,34 @@ pub fn sign(world: &World, flight: &Flight) -> Sign {
 }
 
 /// Returns the symbols that are currently visible, in legend order.
-pub fn signs(world: &World, picture: &Picture, moving: &Moving) -> Vec<Sign> {
+pub fn signs(world: &World, diagram: &Picture, motion: &Moving) -> Vec<Sign> {
     let mut signs = Vec::new();
-    let has = |is_so: fn(&MarkKind) -> bool| moving.marks.iter().any(|mark| is_so(&mark.kind));
-    let mut add = |sign: Sign, is_there: bool| {
-        if is_there {
+    let has =
+        |condition: fn(&MarkKind) -> bool| motion.marks.iter().any(|mark| condition(&mark.kind));
+    let mut add = |sign: Sign, is_present: bool| {
+        if is_present {
             signs.push(sign);
         }
     };
-    let is_plain = picture.layout.sizes.all;
-    let timers = moving.dials.iter().any(|dial| matches!(dial, Dial::Timer(_)));
+    let is_plain = diagram.layout.sizes.all;
+    let timers = motion.dials.iter().any(|dial| matches!(dial, Dial::Timer(_)));
     add(Sign::Timer, is_plain && timers);
-    add(Sign::Mining, moving.dials.iter().any(|dial| matches!(dial, Dial::Mining(_))));
+    add(Sign::Mining, motion.dials.iter().any(|dial| matches!(dial, Dial::Mining(_))));
     add(Sign::VoteRequest, has(|kind| *kind == MarkKind::VoteRequest));
     add(Sign::Ballot, has(|kind| *kind == MarkKind::Vote));
-    add(Sign::Vote, !picture.votes.is_empty());
+    add(Sign::Vote, !diagram.votes.is_empty());
     let needed = Some(queries::members(world))
         .filter(|it| !it.is_joint())
         .map(|it| majority(it.voters().len()));
-    add(Sign::Candidate(needed), picture.servers.iter().any(|server| server.won.is_some()));
+    add(Sign::Candidate(needed), diagram.servers.iter().any(|server| server.won.is_some()));
     add(Sign::Block, has(|kind| matches!(kind, MarkKind::Block(_))));
     add(Sign::Stored, has(|kind| matches!(kind, MarkKind::Stored(_))));
-    let blocks = || picture.servers.iter().flat_map(|server| &server.blocks);
+    let blocks = || diagram.servers.iter().flat_map(|server| &server.blocks);
     add(Sign::Open, is_plain && blocks().any(|block| block.state == BlockState::Open));
     add(Sign::Compacted, blocks().any(|block| block.state == BlockState::Compacted));
     add(Sign::Payment, has(|kind| *kind == MarkKind::Payment));
     add(Sign::Heartbeat, has(|kind| *kind == MarkKind::Heartbeat));
-    let ways = || picture.links.iter().flat_map(|link| link.ways);
+    let ways = || diagram.links.iter().flat_map(|link| link.ways);
     add(Sign::Cut, ways().any(|way| way == Way::Cut));
     add(Sign::Slow, ways().any(|way| way == Way::Own));
     add(Sign::Lost, has(|kind| *kind == MarkKind::Lost));

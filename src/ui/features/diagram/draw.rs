@@ -4,11 +4,11 @@
 //! Servers and clients are drawn relative to their own origin, so their markup stays the same when
 //! they move.
 
-use super::captions::{baseline, tail};
+use super::backdrop::{Cut, cuts, outline};
+use super::captions::{baseline, blocks_box};
 use super::geometry::{Point, Rect};
-use super::ground::{Cut, cuts, outline};
 use super::layout::{DISC, LEADER, Spot, width};
-use super::moving::{ASIDE, Dial};
+use super::motion::{ASIDE, Dial};
 use super::{
     BlockMark, BlockState, Caption, ClientMark, LinkMark, Picture, ServerMark, Sizes, Standing,
     Tone, Way,
@@ -34,8 +34,8 @@ fn hexagon(radius: f64) -> String {
 /// Returns SVG path data through the points.
 fn path(places: &[Point]) -> String {
     let mut text = String::new();
-    for (place, at) in places.iter().enumerate() {
-        put!(text, "{}{} {}", if place == 0 { 'M' } else { 'L' }, tenths(at.x), tenths(at.y));
+    for (position, at) in places.iter().enumerate() {
+        put!(text, "{}{} {}", if position == 0 { 'M' } else { 'L' }, tenths(at.x), tenths(at.y));
     }
     text
 }
@@ -45,23 +45,24 @@ fn line(class: &str, from: Point, to: Point) -> String {
 }
 
 /// Draws the background layer: group backdrops, links, votes and partition lines.
-pub fn back(picture: &Picture, standings: &[Standing]) -> String {
-    let (sizes, layout) = (&picture.layout.sizes, &picture.layout);
+pub fn background(diagram: &Picture, placements: &[Standing]) -> String {
+    let (sizes, layout) = (&diagram.layout.sizes, &diagram.layout);
     let mut text = String::new();
-    let outlines: Vec<_> = picture.groups.iter().map(|it| outline(it, standings, layout)).collect();
-    let wide = tenths(2.0 * sizes.soft());
+    let outlines: Vec<_> =
+        diagram.groups.iter().map(|it| outline(it, placements, layout)).collect();
+    let wide = tenths(2.0 * sizes.backdrop_padding());
     for outline in &outlines {
         put!(text, "<path class=\"ground\" stroke-width=\"{wide}\" d=\"{}Z\"/>", path(outline));
     }
-    for (one, other) in picture.wires() {
-        let is_dimmed = picture.servers[one].is_dimmed || picture.servers[other].is_dimmed;
+    for (one, other) in diagram.wires() {
+        let is_dimmed = diagram.servers[one].is_dimmed || diagram.servers[other].is_dimmed;
         let class = if is_dimmed { "wire faint" } else { "wire" };
-        text += &line(class, standings[one].spot.at, standings[other].spot.at);
+        text += &line(class, placements[one].spot.at, placements[other].spot.at);
     }
-    for (voter, candidate) in &picture.votes {
-        text += &line("tie", standings[*voter].spot.at, standings[*candidate].spot.at);
+    for (voter, candidate) in &diagram.votes {
+        text += &line("tie", placements[*voter].spot.at, placements[*candidate].spot.at);
     }
-    text.extend(picture.links.iter().map(|mark| link(mark, standings, sizes)));
+    text.extend(diagram.links.iter().map(|mark| link(mark, placements, sizes)));
     if outlines.len() > 1 {
         text.extend(cuts(&outlines, layout).iter().map(|it| cut(it, sizes)));
     }
@@ -70,13 +71,13 @@ pub fn back(picture: &Picture, standings: &[Standing]) -> String {
 
 /// Draws a faulty or selected link. A selected link shows both directions; otherwise each fault is
 /// drawn on the receiver's half.
-fn link(mark: &LinkMark, standings: &[Standing], sizes: &Sizes) -> String {
-    let ends = [standings[mark.ends.0].spot.at, standings[mark.ends.1].spot.at];
+fn link(mark: &LinkMark, placements: &[Standing], sizes: &Sizes) -> String {
+    let ends = [placements[mark.ends.0].spot.at, placements[mark.ends.1].spot.at];
     let length = ends[0].distance(ends[1]).max(1.0);
     let rim = sizes.radius * 1.42 / length;
     let mut text = String::new();
-    for (place, way) in mark.ways.into_iter().enumerate() {
-        let (from, to) = (ends[place], ends[1 - place]);
+    for (position, way) in mark.ways.into_iter().enumerate() {
+        let (from, to) = (ends[position], ends[1 - position]);
         let (x, y) = ((to.x - from.x) / length, (to.y - from.y) / length);
         let aside = if mark.is_selected { ASIDE } else { 0.0 };
         let at = |part: f64| {
@@ -206,19 +207,19 @@ pub fn server(mark: &ServerMark, up: bool, dial: Dial, sizes: &Sizes) -> String 
         svg += &text("term", 0.0, second_line(sizes), term, note);
     }
     let spot = Spot { at: Point::default(), up };
-    let blocks = tail(spot, mark.shape(), sizes);
+    let blocks = blocks_box(spot, mark.shape(), sizes);
     let step = sizes.block.0 + sizes.gap;
     // Centre the row: a short chain has fewer blocks than slots.
     let begin = (sizes.gap - step * mark.blocks.len() as f64) / 2.0;
-    for (place, mark) in mark.blocks.iter().enumerate() {
-        svg += &block(mark, begin + place as f64 * step, blocks.bottom() - sizes.block.1, sizes);
+    for (position, mark) in mark.blocks.iter().enumerate() {
+        svg += &block(mark, begin + position as f64 * step, blocks.bottom() - sizes.block.1, sizes);
     }
     if let Some(caption) = &mark.caption {
         svg += &words(caption, baseline(&blocks, up, sizes), sizes);
     }
     if mark.differs {
         let y = if up { -0.86 } else { 0.86 };
-        svg += &unlike(Point::new(r * 0.86, r * y));
+        svg += &difference_badge(Point::new(r * 0.86, r * y));
     }
     svg
 }
@@ -252,7 +253,7 @@ fn block(mark: &BlockMark, x: f64, y: f64, sizes: &Sizes) -> String {
 }
 
 /// Draws the "≠" badge that marks a difference from the compared branch.
-fn unlike(at: Point) -> String {
+fn difference_badge(at: Point) -> String {
     let (x, y) = (tenths(at.x), tenths(at.y));
     format!(
         "<g class=\"unlike\" transform=\"translate({x} {y})\"><circle r=\"11\"/>\
@@ -308,7 +309,7 @@ pub fn client(mark: &ClientMark, card: &Rect, is_line: bool) -> String {
         }
     }
     if mark.differs {
-        svg += &unlike(Point::new(wide - 2.0, 2.0));
+        svg += &difference_badge(Point::new(wide - 2.0, 2.0));
     }
     svg
 }

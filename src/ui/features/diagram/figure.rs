@@ -6,7 +6,7 @@
 use super::controls::{Sign, signs};
 use super::geometry::Point;
 use super::layout::width;
-use super::moving::MarkKind;
+use super::motion::MarkKind;
 use super::shapes::{Shapes, class};
 use super::{Emphasis, Moving, Picture, draw};
 use crate::sim::Simulation;
@@ -17,9 +17,9 @@ use crate::ui::text::words::escaped;
 use std::fmt::Write as _;
 
 /// The legend's font size, line height, and gap between entries.
-const KEY: f64 = 13.0;
-const KEY_LINE: f64 = 24.0;
-const KEY_GAP: f64 = 24.0;
+const LEGEND_FONT: f64 = 13.0;
+const LEGEND_LINE: f64 = 24.0;
+const LEGEND_GAP: f64 = 24.0;
 
 /// The caption's font size and line height.
 const CAPTION: f64 = 17.0;
@@ -46,27 +46,27 @@ macro_rules! put {
 impl Figure {
     /// Renders the simulation's current moment.
     pub fn svg(&self, simulation: &Simulation) -> String {
-        let (wide, high) = (self.look.pane.width, self.look.pane.height);
-        let (middle, room) = (f64::from(wide) / 2.0, f64::from(wide) - 2.0 * EDGE);
+        let (width_px, height_px) = (self.look.pane.width, self.look.pane.height);
+        let (middle, room) = (f64::from(width_px) / 2.0, f64::from(width_px) - 2.0 * EDGE);
         let words = self.caption.split_whitespace().map(|word| (word, width(word, CAPTION)));
         let caption = lines(words, width(" ", CAPTION), room);
-        let (mut picture, mut moving) = self.picture(simulation, 0.0);
+        let (mut diagram, mut motion) = self.diagram(simulation, 0.0);
         let signs =
-            if self.has_key { signs(simulation.world(), &picture, &moving) } else { Vec::new() };
-        let key = lines(signs.iter().map(|sign| (*sign, sign_width(*sign))), KEY_GAP, room);
-        let below = key.len() as f64 * KEY_LINE + caption.len() as f64 * CAPTION_LINE;
+            if self.has_key { signs(simulation.world(), &diagram, &motion) } else { Vec::new() };
+        let key = lines(signs.iter().map(|sign| (*sign, sign_width(*sign))), LEGEND_GAP, room);
+        let below = key.len() as f64 * LEGEND_LINE + caption.len() as f64 * CAPTION_LINE;
         if below > 0.0 {
-            (picture, moving) = self.picture(simulation, below + EDGE / 2.0);
+            (diagram, motion) = self.diagram(simulation, below + EDGE / 2.0);
         }
         let mut svg = format!(
-            "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {wide} {high}\">{}",
-            inside(&picture, &moving)
+            "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width_px} {height_px}\">{}",
+            inside(&diagram, &motion)
         );
-        let mut y = f64::from(high) - below - EDGE / 2.0 + KEY_LINE / 2.0;
+        let mut y = f64::from(height_px) - below - EDGE / 2.0 + LEGEND_LINE / 2.0;
         let tint = term_tint(most_advanced(simulation.world()).map_or(1, |it| it.raft().term().0));
         for line in &key {
-            put!(svg, "<g class=\"signs {tint}\">{}</g>", key_line(line, middle, y));
-            y += KEY_LINE;
+            put!(svg, "<g class=\"signs {tint}\">{}</g>", legend_line(line, middle, y));
+            y += LEGEND_LINE;
         }
         for line in &caption {
             let line: Vec<&str> = line.iter().map(|(word, _)| *word).collect();
@@ -82,27 +82,27 @@ impl Figure {
         svg + "</svg>"
     }
 
-    /// Builds the picture and its messages, leaving `below` pixels free at the bottom. Crosses for
+    /// Builds the diagram and its messages, leaving `below` pixels free at the bottom. Crosses for
     /// lost messages are omitted, because they only make sense in an animation.
-    fn picture(&self, simulation: &Simulation, below: f64) -> (Picture, Moving) {
+    fn diagram(&self, simulation: &Simulation, below: f64) -> (Picture, Moving) {
         let pane = self.look.pane;
         let pane = Pane { height: pane.height.saturating_sub(below as u32), ..pane };
-        let look = ViewState { pane, ..self.look };
-        let picture = Picture::of(simulation, &look, &self.emphasis, None);
-        let mut moving = Moving::of(simulation, &picture);
-        moving.marks.retain(|mark| mark.kind != MarkKind::Lost);
-        (picture, moving)
+        let view_state = ViewState { pane, ..self.look };
+        let diagram = Picture::of(simulation, &view_state, &self.emphasis, None);
+        let mut motion = Moving::of(simulation, &diagram);
+        motion.marks.retain(|mark| mark.kind != MarkKind::Lost);
+        (diagram, motion)
     }
 }
 
 /// Renders all layers, in the same order as on the page.
-pub fn inside(picture: &Picture, moving: &Moving) -> String {
-    let (standings, sizes) = (picture.standings(), &picture.layout.sizes);
+pub fn inside(diagram: &Picture, motion: &Moving) -> String {
+    let (placements, sizes) = (diagram.placements(), &diagram.layout.sizes);
     let mut shapes = Shapes::default();
-    shapes.draw(picture, &standings, moving, None);
-    let mut svg = draw::back(picture, &standings);
-    for (place, path) in shapes.paths.iter().enumerate().filter(|(_, path)| !path.is_empty()) {
-        put!(svg, "<path class=\"{}\" d=\"{path}\"/>", class(place));
+    shapes.draw(diagram, &placements, motion, None);
+    let mut svg = draw::background(diagram, &placements);
+    for (position, path) in shapes.paths.iter().enumerate().filter(|(_, path)| !path.is_empty()) {
+        put!(svg, "<path class=\"{}\" d=\"{path}\"/>", class(position));
     }
     for (class, digits) in [("m-blk-n", &shapes.terms), ("m-blk-n above", &shapes.numbers)] {
         let (x, y, size) = (&digits.x, &digits.y, tenths(sizes.message * 1.12));
@@ -121,12 +121,12 @@ pub fn inside(picture: &Picture, moving: &Moving) -> String {
             tenths(at.y)
         )
     };
-    for ((mark, standing), dial) in picture.servers.iter().zip(&standings).zip(&moving.dials) {
-        let server = draw::server(mark, standing.spot.up, *dial, sizes);
-        svg += &group(draw::server_class(mark), standing.spot.at, server);
+    for ((mark, placement), dial) in diagram.servers.iter().zip(&placements).zip(&motion.dials) {
+        let server = draw::server(mark, placement.spot.up, *dial, sizes);
+        svg += &group(draw::server_class(mark), placement.spot.at, server);
     }
-    let cards = &picture.layout.cards;
-    for (mark, card) in picture.clients.iter().zip(&cards.places) {
+    let cards = &diagram.layout.cards;
+    for (mark, card) in diagram.clients.iter().zip(&cards.places) {
         if let Some(card) = card {
             let client = draw::client(mark, card, cards.lines);
             svg += &group(draw::client_class(mark), Point::new(card.x, card.y), client);
@@ -136,41 +136,42 @@ pub fn inside(picture: &Picture, moving: &Moving) -> String {
 }
 
 fn sign_width(sign: Sign) -> f64 {
-    20.0 + width(&sign.words(), KEY)
+    20.0 + width(&sign.words(), LEGEND_FONT)
 }
 
 /// Wraps items of the given widths into lines.
 fn lines<T>(things: impl Iterator<Item = (T, f64)>, gap: f64, room: f64) -> Vec<Vec<(T, f64)>> {
     let mut lines: Vec<Vec<(T, f64)>> = Vec::new();
     let mut left = 0.0;
-    for (thing, wide) in things {
-        if lines.is_empty() || wide > left {
+    for (thing, width_px) in things {
+        if lines.is_empty() || width_px > left {
             lines.push(Vec::new());
             left = room;
         }
-        left -= wide + gap;
-        lines.last_mut().expect("a line was just pushed").push((thing, wide));
+        left -= width_px + gap;
+        lines.last_mut().expect("a line was just pushed").push((thing, width_px));
     }
     lines
 }
 
 /// Renders one centred line of the legend.
-fn key_line(line: &[(Sign, f64)], middle: f64, y: f64) -> String {
-    let whole: f64 = line.iter().map(|(_, wide)| wide + KEY_GAP).sum::<f64>() - KEY_GAP;
+fn legend_line(line: &[(Sign, f64)], middle: f64, y: f64) -> String {
+    let whole: f64 =
+        line.iter().map(|(_, width_px)| width_px + LEGEND_GAP).sum::<f64>() - LEGEND_GAP;
     let mut x = middle - whole / 2.0;
     let mut svg = String::new();
-    for (sign, wide) in line {
+    for (sign, width_px) in line {
         put!(
             svg,
-            "<g transform=\"translate({} {})\">{}</g><text class=\"means\" x=\"{}\" y=\"{}\" font-size=\"{KEY}\">{}</text>",
+            "<g transform=\"translate({} {})\">{}</g><text class=\"means\" x=\"{}\" y=\"{}\" font-size=\"{LEGEND_FONT}\">{}</text>",
             tenths(x),
             tenths(y - 7.0),
             sign.drawing(),
             tenths(x + 20.0),
-            tenths(y + 0.35 * KEY),
+            tenths(y + 0.35 * LEGEND_FONT),
             escaped(&sign.words())
         );
-        x += wide + KEY_GAP;
+        x += width_px + LEGEND_GAP;
     }
     svg
 }

@@ -15,7 +15,7 @@ use crate::base::shared_sort;
 use crate::ui::model::selection::Pane;
 
 /// Number of servers from which the diagram is crowded and shows less detail.
-pub const CROWD: usize = 7;
+pub const CROWDED_FROM: usize = 7;
 
 /// Smallest server radius at which the name is legible.
 const RADIUS_MIN: f64 = 12.0;
@@ -25,6 +25,7 @@ const EDGE: f64 = 5.0;
 
 /// The inputs that determine a layout.
 #[derive(Clone, Debug, PartialEq)]
+// RENAME: LayoutInput
 pub struct Needs {
     pub pane: Pane,
     /// The servers' positions in the list, by partition group. There is one group without a
@@ -79,7 +80,7 @@ pub struct Sizes {
 }
 
 impl Sizes {
-    fn of(radius: f64, blocks: usize, captions: bool, needs: &Needs) -> Self {
+    fn of(radius: f64, blocks: usize, captions: bool, input: &Needs) -> Self {
         // Interpolate between a phone's radius (28 px) and a desktop's (43 px), extrapolating a
         // little.
         let part = (radius - 28.0) / 15.0;
@@ -87,16 +88,16 @@ impl Sizes {
         let number = size(11.5, 13.0).max(10.0);
         // On a projector, text is never smaller than on a desktop.
         let at_least =
-            |least: f64, size: f64| if needs.pane.is_far { size.max(least) } else { size };
+            |least: f64, size: f64| if input.pane.is_far { size.max(least) } else { size };
         let number = at_least(14.0, number);
-        let width = size(21.0, 28.0).max(number * DIGIT * needs.digits as f64 + 5.0);
+        let width = size(21.0, 28.0).max(number * DIGIT * input.digits as f64 + 5.0);
         Self {
             radius,
             block: (width.round(), size(17.0, 23.0).round()),
             gap: if part < 0.3 { 2.0 } else { 3.0 },
             blocks,
             captions,
-            all: needs.groups.iter().map(Vec::len).sum::<usize>() < CROWD,
+            all: input.groups.iter().map(Vec::len).sum::<usize>() < CROWDED_FROM,
             name: at_least(20.0, size(15.0, 20.0).clamp(12.0, 20.0)),
             term: at_least(13.0, size(11.0, 13.0).max(10.5)),
             number,
@@ -106,17 +107,17 @@ impl Sizes {
     }
 
     /// Returns the width of a server's row of blocks.
-    pub fn tail(&self) -> f64 {
+    pub fn blocks_width(&self) -> f64 {
         (self.blocks as f64 * (self.block.0 + self.gap) - self.gap).max(0.0)
     }
 
     /// Returns the height of the row of blocks, including the indexes above it.
-    pub fn tail_height(&self) -> f64 {
+    pub fn blocks_height(&self) -> f64 {
         if self.blocks > 0 { self.block.1 + (1.1 * self.number).round() } else { 0.0 }
     }
 
     /// Returns the distance from a server's centre to its blocks. `shape` is its extent, in radii.
-    pub fn tail_from(&self, shape: f64) -> f64 {
+    pub fn blocks_offset(&self, shape: f64) -> f64 {
         self.radius * (shape + 0.26)
     }
 
@@ -124,17 +125,18 @@ impl Sizes {
     /// caption.
     pub fn reach(&self) -> f64 {
         let caption = if self.captions { 1.5 * self.caption } else { 0.0 };
-        self.tail_from(CANDIDATE) + self.tail_height() + caption
+        self.blocks_offset(CANDIDATE) + self.blocks_height() + caption
     }
 
     /// Returns the padding of a group's backdrop around its outline.
-    pub fn soft(&self) -> f64 {
+    pub fn backdrop_padding(&self) -> f64 {
         self.radius * 1.75
     }
 
     /// Returns how far the backdrop extends sideways from a server's centre.
     fn side(&self) -> f64 {
-        (self.radius * 0.2).max(self.tail() / 2.0 - self.soft() * 0.62) + self.soft()
+        (self.radius * 0.2).max(self.blocks_width() / 2.0 - self.backdrop_padding() * 0.62)
+            + self.backdrop_padding()
     }
 }
 
@@ -160,12 +162,12 @@ pub fn width(text: &str, size: f64) -> f64 {
 }
 
 /// Returns the points that one server adds to its group's outline: at its centre, and at its
-/// blocks, `reach` away. The backdrop extends [`Sizes::soft`] beyond them.
+/// blocks, `reach` away. The backdrop extends [`Sizes::backdrop_padding`] beyond them.
 pub fn core(spot: Spot, reach: f64, wide: f64, sizes: &Sizes) -> [Point; 4] {
-    let soft = sizes.soft();
+    let backdrop_padding = sizes.backdrop_padding();
     let (narrow, up) = (sizes.radius * 0.2, if spot.up { -1.0 } else { 1.0 });
-    let wide = (wide / 2.0 - soft * 0.62).max(narrow);
-    let y = spot.at.y + up * (reach + sizes.radius * PAD - soft).max(0.0);
+    let wide = (wide / 2.0 - backdrop_padding * 0.62).max(narrow);
+    let y = spot.at.y + up * (reach + sizes.radius * PAD - backdrop_padding).max(0.0);
     [
         Point::new(spot.at.x - narrow, spot.at.y),
         Point::new(spot.at.x + narrow, spot.at.y),
@@ -175,40 +177,40 @@ pub fn core(spot: Spot, reach: f64, wide: f64, sizes: &Sizes) -> [Point; 4] {
 }
 
 impl Layout {
-    pub fn new(needs: Needs) -> Self {
-        let cards = cards::place(&needs);
-        let (mut sizes, servers, fits) = largest(&needs, &cards);
+    pub fn new(input: Needs) -> Self {
+        let cards = cards::place(&input);
+        let (mut sizes, servers, fits) = largest(&input, &cards);
         // Until there is a block, captions go close to their servers.
-        if needs.digits == 0 {
+        if input.digits == 0 {
             sizes.blocks = 0;
         }
-        Self { needs, sizes, servers, cards, fits }
+        Self { needs: input, sizes, servers, cards, fits }
     }
 }
 
 /// Finds the largest server size that fits. The flag is false if none does.
-fn largest(needs: &Needs, cards: &Cards) -> (Sizes, Vec<Spot>, bool) {
-    let servers: usize = needs.groups.iter().map(Vec::len).sum();
+fn largest(input: &Needs, cards: &Cards) -> (Sizes, Vec<Spot>, bool) {
+    let servers: usize = input.groups.iter().map(Vec::len).sum();
     let area = cards.area;
-    let crowd = if servers < CROWD { 1.0 } else { 0.8 };
-    let high = if needs.pane.is_far { 0.09 * area.height } else { 12.0 + 0.042 * area.height };
+    let crowd = if servers < CROWDED_FROM { 1.0 } else { 0.8 };
+    let high = if input.pane.is_far { 0.09 * area.height } else { 12.0 + 0.042 * area.height };
     let most = high.min(area.width / 13.9).clamp(16.0, 43.0) * crowd;
     let usual = match servers {
-        CROWD.. => 2,
+        CROWDED_FROM.. => 2,
         _ if area.width < 500.0 => 3,
         _ => MAX_BLOCKS,
     };
     let steps = [(4, true), (3, true), (2, true), (0, true), (0, false)];
-    let gaps = if needs.groups.len() > 1 { &[0.75, 1.2][..] } else { &[0.0] };
+    let gaps = if input.groups.len() > 1 { &[0.75, 1.2][..] } else { &[0.0] };
     let mut last = None;
     for (blocks, captions) in steps.into_iter().filter(|(blocks, _)| *blocks <= usual) {
         let least = if blocks > 2 { 0.78 * most } else { RADIUS_MIN.min(most) };
         let mut radius = most;
         while radius >= least {
-            let sizes = Sizes::of(radius, blocks, captions, needs);
+            let sizes = Sizes::of(radius, blocks, captions, input);
             for gap in gaps {
-                let spots = ring(&needs.groups, servers, *gap, &sizes, cards);
-                if fits(&spots, needs, &sizes, area) {
+                let spots = ring(&input.groups, servers, *gap, &sizes, cards);
+                if fits(&spots, input, &sizes, area) {
                     return (sizes, spots, true);
                 }
                 last = Some((sizes, spots));
@@ -228,17 +230,18 @@ fn turns(groups: &[Vec<usize>], servers: usize, gap: f64) -> Vec<f64> {
     if groups.len() < 2 {
         return (0..servers).map(home).collect();
     }
-    let mut groups: Vec<Vec<usize>> = groups.iter().map(|group| in_turn(group, servers)).collect();
+    let mut groups: Vec<Vec<usize>> =
+        groups.iter().map(|group| ring_order(group, servers)).collect();
     shared_sort::sort_by_key(&mut groups, |group| group[group.len() / 2]);
     let whole = servers as f64 + gap * groups.len() as f64;
     let mut at = vec![0.0; servers];
-    let mut place = 0.0;
+    let mut position = 0.0;
     for group in &groups {
         for server in group {
-            at[*server] = place / whole;
-            place += 1.0;
+            at[*server] = position / whole;
+            position += 1.0;
         }
-        place += gap;
+        position += gap;
     }
     let away = |turn: f64| -> f64 {
         let far = at.iter().enumerate().map(|(server, at)| {
@@ -253,13 +256,13 @@ fn turns(groups: &[Vec<usize>], servers: usize, gap: f64) -> Vec<f64> {
 }
 
 /// Orders a group's members around the ring, starting after the widest gap between them.
-fn in_turn(group: &[usize], servers: usize) -> Vec<usize> {
+fn ring_order(group: &[usize], servers: usize) -> Vec<usize> {
     let count = group.len();
-    let gap = |place: usize| {
-        let before = group[(place + count - 1) % count];
-        (group[place] + servers - before - 1) % servers
+    let gap = |position: usize| {
+        let before = group[(position + count - 1) % count];
+        (group[position] + servers - before - 1) % servers
     };
-    let first = (0..count).rev().max_by_key(|place| gap(*place)).unwrap_or(0);
+    let first = (0..count).rev().max_by_key(|position| gap(*position)).unwrap_or(0);
     group.iter().cycle().skip(first).take(count).copied().collect()
 }
 
@@ -283,7 +286,7 @@ fn ring(
     let ((left, across), (top, down)) = (range(|at| at.x), range(|at| at.y));
     let reach = sizes.reach() + sizes.radius * PAD + EDGE;
     let flat = down < 0.01;
-    let below = if flat { sizes.soft() + EDGE } else { reach };
+    let below = if flat { sizes.backdrop_padding() + EDGE } else { reach };
     let margin = if cards.is_narrow { area.width / 24.0 } else { sizes.radius };
     let beside = sizes.side() + margin.max(EDGE);
     let (width, height) =
@@ -325,44 +328,45 @@ fn level_out(spots: &mut [Spot], slack: f64) {
 }
 
 /// Whether nothing overlaps and everything is inside the area.
-fn fits(spots: &[Spot], needs: &Needs, sizes: &Sizes, area: Rect) -> bool {
-    let tails: Vec<Rect> = spots.iter().map(|spot| reserved(*spot, sizes)).collect();
+fn fits(spots: &[Spot], input: &Needs, sizes: &Sizes, area: Rect) -> bool {
+    let block_boxes: Vec<Rect> = spots.iter().map(|spot| reserved(*spot, sizes)).collect();
     let body = sizes.radius * (CANDIDATE + 0.1);
-    for (place, spot) in spots.iter().enumerate() {
-        for (later, other) in spots.iter().enumerate().skip(place + 1) {
+    for (position, spot) in spots.iter().enumerate() {
+        for (later, other) in spots.iter().enumerate().skip(position + 1) {
             if spot.at.distance(other.at) < 2.0 * body + 4.0
-                || tails[place].is_near(&tails[later], 4.0)
-                || tails[place].distance(other.at) < body + 2.0
-                || tails[later].distance(spot.at) < body + 2.0
+                || block_boxes[position].is_near(&block_boxes[later], 4.0)
+                || block_boxes[position].distance(other.at) < body + 2.0
+                || block_boxes[later].distance(spot.at) < body + 2.0
             {
                 return false;
             }
         }
     }
-    let soft = sizes.soft();
-    let grounds = needs.groups.iter().map(|group| {
+    let backdrop_padding = sizes.backdrop_padding();
+    let backdrops = input.groups.iter().map(|group| {
         let all = group
             .iter()
-            .flat_map(|server| core(spots[*server], sizes.reach(), sizes.tail(), sizes));
+            .flat_map(|server| core(spots[*server], sizes.reach(), sizes.blocks_width(), sizes));
         hull(all.collect())
     });
-    let grounds: Vec<Vec<Point>> = grounds.collect();
+    let backdrops: Vec<Vec<Point>> = backdrops.collect();
     let is_seen = |at: &Point| {
-        let box_of_it = Rect::around(*at, 2.0 * soft, 2.0 * soft);
-        box_of_it.is_within(&area)
+        let bounds = Rect::around(*at, 2.0 * backdrop_padding, 2.0 * backdrop_padding);
+        bounds.is_within(&area)
     };
-    grounds.iter().flatten().all(is_seen)
-        && grounds.iter().enumerate().all(|(place, one)| {
-            grounds[place + 1..].iter().all(|other| {
-                between(one, other).is_some_and(|(a, b)| a.distance(b) > 2.0 * soft + 14.0)
+    backdrops.iter().flatten().all(is_seen)
+        && backdrops.iter().enumerate().all(|(position, one)| {
+            backdrops[position + 1..].iter().all(|other| {
+                between(one, other)
+                    .is_some_and(|(a, b)| a.distance(b) > 2.0 * backdrop_padding + 14.0)
             })
         })
 }
 
 /// Returns the box reserved for a server's blocks and caption.
 fn reserved(spot: Spot, sizes: &Sizes) -> Rect {
-    let (near, far) = (sizes.tail_from(DISC), sizes.reach());
-    let width = sizes.tail().max(width("leader", sizes.caption));
+    let (near, far) = (sizes.blocks_offset(DISC), sizes.reach());
+    let width = sizes.blocks_width().max(width("leader", sizes.caption));
     let y = if spot.up { spot.at.y - far } else { spot.at.y + near };
     Rect::new(spot.at.x - width / 2.0, y, width, far - near)
 }

@@ -1,18 +1,20 @@
 //! The cluster diagram: servers, clients, and the messages between them.
 //!
-//! It is split into three values that change at different rates. A [`Layout`] changes with the pane
-//! size, the membership and the partition. A [`Picture`] changes when something happens, such as a
-//! new role, vote, block or cut link. A [`Motion`] changes with every frame. All three are plain
-//! values, built from a world and tested natively. [`draw`] and [`shapes`] turn them into SVG text.
-//! On the page, a painter patches the DOM with whatever changed; a [`figure`] is the whole diagram
-//! as one SVG string, for export or a preview.
+//! The diagram is three values that change at different rates. A [`Layout`] changes with the pane
+//! size, the membership and the partition. A [`ClusterDiagram`] changes when something happens,
+//! such as a new role, vote, block or cut link. A [`Motion`] changes with every frame. All three
+//! are plain values, built from a world and tested natively. [`draw`] and [`shapes`] turn them
+//! into SVG text. On the page, a painter patches the DOM with whatever changed; a [`figure`] is
+//! the whole diagram as one SVG string, for export or a preview.
 //!
 //! A server's shape shows its role: a disc is a follower, a black hexagon is the leader, and a
 //! dashed amber hexagon is a candidate, whose outline fills in with each vote. Beside each server
 //! are its last blocks, at the same indexes for all servers, so that gaps stand out. Servers that
 //! can reach each other share a shaded backdrop, and partitioned groups move apart.
 
+mod backdrop;
 mod bank;
+mod blocks;
 mod captions;
 mod cards;
 #[cfg(target_arch = "wasm32")]
@@ -20,11 +22,9 @@ pub mod component;
 pub mod controls;
 pub mod draw;
 pub mod figure;
-mod ground;
-mod heights;
 mod layout;
-pub mod moving;
-mod reach;
+pub mod motion;
+mod placement;
 mod regroup;
 pub mod shapes;
 #[cfg(all(test, not(target_arch = "wasm32")))]
@@ -34,8 +34,9 @@ mod view_model;
 pub use crate::ui::model::selection::Emphasis;
 pub use crate::ui::widgets::geometry;
 pub use layout::{Layout, Needs, Sizes};
-pub use moving::Moving;
-pub use reach::Standing;
+pub use motion::Moving;
+pub use placement::Standing;
+pub use regroup::Destination;
 
 use crate::base::{ClientId, ServerId};
 use crate::ui::model::queries::Condition;
@@ -44,6 +45,7 @@ use crate::ui::model::queries::Condition;
 ///
 /// Servers and clients are referred to by their position in `servers` and `clients`.
 #[derive(Clone, Debug, PartialEq)]
+// RENAME: ClusterDiagram
 pub struct Picture {
     pub layout: Layout,
     pub servers: Vec<ServerMark>,
@@ -175,6 +177,7 @@ pub struct LinkMark {
 
 /// The state of one direction of a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+// RENAME: LinkState
 pub enum Way {
     Open,
     /// The link has its own delay or loss setting.

@@ -1,7 +1,7 @@
 //! Turns dragging a server into network actions: it joins another partition group, or is isolated.
 
+use super::backdrop::outline;
 use super::geometry::{Point, distance};
-use super::ground::outline;
 use super::{Picture, Standing};
 use crate::base::{Endpoint, ServerId};
 use crate::channel::Groups;
@@ -9,7 +9,7 @@ use crate::sim::{Action, World};
 
 /// The destination of a moved server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Goes {
+pub enum Destination {
     /// The group at this position.
     To(usize),
     Alone,
@@ -18,69 +18,76 @@ pub enum Goes {
 impl Picture {
     /// Returns the destination of a server dropped at a point: the group whose backdrop is there,
     /// if any.
-    pub fn dropped(&self, server: usize, at: Point, standings: &[Standing]) -> Goes {
-        let soft = self.layout.sizes.soft();
+    pub fn drop_destination(
+        &self,
+        server: usize,
+        at: Point,
+        placements: &[Standing],
+    ) -> Destination {
+        let backdrop_padding = self.layout.sizes.backdrop_padding();
         let far = |members: &[usize]| {
             let others: Vec<usize> =
                 members.iter().copied().filter(|member| *member != server).collect();
             match others.is_empty() {
                 true => f64::MAX,
-                false => distance(&outline(&others, standings, &self.layout), at),
+                false => distance(&outline(&others, placements, &self.layout), at),
             }
         };
         let groups = self.groups.iter().map(|group| far(group)).enumerate();
         let nearest = groups.min_by(|one, other| one.1.total_cmp(&other.1));
         match nearest {
-            Some((place, far)) if far < soft => Goes::To(place),
-            _ => Goes::Alone,
+            Some((position, far)) if far < backdrop_padding => Destination::To(position),
+            _ => Destination::Alone,
         }
     }
 
     /// Returns a preview for a drag, with the server in the group that it would join if dropped
     /// here.
-    pub fn carrying(&self, server: usize, at: Point, standings: &[Standing]) -> Self {
-        let goes = self.dropped(server, at, standings);
-        let mut picture = self.clone();
-        for group in &mut picture.groups {
+    pub fn drag_preview(&self, server: usize, at: Point, placements: &[Standing]) -> Self {
+        let destination = self.drop_destination(server, at, placements);
+        let mut diagram = self.clone();
+        for group in &mut diagram.groups {
             group.retain(|member| *member != server);
         }
-        match goes {
-            Goes::To(place) => picture.groups[place].push(server),
-            Goes::Alone => picture.groups.push(vec![server]),
+        match destination {
+            Destination::To(position) => diagram.groups[position].push(server),
+            Destination::Alone => diagram.groups.push(vec![server]),
         }
-        picture.groups.retain(|group| !group.is_empty());
-        picture
+        diagram.groups.retain(|group| !group.is_empty());
+        diagram
     }
 
     /// Returns the group after or before a server's own, or `None` if there is only one.
-    pub fn next_group(&self, server: usize, forward: bool) -> Option<Goes> {
+    pub fn next_group(&self, server: usize, forward: bool) -> Option<Destination> {
         let count = self.groups.len();
         let own = self.groups.iter().position(|group| group.contains(&server))?;
         let next = (own + if forward { 1 } else { count - 1 }) % count;
-        (next != own).then_some(Goes::To(next))
+        (next != own).then_some(Destination::To(next))
     }
 
     /// Returns the actions that move a server to a destination; none if it is already there.
-    pub fn regroup(&self, world: &World, server: usize, goes: Goes) -> Vec<Action> {
-        let id = |place: &usize| self.servers[*place].id;
+    pub fn regroup(&self, world: &World, server: usize, destination: Destination) -> Vec<Action> {
+        let id = |position: &usize| self.servers[*position].id;
         let mut groups: Vec<Vec<ServerId>> =
             self.groups.iter().map(|group| group.iter().map(id).collect()).collect();
         let moved = id(&server);
         let own = groups.iter().position(|group| group.contains(&moved)).unwrap_or_default();
-        if goes == Goes::To(own) || (goes == Goes::Alone && groups[own].len() == 1) {
+        if destination == Destination::To(own)
+            || (destination == Destination::Alone && groups[own].len() == 1)
+        {
             return Vec::new();
         }
         groups[own].retain(|member| *member != moved);
-        let joins = match goes {
-            Goes::To(place) => groups[place].clone(),
-            Goes::Alone => Vec::new(),
+        let joins = match destination {
+            Destination::To(position) => groups[position].clone(),
+            Destination::Alone => Vec::new(),
         };
-        match goes {
-            Goes::To(place) => groups[place].push(moved),
-            Goes::Alone => groups.push(vec![moved]),
+        match destination {
+            Destination::To(position) => groups[position].push(moved),
+            Destination::Alone => groups.push(vec![moved]),
         }
         groups.retain(|group| !group.is_empty());
-        let mut actions = mends(world, moved, &joins);
+        let mut actions = restore_links(world, moved, &joins);
         actions.push(match groups.len() {
             1 => Action::Unite,
             _ => match Groups::new(with_clients(world, groups)) {
@@ -93,7 +100,7 @@ impl Picture {
 }
 
 /// Returns the actions that restore the cut links between a server and the group it joins.
-fn mends(world: &World, server: ServerId, others: &[ServerId]) -> Vec<Action> {
+fn restore_links(world: &World, server: ServerId, others: &[ServerId]) -> Vec<Action> {
     let ways = others.iter().flat_map(|other| {
         let (one, other) = (Endpoint::Server(server), Endpoint::Server(*other));
         [(one, other), (other, one)]
@@ -115,9 +122,9 @@ fn with_clients(world: &World, groups: Vec<Vec<ServerId>>) -> Vec<Vec<Endpoint>>
         let reached = |group: &[ServerId]| {
             group.iter().filter(|id| named.connect(client, Endpoint::Server(**id))).count()
         };
-        let best = (0..groups.len()).rev().max_by_key(|place| reached(&groups[*place]));
-        if let Some(place) = best {
-            all[place].push(client);
+        let best = (0..groups.len()).rev().max_by_key(|position| reached(&groups[*position]));
+        if let Some(position) = best {
+            all[position].push(client);
         }
     }
     all

@@ -1,7 +1,7 @@
 //! Renders messages as SVG paths. All messages of one style share one path, however many there are.
 
 use super::geometry::Point;
-use super::moving::{Dial, Mark, MarkKind, way};
+use super::motion::{Dial, Mark, MarkKind, endpoints};
 use super::{Moving, Picture, Sizes, Standing};
 use crate::trace::MessageId;
 use crate::ui::model::queries::term_tint;
@@ -14,7 +14,7 @@ const TRAILS: usize = TINTS + 3;
 
 /// The styles are ordered: a long and a short trail per colour, then the message shapes ("heads").
 const HEADS: usize = 2 * TRAILS;
-const LOOKS: usize = HEADS + 2 * TINTS + 7;
+const STYLES: usize = HEADS + 2 * TINTS + 7;
 
 /// The SVG paths and labels of all messages at one moment.
 pub struct Shapes {
@@ -39,7 +39,7 @@ pub struct Digits {
 
 impl Default for Shapes {
     fn default() -> Self {
-        let paths = vec![String::new(); 2 * LOOKS];
+        let paths = vec![String::new(); 2 * STYLES];
         Self { paths, ring: String::new(), terms: Digits::default(), numbers: Digits::default() }
     }
 }
@@ -48,9 +48,9 @@ impl Shapes {
     /// Replaces the contents with the given moment, reusing the buffers.
     pub fn draw(
         &mut self,
-        picture: &Picture,
-        standings: &[Standing],
-        moving: &Moving,
+        diagram: &Picture,
+        placements: &[Standing],
+        motion: &Moving,
         selected: Option<MessageId>,
     ) {
         let digits = [&mut self.terms, &mut self.numbers].into_iter();
@@ -58,16 +58,16 @@ impl Shapes {
         for text in self.paths.iter_mut().chain([&mut self.ring]).chain(digits) {
             text.clear();
         }
-        let sizes = &picture.layout.sizes;
+        let sizes = &diagram.layout.sizes;
         let is_flying = |id: &MessageId| {
-            moving.marks.iter().any(|it| it.message == *id && it.kind != MarkKind::Lost)
+            motion.marks.iter().any(|it| it.message == *id && it.kind != MarkKind::Lost)
         };
         let spotlit = selected.filter(is_flying);
-        for mark in &moving.marks {
-            let Some((from, to)) = way(mark, picture, standings) else { continue };
+        for mark in &motion.marks {
+            let Some((from, to)) = endpoints(mark, diagram, placements) else { continue };
             let at = from.towards(to, mark.part);
-            let is_dimmed = spotlit.map_or_else(|| picture.dims(mark), |it| it != mark.message);
-            let paths = &mut self.paths[if is_dimmed { 0 } else { LOOKS }..];
+            let is_dimmed = spotlit.map_or_else(|| diagram.dims(mark), |it| it != mark.message);
+            let paths = &mut self.paths[if is_dimmed { 0 } else { STYLES }..];
             trail(paths, mark.kind, from, at, sizes);
             shape(&mut paths[HEADS + head(mark.kind)], mark, at, sizes);
             if let MarkKind::Block(term) = mark.kind {
@@ -123,29 +123,29 @@ fn head(kind: MarkKind) -> usize {
 }
 
 /// Returns the CSS classes of the style at an index.
-pub fn class(place: usize) -> String {
-    look(place % LOOKS) + if place < LOOKS { " faint" } else { "" }
+pub fn class(position: usize) -> String {
+    style(position % STYLES) + if position < STYLES { " faint" } else { "" }
 }
 
-fn look(place: usize) -> String {
+fn style(position: usize) -> String {
     let tint = |shape: &str, term: usize| format!("{shape} {}", term_tint(term as u64));
-    if place < HEADS {
-        return match place % TRAILS {
+    if position < HEADS {
+        return match position % TRAILS {
             TINTS => "trail open".to_owned(),
             7 => "trail money".to_owned(),
             8 => "trail".to_owned(),
             term => tint("trail t", term),
         };
     }
-    let plain = match place - HEADS {
+    let plain = match position - HEADS {
         0 => "m-beat",
         1 => "m-beat rep",
-        place @ 2..8 => return tint("m-rep", place - 2),
+        position @ 2..8 => return tint("m-rep", position - 2),
         8 => "m-vote rep",
         9 => "m-pay rep",
         10 => "m-pay",
         11 => "m-vote",
-        place @ 12..18 => return tint("m-blk", place - 12),
+        position @ 12..18 => return tint("m-blk", position - 12),
         _ => "lost",
     };
     plain.to_owned()
@@ -165,9 +165,9 @@ fn trail(paths: &mut [String], kind: MarkKind, from: Point, at: Point, sizes: &S
     let wide =
         if matches!(kind, MarkKind::Heartbeat | MarkKind::HeartbeatReply) { 1.0 } else { 1.7 };
     let (x, y) = ((at.y - from.y) / come * wide, (from.x - at.x) / come * wide);
-    for (place, long) in [2.6, 1.4].into_iter().enumerate() {
+    for (position, long) in [2.6, 1.4].into_iter().enumerate() {
         let end = at.towards(from, (long * sizes.radius / come).min(1.0));
-        let path = &mut paths[colour(kind) + place * TRAILS];
+        let path = &mut paths[colour(kind) + position * TRAILS];
         put!(path, "M{} {}", tenths(end.x), tenths(end.y));
         put!(path, "L{} {}", tenths(at.x + x), tenths(at.y + y));
         put!(path, "L{} {}z", tenths(at.x - x), tenths(at.y - y));

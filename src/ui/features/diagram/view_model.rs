@@ -1,9 +1,9 @@
-//! Builds a [`Picture`] from a [`ClusterView`], for a simulated bank or a parsed log.
+//! Builds a [`ClusterDiagram`] from a [`ClusterView`], for a simulated bank or a parsed log.
 
 use super::bank::BankLayer;
-use super::captions::{Saying, beside_servers};
+use super::blocks;
+use super::captions::{CaptionText, beside_servers};
 use super::draw::second_line;
-use super::heights;
 use super::layout::{MAX_BLOCKS, Sizes, width};
 use super::{Emphasis, Layout, LinkMark, Needs, Picture, ServerMark, Tone, Way};
 use crate::base::Index;
@@ -16,78 +16,78 @@ use crate::view::{ClusterView, LinkFault, ServerView, Tally};
 use crate::why::server_state::ServerStatus;
 
 impl Picture {
-    /// Builds the picture of a simulation. The layout of the earlier picture `before` is reused if
+    /// Builds the diagram of a simulation. The layout of the earlier diagram `before` is reused if
     /// its inputs are unchanged.
     pub fn of(
         simulation: &Simulation,
-        look: &ViewState,
+        view_state: &ViewState,
         emphasis: &Emphasis,
         before: Option<&Self>,
     ) -> Self {
-        let view = simulation.view(|view| heights::window(view, MAX_BLOCKS));
-        let flight = match look.selection {
+        let view = simulation.view(|view| blocks::window(view, MAX_BLOCKS));
+        let flight = match view_state.selection {
             Some(Selection::Message(id)) => simulation.world().flight(id),
             _ => None,
         };
         // A selected message moves the spotlight to its sender and receiver.
         let on_ends = flight.map(|it| Emphasis { lit: vec![it.from, it.to], ..emphasis.clone() });
         let emphasis = on_ends.as_ref().unwrap_or(emphasis);
-        Self::draw(&view, Some(&BankLayer::of(simulation)), look, emphasis, before)
+        Self::draw(&view, Some(&BankLayer::of(simulation)), view_state, emphasis, before)
     }
 
-    /// Builds the picture of any cluster, with or without a bank.
+    /// Builds the diagram of any cluster, with or without a bank.
     pub fn draw(
         view: &ClusterView,
         bank: Option<&BankLayer>,
-        look: &ViewState,
+        view_state: &ViewState,
         emphasis: &Emphasis,
         before: Option<&Self>,
     ) -> Self {
         let ids: Vec<ServerId> = view.servers.iter().map(|server| server.id).collect();
-        let place = |id: &ServerId| ids.iter().position(|other| other == id).unwrap_or_default();
-        let clients = bank.map(|bank| bank.clients(look, emphasis)).unwrap_or_default();
+        let position = |id: &ServerId| ids.iter().position(|other| other == id).unwrap_or_default();
+        let clients = bank.map(|bank| bank.clients(view_state, emphasis)).unwrap_or_default();
         let groups = view.groups();
         let top = view.last_index().max(view.commit_index()).0;
         let term = view.servers.iter().filter_map(|it| it.term).max().unwrap_or_default().0;
-        let needs = Needs {
-            pane: look.pane,
-            groups: groups.iter().map(|group| group.iter().map(place).collect()).collect(),
+        let input = Needs {
+            pane: view_state.pane,
+            groups: groups.iter().map(|group| group.iter().map(position).collect()).collect(),
             clients: clients.len(),
-            paying: clients.iter().position(|client| Some(client.id) == look.paying),
+            paying: clients.iter().position(|client| Some(client.id) == view_state.paying),
             digits: if top == 0 { 0 } else { digits(top).max(1 + digits(term)) },
         };
         let layout = match before {
-            Some(before) if before.layout.needs == needs => before.layout.clone(),
-            _ => Layout::new(needs),
+            Some(before) if before.layout.needs == input => before.layout.clone(),
+            _ => Layout::new(input),
         };
-        let (mut servers, mut sayings) = (Vec::new(), Vec::new());
+        let (mut servers, mut requests) = (Vec::new(), Vec::new());
         for own in &view.servers {
             let status = bank.and_then(|bank| bank.status(view, own.id));
             let status = status.unwrap_or_else(|| ServerStatus::in_view(view, own));
-            let mut mark = server(view, own, &status, &layout, look, emphasis);
-            let mut saying = role_caption(&status, mark.goal, groups.len() > 1);
+            let mut mark = server(view, own, &status, &layout, view_state, emphasis);
+            let mut caption_text = role_caption(&status, mark.goal, groups.len() > 1);
             if let Some(bank) = bank {
-                bank.mark_blocks(&mut mark, look);
-                saying = bank.saying(&mark, saying);
+                bank.mark_blocks(&mut mark, view_state);
+                caption_text = bank.caption_text(&mark, caption_text);
             }
-            sayings.extend(saying.map(|saying| (vec![servers.len()], saying)));
+            requests.extend(caption_text.map(|caption_text| (vec![servers.len()], caption_text)));
             servers.push(mark);
         }
         let divided = layout.needs.groups.iter().zip(&groups).filter(|(group, _)| group.len() > 1);
-        sayings
+        requests
             .extend(divided.filter_map(|(group, ids)| Some((group.clone(), minority(view, ids)?))));
         let shapes: Vec<f64> = servers.iter().map(ServerMark::shape).collect();
-        for (server, caption) in servers.iter_mut().zip(beside_servers(&sayings, &shapes, &layout))
+        for (server, caption) in servers.iter_mut().zip(beside_servers(&requests, &shapes, &layout))
         {
             server.caption = caption;
         }
         let candidates = view.up().filter(|server| server.role == Some(Role::Candidate));
-        let votes =
-            candidates.flat_map(|it| it.votes.iter().map(|voter| (place(voter), place(&it.id))));
+        let votes = candidates
+            .flat_map(|it| it.votes.iter().map(|voter| (position(voter), position(&it.id))));
         Self {
             groups: layout.needs.groups.clone(),
             clients,
-            links: links(view, &ids, &layout.needs.groups, look),
+            links: links(view, &ids, &layout.needs.groups, view_state),
             votes: votes.filter(|(voter, candidate)| voter != candidate).collect(),
             servers,
             layout,
@@ -100,24 +100,28 @@ fn digits(number: u64) -> usize {
 }
 
 /// Chooses the caption beside a server: its role, unless a challenge wants it to lead instead.
-fn role_caption(status: &ServerStatus, goal: Option<bool>, is_partitioned: bool) -> Option<Saying> {
+fn role_caption(
+    status: &ServerStatus,
+    goal: Option<bool>,
+    is_partitioned: bool,
+) -> Option<CaptionText> {
     let activity = &status.activity;
     if goal == Some(false) && !activity.is_leader() {
-        return Some(Saying::new(Tone::Goal, ["should lead".to_owned()]));
+        return Some(CaptionText::new(Tone::Goal, ["should lead".to_owned()]));
     }
     let is_healthy_leader = activity.is_leader() && !activity.is_blocked_leader();
     let tone = if is_healthy_leader { Tone::Plain } else { Tone::Open };
     let forms = status.role_captions(is_partitioned);
-    (!forms.is_empty()).then(|| Saying::new(tone, forms))
+    (!forms.is_empty()).then(|| CaptionText::new(tone, forms))
 }
 
 /// Returns the caption of a group that lacks a majority, unless a leader in it already says so.
-fn minority(view: &ClusterView, group: &[ServerId]) -> Option<Saying> {
+fn minority(view: &ClusterView, group: &[ServerId]) -> Option<CaptionText> {
     let shares = Tally::of(view.members()?, |id| group.contains(&id)).shares();
     let short = shares.into_iter().find(|it| (1..it.needed).contains(&it.counted))?;
     let is_led = view.up().any(|it| it.role == Some(Role::Leader) && group.contains(&it.id));
     let count = format!("{} of {}", short.counted, short.voters);
-    (!is_led).then(|| Saying::new(Tone::Open, [format!("minority: {count}"), count]))
+    (!is_led).then(|| CaptionText::new(Tone::Open, [format!("minority: {count}"), count]))
 }
 
 fn server(
@@ -125,13 +129,13 @@ fn server(
     server: &ServerView,
     status: &ServerStatus,
     layout: &Layout,
-    look: &ViewState,
+    view_state: &ViewState,
     emphasis: &Emphasis,
 ) -> ServerMark {
     let (id, condition) = (server.id, Condition::from_status(status));
     let shares = status.tally.iter().flat_map(Tally::shares);
     let won = shares.map(|it| it.counted as f64 / it.needed as f64).reduce(f64::min);
-    let window = heights::window(view, layout.sizes.blocks);
+    let window = blocks::window(view, layout.sizes.blocks);
     ServerMark {
         id,
         label: server.name.clone(),
@@ -141,8 +145,10 @@ fn server(
         note: note(view, server, status, &layout.sizes),
         caption: None,
         won: (condition == Condition::Candidate).then(|| won.unwrap_or_default().min(1.0)),
-        blocks: window.map(|height| heights::block(view, server, Index(height), look)).collect(),
-        is_selected: look.selection == Some(Selection::Server(id)),
+        blocks: window
+            .map(|height| blocks::block(view, server, Index(height), view_state))
+            .collect(),
+        is_selected: view_state.selection == Some(Selection::Server(id)),
         is_dimmed: emphasis.dims(Endpoint::Server(id)),
         differs: emphasis.servers_that_differ.contains(&id),
         goal: emphasis.goal.filter(|(goal, _)| *goal == id).map(|(_, reached)| reached),
@@ -187,7 +193,7 @@ fn links(
     view: &ClusterView,
     ids: &[ServerId],
     groups: &[Vec<usize>],
-    look: &ViewState,
+    view_state: &ViewState,
 ) -> Vec<LinkMark> {
     let way = |from: usize, to: usize| match view.link_fault(ids[from], ids[to]) {
         Some(LinkFault::Cut) => Way::Cut,
@@ -199,7 +205,8 @@ fn links(
         for other in one + 1..ids.len() {
             let ways = [way(one, other), way(other, one)];
             let link = Selection::link(ids[one], ids[other]);
-            let is_selected = look.selection.is_some_and(|it| it == link || it == link.reversed());
+            let is_selected =
+                view_state.selection.is_some_and(|it| it == link || it == link.reversed());
             let is_near = groups.iter().any(|it| it.contains(&one) && it.contains(&other));
             if is_selected || (is_near && ways != [Way::Open; 2]) {
                 links.push(LinkMark { ends: (one, other), ways, is_selected });

@@ -62,7 +62,7 @@ fn length(text: &str, first: char) -> usize {
                 is_escaped = *letter == '\\' && !is_escaped;
                 ends
             });
-            end.map_or(text.len(), |(place, _)| place + 1)
+            end.map_or(text.len(), |(position, _)| position + 1)
         }
         '{' | '}' | '[' | ']' | ',' | ':' => 1,
         _ if first.is_whitespace() => first.len_utf8(),
@@ -115,7 +115,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_json_is_shown_and_never_runs() {
+    fn invalid_json_is_shown_escaped() {
         let text = html(r#"}<script>alert("\"a<b")"#);
         assert!(!text.contains("<script>"), "{text}");
         assert!(text.contains("&lt;script"), "{text}");

@@ -219,7 +219,8 @@ impl Inspector {
             Command::Act(action) => Some(action.clone()),
             _ => None,
         };
-        self.deeds.retain(|deed| allows(&deed.does.iter().filter_map(action).collect::<Vec<_>>()));
+        self.deeds
+            .retain(|button| allows(&button.does.iter().filter_map(action).collect::<Vec<_>>()));
         if let Some((server, _)) = self.disk
             && !allows(&[Action::Lie { server, trick: None }])
         {
@@ -233,8 +234,8 @@ impl Inspector {
     }
 
     /// Creates an inspector with only a title and an explanation.
-    fn only(kind: &'static str, name: impl Into<String>, say: impl Into<String>) -> Self {
-        Self { kind, name: name.into(), say: say.into(), ..Self::default() }
+    fn only(kind: &'static str, name: impl Into<String>, explanation: impl Into<String>) -> Self {
+        Self { kind, name: name.into(), say: explanation.into(), ..Self::default() }
     }
 }
 
@@ -243,9 +244,9 @@ impl ActionButton {
         Self::show(words, actions.into_iter().map(Command::Act).collect())
     }
 
-    fn show(words: impl Into<String>, does: Vec<Command>) -> Self {
+    fn show(words: impl Into<String>, commands: Vec<Command>) -> Self {
         let words = words.into();
-        Self { name: words.clone(), words, key: None, does, is_best: false }
+        Self { name: words.clone(), words, key: None, does: commands, is_best: false }
     }
 
     fn named(self, name: impl Into<String>) -> Self {

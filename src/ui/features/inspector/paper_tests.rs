@@ -18,8 +18,8 @@ use crate::ui::testing::{act, fresh, pass};
 use crate::why::{Decision, Delivery, DeliveryOutcome, Response, delivery};
 
 fn inspect(simulation: &Simulation, selection: Selection) -> Inspector {
-    let look = ViewState { selection: Some(selection), ..ViewState::default() };
-    Inspector::of(simulation, &Watch { look, ..Watch::default() }, &|_| None)
+    let view_state = ViewState { selection: Some(selection), ..ViewState::default() };
+    Inspector::of(simulation, &Watch { look: view_state, ..Watch::default() }, &|_| None)
         .expect("it is selected")
 }
 
@@ -52,11 +52,11 @@ fn real_reply(
 /// Derives the receiver's decision from its state and reply. Returns `None` if it does not reply.
 fn real_decision(
     server: &Server,
-    passage: &Envelope,
+    envelope: &Envelope,
     reply: Option<&Message<Block>>,
     now: Time,
 ) -> Option<Decision> {
-    let (state, request) = (server.raft(), raft(&passage.packet)?);
+    let (state, request) = (server.raft(), raft(&envelope.packet)?);
     Some(match (request, reply?) {
         _ if request.term() < state.term() => Decision::StaleTerm(state.term()),
         (Message::RequestVote(request), Message::RequestVoteReply(reply)) if !reply.granted => {
@@ -70,8 +70,8 @@ fn real_decision(
             let probe =
                 Message::RequestVote(RequestVote { term, last_log, pre_vote: true, ..*request });
             let answer =
-                real_reply(server, passage.from, &Packet::Raft(probe, MessageProof::None), now);
-            let other = state.vote().filter(|it| Endpoint::Server(*it) != passage.from);
+                real_reply(server, envelope.from, &Packet::Raft(probe, MessageProof::None), now);
+            let other = state.vote().filter(|it| Endpoint::Server(*it) != envelope.from);
             match (answer, other) {
                 (Some(Message::RequestVoteReply(it)), _) if !it.granted => {
                     Decision::LeaderIsAlive(state.leader()?)
@@ -100,8 +100,10 @@ struct Expected {
 
 type Counts = Map<String, usize>;
 
-fn compare(told: &Delivery, expected: &Expected, counts: &mut Counts, context: &str) {
-    let DeliveryOutcome::Handled(handling) = &told.outcome else { panic!("{context}: {told:?}") };
+fn compare(actual: &Delivery, expected: &Expected, counts: &mut Counts, context: &str) {
+    let DeliveryOutcome::Handled(handling) = &actual.outcome else {
+        panic!("{context}: {actual:?}")
+    };
     let name = |it: &dyn std::fmt::Debug| format!("{it:?}").split('(').next().unwrap().to_owned();
     let response = handling.response.as_ref().expect("it is a request");
     for key in [name(&handling.decision), format!("reply {}", name(response)), "all".to_owned()] {
@@ -110,10 +112,10 @@ fn compare(told: &Delivery, expected: &Expected, counts: &mut Counts, context: &
     match response {
         _ if handling.decision == Decision::Lying => return,
         Response::Sent(reply) | Response::Due(reply) => {
-            assert_eq!(raft(&reply.packet), expected.reply.as_ref(), "{context}: {told:?}")
+            assert_eq!(raft(&reply.packet), expected.reply.as_ref(), "{context}: {actual:?}")
         }
         Response::Nothing if handling.decision != Decision::Unknown => {
-            assert_eq!(expected.reply, None, "{context}: {told:?}")
+            assert_eq!(expected.reply, None, "{context}: {actual:?}")
         }
         _ => {}
     }
@@ -125,7 +127,7 @@ fn compare(told: &Delivery, expected: &Expected, counts: &mut Counts, context: &
             Decision::LeaderIsAlive(_) | Decision::AlreadyVoted(_) | Decision::LogIsNewer(_),
             Some(Decision::Abstains),
         ) => {}
-        (told, expected) => assert_eq!(Some(told), expected.as_ref(), "{context}"),
+        (actual, expected) => assert_eq!(Some(actual), expected.as_ref(), "{context}"),
     }
 }
 
@@ -149,8 +151,10 @@ fn check_words(paper: &InPaper, context: &str) {
 
 /// Checks that a reply is processed exactly if its receiver is in the same term and in the role
 /// that awaits it.
-fn check_result(before: &World, simulation: &Simulation, passage: &Envelope, context: &str) {
-    let (Endpoint::Server(id), Some(message)) = (passage.to, raft(&passage.packet)) else { return };
+fn check_result(before: &World, simulation: &Simulation, envelope: &Envelope, context: &str) {
+    let (Endpoint::Server(id), Some(message)) = (envelope.to, raft(&envelope.packet)) else {
+        return;
+    };
     let waiting = match message {
         Message::RequestVoteReply(reply) if reply.pre_vote => Role::PreCandidate,
         Message::RequestVoteReply(_) => Role::Candidate,
@@ -164,9 +168,11 @@ fn check_result(before: &World, simulation: &Simulation, passage: &Envelope, con
         _ if state.role() == waiting => Decision::Accepted,
         _ => Decision::NotWaiting,
     };
-    let told = delivery(simulation.world(), simulation.trace(), passage.message)
+    let actual = delivery(simulation.world(), simulation.trace(), envelope.message)
         .expect("it is still recorded");
-    let DeliveryOutcome::Handled(handling) = told.outcome else { panic!("{context}: {told:?}") };
+    let DeliveryOutcome::Handled(handling) = actual.outcome else {
+        panic!("{context}: {actual:?}")
+    };
     assert!([expected, Decision::Lying].contains(&handling.decision), "{context}: {handling:?}");
 }
 
@@ -175,7 +181,7 @@ fn next_arrival(world: &World) -> Option<Envelope> {
     let mut next = world.clone();
     next.step();
     next.drain_events().into_iter().find_map(|event| match event.what {
-        EventKind::Arrived(passage) => Some(passage),
+        EventKind::Arrived(envelope) => Some(envelope),
         _ => None,
     })
 }
@@ -209,36 +215,36 @@ fn examine(seed: u64, rules: Rules, counts: &mut Counts) {
             );
         }
         // An action may have come before the step.
-        let Some(passage) = arrival.filter(|_| {
+        let Some(envelope) = arrival.filter(|_| {
             world.actions().len() == before.actions().len() && world.steps() > before.steps()
         }) else {
             continue;
         };
         check_words(
-            &inspect(simulation, Selection::Message(passage.message))
+            &inspect(simulation, Selection::Message(envelope.message))
                 .paper
                 .expect("it is a message"),
             &context,
         );
-        *counts.entry(passage.packet.kind().name().to_owned()).or_default() += 1;
-        check_result(&before, simulation, &passage, &context);
+        *counts.entry(envelope.packet.kind().name().to_owned()).or_default() += 1;
+        check_result(&before, simulation, &envelope, &context);
         let (
             Endpoint::Server(id),
             Some(Message::RequestVote(_) | Message::AppendEntries(_) | Message::InstallSnapshot(_)),
-        ) = (passage.to, raft(&passage.packet))
+        ) = (envelope.to, raft(&envelope.packet))
         else {
             continue;
         };
         let (server, now) = (before.server(id).expect("it is up"), world.local_time(id));
-        let reply = real_reply(server, passage.from, &passage.packet, now);
-        let decision = real_decision(server, &passage, reply.as_ref(), now);
-        let expected = Expected { message: passage.message, reply, decision };
+        let reply = real_reply(server, envelope.from, &envelope.packet, now);
+        let decision = real_decision(server, &envelope, reply.as_ref(), now);
+        let expected = Expected { message: envelope.message, reply, decision };
         if let Some(forecast) = forecast.filter(|it| it.is_forecast) {
             *counts.entry("forecast".to_owned()).or_default() += 1;
             compare(&forecast, &expected, counts, &context);
         }
         compare(
-            &delivery(world, trace, passage.message).expect("it is still recorded"),
+            &delivery(world, trace, envelope.message).expect("it is still recorded"),
             &expected,
             counts,
             &context,

@@ -17,21 +17,21 @@ const STEP_MS: u64 = 5;
 
 #[test]
 fn the_cause_is_named_all_the_time_while_a_payment_is_stuck() {
-    for (seed, company) in (0..12).flat_map(|seed| [(seed, 0), (seed, 1)]) {
+    for (seed, followers) in (0..12).flat_map(|seed| [(seed, 0), (seed, 1)]) {
         let mut simulation = begun(Config::default(), seed);
         pass(&mut simulation, 1_000);
         while leader_id(simulation.world()).is_none() {
             pass(&mut simulation, STEP_MS);
         }
         let leader = leader_id(simulation.world()).expect("somebody leads");
-        let request = pay_in_minority(&mut simulation, leader, company);
+        let request = pay_in_minority(&mut simulation, leader, followers);
         let mut stuck_ms = 0;
         while is_pending(simulation.world(), request) {
             if is_stuck(simulation.world(), request) {
                 stuck_ms += STEP_MS;
                 let now = simulation.world().now();
-                let at = format!("seed {seed}, {leader} with {company}, at {now}");
-                look(&simulation, request, leader, &at);
+                let at = format!("seed {seed}, {leader} with {followers}, at {now}");
+                check_inspector(&simulation, request, leader, &at);
             }
             pass(&mut simulation, STEP_MS);
         }
@@ -40,10 +40,10 @@ fn the_cause_is_named_all_the_time_while_a_payment_is_stuck() {
 }
 
 /// Partitions the leader off with `followers` others, and sends Alice's payment to it.
-fn pay_in_minority(simulation: &mut Simulation, leader: ServerId, company: usize) -> RequestId {
+fn pay_in_minority(simulation: &mut Simulation, leader: ServerId, followers: usize) -> RequestId {
     let others = simulation.world().nodes().map(|(id, _)| id).filter(|id| *id != leader);
     let others: Vec<String> = others.map(|id| id.to_string()).collect();
-    let (with, without) = others.split_at(company);
+    let (with, without) = others.split_at(followers);
     act(simulation, &format!("partition {leader} {} | {}", with.join(" "), without.join(" ")));
     act(simulation, &format!("Alice: transfer Bob 10 via {leader}"));
     let alice = simulation.world().clients().next().expect("Alice");
@@ -61,43 +61,45 @@ fn is_pending(world: &World, id: RequestId) -> bool {
 
 /// Whether a request is neither in flight nor held by a server that could commit it.
 fn is_stuck(world: &World, id: RequestId) -> bool {
-    let flies = world.in_flight().any(|(_, flight)| match &*flight.packet {
+    let in_flight = world.in_flight().any(|(_, flight)| match &*flight.packet {
         Packet::Request(request) | Packet::Relay { request, .. } => request.id == id,
         Packet::Reply(reply, _) => reply.id == id,
         Packet::Raft(..) => false,
     });
     let able = world.nodes().filter_map(|(_, node)| node.server());
     let mut able = able.filter(|server| voters_reached(world, server.id()) >= votes_needed(world));
-    let is_there = able.any(|server| {
+    let is_held = able.any(|server| {
         let mined = server.mining().map(|it| &it.candidate().body().transactions);
         let mines = mined.is_some_and(|all| all.iter().any(|one| one.id == id));
         let logged = server.raft().log().iter().any(|(_, block)| holds(block, id));
         mines || logged || server.mempool().iter().any(|request| request.id == id)
     });
-    !flies && !is_there
+    !in_flight && !is_held
 }
 
-fn look(simulation: &Simulation, request: RequestId, leader: ServerId, at: &str) {
+fn check_inspector(simulation: &Simulation, request: RequestId, leader: ServerId, at: &str) {
     let world = simulation.world();
-    let look = ViewState { selection: Some(Selection::Request(request)), ..ViewState::default() };
-    let watch = Watch { look, ..Watch::default() };
-    let shown = Inspector::of(simulation, &watch, &|_| None).expect("it was selected");
+    let view_state =
+        ViewState { selection: Some(Selection::Request(request)), ..ViewState::default() };
+    let watch = Watch { look: view_state, ..Watch::default() };
+    let inspector = Inspector::of(simulation, &watch, &|_| None).expect("it was selected");
     // A retry may reach another server of the leader's group.
     let is_first = state(world, request).attempts == 1;
     let group = world.nodes().map(|(id, _)| id);
     let mut group = group.filter(|id| *id == leader || (!is_first && can_talk(world, leader, *id)));
-    let names =
-        |id| shown.say.starts_with(&format!("Alice’s payment is stuck because {id} can reach "));
-    assert!(group.any(names), "{at}: {shown:#?}");
-    let cut = shown
+    let names = |id| {
+        inspector.say.starts_with(&format!("Alice’s payment is stuck because {id} can reach "))
+    };
+    assert!(group.any(names), "{at}: {inspector:#?}");
+    let cut = inspector
         .causes
         .iter()
         .any(|cause| cause.text.contains("cut off") || cause.text.contains("partitioned"));
-    assert!(cut, "{at}: {shown:#?}");
-    assert!(shown.next.is_some_and(|next| next.contains("asks again")), "{at}");
+    assert!(cut, "{at}: {inspector:#?}");
+    assert!(inspector.next.is_some_and(|next| next.contains("asks again")), "{at}");
 
     // The primary action must unblock the payment.
-    let best = shown.deeds.iter().find(|deed| deed.is_best).expect("something can be done");
+    let best = inspector.deeds.iter().find(|button| button.is_best).expect("something can be done");
     let mut after = simulation.clone();
     for command in &best.does {
         let Command::Act(action) = command else { panic!("{at}: '{}' does nothing", best.name) };
@@ -108,7 +110,7 @@ fn look(simulation: &Simulation, request: RequestId, leader: ServerId, at: &str)
 }
 
 #[test]
-fn a_block_that_may_still_win_is_not_said_to_go_soon() {
+fn a_block_that_may_still_win_gets_a_conditional_prediction() {
     use crate::ui::testing::watch;
     let mut seen = [0, 0];
     for seed in 0..30 {
@@ -116,21 +118,21 @@ fn a_block_that_may_still_win_is_not_said_to_go_soon() {
             let world = simulation.world();
             let Some(leader) = crate::ui::model::queries::leader(world) else { return };
             for server in world.nodes().filter_map(|(_, node)| node.server()) {
-                let height = server.raft().last_index();
-                if leader.block_at(height).is_none_or(|theirs| theirs == server.tip()) {
+                let index = server.raft().last_index();
+                if leader.block_at(index).is_none_or(|theirs| theirs == server.tip()) {
                     continue;
                 }
                 let mut watch = crate::ui::model::selection::Watch::default();
                 watch.look.selection =
-                    Some(crate::ui::model::selection::Selection::Block(server.id(), height));
-                let shown =
+                    Some(crate::ui::model::selection::Selection::Block(server.id(), index));
+                let inspector =
                     super::Inspector::of(simulation, &watch, &|_| None).expect("it is selected");
-                let may = shown.say.contains(" may drop");
+                let may = inspector.say.contains(" may drop");
                 assert_eq!(
-                    shown.next.expect("the leader has another").starts_with("If "),
+                    inspector.next.expect("the leader has another").starts_with("If "),
                     may,
                     "{}",
-                    shown.say
+                    inspector.say
                 );
                 seen[usize::from(may)] += 1;
             }

@@ -26,7 +26,7 @@ const MOMENTS: u64 = 12;
 const WORDS: usize = 20;
 
 #[test]
-fn what_is_said_is_so_and_what_is_offered_can_be_done() {
+fn statements_are_true_and_offered_actions_are_accepted() {
     let mut kinds = Set::new();
     for seed in 0..RUNS {
         let run = swarm::sample(seed, Rules::ALL_ON);
@@ -39,12 +39,13 @@ fn what_is_said_is_so_and_what_is_offered_can_be_done() {
             let simulation = replay.simulation();
             let mut tried = Vec::new();
             for watch in everything(simulation.world()) {
-                let shown = Inspector::of(simulation, &watch, &|_| None).expect("it was selected");
-                kinds.insert(shown.kind);
-                let wrong = wrong(simulation, &watch, &shown, &mut tried);
+                let inspector =
+                    Inspector::of(simulation, &watch, &|_| None).expect("it was selected");
+                kinds.insert(inspector.kind);
+                let wrong = wrong(simulation, &watch, &inspector, &mut tried);
                 let now = simulation.world().now();
                 let asked = (watch.look.selection, watch.why);
-                assert_eq!(wrong, None, "seed {seed}, at {now}, {asked:?}: {shown:#?}");
+                assert_eq!(wrong, None, "seed {seed}, at {now}, {asked:?}: {inspector:#?}");
             }
             if is_over {
                 break;
@@ -75,8 +76,8 @@ fn everything(world: &World) -> Vec<Watch> {
     for one in &servers {
         selections.push(Selection::Server(*one));
         selections.extend(servers.iter().map(|other| Selection::link(*one, *other)));
-        let heights = last.saturating_sub(2)..=last + 1;
-        selections.extend(heights.map(|height| Selection::Block(*one, Index(height))));
+        let indexes = last.saturating_sub(2)..=last + 1;
+        selections.extend(indexes.map(|index| Selection::Block(*one, Index(index))));
     }
     selections.extend(world.in_flight().step_by(3).map(|(id, _)| Selection::Message(id)));
     let newest = world.in_flight().last().map_or(0, |(id, _)| id.0);
@@ -104,36 +105,36 @@ fn everything(world: &World) -> Vec<Watch> {
 fn wrong(
     simulation: &Simulation,
     watch: &Watch,
-    shown: &Inspector,
+    inspector: &Inspector,
     tried: &mut Vec<Vec<Action>>,
 ) -> Option<String> {
     let (world, trace) = (simulation.world(), simulation.trace());
-    badly_said(&shown.say)
-        .or_else(|| shown.next.as_deref().and_then(badly_said))
-        .or_else(|| moments(shown).find_map(|moment| leads_nowhere(trace, moment)))
-        .or_else(|| refused(world, shown, tried))
-        .or_else(|| contradicts_itself(shown))
+    malformed_sentence(&inspector.say)
+        .or_else(|| inspector.next.as_deref().and_then(malformed_sentence))
+        .or_else(|| moments(inspector).find_map(|moment| dead_link(trace, moment)))
+        .or_else(|| refused(world, inspector, tried))
+        .or_else(|| contradicts_itself(inspector))
         .or_else(|| match watch.look.selection? {
-            Selection::Server(id) => untrue_of_server(world, id, &shown.say),
-            Selection::Request(id) => untrue_of_request(world, id, shown),
+            Selection::Server(id) => untrue_of_server(world, id, &inspector.say),
+            Selection::Request(id) => untrue_of_request(world, id, inspector),
             _ => None,
         })
 }
 
 /// Checks that a leader's explanation and its history count the same votes.
-fn contradicts_itself(shown: &Inspector) -> Option<String> {
-    let mut won = shown.causes.iter().filter_map(|it| it.text.split_once("with the votes of "));
-    let (_, why) = shown.say.split_once(" leads because ")?;
+fn contradicts_itself(inspector: &Inspector) -> Option<String> {
+    let mut won = inspector.causes.iter().filter_map(|it| it.text.split_once("with the votes of "));
+    let (_, why) = inspector.say.split_once(" leads because ")?;
     let votes = won.next()?.1.matches('S').count();
-    let is_so = match why.split_once(" voted for it. With its own vote") {
+    let is_true = match why.split_once(" voted for it. With its own vote") {
         Some((others, _)) => others.matches('S').count() + 1 == votes,
         None => why.starts_with("a majority") || why.contains(&number(votes)),
     };
-    (!is_so).then(|| format!("{votes} votes"))
+    (!is_true).then(|| format!("{votes} votes"))
 }
 
 /// Checks that a text consists of short, complete sentences.
-fn badly_said(text: &str) -> Option<String> {
+fn malformed_sentence(text: &str) -> Option<String> {
     let sentences = text.split_inclusive(". ");
     let long = sentences.into_iter().find(|it| it.split_whitespace().count() > WORDS);
     let is_whole =
@@ -144,32 +145,32 @@ fn badly_said(text: &str) -> Option<String> {
     }
 }
 
-fn moments(shown: &Inspector) -> impl Iterator<Item = &Moment> {
-    let facts = shown.facts.iter().filter_map(|fact| fact.at.as_ref());
-    facts.chain(shown.causes.iter().filter_map(|cause| cause.at.as_ref()))
+fn moments(inspector: &Inspector) -> impl Iterator<Item = &Moment> {
+    let facts = inspector.facts.iter().filter_map(|fact| fact.at.as_ref());
+    facts.chain(inspector.causes.iter().filter_map(|cause| cause.at.as_ref()))
 }
 
-fn leads_nowhere(trace: &Trace, moment: &Moment) -> Option<String> {
+fn dead_link(trace: &Trace, moment: &Moment) -> Option<String> {
     let event = trace.get(EventId(moment.event));
-    let is_so = event.is_some_and(|event| exact(event.at).starts_with(&moment.when));
-    (!is_so).then(|| format!("{moment:?} leads nowhere"))
+    let is_true = event.is_some_and(|event| exact(event.at).starts_with(&moment.when));
+    (!is_true).then(|| format!("{moment:?} leads nowhere"))
 }
 
 /// Performs each offered action on a copy of the world, and reports any that fails.
-fn refused(world: &World, shown: &Inspector, tried: &mut Vec<Vec<Action>>) -> Option<String> {
-    let best = shown.deeds.iter().filter(|deed| deed.is_best).count();
-    let best = best + shown.directions.iter().filter(|way| way.is_best).count();
+fn refused(world: &World, inspector: &Inspector, tried: &mut Vec<Vec<Action>>) -> Option<String> {
+    let best = inspector.deeds.iter().filter(|button| button.is_best).count();
+    let best = best + inspector.directions.iter().filter(|direction| direction.is_best).count();
     if best > 1 {
         return Some(format!("{best} buttons are primary"));
     }
-    for deed in &shown.deeds {
-        let actions = deed.does.iter().filter_map(|command| match command {
+    for button in &inspector.deeds {
+        let actions = button.does.iter().filter_map(|command| match command {
             Command::Act(action) => Some(action.clone()),
             _ => None,
         });
         let actions: Vec<Action> = actions.collect();
-        if deed.does.is_empty() {
-            return Some(format!("'{}' does nothing", deed.name));
+        if button.does.is_empty() {
+            return Some(format!("'{}' does nothing", button.name));
         }
         if tried.contains(&actions) {
             continue;
@@ -177,7 +178,7 @@ fn refused(world: &World, shown: &Inspector, tried: &mut Vec<Vec<Action>>) -> Op
         let mut after = world.clone();
         let done = actions.iter().try_for_each(|action| after.act(action.clone()));
         if let Err(error) = done {
-            return Some(format!("'{}' is refused: {error}", deed.name));
+            return Some(format!("'{}' is refused: {error}", button.name));
         }
         tried.push(actions);
     }
@@ -185,49 +186,50 @@ fn refused(world: &World, shown: &Inspector, tried: &mut Vec<Vec<Action>>) -> Op
 }
 
 /// Checks the explanation of a server against the world.
-fn untrue_of_server(world: &World, id: ServerId, say: &str) -> Option<String> {
+fn untrue_of_server(world: &World, id: ServerId, explanation: &str) -> Option<String> {
     let name = id.to_string();
     let Some(node) = world.node(id) else {
-        return (!say.contains("There is no")).then(|| "it is not there".to_owned());
+        return (!explanation.contains("There is no")).then(|| "it is not there".to_owned());
     };
-    let says = |words: &str| say.contains(&format!("{name} {words}"));
+    let clause = |words: &str| explanation.contains(&format!("{name} {words}"));
     let Some(server) = node.server() else {
-        let is_told = says("crashed") || says("stopped") || says("was shut down");
-        let is_told = is_told || (world.repair_stage(id).is_some() && say.contains(" repair"));
+        let is_told = clause("crashed") || clause("stopped") || clause("was shut down");
+        let is_told =
+            is_told || (world.repair_stage(id).is_some() && explanation.contains(" repair"));
         return (!is_told).then(|| "it is down".to_owned());
     };
     if node.is_paused() {
-        return (!says("is paused")).then(|| "it is paused".to_owned());
+        return (!clause("is paused")).then(|| "it is paused".to_owned());
     }
     let raft = server.raft();
-    if says("has lost blocks") || says("has other blocks") {
+    if clause("has lost blocks") || clause("has other blocks") {
         return (!raft.is_abstaining()).then(|| "it votes".to_owned());
     }
-    if says("must catch up") || says("has caught up") {
+    if clause("must catch up") || clause("has caught up") {
         return world.repair_stage(id).is_none().then(|| "it is not being repaired".to_owned());
     }
     let is_newest = leader(world).is_some_and(|leader| leader.id() == id);
-    let is_so = match raft.role() {
-        Role::Leader if !is_newest => says("still thinks that it leads"),
-        Role::Leader => says("leads") && majority_is_true(world, say),
+    let is_true = match raft.role() {
+        Role::Leader if !is_newest => clause("still thinks that it leads"),
+        Role::Leader => clause("leads") && majority_is_true(world, explanation),
         Role::Candidate => {
             let votes = raft.votes().values().filter(|granted| **granted).count();
             let votes = if votes == 0 { "none yet".into() } else { number(votes) };
-            says("asks for votes") && say.contains(&format!("It has {votes},"))
+            clause("asks for votes") && explanation.contains(&format!("It has {votes},"))
         }
-        Role::PreCandidate => say.contains("if it could win"),
+        Role::PreCandidate => explanation.contains("if it could win"),
         Role::Follower => match raft.leader() {
-            _ if !raft.membership().contains(id) => says("is not a member"),
-            Some(leader) => say.contains(&leader.to_string()),
-            None => !says("follows") && !says("leads"),
+            _ if !raft.membership().contains(id) => clause("is not a member"),
+            Some(leader) => explanation.contains(&leader.to_string()),
+            None => !clause("follows") && !clause("leads"),
         },
     };
-    (!is_so).then(|| format!("{:?} in term {}", raft.role(), raft.term()))
+    (!is_true).then(|| format!("{:?} in term {}", raft.role(), raft.term()))
 }
 
 /// Checks that `that made three of five` names a majority of the actual voters.
-fn majority_is_true(world: &World, say: &str) -> bool {
-    let Some((_, share)) = say.split_once("that made ") else { return true };
+fn majority_is_true(world: &World, explanation: &str) -> bool {
+    let Some((_, share)) = explanation.split_once("that made ") else { return true };
     let share = share.trim_end_matches('.');
     let members = members(world);
     let voters = members.voters().len();
@@ -235,20 +237,20 @@ fn majority_is_true(world: &World, say: &str) -> bool {
     !members.is_joint() && (votes_needed(world)..=9).any(is_named)
 }
 
-fn untrue_of_request(world: &World, id: RequestId, shown: &Inspector) -> Option<String> {
+fn untrue_of_request(world: &World, id: RequestId, inspector: &Inspector) -> Option<String> {
     let requests = world.client(id.client)?.requests();
     let state = requests.into_iter().find(|state| state.request.id == id)?;
     let waits = state.status == Status::Pending;
-    if shown.next.is_some() && !waits {
+    if inspector.next.is_some() && !waits {
         return Some("it is answered, and nothing comes next".to_owned());
     }
-    let copies = shown.copies.as_ref()?;
+    let copies = inspector.copies.as_ref()?;
     let members = members(world);
     let sets = [members.voters(), members.outgoing()].into_iter().filter(|set| !set.is_empty());
     let shares = sets.map(|set| {
         let have = copies.servers.iter().filter(|(id, has)| *has && set.contains(id)).count();
         format!("{have} of {}, needs {}", set.len(), set.len() / 2 + 1)
     });
-    let says = shares.collect::<Vec<_>>().join("; old members ");
-    (copies.count != says).then(|| format!("the copies are {says}"))
+    let clause = shares.collect::<Vec<_>>().join("; old members ");
+    (copies.count != clause).then(|| format!("the copies are {clause}"))
 }

@@ -6,23 +6,24 @@ use crate::sim::Simulation;
 use crate::trace::{Event, EventId, EventKind, StopReason};
 use raftbank_text::plural;
 
-const SAID_MAX: usize = 3;
+const ANNOUNCEMENTS_MAX: usize = 3;
 
 /// Returns an announcement of the events after `last_seen`, or `None` if none of them is important.
-pub fn since(simulation: &Simulation, heard: EventId) -> Option<String> {
-    let mut news: Vec<String> = simulation.trace().after(heard).filter_map(of).collect();
-    let fresh = simulation.checkers().violations().filter(|found| found.event > heard).count();
+pub fn since(simulation: &Simulation, last_seen: EventId) -> Option<String> {
+    let mut announcements: Vec<String> =
+        simulation.trace().after(last_seen).filter_map(of).collect();
+    let fresh = simulation.checkers().violations().filter(|found| found.event > last_seen).count();
     if fresh > 0 {
-        let found = violation::first(simulation).filter(|found| found.event > heard);
+        let found = violation::first(simulation).filter(|found| found.event > last_seen);
         let broken = plural(fresh, "An invariant is violated.", "Several invariants are violated.");
-        news.push(match found {
+        announcements.push(match found {
             Some(found) => {
                 format!("An invariant is violated. {}", violation::says(simulation, found))
             }
             None => broken.to_owned(),
         });
     }
-    let newest = &news[news.len().saturating_sub(SAID_MAX)..];
+    let newest = &announcements[announcements.len().saturating_sub(ANNOUNCEMENTS_MAX)..];
     (!newest.is_empty()).then(|| newest.join(" "))
 }
 

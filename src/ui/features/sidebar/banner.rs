@@ -66,27 +66,28 @@ pub enum Banner {
 
 /// Returns the first urgent banner as a narration.
 pub fn urgent(banners: &[Banner]) -> Option<Voice> {
-    let mut voices = banners.iter().enumerate();
-    voices.find_map(|(place, banner)| banner.voice(Command::Dismiss(place)))
+    let mut notices = banners.iter().enumerate();
+    notices.find_map(|(position, banner)| banner.narration(Command::Dismiss(position)))
 }
 
 /// Returns the explanation of why a requested lesson or run was not opened. It is shown at once,
 /// even during a lesson.
 pub fn refused(banners: &[Banner]) -> Option<Voice> {
-    let place = banners.iter().position(Banner::is_refusal)?;
-    banners[place].voice(Command::Dismiss(place))
+    let position = banners.iter().position(Banner::is_refusal)?;
+    banners[position].narration(Command::Dismiss(position))
 }
 
 /// Returns the first non-urgent banner as the sidebar's footer.
+// RENAME: footer
 pub fn news(banners: &[Banner]) -> Option<Foot> {
     let repairable =
         banners.iter().filter(|it| matches!(it, Banner::Damaged { can_repair: true, .. }));
     let news = repairable.chain(banners).find_map(|banner| match banner {
         Banner::Damaged { server, can_repair } => {
-            let says = format!("The disk of {server} is damaged, so it doesn’t start.");
+            let text = format!("The disk of {server} is damaged, so it doesn’t start.");
             Some(match can_repair {
-                true => (says, REPAIR, Command::Act(Action::repair(*server))),
-                false => (says, "Show it", Command::Select(Some(Selection::Server(*server)))),
+                true => (text, REPAIR, Command::Act(Action::repair(*server))),
+                false => (text, "Show it", Command::Select(Some(Selection::Server(*server)))),
             })
         }
         Banner::NewVersion => Some((
@@ -115,8 +116,8 @@ pub fn news(banners: &[Banner]) -> Option<Foot> {
         Banner::NotSaved => Some((NOT_SAVED.to_owned(), "Show why", Command::ExplainUnsaved)),
         _ => None,
     });
-    let (says, name, command) = news?;
-    Some(Foot::new(says, vec![Way::new(name, WayLook::Button, command)]))
+    let (text, name, command) = news?;
+    Some(Foot::new(text, vec![Way::new(name, WayLook::Button, command)]))
 }
 
 impl Banner {
@@ -129,16 +130,16 @@ impl Banner {
         matches!(self, Self::NoLesson { .. } | Self::NotOpened { .. })
     }
 
-    fn voice(&self, dismiss: Command) -> Option<Voice> {
-        let (who, says, because) = self.words()?;
-        let ways = match self {
+    fn narration(&self, dismiss: Command) -> Option<Voice> {
+        let (who, text, because) = self.texts()?;
+        let buttons = match self {
             Self::NoLesson { lesson } => {
                 let other = match lesson {
                     Some(lesson) => ("Try again", Command::Lesson(lesson.name)),
                     None => ("See all lessons", Command::Learn),
                 };
-                let go_on = Way::new("Continue", WayLook::Button, dismiss);
-                vec![go_on, Way::new(other.0, WayLook::Main, other.1)]
+                let proceed = Way::new("Continue", WayLook::Button, dismiss);
+                vec![proceed, Way::new(other.0, WayLook::Main, other.1)]
             }
             Self::Superseded => vec![Way::new("Continue here", WayLook::Main, Command::Reload)],
             _ => vec![Way::new("Continue", WayLook::Main, dismiss)],
@@ -147,17 +148,17 @@ impl Banner {
             comes_first: *self == Self::Superseded,
             who: who.to_owned(),
             tone: Tone::Name,
-            says: says.to_owned(),
+            says: text.to_owned(),
             because: Some(("", because)),
-            deeds: self.deeds(),
-            foot: Foot::new("", ways),
+            deeds: self.suggestions(),
+            foot: Foot::new("", buttons),
             ..Voice::default()
         })
     }
 
     /// Returns the title, the sentence and the explanation, or `None` if the banner is not urgent.
-    fn words(&self) -> Option<(&'static str, &'static str, String)> {
-        const KEPT: &str = "Your saved bank";
+    fn texts(&self) -> Option<(&'static str, &'static str, String)> {
+        const SAVED_BANK: &str = "Your saved bank";
         Some(match self {
             Self::Full
             | Self::FullOfOtherData
@@ -181,51 +182,51 @@ impl Banner {
                 "Continue here to load the saved bank. The other tab then stops instead.".into(),
             ),
             Self::NoJournal => (
-                KEPT,
+                SAVED_BANK,
                 "Your bank is saved, but a browser crash can lose the last few minutes.",
                 "This browser blocks IndexedDB, or has no room in it. Reloading or closing the tab \
                  loses nothing.".into(),
             ),
             Self::NewerFormat => (
-                KEPT,
+                SAVED_BANK,
                 "A newer Raftbank saved your bank. Nothing was changed.",
                 "Reload to get the newer version. Until then you see another bank, which is not saved.".into(),
             ),
             Self::NoRoom => (
-                KEPT,
+                SAVED_BANK,
                 "Your bank won’t be saved. This site’s storage is full.",
                 "Remove other data of this site to save it. Until then a reload starts a new bank."
                     .into(),
             ),
             Self::NoRoomToReplace { can_delete: true } => (
-                KEPT,
+                SAVED_BANK,
                 "This bank is not saved. There is no room for it beside your old one.",
                 "Your old bank is still saved, and a reload brings it back.".into(),
             ),
             Self::NoRoomToReplace { can_delete: false } => (
-                KEPT,
+                SAVED_BANK,
                 "This bank is not saved. This site’s storage is full.",
                 "Your old bank is still saved, and a reload brings it back. To save this one, remove \
                  other data of this site."
                     .into(),
             ),
             Self::Unfinished => (
-                KEPT,
+                SAVED_BANK,
                 "Changes are not saved. The storage filled up while your bank was being replaced.",
                 "Remove other data of this site and reload. The replacement then completes.".into(),
             ),
             Self::OldBankDeleted => (
-                KEPT,
+                SAVED_BANK,
                 "Your old bank was deleted, and this one is not saved.",
                 "Until it is saved, a reload starts a new bank.".into(),
             ),
             Self::Emptied => (
-                KEPT,
+                SAVED_BANK,
                 "Your saved bank was deleted. This tab still has all of it.",
                 "Until it is saved again, a reload starts a new bank.".into(),
             ),
             Self::NotRestored { why } => (
-                KEPT,
+                SAVED_BANK,
                 "Your newest payments are safe, but there is no room for them.",
                 format!(
                     "The browser closed before it had written them to its storage: {why}. Remove \
@@ -234,16 +235,16 @@ impl Banner {
                 ),
             ),
             Self::Older { why } => (
-                KEPT,
+                SAVED_BANK,
                 "Your newest payments are missing.",
                 format!(
                     "The browser closed before it had written them, and its journal can’t be read: \
                      {why}. This is the bank as it was before."
                 ),
             ),
-            Self::Removed { keys } => (KEPT, "Part of your saved bank is gone.", removed(keys)),
+            Self::Removed { keys } => (SAVED_BANK, "Part of your saved bank is gone.", removed(keys)),
             Self::Unreadable { key, why } => (
-                KEPT,
+                SAVED_BANK,
                 "Your saved bank can’t be read. Nothing was changed.",
                 format!("{key}: {why}."),
             ),
@@ -255,7 +256,7 @@ impl Banner {
                     "{key}: {why}. {client} starts a new session. A payment that had no answer yet \
                      may have been made or not.{copy}"
                 );
-                (KEPT, "A client’s saved requests can’t be read. The bank is intact.", because)
+                (SAVED_BANK, "A client’s saved requests can’t be read. The bank is intact.", because)
             }
             Self::NoLesson { lesson: Some(_) } => (
                 "Learn",
@@ -273,7 +274,7 @@ impl Banner {
         })
     }
 
-    fn deeds(&self) -> Vec<Suggestion> {
+    fn suggestions(&self) -> Vec<Suggestion> {
         let download = |about: &str, key: &String| {
             let command = Command::Download(Download::Key(key.clone()));
             Suggestion::new(Icon::File, "Download a copy", about, command)
@@ -320,7 +321,7 @@ fn removed(keys: &[String]) -> String {
     };
     let named = keys[..keys.len().min(NAMED)].join(", ");
     format!(
-        "While the page was closed, somebody removed {named}{more}. A server that lost blocks doesn’t vote until it has them again."
+        "While the page was closed, something removed {named}{more}. A server that lost blocks doesn’t vote until it has them again."
     )
 }
 
@@ -329,13 +330,13 @@ mod tests {
     #[test]
     fn a_few_keys_are_named_and_the_others_counted() {
         let keys: Vec<String> = (1..=9).map(|height| format!("S1/block/{height}")).collect();
-        for (count, says) in [
+        for (count, text) in [
             (1, "removed S1/block/1. A server"),
             (3, "block/2, S1/block/3. A server"),
             (9, "block/3 and 6 more. A server"),
         ] {
-            let told = super::removed(&keys[..count]);
-            assert!(told.contains(says), "{told}");
+            let narrated = super::removed(&keys[..count]);
+            assert!(narrated.contains(text), "{narrated}");
         }
     }
 }

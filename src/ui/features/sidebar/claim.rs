@@ -30,7 +30,7 @@ pub enum Claim {
     Stranded { leader: ServerId, company: Vec<ServerId>, of: usize },
     Paused { server: ServerId, leads: bool },
     LeaderLost { leader: ServerId },
-    Timers { first: ServerId, gone: Gone },
+    Timers { first: ServerId, gone: NoLeaderReason },
     Leaderless,
     Unanswered { leader: ServerId },
     Outdated { leader: ServerId },
@@ -45,9 +45,9 @@ pub enum Claim {
     Refill { server: ServerId, leader: ServerId },
     Repair { server: ServerId, stage: RepairStage },
     // `missing` is the number of further copies needed to commit the block.
-    Copying { leader: ServerId, height: Index, cargo: Cargo, missing: Option<usize> },
-    Mining { leader: ServerId, height: Index, cargo: Cargo },
-    Request { payment: Payment, to: ServerId, then: Then },
+    Copying { leader: ServerId, height: Index, cargo: BlockContents, missing: Option<usize> },
+    Mining { leader: ServerId, height: Index, cargo: BlockContents },
+    Request { payment: Payment, to: ServerId, then: Handling },
     Relay { payment: Payment, from: ServerId, to: ServerId },
     Busy { leader: ServerId, rate: u64, cut_off: Vec<ServerId> },
     // Conditions that last for a while.
@@ -55,7 +55,7 @@ pub enum Claim {
     Behind { server: ServerId, leader: ServerId, blocks: u64 },
     CutOff { leader: ServerId, servers: Vec<ServerId> },
     // `left` is the number of remaining members, if the leader reaches all of them.
-    Without { leader: ServerId, servers: Vec<ServerId>, why: Why, left: Option<usize> },
+    Without { leader: ServerId, servers: Vec<ServerId>, why: DownReason, left: Option<usize> },
     Lossy { leader: ServerId, percent: u32 },
     Learner { server: ServerId },
     Unheard { leader: ServerId, by: ServerId },
@@ -65,7 +65,7 @@ pub enum Claim {
 
 /// The reason why there is no leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Gone {
+pub enum NoLeaderReason {
     NotYet,
     Crashed(ServerId),
     Otherwise,
@@ -73,7 +73,7 @@ pub enum Gone {
 
 /// The reason why a server is down.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Why {
+pub enum DownReason {
     Crashed,
     DiskFull,
     Unreadable,
@@ -82,7 +82,7 @@ pub enum Why {
 
 /// The way in which a server will handle a payment that reaches it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Then {
+pub enum Handling {
     Writes,
     PassesOn(ServerId),
     Keeps,
@@ -98,7 +98,7 @@ pub struct Payment {
 
 /// A summary of a block's contents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Cargo {
+pub enum BlockContents {
     /// An empty block that opens a term.
     Nothing,
     Members,
@@ -179,11 +179,11 @@ impl Claim {
             Self::Timers { first, gone } => {
                 let timer = format!("{first} will time out first");
                 match gone {
-                    Gone::Crashed(leader) => {
+                    NoLeaderReason::Crashed(leader) => {
                         format!("{leader} has crashed, so nobody leads. {timer}.")
                     }
                     _ => {
-                        let yet = if *gone == Gone::NotYet { " yet" } else { "" };
+                        let yet = if *gone == NoLeaderReason::NotYet { " yet" } else { "" };
                         format!("Nobody leads{yet}. {timer}, and then it starts an election.")
                     }
                 }
@@ -207,7 +207,7 @@ impl Claim {
             Self::Paid { payment, height } => format!(
                 "The leader has committed {}, which holds {}.",
                 block(*height),
-                payment.of_whom_to_whom()
+                payment.name_with_payee()
             ),
             Self::Refused { payment, balance } => format!(
                 "{} can’t pay {} {}, because the account holds only {balance}.",
@@ -247,12 +247,12 @@ impl Claim {
             }
             Self::Request { payment, to, then } => {
                 let then = match then {
-                    Then::Writes => format!("{to} leads, so it writes the block."),
-                    Then::PassesOn(leader) => {
+                    Handling::Writes => format!("{to} leads, so it writes the block."),
+                    Handling::PassesOn(leader) => {
                         format!("{to} passes that on to {leader}, the leader.")
                     }
-                    Then::Keeps => format!("{to} keeps that until it knows a leader."),
-                    Then::Nothing => {
+                    Handling::Keeps => format!("{to} keeps that until it knows a leader."),
+                    Handling::Nothing => {
                         format!("{to} is down, so {} asks again later.", payment.id.client)
                     }
                 };
@@ -261,7 +261,7 @@ impl Claim {
             }
             Self::Relay { payment, from, to } => format!(
                 "{from} passes {} on to {to}. Only the leader writes blocks.",
-                payment.of_whom()
+                payment.name()
             ),
             Self::TwoLeaders { new, old, apart: true } => {
                 format!("{old} still leads, but only {new} can move money.")
@@ -400,7 +400,7 @@ fn fall_behind(servers: &[ServerId]) -> String {
     )
 }
 
-impl Why {
+impl DownReason {
     fn happened(self, number: usize) -> String {
         let (have, are) = (plural(number, "has", "have"), plural(number, "is", "are"));
         match self {
@@ -413,23 +413,23 @@ impl Why {
 }
 
 impl Payment {
-    fn of_whom(&self) -> String {
+    fn name(&self) -> String {
         format!("{}’s payment", self.id.client)
     }
 
-    fn of_whom_to_whom(&self) -> String {
-        format!("{} to {}", self.of_whom(), self.to)
+    fn name_with_payee(&self) -> String {
+        format!("{} to {}", self.name(), self.to)
     }
 }
 
-impl Cargo {
+impl BlockContents {
     /// Returns a clause that says what committing the block achieves.
     fn commit_clause(&self) -> String {
         match self {
             Self::Nothing => "it is committed".to_owned(),
             Self::Members => "the new members are committed".to_owned(),
-            Self::Payment(payment) => format!("{} is committed", payment.of_whom()),
-            Self::Refusal(payment) => format!("{} is refused for good", payment.of_whom()),
+            Self::Payment(payment) => format!("{} is committed", payment.name()),
+            Self::Refusal(payment) => format!("{} is refused for good", payment.name()),
             Self::Payments(number) => format!("its {} are committed", count(*number, "payment")),
         }
     }
@@ -453,7 +453,7 @@ impl Cargo {
         match self {
             Self::Nothing => "the first block of a new term".to_owned(),
             Self::Members => "the bank’s new members".to_owned(),
-            Self::Payment(payment) | Self::Refusal(payment) => payment.of_whom_to_whom(),
+            Self::Payment(payment) | Self::Refusal(payment) => payment.name_with_payee(),
             Self::Payments(number) => count(*number, "payment"),
         }
     }

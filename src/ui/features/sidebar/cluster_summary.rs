@@ -45,21 +45,21 @@ impl<'a> ClusterSummary<'a> {
     }
 
     /// Whether a server is up and not paused.
-    pub fn runs(&self, id: ServerId) -> bool {
+    pub fn is_running(&self, id: ServerId) -> bool {
         self.view.is_running(id)
     }
 
     /// Whether messages pass between two servers in both directions.
-    pub fn talk(&self, one: ServerId, other: ServerId) -> bool {
+    pub fn are_connected(&self, one: ServerId, other: ServerId) -> bool {
         !self.view.is_cut(one, other)
     }
 
-    pub fn decides(&self, leader: &Server) -> bool {
+    pub fn can_commit(&self, leader: &Server) -> bool {
         self.view.can_commit(leader.id())
     }
 
     /// Returns the other voters that a server reaches.
-    pub fn company(&self, id: ServerId) -> Vec<ServerId> {
+    pub fn reachable_voters(&self, id: ServerId) -> Vec<ServerId> {
         self.view.reach(id).map(|reach| reach.others(id)).unwrap_or_default()
     }
 
@@ -71,6 +71,6 @@ impl<'a> ClusterSummary<'a> {
     /// Returns the members that are up but cut off from a server.
     pub fn cut_off_from(&self, id: ServerId) -> Vec<ServerId> {
         let up = self.members.all().filter(|other| self.world.server(*other).is_some());
-        up.filter(|other| !self.talk(id, *other)).collect()
+        up.filter(|other| !self.are_connected(id, *other)).collect()
     }
 }

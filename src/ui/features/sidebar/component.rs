@@ -17,17 +17,17 @@ pub struct Props {
 
 #[component]
 pub fn Speaker(props: &Props) -> Html {
-    let (voice, send) = (&*props.voice, &props.send);
+    let (narration, send) = (&*props.voice, &props.send);
     html! {
         <>
-            { who(voice, send) }
+            { title(narration, send) }
             <h1 class="say">
-                { words(&voice.says) }
-                if let Some(question) = &voice.why {
+                { words(&narration.says) }
+                if let Some(question) = &narration.why {
                     { " " }<button type="button" class="why" onclick={press(send, Command::Why(Some(question.clone())))}>{ "Why?" }</button>
                 }
             </h1>
-            if let Some((rule, again)) = &voice.rule {
+            if let Some((rule, again)) = &narration.rule {
                 <div class="rule">
                     <p id="rule-off">{ "This rule is still off:" }</p>
                     <button type="button" role="switch" aria-checked="false" aria-describedby="rule-off" onclick={press(send, again.clone())}>
@@ -35,16 +35,16 @@ pub fn Speaker(props: &Props) -> Html {
                     </button>
                 </div>
             }
-            if !voice.signed.is_empty() {
-                { proof(&voice.signed) }
+            if !narration.signed.is_empty() {
+                { proof(&narration.signed) }
             }
-            if let Some((question, bets)) = &voice.ask {
+            if let Some((question, options)) = &narration.ask {
                 <p class="ask" id="question">{ question }</p>
                 <ul class="bets" aria-labelledby="question">
-                    { for bets.iter().enumerate().map(|(place, bet)| view_bet(place, bet, send)) }
+                    { for options.iter().enumerate().map(|(position, option)| answer_button(position, option, send)) }
                 </ul>
             }
-            if let Some((verdict, why)) = &voice.because {
+            if let Some((verdict, why)) = &narration.because {
                 <p class="because" role="status">
                     if !verdict.is_empty() {
                         <b class={classes!((*verdict != "Right.").then_some("not"))}>{ *verdict }</b>{ " " }
@@ -52,34 +52,34 @@ pub fn Speaker(props: &Props) -> Html {
                     { words(why) }
                 </p>
             }
-            if !voice.deeds.is_empty() {
-                <ul class={classes!("verbs", voice.acts_in_picture().then_some("means"))}>{ for voice.deeds.iter().map(|deed| verb(deed, send)) }</ul>
+            if !narration.deeds.is_empty() {
+                <ul class={classes!("verbs", narration.acts_in_picture().then_some("means"))}>{ for narration.deeds.iter().map(|suggestion| suggestion_item(suggestion, send)) }</ul>
             }
-            if let Some((heading, moves)) = &voice.moves {
+            if let Some((heading, moves)) = &narration.moves {
                 <p class="ask" id="moves">{ *heading }</p>
                 <ol class="moves" aria-labelledby="moves">
                     { for moves.iter().map(|(when, what)| html! { <li><span>{ when }</span><span>{ what }</span></li> }) }
                 </ol>
             }
-            if !voice.note.is_empty() {
-                <p class="barred">{ &voice.note }</p>
+            if !narration.note.is_empty() {
+                <p class="barred">{ &narration.note }</p>
             }
-            if !voice.tries.is_empty() {
+            if !narration.tries.is_empty() {
                 <p class="ask" id="tries">{ "Your attempts" }</p>
                 <ol class="tries" aria-labelledby="tries">
-                    { for voice.tries.iter().enumerate().map(|(place, says)| html! { <li><span>{ place + 1 }</span><span>{ says }</span></li> }) }
+                    { for narration.tries.iter().enumerate().map(|(position, text)| html! { <li><span>{ position + 1 }</span><span>{ text }</span></li> }) }
                 </ol>
             }
-            { foot(&voice.foot, send) }
+            { foot(&narration.foot, send) }
         </>
     }
 }
 
-fn who(voice: &Voice, send: &Callback<Command>) -> Html {
-    let name = html! { <b>{ &voice.who }</b> };
-    let (class, name) = match voice.tone {
-        Tone::Plain => ("who plain", html! { &voice.who }),
-        Tone::Live => ("who plain live", html! { &voice.who }),
+fn title(narration: &Voice, send: &Callback<Command>) -> Html {
+    let name = html! { <b>{ &narration.who }</b> };
+    let (class, name) = match narration.tone {
+        Tone::Plain => ("who plain", html! { &narration.who }),
+        Tone::Live => ("who plain live", html! { &narration.who }),
         Tone::Name => ("who", name),
         Tone::Done => ("who", html! { <><i class="won-sign">{ Icon::Tick.view() }</i>{ name }</> }),
         Tone::Alarm => ("who bad", html! { <>{ Icon::Warning.view() }{ name }</> }),
@@ -87,7 +87,7 @@ fn who(voice: &Voice, send: &Callback<Command>) -> Html {
     html! {
         <p {class}>
             { name }
-            if let Some((name, command)) = &voice.leave {
+            if let Some((name, command)) = &narration.leave {
                 if *name == "Close" {
                     { widgets::close_button(press(send, command.clone())) }
                 } else {
@@ -121,25 +121,25 @@ fn proof(texts: &[Signed]) -> Html {
     html! { <ul class="proof" aria-label="The proof">{ for texts.iter().map(card) }</ul> }
 }
 
-fn view_bet(place: usize, bet: &Bet, send: &Callback<Command>) -> Html {
-    let state = match bet.state {
+fn answer_button(position: usize, option: &Bet, send: &Callback<Command>) -> Html {
+    let state = match option.state {
         BetState::Open => None,
         BetState::Right => Some("right"),
         BetState::Past => Some("past"),
     };
-    let chosen = bet.is_chosen.then_some("chosen");
+    let chosen = option.is_chosen.then_some("chosen");
     html! {
-        <li key={bet.words.clone()}>
-            <button type="button" class={classes!("bet", state, chosen)} aria-pressed={bet.is_chosen.to_string()}
-                aria-disabled={(bet.state != BetState::Open).to_string()} onclick={press(send, Command::Story(LessonCommand::Answer(place)))}>
-                <i>{ if bet.state == BetState::Right { Icon::Tick.view() } else { Html::default() } }</i>{ &bet.words }
+        <li key={option.words.clone()}>
+            <button type="button" class={classes!("bet", state, chosen)} aria-pressed={option.is_chosen.to_string()}
+                aria-disabled={(option.state != BetState::Open).to_string()} onclick={press(send, Command::Story(LessonCommand::Answer(position)))}>
+                <i>{ if option.state == BetState::Right { Icon::Tick.view() } else { Html::default() } }</i>{ &option.words }
             </button>
         </li>
     }
 }
 
-fn verb(deed: &Suggestion, send: &Callback<Command>) -> Html {
-    let Suggestion { icon, name, about, key, command } = deed;
+fn suggestion_item(suggestion: &Suggestion, send: &Callback<Command>) -> Html {
+    let Suggestion { icon, name, about, key, command } = suggestion;
     if let Some(command) = command {
         return widgets::deed(*icon, name, about, *key, press(send, command.clone()));
     }
@@ -164,42 +164,43 @@ fn words(text: &str) -> Html {
     prose::parts(text).map(part).collect()
 }
 
-pub fn foot(foot: &Foot, send: &Callback<Command>) -> Html {
-    if foot.says.is_empty() && foot.ways.is_empty() {
+// RENAME: footer
+pub fn foot(footer: &Foot, send: &Callback<Command>) -> Html {
+    if footer.says.is_empty() && footer.ways.is_empty() {
         return Html::default();
     }
     html! {
         <div class="foot">
-            if let Some((done, of)) = foot.steps {
+            if let Some((done, of)) = footer.steps {
                 { steps(done, of) }
-            } else if !foot.says.is_empty() {
-                <span>{ &foot.says }</span>
+            } else if !footer.says.is_empty() {
+                <span>{ &footer.says }</span>
             }
-            { for foot.ways.iter().map(|way| view_way(way, send)) }
+            { for footer.ways.iter().map(|button| footer_button(button, send)) }
         </div>
     }
 }
 
 fn steps(done: usize, of: usize) -> Html {
-    let dot = |place: usize| match place {
-        _ if place < done => html! { <i class="done"></i> },
-        _ if place == done => html! { <i class="here"></i> },
+    let dot = |position: usize| match position {
+        _ if position < done => html! { <i class="done"></i> },
+        _ if position == done => html! { <i class="here"></i> },
         _ => html! { <i></i> },
     };
     let label = format!("Step {} of {of}", (done + 1).min(of));
     html! { <span class="steps" role="img" aria-label={label}>{ for (0..of).map(dot) }</span> }
 }
 
-fn view_way(way: &Way, send: &Callback<Command>) -> Html {
-    let class = match way.look {
+fn footer_button(button: &Way, send: &Callback<Command>) -> Html {
+    let class = match button.look {
         WayLook::Main => "button go",
         WayLook::Button => "button",
         WayLook::Bare => "button bare",
         WayLook::Link => "why",
     };
     html! {
-        <button type="button" key={way.name.clone()} {class} onclick={press(send, way.command.clone())}>
-            { &way.name }
+        <button type="button" key={button.name.clone()} {class} onclick={press(send, button.command.clone())}>
+            { &button.name }
         </button>
     }
 }

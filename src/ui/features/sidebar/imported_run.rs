@@ -49,17 +49,19 @@ impl ImportedRun {
 
 /// Returns a warning if a replay differs from the run's recorded checksum.
 pub fn warning(finding: &Finding) -> Option<String> {
-    let Finding::Differs { said, seen, skipped } = finding else { return None };
-    let said =
-        said.map_or_else(|| "carries no replay checksum".to_owned(), |said| format!("had {said}"));
+    let Finding::Differs { said: recorded, seen: replayed, skipped } = finding else { return None };
+    let recorded = recorded.map_or_else(
+        || "carries no replay checksum".to_owned(),
+        |recorded| format!("had {recorded}"),
+    );
     let skipped = match skipped {
         0 => String::new(),
         1 => " 1 of its actions was not possible here.".to_owned(),
         more => format!(" {more} of its actions were not possible here."),
     };
     Some(format!(
-        "Another version of Raftbank made it, or it was altered: it {said}; here it has \
-         {seen}.{skipped}"
+        "Another version of Raftbank made it, or it was altered: it {recorded}; here it has \
+         {replayed}.{skipped}"
     ))
 }
 
@@ -70,14 +72,15 @@ mod tests {
     use crate::sim::run::ReplayChecksum;
 
     #[test]
-    fn another_engine_is_told_of_with_what_differs() {
+    fn a_differing_replay_warns_with_both_checksums() {
         let seal = |events, text: &[u8]| ReplayChecksum { events, hash: Hash::of(text) };
-        let (said, seen) = (seal(812, b"one"), seal(811, b"other"));
-        let says = warning(&Finding::Differs { said: Some(said), seen, skipped: 1 }).unwrap();
-        assert!(says.contains("Another version of Raftbank"), "{says}");
-        assert!(says.contains(&format!("had {said}; here it has {seen}.")), "{says}");
-        assert!(says.ends_with("1 of its actions was not possible here."), "{says}");
-        assert_eq!(warning(&Finding::Same(said)), None);
+        let (recorded, replayed) = (seal(812, b"one"), seal(811, b"other"));
+        let text = warning(&Finding::Differs { said: Some(recorded), seen: replayed, skipped: 1 })
+            .unwrap();
+        assert!(text.contains("Another version of Raftbank"), "{text}");
+        assert!(text.contains(&format!("had {recorded}; here it has {replayed}.")), "{text}");
+        assert!(text.ends_with("1 of its actions was not possible here."), "{text}");
+        assert_eq!(warning(&Finding::Same(recorded)), None);
         assert_eq!(warning(&Finding::Unsealed), None);
     }
 }

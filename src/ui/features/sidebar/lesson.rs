@@ -11,48 +11,48 @@ use crate::ui::text::typeset::typeset;
 
 /// Builds the narration for the lesson's current step. Returns `None` once the visitor has left the
 /// script by acting.
-pub fn voice(reader: &Reader, simulation: &Simulation) -> Option<Voice> {
-    if reader.is_away() {
+pub fn narration(player: &Reader, simulation: &Simulation) -> Option<Voice> {
+    if player.is_away() {
         return None;
     }
-    let voice = match (reader.step(), reader.trial()) {
-        (Some(step), _) => of_step(reader, step),
-        (None, Some(trial)) => challenge::voice(reader, trial, simulation),
-        (None, None) => the_end(reader),
+    let narration = match (player.step(), player.trial()) {
+        (Some(step), _) => of_step(player, step),
+        (None, Some(progress)) => challenge::narration(player, progress, simulation),
+        (None, None) => summary(player),
     };
-    Some(Voice { leave: Some(("Leave", Command::Return)), ..voice })
+    Some(Voice { leave: Some(("Leave", Command::Return)), ..narration })
 }
 
 /// Builds the projector's version: a short caption and the question, without buttons.
-pub fn caption(reader: &Reader, simulation: &Simulation) -> Option<Voice> {
-    let caption = reader.step().and_then(|step| step.caption.clone());
-    let voice = voice(reader, simulation)?;
-    let says = caption.map_or(voice.says, |caption| typeset(&caption));
-    let Voice { ask, lit, goal, .. } = voice;
-    Some(Voice { comes_first: true, says, ask, lit, goal, ..Voice::default() })
+pub fn caption(player: &Reader, simulation: &Simulation) -> Option<Voice> {
+    let caption = player.step().and_then(|step| step.caption.clone());
+    let narration = narration(player, simulation)?;
+    let text = caption.map_or(narration.says, |caption| typeset(&caption));
+    let Voice { ask, lit, goal, .. } = narration;
+    Some(Voice { comes_first: true, says: text, ask, lit, goal, ..Voice::default() })
 }
 
-fn of_step(reader: &Reader, step: &Step) -> Voice {
-    let is_explained = reader.phase() == Phase::Explained;
-    let ask = step.question.as_ref().map(|question| ask(reader, question));
+fn of_step(player: &Reader, step: &Step) -> Voice {
+    let is_explained = player.phase() == Phase::Explained;
+    let ask = step.question.as_ref().map(|question| ask(player, question));
     let because = step.question.as_ref().filter(|_| is_explained);
-    let is_unanswered = step.question.is_some() && reader.chosen().is_none();
-    let is_reading = reader.phase() == Phase::Reading;
+    let is_unanswered = step.question.is_some() && player.chosen().is_none();
+    let is_reading = player.phase() == Phase::Reading;
     let next = match (is_reading && !is_unanswered) || is_explained {
-        true => wish("Next", WayLook::Main, LessonCommand::Next),
-        false => wish("Skip", WayLook::Button, LessonCommand::Next),
+        true => lesson_button("Next", WayLook::Main, LessonCommand::Next),
+        false => lesson_button("Skip", WayLook::Button, LessonCommand::Next),
     };
-    let can_go_back = reader.place() > 0 || !is_reading;
-    let back = can_go_back.then(|| wish("Back", WayLook::Button, LessonCommand::Back));
+    let can_go_back = player.step_index() > 0 || !is_reading;
+    let back = can_go_back.then(|| lesson_button("Back", WayLook::Button, LessonCommand::Back));
     Voice {
         comes_first: true,
-        who: typeset(reader.prepared().title()),
+        who: typeset(player.prepared().title()),
         tone: Tone::Name,
         says: typeset(&step.sentence),
         ask,
-        because: because.map(|question| because_of(question, reader.chosen())),
+        because: because.map(|question| because_of(question, player.chosen())),
         foot: Foot {
-            steps: Some((reader.place(), reader.prepared().step_count())),
+            steps: Some((player.step_index(), player.prepared().step_count())),
             ways: back.into_iter().chain([next]).collect(),
             ..Foot::default()
         },
@@ -61,17 +61,17 @@ fn of_step(reader: &Reader, step: &Step) -> Voice {
     }
 }
 
-fn ask(reader: &Reader, question: &Question) -> (String, Vec<Bet>) {
-    let bet = |(place, answer): (usize, &Answer)| Bet {
+fn ask(player: &Reader, question: &Question) -> (String, Vec<Bet>) {
+    let option = |(position, answer): (usize, &Answer)| Bet {
         words: typeset(&answer.text),
-        state: match reader.phase() {
+        state: match player.phase() {
             Phase::Reading => BetState::Open,
-            Phase::Explained | Phase::Preparing if question.right == place => BetState::Right,
+            Phase::Explained | Phase::Preparing if question.right == position => BetState::Right,
             _ => BetState::Past,
         },
-        is_chosen: reader.chosen() == Some(place),
+        is_chosen: player.chosen() == Some(position),
     };
-    (typeset(&question.text), question.answers.iter().enumerate().map(bet).collect())
+    (typeset(&question.text), question.answers.iter().enumerate().map(option).collect())
 }
 
 fn because_of(question: &Question, chosen: Option<usize>) -> (&'static str, String) {
@@ -85,45 +85,45 @@ fn because_of(question: &Question, chosen: Option<usize>) -> (&'static str, Stri
 }
 
 /// Builds the closing summary, with buttons for where to go next.
-fn the_end(reader: &Reader) -> Voice {
-    let playback = reader.playback();
-    let back = wish("Back", WayLook::Button, LessonCommand::Back);
-    let ways = [back, wish("Try it yourself", WayLook::Button, LessonCommand::Free)];
+fn summary(player: &Reader) -> Voice {
+    let playback = player.playback();
+    let back = lesson_button("Back", WayLook::Button, LessonCommand::Back);
+    let buttons = [back, lesson_button("Try it yourself", WayLook::Button, LessonCommand::Free)];
     // Offer to rerun with the missing rule on, unless another run of the lesson already showed
     // that.
     let shown = playback.run.config.rules;
-    let runs = reader.prepared().runs();
+    let runs = player.prepared().runs();
     let is_never_on = |rule: &Rule| runs.iter().all(|it| !it.run.config.rules.is_on(*rule));
     let rule = rules::missing(shown).find(is_never_on);
     let rule = rule.map(|rule| (rule, Command::Rules(shown.with(rule))));
     Voice {
         comes_first: true,
-        who: typeset(reader.prepared().title()),
+        who: typeset(player.prepared().title()),
         tone: Tone::Done,
         says: typeset(playback.know.as_ref().unwrap_or(&playback.claim)),
         rule,
-        foot: Foot::new("", ways.into_iter().chain(way_on(reader)).collect()),
+        foot: Foot::new("", buttons.into_iter().chain(next_lesson_button(player)).collect()),
         ..Voice::default()
     }
 }
 
 /// Returns the next lesson. After the last challenge, it wraps around to the first challenge.
 fn next(lesson: &Entry) -> Option<&'static Entry> {
-    let place = LIBRARY.iter().position(|entry| entry.name == lesson.name)?;
-    LIBRARY.get(place + 1).or_else(|| Chapter::Challenges.lessons().next())
+    let position = LIBRARY.iter().position(|entry| entry.name == lesson.name)?;
+    LIBRARY.get(position + 1).or_else(|| Chapter::Challenges.lessons().next())
 }
 
-pub(super) fn way_on(reader: &Reader) -> Option<Way> {
-    let lesson = reader.lesson().and_then(next)?;
+pub(super) fn next_lesson_button(player: &Reader) -> Option<Way> {
+    let lesson = player.lesson().and_then(next)?;
     let name = format!("Next: {}", typeset(lesson.title));
     Some(Way::new(name, WayLook::Main, Command::Lesson(lesson.name)))
 }
 
-pub(super) fn wish(name: &str, look: WayLook, wish: LessonCommand) -> Way {
-    Way::new(name, look, Command::Story(wish))
+pub(super) fn lesson_button(name: &str, style: WayLook, lesson_button: LessonCommand) -> Way {
+    Way::new(name, style, Command::Story(lesson_button))
 }
 
-pub fn way_back() -> Foot {
-    let back = wish("Back to the lesson", WayLook::Button, LessonCommand::Back);
+pub fn return_footer() -> Foot {
+    let back = lesson_button("Back to the lesson", WayLook::Button, LessonCommand::Back);
     Foot::new("This bank is yours now. Break it as you like.", vec![back])
 }

@@ -23,7 +23,7 @@ const LETTERS_SHOWN: usize = 8;
 /// The steps of a check: the key, the two signatures, and the conclusion.
 const STEPS: usize = 4;
 
-pub fn voice(simulation: &Simulation, proved: EventId, found: &Conviction) -> Voice {
+pub fn narration(simulation: &Simulation, proved: EventId, found: &Conviction) -> Voice {
     let (world, lie) = (simulation.world(), &found.lie);
     let liar = lie.liar;
     let take_out = take_out(world, liar).map(|action| {
@@ -44,7 +44,7 @@ pub fn voice(simulation: &Simulation, proved: EventId, found: &Conviction) -> Vo
         who: "A lie is proved".to_owned(),
         tone: Tone::Alarm,
         leave: Some(("Close", Command::HearPromise(proved))),
-        says: typeset(&says(lie)),
+        says: typeset(&accusation(lie)),
         signed: cards(world, found),
         deeds: take_out.into_iter().chain(go).chain([check]).collect(),
         foot: Foot::new(only, Vec::new()),
@@ -52,7 +52,7 @@ pub fn voice(simulation: &Simulation, proved: EventId, found: &Conviction) -> Vo
     }
 }
 
-fn says(lie: &Lie) -> String {
+fn accusation(lie: &Lie) -> String {
     let liar = lie.liar;
     match &lie.texts {
         [Text::Block(one), Text::Block(other)] if one.height == other.height => {
@@ -73,7 +73,7 @@ fn says(lie: &Lie) -> String {
 
 /// Builds the narration for one step of the signature check. Returns `None` if signatures are off.
 pub fn checked(world: &World, found: &Conviction, step: usize) -> Option<Voice> {
-    let (says, because) = findings(world, found, step)?;
+    let (headline, because) = findings(world, found, step)?;
     let mut signed = cards(world, found);
     for (place, card) in signed.iter_mut().enumerate() {
         card.check = match (place + 1).cmp(&step) {
@@ -91,7 +91,7 @@ pub fn checked(world: &World, found: &Conviction, step: usize) -> Option<Voice> 
         who: format!("Check {} of {STEPS}", step + 1),
         tone: Tone::Name,
         leave: Some(("Close", Command::CheckLie(None))),
-        says: typeset(&says),
+        says: typeset(&headline),
         because: Some(("", typeset(&because))),
         signed,
         foot: Foot::new("", vec![next]),
@@ -149,7 +149,7 @@ pub fn cards(world: &World, Conviction { lie, signatures }: &Conviction) -> Vec<
 }
 
 fn signed(world: &World, lie: &Lie, text: &Text, signature: &Signature) -> Option<Signed> {
-    let (to, says, place, id) = match text {
+    let (to, headline, place, id) = match text {
         Text::Block(id) => {
             let block = find(world, id);
             let mut holders = block.map_or(Vec::new(), |block| copies(world, block));
@@ -158,12 +158,12 @@ fn signed(world: &World, lie: &Lie, text: &Text, signature: &Signature) -> Optio
                 true => "On no other server".to_owned(),
                 false => format!("To {}", list_or_nobody(&holders)),
             };
-            let says = block.map_or_else(|| block_name(id.height), payments);
-            (to, capitalize(&says), "Block", id)
+            let headline = block.map_or_else(|| block_name(id.height), payments);
+            (to, capitalize(&headline), "Block", id)
         }
         Text::Answer(id) => {
-            let says = format!("“I have {}”", block_name(id.height));
-            ("To its leader".to_owned(), says, "Block", id)
+            let headline = format!("“I have {}”", block_name(id.height));
+            ("To its leader".to_owned(), headline, "Block", id)
         }
         Text::Vote { term, candidate, last } => {
             (format!("In term {term}"), format!("“I vote for {candidate}”"), "Last block", last)
@@ -177,7 +177,7 @@ fn signed(world: &World, lie: &Lie, text: &Text, signature: &Signature) -> Optio
         ("Signature", shown(&signature.to_string())),
     ];
     let check = if is_genuine(world, lie, text, signature) { Check::Done } else { Check::Failed };
-    Some(Signed { to, says: typeset(&says), rows, signer: lie.liar, check })
+    Some(Signed { to, says: typeset(&headline), rows, signer: lie.liar, check })
 }
 
 /// Shortens a long value to its first characters.

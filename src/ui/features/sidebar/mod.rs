@@ -1,8 +1,8 @@
 //! The sidebar, which narrates the simulation.
 //!
-//! It shows one [`Narration`] at a time, always in four parts: a title, one or two sentences, up to
-//! three suggested actions, and a footer with buttons. A proved lie takes precedence, then a
-//! violated invariant, then a lesson, then the current state of the cluster.
+//! The sidebar shows one [`Narration`] at a time, always in four parts: a title, one or two
+//! sentences, up to three suggested actions, and a footer with buttons. A proved lie takes
+//! precedence, then a violated invariant, then a lesson, then the current state of the cluster.
 //!
 //! Each statement about the cluster is a [`Claim`] made of names and numbers, so that tests can
 //! check it against the world. The [`Narrator`] picks one, and keeps it on screen long enough to be
@@ -13,33 +13,33 @@ pub mod banner;
 mod challenge;
 mod claim;
 mod cluster_summary;
+mod commentary;
+mod debounce;
 pub mod imported_run;
+mod leader_work;
 mod lesson;
 mod lie;
 pub mod moves;
 mod narrator;
-mod now;
 pub mod reader;
 pub mod receipt;
 mod repair;
 mod review;
 mod rules;
 pub mod start;
-mod steady;
 pub mod step_view;
 pub mod suggestions;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 pub mod trial;
 pub mod violation;
-mod work;
 
 #[cfg(target_arch = "wasm32")]
 pub mod component;
 
 pub use claim::Claim;
+pub use commentary::{Tempo, claims};
 pub use narrator::{NarrationInput, Narrator};
-pub use now::{Tempo, claims};
 
 use crate::base::{Endpoint, Rule, ServerId};
 use crate::ui::model::command::Command;
@@ -48,6 +48,7 @@ use crate::why::Question;
 
 /// The complete contents of the sidebar.
 #[derive(Clone, Debug, Default, PartialEq)]
+// RENAME: Narration
 pub struct Voice {
     /// Whether this takes precedence over the inspector, as a proved lie, a violation or a lesson
     /// does.
@@ -92,7 +93,7 @@ impl Voice {
 
     /// Whether the suggestions are instructions for the diagram rather than buttons.
     pub fn acts_in_picture(&self) -> bool {
-        self.deeds.first().is_some_and(|deed| deed.command.is_none())
+        self.deeds.first().is_some_and(|suggestion| suggestion.command.is_none())
     }
 }
 
@@ -161,6 +162,7 @@ impl Suggestion {
 
 /// One possible answer to a lesson's question.
 #[derive(Clone, Debug, PartialEq)]
+// RENAME: AnswerOption
 pub struct Bet {
     pub words: String,
     pub state: BetState,
@@ -168,6 +170,7 @@ pub struct Bet {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+// RENAME: AnswerState
 pub enum BetState {
     Open,
     Right,
@@ -177,6 +180,7 @@ pub enum BetState {
 
 /// The sidebar's footer: a remark or a lesson's progress, and buttons.
 #[derive(Clone, Debug, Default, PartialEq)]
+// RENAME: Footer
 pub struct Foot {
     /// A lesson's progress: steps done, and steps in total.
     pub steps: Option<(usize, usize)>,
@@ -187,12 +191,13 @@ pub struct Foot {
 }
 
 impl Foot {
-    fn new(says: impl Into<String>, ways: Vec<Way>) -> Self {
-        Self { says: says.into(), ways, ..Self::default() }
+    fn new(text: impl Into<String>, buttons: Vec<Way>) -> Self {
+        Self { says: text.into(), ways: buttons, ..Self::default() }
     }
 }
 
 #[derive(Clone, Debug, PartialEq)]
+// RENAME: FooterButton
 pub struct Way {
     pub name: String,
     pub look: WayLook,
@@ -200,12 +205,13 @@ pub struct Way {
 }
 
 impl Way {
-    fn new(name: impl Into<String>, look: WayLook, command: Command) -> Self {
-        Self { name: name.into(), look, command }
+    fn new(name: impl Into<String>, style: WayLook, command: Command) -> Self {
+        Self { name: name.into(), look: style, command }
     }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+// RENAME: ButtonStyle
 pub enum WayLook {
     /// The primary button.
     Main,

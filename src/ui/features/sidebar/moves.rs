@@ -27,8 +27,8 @@ pub fn moves(actions: &[Stamped], servers: usize) -> Vec<Move> {
         let mut rest = &actions[..];
         while let Some(first) = rest.first() {
             let several = rejoin(rest, servers).or_else(|| both_ways(rest));
-            let (length, says) = several.unwrap_or_else(|| (1, describe(first)));
-            moves.push(Move { at: together[0].at, says });
+            let (length, description) = several.unwrap_or_else(|| (1, describe(first)));
+            moves.push(Move { at: together[0].at, says: description });
             rest = &rest[length..];
         }
     }
@@ -38,15 +38,15 @@ pub fn moves(actions: &[Stamped], servers: usize) -> Vec<Move> {
 /// Recognizes one server's links being restored by a single click: Rejoin, or a drag into a group.
 /// Returns the number of actions and their description.
 fn rejoin(actions: &[&Action], servers: usize) -> Option<(usize, String)> {
-    let mend = |action: &&Action| match action.kind() {
+    let restored_link = |action: &&Action| match action.kind() {
         ActionKind::Mend { from, to } => Some((from, to)),
         _ => None,
     };
     let links_of = |own: Endpoint| {
-        let mends = actions.iter().map_while(mend);
-        (own, mends.take_while(|(from, to)| *from == own || *to == own).collect::<Vec<_>>())
+        let restored = actions.iter().map_while(restored_link);
+        (own, restored.take_while(|(from, to)| *from == own || *to == own).collect::<Vec<_>>())
     };
-    let (one, other) = mend(actions.first()?)?;
+    let (one, other) = restored_link(actions.first()?)?;
     let (own, links) = [one, other].map(links_of).into_iter().max_by_key(|(_, it)| it.len())?;
     if let Some(regroup) = actions.get(links.len())
         && matches!(regroup.kind(), ActionKind::Unite | ActionKind::Partition { .. })
@@ -98,7 +98,7 @@ mod tests {
     use crate::scenario::parse_action;
 
     /// Describes the moves of actions that all happen at the same instant.
-    fn said(servers: usize, actions: &str) -> Vec<String> {
+    fn descriptions(servers: usize, actions: &str) -> Vec<String> {
         let action = |text| parse_action(text).unwrap();
         let stamp = |text| Stamped { at: Time::ZERO, after_steps: 0, action: action(text) };
         let actions: Vec<Stamped> = actions.split(", ").map(stamp).collect();
@@ -107,30 +107,30 @@ mod tests {
 
     #[test]
     fn one_press_is_one_move() {
-        assert_eq!(said(3, "cut S1 -> S2, cut S2 -> S1"), ["The link S1–S2 is cut"]);
+        assert_eq!(descriptions(3, "cut S1 -> S2, cut S2 -> S1"), ["The link S1–S2 is cut"]);
         assert_eq!(
-            said(5, "mend S1 -> S3, mend S2 -> S3, mend S3 -> S1, mend S3 -> S2"),
+            descriptions(5, "mend S1 -> S3, mend S2 -> S3, mend S3 -> S1, mend S3 -> S2"),
             ["S3 rejoins"]
         );
         assert_eq!(
-            said(3, "mend S1 -> S2, mend S2 -> S1, mend S2 -> S3, mend S3 -> S2"),
+            descriptions(3, "mend S1 -> S2, mend S2 -> S1, mend S2 -> S3, mend S3 -> S2"),
             ["S2 rejoins"]
         );
         assert_eq!(
-            said(3, "mend S1 -> S2, mend S2 -> S1, partition S1 S2 | S3"),
+            descriptions(3, "mend S1 -> S2, mend S2 -> S1, partition S1 S2 | S3"),
             ["The network is partitioned: S1 and S2 | S3"]
         );
     }
 
     #[test]
-    fn separate_presses_stay_separate_while_time_stands_still() {
+    fn separate_presses_at_the_same_instant_stay_separate() {
         assert_eq!(
-            said(5, "mend S2 -> S3, mend S3 -> S2, mend S2 -> S4, mend S4 -> S2"),
+            descriptions(5, "mend S2 -> S3, mend S3 -> S2, mend S2 -> S4, mend S4 -> S2"),
             ["The link S2–S3 is restored", "The link S2–S4 is restored"]
         );
-        assert_eq!(said(3, "cut S1 -> S2, cut S1 -> S3").len(), 2);
+        assert_eq!(descriptions(3, "cut S1 -> S2, cut S1 -> S3").len(), 2);
         assert_eq!(
-            said(3, "isolate S1, Alice: transfer Bob 10 via S1"),
+            descriptions(3, "isolate S1, Alice: transfer Bob 10 via S1"),
             ["S1 is cut off", "Alice pays Bob 10 via S1"]
         );
     }

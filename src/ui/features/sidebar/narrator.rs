@@ -3,10 +3,10 @@
 
 use super::banner::{self, Banner};
 use super::claim::Claim;
+use super::commentary::{Tempo, claims};
+use super::debounce::Debouncer;
 use super::imported_run::{ImportedRun, Origin};
-use super::now::{Tempo, claims};
 use super::reader::Reader;
-use super::steady::Steady;
 use super::{Foot, Tone, Voice, Way, WayLook, lesson, lie, rules, suggestions, violation};
 use crate::base::Set;
 use crate::check::Trial;
@@ -21,14 +21,14 @@ use crate::ui::text::typeset::typeset;
 use raftbank_text::capitalize;
 
 /// The first screen's introduction.
-const WHAT_RAFT_IS_FOR: &str =
+const INTRODUCTION: &str =
     "New here? Raft lets several servers act as one, even when some of them fail.";
 
 /// Number of pending requests from which the footer mentions them.
 const WAITING_MIN: usize = 4;
 
 /// Number of actions after which the tour is no longer offered.
-const DEEDS_OF_THE_NEW: usize = 3;
+const TOUR_OFFER_ACTIONS_MAX: usize = 3;
 
 /// Time for which Undo is offered, in milliseconds.
 const UNDO_MS: f64 = 12_000.0;
@@ -58,7 +58,7 @@ pub struct NarrationInput<'a> {
 
 impl NarrationInput<'_> {
     fn is_from_lab(&self) -> bool {
-        self.guest.is_some_and(|guest| guest.origin == Origin::Lab)
+        self.guest.is_some_and(|imported| imported.origin == Origin::Lab)
     }
 
     fn teaches(&self) -> bool {
@@ -69,9 +69,9 @@ impl NarrationInput<'_> {
 /// Chooses the sidebar's narration, and remembers what the visitor has seen.
 #[derive(Clone, Debug, Default)]
 pub struct Narrator {
-    steady: Steady,
+    debouncer: Debouncer,
     /// The violations and proved lies that the visitor has dismissed.
-    heard: Set<EventId>,
+    dismissed: Set<EventId>,
     /// The current step of the signature check for a proved lie.
     pub checked: Option<usize>,
     /// The result of checking a receipt, while it is shown.
@@ -82,107 +82,109 @@ pub struct Narrator {
 
 impl Narrator {
     /// Dismisses the alarm for the violation or proved lie at this event.
-    pub fn hear(&mut self, event: EventId) {
-        self.heard.insert(event);
+    pub fn dismiss(&mut self, event: EventId) {
+        self.dismissed.insert(event);
         self.checked = None;
     }
 
-    pub fn voice(&mut self, scene: &NarrationInput) -> Voice {
-        let on = scene.simulation.world().config().rules;
-        Voice { rules_off: rules::count_off(on, scene.teaches()), ..self.speak(scene) }
+    pub fn narration(&mut self, input: &NarrationInput) -> Voice {
+        let on = input.simulation.world().config().rules;
+        Voice { rules_off: rules::count_off(on, input.teaches()), ..self.choose(input) }
     }
 
-    fn speak(&mut self, scene: &NarrationInput) -> Voice {
-        if let Some(says) = &scene.opening {
-            return on_its_way(says);
+    fn choose(&mut self, input: &NarrationInput) -> Voice {
+        if let Some(text) = &input.opening {
+            return loading(text);
         }
         if let Some(receipt) = &self.receipt {
             return receipt.clone();
         }
-        if let Some(voice) = self.alarm(scene).or_else(|| banner::refused(scene.banners)) {
-            return voice;
+        if let Some(narration) = self.alarm(input).or_else(|| banner::refused(input.banners)) {
+            return narration;
         }
-        let told = if scene.is_projector { lesson::caption } else { lesson::voice };
-        if let Some(mut voice) = scene.lesson.and_then(|reader| told(reader, scene.simulation)) {
-            let has_acted = scene
+        let narrate = if input.is_projector { lesson::caption } else { lesson::narration };
+        if let Some(mut narration) =
+            input.lesson.and_then(|player| narrate(player, input.simulation))
+        {
+            let has_acted = input
                 .lesson
                 .and_then(Reader::trial)
                 .is_some_and(|it| it.has_acted() && !it.is_on_other_branch);
-            let waits = has_acted && voice.acts_in_picture() && scene.tempo.us_per_ms == 0;
-            if let Some(attempt) = voice.tries.last_mut().filter(|_| waits) {
+            let waits = has_acted && narration.acts_in_picture() && input.tempo.us_per_ms == 0;
+            if let Some(attempt) = narration.tries.last_mut().filter(|_| waits) {
                 attempt.push_str(" Press Play to continue.");
             }
             // An embedded page has no bank to return to.
-            let leave = voice.leave.clone().filter(|_| !scene.is_frame);
-            return Voice { leave, ..voice };
+            let leave = narration.leave.clone().filter(|_| !input.is_frame);
+            return Voice { leave, ..narration };
         }
-        banner::urgent(scene.banners).unwrap_or_else(|| self.now(scene))
+        banner::urgent(input.banners).unwrap_or_else(|| self.now(input))
     }
 
     /// Returns the first proved lie or violation that has not been dismissed.
-    fn alarm(&self, scene: &NarrationInput) -> Option<Voice> {
-        let simulation = scene.simulation;
+    fn alarm(&self, input: &NarrationInput) -> Option<Voice> {
+        let simulation = input.simulation;
         let trial = simulation.checkers().trial();
         let all_honest = trial.is_none_or(|trial| trial.liars().is_empty());
         let all_well = all_honest && rules::are_safe(simulation.world().config().rules);
         // A lesson that switches off a safety rule or has lying servers explains the outcome
         // itself.
-        if scene.lesson.is_some() && !all_well {
+        if input.lesson.is_some() && !all_well {
             return None;
         }
         let lies = trial.into_iter().flat_map(Trial::convictions);
         let lies = lies.filter(|(event, found)| {
-            !self.heard.contains(event) && is_accused(simulation.world(), found.lie.liar)
+            !self.dismissed.contains(event) && is_accused(simulation.world(), found.lie.liar)
         });
         if let Some((event, found)) = lies.min_by_key(|(event, _)| *event) {
             let checked = self.checked;
             let checked = checked.and_then(|step| lie::checked(simulation.world(), found, step));
-            return checked.or_else(|| Some(lie::voice(simulation, event, found)));
+            return checked.or_else(|| Some(lie::narration(simulation, event, found)));
         }
-        let broken = violation::first(simulation).filter(|it| !self.heard.contains(&it.event));
+        let broken = violation::first(simulation).filter(|it| !self.dismissed.contains(&it.event));
         broken.map(|found| violation::voice(simulation, found))
     }
 
     /// Returns a footer that offers to undo a recent operation.
-    fn undone(&mut self, scene: &NarrationInput) -> Option<Foot> {
-        let says = scene.undone?;
-        let deeds = scene.simulation.world().actions().len();
-        if self.undone.is_none_or(|(said, ..)| said != says) {
-            self.undone = Some((says, deeds, scene.at_ms));
+    fn undone(&mut self, input: &NarrationInput) -> Option<Foot> {
+        let text = input.undone?;
+        let action_count = input.simulation.world().actions().len();
+        if self.undone.is_none_or(|(previous, ..)| previous != text) {
+            self.undone = Some((text, action_count, input.at_ms));
         }
         // Any later action withdraws the offer.
-        let is_new = self.undone.is_some_and(|(_, deeds_then, since)| {
-            deeds == deeds_then && scene.at_ms - since < UNDO_MS
+        let is_new = self.undone.is_some_and(|(_, count_then, since)| {
+            action_count == count_then && input.at_ms - since < UNDO_MS
         });
         let undo = Way::new("Undo", WayLook::Main, Command::Undo);
-        is_new.then(|| Foot::new(says, vec![undo]))
+        is_new.then(|| Foot::new(text, vec![undo]))
     }
 
-    fn now(&mut self, scene: &NarrationInput) -> Voice {
-        let (world, passes) = (scene.simulation.world(), scene.tempo != Tempo::STILL);
-        let claims = claims(scene.simulation, scene.tempo);
-        let claim = self.steady.choose(claims, world, scene.at_ms, passes);
-        let (who, tone, says) = match scene.looks_back {
+    fn now(&mut self, input: &NarrationInput) -> Voice {
+        let (world, is_playing) = (input.simulation.world(), input.tempo != Tempo::STILL);
+        let claims = claims(input.simulation, input.tempo);
+        let claim = self.debouncer.choose(claims, world, input.at_ms, is_playing);
+        let (who, tone, text) = match input.looks_back {
             true => ("Looking back", Tone::Plain, claim.at(world.now())),
             false => ("Now", Tone::Live, claim.now()),
         };
-        let voice = Voice {
+        let narration = Voice {
             who: who.to_owned(),
             tone,
-            says,
+            says: text,
             why: Some(claim.question()),
-            deeds: suggestions::of(world, &claim, scene.looks_back),
-            foot: foot(scene, &claim),
+            deeds: suggestions::of(world, &claim, input.looks_back),
+            foot: foot(input, &claim),
             ..Voice::default()
         };
-        let voice = match scene.guest {
-            Some(guest) if !scene.looks_back => of_guest(voice, guest, scene),
-            _ => voice,
+        let narration = match input.guest {
+            Some(imported) if !input.looks_back => for_imported_run(narration, imported, input),
+            _ => narration,
         };
-        let has_way_back = voice.comes_first || scene.lesson.is_some() || scene.is_frame;
-        match self.undone(scene).filter(|_| !has_way_back) {
-            Some(foot) => Voice { foot, ..voice },
-            None => voice,
+        let has_way_back = narration.comes_first || input.lesson.is_some() || input.is_frame;
+        match self.undone(input).filter(|_| !has_way_back) {
+            Some(footer) => Voice { foot: footer, ..narration },
+            None => narration,
         }
     }
 }
@@ -190,14 +192,14 @@ impl Narrator {
 impl Voice {
     /// Builds the cover that introduces a shared run until it is played. Without a name, it shows
     /// the sentence `says`.
-    pub fn cover(who: &str, name: &str, caption: &str, says: &str) -> Self {
+    pub fn cover(who: &str, name: &str, caption: &str, text: &str) -> Self {
         let filled = |text: &str| Some(text.trim().to_owned()).filter(|text| !text.is_empty());
         let watch = Way::new("Watch", WayLook::Main, Command::Play(true));
         Self {
             comes_first: true,
             who: who.to_owned(),
             tone: Tone::Name,
-            says: filled(name).unwrap_or_else(|| says.to_owned()),
+            says: filled(name).unwrap_or_else(|| text.to_owned()),
             because: filled(caption).map(|caption| ("", caption)),
             foot: Foot::new("", vec![watch]),
             ..Self::default()
@@ -205,23 +207,23 @@ impl Voice {
     }
 }
 
-fn on_its_way(says: &str) -> Voice {
+fn loading(text: &str) -> Voice {
     let cancel = Way::new("Cancel", WayLook::Button, Command::Abandon);
     Voice {
         who: "One moment".to_owned(),
-        says: says.to_owned(),
+        says: text.to_owned(),
         foot: Foot::new("", vec![cancel]),
         ..Voice::default()
     }
 }
 
 /// Adapts the live commentary to an imported run.
-fn of_guest(voice: Voice, guest: &ImportedRun, scene: &NarrationInput) -> Voice {
-    let (name, caption) = (guest.name.as_deref(), guest.caption.as_deref());
-    let foot = match scene.lesson {
-        _ if scene.is_frame => Foot::default(),
-        Some(_) => lesson::way_back(),
-        None if scene.is_from_lab() => Foot::new(
+fn for_imported_run(narration: Voice, imported: &ImportedRun, input: &NarrationInput) -> Voice {
+    let (name, caption) = (imported.name.as_deref(), imported.caption.as_deref());
+    let footer = match input.lesson {
+        _ if input.is_frame => Foot::default(),
+        Some(_) => lesson::return_footer(),
+        None if input.is_from_lab() => Foot::new(
             "",
             vec![Way::new("Back to the Log lab", WayLook::Button, Command::Lab(None))],
         ),
@@ -230,46 +232,46 @@ fn of_guest(voice: Voice, guest: &ImportedRun, scene: &NarrationInput) -> Voice 
             vec![Way::new("Keep this one", WayLook::Button, Command::Adopt)],
         ),
     };
-    let leave = (!scene.is_frame).then_some(("Leave", Command::Return));
-    let what = guest.what();
-    let warning = guest.warning.as_ref().map(|why| ("Careful.", why.to_string()));
-    if guest.cover_until == Some(scene.simulation.world().turn()) && warning.is_none() {
+    let leave = (!input.is_frame).then_some(("Leave", Command::Return));
+    let what = imported.what();
+    let warning = imported.warning.as_ref().map(|why| ("Careful.", why.to_string()));
+    if imported.cover_until == Some(input.simulation.world().turn()) && warning.is_none() {
         let (name, caption) = (name.unwrap_or_default(), caption.unwrap_or_default());
-        return Voice { leave, ..Voice::cover(what, name, caption, &voice.says) };
+        return Voice { leave, ..Voice::cover(what, name, caption, &narration.says) };
     }
     Voice {
         who: name.map_or(what.to_owned(), |name| format!("{what}: {name}")),
         tone: Tone::Name,
         leave,
         because: warning.or(caption.map(|caption| ("", caption.to_owned()))),
-        foot,
-        ..voice
+        foot: footer,
+        ..narration
     }
 }
 
-fn foot(scene: &NarrationInput, claim: &Claim) -> Foot {
-    let world = scene.simulation.world();
-    if scene.looks_back {
+fn foot(input: &NarrationInput, claim: &Claim) -> Foot {
+    let world = input.simulation.world();
+    if input.looks_back {
         return Foot::new("What you do here begins a new branch. This one stays as it is.", vec![]);
     }
-    if let Some(foot) = banner::news(scene.banners) {
-        return foot;
+    if let Some(footer) = banner::news(input.banners) {
+        return footer;
     }
-    if scene.offers_tour && world.actions().len() < DEEDS_OF_THE_NEW {
-        let way = Way::new("Take the tour", WayLook::Main, Command::Lesson(library::TOUR));
-        return Foot::new(WHAT_RAFT_IS_FOR, vec![way]);
+    if input.offers_tour && world.actions().len() < TOUR_OFFER_ACTIONS_MAX {
+        let button = Way::new("Take the tour", WayLook::Main, Command::Lesson(library::TOUR));
+        return Foot::new(INTRODUCTION, vec![button]);
     }
     let waiting: usize = world.clients().map(|client| client.unanswered()).sum();
     if waiting >= WAITING_MIN {
-        let says = format!("{} are waiting for an answer.", capitalize(&count(waiting, "request")));
+        let text = format!("{} are waiting for an answer.", capitalize(&count(waiting, "request")));
         let show = Command::Dock(Ask::Open(Tab::History));
-        return Foot::new(says, vec![Way::new("Show them", WayLook::Button, show)]);
+        return Foot::new(text, vec![Way::new("Show them", WayLook::Button, show)]);
     }
-    suggestion(claim).unwrap_or_default()
+    lesson_offer(claim).unwrap_or_default()
 }
 
 /// Suggests a lesson that answers a question which the current claim may raise.
-fn suggestion(claim: &Claim) -> Option<Foot> {
+fn lesson_offer(claim: &Claim) -> Option<Foot> {
     let (question, file) = match claim {
         Claim::Rivals { .. } => ("What if nobody gets enough votes?", "why_the_timers_are_random"),
         Claim::SplitVote { .. } | Claim::Timers { .. } | Claim::Candidate { .. } => {
@@ -301,6 +303,6 @@ fn suggestion(claim: &Claim) -> Option<Foot> {
         _ => return None,
     };
     let entry = library::find(file)?;
-    let way = Way::new(typeset(entry.title), WayLook::Button, Command::Lesson(entry.name));
-    Some(Foot::new(question, vec![way]))
+    let button = Way::new(typeset(entry.title), WayLook::Button, Command::Lesson(entry.name));
+    Some(Foot::new(question, vec![button]))
 }

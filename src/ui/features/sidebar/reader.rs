@@ -24,6 +24,7 @@ const STEP_MS: u64 = 4_000;
 
 /// The playback that the player asks the runtime for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+// RENAME: PlaybackRequest
 pub enum Course {
     /// Stay paused: the visitor is reading, or the lesson is over.
     Stay,
@@ -74,13 +75,14 @@ impl Source {
 
 /// An open lesson and the visitor's position in it.
 #[derive(Clone, Debug)]
+// RENAME: LessonPlayer
 pub struct Reader {
     source: Source,
     /// A shared solution and its grade, while it is under review.
     review: Option<Rc<(Submission, Grade)>>,
     prepared: Rc<PreparedLesson>,
     /// The step index across all runs. One past the last step is the summary or the challenge.
-    place: usize,
+    step_index: usize,
     phase: Phase,
     chosen: Vec<Option<usize>>,
     trial: Trial,
@@ -90,11 +92,11 @@ pub struct Reader {
 
 impl Reader {
     /// Opens a lesson at a step.
-    pub fn new(prepared: Rc<PreparedLesson>, source: Source, place: usize) -> Self {
+    pub fn new(prepared: Rc<PreparedLesson>, source: Source, step_index: usize) -> Self {
         Self {
             source,
             review: None,
-            place: place.min(prepared.step_count()),
+            step_index: step_index.min(prepared.step_count()),
             phase: Phase::Reading,
             chosen: vec![None; prepared.step_count()],
             trial: Trial::default(),
@@ -105,7 +107,7 @@ impl Reader {
 
     /// Switches to reviewing a graded solution, at its end.
     pub fn reviewing(mut self, submission: Submission, grade: Grade) -> Self {
-        (self.place, self.phase) = (self.prepared.step_count(), Phase::Explained);
+        (self.step_index, self.phase) = (self.prepared.step_count(), Phase::Explained);
         self.trial.shows_solution = true;
         Self { review: Some(Rc::new((submission, grade))), ..self }
     }
@@ -156,7 +158,7 @@ impl Reader {
     }
 
     fn lesson_step(&self) -> Option<LessonStep<'_>> {
-        self.prepared.steps().nth(self.place)
+        self.prepared.steps().nth(self.step_index)
     }
 
     /// Returns the workspace view that this step opens.
@@ -176,8 +178,8 @@ impl Reader {
     }
 
     /// Returns the step index, from 0. The summary and the challenge come after the last step.
-    pub fn place(&self) -> usize {
-        self.place
+    pub fn step_index(&self) -> usize {
+        self.step_index
     }
 
     pub fn phase(&self) -> Phase {
@@ -190,7 +192,7 @@ impl Reader {
     }
 
     pub fn chosen(&self) -> Option<usize> {
-        self.chosen.get(self.place).copied().flatten()
+        self.chosen.get(self.step_index).copied().flatten()
     }
 
     /// Whether the visitor has left the lesson's script by acting.
@@ -254,12 +256,12 @@ impl Reader {
         };
         let span = end.map_or(Span::ZERO, |end| end.at.since(self.from().at));
         let quick = |(_, us_each_ms): &(&str, u64)| span.0 / us_each_ms <= STEP_MS;
-        let place = SPEEDS.iter().position(quick).unwrap_or(SPEEDS.len() - 1);
-        place.max(SPEED_DEFAULT)
+        let speed = SPEEDS.iter().position(quick).unwrap_or(SPEEDS.len() - 1);
+        speed.max(SPEED_DEFAULT)
     }
 
     /// Continues: plays the step, skips the rest of it, or moves to the next step.
-    pub fn go_on(&mut self) -> Course {
+    pub fn proceed(&mut self) -> Course {
         match self.phase {
             _ if self.is_away || (self.step().is_none() && !self.trial.shows_solution) => {
                 Course::Stay
@@ -278,7 +280,7 @@ impl Reader {
     }
 
     /// Moves to the next phase once playback has reached [`stop`](Self::stop).
-    pub fn arrive(&mut self) -> Course {
+    pub fn on_stop_reached(&mut self) -> Course {
         let asks = self.step().is_none_or(|step| step.question.is_some());
         match self.phase {
             Phase::Watching if asks => self.phase = Phase::Explained,
@@ -288,7 +290,7 @@ impl Reader {
             }
             Phase::Preparing => {
                 let run = self.run_index();
-                (self.place, self.phase) = (self.place + 1, Phase::Reading);
+                (self.step_index, self.phase) = (self.step_index + 1, Phase::Reading);
                 if self.run_index() != run {
                     return Course::From(self.from());
                 }
@@ -301,19 +303,19 @@ impl Reader {
     /// Goes back to the start of this step, or to the previous step if this one has not started.
     pub fn back(&mut self, simulation: &Simulation) -> Course {
         if let Some(review) = self.review.take() {
-            let course = self.solve(simulation);
+            let request = self.solve(simulation);
             self.review = Some(review);
-            return course;
+            return request;
         }
         if self.phase == Phase::Reading && !self.is_away {
-            self.place = self.place.saturating_sub(1);
+            self.step_index = self.step_index.saturating_sub(1);
         }
         self.restart(simulation)
     }
 
     pub fn restart(&mut self, simulation: &Simulation) -> Course {
         (self.is_away, self.phase, self.review) = (false, Phase::Reading, None);
-        if let Some(chosen) = self.chosen.get_mut(self.place) {
+        if let Some(chosen) = self.chosen.get_mut(self.step_index) {
             *chosen = None;
         }
         self.trial.end(simulation);
@@ -321,9 +323,9 @@ impl Reader {
     }
 
     pub fn solve(&mut self, simulation: &Simulation) -> Course {
-        let course = self.restart(simulation);
+        let request = self.restart(simulation);
         (self.trial.shows_solution, self.phase) = (true, Phase::Watching);
-        course
+        request
     }
 
     pub fn hint(&mut self) -> Course {
@@ -333,11 +335,11 @@ impl Reader {
 
     /// Records the answer to the step's question and plays the step. An answer cannot be changed.
     pub fn answer(&mut self, answer: usize) -> Course {
-        match self.chosen.get_mut(self.place) {
+        match self.chosen.get_mut(self.step_index) {
             Some(chosen) if self.phase == Phase::Reading => *chosen = Some(answer),
             _ => return Course::Stay,
         }
-        self.go_on()
+        self.proceed()
     }
 
     /// Begins an attempt. The simulation must be at the challenge's starting point.
@@ -349,8 +351,8 @@ impl Reader {
 
     /// Grades the attempt after the simulation has advanced. Returns true if that decides the
     /// challenge.
-    pub fn look(&mut self, simulation: &Simulation) -> bool {
-        !self.trial.shows_solution && self.trial.look(simulation)
+    pub fn observe(&mut self, simulation: &Simulation) -> bool {
+        !self.trial.shows_solution && self.trial.observe(simulation)
     }
 
     /// Records that the visitor acted. A challenge expects that; a lesson is suspended until the

@@ -29,9 +29,10 @@ enum Comparison {
 }
 
 /// Builds the narration for a file that claims to be a receipt, or a server's chain or disk.
+// RENAME: narration
 pub fn voice(world: &World, text: &str) -> Voice {
     let checked = parse(text).and_then(|receipt| check(world, &receipt));
-    let (says, comparison) = checked.unwrap_or_else(|why| {
+    let (headline, comparison) = checked.unwrap_or_else(|why| {
         ("This receipt proves nothing.".to_owned(), Comparison::NoProof(why))
     });
     let (tone, label) = match comparison.verdict() {
@@ -48,7 +49,7 @@ pub fn voice(world: &World, text: &str) -> Voice {
         who: "A receipt".to_owned(),
         tone,
         leave: Some(("Close", Command::CloseReceipt)),
-        says: typeset(&says),
+        says: typeset(&headline),
         because: Some((label, typeset(&comparison.explanation()))),
         signed,
         foot: Foot::new("It did not leave your browser. The keys are simulated.", vec![]),
@@ -63,9 +64,7 @@ fn parse(text: &str) -> Result<Excerpt, NoProof> {
     Excerpt::parse(text).map_err(|error| {
         NoProof::Unreadable(match error {
             ParseError::Newer(_) => error.to_string(),
-            ParseError::Malformed(_) => {
-                "somebody has changed it, or a part of it is missing".to_owned()
-            }
+            ParseError::Malformed(_) => "it was altered, or a part of it is missing".to_owned(),
         })
     })
 }
@@ -80,22 +79,22 @@ fn check(world: &World, receipt: &Excerpt) -> Result<(String, Comparison), NoPro
         Some((id, Ok(chain?)))
     });
     let (servers, mut files): (Vec<ServerId>, Vec<_>) = chains.unzip();
-    let place = files.len();
+    let position = files.len();
     files.push(Ok(receipt.clone()));
-    let report = Report::trusting(&files, place);
-    let proof = report.files[place].clone()?;
+    let report = Report::trusting(&files, position);
+    let proof = report.files[position].clone()?;
     let payment = receipt.request.and_then(|request| receipt.find(request).ok());
     let block =
         payment.map(|(block, ..)| block.id()).or(proof.committed).ok_or(NoProof::NotCommitted)?;
 
     // The receipt comes last, and pairs name the earlier file first.
-    let conflicts = report.conflicts.iter().filter(|it| it.excerpts[1] == place);
+    let conflicts = report.conflicts.iter().filter(|it| it.excerpts[1] == position);
     let by: Vec<ServerId> = conflicts.map(|it| servers[it.excerpts[0]]).collect();
     let has_reached = |chain: &usize| {
         let committed = report.files[*chain].as_ref().ok().and_then(|it| it.committed);
         committed.is_some_and(|it| it.height >= block.height)
     };
-    let reached: Vec<usize> = (0..place).filter(has_reached).collect();
+    let reached: Vec<usize> = (0..position).filter(has_reached).collect();
     let comparison = if receipt.bank.genesis != world.setup().genesis {
         Comparison::OtherBank
     } else if !by.is_empty() {
@@ -107,7 +106,7 @@ fn check(world: &World, receipt: &Excerpt) -> Result<(String, Comparison), NoPro
         Comparison::NoDisk
     } else if reached.is_empty() {
         Comparison::NotReached
-    } else if reached.iter().all(|chain| report.apart.contains(&[*chain, place])) {
+    } else if reached.iter().all(|chain| report.apart.contains(&[*chain, position])) {
         Comparison::Pruned
     } else {
         Comparison::Agrees

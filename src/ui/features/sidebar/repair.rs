@@ -12,23 +12,23 @@ use crate::view::Status;
 use raftbank_text::{list_or_nobody, plural};
 
 /// Detects that disk damage prevents an election.
-pub fn no_election(sight: &ClusterSummary) -> Option<Claim> {
-    let sound = sight.view.sound_voters().filter(|_| sight.leader.is_none())?;
+pub fn no_election(cluster: &ClusterSummary) -> Option<Claim> {
+    let sound = cluster.view.sound_voters().filter(|_| cluster.leader.is_none())?;
     if !sound.is_quorum() {
         return Some(Claim::TooDamaged { servers: sound.absent().into_iter().collect() });
     }
-    let servers = sight.view.blocking_abstainers();
+    let servers = cluster.view.blocking_abstainers();
     (!servers.is_empty()).then_some(Claim::Abstain { servers })
 }
 
 /// Reports the first repair that the leader is carrying out.
-pub fn progress(sight: &ClusterSummary, leader: ServerId) -> Option<Claim> {
-    sight.world.nodes().find_map(|(server, node)| {
-        let is_reached = sight.runs(server) && sight.talk(leader, server);
-        match sight.world.repair_stage(server) {
+pub fn progress(cluster: &ClusterSummary, leader: ServerId) -> Option<Claim> {
+    cluster.world.nodes().find_map(|(server, node)| {
+        let is_reached = cluster.is_running(server) && cluster.are_connected(leader, server);
+        match cluster.world.repair_stage(server) {
             Some(stage @ RepairStage::Leaving) => Some(Claim::Repair { server, stage }),
             Some(stage) if is_reached => Some(Claim::Repair { server, stage }),
-            _ if needs_repair(sight.world, server) || !sight.members.contains(server) => None,
+            _ if needs_repair(cluster.world, server) || !cluster.members.contains(server) => None,
             _ => (is_reached && node.server()?.raft().is_abstaining())
                 .then_some(Claim::Refill { server, leader }),
         }
@@ -52,14 +52,14 @@ pub fn abstain(servers: &[ServerId]) -> String {
 }
 
 /// Suggests a repair, or a new bank if nothing else can recover this one.
-pub fn deed(sight: &ClusterSummary, claim: &Claim) -> Option<Suggestion> {
-    let world = sight.world;
+pub fn suggestion(cluster: &ClusterSummary, claim: &Claim) -> Option<Suggestion> {
+    let world = cluster.world;
     let ids = world.nodes().map(|(id, _)| id);
     let damaged: Vec<ServerId> = ids.filter(|id| needs_repair(world, *id)).collect();
     // A voter that is merely down may have the complete copy.
-    let may_open = sight.view.servers.iter().any(|it| {
+    let may_open = cluster.view.servers.iter().any(|it| {
         it.status == Some(Status::Down)
-            && sight.members.is_voter(it.id)
+            && cluster.members.is_voter(it.id)
             && world.repair_stage(it.id).is_none()
     });
     if damaged.is_empty() && !may_open && matches!(claim, Claim::TooDamaged { .. }) {

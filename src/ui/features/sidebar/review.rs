@@ -1,7 +1,7 @@
 //! The sidebar's verdict on a shared challenge solution, after it was replayed and graded again.
 
 use super::challenge::listed;
-use super::lesson::wish;
+use super::lesson::lesson_button;
 use super::reader::{Phase, Reader, Source};
 use super::{Foot, Tone, Voice, WayLook};
 use crate::scenario::{Goal, Grade};
@@ -10,9 +10,9 @@ use crate::ui::text::typeset::typeset;
 
 /// Builds the verdict. Its headline is fixed text, so that no title or sentence from the link can
 /// imitate it.
-pub(super) fn voice(reader: &Reader, grade: &Grade, goal: &Goal) -> Voice {
+pub(super) fn narration(player: &Reader, grade: &Grade, goal: &Goal) -> Voice {
     let task = format!("The task: {}", goal.sentence);
-    let (tone, says, because) = match (reader.source(), &grade.result) {
+    let (tone, text, because) = match (player.source(), &grade.result) {
         (Source::Altered(difference, _), result) => (
             Tone::Name,
             "This is not the course’s challenge.",
@@ -29,7 +29,7 @@ pub(super) fn voice(reader: &Reader, grade: &Grade, goal: &Goal) -> Voice {
             (Tone::Name, "This link solves a challenge that is not in the course.", task)
         }
     };
-    let note = match reader.source().fingerprint() {
+    let note = match player.source().fingerprint() {
         None => {
             "Raftbank replayed the moves and graded them again, by the course’s rules.".to_owned()
         }
@@ -38,21 +38,21 @@ pub(super) fn voice(reader: &Reader, grade: &Grade, goal: &Goal) -> Voice {
              challenge, compare that with the one in Share."
         ),
     };
-    let watch = match reader.phase() {
-        Phase::Watching => wish("Skip", WayLook::Button, LessonCommand::Next),
-        _ => wish("Watch it", WayLook::Main, LessonCommand::Back),
+    let watch = match player.phase() {
+        Phase::Watching => lesson_button("Skip", WayLook::Button, LessonCommand::Next),
+        _ => lesson_button("Watch it", WayLook::Main, LessonCommand::Back),
     };
     Voice {
         comes_first: true,
-        who: typeset(reader.prepared().title()),
+        who: typeset(player.prepared().title()),
         tone,
-        says: says.to_owned(),
+        says: text.to_owned(),
         because: Some(("", typeset(&because))),
-        moves: listed("The moves", &reader.solution_moves()),
+        moves: listed("The moves", &player.solution_moves()),
         note,
         foot: Foot::new(
             "",
-            vec![wish("Try it yourself", WayLook::Button, LessonCommand::Again), watch],
+            vec![lesson_button("Try it yourself", WayLook::Button, LessonCommand::Again), watch],
         ),
         ..Voice::default()
     }

@@ -32,7 +32,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_a_lesson_without_both_extensions_is_the_paper() {
+    fn a_lesson_with_both_extensions_off_reports_no_missing_rule() {
         let one = Rules::ALL_ON.without(Rule::PreVote);
         let paper = one.without(Rule::CheckQuorum);
         let broken = paper.without(Rule::PersistentVote);

@@ -82,7 +82,7 @@ mod tests {
     }
 
     #[test]
-    fn a_workspace_that_the_reader_opened_stays_open() {
+    fn a_workspace_that_the_visitor_opened_stays_open() {
         let mut page = Page::new(true);
         assert_eq!(page.at(Some((0, Tab::Ledger))), [Tab::Ledger, Tab::Charts]);
         assert_eq!(page.at(None), [Tab::Charts]);
@@ -94,7 +94,7 @@ mod tests {
     }
 
     #[test]
-    fn a_view_that_the_reader_closed_stays_closed_until_the_next_step() {
+    fn a_view_that_the_visitor_closed_stays_closed_until_the_next_step() {
         let mut page = Page::new(false);
         page.at(Some((0, Tab::Ledger)));
         page.1 = false;

@@ -1,7 +1,7 @@
 //! Chooses the actions that the sidebar suggests. Each one is possible now and changes something.
 
 use super::Suggestion;
-use super::claim::{Claim, Why};
+use super::claim::{Claim, DownReason};
 use super::cluster_summary::ClusterSummary;
 use crate::base::{Endpoint, ServerId, Span, shared_sort};
 use crate::raft::Role;
@@ -14,12 +14,12 @@ use crate::ui::widgets::Icon;
 use raftbank_text::{list_or_nobody, plural};
 use std::cmp::Reverse;
 
-pub const DEEDS_MAX: usize = 3;
+pub const SUGGESTIONS_MAX: usize = 3;
 
 /// Returns the suggestions that suit the current claim, the best first.
 pub fn of(world: &World, claim: &Claim, looks_back: bool) -> Vec<Suggestion> {
-    let sight = ClusterSummary::of(world);
-    let sight = &sight;
+    let cluster = ClusterSummary::of(world);
+    let cluster = &cluster;
     let is_closed = matches!(
         claim,
         Claim::AllDown { .. }
@@ -27,28 +27,32 @@ pub fn of(world: &World, claim: &Claim, looks_back: bool) -> Vec<Suggestion> {
             | Claim::TooDamaged { .. }
             | Claim::Abstain { .. }
     );
-    let mut deeds: Vec<Suggestion> = hold_back(sight, claim).into_iter().collect();
-    deeds.extend(super::repair::deed(sight, claim));
-    deeds.extend(heal(sight));
-    deeds.extend(restart(sight).into_iter().take(if is_closed { DEEDS_MAX } else { 1 }));
-    deeds.extend(resume(sight));
-    let pay = pay_somebody(sight, is_closed).filter(|_| !world.load().is_on());
-    let crash = crash(sight, claim);
+    let mut suggestions: Vec<Suggestion> = hold_back(cluster, claim).into_iter().collect();
+    suggestions.extend(super::repair::suggestion(cluster, claim));
+    suggestions.extend(heal(cluster));
+    suggestions.extend(restart(cluster).into_iter().take(if is_closed {
+        SUGGESTIONS_MAX
+    } else {
+        1
+    }));
+    suggestions.extend(resume(cluster));
+    let pay = pay_somebody(cluster, is_closed).filter(|_| !world.load().is_on());
+    let crash = crash(cluster, claim);
     let cut = cut(world);
-    let ways = match looks_back {
+    let basics = match looks_back {
         true => [crash, cut, pay],
         false => [pay, crash, cut],
     };
-    let (first, rest) = ways.split_at(2);
-    deeds.extend(first.iter().flatten().cloned());
-    deeds.extend(quiet(world));
-    deeds.extend(rest.iter().flatten().cloned());
-    deeds.extend(nudge(sight, claim));
-    deeds.truncate(DEEDS_MAX);
-    deeds
+    let (first, rest) = basics.split_at(2);
+    suggestions.extend(first.iter().flatten().cloned());
+    suggestions.extend(quiet(world));
+    suggestions.extend(rest.iter().flatten().cloned());
+    suggestions.extend(nudge(cluster, claim));
+    suggestions.truncate(SUGGESTIONS_MAX);
+    suggestions
 }
 
-fn deed(
+fn suggestion(
     icon: Icon,
     name: impl Into<String>,
     about: impl Into<String>,
@@ -63,32 +67,34 @@ impl Suggestion {
     }
 }
 
-fn pay_somebody(sight: &ClusterSummary, is_closed: bool) -> Option<Suggestion> {
-    let (name, action) = pay(sight.world)?;
+fn pay_somebody(cluster: &ClusterSummary, is_closed: bool) -> Option<Suggestion> {
+    let (name, action) = pay(cluster.world)?;
     let ActionKind::Submit { client, via, .. } = action.kind() else { return None };
-    sight.world.client(client)?.may_submit(via).ok()?;
-    let about = match sight.leader {
+    cluster.world.client(client)?.may_submit(via).ok()?;
+    let about = match cluster.leader {
         _ if is_closed => "and see it wait".to_owned(),
         None => "and see it wait for a leader".to_owned(),
-        Some(leader) if !sight.decides(leader) => "and see it wait".to_owned(),
+        Some(leader) if !cluster.can_commit(leader) => "and see it wait".to_owned(),
         Some(_) => format!("from {client}"),
     };
-    Some(deed(Icon::Pay, name, about, action).on_key("P"))
+    Some(suggestion(Icon::Pay, name, about, action).on_key("P"))
 }
 
-fn crash(sight: &ClusterSummary, claim: &Claim) -> Option<Suggestion> {
-    let leader = sight.leader?;
+fn crash(cluster: &ClusterSummary, claim: &Claim) -> Option<Suggestion> {
+    let leader = cluster.leader?;
     let server = leader.id();
-    let left = sight.company(server).len();
+    let left = cluster.reachable_voters(server).len();
     let about = match claim {
         Claim::Copying { height, .. } | Claim::Mining { height, .. } => {
             format!("before {} is committed", crate::ui::text::prose::block(*height))
         }
-        _ if sight.voters() == 1 || !sight.decides(leader) => "and restart it later".to_owned(),
-        _ if left < sight.needed() => "and see the bank stop".to_owned(),
+        _ if cluster.voters() == 1 || !cluster.can_commit(leader) => {
+            "and restart it later".to_owned()
+        }
+        _ if left < cluster.needed() => "and see the bank stop".to_owned(),
         _ => "and see who takes over".to_owned(),
     };
-    Some(deed(Icon::Crash, "Crash the leader", about, Action::Crash { server }).on_key("C"))
+    Some(suggestion(Icon::Crash, "Crash the leader", about, Action::Crash { server }).on_key("C"))
 }
 
 fn cut(world: &World) -> Option<Suggestion> {
@@ -102,49 +108,55 @@ fn cut(world: &World) -> Option<Suggestion> {
         plural(*many, "server", "servers"),
         number(*few)
     );
-    Some(deed(Icon::Cut, "Partition the network", about, Action::Partition { groups }).on_key("X"))
+    Some(
+        suggestion(Icon::Cut, "Partition the network", about, Action::Partition { groups })
+            .on_key("X"),
+    )
 }
 
-fn heal(sight: &ClusterSummary) -> Option<Suggestion> {
-    if !is_cut(sight.world) {
+fn heal(cluster: &ClusterSummary) -> Option<Suggestion> {
+    if !is_cut(cluster.world) {
         return None;
     }
-    let cut_off = sight.leader.map(|leader| sight.cut_off_from(leader.id())).unwrap_or_default();
-    let decides = sight.leader.is_some_and(|leader| sight.decides(leader));
+    let cut_off =
+        cluster.leader.map(|leader| cluster.cut_off_from(leader.id())).unwrap_or_default();
+    let can_commit = cluster.leader.is_some_and(|leader| cluster.can_commit(leader));
     let about = match cut_off.len() {
-        1..=3 if decides => {
+        1..=3 if can_commit => {
             format!("{} {} up", list_or_nobody(&cut_off), plural(cut_off.len(), "catches", "catch"))
         }
         _ => "and see them agree again".to_owned(),
     };
-    Some(deed(Icon::Heal, "Heal the network", about, Action::Heal).on_key("H"))
+    Some(suggestion(Icon::Heal, "Heal the network", about, Action::Heal).on_key("H"))
 }
 
 /// Suggests restarting each server that is down and can start.
-fn restart(sight: &ClusterSummary) -> Vec<Suggestion> {
+fn restart(cluster: &ClusterSummary) -> Vec<Suggestion> {
     let is_readable = |id: &ServerId| {
-        let reason = sight.status(*id).as_ref().and_then(super::now::down_reason);
-        reason.is_some_and(|reason| reason != Why::Unreadable)
+        let reason = cluster.status(*id).as_ref().and_then(super::commentary::down_reason);
+        reason.is_some_and(|reason| reason != DownReason::Unreadable)
     };
-    let deeds = sight.down().into_iter().filter(is_readable).enumerate().map(|(place, server)| {
-        let about = match sight.leader {
-            Some(leader) if sight.decides(leader) => "it copies what it has missed",
-            _ if sight.up.is_empty() => "it comes back with what is on its disk",
-            _ => "it can vote, too",
-        };
-        let name = format!("Restart {server}");
-        let restart = deed(Icon::Restart, name, about, Action::Restart { server });
-        // The shortcut restarts a server only while there is no leader to crash.
-        if sight.leader.is_none() && place == 0 { restart.on_key("C") } else { restart }
-    });
-    deeds.collect()
+    let suggestions =
+        cluster.down().into_iter().filter(is_readable).enumerate().map(|(position, server)| {
+            let about = match cluster.leader {
+                Some(leader) if cluster.can_commit(leader) => "it copies what it has missed",
+                _ if cluster.up.is_empty() => "it comes back with what is on its disk",
+                _ => "it can vote, too",
+            };
+            let name = format!("Restart {server}");
+            let restart = suggestion(Icon::Restart, name, about, Action::Restart { server });
+            // The shortcut restarts a server only while there is no leader to crash.
+            if cluster.leader.is_none() && position == 0 { restart.on_key("C") } else { restart }
+        });
+    suggestions.collect()
 }
 
-fn resume(sight: &ClusterSummary) -> Option<Suggestion> {
-    let paused = sight.world.nodes().find(|(_, node)| node.is_paused() && node.server().is_some());
+fn resume(cluster: &ClusterSummary) -> Option<Suggestion> {
+    let paused =
+        cluster.world.nodes().find(|(_, node)| node.is_paused() && node.server().is_some());
     let (server, _) = paused?;
     let (name, about) = (format!("Resume {server}"), "it continues where it stopped");
-    Some(deed(Icon::Run, name, about, Action::Resume { server }))
+    Some(suggestion(Icon::Run, name, about, Action::Resume { server }))
 }
 
 /// Suggests switching off the generated load or the random faults.
@@ -154,30 +166,30 @@ fn quiet(world: &World) -> Option<Suggestion> {
         let rate = load.0.div_ceil(1000) as usize;
         let about = format!("{rate}\u{a0}{} a second", plural(rate, "payment", "payments"));
         let off = Action::Load { rate: LoadRate::OFF };
-        return Some(deed(Icon::Load, "Stop the load", about, off));
+        return Some(suggestion(Icon::Load, "Stop the load", about, off));
     }
     let off = Action::Chaos { strength: Chaos::Off };
     let about = "no more automatic crashes or cuts";
-    (chaos != Chaos::Off).then(|| deed(Icon::Load, "Stop the random faults", about, off))
+    (chaos != Chaos::Off).then(|| suggestion(Icon::Load, "Stop the random faults", about, off))
 }
 
 /// While there is no candidate, suggests starting an election on a server that would not time out
 /// first.
-fn nudge(sight: &ClusterSummary, claim: &Claim) -> Option<Suggestion> {
+fn nudge(cluster: &ClusterSummary, claim: &Claim) -> Option<Suggestion> {
     let Claim::Timers { first, .. } = claim else { return None };
-    let may = |server: ServerId| server != *first && sight.runs(server);
-    let voting = sight.up.iter().filter(|server| !server.raft().is_abstaining());
+    let may = |server: ServerId| server != *first && cluster.is_running(server);
+    let voting = cluster.up.iter().filter(|server| !server.raft().is_abstaining());
     let server = voting.map(|server| server.id()).find(|id| may(*id))?;
     let about = format!("before {first} times out");
     let name = format!("Start an election on {server}");
-    Some(deed(Icon::Lead, name, about, Action::Nudge { server }))
+    Some(suggestion(Icon::Lead, name, about, Action::Nudge { server }))
 }
 
 /// While two candidates compete for one vote, suggests delaying the request that would arrive
 /// first.
-fn hold_back(sight: &ClusterSummary, claim: &Claim) -> Option<Suggestion> {
+fn hold_back(cluster: &ClusterSummary, claim: &Claim) -> Option<Suggestion> {
     let Claim::Rivals { candidates, open: Some(voter), .. } = claim else { return None };
-    let requests = sight.world.in_flight().filter_map(|(message, flight)| {
+    let requests = cluster.world.in_flight().filter_map(|(message, flight)| {
         let asks = (flight.packet.kind(), flight.to);
         match flight.from {
             Endpoint::Server(from)
@@ -194,10 +206,10 @@ fn hold_back(sight: &ClusterSummary, claim: &Claim) -> Option<Suggestion> {
     let [(soon, message, first), .., (late, _, second)] = requests.as_slice() else { return None };
     let by = late.since(*soon) + MARGIN;
     let is_open = |server: &Server| server.raft().role() == Role::Candidate;
-    (first != second && sight.world.server(*first).is_some_and(is_open)).then(|| {
+    (first != second && cluster.world.server(*first).is_some_and(is_open)).then(|| {
         let name = format!("Hold back {first}’s request");
         let about = format!("so that {second} reaches {voter} first");
-        deed(Icon::Hold, name, about, Action::Delay { message: *message, by })
+        suggestion(Icon::Hold, name, about, Action::Delay { message: *message, by })
     })
 }
 

@@ -7,6 +7,7 @@ const OTHER_BRANCH: &str = "Acting in the past began another branch, and that is
 
 /// The current attempt, and the outcomes of earlier ones.
 #[derive(Clone, Debug, Default)]
+// RENAME: ChallengeProgress
 pub struct Trial {
     attempt: Option<Attempt>,
     past: Past,
@@ -27,17 +28,17 @@ impl Trial {
         self.past = challenge.past.clone();
         self.actions_before = challenge.from.actions;
         self.attempt = Some(Attempt::begin(challenge.goal.clone(), simulation.world()));
-        self.look(simulation);
+        self.observe(simulation);
     }
 
     /// Ends the attempt, and records its outcome if it has one.
     pub(super) fn end(&mut self, simulation: &Simulation) {
-        self.failures.extend(self.standing(simulation.world()));
+        self.failures.extend(self.status(simulation.world()));
         (self.attempt, self.actions, self.shows_solution) = (None, Vec::new(), false);
     }
 
     /// Grades the attempt after the simulation has advanced. Returns true if that decides it.
-    pub(super) fn look(&mut self, simulation: &Simulation) -> bool {
+    pub(super) fn observe(&mut self, simulation: &Simulation) -> bool {
         let Some(attempt) = self.attempt.as_mut().filter(|it| *it.outcome() == Outcome::Open)
         else {
             return false;
@@ -51,7 +52,7 @@ impl Trial {
     }
 
     /// Describes why the attempt has failed or not yet succeeded, once the visitor has acted.
-    pub(super) fn standing(&self, world: &World) -> Option<String> {
+    pub(super) fn status(&self, world: &World) -> Option<String> {
         let attempt = self.attempt.as_ref().filter(|_| !self.shows_solution)?;
         match attempt.outcome() {
             Outcome::Failed(why) => Some(why.clone()),

@@ -5,7 +5,7 @@
 //! before it, and the replies that clients received. Details that cannot be found are left out.
 
 use super::claim::Payment;
-use super::{Foot, Suggestion, Tone, Voice, Way, WayLook, work};
+use super::{Foot, Suggestion, Tone, Voice, Way, WayLook, leader_work};
 use crate::bank::{RequestId, Verdict};
 use crate::base::{Endpoint, Index, Rule, ServerId, Term};
 use crate::check::{Property, RuleEffect, Violation};
@@ -32,6 +32,7 @@ pub fn first(simulation: &Simulation) -> Option<&Violation> {
     found.min_by_key(|found| (!is_defended(found), found.event))
 }
 
+// RENAME: narration
 pub fn voice(simulation: &Simulation, found: &Violation) -> Voice {
     let rules = simulation.world().config().rules;
     let rule =
@@ -51,7 +52,7 @@ pub fn voice(simulation: &Simulation, found: &Violation) -> Voice {
         says: says(simulation, found),
         because: rule.is_none().then(|| ("", blame(simulation))),
         rule,
-        deeds: way_there(simulation, found).into_iter().chain(again).collect(),
+        deeds: jump_to_cause(simulation, found).into_iter().chain(again).collect(),
         foot: Foot::new(format!("{held} of {all} invariants still hold."), vec![see]),
         ..Voice::default()
     }
@@ -74,10 +75,11 @@ fn culprit(simulation: &Simulation, property: Property) -> Option<Rule> {
 }
 
 /// Describes a violation in one or two sentences.
+// RENAME: describe
 pub fn says(simulation: &Simulation, found: &Violation) -> String {
     let world = simulation.world();
     if let Some(lost) = lost(world) {
-        return lost.says();
+        return lost.sentence();
     }
     let event = simulation.trace().get(found.event);
     let in_detail = match (found.property, event) {
@@ -152,7 +154,7 @@ struct Lost {
 }
 
 impl Lost {
-    fn says(&self) -> String {
+    fn sentence(&self) -> String {
         let Payment { to, amount, .. } = self.payment;
         let gone = format!("{to}’s {amount} are gone.");
         let Some((leader, wrote)) = self.leader else { return gone };
@@ -165,7 +167,7 @@ fn lost(world: &World) -> Option<Lost> {
     let leads = leader(world);
     let reference = leads.or_else(|| most_advanced(world))?;
     let requests = world.clients().flat_map(|client| client.requests());
-    let told = requests.filter_map(|state| match state.status {
+    let acknowledged = requests.filter_map(|state| match state.status {
         Status::Done { verdict: Verdict::Committed { height }, .. } => {
             Some((state.request.id, height))
         }
@@ -175,20 +177,21 @@ fn lost(world: &World) -> Option<Lost> {
         let mut blocks = reference.raft().log().iter();
         *height > reference.base() && !blocks.any(|(_, block)| holds(block, *id))
     };
-    let (id, height) = told.filter(is_gone).min_by_key(|(_, height)| *height)?;
+    let (id, height) = acknowledged.filter(is_gone).min_by_key(|(_, height)| *height)?;
     let wrote = |leader: &Server| {
         leader.block_at(height).is_some_and(|it| it.term() == leader.raft().term())
     };
     let leader = leads.map(|leader| (leader.id(), wrote(leader)));
-    Some(Lost { payment: work::payment(world, id)?, height, leader })
+    Some(Lost { payment: leader_work::payment(world, id)?, height, leader })
 }
 
 fn twice(world: &World) -> Option<String> {
     let reference = leader(world).or_else(|| most_advanced(world))?;
     let blocks = reference.raft().log().iter();
     let all: Vec<_> = blocks.flat_map(|(_, block)| &block.body().transactions).collect();
-    let place = (1..all.len()).find(|at| all[..*at].iter().any(|other| other.id == all[*at].id))?;
-    let (from, to, amount) = (all[place].from(), all[place].to, all[place].amount);
+    let position =
+        (1..all.len()).find(|at| all[..*at].iter().any(|other| other.id == all[*at].id))?;
+    let (from, to, amount) = (all[position].from(), all[position].to, all[position].amount);
     Some(format!("{from} paid {to} {amount} once, but the bank moved the money twice."))
 }
 
@@ -206,8 +209,8 @@ fn two_leaders(simulation: &Simulation, event: &Event) -> Option<String> {
 
 /// Returns the voter, the candidate and the term, if the event sends a granted vote.
 fn vote(event: &Event) -> Option<(ServerId, ServerId, Term)> {
-    let EventKind::Sent(passage) = &event.what else { return None };
-    match (passage.from, passage.to, &*passage.packet) {
+    let EventKind::Sent(envelope) = &event.what else { return None };
+    match (envelope.from, envelope.to, &*envelope.packet) {
         (
             Endpoint::Server(voter),
             Endpoint::Server(candidate),
@@ -236,7 +239,7 @@ fn stale(event: &Event) -> Option<String> {
 
 /// Suggests jumping to the vote that elected a leader without a committed block, or else to the
 /// violating event.
-fn way_there(simulation: &Simulation, found: &Violation) -> Option<Suggestion> {
+fn jump_to_cause(simulation: &Simulation, found: &Violation) -> Option<Suggestion> {
     let go = |name, about, to: EventId| {
         Some(Suggestion::new(Icon::Restart, name, about, Command::Jump(to.0)))
     };
@@ -271,7 +274,7 @@ fn wrong_vote(simulation: &Simulation) -> Option<(&Event, ServerId, ServerId)> {
     };
     trace.iter().find_map(|event| {
         let (voter, candidate, of) = vote(event)?;
-        let is_it = candidate == leader && of == term && had(voter, event.id);
-        is_it.then_some((event, voter, leader))
+        let is_match = candidate == leader && of == term && had(voter, event.id);
+        is_match.then_some((event, voter, leader))
     })
 }

@@ -22,15 +22,17 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// Element ids of the diagram, and of the compared branch's diagram beside it.
+// RENAME: DIAGRAM_ID
 pub const PICTURE: &str = "picture";
+// RENAME: OTHER_DIAGRAM_ID
 pub const OTHER_PICTURE: &str = "other-picture";
 
 /// Hit radius around a message, in pixels, for a mouse and for touch.
-const REACH: f64 = 14.0;
-const REACH_OF_FINGER: f64 = 24.0;
+const HIT_RADIUS: f64 = 14.0;
+const TOUCH_HIT_RADIUS: f64 = 24.0;
 
 /// Distance that the pointer must move before a press becomes a drag.
-const SLACK: f64 = 8.0;
+const DRAG_THRESHOLD: f64 = 8.0;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -40,7 +42,7 @@ pub struct Props {
 
 /// A pointer press on a server, and whether it has become a drag.
 #[derive(Clone, Copy)]
-struct Grip {
+struct Press {
     server: ServerId,
     from: Point,
     drags: bool,
@@ -49,7 +51,7 @@ struct Grip {
 #[component]
 pub fn DiagramPane(props: &Props) -> Html {
     let svg = use_node_ref();
-    let grip = use_mut_ref(|| None::<Grip>);
+    let pressed_server = use_mut_ref(|| None::<Press>);
     // The browser fires a click after each drag, which must be ignored.
     let dragged = use_mut_ref(|| false);
     use_effect_with(svg.clone(), {
@@ -68,35 +70,36 @@ pub fn DiagramPane(props: &Props) -> Html {
     });
     let ask = |ask: Ask| Command::Stage(ask);
     let onpointerdown = {
-        let (grip, dragged, svg) = (grip.clone(), dragged.clone(), svg.clone());
+        let (pressed_server, dragged, svg) = (pressed_server.clone(), dragged.clone(), svg.clone());
         Callback::from(move |event: PointerEvent| {
             *dragged.borrow_mut() = false;
             let server = named(&event, "data-server").filter(|_| event.button() == 0);
-            *grip.borrow_mut() =
-                server.map(|server| Grip { server, from: place(&svg, &event), drags: false });
+            *pressed_server.borrow_mut() =
+                server.map(|server| Press { server, from: place(&svg, &event), drags: false });
         })
     };
     let onpointermove = {
-        let (grip, svg, send) = (grip.clone(), svg.clone(), props.send.clone());
+        let (pressed_server, svg, send) = (pressed_server.clone(), svg.clone(), props.send.clone());
         Callback::from(move |event: PointerEvent| {
-            let Some(grip) = &mut *grip.borrow_mut() else { return };
+            let Some(pressed_server) = &mut *pressed_server.borrow_mut() else { return };
             let at = place(&svg, &event);
-            if !grip.drags && grip.from.distance(at) > SLACK {
-                grip.drags = true;
+            if !pressed_server.drags && pressed_server.from.distance(at) > DRAG_THRESHOLD {
+                pressed_server.drags = true;
                 if let Some(svg) = svg.cast::<Element>() {
                     let _ = svg.set_pointer_capture(event.pointer_id());
                 }
             }
-            if grip.drags {
-                send.emit(ask(Ask::Drag { server: grip.server, at }));
+            if pressed_server.drags {
+                send.emit(ask(Ask::Drag { server: pressed_server.server, at }));
             }
         })
     };
-    let let_go = |last: Ask| {
-        let (grip, dragged, send) = (grip.clone(), dragged.clone(), props.send.clone());
+    let release = |last: Ask| {
+        let (pressed_server, dragged, send) =
+            (pressed_server.clone(), dragged.clone(), props.send.clone());
         Callback::from(move |_: PointerEvent| {
-            let held = grip.borrow_mut().take();
-            if held.is_some_and(|grip| grip.drags) {
+            let held = pressed_server.borrow_mut().take();
+            if held.is_some_and(|pressed_server| pressed_server.drags) {
                 *dragged.borrow_mut() = true;
                 send.emit(ask(last));
             }
@@ -115,7 +118,7 @@ pub fn DiagramPane(props: &Props) -> Html {
             } else {
                 let pointer = event.dyn_ref::<PointerEvent>().map(PointerEvent::pointer_type);
                 let is_touch = pointer.is_some_and(|pointer| pointer == "touch");
-                let reach = if is_touch { REACH_OF_FINGER } else { REACH };
+                let reach = if is_touch { TOUCH_HIT_RADIUS } else { HIT_RADIUS };
                 ask(Ask::Press { at: place(&svg, &event), reach })
             });
         })
@@ -132,7 +135,7 @@ pub fn DiagramPane(props: &Props) -> Html {
     html! {
         <>
             <svg id={PICTURE} ref={svg} role="group" aria-label="Diagram of the cluster" {onpointerdown} {onpointermove}
-                onpointerup={let_go(Ask::Drop)} onpointercancel={let_go(Ask::Keep)} {onclick} {onkeydown} />
+                onpointerup={release(Ask::Drop)} onpointercancel={release(Ask::Keep)} {onclick} {onkeydown} />
             if let Some(form) = &props.controls.form {
                 <PayCard key={form.client.number()} form={form.clone()} send={props.send.clone()} />
             }
@@ -143,6 +146,7 @@ pub fn DiagramPane(props: &Props) -> Html {
 
 /// Renders the SVG element for the compared branch. It is inert, because actions apply only to the
 /// current branch.
+// RENAME: other_diagram
 pub fn other_picture() -> Html {
     html! { <svg id={OTHER_PICTURE} role="img" aria-label="Diagram of the other branch" inert=true /> }
 }
@@ -186,7 +190,7 @@ fn pressed(event: &KeyboardEvent) -> Option<Command> {
         (true, Some(server)) => Some(Command::Stage(Ask::Part { server })),
         (true, None) => None,
         (false, _) => {
-            go_on(event, forward);
+            move_focus(event, forward);
             event.prevent_default();
             None
         }
@@ -194,7 +198,7 @@ fn pressed(event: &KeyboardEvent) -> Option<Command> {
 }
 
 /// Moves the focus to the next or previous server or client, and makes that server the tab stop.
-fn go_on(event: &KeyboardEvent, forward: bool) -> Option<()> {
+fn move_focus(event: &KeyboardEvent, forward: bool) -> Option<()> {
     let target = event.target()?.dyn_into::<Element>().ok()?;
     let here = target.closest("[role=button]").ok()??;
     let all = here.parent_element()?;

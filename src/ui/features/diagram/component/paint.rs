@@ -8,7 +8,7 @@
 
 use crate::trace::MessageId;
 use crate::ui::features::diagram::geometry::Point;
-use crate::ui::features::diagram::moving::Dial;
+use crate::ui::features::diagram::motion::Dial;
 use crate::ui::features::diagram::shapes::{Digits, Shapes, class};
 use crate::ui::features::diagram::{Moving, Picture, Sizes, Standing, draw};
 use crate::ui::model::selection::Pane;
@@ -17,7 +17,7 @@ use web_sys::{Document, Element};
 
 const SVG: &str = "http://www.w3.org/2000/svg";
 
-/// Writes a picture into the DOM.
+/// Writes a diagram into the DOM.
 pub struct Painter {
     /// The id of the `svg` element. The page may show two diagrams.
     name: &'static str,
@@ -25,9 +25,9 @@ pub struct Painter {
     layers: Option<Layers>,
     /// The markup last written to the background layer.
     back: String,
-    servers: Vec<Kept>,
-    clients: Vec<Kept>,
-    looks: Vec<PathStyle>,
+    servers: Vec<CachedElement>,
+    clients: Vec<CachedElement>,
+    styles: Vec<PathStyle>,
     shapes: Shapes,
     pane: Pane,
 }
@@ -36,7 +36,7 @@ pub struct Painter {
 struct Layers {
     svg: Element,
     back: Element,
-    moving: Element,
+    motion: Element,
     servers: Element,
     clients: Element,
     /// The ring around a selected message.
@@ -47,7 +47,7 @@ struct Layers {
 
 /// A server's or client's persistent element, with the values last written to it.
 #[derive(Default)]
-struct Kept {
+struct CachedElement {
     element: Option<Element>,
     class: String,
     name: String,
@@ -72,7 +72,7 @@ impl Painter {
             back: String::new(),
             servers: Vec::new(),
             clients: Vec::new(),
-            looks: Vec::new(),
+            styles: Vec::new(),
             shapes: Shapes::default(),
             pane: Pane::default(),
         }
@@ -90,75 +90,78 @@ impl Painter {
         self.back.clear();
         self.servers.clear();
         self.clients.clear();
-        self.looks.clear();
-        self.looks.resize_with(self.shapes.paths.len(), PathStyle::default);
+        self.styles.clear();
+        self.styles.resize_with(self.shapes.paths.len(), PathStyle::default);
         self.pane = Pane::new(0, 0);
         false
     }
 
     /// Whether the `svg` element was found.
-    pub fn is_there(&self) -> bool {
+    pub fn is_present(&self) -> bool {
         self.layers.is_some()
     }
 
     /// Paints the static elements.
-    pub fn paint(&mut self, picture: &Picture, standings: &[Standing]) {
+    pub fn paint(&mut self, diagram: &Picture, placements: &[Standing]) {
         let (Some(document), Some(layers)) = (&self.document, &self.layers) else { return };
-        let pane = picture.layout.needs.pane;
+        let pane = diagram.layout.needs.pane;
         if self.pane != pane {
             set(&layers.svg, "viewBox", &format!("0 0 {} {}", pane.width, pane.height));
             self.pane = pane;
         }
-        let back = draw::back(picture, standings);
+        let back = draw::background(diagram, placements);
         if self.back != back {
             layers.back.set_inner_html(&back);
             self.back = back;
         }
-        let sizes = &picture.layout.sizes;
-        resize(&mut self.servers, picture.servers.len());
-        for (place, (mark, kept)) in picture.servers.iter().zip(&mut self.servers).enumerate() {
-            let Standing { spot, .. } = standings[place];
+        let sizes = &diagram.layout.sizes;
+        resize(&mut self.servers, diagram.servers.len());
+        for (position, (mark, cached)) in diagram.servers.iter().zip(&mut self.servers).enumerate()
+        {
+            let Standing { spot, .. } = placements[position];
             let class = draw::server_class(mark);
             let id = mark.id.to_string();
-            kept.begin(document, &layers.servers, "data-server", &id, place == 0);
-            kept.write(
+            cached.begin(document, &layers.servers, "data-server", &id, position == 0);
+            cached.write(
                 class,
                 mark.name(),
                 draw::server(mark, spot.up, Dial::Still, sizes),
                 spot.at,
             );
         }
-        resize(&mut self.clients, picture.clients.len());
-        for (place, (mark, kept)) in picture.clients.iter().zip(&mut self.clients).enumerate() {
-            kept.begin(document, &layers.clients, "data-client", &mark.id.to_string(), true);
-            let cards = &picture.layout.cards;
-            let (inside, at) = match &cards.places[place] {
+        resize(&mut self.clients, diagram.clients.len());
+        for (position, (mark, cached)) in diagram.clients.iter().zip(&mut self.clients).enumerate()
+        {
+            cached.begin(document, &layers.clients, "data-client", &mark.id.to_string(), true);
+            let cards = &diagram.layout.cards;
+            let (inside, at) = match &cards.places[position] {
                 Some(card) => (draw::client(mark, card, cards.lines), Point::new(card.x, card.y)),
                 None => (String::new(), Point::default()),
             };
             let hidden = if inside.is_empty() { " gone" } else { "" };
-            kept.write(draw::client_class(mark) + hidden, mark.name(), inside, at);
+            cached.write(draw::client_class(mark) + hidden, mark.name(), inside, at);
         }
     }
 
     /// Paints the messages and timers, with a ring around the selected message.
-    pub fn move_on(
+    pub fn paint_motion(
         &mut self,
-        picture: &Picture,
-        standings: &[Standing],
-        moving: &Moving,
+        diagram: &Picture,
+        placements: &[Standing],
+        motion: &Moving,
         selected: Option<MessageId>,
     ) {
         let (Some(document), Some(layers)) = (&self.document, &self.layers) else { return };
-        self.shapes.draw(picture, standings, moving, selected);
-        for (place, (look, path)) in self.looks.iter_mut().zip(&self.shapes.paths).enumerate() {
-            look.write(path, document, &layers.moving, place);
+        self.shapes.draw(diagram, placements, motion, selected);
+        for (position, (style, path)) in self.styles.iter_mut().zip(&self.shapes.paths).enumerate()
+        {
+            style.write(path, document, &layers.motion, position);
         }
         set(&layers.ring, "d", &self.shapes.ring);
-        write_numbers(&layers.terms, &self.shapes.terms, &picture.layout.sizes);
-        write_numbers(&layers.numbers, &self.shapes.numbers, &picture.layout.sizes);
-        for (kept, dial) in self.servers.iter_mut().zip(&moving.dials) {
-            kept.turn(*dial);
+        write_numbers(&layers.terms, &self.shapes.terms, &diagram.layout.sizes);
+        write_numbers(&layers.numbers, &self.shapes.numbers, &diagram.layout.sizes);
+        for (cached, dial) in self.servers.iter_mut().zip(&motion.dials) {
+            cached.turn(*dial);
         }
     }
 }
@@ -170,10 +173,10 @@ impl Layers {
             "<g/><g/><path class=\"look\"/><text class=\"m-blk-n\"/><text class=\"m-blk-n above\"/>\
              <g role=\"group\" aria-label=\"Servers\"/><g role=\"region\" aria-label=\"Clients\"/>",
         );
-        let layer = |place: u32| svg.children().item(place);
+        let layer = |position: u32| svg.children().item(position);
         Some(Self {
             back: layer(0)?,
-            moving: layer(1)?,
+            motion: layer(1)?,
             ring: layer(2)?,
             terms: layer(3)?,
             numbers: layer(4)?,
@@ -185,20 +188,20 @@ impl Layers {
 }
 
 /// Resizes the list, removing surplus elements from the DOM.
-fn resize(all: &mut Vec<Kept>, count: usize) {
-    for kept in all.drain(count.min(all.len())..) {
-        if let Some(element) = kept.element {
+fn resize(all: &mut Vec<CachedElement>, count: usize) {
+    for cached in all.drain(count.min(all.len())..) {
+        if let Some(element) = cached.element {
             element.remove();
         }
     }
-    all.resize_with(count, Kept::default);
+    all.resize_with(count, CachedElement::default);
 }
 
 fn set(element: &Element, name: &str, value: &str) {
     let _ = element.set_attribute(name, value);
 }
 
-impl Kept {
+impl CachedElement {
     /// Creates the element if it does not exist yet, with the attribute `data` set to `id`.
     fn begin(&mut self, document: &Document, layer: &Element, data: &str, id: &str, stop: bool) {
         if self.element.is_some() {
@@ -227,10 +230,10 @@ impl Kept {
             self.inside = inside;
             self.dial = element.query_selector(".arc, .hex-ring").ok().flatten();
         }
-        let place = format!("translate({} {})", tenths(at.x), tenths(at.y));
-        if self.place != place {
-            set(element, "transform", &place);
-            self.place = place;
+        let position = format!("translate({} {})", tenths(at.x), tenths(at.y));
+        if self.place != position {
+            set(element, "transform", &position);
+            self.place = position;
         }
     }
 
@@ -245,7 +248,7 @@ impl Kept {
 
 impl PathStyle {
     /// Writes the path, unless it was and still is empty.
-    fn write(&mut self, path: &str, document: &Document, layer: &Element, place: usize) {
+    fn write(&mut self, path: &str, document: &Document, layer: &Element, position: usize) {
         let is_empty = path.is_empty();
         if is_empty && (self.was_empty || self.element.is_none()) {
             return;
@@ -253,12 +256,12 @@ impl PathStyle {
         if self.element.is_none() {
             // Insert in style order, so that messages are drawn above their trails.
             let Ok(element) = document.create_element_ns(Some(SVG), "path") else { return };
-            set(&element, "class", &class(place));
-            set(&element, "data-look", &place.to_string());
+            set(&element, "class", &class(position));
+            set(&element, "data-look", &position.to_string());
             let later = |other: &Element| {
                 let other =
                     other.get_attribute("data-look").and_then(|it| it.parse::<usize>().ok());
-                other.is_some_and(|other| other > place)
+                other.is_some_and(|other| other > position)
             };
             let mut next = layer.first_element_child();
             while let Some(other) = next.take_if(|other| !later(other)) {

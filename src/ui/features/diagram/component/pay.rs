@@ -16,7 +16,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// The default amount.
-const AMOUNT: &str = "10";
+const DEFAULT_AMOUNT: &str = "10";
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -28,7 +28,7 @@ pub struct Props {
 pub fn PayCard(props: &Props) -> Html {
     let PayForm { client, others, holds, servers, place, is_beside } = &props.form;
     let (client, is_beside) = (*client, *is_beside);
-    let typed = use_state(|| AttrValue::from(AMOUNT));
+    let typed = use_state(|| AttrValue::from(DEFAULT_AMOUNT));
     let to = use_state(|| None::<AccountId>);
     let chosen_server = use_state(|| None::<ServerId>);
     let field = use_node_ref();
@@ -46,11 +46,11 @@ pub fn PayCard(props: &Props) -> Html {
     };
     let to_now = payee();
     let amount = input::amount(&typed);
-    let says = match (&amount, to_now) {
+    let hint = match (&amount, to_now) {
         (Err(wrong), _) => Some((true, wrong.clone())),
         (_, None) => Some((true, "There is nobody to pay.".to_owned())),
-        (Ok(amount), _) if **typed != *AMOUNT => {
-            holds.and_then(|holds| input::warning(client, *amount, holds)).map(|says| (false, says))
+        (Ok(amount), _) if **typed != *DEFAULT_AMOUNT => {
+            holds.and_then(|holds| input::warning(client, *amount, holds)).map(|hint| (false, hint))
         }
         _ => None,
     };
@@ -108,7 +108,7 @@ pub fn PayCard(props: &Props) -> Html {
         let to = to.clone();
         Callback::from(move |chosen| to.set(Some(chosen)))
     };
-    let deed = match (&amount, to_now) {
+    let submit_label = match (&amount, to_now) {
         (Ok(amount), Some(to)) => format!("Pay {to} {amount}"),
         _ => "Pay".to_owned(),
     };
@@ -133,7 +133,7 @@ pub fn PayCard(props: &Props) -> Html {
                     aria-invalid={amount.is_err().to_string()} aria-describedby="pay-says" {oninput} onkeydown={on_enter} />
                 { step("More", "+", 1) }
             </div>
-            <button type="submit" class="button go" disabled={amount.is_err()}>{ deed }</button>
+            <button type="submit" class="button go" disabled={amount.is_err()}>{ submit_label }</button>
             if !servers.is_empty() {
                 <select aria-label="Server to ask first" onchange={choose_server}>
                     <option value="" selected={via.is_none()}>{ "via any server" }</option>
@@ -142,9 +142,9 @@ pub fn PayCard(props: &Props) -> Html {
                     }) }
                 </select>
             }
-            <p id="pay-says" class={classes!("says", says.as_ref().is_some_and(|says| says.0).then_some("wrong"))} role="status">
-                if let Some((_, says)) = says {
-                    { says }
+            <p id="pay-says" class={classes!("says", hint.as_ref().is_some_and(|hint| hint.0).then_some("wrong"))} role="status">
+                if let Some((_, hint)) = hint {
+                    { hint }
                 } else {
                     { more("Check balance", press(&submit, Operation::Balance)) }
                     { more("Payments", press(&send, Command::Select(Some(Selection::Client(client))))) }

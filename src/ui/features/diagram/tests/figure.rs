@@ -1,7 +1,7 @@
 //! Tests the diagram as a standalone SVG: exported slides, the projector, and the placeholder shown
 //! while the page loads.
 
-use super::room::faults;
+use super::overlap::overlaps;
 use super::*;
 use crate::ui::features::diagram::figure::Figure;
 use crate::ui::features::share::{SHAPES, ShareOptions};
@@ -18,30 +18,32 @@ fn texts(svg: &str) -> Vec<(String, f64)> {
 }
 
 #[test]
-fn a_slide_can_be_read_from_afar() {
+fn slide_text_is_large_enough() {
     let mut simulation = simulation(5, 42);
     pass(&mut simulation, 2_000);
-    simulation.act(Action::Isolate { server: leads(&simulation) }).expect("the action is accepted");
+    simulation
+        .act(Action::Isolate { server: leader_of(&simulation) })
+        .expect("the action is accepted");
     pass(&mut simulation, 600);
-    let says = "Two servers lead, but only one of them can commit a payment, since only one has a majority.";
+    let caption = "Two servers lead, but only one of them can commit a payment, since only one has a majority.";
     for (shape, is) in SHAPES.iter().enumerate() {
         let options =
             ShareOptions { shape, has_key: true, has_caption: true, ..Default::default() };
-        let figure = options.figure(says);
+        let figure = options.figure(caption);
         let svg = figure.svg(&simulation);
         let pane = figure.look.pane;
         let scale = f64::from(is.width) / f64::from(pane.width);
         for (text, size) in texts(&svg) {
             assert!(size * scale >= 25.0, "“{text}” has {} pixels in {}", size * scale, is.name);
         }
-        let said: Vec<String> = texts(&svg).into_iter().map(|(text, _)| text).collect();
-        assert!(said.iter().any(|text| text == "election timeout"), "{said:?}");
-        assert!(says.ends_with(said.last().expect("there is text")), "{said:?}");
+        let labels: Vec<String> = texts(&svg).into_iter().map(|(text, _)| text).collect();
+        assert!(labels.iter().any(|text| text == "election timeout"), "{labels:?}");
+        assert!(caption.ends_with(labels.last().expect("there is text")), "{labels:?}");
     }
 }
 
 #[test]
-fn nothing_collides_on_a_wall() {
+fn nothing_overlaps_on_a_projector() {
     for seed in 1..20 {
         let mut simulation = simulation(3 + 2 * (seed % 3) as u8, seed);
         pass(&mut simulation, 1_500 + 37 * seed);
@@ -51,11 +53,15 @@ fn nothing_collides_on_a_wall() {
             pass(&mut simulation, 500);
         }
         for (width, height) in [(1920, 1080), (1920, 800), (1280, 720), (1080, 1080)] {
-            let look =
+            let view_state =
                 ViewState { pane: Pane::new(width, height).on_a_wall(), ..ViewState::default() };
-            let picture = Picture::of(&simulation, &look, &Emphasis::default(), None);
-            assert!(picture.layout.fits, "no room: {:?}", picture.layout.needs);
-            assert_eq!(faults(&picture), Vec::<String>::new(), "seed {seed}, {width} by {height}");
+            let diagram = Picture::of(&simulation, &view_state, &Emphasis::default(), None);
+            assert!(diagram.layout.fits, "no room: {:?}", diagram.layout.needs);
+            assert_eq!(
+                overlaps(&diagram),
+                Vec::<String>::new(),
+                "seed {seed}, {width} by {height}"
+            );
         }
     }
 }
@@ -70,13 +76,13 @@ fn clients_can_be_left_out() {
 }
 
 #[test]
-fn the_page_opens_with_the_picture_of_a_new_bank() {
+fn placeholder_svgs_match_a_new_bank() {
     let mut bank = simulation(5, 42);
     // The page skips most of the time before the first election.
     pass(&mut bank, 282);
     let still = |width, height| {
-        let look = ViewState { pane: Pane::new(width, height), ..ViewState::default() };
-        Figure { look, ..Figure::default() }.svg(&bank) + "\n"
+        let view_state = ViewState { pane: Pane::new(width, height), ..ViewState::default() };
+        Figure { look: view_state, ..Figure::default() }.svg(&bank) + "\n"
     };
     expect_test::expect_file!["../../../../../www/icons/still.svg"].assert_eq(&still(944, 664));
     expect_test::expect_file!["../../../../../www/icons/still-narrow.svg"]
@@ -84,18 +90,18 @@ fn the_page_opens_with_the_picture_of_a_new_bank() {
 }
 
 #[test]
-fn the_spotlight_dims_everybody_else() {
+fn the_spotlight_dims_other_servers_and_clients() {
     use crate::base::{ClientId, Endpoint};
     let mut simulation = simulation(3, 42);
     pass(&mut simulation, 2_000);
-    let dimmed = |picture: Picture| {
-        let servers = picture.servers.iter().filter(|it| it.is_dimmed).map(|it| it.id.to_string());
-        let clients = picture.clients.iter().filter(|it| it.is_dimmed).map(|it| it.id.to_string());
+    let dimmed = |diagram: Picture| {
+        let servers = diagram.servers.iter().filter(|it| it.is_dimmed).map(|it| it.id.to_string());
+        let clients = diagram.clients.iter().filter(|it| it.is_dimmed).map(|it| it.id.to_string());
         servers.chain(clients).collect::<Vec<_>>().join(" ")
     };
     let lit = vec![Endpoint::Server(server(1)), Endpoint::Client(ClientId::new(2).expect("Bob"))];
     let emphasis = Emphasis { lit, ..Emphasis::default() };
-    assert_eq!(dimmed(picture(&simulation)), "");
+    assert_eq!(dimmed(diagram(&simulation)), "");
     assert_eq!(
         dimmed(Picture::of(&simulation, &ViewState::default(), &emphasis, None)),
         "S2 S3 Alice Carol"
@@ -105,22 +111,30 @@ fn the_spotlight_dims_everybody_else() {
         it.world().in_flight().any(|(_, it)| it.to == Endpoint::Server(server(3)))
     });
     let (message, _) = simulation.world().in_flight().last().expect("one is in flight");
-    let look = ViewState { selection: Some(Selection::Message(message)), ..ViewState::default() };
-    assert_eq!(dimmed(Picture::of(&simulation, &look, &emphasis, None)), "S1 Alice Bob Carol");
+    let view_state =
+        ViewState { selection: Some(Selection::Message(message)), ..ViewState::default() };
+    assert_eq!(
+        dimmed(Picture::of(&simulation, &view_state, &emphasis, None)),
+        "S1 Alice Bob Carol"
+    );
 }
 
 #[test]
-fn a_block_shows_its_term_below_its_index_wherever_it_is() {
+fn blocks_show_index_and_term_in_logs_and_in_flight() {
     let mut simulation = simulation(3, 42);
     pass(&mut simulation, 2_000);
     crate::ui::testing::act(&mut simulation, "Alice: transfer Bob 1");
     step_until(&mut simulation, |it| {
-        Moving::of(it, &picture(it)).marks.iter().any(|it| it.number == 2)
+        Moving::of(it, &diagram(it)).marks.iter().any(|it| it.number == 2)
     });
     let svg = Figure::default().svg(&simulation);
     // All three have block 1, and the leader block 2.
     assert_eq!(svg.matches("t<tspan>1</tspan>").count(), 4);
-    let said: Vec<String> = texts(&svg).into_iter().map(|(text, _)| text).collect();
-    assert_eq!(said.iter().filter(|it| *it == "2").count(), 3, "a missing block has its index too");
-    assert_eq!(said[..2], ["t1t1", "22"], "two copies are in flight");
+    let labels: Vec<String> = texts(&svg).into_iter().map(|(text, _)| text).collect();
+    assert_eq!(
+        labels.iter().filter(|it| *it == "2").count(),
+        3,
+        "a missing block has its index too"
+    );
+    assert_eq!(labels[..2], ["t1t1", "22"], "two copies are in flight");
 }

@@ -7,12 +7,12 @@ use crate::bank::Operation;
 use crate::base::{ClientId, Rule, Rules};
 
 #[test]
-fn a_liar_is_marked_and_each_server_says_what_it_believes() {
+fn captions_mark_the_liar_and_show_each_version_of_the_disputed_block() {
     let rules = Rules::ALL_ON.with(Rule::Signatures);
     let config = Config { servers: 5, rules, ..Config::default() };
     let mut simulation = Simulation::new(config, 42, Disks::default()).expect("a world");
     pass(&mut simulation, 2000);
-    let liar = leads(&simulation);
+    let liar = leader_of(&simulation);
     let lie = Action::Lie { server: liar, trick: Some(Trick::TwoChains) };
     simulation.act(lie).expect("signatures are on");
     pass(&mut simulation, 200);
@@ -21,17 +21,17 @@ fn a_liar_is_marked_and_each_server_says_what_it_believes() {
     let pays = Action::Submit { client: alice, operation, via: None };
     simulation.act(pays).expect("the request is accepted");
     pass(&mut simulation, 300);
-    let picture = picture(&simulation);
-    let mut says: Vec<(&str, usize)> = Vec::new();
-    for mark in &picture.servers {
+    let diagram = diagram(&simulation);
+    let mut captions_seen: Vec<(&str, usize)> = Vec::new();
+    for mark in &diagram.servers {
         let caption = mark.caption.as_ref().expect("every server has a caption");
         assert_eq!(caption.tone == Tone::Broken, mark.id == liar);
         assert!(mark.blocks.iter().any(|block| block.is_broken), "{} has one of the two", mark.id);
-        match says.iter_mut().find(|(words, _)| *words == caption.words) {
+        match captions_seen.iter_mut().find(|(words, _)| *words == caption.words) {
             Some((_, servers)) => *servers += 1,
-            None => says.push((&caption.words, 1)),
+            None => captions_seen.push((&caption.words, 1)),
         }
     }
-    says.sort_unstable();
-    assert_eq!(says, [("Alice pays Bob 4", 3), ("lied", 1), ("nobody pays", 1)]);
+    captions_seen.sort_unstable();
+    assert_eq!(captions_seen, [("Alice pays Bob 4", 3), ("lied", 1), ("nobody pays", 1)]);
 }

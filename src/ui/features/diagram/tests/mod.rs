@@ -1,9 +1,9 @@
 //! Tests the diagram against simulated worlds: it must be legible and accurate.
 
+mod accuracy;
 mod figure;
 mod lies;
-mod room;
-mod says;
+mod overlap;
 
 use super::{Emphasis, Moving, Picture};
 use crate::base::ServerId;
@@ -19,14 +19,14 @@ fn simulation(servers: u8, seed: u64) -> Simulation {
     begun(Config { servers, ..Config::default() }, seed)
 }
 
-fn picture(simulation: &Simulation) -> Picture {
+fn diagram(simulation: &Simulation) -> Picture {
     Picture::of(simulation, &ViewState::default(), &Emphasis::default(), None)
 }
 
 /// Steps the simulation until the condition holds.
-fn step_until(simulation: &mut Simulation, is_so: impl Fn(&Simulation) -> bool) {
+fn step_until(simulation: &mut Simulation, condition: impl Fn(&Simulation) -> bool) {
     for _ in 0..100_000 {
-        if is_so(simulation) {
+        if condition(simulation) {
             return;
         }
         assert!(simulation.step());
@@ -34,14 +34,14 @@ fn step_until(simulation: &mut Simulation, is_so: impl Fn(&Simulation) -> bool) 
     panic!("the condition never held");
 }
 
-fn leads(simulation: &Simulation) -> ServerId {
+fn leader_of(simulation: &Simulation) -> ServerId {
     crate::ui::model::queries::leader_id(simulation.world()).expect("somebody leads")
 }
 
 /// A small deterministic random number generator (xorshift).
-struct Dice(u64);
+struct XorShift(u64);
 
-impl Dice {
+impl XorShift {
     fn below(&mut self, bound: u64) -> u64 {
         self.0 ^= self.0 << 13;
         self.0 ^= self.0 >> 7;

@@ -46,9 +46,9 @@ pub fn DirectionForm(props: &DirectionProps) -> Html {
         let text = |field: &NodeRef| field.cast::<HtmlInputElement>().map(|it| it.value());
         draft.set(Some((fields.each_ref().map(|field| text(field).unwrap_or_default()), None)));
     });
-    let field = |place: usize, name: &'static str| {
+    let field = |position: usize, name: &'static str| {
         html! {
-            <input ref={&fields[place]} aria-label={name} inputmode="decimal" autocomplete="off" value={texts[place].clone()} oninput={&oninput}
+            <input ref={&fields[position]} aria-label={name} inputmode="decimal" autocomplete="off" value={texts[position].clone()} oninput={&oninput}
                 onchange={take.clone()} aria-invalid={problem.is_some().to_string()} />
         }
     };
@@ -86,16 +86,16 @@ pub fn edit(edit: &Edit, send: &Callback<Command>) -> Html {
     // One listener serves all fields; each field's name is its position.
     let oninput = send.reform(|event: InputEvent| {
         let field = event.target_unchecked_into::<HtmlInputElement>();
-        let place = field.name().parse().unwrap_or(usize::MAX);
-        Command::Tamper(TamperCommand::Amount(place, field.value()))
+        let position = field.name().parse().unwrap_or(usize::MAX);
+        Command::Tamper(TamperCommand::Amount(position, field.value()))
     });
     html! {
         <div class="edit" {oninput}>
-            { for edit.payments.iter().enumerate().map(|(place, payment)| html! {
+            { for edit.payments.iter().enumerate().map(|(position, payment)| html! {
                 <>
                     <h2>{ &payment.words }</h2>
                     <p>
-                        <input class="field" inputmode="numeric" autocomplete="off" name={place.to_string()} value={payment.typed.clone()}
+                        <input class="field" inputmode="numeric" autocomplete="off" name={position.to_string()} value={payment.typed.clone()}
                             aria-label={format!("Amount: {}", payment.words)} aria-invalid={payment.problem.is_some().to_string()} />
                         if payment.typed != payment.was.to_string() {
                             <span>{ format!("was {}", payment.was) }</span>

@@ -22,7 +22,7 @@ pub struct Props {
 /// The full inspector panel.
 #[component]
 pub fn InspectorView(props: &Props) -> Html {
-    let Props { inspector: shown, send } = props;
+    let Props { inspector, send } = props;
     // On a phone, further actions, the paper's fields and the disk are collapsed until requested.
     let wants = use_state_eq(|| (false, false, false));
     let want = |next: (bool, bool, bool)| {
@@ -30,7 +30,7 @@ pub fn InspectorView(props: &Props) -> Html {
         Callback::from(move |_: MouseEvent| wants.set(next))
     };
     let (all, names, disk) = *wants;
-    let ask = shown.ask.clone().map(|question| press(send, Command::Why(Some(question))));
+    let ask = inspector.ask.clone().map(|question| press(send, Command::Why(Some(question))));
     let class = classes!(
         "inspect",
         all.then_some("all"),
@@ -39,38 +39,38 @@ pub fn InspectorView(props: &Props) -> Html {
     );
     html! {
         <section {class} aria-label="Inspector">
-            { who(shown, send) }
+            { title(inspector, send) }
             <h1 class="say">
-                { &shown.say }
+                { &inspector.say }
                 if let Some(onclick) = ask {
                     { " " }<button type="button" class="why" {onclick}>{ "Why?" }</button>
                 }
             </h1>
-            { sections::facts(shown, send) }
-            { sections::contrast(shown) }
-            if let Some(edit) = &shown.edit {
+            { sections::facts(inspector, send) }
+            { sections::contrast(inspector) }
+            if let Some(edit) = &inspector.edit {
                 { forms::edit(edit, send) }
             }
-            { sections::copies(shown) }
-            { sections::causes(shown, send) }
-            if let Some(next) = &shown.next {
+            { sections::copies(inspector) }
+            { sections::causes(inspector, send) }
+            if let Some(next) = &inspector.next {
                 <h2>{ "What happens next" }</h2>
                 <p class="next">{ next }</p>
             }
-            { for shown.directions.iter().map(|way| html! {
+            { for inspector.directions.iter().map(|way| html! {
                 <DirectionForm key={format!("{} {}", way.from, way.to)} way={*way} {send} />
             }) }
-            { sections::deeds(shown, send) }
-            if !shown.tricks.is_empty() {
-                <TricksView name={shown.name.clone()} choices={shown.tricks.clone()} {send} />
+            { sections::buttons(inspector, send) }
+            if !inspector.tricks.is_empty() {
+                <TricksView name={inspector.name.clone()} choices={inspector.tricks.clone()} {send} />
             }
-            { sections::way(shown) }
-            { sections::chain(shown, send) }
-            if let Some(it) = &shown.paper {
-                { paper::section(it, shown.chain.is_none(), send) }
+            { sections::latency(inspector) }
+            { sections::chain(inspector, send) }
+            if let Some(it) = &inspector.paper {
+                { paper::section(it, inspector.chain.is_none(), send) }
             }
-            { sections::requests(shown, send) }
-            if let Some((server, files)) = &shown.disk {
+            { sections::requests(inspector, send) }
+            if let Some((server, files)) = &inspector.disk {
                 { sections::disk(*server, files, send) }
                 <p class="foot narrow">
                     if !all {
@@ -88,18 +88,18 @@ pub fn InspectorView(props: &Props) -> Html {
     }
 }
 
-fn who(shown: &Inspector, send: &Callback<Command>) -> Html {
+fn title(inspector: &Inspector, send: &Callback<Command>) -> Html {
     let close = close_button(press(send, Command::Select(None)));
-    html! { <p class="who"><b>{ shown.kind }</b>{ &shown.name }{ close }</p> }
+    html! { <p class="who"><b>{ inspector.kind }</b>{ &inspector.name }{ close }</p> }
 }
 
 /// Renders a message during a lesson: its explanation and its fields as the Raft paper names them.
-pub fn in_lesson(shown: &Inspector, send: &Callback<Command>) -> Html {
+pub fn in_lesson(inspector: &Inspector, send: &Callback<Command>) -> Html {
     html! {
         <section class="inspect brief" aria-label="Inspector">
-            { who(shown, send) }
-            <h1 class="say">{ &shown.say }</h1>
-            if let Some(it) = &shown.paper {
+            { title(inspector, send) }
+            <h1 class="say">{ &inspector.say }</h1>
+            if let Some(it) = &inspector.paper {
                 { paper::section(it, true, send) }
             }
         </section>
@@ -107,16 +107,16 @@ pub fn in_lesson(shown: &Inspector, send: &Callback<Command>) -> Html {
 }
 
 /// Renders the small card used during a lesson: the name and the facts, without an explanation.
-pub fn facts_card(shown: &Inspector, send: &Callback<Command>) -> Html {
-    if shown.needs_column() {
+pub fn facts_card(inspector: &Inspector, send: &Callback<Command>) -> Html {
+    if inspector.needs_column() {
         return Html::default();
     }
     html! {
         <section class="inspect facts-card" aria-label="Inspector">
-            { who(shown, send) }
-            { sections::facts(shown, send) }
-            { sections::copies(shown) }
-            if let Some(it) = &shown.paper {
+            { title(inspector, send) }
+            { sections::facts(inspector, send) }
+            { sections::copies(inspector) }
+            if let Some(it) = &inspector.paper {
                 <details class="in-paper"><summary>{ "In the paper" }</summary>{ paper::tables(it, true) }</details>
             }
         </section>

@@ -20,13 +20,13 @@ fn moment(at: &Moment, send: &Callback<Command>) -> Html {
     html! { <button type="button" class="at" aria-label={format!("Go to {} s", at.when)} {onclick}>{ &at.when }</button> }
 }
 
-pub fn facts(shown: &Inspector, send: &Callback<Command>) -> Html {
-    if shown.facts.is_empty() {
+pub fn facts(inspector: &Inspector, send: &Callback<Command>) -> Html {
+    if inspector.facts.is_empty() {
         return Html::default();
     }
     html! {
         <dl class="facts">
-            { for shown.facts.iter().map(|fact| html! {
+            { for inspector.facts.iter().map(|fact| html! {
                 <div>
                     <dt>{ fact.what }</dt>
                     <dd class={matches!(fact.what, "Hash" | "Parent").then_some("mono")}>
@@ -41,8 +41,8 @@ pub fn facts(shown: &Inspector, send: &Callback<Command>) -> Html {
     }
 }
 
-pub fn contrast(shown: &Inspector) -> Html {
-    let Some(contrast) = &shown.contrast else { return Html::default() };
+pub fn contrast(inspector: &Inspector) -> Html {
+    let Some(contrast) = &inspector.contrast else { return Html::default() };
     html! {
         <table class="differ">
             <thead><tr><th></th>{ for contrast.names.iter().map(|name| html! { <th scope="col">{ name }</th> }) }</tr></thead>
@@ -55,8 +55,8 @@ pub fn contrast(shown: &Inspector) -> Html {
     }
 }
 
-pub fn copies(shown: &Inspector) -> Html {
-    let Some(copies) = &shown.copies else { return Html::default() };
+pub fn copies(inspector: &Inspector) -> Html {
+    let Some(copies) = &inspector.copies else { return Html::default() };
     let has = |id: &ServerId, has: bool| {
         let name = if has { format!("{id} has it") } else { format!("{id} does not have it") };
         html! { <i class={has.then_some("has")} role="img" aria-label={name}>{ id.to_string() }</i> }
@@ -72,15 +72,15 @@ pub fn copies(shown: &Inspector) -> Html {
     }
 }
 
-pub fn causes(shown: &Inspector, send: &Callback<Command>) -> Html {
-    if shown.causes.is_empty() {
+pub fn causes(inspector: &Inspector, send: &Callback<Command>) -> Html {
+    if inspector.causes.is_empty() {
         return Html::default();
     }
     html! {
         <>
             <h2>{ "How it came to this" }</h2>
             <ol class="causes">
-                { for shown.causes.iter().map(|cause| html! {
+                { for inspector.causes.iter().map(|cause| html! {
                     <li>
                         if let Some(at) = &cause.at {
                             { moment(at, send) }
@@ -96,32 +96,32 @@ pub fn causes(shown: &Inspector, send: &Callback<Command>) -> Html {
 }
 
 /// Renders the action buttons: a few in a row, many in two columns.
-pub fn deeds(shown: &Inspector, send: &Callback<Command>) -> Html {
-    if shown.deeds.is_empty() {
+pub fn buttons(inspector: &Inspector, send: &Callback<Command>) -> Html {
+    if inspector.deeds.is_empty() {
         return Html::default();
     }
-    let class = if !shown.directions.is_empty() {
+    let class = if !inspector.directions.is_empty() {
         "deeds foot"
-    } else if shown.deeds.len() > 3 {
+    } else if inspector.deeds.len() > 3 {
         "acts"
     } else {
         "deeds"
     };
     html! {
         <ul {class}>
-            { for shown.deeds.iter().map(|deed| html! { <li>{ button(deed, send) }</li> }) }
+            { for inspector.deeds.iter().map(|button| html! { <li>{ action_button(button, send) }</li> }) }
         </ul>
     }
 }
 
-fn button(deed: &ActionButton, send: &Callback<Command>) -> Html {
-    let class = classes!("button", deed.is_best.then_some("go"));
-    let name = (deed.name != deed.words).then(|| deed.name.clone());
+fn action_button(button: &ActionButton, send: &Callback<Command>) -> Html {
+    let class = classes!("button", button.is_best.then_some("go"));
+    let name = (button.name != button.words).then(|| button.name.clone());
     html! {
-        <button type="button" {class} aria-label={name} onclick={press_all(send, &deed.does)}>
-            { icon(deed.does.first()) }
-            <b>{ &deed.words }</b>
-            if let Some(key) = deed.key {
+        <button type="button" {class} aria-label={name} onclick={press_all(send, &button.does)}>
+            { icon(button.does.first()) }
+            <b>{ &button.words }</b>
+            if let Some(key) = button.key {
                 <kbd aria-hidden="true">{ key }</kbd>
             }
         </button>
@@ -129,8 +129,8 @@ fn button(deed: &ActionButton, send: &Callback<Command>) -> Html {
 }
 
 /// Returns the icon for an action. On a phone, the first actions are shown as cards with icons.
-fn icon(does: Option<&Command>) -> Html {
-    let Some(Command::Act(action)) = does else { return Html::default() };
+fn icon(command: Option<&Command>) -> Html {
+    let Some(Command::Act(action)) = command else { return Html::default() };
     let icon = match action.kind() {
         ActionKind::Crash { .. } => Icon::Crash,
         ActionKind::Restart { .. } | ActionKind::Resume { .. } => Icon::Restart,
@@ -143,9 +143,9 @@ fn icon(does: Option<&Command>) -> Html {
 }
 
 /// Renders a request's latency, broken down by stage.
-pub fn way(shown: &Inspector) -> Html {
+pub fn latency(inspector: &Inspector) -> Html {
     // Time for which a message was delayed is already part of the network stage.
-    let legs = || shown.way.iter().filter(|leg| leg.part != "held");
+    let legs = || inspector.way.iter().filter(|leg| leg.part != "held");
     if legs().next().is_none() {
         return Html::default();
     }
@@ -187,15 +187,15 @@ fn named(part: &'static str) -> (&'static str, &'static str) {
     }
 }
 
-pub fn chain(shown: &Inspector, send: &Callback<Command>) -> Html {
-    let Some(chain) = &shown.chain else { return Html::default() };
+pub fn chain(inspector: &Inspector, send: &Callback<Command>) -> Html {
+    let Some(chain) = &inspector.chain else { return Html::default() };
     let page = |to: Option<u64>, words: &'static str| {
         let onclick = press(send, Command::Blocks(to));
         html! { <button type="button" class="why" {onclick}>{ words }</button> }
     };
     let cell = |cell: &Cell| {
         let block = Selection::Block(chain.server, Index(cell.height));
-        let (look, state) = match cell.state {
+        let (style, state) = match cell.state {
             CellState::Committed => (EntryState::Committed, "committed"),
             CellState::Pending => (EntryState::Uncommitted, "not committed"),
             CellState::Missing => (EntryState::Missing, "missing"),
@@ -204,14 +204,14 @@ pub fn chain(shown: &Inspector, send: &Callback<Command>) -> Html {
         html! {
             <li key={cell.height}>
                 <button type="button" aria-label={format!("Block {}, {term}{state}", cell.height)} aria-pressed={cell.is_selected.to_string()}
-                    onclick={press(send, Command::Select(Some(block)))}>{ entry(cell.height, cell.term, look) }</button>
+                    onclick={press(send, Command::Select(Some(block)))}>{ entry(cell.height, cell.term, style) }</button>
             </li>
         }
     };
     html! {
         <>
             <h2>
-                { if shown.kind == "Server" { "Its chain".to_owned() } else { format!("The chain of {}", chain.server) } }
+                { if inspector.kind == "Server" { "Its chain".to_owned() } else { format!("The chain of {}", chain.server) } }
                 <span>
                     if chain.earlier.is_some() {
                         { page(chain.earlier, "Earlier") }
@@ -226,15 +226,15 @@ pub fn chain(shown: &Inspector, send: &Callback<Command>) -> Html {
     }
 }
 
-pub fn requests(shown: &Inspector, send: &Callback<Command>) -> Html {
-    if shown.requests.is_empty() {
+pub fn requests(inspector: &Inspector, send: &Callback<Command>) -> Html {
+    if inspector.requests.is_empty() {
         return Html::default();
     }
     html! {
         <>
             <h2>{ "Requests" }</h2>
             <ol class="asked" aria-label="Requests">
-                { for shown.requests.iter().map(|item| html! {
+                { for inspector.requests.iter().map(|item| html! {
                     <li key={item.id.seq}>
                         <button type="button" class={item.state} onclick={press(send, Command::Select(Some(Selection::Request(item.id))))}>
                             <b>{ &item.what }</b><span>{ &item.stands }</span>
@@ -259,8 +259,8 @@ pub fn disk(server: ServerId, files: &[File], send: &Callback<Command>) -> Html 
                 </span>
             </h2>
             <ul class="files">
-                { for files.iter().enumerate().map(|(place, file)| html! {
-                    <li key={place}>
+                { for files.iter().enumerate().map(|(position, file)| html! {
+                    <li key={position}>
                         <details>
                             <summary>{ &file.name }<span>{ &file.size }</span></summary>
                             { for file.texts.iter().map(|text| html! { <pre>{ raw(text) }</pre> }) }

@@ -18,43 +18,43 @@ const SLOW_SYNC: Span = Span::ms(800);
 pub fn of_server(world: &World, id: ServerId) -> Vec<ActionButton> {
     let server = world.server(id);
     let is_paused = world.node(id).is_some_and(|node| node.is_paused());
-    let mut deeds = vec![match server {
+    let mut buttons = vec![match server {
         Some(_) => ActionButton::act("Crash", vec![Action::Crash { server: id }]),
         None => ActionButton::act("Restart", vec![Action::Restart { server: id }]).best(),
     }];
-    deeds[0].key = Some("C");
+    buttons[0].key = Some("C");
     if needs_repair(world, id) {
-        deeds.insert(0, ActionButton::act(REPAIR, vec![Action::repair(id)]).best());
+        buttons.insert(0, ActionButton::act(REPAIR, vec![Action::repair(id)]).best());
     }
-    deeds.push(ActionButton::act("Cancel the repair", vec![Action::cancel_repair(id)]));
-    deeds.extend((world.nodes().count() > 1).then(|| cut_off(world, id)));
-    deeds.extend(server.and_then(|server| leadership(world, server)));
+    buttons.push(ActionButton::act("Cancel the repair", vec![Action::cancel_repair(id)]));
+    buttons.extend((world.nodes().count() > 1).then(|| cut_off(world, id)));
+    buttons.extend(server.and_then(|server| leadership(world, server)));
     let pause = match is_paused {
         true => ActionButton::act("Resume", vec![Action::Resume { server: id }]).best(),
         false => ActionButton::act("Pause", vec![Action::Pause { server: id }]),
     };
-    deeds.push(ActionButton::act("Shut down", vec![Action::Stop { server: id }]));
+    buttons.push(ActionButton::act("Shut down", vec![Action::Stop { server: id }]));
     if server.is_some_and(|server| server.applied() > server.base()) {
-        deeds.push(ActionButton::act("Take a snapshot", vec![Action::Snapshot { server: id }]));
+        buttons.push(ActionButton::act("Take a snapshot", vec![Action::Snapshot { server: id }]));
     }
-    deeds.extend(membership(world, id));
-    deeds.push(disk_speed(world, id));
-    deeds.push(pause);
-    deeds.retain(|deed| is_possible(world, deed));
-    let best = deeds.iter().position(|deed| deed.is_best);
-    for (place, deed) in deeds.iter_mut().enumerate() {
-        deed.is_best = best == Some(place);
+    buttons.extend(membership(world, id));
+    buttons.push(disk_speed(world, id));
+    buttons.push(pause);
+    buttons.retain(|button| is_possible(world, button));
+    let best = buttons.iter().position(|button| button.is_best);
+    for (position, button) in buttons.iter_mut().enumerate() {
+        button.is_best = best == Some(position);
         // A short label needs the server's name to make sense to a screen reader.
-        if deed.words.split(' ').count() < 3 {
-            deed.name = format!("{} {id}", deed.words);
+        if button.words.split(' ').count() < 3 {
+            button.name = format!("{} {id}", button.words);
         }
     }
-    deeds
+    buttons
 }
 
 /// Whether the world would accept a button's first command. The others follow from it.
-pub fn is_possible(world: &World, deed: &ActionButton) -> bool {
-    match deed.does.first() {
+pub fn is_possible(world: &World, button: &ActionButton) -> bool {
+    match button.does.first() {
         Some(Command::Act(action)) => world.check(action).is_ok(),
         first => first.is_some(),
     }
@@ -92,11 +92,11 @@ fn leadership(world: &World, server: &Server) -> Option<ActionButton> {
     }
     let matched = |peer: ServerId| server.raft().progress(peer).map(|it| it.match_index());
     let voters = server.raft().membership().voters().iter().copied();
-    let heirs = voters.filter(|peer| *peer != id && can_talk(world, id, *peer));
-    let heirs =
-        heirs.filter(|peer| world.server(*peer).is_some_and(|it| !it.raft().is_abstaining()));
-    let heir = heirs.max_by_key(|peer| (matched(*peer), std::cmp::Reverse(*peer)))?;
-    Some(ActionButton::act("Transfer leadership", vec![hand_to(heir)]))
+    let successors = voters.filter(|peer| *peer != id && can_talk(world, id, *peer));
+    let successors =
+        successors.filter(|peer| world.server(*peer).is_some_and(|it| !it.raft().is_abstaining()));
+    let successor = successors.max_by_key(|peer| (matched(*peer), std::cmp::Reverse(*peer)))?;
+    Some(ActionButton::act("Transfer leadership", vec![hand_to(successor)]))
 }
 
 fn membership(world: &World, id: ServerId) -> Vec<ActionButton> {
@@ -108,9 +108,9 @@ fn membership(world: &World, id: ServerId) -> Vec<ActionButton> {
         (true, true) => [out, ("Make non-voting", false, true)],
         (true, false) => [out, ("Promote to voter", true, false)],
     };
-    let deed = |(words, votes, learns)| {
+    let button = |(words, votes, learns)| {
         let membership = with(members, id, votes, learns)?;
         Some(ActionButton::act(words, vec![Action::Members { membership }]))
     };
-    changes.into_iter().filter_map(deed).collect()
+    changes.into_iter().filter_map(button).collect()
 }

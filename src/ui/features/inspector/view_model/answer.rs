@@ -14,7 +14,7 @@ use raftbank_text::{list_or_nobody, plural};
 
 /// Maximum depth of nested reasons, and maximum number of reasons shown.
 const DEPTH: usize = 2;
-const TOLD: usize = 8;
+const CAUSES_MAX: usize = 8;
 
 pub fn of(simulation: &Simulation, question: &Question) -> Inspector {
     let (world, trace) = (simulation.world(), simulation.trace());
@@ -22,15 +22,15 @@ pub fn of(simulation: &Simulation, question: &Question) -> Inspector {
         return payment::of(simulation, *id);
     }
     let answer = why::answer(world, trace, question);
-    let (name, say) = match question {
+    let (name, explanation) = match question {
         Question::NoLeader => {
             let led = leader(world).map(|leader| server::sentence(simulation, leader.id()));
             ("the leader".to_owned(), led.unwrap_or_else(|| nobody_leads(world)))
         }
         Question::Server(id) => (id.to_string(), server::sentence(simulation, *id)),
-        Question::Block { server, height } => {
-            let say = block::say(simulation, *server, *height, &answer.claim);
-            (format!("block {height} of {server}"), say)
+        Question::Block { server, height: index } => {
+            let explanation = block::explain(simulation, *server, *index, &answer.claim);
+            (format!("block {index} of {server}"), explanation)
         }
         Question::Vote { voter, candidate } => {
             (format!("{voter}'s vote"), vote(*voter, *candidate, &answer.claim))
@@ -39,21 +39,26 @@ pub fn of(simulation: &Simulation, question: &Question) -> Inspector {
         Question::Request(id) => (id.to_string(), String::new()),
     };
     let mut causes = Vec::new();
-    answer.reasons.iter().for_each(|reason| tell(reason, trace, DEPTH, &mut causes));
-    causes.truncate(TOLD);
+    answer.reasons.iter().for_each(|reason| add_causes(reason, trace, DEPTH, &mut causes));
+    causes.truncate(CAUSES_MAX);
     // Reasons about the present go after past events.
     shared_sort::sort_by_key(&mut causes, |cause| {
         cause.at.as_ref().map_or(u64::MAX, |at| at.event)
     });
-    let deeds = remedies(&answer).collect();
-    Inspector { causes, deeds, way: answer.path, ..Inspector::only("Why?", name, say) }
+    let buttons = remedies(&answer).collect();
+    Inspector {
+        causes,
+        deeds: buttons,
+        way: answer.path,
+        ..Inspector::only("Why?", name, explanation)
+    }
 }
 
-fn tell(reason: &Reason, trace: &Trace, depth: usize, causes: &mut Vec<Cause>) {
+fn add_causes(reason: &Reason, trace: &Trace, depth: usize, causes: &mut Vec<Cause>) {
     let at = reason.moments.last().and_then(|last| moment(trace, *last));
     causes.push(Cause { at, text: reason.text.clone() });
     if depth > 1 {
-        reason.because.iter().for_each(|inner| tell(inner, trace, depth - 1, causes));
+        reason.because.iter().for_each(|inner| add_causes(inner, trace, depth - 1, causes));
     }
 }
 

@@ -2,7 +2,7 @@
 //! with the leader's block if that differs.
 
 use super::payment::{copies_of, receipt, remedies};
-use super::story::mined;
+use super::request_history::mined;
 use super::{Moment, fact, server, since};
 use crate::bank::{Outcome, RequestId};
 use crate::base::{Index, Rule, ServerId};
@@ -19,21 +19,21 @@ use crate::ui::model::workspace::{Ask, Tab};
 use crate::ui::text::prose::more_copies;
 use crate::why::{self, Claim, Question, will_or_may};
 
-pub fn of(simulation: &Simulation, id: ServerId, height: Index, watch: &Watch) -> Inspector {
+pub fn of(simulation: &Simulation, id: ServerId, index: Index, watch: &Watch) -> Inspector {
     let (world, trace) = (simulation.world(), simulation.trace());
-    let question = Question::Block { server: id, height };
+    let question = Question::Block { server: id, height: index };
     let answer = why::answer(world, trace, &question);
     let log = world.node(id).map(|node| Log::of(id, node));
-    let (genesis, name) = (&world.setup().genesis, format!("{height} of {id}"));
-    let held = log.as_ref().map(|log| log.at(height, genesis, None));
+    let (genesis, name) = (&world.setup().genesis, format!("{index} of {id}"));
+    let held = log.as_ref().map(|log| log.at(index, genesis, None));
     if let Some(Held::Damaged(why)) = held {
-        let say = format!("{id}'s disk holds no block {height} that can be read.");
+        let explanation = format!("{id}'s disk holds no block {index} that can be read.");
         let facts = vec![fact("Problem", why)];
-        return Inspector { facts, ..Inspector::only("Block", name, say) };
+        return Inspector { facts, ..Inspector::only("Block", name, explanation) };
     }
     let block = held.and_then(Held::block);
     let leading = leader(world).filter(|leader| leader.id() != id);
-    let other = leading.and_then(|leader| Some((leader.id(), leader.block_at(height)?)));
+    let other = leading.and_then(|leader| Some((leader.id(), leader.block_at(index)?)));
     let other = other.filter(|(_, other)| block.as_ref().is_some_and(|own| own != *other));
     let contrast = block
         .as_ref()
@@ -44,8 +44,8 @@ pub fn of(simulation: &Simulation, id: ServerId, height: Index, watch: &Watch) -
     let is_listed = shows(Tab::Chain) || shows(Tab::Ledger);
     let own = block.as_ref().zip(log.as_ref());
     let own =
-        own.map(|(block, log)| deeds(world, block, log, shows(Tab::Chain))).unwrap_or_default();
-    let say = say(simulation, id, height, &answer.claim);
+        own.map(|(block, log)| buttons(world, block, log, shows(Tab::Chain))).unwrap_or_default();
+    let explanation = explain(simulation, id, index, &answer.claim);
 
     Inspector {
         ask: Some(question),
@@ -63,13 +63,13 @@ pub fn of(simulation: &Simulation, id: ServerId, height: Index, watch: &Watch) -
             .map(|(block, leader)| next(world, id, &block, leader)),
         contrast,
         deeds: remedies(&answer).chain(own).collect(),
-        chain: server::chain(simulation, id, watch.blocks_to, Some(height)).filter(|_| !is_listed),
-        ..Inspector::only("Block", name, say)
+        chain: server::chain(simulation, id, watch.blocks_to, Some(index)).filter(|_| !is_listed),
+        ..Inspector::only("Block", name, explanation)
     }
 }
 
 /// Returns the actions for a block of this log.
-fn deeds(world: &World, block: &Block, log: &Log, is_in_chain: bool) -> Vec<ActionButton> {
+fn buttons(world: &World, block: &Block, log: &Log, is_in_chain: bool) -> Vec<ActionButton> {
     let open = Command::Dock(Ask::Open(Tab::Chain));
     let open = (!is_in_chain).then(|| ActionButton::show("Open it in Chain", vec![open]));
     let can_change = !block.body().transactions.is_empty() && block.height() > log.base;
@@ -79,73 +79,73 @@ fn deeds(world: &World, block: &Block, log: &Log, is_in_chain: bool) -> Vec<Acti
     open.into_iter().chain(change).chain(receipts).collect()
 }
 
-pub fn say(simulation: &Simulation, id: ServerId, height: Index, claim: &Claim) -> String {
+pub fn explain(simulation: &Simulation, id: ServerId, index: Index, claim: &Claim) -> String {
     let counts_own_term = simulation.world().config().rules.is_on(Rule::CommitCurrentTerm);
     match claim {
         Claim::Committed { hash: None, .. } => {
-            format!("Block {height} is committed. {id} keeps a snapshot in its place.")
+            format!("Block {index} is committed. {id} keeps a snapshot in its place.")
         }
-        Claim::Committed { .. } if height == Index::ZERO => {
+        Claim::Committed { .. } if index == Index::ZERO => {
             "Block 0 holds the opening balances. Every server begins with it.".to_owned()
         }
         Claim::Committed { .. } if !counts_own_term => {
             format!(
-                "Block {height} is committed: a leader counted its copies. The rule about terms is switched off."
+                "Block {index} is committed: a leader counted its copies. The rule about terms is switched off."
             )
         }
         Claim::Committed { .. } => {
             format!(
-                "Block {height} is committed: a leader copied it, or a later block, to a majority during that block's term."
+                "Block {index} is committed: a leader copied it, or a later block, to a majority during that block's term."
             )
         }
-        Claim::Mining { .. } => format!("{id} is still mining block {height}."),
+        Claim::Mining { .. } => format!("{id} is still mining block {index}."),
         Claim::Dropped { .. } => {
-            format!("{id} dropped this block {height}: its leader had another.")
+            format!("{id} dropped this block {index}: its leader had another.")
         }
         Claim::Refused { .. } => {
-            format!("{id} refused block {height}, because it is invalid.")
+            format!("{id} refused block {index}, because it is invalid.")
         }
-        Claim::NotCommitted { .. } => open(simulation, id, height),
+        Claim::NotCommitted { .. } => open(simulation, id, index),
         _ => match simulation.world().server(id) {
-            Some(_) => format!("{id} does not have block {height}."),
-            None => format!("{id} is down, and block {height} is not on its disk."),
+            Some(_) => format!("{id} does not have block {index}."),
+            None => format!("{id} is down, and block {index} is not on its disk."),
         },
     }
 }
 
-fn open(simulation: &Simulation, id: ServerId, height: Index) -> String {
+fn open(simulation: &Simulation, id: ServerId, index: Index) -> String {
     let world = simulation.world();
     let Some(leader) = leader(world) else {
-        return format!("Block {height} is not committed, because nobody leads.");
+        return format!("Block {index} is not committed, because nobody leads.");
     };
     let own = world
         .node(id)
-        .and_then(|node| Log::of(id, node).at(height, &world.setup().genesis, None).block());
-    let theirs = leader.block_at(height);
+        .and_then(|node| Log::of(id, node).at(index, &world.setup().genesis, None).block());
+    let theirs = leader.block_at(index);
     let is_same = own.as_ref().zip(theirs).is_none_or(|(own, theirs)| own.hash() == theirs.hash());
     let Some(block) = theirs.filter(|_| is_same) else {
         let why = match theirs {
-            Some(_) => format!("has another block {height}"),
-            None => format!("has no block {height}"),
+            Some(_) => format!("has another block {index}"),
+            None => format!("has no block {index}"),
         };
         let verb = own.map_or("may", |own| will_or_may(world, &own));
         return format!("{id} {verb} drop this block, because the leader {why}.");
     };
     match block_copies(simulation, block).missing() {
         0 if block.term() < leader.raft().term() => {
-            format!("Block {height} is from an older term, so copies alone do not commit it.")
+            format!("Block {index} is from an older term, so copies alone do not commit it.")
         }
         0 if !world.view().can_commit(leader.id()) => {
-            format!("Block {height} has enough copies, but {} cannot commit it.", leader.id())
+            format!("Block {index} has enough copies, but {} cannot commit it.", leader.id())
         }
-        0 => format!("Block {height} has enough copies. {} will soon know.", leader.id()),
-        more => format!("Block {height} is not committed, because it needs {}.", more_copies(more)),
+        0 => format!("Block {index} has enough copies. {} will soon know.", leader.id()),
+        more => format!("Block {index} is not committed, because it needs {}.", more_copies(more)),
     }
 }
 
 /// Predicts what happens to a block that conflicts with the leader's.
 fn next(world: &World, id: ServerId, block: &Block, leader: &Server) -> String {
-    let (height, leads) = (block.height(), leader.id());
+    let (index, leads) = (block.height(), leader.id());
     let when = if will_or_may(world, block) == "may" {
         format!("If {leads} stays leader and reaches it")
     } else if !world.view().is_running(id) {
@@ -155,9 +155,9 @@ fn next(world: &World, id: ServerId, block: &Block, leader: &Server) -> String {
     } else {
         "Once the network heals".to_owned()
     };
-    let copies = format!("{when}, {id} copies {leads}'s log from block {height} on.");
+    let copies = format!("{when}, {id} copies {leads}'s log from block {index} on.");
     let payments = block.body().transactions.iter();
-    let found: Option<Vec<Index>> = payments.map(|it| place_of(leader, height, it.id)).collect();
+    let found: Option<Vec<Index>> = payments.map(|it| index_of(leader, index, it.id)).collect();
     let payer = block.body().transactions.first().map(|payment| payment.from());
     match (found.as_deref(), payer) {
         (_, None) => format!("{copies} It holds no payment, so nothing is lost."),
@@ -170,9 +170,9 @@ fn next(world: &World, id: ServerId, block: &Block, leader: &Server) -> String {
 }
 
 /// Returns the index at which the leader's log holds a request, searching from `from`.
-fn place_of(leader: &Server, from: Index, id: RequestId) -> Option<Index> {
-    let heights = (from.0..=leader.raft().last_index().0).map(Index);
-    let mut blocks = heights.filter_map(|height| leader.block_at(height));
+fn index_of(leader: &Server, from: Index, id: RequestId) -> Option<Index> {
+    let indexes = (from.0..=leader.raft().last_index().0).map(Index);
+    let mut blocks = indexes.filter_map(|index| leader.block_at(index));
     let block = blocks.find(|block| block.body().transactions.iter().any(|it| it.id == id))?;
     Some(block.height())
 }
@@ -191,8 +191,8 @@ fn facts(simulation: &Simulation, block: &Block, is_committed: bool) -> Vec<Fact
     }
     facts.extend(is_committed.then(|| fact("Copies", count(simulation, block))));
     facts.push(fact("State", state(is_committed)));
-    facts.push(fact("Hash", header_hash(&block.hash().to_string())));
-    facts.push(fact("Parent", header_hash(&header.parent.to_string())));
+    facts.push(fact("Hash", short_hash(&block.hash().to_string())));
+    facts.push(fact("Parent", short_hash(&header.parent.to_string())));
     facts.push(fact("Nonce", header.nonce.to_string()));
     facts
 }
@@ -204,7 +204,7 @@ fn count(simulation: &Simulation, block: &Block) -> String {
 }
 
 /// Shortens a hash to a prefix that is enough to identify it.
-fn header_hash(hash: &str) -> String {
+fn short_hash(hash: &str) -> String {
     format!("{}…", &hash[..hash.len().min(16)])
 }
 

@@ -12,12 +12,12 @@ use crate::ui::model::queries::{balance_to_come, most_advanced};
 use crate::ui::text::prose::number;
 use raftbank_text::capitalize;
 
-const SHOWN: usize = 12;
+const REQUESTS_MAX: usize = 12;
 
 pub fn of(world: &World, id: ClientId) -> Inspector {
     let Some(client) = world.client(id) else {
-        let say = format!("There is no client {id} in this bank.");
-        return Inspector::only("Client", id.to_string(), say);
+        let explanation = format!("There is no client {id} in this bank.");
+        return Inspector::only("Client", id.to_string(), explanation);
     };
     let account = id.account();
     let committed_balance =
@@ -32,21 +32,21 @@ pub fn of(world: &World, id: ClientId) -> Inspector {
         facts.extend(coming.map(|soon| fact("Pending balance", soon.to_string())));
     }
     let check = Action::Submit { client: id, operation: Operation::Balance, via: None };
-    let mut deeds = vec![
+    let mut buttons = vec![
         ActionButton::show("Pay", vec![Command::Pay(Some(id))]).with_key("P"),
         ActionButton::act("Check balance", vec![check]),
     ];
-    deeds.retain(|deed| is_possible(world, deed));
-    let say = say(id, committed_balance, soon, open);
+    buttons.retain(|button| is_possible(world, button));
+    let explanation = explain(id, committed_balance, soon, open);
     Inspector {
         facts,
-        deeds,
-        requests: requests.iter().rev().take(SHOWN).map(|state| item(state)).collect(),
-        ..Inspector::only("Client", id.to_string(), say)
+        deeds: buttons,
+        requests: requests.iter().rev().take(REQUESTS_MAX).map(|state| item(state)).collect(),
+        ..Inspector::only("Client", id.to_string(), explanation)
     }
 }
 
-fn say(id: ClientId, balance: Option<u64>, soon: Option<u64>, open: usize) -> String {
+fn explain(id: ClientId, balance: Option<u64>, soon: Option<u64>, open: usize) -> String {
     let Some(balance) = balance else {
         return format!("No server is up that could tell what {id} has.");
     };
@@ -64,7 +64,7 @@ fn say(id: ClientId, balance: Option<u64>, soon: Option<u64>, open: usize) -> St
 }
 
 fn item(state: &RequestState) -> Item {
-    let (stands, state_now) = match &state.status {
+    let (status_text, state_now) = match &state.status {
         Status::Pending => ("pending".to_owned(), "pending"),
         Status::Done { verdict, .. } => answered(verdict),
     };
@@ -79,7 +79,7 @@ fn item(state: &RequestState) -> Item {
             Operation::Transfer { to, amount } => format!("Pay {to} {amount}"),
             Operation::Balance => "Check balance".to_owned(),
         },
-        stands: stands + &retries,
+        stands: status_text + &retries,
         state: state_now,
     }
 }
@@ -87,7 +87,7 @@ fn item(state: &RequestState) -> Item {
 fn answered(verdict: &Verdict) -> (String, &'static str) {
     let refused = |why: String| (format!("refused: {why}"), "refused");
     match verdict {
-        Verdict::Committed { height } => (format!("committed in block {height}"), "done"),
+        Verdict::Committed { height: index } => (format!("committed in block {index}"), "done"),
         Verdict::Refused { refusal: Refusal::InsufficientFunds { balance }, .. } => {
             refused(format!("insufficient funds ({balance})"))
         }

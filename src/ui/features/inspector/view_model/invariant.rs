@@ -32,18 +32,20 @@ pub fn of(simulation: &Simulation, property: Property) -> Inspector {
     facts.extend(rules.iter().map(|rule| fact("Protected by", label(*rule))));
     let go = broken.map(|found| ("Go to the moment", Command::Jump(found.event.0)));
     let see = || {
-        let story = rules.iter().find_map(|rule| see_it_break(*rule))?;
-        Some(("See it break", Command::Lesson(story.name)))
+        let lesson = rules.iter().find_map(|rule| see_it_break(*rule))?;
+        Some(("See it break", Command::Lesson(lesson.name)))
     };
-    let deed = go.or_else(see).map(|(words, does)| ActionButton::show(words, vec![does]).best());
-    let say = broken.map_or_else(|| sentence(property).into(), |found| says(simulation, found));
+    let button =
+        go.or_else(see).map(|(words, commands)| ActionButton::show(words, vec![commands]).best());
+    let explanation =
+        broken.map_or_else(|| sentence(property).into(), |found| says(simulation, found));
     Inspector {
         facts,
         causes: moment
             .map(|event| cause(event, "The invariant was violated."))
             .into_iter()
             .collect(),
-        deeds: deed.into_iter().collect(),
-        ..Inspector::only("Invariant", property.name(), say)
+        deeds: button.into_iter().collect(),
+        ..Inspector::only("Invariant", property.name(), explanation)
     }
 }

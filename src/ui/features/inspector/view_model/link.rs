@@ -12,24 +12,26 @@ use crate::ui::text::prose::number;
 
 pub fn of(world: &World, one: Endpoint, other: Endpoint) -> Inspector {
     let name = format!("{one} and {other}");
-    if !is_there(world, one, other) {
+    if !link_exists(world, one, other) {
         return Inspector::only("Link", name, "There is no such link in this bank.");
     }
     let (there, back) = (direction(world, one, other), direction(world, other, one));
     let is_apart = there.is_apart || back.is_apart;
-    let cuts = [there, back].iter().filter(|way| way.is_cut).count();
-    let directions =
-        [there, back].map(|way| Direction { is_best: way.is_cut && !is_apart && cuts == 1, ..way });
-    let say = say(world, [one, other], [there, back]);
+    let cuts = [there, back].iter().filter(|direction| direction.is_cut).count();
+    let directions = [there, back].map(|direction| Direction {
+        is_best: direction.is_cut && !is_apart && cuts == 1,
+        ..direction
+    });
+    let explanation = explain(world, [one, other], [there, back]);
     Inspector {
-        deeds: deeds(world, directions),
+        deeds: buttons(world, directions),
         directions: directions.to_vec(),
-        ..Inspector::only("Link", name, say)
+        ..Inspector::only("Link", name, explanation)
     }
 }
 
 /// Whether the link exists. Clients have no links to each other.
-fn is_there(world: &World, one: Endpoint, other: Endpoint) -> bool {
+fn link_exists(world: &World, one: Endpoint, other: Endpoint) -> bool {
     let exists = |end: Endpoint| match end {
         Endpoint::Server(id) => world.node(id).is_some(),
         Endpoint::Client(id) => world.client(id).is_some(),
@@ -54,7 +56,7 @@ fn direction(world: &World, from: Endpoint, to: Endpoint) -> Direction {
     }
 }
 
-fn say(world: &World, [one, other]: [Endpoint; 2], [there, back]: [Direction; 2]) -> String {
+fn explain(world: &World, [one, other]: [Endpoint; 2], [there, back]: [Direction; 2]) -> String {
     if there.is_apart || back.is_apart {
         return format!("{one} and {other} cannot talk: a partition separates them.");
     }
@@ -121,26 +123,28 @@ fn one_in(loss: Ppm) -> String {
     }
 }
 
-fn deeds(world: &World, directions: [Direction; 2]) -> Vec<ActionButton> {
-    let of = |is_it: fn(&Direction) -> bool, act: fn(Endpoint, Endpoint) -> Action| {
-        let those = directions.iter().filter(|way| is_it(way));
-        those.map(|way| act(way.from, way.to)).collect::<Vec<_>>()
+fn buttons(world: &World, directions: [Direction; 2]) -> Vec<ActionButton> {
+    let of = |is_match: fn(&Direction) -> bool, act: fn(Endpoint, Endpoint) -> Action| {
+        let those = directions.iter().filter(|direction| is_match(direction));
+        those.map(|direction| act(direction.from, direction.to)).collect::<Vec<_>>()
     };
-    let cut = of(|way| !way.is_cut, |from, to| Action::Cut { from, to });
-    let mend = of(|way| way.is_cut, |from, to| Action::Mend { from, to });
+    let cut = of(|direction| !direction.is_cut, |from, to| Action::Cut { from, to });
+    let restore = of(|direction| direction.is_cut, |from, to| Action::Mend { from, to });
     let like_others = of(|_| true, |from, to| Action::Link { from, to, settings: None });
-    let is_apart = directions.iter().any(|way| way.is_apart);
+    let is_apart = directions.iter().any(|direction| direction.is_apart);
     let channel = world.channel();
-    let has_own = directions.iter().any(|way| channel.own_settings(way.from, way.to).is_some());
+    let has_own = directions
+        .iter()
+        .any(|direction| channel.own_settings(direction.from, direction.to).is_some());
     let both = if cut.is_empty() {
-        let mend = ActionButton::act("Restore both ways", mend);
-        if is_apart { mend } else { mend.best() }
+        let restore = ActionButton::act("Restore both ways", restore);
+        if is_apart { restore } else { restore.best() }
     } else {
         ActionButton::act("Cut both ways", cut)
     };
     let heal = is_apart.then(|| ActionButton::act("Heal the network", vec![Action::Heal]).best());
     let default = has_own.then(|| ActionButton::act("Use the default", like_others));
-    let mut deeds: Vec<ActionButton> = heal.into_iter().chain([both]).chain(default).collect();
-    deeds.retain(|deed| is_possible(world, deed));
-    deeds
+    let mut buttons: Vec<ActionButton> = heal.into_iter().chain([both]).chain(default).collect();
+    buttons.retain(|button| is_possible(world, button));
+    buttons
 }

@@ -15,12 +15,12 @@ use crate::ui::model::queries::messages::{blocks, hold_back, lost, name, request
 use crate::why::{delivery, took};
 
 pub fn of(simulation: &Simulation, id: MessageId) -> Inspector {
-    let mut shown = whereabouts(simulation, id);
+    let mut inspector = whereabouts(simulation, id);
     if let Some(delivery) = delivery(simulation.world(), simulation.trace(), id) {
-        shown.say.extend(paper::refusal(&delivery).map(|refusal| format!(" {refusal}")));
-        shown.paper = Some(paper::of_message(simulation.world(), &delivery));
+        inspector.say.extend(paper::refusal(&delivery).map(|refusal| format!(" {refusal}")));
+        inspector.paper = Some(paper::of_message(simulation.world(), &delivery));
     }
-    shown
+    inspector
 }
 
 fn whereabouts(simulation: &Simulation, id: MessageId) -> Inspector {
@@ -28,23 +28,24 @@ fn whereabouts(simulation: &Simulation, id: MessageId) -> Inspector {
     let is_about = |event: &&Event| event.what.passage().is_some_and(|it| it.message == id);
     if let Some(flight) = world.flight(id) {
         let sent = trace.since(flight.sent_at).find(is_about);
-        return flies(world, id, flight, sent);
+        return in_flight(world, id, flight, sent);
     }
     let events: Vec<&Event> = trace.iter().rev().filter(is_about).collect();
     let Some(end) = events.first() else {
-        let say = "Cannot tell what became of this message: the trace no longer holds its events.";
-        return Inspector::only("Message", format!("m{}", id.0), say);
+        let explanation =
+            "Cannot tell what became of this message: the trace no longer holds its events.";
+        return Inspector::only("Message", format!("m{}", id.0), explanation);
     };
-    let Some(passage) = end.what.passage() else { return Inspector::default() };
+    let Some(envelope) = end.what.passage() else { return Inspector::default() };
     let sent = events.last().filter(|event| matches!(event.what, EventKind::Sent(_)));
     let sent = sent.map(|event| since("Sent", event, ""));
-    let (say, how) = ended(passage, &end.what);
+    let (explanation, how) = ended(envelope, &end.what);
     let facts = sent.into_iter().chain([since(how, end, "")]);
-    let name = format!("{} to {}", passage.from, passage.to);
-    Inspector { facts: facts.collect(), ..Inspector::only("Message", name, say) }
+    let name = format!("{} to {}", envelope.from, envelope.to);
+    Inspector { facts: facts.collect(), ..Inspector::only("Message", name, explanation) }
 }
 
-fn flies(world: &World, id: MessageId, flight: &Flight, sent: Option<&Event>) -> Inspector {
+fn in_flight(world: &World, id: MessageId, flight: &Flight, sent: Option<&Event>) -> Inspector {
     let (from, to, now) = (flight.from, flight.to, world.now());
     let mut facts: Vec<Fact> = sent.map(|event| since("Sent", event, "")).into_iter().collect();
     let blocked = world.channel().passes(from, to).is_err();
@@ -54,14 +55,18 @@ fn flies(world: &World, id: MessageId, flight: &Flight, sent: Option<&Event>) ->
         left => format!("in {left}"),
     };
     facts.push(fact("Arrives", arrives));
-    let deeds = deeds(world, id, flight);
-    let say = says(from, to, &flight.packet);
-    Inspector { facts, deeds, ..Inspector::only("Message", format!("{from} to {to}"), say) }
+    let buttons = buttons(world, id, flight);
+    let explanation = describe(from, to, &flight.packet);
+    Inspector {
+        facts,
+        deeds: buttons,
+        ..Inspector::only("Message", format!("{from} to {to}"), explanation)
+    }
 }
 
-fn deeds(world: &World, message: MessageId, flight: &Flight) -> Vec<ActionButton> {
+fn buttons(world: &World, message: MessageId, flight: &Flight) -> Vec<ActionButton> {
     let by = hold_back(world);
-    let mut deeds = vec![
+    let mut buttons = vec![
         ActionButton::act("Drop it", vec![Action::Drop { message }]),
         ActionButton::act("Hold it back", vec![Action::Delay { message, by }])
             .named(format!("Hold it back for {}", took(by))),
@@ -70,10 +75,10 @@ fn deeds(world: &World, message: MessageId, flight: &Flight) -> Vec<ActionButton
     if let (Endpoint::Server(from), Endpoint::Server(to), true) =
         (flight.from, flight.to, has_blocks(&flight.packet))
     {
-        deeds.push(ActionButton::act("Tamper with it", vec![Action::Tamper { from, to }]));
+        buttons.push(ActionButton::act("Tamper with it", vec![Action::Tamper { from, to }]));
     }
-    deeds.retain(|deed| is_possible(world, deed));
-    deeds
+    buttons.retain(|button| is_possible(world, button));
+    buttons
 }
 
 fn has_blocks(packet: &Packet) -> bool {
@@ -81,9 +86,9 @@ fn has_blocks(packet: &Packet) -> bool {
 }
 
 /// Describes the contents of a message in flight.
-fn says(from: Endpoint, to: Endpoint, packet: &Packet) -> String {
-    let says = match packet {
-        Packet::Raft(message, _) => raft_says(from, to, message),
+fn describe(from: Endpoint, to: Endpoint, packet: &Packet) -> String {
+    let clause = match packet {
+        Packet::Raft(message, _) => describe_raft(from, to, message),
         Packet::Request(request) => match request.operation {
             Operation::Transfer { to: receiver, amount } => {
                 format!("asks {to} to pay {receiver} {amount}")
@@ -94,8 +99,8 @@ fn says(from: Endpoint, to: Endpoint, packet: &Packet) -> String {
             format!("passes {}'s {} on to {to}", request.id.client, request_name(request))
         }
         Packet::Reply(reply, _) => match reply.verdict {
-            Verdict::Committed { height } => {
-                format!("tells {to} that the payment is committed in block {height}")
+            Verdict::Committed { height: index } => {
+                format!("tells {to} that the payment is committed in block {index}")
             }
             Verdict::Refused { .. } | Verdict::Invalid { .. } => {
                 format!("tells {to} that the payment is refused")
@@ -107,10 +112,10 @@ fn says(from: Endpoint, to: Endpoint, packet: &Packet) -> String {
             Verdict::Busy => format!("is too busy, and asks {to} to try again later"),
         },
     };
-    format!("{from} {says}.")
+    format!("{from} {clause}.")
 }
 
-fn raft_says(from: Endpoint, to: Endpoint, message: &Message<Block>) -> String {
+fn describe_raft(from: Endpoint, to: Endpoint, message: &Message<Block>) -> String {
     match message {
         Message::RequestVote(vote) if vote.pre_vote => {
             format!("asks {to} if it would vote for {from}")
@@ -154,8 +159,8 @@ fn raft_says(from: Endpoint, to: Endpoint, message: &Message<Block>) -> String {
 }
 
 /// Describes how a message ended. Returns a sentence and a label for its last event.
-fn ended(passage: &Envelope, how: &EventKind) -> (String, &'static str) {
-    let (from, to, what) = (passage.from, passage.to, name(&passage.packet));
+fn ended(envelope: &Envelope, how: &EventKind) -> (String, &'static str) {
+    let (from, to, what) = (envelope.from, envelope.to, name(&envelope.packet));
     match how {
         EventKind::Dropped(_, reason) => {
             let why = lost(to, *reason);

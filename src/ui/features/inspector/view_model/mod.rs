@@ -12,7 +12,7 @@ mod paper;
 mod payment;
 mod server;
 
-mod story;
+mod request_history;
 mod tamper;
 
 use super::paper::InPaper;
@@ -24,11 +24,11 @@ use crate::ui::text::time::bare;
 use crate::ui::text::typeset::typeset;
 
 /// Reads the value that persistent storage holds under a full key.
-type Kept<'a> = &'a dyn Fn(&str) -> Option<String>;
+type ReadStorage<'a> = &'a dyn Fn(&str) -> Option<String>;
 
 impl Inspector {
     /// Builds the inspector for the current question or selection, if there is one.
-    pub fn of(simulation: &Simulation, watch: &Watch, kept: Kept) -> Option<Self> {
+    pub fn of(simulation: &Simulation, watch: &Watch, stored: ReadStorage) -> Option<Self> {
         if let Some(question) = &watch.why {
             return Some(answer::of(simulation, question).typeset());
         }
@@ -40,18 +40,18 @@ impl Inspector {
         if let Some(tampering) = tampering {
             return Some(tamper::of(simulation, tampering).typeset());
         }
-        let shown = match selection {
-            Selection::Server(id) => server::of(simulation, id, watch.blocks_to, kept),
+        let inspector = match selection {
+            Selection::Server(id) => server::of(simulation, id, watch.blocks_to, stored),
             Selection::Link(one, other) => link::of(simulation.world(), one, other),
             Selection::Message(id) => message::of(simulation, id),
             Selection::Client(id) => client::of(simulation.world(), id),
             Selection::Request(id) => payment::of(simulation, id),
-            Selection::Block(server, height) => block::of(simulation, server, height, watch),
-            Selection::Promise(promise) => invariant::of(simulation, promise),
+            Selection::Block(server, index) => block::of(simulation, server, index, watch),
+            Selection::Promise(property) => invariant::of(simulation, property),
             // A moment needs the whole run's history: see `Inspector::of_moment`.
             Selection::Moment(_) => return None,
         };
-        Some(shown.typeset())
+        Some(inspector.typeset())
     }
 
     /// Applies typographic quotes and non-breaking spaces to all sentences.

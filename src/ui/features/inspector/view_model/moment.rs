@@ -13,7 +13,7 @@ use crate::ui::model::workspace::axis::Window;
 use crate::ui::text::time::{bare, exact};
 use raftbank_text::{list_or_nobody, sentence};
 
-const CAUSES: usize = 4;
+const CAUSES_MAX: usize = 4;
 
 impl Inspector {
     pub fn of_moment(branches: &Branches, time: Time) -> Self {
@@ -29,20 +29,20 @@ impl Inspector {
                 text: sentence(&mark.words),
             })
             .collect();
-        causes.drain(..causes.len().saturating_sub(CAUSES));
+        causes.drain(..causes.len().saturating_sub(CAUSES_MAX));
         let go = ActionButton::show(format!("Go to {}", exact(time)), go).best();
-        let say = say(&charts, &faults, time);
-        let shown = Self {
+        let explanation = explain(&charts, &faults, time);
+        let inspector = Self {
             facts: charts.charts.iter().map(|it| fact(it.title, it.fact_at(time))).collect(),
             causes,
             deeds: vec![go],
-            ..Self::only("Moment", format!("{} s", bare(time)), say)
+            ..Self::only("Moment", format!("{} s", bare(time)), explanation)
         };
-        shown.typeset()
+        inspector.typeset()
     }
 }
 
-fn say(charts: &Charts, faults: &Faults, time: Time) -> String {
+fn explain(charts: &Charts, faults: &Faults, time: Time) -> String {
     let leaders: Vec<&str> = faults.reigns.iter().map(|reign| &*reign.leader).collect();
     if leaders.is_empty() {
         return "Nothing could be committed, because nobody led.".to_owned();

@@ -1,6 +1,6 @@
 //! Builds the inspector for a payment or balance check: why it is waiting, or how it completed.
 
-use super::story::{Story, cut_off};
+use super::request_history::{RequestHistory, cut_off};
 use crate::bank::{Operation, Refusal, RequestId, Verdict};
 use crate::base::{Index, ServerId};
 use crate::chain::Block;
@@ -20,8 +20,9 @@ pub fn of(simulation: &Simulation, id: RequestId) -> Inspector {
     let (world, trace) = (simulation.world(), simulation.trace());
     let requests = world.client(id.client).map(Client::requests).unwrap_or_default();
     let Some(state) = requests.into_iter().find(|state| state.request.id == id) else {
-        let say = format!("This request is no longer recorded. {} may have been reset.", id.client);
-        return Inspector::only("Payment", id.to_string(), say);
+        let explanation =
+            format!("This request is no longer recorded. {} may have been reset.", id.client);
+        return Inspector::only("Payment", id.to_string(), explanation);
     };
     let answer = why::answer(world, trace, &Question::Request(id));
     let (kind, name) = match state.request.operation {
@@ -30,21 +31,21 @@ pub fn of(simulation: &Simulation, id: RequestId) -> Inspector {
         }
         Operation::Balance => ("Balance check", format!("{} #{}", id.client, id.seq)),
     };
-    let story = Story::of(simulation, id);
-    let block = story.block.as_ref().filter(|_| state.status == Status::Pending);
+    let history = RequestHistory::of(simulation, id);
+    let block = history.block.as_ref().filter(|_| state.status == Status::Pending);
     let stuck_at = match answer.claim {
         Claim::Waits { stuck_at, .. } => stuck_at,
         _ => None,
     };
-    let causes = story.causes(stuck_at.and_then(|server| cut_off(simulation, server)));
-    let say = say(simulation, state, &answer);
+    let causes = history.causes(stuck_at.and_then(|server| cut_off(simulation, server)));
+    let explanation = explain(simulation, state, &answer);
     Inspector {
         copies: block.map(|block| copies_of(simulation, block)),
         causes,
         next: next(world, state, stuck_at),
         deeds: remedies(&answer).chain([follow(id)]).chain(receipt(world, id)).collect(),
         way: answer.path,
-        ..Inspector::only(kind, name, say)
+        ..Inspector::only(kind, name, explanation)
     }
 }
 
@@ -63,10 +64,10 @@ pub fn receipt(world: &World, id: RequestId) -> Option<ActionButton> {
 /// Turns an answer's remedies into buttons. The first is the primary one.
 pub fn remedies(answer: &Answer) -> impl Iterator<Item = ActionButton> {
     let remedies = answer.remedies.iter().enumerate();
-    remedies.map(|(place, remedy)| {
+    remedies.map(|(position, remedy)| {
         let words = remedy.text.trim_end_matches('.');
-        let deed = ActionButton::act(words, remedy.actions.clone());
-        if place == 0 { deed.best() } else { deed }
+        let button = ActionButton::act(words, remedy.actions.clone());
+        if position == 0 { button.best() } else { button }
     })
 }
 
@@ -87,7 +88,7 @@ pub fn copies_of(simulation: &Simulation, block: &Block) -> Copies {
     }
 }
 
-fn say(simulation: &Simulation, state: &RequestState, answer: &Answer) -> String {
+fn explain(simulation: &Simulation, state: &RequestState, answer: &Answer) -> String {
     let client = state.request.id.client;
     let what = match state.request.operation {
         Operation::Transfer { .. } => format!("{client}'s payment"),
@@ -106,16 +107,14 @@ fn say(simulation: &Simulation, state: &RequestState, answer: &Answer) -> String
 fn done(what: &str, state: &RequestState, verdict: &Verdict) -> String {
     let client = state.request.id.client;
     match (verdict, state.request.operation) {
-        (Verdict::Committed { height }, Operation::Transfer { to, amount }) => {
-            format!("{client} paid {to} {amount}. A leader committed it in block {height}.")
+        (Verdict::Committed { height: index }, Operation::Transfer { to, amount }) => {
+            format!("{client} paid {to} {amount}. A leader committed it in block {index}.")
         }
         (Verdict::Refused { refusal: Refusal::InsufficientFunds { balance }, .. }, _) => {
             format!("{what} was refused for insufficient funds: the balance was {balance}.")
         }
-        (Verdict::Balance { committed, height, .. }, _) => {
-            format!(
-                "{client} had {committed} after block {height}. A majority confirmed who leads."
-            )
+        (Verdict::Balance { committed, height: index, .. }, _) => {
+            format!("{client} had {committed} after block {index}. A majority confirmed who leads.")
         }
         (Verdict::Invalid { reason }, _) => format!("{what} was refused because {reason}."),
         (Verdict::Stale { .. }, _) => format!("{what} was answered before, so nothing happened."),
@@ -131,17 +130,17 @@ fn waits(simulation: &Simulation, what: &str, state: &RequestState, stage: Stage
         Stage::SentAway(from) => format!("{from} is too busy for {what}. {client} will ask again."),
         Stage::Held(at) => format!("{what} waits at {at}, which knows no leader."),
         Stage::InLine(at) => format!("{what} is queued for {at}'s next block."),
-        Stage::Mining(at, height) => format!("{at} is mining block {height} with {what}."),
+        Stage::Mining(at, index) => format!("{at} is mining block {index} with {what}."),
         Stage::Reading(at) => format!("{at} checks who leads before it tells the balance."),
         Stage::Decided => format!("The bank is done with {what}, but {client} has no answer yet."),
-        Stage::InLog(at, height) => {
+        Stage::InLog(at, index) => {
             let leading = leader(simulation.world()).map(Server::id);
             if leading == Some(at) {
-                copying(simulation, what, at, height)
+                copying(simulation, what, at, index)
             } else if let Some(leader) = leading {
-                format!("{what} is only in {at}'s block {height}. {leader} leads now, without it.")
+                format!("{what} is only in {at}'s block {index}. {leader} leads now, without it.")
             } else {
-                format!("{what} is in block {height}, which waits because nobody leads.")
+                format!("{what} is in block {index}, which waits because nobody leads.")
             }
         }
     }
@@ -157,19 +156,19 @@ fn halted(world: &World, id: ServerId) -> String {
 }
 
 /// Describes a payment in a block that the leader is replicating.
-fn copying(simulation: &Simulation, what: &str, leader: ServerId, height: Index) -> String {
+fn copying(simulation: &Simulation, what: &str, leader: ServerId, index: Index) -> String {
     let server = simulation.world().server(leader);
-    let Some((server, block)) = server.and_then(|it| Some((it, it.block_at(height)?))) else {
-        return format!("{what} is in block {height}.");
+    let Some((server, block)) = server.and_then(|it| Some((it, it.block_at(index)?))) else {
+        return format!("{what} is in block {index}.");
     };
     match block_copies(simulation, block).missing() {
         0 if block.term() < server.raft().term() => {
-            format!("{what} is in block {height}, which waits for a block of {leader}'s own term.")
+            format!("{what} is in block {index}, which waits for a block of {leader}'s own term.")
         }
         0 => format!(
-            "{what} is in block {height}. Enough servers have it, and {leader} will soon know."
+            "{what} is in block {index}. Enough servers have it, and {leader} will soon know."
         ),
-        more => format!("{what} is in block {height}, which needs {}.", more_copies(more)),
+        more => format!("{what} is in block {index}, which needs {}.", more_copies(more)),
     }
 }
 

@@ -1,7 +1,7 @@
 //! Builds the inspector for a server: its state, its chain, its disk, and the lies that it can be
 //! made to tell.
 
-use super::{Kept, actions, fact, paper, since};
+use super::{ReadStorage, actions, fact, paper, since};
 use crate::action::Trick;
 use crate::base::{Endpoint, Index, Rule, ServerId, shared_sort};
 use crate::disk::Image;
@@ -22,17 +22,22 @@ use crate::why::server_state::{ElectionWin, ServerStatus};
 use std::cmp::Reverse;
 use std::sync::Arc;
 
-const BLOCKS: u64 = 8;
+const BLOCKS_SHOWN: u64 = 8;
 
-pub fn of(simulation: &Simulation, id: ServerId, newest: Option<u64>, kept: Kept) -> Inspector {
+pub fn of(
+    simulation: &Simulation,
+    id: ServerId,
+    newest: Option<u64>,
+    stored: ReadStorage,
+) -> Inspector {
     let (world, trace) = (simulation.world(), simulation.trace());
     let Some(node) = world.node(id) else {
         return Inspector::only("Server", id.to_string(), sentence(simulation, id));
     };
     let server = node.server();
 
-    let disk = files(id, node.disk().image(), kept);
-    let say = sentence(simulation, id);
+    let disk = files(id, node.disk().image(), stored);
+    let explanation = sentence(simulation, id);
     let mut facts = match server {
         Some(server) => facts(simulation, server),
         None => down_since(trace, id).into_iter().collect(),
@@ -46,7 +51,7 @@ pub fn of(simulation: &Simulation, id: ServerId, newest: Option<u64>, kept: Kept
         chain: chain(simulation, id, newest, None),
         paper: Some(paper::of_server(world, id, node)),
         disk: Some((id, disk)),
-        ..Inspector::only("Server", id.to_string(), say)
+        ..Inspector::only("Server", id.to_string(), explanation)
     }
 }
 
@@ -79,7 +84,7 @@ fn facts(simulation: &Simulation, server: &Server) -> Vec<Fact> {
     let mut facts = match win.and_then(|win| trace.get(win.event)) {
         Some(won) => vec![since("Leads since", won, format!("in term {term}"))],
         None => {
-            let heard = heard(trace, server);
+            let heard = last_contact(trace, server);
             let heard = heard.map(|(from, at)| since("Last heard", at, format!("from {from}")));
             heard.into_iter().chain([fact("Term", term.to_string())]).collect()
         }
@@ -94,14 +99,14 @@ fn facts(simulation: &Simulation, server: &Server) -> Vec<Fact> {
 }
 
 /// Finds the last append or snapshot that a server received from its leader.
-fn heard<'a>(trace: &'a Trace, server: &Server) -> Option<(ServerId, &'a Event)> {
+fn last_contact<'a>(trace: &'a Trace, server: &Server) -> Option<(ServerId, &'a Event)> {
     use crate::raft::Message::{AppendEntries, InstallSnapshot};
     use crate::server::Packet::Raft;
     let leader = server.raft().leader()?;
     let (from, to) = (Endpoint::Server(leader), Endpoint::Server(server.id()));
     let event = trace.iter().rev().find(|event| match &event.what {
-        EventKind::Arrived(passage) if (passage.from, passage.to) == (from, to) => {
-            matches!(&*passage.packet, Raft(AppendEntries(_) | InstallSnapshot(_), _))
+        EventKind::Arrived(envelope) if (envelope.from, envelope.to) == (from, to) => {
+            matches!(&*envelope.packet, Raft(AppendEntries(_) | InstallSnapshot(_), _))
         }
         _ => false,
     });
@@ -115,9 +120,9 @@ fn waiting(simulation: &Simulation, server: &Server) -> Option<Fact> {
     let block = server.block_at(next)?;
     let is_leader = leader(world).is_some_and(|leader| leader.id() == server.id());
     let missing = block_copies(simulation, block).missing();
-    let is_final = simulation.checkers().committed().block(next) == Some(block);
+    let is_committed = simulation.checkers().committed().block(next) == Some(block);
     let needs = match missing {
-        _ if is_final => format!("to hear that block {next} is committed"),
+        _ if is_committed => format!("to hear that block {next} is committed"),
         _ if !is_leader => format!("block {next} is not committed yet"),
         0 if block.term() < raft.term() => format!("for a block of term {}", raft.term()),
         0 => format!("block {next} has enough copies"),
@@ -129,14 +134,14 @@ fn waiting(simulation: &Simulation, server: &Server) -> Option<Fact> {
 fn work(world: &World, server: &Server) -> Vec<Fact> {
     let mining = server.mining().map(|mining| {
         let tries = mining.attempts_by(world.local_time(server.id()));
-        fact("Mining", format!("block {}, {} so far", mining.height(), tries_of(tries)))
+        fact("Mining", format!("block {}, {} so far", mining.height(), hash_count(tries)))
     });
     let line = server.mempool().iter().count();
     let line = (line > 0).then(|| fact("Queued", count(line, "request")));
     mining.into_iter().chain(line).collect()
 }
 
-fn tries_of(tries: u64) -> String {
+fn hash_count(tries: u64) -> String {
     if tries == 1 { "1 hash".to_owned() } else { format!("{} hashes", thousands(tries)) }
 }
 
@@ -153,25 +158,23 @@ pub fn chain(
     let ahead = leader(world).map_or(own, |leader| leader.raft().last_index().0);
     let end = own.max(ahead.min(own + 1));
     // Keep the selected block in the window, unless the visitor has paged elsewhere.
-    let far = selected.map(|height| height.0).filter(|height| height + BLOCKS <= end);
+    let far = selected.map(|index| index.0).filter(|index| index + BLOCKS_SHOWN <= end);
     let last = newest.or(far).map_or(end, |newest| newest.clamp(1, end.max(1)));
-    let first = (server.base().0 + 1).max((last + 1).saturating_sub(BLOCKS));
+    let first = (server.base().0 + 1).max((last + 1).saturating_sub(BLOCKS_SHOWN));
     let commit = server.raft().commit().0;
-    let cell = |height: u64| {
-        let block = server.block_at(Index(height));
+    let cell = |index: u64| {
+        let block = server.block_at(Index(index));
         // As in the diagram, a block may be committed before this server learns of it.
-        let agreed = checkers.committed().block(Index(height));
+        let agreed = checkers.committed().block(Index(index));
         Cell {
-            height,
+            height: index,
             term: block.map_or(0, |block| block.term().0),
             state: match block {
                 None => CellState::Missing,
-                Some(own) if agreed.map_or(height <= commit, |it| it == own) => {
-                    CellState::Committed
-                }
+                Some(own) if agreed.map_or(index <= commit, |it| it == own) => CellState::Committed,
                 Some(_) => CellState::Pending,
             },
-            is_selected: selected == Some(Index(height)),
+            is_selected: selected == Some(Index(index)),
         }
     };
     let blocks: Vec<Cell> = (first..=last).map(cell).collect();
@@ -185,7 +188,7 @@ pub fn chain(
 }
 
 /// Number of older blocks that can be read here. A download has all of them.
-const OLDER: usize = 8;
+const OLDER_BLOCKS_MAX: usize = 8;
 
 /// A disk key and its value in the simulation.
 type Record<'a> = (&'a Arc<str>, &'a Arc<str>);
@@ -195,28 +198,28 @@ type Record<'a> = (&'a Arc<str>, &'a Arc<str>);
 ///
 /// Values are read from the browser's storage where possible, because the visitor may have edited
 /// them by hand.
-fn files(id: ServerId, image: &Image, kept: Kept) -> Vec<File> {
+fn files(id: ServerId, image: &Image, stored: ReadStorage) -> Vec<File> {
     let prefix = server_prefix(id);
     let file = |name: String, records: &[Record]| {
-        let text = |(key, text): &Record| match kept(&format!("{prefix}{key}")) {
+        let text = |(key, text): &Record| match stored(&format!("{prefix}{key}")) {
             Some(changed) => changed.into(),
             None => Arc::clone(text),
         };
         File {
             name,
             size: size_of(records.iter().map(|(_, text)| text.len()).sum()),
-            texts: records.iter().take(OLDER).map(text).collect(),
+            texts: records.iter().take(OLDER_BLOCKS_MAX).map(text).collect(),
         }
     };
     let mut blocks: Vec<(u64, Record)> = Vec::new();
     let mut files = Vec::new();
     for record in image.iter() {
         match record.0.parse() {
-            Ok(ServerKey::Block(height)) => blocks.push((height.0, record)),
+            Ok(ServerKey::Block(index)) => blocks.push((index.0, record)),
             _ => files.push(file(record.0.to_string(), &[record])),
         }
     }
-    shared_sort::sort_by_key(&mut blocks, |(height, _)| Reverse(*height));
+    shared_sort::sort_by_key(&mut blocks, |(index, _)| Reverse(*index));
     shared_sort::sort_by_key(&mut files, |file| file.name != "state");
     let Some(((newest, record), older)) = blocks.split_first() else { return files };
     files.push(file(format!("block {newest}"), &[*record]));
@@ -244,17 +247,17 @@ fn tricks(world: &World, server: ServerId) -> Vec<TrickChoice> {
     let Some(node) = world.node(server) else { return Vec::new() };
     let honest = Action::Lie { server, trick: None };
     if world.check(&honest).is_err() {
-        let does = vec![Command::Rules(world.config().rules.with(Rule::Signatures))];
+        let commands = vec![Command::Rules(world.config().rules.with(Rule::Signatures))];
         let name = "Turn on signatures first";
         let about = "the same run again, in which lies can be proved";
-        return vec![TrickChoice { name, about, is_told: false, does }];
+        return vec![TrickChoice { name, about, is_told: false, does: commands }];
     }
     // Close the inspector, so that the lie's effect is visible in the sidebar.
     let lie = |trick| vec![Command::Act(Action::Lie { server, trick }), Command::Select(None)];
     let choice = |trick: Trick| {
         let (name, about) = words(trick);
-        let does = lie(Some(trick));
-        TrickChoice { name, about, is_told: node.tricks().contains(&trick), does }
+        let commands = lie(Some(trick));
+        TrickChoice { name, about, is_told: node.tricks().contains(&trick), does: commands }
     };
     let mut choices: Vec<TrickChoice> = Trick::ALL.into_iter().map(choice).collect();
     if !node.tricks().is_empty() {

@@ -21,36 +21,36 @@ const EVENTS_MAX: usize = 4_000;
 
 pub fn of(simulation: &Simulation, edit: &Tampering) -> Inspector {
     let logs = Logs::of(simulation.world());
-    let (server, height) = (edit.server, edit.height());
-    let shown = Inspector::only("Tamper", format!("with block {height} on {server}"), "");
+    let (server, index) = (edit.server, edit.height());
+    let inspector = Inspector::only("Tamper", format!("with block {index} on {server}"), "");
     if edit.is_written() {
-        return written(simulation, &logs, edit, shown);
+        return written(simulation, &logs, edit, inspector);
     }
     let links = edit.links(&logs);
     let broken = broken(&links);
     let mine = (edit.mining.is_none() && edit.mined.is_empty() && edit.to_mine(&logs).is_some())
-        .then(|| deed("Mine them again", TamperCommand::Mine));
-    let write = deed(format!("Write it to {server}’s disk"), TamperCommand::Write).best();
-    let deeds = match links.is_empty() {
-        true => vec![deed("Cancel", TamperCommand::Undo)],
-        false => [Some(write), mine, Some(deed("Undo", TamperCommand::Undo))]
+        .then(|| button("Mine them again", TamperCommand::Mine));
+    let write = button(format!("Write it to {server}’s disk"), TamperCommand::Write).best();
+    let buttons = match links.is_empty() {
+        true => vec![button("Cancel", TamperCommand::Undo)],
+        false => [Some(write), mine, Some(button("Undo", TamperCommand::Undo))]
             .into_iter()
             .flatten()
             .collect(),
     };
     Inspector {
-        say: say(edit, &links, broken.is_empty()),
+        say: explain(edit, &links, broken.is_empty()),
         edit: Some(Edit {
             payments: payments(edit),
             hiding: (!links.is_empty()).then(|| hiding(simulation, &logs, edit, &links)),
             broken,
         }),
-        deeds,
-        ..shown
+        deeds: buttons,
+        ..inspector
     }
 }
 
-fn deed(words: impl Into<String>, command: TamperCommand) -> ActionButton {
+fn button(words: impl Into<String>, command: TamperCommand) -> ActionButton {
     ActionButton::show(words, vec![Command::Tamper(command)])
 }
 
@@ -65,21 +65,21 @@ fn payments(edit: &Tampering) -> Vec<EditedPayment> {
     payments.collect()
 }
 
-fn say(edit: &Tampering, links: &[(Block, Link)], all_fits: bool) -> String {
-    let height = edit.height();
+fn explain(edit: &Tampering, links: &[(Block, Link)], all_fits: bool) -> String {
+    let index = edit.height();
     let after = links.len().saturating_sub(1);
     match (links.len(), edit.mining) {
-        (0, _) => format!("Change an amount in block {height}, and see which checks fail."),
+        (0, _) => format!("Change an amount in block {index}, and see which checks fail."),
         (_, Some(total)) => {
             format!("{} of {total} blocks are mined again.", edit.mined.len())
         }
         _ if all_fits => {
             format!("All blocks are valid again. {} would believe its disk.", edit.server)
         }
-        (1, _) => format!("Your edit breaks block {height}."),
-        (2, _) => format!("Your edit breaks block {height}, and cuts off the block after it."),
+        (1, _) => format!("Your edit breaks block {index}."),
+        (2, _) => format!("Your edit breaks block {index}, and cuts off the block after it."),
         _ => format!(
-            "Your edit breaks block {height}, and cuts off the {} blocks after it.",
+            "Your edit breaks block {index}, and cuts off the {} blocks after it.",
             number(after)
         ),
     }
@@ -154,19 +154,24 @@ fn duration(ms: u64) -> String {
 }
 
 /// Describes how the servers react once the edit is on disk.
-fn written(simulation: &Simulation, logs: &Logs, edit: &Tampering, shown: Inspector) -> Inspector {
-    let (server, height) = (edit.server, edit.height());
+fn written(
+    simulation: &Simulation,
+    logs: &Logs,
+    edit: &Tampering,
+    inspector: Inspector,
+) -> Inspector {
+    let (server, index) = (edit.server, edit.height());
     let node = simulation.world().node(server);
     let restart = ActionButton::act(format!("Restart {server}"), vec![Action::Restart { server }]);
-    let undo = deed("Undo", TamperCommand::Undo);
+    let undo = button("Undo", TamperCommand::Undo);
     let repair = needs_repair(simulation.world(), server)
         .then(|| ActionButton::act(REPAIR, vec![Action::repair(server)]));
-    let own = logs.get(server).and_then(|log| logs.at(log, height).block());
-    let (say, next, deeds) = match node.and_then(|node| node.down()) {
+    let own = logs.get(server).and_then(|log| logs.at(log, index).block());
+    let (explanation, next, buttons) = match node.and_then(|node| node.down()) {
         Some(Down::Stopped(StopReason::Unreadable(_))) => (
             format!("{server} refuses to start, because its chain is invalid."),
             Some(format!(
-                "A server never repairs its own disk. Undo puts the real block {height} back."
+                "A server never repairs its own disk. Undo puts the real block {index} back."
             )),
             [undo.best()].into_iter().chain(repair).collect(),
         ),
@@ -176,10 +181,10 @@ fn written(simulation: &Simulation, logs: &Logs, edit: &Tampering, shown: Inspec
             vec![restart.best(), undo],
         ),
         None if own.as_ref() == Some(&edit.original) => {
-            (format!("{server} has the real block {height} again."), None, vec![undo])
+            (format!("{server} has the real block {index} again."), None, vec![undo])
         }
         None => (
-            format!("{server} believes your block {height}, because its proof of work is valid."),
+            format!("{server} believes your block {index}, because its proof of work is valid."),
             Some(match repair {
                 Some(_) => format!(
                     "{server} refuses the leader's blocks. Its chain differs, so it doesn't vote."
@@ -191,16 +196,16 @@ fn written(simulation: &Simulation, logs: &Logs, edit: &Tampering, shown: Inspec
     };
     let is_up = node.is_some_and(|node| node.server().is_some());
     let causes = refusal(simulation, edit).into_iter().filter(|_| is_up).collect();
-    Inspector { say, next, deeds, causes, ..shown }
+    Inspector { say: explanation, next, deeds: buttons, causes, ..inspector }
 }
 
 /// Finds the latest block refusal that involves the tampered server.
 fn refusal(simulation: &Simulation, edit: &Tampering) -> Option<Cause> {
     simulation.trace().iter().rev().take(EVENTS_MAX).find_map(|event| match &event.what {
-        EventKind::Server(server, Fact::BlockRefused { from, height, .. })
+        EventKind::Server(server, Fact::BlockRefused { from, height: index, .. })
             if [*server, *from].contains(&edit.server) =>
         {
-            Some(cause(event, format!("{server} refused block {height} from {from}.")))
+            Some(cause(event, format!("{server} refused block {index} from {from}.")))
         }
         _ => None,
     })

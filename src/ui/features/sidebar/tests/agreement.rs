@@ -2,16 +2,17 @@
 //! agree about the same moment.
 
 use super::super::claim::Claim;
-use super::super::now::{Tempo, claims};
+use super::super::commentary::{Tempo, claims};
 use crate::base::Rules;
 use crate::base::{Endpoint, Index, ServerId, reached_by_quorum};
 use crate::scenario::{Scenario, library, prepare_exactly};
 use crate::server::Server;
+use crate::sim::Action;
 use crate::sim::Simulation;
 use crate::sim::World;
 use crate::sim::history::{Branches, History};
 use crate::sim::swarm;
-use crate::ui::features::diagram::moving::Dial;
+use crate::ui::features::diagram::motion::Dial;
 use crate::ui::features::diagram::{BlockState, Emphasis, Picture, Tone, draw};
 use crate::ui::features::inspector::Inspector;
 use crate::ui::features::workspace::chain::chain;
@@ -19,11 +20,14 @@ use crate::ui::features::workspace::heights::BlocksPane;
 use crate::ui::features::workspace::ledger::{Ledger, ledger};
 use crate::ui::model::selection::{Selection, ViewState, Watch};
 use crate::ui::testing::{act, fresh, pass};
+use crate::ui::text::typeset::typeset;
 use crate::why::{self, Question};
 
 fn inspector(simulation: &Simulation, id: ServerId) -> String {
-    let look = ViewState { selection: Some(Selection::Server(id)), ..ViewState::default() };
-    Inspector::of(simulation, &Watch { look, ..Watch::default() }, &|_| None).unwrap().say
+    let view_state = ViewState { selection: Some(Selection::Server(id)), ..ViewState::default() };
+    Inspector::of(simulation, &Watch { look: view_state, ..Watch::default() }, &|_| None)
+        .unwrap()
+        .say
 }
 
 fn ledger_text(bank: &Branches) -> String {
@@ -65,10 +69,12 @@ fn a_block_that_can_still_win_is_not_said_to_be_lost() {
     assert!(format!("{:?}", chain(&bank, &Watch::default())).contains("S5 may drop it."));
     let why = why::answer(simulation.world(), simulation.trace(), &"S5 block 2".parse().unwrap());
     assert!(why.headline.contains("may be dropped"), "{}", why.headline);
-    let look =
+    let view_state =
         ViewState { selection: Some(Selection::Block(s5, Index(2))), ..ViewState::default() };
     assert_eq!(
-        Inspector::of(simulation, &Watch { look, ..Watch::default() }, &|_| None).unwrap().say,
+        Inspector::of(simulation, &Watch { look: view_state, ..Watch::default() }, &|_| None)
+            .unwrap()
+            .say,
         "S5 may drop this block, because the leader has another block\u{a0}2."
     );
 }
@@ -95,47 +101,46 @@ fn can_commit(world: &World, leader: &Server) -> bool {
         })
 }
 
-fn check_leadership(simulation: &Simulation, picture: &Picture, context: &str) -> bool {
+fn check_leadership(simulation: &Simulation, diagram: &Picture, context: &str) -> bool {
     let world = simulation.world();
     let leader = world.leaders().max_by_key(|server| server.raft().term());
     let commits = leader.is_some_and(|leader| can_commit(world, leader));
-    let column = claims(simulation, Tempo::STILL).pop().unwrap();
-    let is_calm =
-        matches!(column, Claim::Calm { .. } | Claim::Unheard { .. } | Claim::Alone { .. });
-    assert_eq!(is_calm, commits, "{context}: {column:?}");
+    let claim = claims(simulation, Tempo::STILL).pop().unwrap();
+    let is_calm = matches!(claim, Claim::Calm { .. } | Claim::Unheard { .. } | Claim::Alone { .. });
+    assert_eq!(is_calm, commits, "{context}: {claim:?}");
 
     let why = |question| why::answer(world, simulation.trace(), &question).headline;
     let headline = why(Question::NoLeader);
     assert_eq!(headline.starts_with("There is no leader"), leader.is_none(), "{context}");
     // A leader that could commit may be waiting for a successor.
-    let waits = |says: &str| says.contains("but mines nothing");
+    let waits = |text: &str| text.contains("but mines nothing");
     let is_well = headline.starts_with("There is a leader") || waits(&headline);
     assert_eq!(is_well, commits, "{context}: {headline}");
     for id in world.leaders().map(Server::id) {
         let commits = commits && leader.map(Server::id) == Some(id);
-        let says = inspector(simulation, id);
+        let text = inspector(simulation, id);
         assert_eq!(
-            says.contains("leads because") || says.contains("transferring leadership"),
+            text.contains("leads because") || text.contains("transferring leadership"),
             commits,
-            "{context}: {says}"
+            "{context}: {text}"
         );
         let headline = why(Question::Server(id));
         let is_well = headline.contains("leads because")
             || headline.contains("transferring leadership")
             || waits(&headline);
-        // Why adds to the sentence of the inspector only what the trace shows.
+        // The answer to "Why?" opens with the sentence that the inspector shows.
         assert!(
-            headline.contains(&says) || waits(&headline) || says.contains("is paused"),
-            "{context}: {headline} / {says}"
+            typeset(&headline).contains(&text) || waits(&headline) || text.contains("is paused"),
+            "{context}: {headline} / {text}"
         );
         assert_eq!(is_well, commits, "{context}: {headline}");
-        let caption = &picture.servers[usize::from(id.number() - 1)].caption;
+        let caption = &diagram.servers[usize::from(id.number() - 1)].caption;
         assert!(caption.iter().all(|it| (it.tone == Tone::Plain) == commits), "{context}");
     }
     commits
 }
 
-fn check_blocks(bank: &Branches, picture: &Picture, context: &str) {
+fn check_blocks(bank: &Branches, diagram: &Picture, context: &str) {
     let (world, committed) = (bank.shown().world(), bank.shown().checkers().committed());
     let has_leader = world.leaders().next().is_some();
     assert!(has_leader || !ledger_text(bank).contains("not the leader"), "{context}");
@@ -149,7 +154,7 @@ fn check_blocks(bank: &Branches, picture: &Picture, context: &str) {
         assert!(is_committed || has_leader, "{context}: {block:?}");
     }
     for (server, mark) in
-        picture.servers.iter().flat_map(|it| it.blocks.last().map(|mark| (it.id, mark)))
+        diagram.servers.iter().flat_map(|it| it.blocks.last().map(|mark| (it.id, mark)))
     {
         let question = Question::Block { server, height: Index(mark.height) };
         match why::answer(world, bank.shown().trace(), &question).claim {
@@ -171,10 +176,10 @@ fn all_parts_agree_at_random_moments() {
             let bank = Branches::new(replay.clone().into_history());
             let (simulation, world) = (bank.shown(), bank.shown().world());
             let context = format!("seed {seed} at {}", world.now());
-            let picture =
+            let diagram =
                 Picture::of(simulation, &ViewState::default(), &Emphasis::default(), None);
-            let commits = check_leadership(simulation, &picture, &context);
-            check_blocks(&bank, &picture, &context);
+            let commits = check_leadership(simulation, &diagram, &context);
+            check_blocks(&bank, &diagram, &context);
             moments += 1;
             paused += usize::from(world.nodes().any(|(_, node)| node.is_paused()));
             joint += usize::from(world.leaders().any(|it| it.raft().membership().is_joint()));
@@ -193,15 +198,39 @@ fn a_parsed_log_is_drawn_without_inventing_what_it_omits() {
     let mut view = report.view_at(30_000);
     view.servers[0].name = "<b>".to_owned();
 
-    let picture = Picture::draw(&view, None, &ViewState::default(), &Emphasis::default(), None);
+    let diagram = Picture::draw(&view, None, &ViewState::default(), &Emphasis::default(), None);
     let notes: Vec<_> =
-        picture.servers.iter().map(|it| (it.condition.word(), it.note.as_deref())).collect();
+        diagram.servers.iter().map(|it| (it.condition.word(), it.note.as_deref())).collect();
     assert_eq!(notes, [("leader", Some("term 4")), ("role unknown", None)]);
     assert!(
-        draw::server(&picture.servers[0], true, Dial::Still, &picture.layout.sizes)
+        draw::server(&diagram.servers[0], true, Dial::Still, &diagram.layout.sizes)
             .contains("&lt;b")
     );
     let lines = Ledger::draw(&view, BlocksPane::default(), None).lines;
     assert!(lines[1].cells[0].1.contains("block 1: term 4, not known to be committed"));
     assert!(!lines[1].fixed.contains("<b>") && lines[2].cells.is_empty());
+}
+
+#[test]
+fn a_server_that_was_shut_down_is_not_said_to_have_crashed() {
+    let mut simulation = fresh(3);
+    pass(&mut simulation, 2_000);
+    let id = ServerId::first(3).find(|id| Some(*id) != simulation.world().leader()).unwrap();
+    simulation.act(Action::Stop { server: id }).unwrap();
+    pass(&mut simulation, 100);
+
+    let sentence = inspector(&simulation, id);
+    assert_eq!(sentence, format!("{id} was shut down. Its chain is safe on its disk."));
+    let answer = why::answer(simulation.world(), simulation.trace(), &Question::Server(id));
+    assert_eq!(answer.headline, sentence);
+    let diagram = Picture::of(&simulation, &ViewState::default(), &Emphasis::default(), None);
+    assert_eq!(diagram.servers[usize::from(id.number() - 1)].note.as_deref(), Some("stopped"));
+}
+
+#[test]
+fn a_nudged_server_is_not_said_to_have_timed_out() {
+    let mut simulation = fresh(3);
+    act(&mut simulation, "nudge S1");
+    let sentence = inspector(&simulation, ServerId::new(1).unwrap());
+    assert!(sentence.contains("its election timeout was cut short"), "{sentence}");
 }

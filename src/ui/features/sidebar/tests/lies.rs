@@ -2,7 +2,7 @@
 
 use super::super::narrator::Narrator;
 use super::super::{Check, NarrationInput, Tempo, Voice, lie, receipt};
-use super::promises::broken;
+use super::violations::play_to_end;
 use crate::base::ClientId;
 use crate::scenario::{Scenario, play_exactly};
 use crate::sim::Simulation;
@@ -12,20 +12,20 @@ const TWO_CHAINS: &str =
     include_str!("../../../../../tests/data/scenarios/lie_two_chains_are_both_committed.txt");
 
 fn two_chains() -> Simulation {
-    broken(TWO_CHAINS)
+    play_to_end(TWO_CHAINS)
 }
 
-fn check(voice: &Voice, expected: &Expect) {
-    let mut says = format!("{}\n{}\n", voice.who, voice.says);
-    says += voice.because.as_ref().map_or("", |(_, because)| because);
-    for card in &voice.signed {
-        says += &format!("\n[{}] {}", card.to, card.says);
-        card.rows.iter().for_each(|(what, value)| says += &format!("; {what}: {value}"));
+fn check(narration: &Voice, expected: &Expect) {
+    let mut text = format!("{}\n{}\n", narration.who, narration.says);
+    text += narration.because.as_ref().map_or("", |(_, because)| because);
+    for card in &narration.signed {
+        text += &format!("\n[{}] {}", card.to, card.says);
+        card.rows.iter().for_each(|(what, value)| text += &format!("; {what}: {value}"));
     }
-    for deed in &voice.deeds {
-        says += &format!("\n- {}: {}", deed.name, deed.about);
+    for suggestion in &narration.deeds {
+        text += &format!("\n- {}: {}", suggestion.name, suggestion.about);
     }
-    expected.assert_eq(&says.replace('\u{a0}', " "));
+    expected.assert_eq(&text.replace('\u{a0}', " "));
 }
 
 #[test]
@@ -33,19 +33,19 @@ fn a_proved_lie_is_shown_with_what_its_liar_signed() {
     let simulation = two_chains();
     let trial = simulation.checkers().trial().expect("servers sign");
     let (event, found) = trial.convictions().next().expect("S3 is convicted");
-    let voice = lie::voice(&simulation, event, found);
-    assert_eq!(voice.signed.len(), 2);
+    let narration = lie::narration(&simulation, event, found);
+    assert_eq!(narration.signed.len(), 2);
     check(
-        &voice,
+        &narration,
         &expect![[r#"
-        A lie is proved
-        S3 lied: it signed two different versions of block 2.
+            A lie is proved
+            S3 lied: it signed two different versions of block 2.
 
-        [To S2] Bob pays Alice 9; Block: 2, term 1; Hash: 00022706; Signature: Dr6tdDx6…
-        [To S1] Nobody pays; Block: 2, term 1; Hash: 00094b4d; Signature: mLFa_MTt…
-        - Take S3 out of the bank: the other two go on without it
-        - Go to the lie: it was proved at 0.399 s
-        - Check the signatures: step by step"#]],
+            [To S2] Bob pays Alice 9; Block: 2, term 1; Hash: 00022706; Signature: Dr6tdDx6…
+            [To S1] Nobody pays; Block: 2, term 1; Hash: 00094b4d; Signature: mLFa_MTt…
+            - Remove S3 from the cluster: the other two continue without it
+            - Go to the lie: it was proved at 0.399 s
+            - Check the signatures: step by step"#]],
     );
 }
 
@@ -54,12 +54,12 @@ fn each_signature_is_checked_in_its_turn() {
     let simulation = two_chains();
     let trial = simulation.checkers().trial().expect("servers sign");
     let (_, found) = trial.convictions().next().expect("S3 is convicted");
-    let mut says = Vec::new();
+    let mut text = Vec::new();
     let mut checks = Vec::new();
     for step in 0..4 {
-        let voice = lie::checked(simulation.world(), found, step).expect("servers sign");
-        checks.push([voice.signed[0].check, voice.signed[1].check]);
-        says.push(format!("{} {}", voice.says, voice.because.expect("it says why").1));
+        let narration = lie::checked(simulation.world(), found, step).expect("servers sign");
+        checks.push([narration.signed[0].check, narration.signed[1].check]);
+        text.push(format!("{} {}", narration.says, narration.because.expect("it says why").1));
     }
     let [waits, now, done] = [Check::Waits, Check::Now, Check::Done];
     assert_eq!(checks, [[waits, waits], [now, waits], [done, now], [done, done]]);
@@ -67,7 +67,7 @@ fn each_signature_is_checked_in_its_turn() {
         In this run, only S3 signs as S3. It signs with a secret key. Its public key, z6TzK1lb…, checks what it signed. That key is in the bank’s first block, so everybody has it. The keys are simulated: whoever has this run can compute them.
         The first signature is genuine. Your browser has just checked it with S3’s public key. It is valid for this text alone: changing one letter invalidates it.
         The second signature is genuine. Your browser has just checked it with S3’s public key. It is valid for this text alone: changing one letter invalidates it.
-        So S3 has signed both, and it lied. An honest leader makes one chain in its term. Anybody can check that, without trusting anybody."#]].assert_eq(&says.join("\n").replace('\u{a0}', " "));
+        So S3 has signed both, and it lied. An honest leader makes one chain in its term. Anybody can check that, without trusting anybody."#]].assert_eq(&text.join("\n").replace('\u{a0}', " "));
 }
 
 #[test]
@@ -125,7 +125,7 @@ fn receipt_of(simulation: &Simulation, number: u8) -> String {
 }
 
 #[test]
-fn a_receipt_is_held_against_the_chains_of_this_bank() {
+fn a_receipt_is_compared_with_the_chains_of_this_bank() {
     let simulation = two_chains();
     let alice = receipt_of(&simulation, 1);
     check(
@@ -142,15 +142,15 @@ fn a_receipt_is_held_against_the_chains_of_this_bank() {
     check(
         &receipt::voice(simulation.world(), &forged),
         &expect![[r#"
-        A receipt
-        This receipt proves nothing.
-        Somebody has changed it, or a part of it is missing."#]],
+            A receipt
+            This receipt proves nothing.
+            It was altered, or a part of it is missing."#]],
     );
 }
 
 /// Returns the narration of a run outside any lesson.
-fn says(simulation: &Simulation) -> Voice {
-    Narrator::default().voice(&NarrationInput {
+fn narrate(simulation: &Simulation) -> Voice {
+    Narrator::default().narration(&NarrationInput {
         simulation,
         looks_back: false,
         tempo: Tempo::STILL,
@@ -167,14 +167,14 @@ fn says(simulation: &Simulation) -> Voice {
 }
 
 #[test]
-fn a_server_without_a_rule_is_not_called_a_liar() {
+fn a_server_with_a_rule_switched_off_is_not_called_a_liar() {
     let forgets = include_str!(
         "../../../../../crates/engine/src/scenario/library/chain/to_forget_is_to_lie.txt"
     );
     for (text, who) in [(forgets, "An invariant is violated"), (TWO_CHAINS, "A lie is proved")] {
-        let simulation = broken(text);
+        let simulation = play_to_end(text);
         let trial = simulation.checkers().trial().expect("servers sign");
         assert!(trial.lies().next().is_some(), "its signatures contradict each other");
-        assert_eq!(says(&simulation).who, who);
+        assert_eq!(narrate(&simulation).who, who);
     }
 }

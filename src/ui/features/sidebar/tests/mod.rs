@@ -1,10 +1,10 @@
 //! Tests that check the sidebar against the simulated world that it describes.
 
 mod agreement;
-mod deeds;
+mod debounce;
+mod lessons;
 mod lies;
-mod promises;
-mod reader;
-mod steadiness;
+mod suggestions;
 mod truth;
+mod violations;
 mod wording;

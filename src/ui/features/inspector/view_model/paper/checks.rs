@@ -14,8 +14,8 @@ use crate::ui::features::inspector::paper::{Check, CheckState};
 use crate::why::{Decision, Handling, Response};
 
 /// Returns the checks for a message; none if they are unknown or the paper has none for it.
-pub fn of(rules: Rules, passage: &Envelope, handling: &Handling) -> Vec<Check> {
-    let Packet::Raft(message, _) = &*passage.packet else { return Vec::new() };
+pub fn of(rules: Rules, envelope: &Envelope, handling: &Handling) -> Vec<Check> {
+    let Packet::Raft(message, _) = &*envelope.packet else { return Vec::new() };
     let is_unverified =
         matches!(handling.decision, Decision::Invalid(..)) && !rules.is_on(Rule::Verification);
     if is_unverified
@@ -23,7 +23,8 @@ pub fn of(rules: Rules, passage: &Envelope, handling: &Handling) -> Vec<Check> {
     {
         return Vec::new();
     }
-    let mut list = List { rules, from: passage.from, to: passage.to, handling, checks: Vec::new() };
+    let mut list =
+        CheckList { rules, from: envelope.from, to: envelope.to, handling, checks: Vec::new() };
     match message {
         Message::RequestVote(request) => list.vote_request(request),
         Message::AppendEntries(append) => list.append_request(append),
@@ -48,7 +49,7 @@ pub fn deciding_fields(decision: &Decision) -> &'static [&'static str] {
     }
 }
 
-struct List<'a> {
+struct CheckList<'a> {
     rules: Rules,
     from: Endpoint,
     to: Endpoint,
@@ -56,7 +57,7 @@ struct List<'a> {
     checks: Vec<Check>,
 }
 
-impl List<'_> {
+impl CheckList<'_> {
     fn has_stopped(&self) -> bool {
         self.checks.iter().any(|check| check.state == CheckState::Deciding && check.answer == "No")
     }

@@ -16,9 +16,9 @@ const PRE_VOTE: &str =
 const READS: &str =
     "Not in Figure 2. A follower learns from its leader how much a fresh read must include.";
 
-pub fn of(passage: &Envelope) -> InPaper {
-    let (title, id) = match &*passage.packet {
-        Packet::Raft(message, _) => return of_raft(passage.from, message),
+pub fn of(envelope: &Envelope) -> InPaper {
+    let (title, id) = match &*envelope.packet {
+        Packet::Raft(message, _) => return of_raft(envelope.from, message),
         Packet::Request(request) => ("Client request", request.id),
         Packet::Relay { request, .. } => ("Client request, passed on", request.id),
         Packet::Reply(reply, _) => ("Reply to a client", reply.id),

@@ -1,4 +1,4 @@
-//! Geometry queries on a picture: each server's position and extent, where a client's messages
+//! Geometry queries on a diagram: each server's position and extent, where a client's messages
 //! start, and which link is under the pointer.
 
 use super::geometry::Point;
@@ -9,6 +9,7 @@ use crate::ui::model::queries::Condition;
 
 /// A server's position and extent, which are interpolated while the layout is animated.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
+// RENAME: Placement
 pub struct Standing {
     pub spot: Spot,
     /// Distance from its centre to the far edge of its blocks and caption.
@@ -38,13 +39,13 @@ impl ServerMark {
     /// Returns the distance from its centre to the far edge of its blocks and caption.
     pub fn reach(&self, sizes: &Sizes) -> f64 {
         let caption = if self.caption.is_some() { 1.5 * sizes.caption } else { 0.0 };
-        sizes.tail_from(self.shape()) + sizes.tail_height() + caption
+        sizes.blocks_offset(self.shape()) + sizes.blocks_height() + caption
     }
 }
 
 impl Picture {
     /// Returns every server's placement at the end of any animation.
-    pub fn standings(&self) -> Vec<Standing> {
+    pub fn placements(&self) -> Vec<Standing> {
         let all = self.servers.iter().zip(&self.layout.servers);
         all.map(|(mark, spot)| Standing { spot: *spot, reach: mark.reach(&self.layout.sizes) })
             .collect()
@@ -53,7 +54,7 @@ impl Picture {
 
 impl Layout {
     /// Returns the point on a client's card where its messages start and end.
-    pub fn door(&self, client: usize) -> Option<Point> {
+    pub fn card_anchor(&self, client: usize) -> Option<Point> {
         let card = (*self.cards.places.get(client)?)?;
         Some(match self.cards.is_narrow {
             true => Point::new(card.middle().x, card.y),
@@ -69,11 +70,11 @@ impl Picture {
         &self,
         at: Point,
         reach: f64,
-        standings: &[Standing],
+        placements: &[Standing],
     ) -> Option<(ServerId, ServerId)> {
         let drawn = self.links.iter().map(|link| link.ends).chain(self.wires());
         let far = |(one, other): (usize, usize)| {
-            let (one, other) = (standings[one].spot.at, standings[other].spot.at);
+            let (one, other) = (placements[one].spot.at, placements[other].spot.at);
             at.to_segment(one, other).0
         };
         let near = drawn.map(|ends| (ends, far(ends))).filter(|(_, far)| *far <= reach);
@@ -89,10 +90,10 @@ impl Picture {
             return wires;
         }
         for group in &self.groups {
-            for (place, one) in group.iter().enumerate() {
-                for other in &group[place + 1..] {
+            for (position, one) in group.iter().enumerate() {
+                for other in &group[position + 1..] {
                     let ends = (*one.min(other), *one.max(other));
-                    let is_up = |place: usize| self.servers[place].condition.is_up();
+                    let is_up = |position: usize| self.servers[position].condition.is_up();
                     let is_odd = self.links.iter().any(|link| link.ends == ends);
                     if is_up(ends.0) && is_up(ends.1) && !is_odd {
                         wires.push(ends);

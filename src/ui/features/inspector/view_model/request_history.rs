@@ -15,54 +15,54 @@ use crate::{client, why};
 use raftbank_text::list_or_nobody;
 
 /// Maximum number of events shown: the first one and the newest ones.
-const TOLD: usize = 8;
+const CAUSES_MAX: usize = 8;
 
-pub struct Story {
+pub struct RequestHistory {
     id: RequestId,
     needed: String,
-    told: Vec<Cause>,
+    events: Vec<Cause>,
     /// The block that holds the request, once it is mined.
     pub block: Option<Block>,
     stored_by: Set<ServerId>,
-    is_final: bool,
+    is_committed: bool,
 }
 
-impl Story {
+impl RequestHistory {
     pub fn of(simulation: &Simulation, id: RequestId) -> Self {
-        let mut story = Self {
+        let mut history = Self {
             id,
             needed: needed(&members(simulation.world())),
-            told: Vec::new(),
+            events: Vec::new(),
             block: None,
             stored_by: Set::new(),
-            is_final: false,
+            is_committed: false,
         };
         for event in simulation.trace().iter() {
             let text = match &event.what {
-                EventKind::Client(_, told) => story.client(told),
-                EventKind::Server(who, fact) => story.server(*who, fact),
-                EventKind::Persisted(who, kept) => story.stored(*who, kept),
+                EventKind::Client(_, report) => history.client(report),
+                EventKind::Server(who, fact) => history.server(*who, fact),
+                EventKind::Persisted(who, kept) => history.stored(*who, kept),
                 _ => None,
             };
-            story.told.extend(text.map(|text| cause(event, text)));
+            history.events.extend(text.map(|text| cause(event, text)));
         }
-        story
+        history
     }
 
     /// Returns the events, plus an optional extra cause, earliest first.
     pub fn causes(&self, also: Option<Cause>) -> Vec<Cause> {
-        let mut causes: Vec<Cause> = self.told.iter().cloned().chain(also).collect();
+        let mut causes: Vec<Cause> = self.events.iter().cloned().chain(also).collect();
         shared_sort::sort_by_key(&mut causes, |cause| cause.at.as_ref().map(|at| at.event));
-        if causes.len() > TOLD {
-            causes.drain(1..=causes.len() - TOLD);
+        if causes.len() > CAUSES_MAX {
+            causes.drain(1..=causes.len() - CAUSES_MAX);
         }
         causes
     }
 
-    fn client(&self, told: &client::Event) -> Option<String> {
+    fn client(&self, event: &client::Event) -> Option<String> {
         use client::Event::{Answered, Busy, Resent, Submitted};
         let client = self.id.client;
-        match told {
+        match event {
             Submitted { request, to } if request.id == self.id => {
                 Some(format!("{client} asked {to}."))
             }
@@ -86,8 +86,8 @@ impl Story {
                 self.stored_by = Set::from([who]);
                 Some(format!("{who} mined block {} with it.", block.height()))
             }
-            Fact::Applied { block, .. } if !self.is_final && holds(block) => {
-                self.is_final = true;
+            Fact::Applied { block, .. } if !self.is_committed && holds(block) => {
+                self.is_committed = true;
                 Some(format!("{who} learned that a majority has block {}.", block.height()))
             }
             _ => None,
@@ -97,9 +97,9 @@ impl Story {
     /// Describes another server storing the block on its disk.
     fn stored(&mut self, who: ServerId, kept: &[DiskRecord]) -> Option<String> {
         let block: Hash = self.block.as_ref()?.hash();
-        let is_it =
+        let is_match =
             |kept: &DiskRecord| matches!(kept, DiskRecord::Block { hash, .. } if *hash == block);
-        if self.is_final || !kept.iter().any(is_it) || !self.stored_by.insert(who) {
+        if self.is_committed || !kept.iter().any(is_match) || !self.stored_by.insert(who) {
             return None;
         }
         let (copies, needed) = (number(self.stored_by.len()), &self.needed);

@@ -1,9 +1,9 @@
 //! Tests that nothing in the diagram overlaps or leaves the pane, over random moments, cluster
 //! sizes and pane sizes.
 
-use super::super::captions::{baseline, tail};
+use super::super::backdrop::outline;
+use super::super::captions::{baseline, blocks_box};
 use super::super::geometry::{Rect, distance};
-use super::super::ground::outline;
 use super::super::layout::{CANDIDATE, Needs, width};
 use super::super::{Layout, Picture};
 use super::*;
@@ -18,15 +18,15 @@ const MARGIN: f64 = 12.0;
 type Named = (String, Rect);
 
 /// Returns the boxes of all captions, rows of blocks, cards and forms.
-fn boxes(picture: &Picture) -> Vec<Named> {
-    let (layout, sizes) = (&picture.layout, &picture.layout.sizes);
+fn boxes(diagram: &Picture) -> Vec<Named> {
+    let (layout, sizes) = (&diagram.layout, &diagram.layout.sizes);
     let words = |text: &str, x: f64, line: f64| {
         let wide = width(text, sizes.caption);
         Rect::new(x - wide / 2.0, line - 0.75 * sizes.caption, wide, 0.95 * sizes.caption)
     };
     let mut boxes = Vec::new();
-    for (mark, spot) in picture.servers.iter().zip(&layout.servers) {
-        let blocks = tail(*spot, mark.shape(), sizes);
+    for (mark, spot) in diagram.servers.iter().zip(&layout.servers) {
+        let blocks = blocks_box(*spot, mark.shape(), sizes);
         if let Some(caption) = &mark.caption {
             let line = baseline(&blocks, spot.up, sizes);
             let at = words(&caption.words, spot.at.x + caption.aside, line);
@@ -36,70 +36,73 @@ fn boxes(picture: &Picture) -> Vec<Named> {
             boxes.push((format!("{}’s blocks", mark.id), blocks));
         }
     }
-    for (client, card) in picture.clients.iter().zip(&layout.cards.places) {
+    for (client, card) in diagram.clients.iter().zip(&layout.cards.places) {
         boxes.extend(card.map(|card| (client.id.to_string(), card)));
     }
     boxes.extend(layout.cards.form.map(|form| ("the form".to_owned(), form)));
     boxes
 }
 
-/// Lists the overlaps and clipped elements of a picture.
-pub fn faults(picture: &Picture) -> Vec<String> {
-    let layout = &picture.layout;
+/// Lists the overlaps and clipped elements of a diagram.
+pub fn overlaps(diagram: &Picture) -> Vec<String> {
+    let layout = &diagram.layout;
     let pane = Rect::new(
         0.0,
         0.0,
         f64::from(layout.needs.pane.width),
         f64::from(layout.needs.pane.height),
     );
-    let boxes = boxes(picture);
-    let mut faults = Vec::new();
-    for (place, (name, at)) in boxes.iter().enumerate() {
+    let boxes = boxes(diagram);
+    let mut overlaps = Vec::new();
+    for (position, (name, at)) in boxes.iter().enumerate() {
         if !at.is_within(&pane) {
-            faults.push(format!("{name} is out of view: {at:?}"));
+            overlaps.push(format!("{name} is out of view: {at:?}"));
         }
-        for (other, there) in &boxes[place + 1..] {
+        for (other, there) in &boxes[position + 1..] {
             if at.is_near(there, 0.0) {
-                faults.push(format!("{name} overlaps {other}"));
+                overlaps.push(format!("{name} overlaps {other}"));
             }
         }
-        for (mark, spot) in picture.servers.iter().zip(&layout.servers) {
+        for (mark, spot) in diagram.servers.iter().zip(&layout.servers) {
             let shape = mark.shape() * layout.sizes.radius;
             if at.distance(spot.at) < shape {
-                faults.push(format!("{name} overlaps {}", mark.id));
+                overlaps.push(format!("{name} overlaps {}", mark.id));
             }
         }
     }
-    for (place, spot) in layout.servers.iter().enumerate() {
+    for (position, spot) in layout.servers.iter().enumerate() {
         let body = 2.0 * CANDIDATE * layout.sizes.radius;
         if !Rect::around(spot.at, body, body).is_within(&pane) {
-            faults.push(format!("S{} is out of view", place + 1));
+            overlaps.push(format!("S{} is out of view", position + 1));
         }
-        for other in &layout.servers[place + 1..] {
+        for other in &layout.servers[position + 1..] {
             if spot.at.distance(other.at) < body {
-                faults.push(format!("S{} overlaps another server", place + 1));
+                overlaps.push(format!("S{} overlaps another server", position + 1));
             }
         }
     }
-    let standings = picture.standings();
-    for group in &picture.groups {
-        let outline = outline(group, &standings, layout);
-        let beside = outline.iter().map(|at| at.x.min(pane.width - at.x) - layout.sizes.soft());
+    let placements = diagram.placements();
+    for group in &diagram.groups {
+        let outline = outline(group, &placements, layout);
+        let beside =
+            outline.iter().map(|at| at.x.min(pane.width - at.x) - layout.sizes.backdrop_padding());
         if beside.fold(f64::MAX, f64::min) < MARGIN {
-            faults.push("a backdrop touches the side of the pane".to_owned());
+            overlaps.push("a backdrop touches the side of the pane".to_owned());
         }
         for card in layout.cards.places.iter().flatten().chain(&layout.cards.form) {
             let near = outline.iter().map(|at| card.distance(*at)).fold(f64::MAX, f64::min);
-            if near < layout.sizes.soft() - 1.0 || distance(&outline, card.middle()) == 0.0 {
-                faults.push(format!("a card overlaps a backdrop: {near}"));
+            if near < layout.sizes.backdrop_padding() - 1.0
+                || distance(&outline, card.middle()) == 0.0
+            {
+                overlaps.push(format!("a card overlaps a backdrop: {near}"));
             }
         }
     }
-    faults
+    overlaps
 }
 
 /// Returns a random fault, recovery or payment.
-fn fault(rng: &mut Dice, simulation: &Simulation) -> Action {
+fn fault(rng: &mut XorShift, simulation: &Simulation) -> Action {
     let servers = simulation.world().nodes().count() as u64;
     let mut one = || server(1 + rng.below(servers) as u8);
     let (one, other) = (one(), one());
@@ -111,8 +114,8 @@ fn fault(rng: &mut Dice, simulation: &Simulation) -> Action {
         4 | 5 if servers > 1 => {
             let mut groups = vec![Vec::new(); 1 + rng.below(servers.min(4)) as usize];
             for id in ServerId::first(servers as u8) {
-                let place = rng.below(groups.len() as u64) as usize;
-                groups[place].push(Endpoint::Server(id));
+                let position = rng.below(groups.len() as u64) as usize;
+                groups[position].push(Endpoint::Server(id));
             }
             groups.retain(|group| !group.is_empty());
             let groups = crate::channel::Groups::new(groups).expect("nobody is in two");
@@ -130,8 +133,8 @@ fn fault(rng: &mut Dice, simulation: &Simulation) -> Action {
     }
 }
 
-fn pane(rng: &mut Dice) -> Pane {
-    let between = |rng: &mut Dice, from: u64, to: u64| (from + rng.below(to - from + 1)) as u32;
+fn pane(rng: &mut XorShift) -> Pane {
+    let between = |rng: &mut XorShift, from: u64, to: u64| (from + rng.below(to - from + 1)) as u32;
     match rng.below(3) {
         0 => Pane::new(between(rng, 358, 560), between(rng, 380, 700)),
         1 => Pane::new(between(rng, 840, 1552), between(rng, 288, 600)),
@@ -140,8 +143,8 @@ fn pane(rng: &mut Dice) -> Pane {
 }
 
 #[test]
-fn nothing_lies_on_anything_else_and_nothing_is_out_of_view() {
-    let mut rng = Dice(7);
+fn nothing_overlaps_or_leaves_the_pane() {
+    let mut rng = XorShift(7);
     let mut seen = 0;
     for seed in 0..54 {
         let (servers, clients) = (1 + seed % 9, 1 + (seed / 3) % 8);
@@ -154,16 +157,16 @@ fn nothing_lies_on_anything_else_and_nothing_is_out_of_view() {
             let action = fault(&mut rng, &simulation);
             let _ = simulation.act(action);
             let paying = ClientId::new(1 + rng.below(clients) as u8).filter(|_| rng.below(4) == 0);
-            let look = ViewState { pane: pane(&mut rng), paying, ..ViewState::default() };
-            let picture = Picture::of(&simulation, &look, &Emphasis::default(), None);
-            let faults = faults(&picture);
-            let needs = &picture.layout.needs;
-            assert!(picture.layout.fits, "no room: {needs:?}");
+            let view_state = ViewState { pane: pane(&mut rng), paying, ..ViewState::default() };
+            let diagram = Picture::of(&simulation, &view_state, &Emphasis::default(), None);
+            let overlaps = overlaps(&diagram);
+            let input = &diagram.layout.needs;
+            assert!(diagram.layout.fits, "no room: {input:?}");
             assert!(
-                faults.is_empty(),
-                "{needs:?}, {:?}\n{}",
-                picture.layout.sizes,
-                faults.join("\n")
+                overlaps.is_empty(),
+                "{input:?}, {:?}\n{}",
+                diagram.layout.sizes,
+                overlaps.join("\n")
             );
             seen += 1;
         }
@@ -186,7 +189,7 @@ fn servers_keep_the_sizes_of_the_design() {
 }
 
 #[test]
-fn groups_stay_near_to_where_their_members_stood() {
+fn a_partition_moves_servers_only_a_little() {
     let layout = |groups: Vec<Vec<usize>>| {
         let pane = Pane::new(944, 584);
         Layout::new(Needs { pane, groups, clients: 3, paying: None, digits: 1 })

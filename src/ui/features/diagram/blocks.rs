@@ -15,7 +15,12 @@ pub fn window(view: &ClusterView, count: usize) -> RangeInclusive<u64> {
     (top + 1).saturating_sub(count).max(1)..=top
 }
 
-pub fn block(view: &ClusterView, server: &ServerView, index: Index, look: &ViewState) -> BlockMark {
+pub fn block(
+    view: &ClusterView,
+    server: &ServerView,
+    index: Index,
+    view_state: &ViewState,
+) -> BlockMark {
     let own = server.log.entry(index);
     let state = match server.log.slot(index) {
         Slot::Entry(entry) if view.is_committed(index, entry) => BlockState::Final,
@@ -34,7 +39,7 @@ pub fn block(view: &ClusterView, server: &ServerView, index: Index, look: &ViewS
         height: index.0,
         term: shown.map_or(0, |entry| entry.term.0),
         state,
-        is_selected: look.selection == Some(Selection::Block(server.id, index)),
+        is_selected: view_state.selection == Some(Selection::Block(server.id, index)),
         is_broken: (is_loose && state != BlockState::Missing)
             || (state == BlockState::Open && own.is_some_and(is_claimed)),
     }

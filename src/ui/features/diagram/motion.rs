@@ -21,9 +21,10 @@ const RECENT_MAX: usize = 400;
 
 /// The moving elements at one moment.
 #[derive(Clone, Debug, Default, PartialEq)]
+// RENAME: Motion
 pub struct Moving {
     pub marks: Vec<Mark>,
-    /// One for each server, in the picture's order.
+    /// One for each server, in the diagram's order.
     pub dials: Vec<Dial>,
 }
 
@@ -40,7 +41,7 @@ pub struct Mark {
     pub number: u64,
 }
 
-/// A message's sender or receiver, by its position in the picture.
+/// A message's sender or receiver, by its position in the diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum End {
     Server(usize),
@@ -75,26 +76,27 @@ pub enum Dial {
 }
 
 impl Moving {
-    /// Builds the moving elements of a picture at the simulation's current time.
-    pub fn of(simulation: &Simulation, picture: &Picture) -> Self {
+    /// Builds the moving elements of a diagram at the simulation's current time.
+    pub fn of(simulation: &Simulation, diagram: &Picture) -> Self {
         let world = simulation.world();
-        let mut marks = Self::draw(&messages(world), picture).marks;
-        marks.extend(lost(simulation, picture));
-        let dial = |place: usize| {
-            let server = world.server(picture.servers[place].id);
+        let mut marks = Self::draw(&messages(world), diagram).marks;
+        marks.extend(lost(simulation, diagram));
+        let dial = |position: usize| {
+            let server = world.server(diagram.servers[position].id);
             server.map_or(Dial::Still, |server| dial(server, world.local_time(server.id())))
         };
-        Self { marks, dials: (0..picture.servers.len()).map(dial).collect() }
+        Self { marks, dials: (0..diagram.servers.len()).map(dial).collect() }
     }
 
     /// Builds the moving elements from the messages of any cluster view.
-    pub fn draw(messages: &[MessageView], picture: &Picture) -> Self {
-        let mut marks: Vec<Mark> = messages.iter().filter_map(|it| flying(picture, it)).collect();
-        if !picture.layout.sizes.all {
+    pub fn draw(messages: &[MessageView], diagram: &Picture) -> Self {
+        let mut marks: Vec<Mark> =
+            messages.iter().filter_map(|it| message_mark(diagram, it)).collect();
+        if !diagram.layout.sizes.all {
             marks = newest_of_each(marks);
         }
         marks.truncate(MARKS_MAX);
-        Self { marks, dials: vec![Dial::Still; picture.servers.len()] }
+        Self { marks, dials: vec![Dial::Still; diagram.servers.len()] }
     }
 
     /// Returns the message nearest to a point, if one is within `reach`.
@@ -102,12 +104,12 @@ impl Moving {
         &self,
         at: Point,
         reach: f64,
-        picture: &Picture,
-        standings: &[Standing],
+        diagram: &Picture,
+        placements: &[Standing],
     ) -> Option<MessageId> {
         let marks = self.marks.iter().filter(|mark| mark.kind != MarkKind::Lost);
         let near = marks.filter_map(|mark| {
-            let (from, to) = way(mark, picture, standings)?;
+            let (from, to) = endpoints(mark, diagram, placements)?;
             Some((mark.message, from.towards(to, mark.part).distance(at)))
         });
         let near = near.filter(|(_, distance)| *distance <= reach);
@@ -120,17 +122,23 @@ pub const ASIDE: f64 = 9.0;
 
 /// Returns the start and end of a message's path, at the rims of its sender and receiver. On a
 /// selected link, each direction has its own line.
-pub fn way(mark: &Mark, picture: &Picture, standings: &[Standing]) -> Option<(Point, Point)> {
-    let layout = &picture.layout;
+pub fn endpoints(
+    mark: &Mark,
+    diagram: &Picture,
+    placements: &[Standing],
+) -> Option<(Point, Point)> {
+    let layout = &diagram.layout;
     // Keep the whole message clear of the largest server shape.
     let rim = layout.sizes.radius * LEADER + layout.sizes.message;
-    let place = |end: End| match end {
-        End::Server(place) => standings.get(place).map(|it| (it.spot.at, rim)),
-        End::Client(place) => layout.door(place).map(|at| (at, 1.6 * layout.sizes.message)),
+    let position = |end: End| match end {
+        End::Server(position) => placements.get(position).map(|it| (it.spot.at, rim)),
+        End::Client(position) => {
+            layout.card_anchor(position).map(|at| (at, 1.6 * layout.sizes.message))
+        }
     };
-    let ((from, near), (to, far)) = (place(mark.from)?, place(mark.to)?);
+    let ((from, near), (to, far)) = (position(mark.from)?, position(mark.to)?);
     let length = from.distance(to).max(near + far + 1.0);
-    let aside = if picture.is_on_selected_link(mark) { ASIDE / length } else { 0.0 };
+    let aside = if diagram.is_on_selected_link(mark) { ASIDE / length } else { 0.0 };
     let (x, y) = ((from.y - to.y) * aside, (to.x - from.x) * aside);
     let at = |part: f64| {
         let at = from.towards(to, part);
@@ -143,8 +151,8 @@ impl Picture {
     /// Whether both ends of a message are outside the spotlight.
     pub(super) fn dims(&self, mark: &Mark) -> bool {
         [mark.from, mark.to].into_iter().all(|end| match end {
-            End::Server(place) => self.servers[place].is_dimmed,
-            End::Client(place) => self.clients[place].is_dimmed,
+            End::Server(position) => self.servers[position].is_dimmed,
+            End::Client(position) => self.clients[position].is_dimmed,
         })
     }
 
@@ -155,15 +163,15 @@ impl Picture {
     }
 }
 
-fn end(picture: &Picture, party: Party) -> Option<End> {
-    let server = picture.servers.iter().position(|it| party == Party::Server(it.id));
-    let client = || picture.clients.iter().position(|it| party == Party::Client(it.id.number()));
+fn end(diagram: &Picture, party: Party) -> Option<End> {
+    let server = diagram.servers.iter().position(|it| party == Party::Server(it.id));
+    let client = || diagram.clients.iter().position(|it| party == Party::Client(it.id.number()));
     server.map(End::Server).or_else(|| client().map(End::Client))
 }
 
-fn flying(picture: &Picture, message: &MessageView) -> Option<Mark> {
+fn message_mark(diagram: &Picture, message: &MessageView) -> Option<Mark> {
     let (kind, number) = shape(message.kind);
-    let (from, to) = (end(picture, message.from)?, end(picture, message.to)?);
+    let (from, to) = (end(diagram, message.from)?, end(diagram, message.to)?);
     Some(Mark { message: MessageId(message.id), from, to, part: message.progress, kind, number })
 }
 
@@ -210,15 +218,15 @@ fn shape(kind: MessageKind) -> (MarkKind, u64) {
 
 /// Returns a cross for each recently lost message, except at a cut link or partition, which is
 /// drawn anyway.
-fn lost(simulation: &Simulation, picture: &Picture) -> Vec<Mark> {
+fn lost(simulation: &Simulation, diagram: &Picture) -> Vec<Mark> {
     let now = simulation.world().now();
     let moment = simulation.world().channel().settings().delay_max;
     let recent = simulation.trace().iter().rev().take(RECENT_MAX);
     let dropped = recent.take_while(|event| now.since(event.at) < moment).filter_map(|event| {
-        let EventKind::Dropped(passage, reason) = &event.what else { return None };
-        let part = part_when_lost(simulation, event, passage, *reason)?;
-        let (from, to) = (end(picture, party(passage.from))?, end(picture, party(passage.to))?);
-        let (message, kind) = (passage.message, MarkKind::Lost);
+        let EventKind::Dropped(envelope, reason) = &event.what else { return None };
+        let part = progress_when_lost(simulation, event, envelope, *reason)?;
+        let (from, to) = (end(diagram, party(envelope.from))?, end(diagram, party(envelope.to))?);
+        let (message, kind) = (envelope.message, MarkKind::Lost);
         Some(Mark { message, from, to, part, kind, number: 0 })
     });
     dropped.take(LOST_MAX).collect()
@@ -226,16 +234,16 @@ fn lost(simulation: &Simulation, picture: &Picture) -> Vec<Mark> {
 
 /// Returns how far a lost message had travelled: near the sender if it was dropped at once, near
 /// the receiver if it was dropped on arrival, and its last position if an action removed it.
-fn part_when_lost(
+fn progress_when_lost(
     simulation: &Simulation,
     event: &Event,
-    passage: &Envelope,
+    envelope: &Envelope,
     reason: DropReason,
 ) -> Option<f64> {
     let sent = event.cause.and_then(|cause| simulation.trace().get(cause));
     let at_once = sent.is_some_and(|sent| sent.at == event.at);
     match reason {
-        DropReason::Removed => Some(part_when_removed(simulation, event, passage)),
+        DropReason::Removed => Some(progress_when_removed(simulation, event, envelope)),
         DropReason::Cut | DropReason::Partition => None,
         _ if at_once => Some(0.12),
         _ => Some(0.92),
@@ -244,13 +252,13 @@ fn part_when_lost(
 
 /// Estimates how far a removed message had travelled. Its arrival time is no longer known, so the
 /// link's mean delay is used.
-fn part_when_removed(simulation: &Simulation, event: &Event, passage: &Envelope) -> f64 {
+fn progress_when_removed(simulation: &Simulation, event: &Event, envelope: &Envelope) -> f64 {
     let is_it = |earlier: &&Event| match &earlier.what {
-        EventKind::Sent(it) | EventKind::Duplicated(it) => it.message == passage.message,
+        EventKind::Sent(it) | EventKind::Duplicated(it) => it.message == envelope.message,
         _ => false,
     };
     let sent = simulation.trace().iter().rev().take(RECENT_MAX).find(is_it);
-    let link = simulation.world().channel().link(passage.from, passage.to);
+    let link = simulation.world().channel().link(envelope.from, envelope.to);
     let way = Span((link.delay_min.0 + link.delay_max.0) / 2).0.max(1) as f64;
     sent.map_or(0.5, |sent| (event.at.since(sent.at).0 as f64 / way).clamp(0.05, 0.95))
 }

@@ -1,14 +1,14 @@
 //! Tests that every suggested action is possible and changes something.
 
-use super::super::now::{Tempo, claims};
+use super::super::commentary::{Tempo, claims};
 use super::super::{Suggestion, suggestions};
 use crate::sim::{Action, Simulation};
 use crate::ui::model::command::Command;
 use crate::ui::testing::{act, fresh, pass, watch};
 
 /// Returns a suggestion's action.
-fn action(deed: &Suggestion) -> &Action {
-    match &deed.command {
+fn action(suggestion: &Suggestion) -> &Action {
+    match &suggestion.command {
         Some(Command::Act(action)) => action,
         other => panic!("{other:?} is not an action"),
     }
@@ -44,22 +44,23 @@ fn offered(simulation: &Simulation) -> Vec<Suggestion> {
 }
 
 fn names(simulation: &Simulation) -> Vec<String> {
-    offered(simulation).into_iter().map(|deed| deed.name).collect()
+    offered(simulation).into_iter().map(|suggestion| suggestion.name).collect()
 }
 
 #[test]
-fn each_deed_is_possible_and_changes_something() {
+fn each_suggestion_is_possible_and_changes_something() {
     let mut tried = 0;
     for seed in 100..130 {
         watch(seed, 90, |simulation| {
-            let deeds = offered(simulation);
-            assert!(deeds.len() <= suggestions::DEEDS_MAX);
-            for deed in deeds.iter().filter(|it| !matches!(it.command, Some(Command::Reset { .. })))
+            let offers = offered(simulation);
+            assert!(offers.len() <= suggestions::SUGGESTIONS_MAX);
+            for suggestion in
+                offers.iter().filter(|it| !matches!(it.command, Some(Command::Reset { .. })))
             {
                 let mut copy = simulation.clone();
-                let done = copy.act(action(deed).clone());
-                assert_eq!(done, Ok(()), "seed {seed}: {}", deed.name);
-                assert_ne!(seen(&copy), seen(simulation), "seed {seed}: {}", deed.name);
+                let done = copy.act(action(suggestion).clone());
+                assert_eq!(done, Ok(()), "seed {seed}: {}", suggestion.name);
+                assert_ne!(seen(&copy), seen(simulation), "seed {seed}: {}", suggestion.name);
                 tried += 1;
             }
         });
@@ -68,7 +69,7 @@ fn each_deed_is_possible_and_changes_something() {
 }
 
 #[test]
-fn deeds_change_with_the_moment() {
+fn suggestions_follow_the_state_of_the_cluster() {
     let mut simulation = fresh(5);
     assert_eq!(
         names(&simulation),
@@ -91,15 +92,15 @@ fn deeds_change_with_the_moment() {
 }
 
 #[test]
-fn the_cut_leaves_the_leader_in_the_minority() {
+fn the_suggested_partition_leaves_the_leader_in_the_minority() {
     for servers in 3..=9 {
         let mut simulation = fresh(servers);
         pass(&mut simulation, 3_000);
-        let cut = offered(&simulation).into_iter().find(|deed| deed.key == Some("X"));
+        let cut = offered(&simulation).into_iter().find(|suggestion| suggestion.key == Some("X"));
         simulation
             .act(action(&cut.expect("nothing is cut")).clone())
             .expect("the action is accepted");
-        let says = claims(&simulation, Tempo::STILL)[0].now();
-        assert!(says.contains("still leads, but the partition leaves it"), "{servers}: {says}");
+        let text = claims(&simulation, Tempo::STILL)[0].now();
+        assert!(text.contains("still leads, but the partition leaves it"), "{servers}: {text}");
     }
 }

@@ -14,17 +14,17 @@ const CLEAR: f64 = 8.0;
 const STEP: f64 = 8.0;
 
 /// Returns the convex outline of a group's backdrop. The drawn backdrop extends
-/// [`Sizes::soft`](super::Sizes::soft) beyond it. Servers side by side get a level edge, even if
+/// [`Sizes::backdrop_padding`](super::Sizes::backdrop_padding) beyond it. Servers side by side get a level edge, even if
 /// only one of them has a caption.
-pub fn outline(members: &[usize], standings: &[Standing], layout: &Layout) -> Vec<Point> {
+pub fn outline(members: &[usize], placements: &[Standing], layout: &Layout) -> Vec<Point> {
     let sizes = &layout.sizes;
     let places = members.iter().flat_map(|member| {
-        let Standing { spot, .. } = standings[*member];
-        let beside = members.iter().map(|other| &standings[*other]).filter(|other| {
+        let Standing { spot, .. } = placements[*member];
+        let beside = members.iter().map(|other| &placements[*other]).filter(|other| {
             other.spot.up == spot.up && (other.spot.at.y - spot.at.y).abs() < sizes.radius / 2.0
         });
         let reach = beside.map(|other| other.reach).fold(0.0, f64::max);
-        core(spot, reach, sizes.tail(), sizes)
+        core(spot, reach, sizes.blocks_width(), sizes)
     });
     hull(places.collect())
 }
@@ -41,13 +41,13 @@ pub struct Cut {
 /// Returns a line for each pair of groups that has no third group between them.
 pub fn cuts(outlines: &[Vec<Point>], layout: &Layout) -> Vec<Cut> {
     let mut cuts = Vec::new();
-    for (place, one) in outlines.iter().enumerate() {
-        for (later, other) in outlines.iter().enumerate().skip(place + 1) {
+    for (position, one) in outlines.iter().enumerate() {
+        for (later, other) in outlines.iter().enumerate().skip(position + 1) {
             let Some((here, there)) = between(one, other) else { continue };
             let at = here.towards(there, 0.5);
             let gap = here.distance(there);
             let is_between = outlines.iter().enumerate().all(|(third, outline)| {
-                third == place || third == later || distance(outline, at) > gap / 2.0
+                third == position || third == later || distance(outline, at) > gap / 2.0
             });
             if gap > 1.0 && is_between {
                 let along = Point::new((here.y - there.y) / gap, (there.x - here.x) / gap);
@@ -71,7 +71,7 @@ fn end(at: Point, x: f64, y: f64, outlines: &[Vec<Point>], layout: &Layout) -> P
     let Rect { x: left, y: top, width, height } = layout.cards.area;
     let view = Rect::new(left + 8.0, top + 16.0, width - 16.0, height - 32.0);
     let most = layout.sizes.radius * LONG;
-    let clear = layout.sizes.soft() + CLEAR;
+    let clear = layout.sizes.backdrop_padding() + CLEAR;
     let mut end = at;
     let mut far = STEP;
     while far <= most {

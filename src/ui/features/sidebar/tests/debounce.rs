@@ -1,31 +1,31 @@
 //! Tests that the sidebar's sentence stays long enough to be read at every playback speed.
 
-use super::super::now::{Tempo, claims};
-use super::super::steady::Steady;
+use super::super::commentary::{Tempo, claims};
+use super::super::debounce::Debouncer;
 use crate::base::Span;
 use crate::sim::Simulation;
 use crate::ui::features::timeline::SPEEDS;
 use crate::ui::testing::{act, fresh, pass};
 
 /// Interval between renders of the page.
-const LOOK_MS: u64 = 100;
+const RENDER_MS: u64 = 100;
 
 /// Minimum time that any sentence must stay.
 const LEAST_MS: u64 = 500;
 
 /// Returns the sentences shown at a speed, each with its duration in milliseconds.
-fn seen(simulation: &mut Simulation, us_per_ms: u64, looks: u64) -> Vec<(String, u64)> {
-    let mut steady = Steady::default();
+fn seen(simulation: &mut Simulation, us_per_ms: u64, renders: u64) -> Vec<(String, u64)> {
+    let mut debouncer = Debouncer::default();
     let mut seen: Vec<(String, u64)> = Vec::new();
-    for look in 0..looks {
-        let tempo = Tempo { us_per_ms };
-        let (world, at_ms) = (simulation.world(), (look * LOOK_MS) as f64);
-        let says = steady.choose(claims(simulation, tempo), world, at_ms, true).now();
+    for render in 0..renders {
+        let speed = Tempo { us_per_ms };
+        let (world, at_ms) = (simulation.world(), (render * RENDER_MS) as f64);
+        let text = debouncer.choose(claims(simulation, speed), world, at_ms, true).now();
         match seen.last_mut() {
-            Some((last, time)) if *last == says => *time += LOOK_MS,
-            _ => seen.push((says, LOOK_MS)),
+            Some((last, time)) if *last == text => *time += RENDER_MS,
+            _ => seen.push((text, RENDER_MS)),
         }
-        simulation.run_until(simulation.world().now() + Span::us(us_per_ms * LOOK_MS));
+        simulation.run_until(simulation.world().now() + Span::us(us_per_ms * RENDER_MS));
     }
     seen
 }
@@ -38,8 +38,8 @@ fn nothing_flickers_at_any_speed() {
             pass(&mut simulation, 1_500);
             act(&mut simulation, trouble);
             act(&mut simulation, "Alice: transfer Bob 10");
-            let looks = if us_per_ms > 1_000 { 30 } else { 200 };
-            let seen = seen(&mut simulation, us_per_ms, looks);
+            let renders = if us_per_ms > 1_000 { 30 } else { 200 };
+            let seen = seen(&mut simulation, us_per_ms, renders);
             let whole = &seen[..seen.len() - 1];
             let short = whole.iter().find(|(_, time)| *time < LEAST_MS);
             assert_eq!(short, None, "{name}, {trouble}: {seen:#?}");
@@ -48,29 +48,30 @@ fn nothing_flickers_at_any_speed() {
 }
 
 #[test]
-fn what_somebody_does_is_told_at_once() {
+fn an_action_changes_the_sentence_at_once() {
     let mut simulation = fresh(5);
     pass(&mut simulation, 2_000);
-    let mut steady = Steady::default();
-    let mut says = |simulation: &Simulation, at_ms| {
+    let mut debouncer = Debouncer::default();
+    let mut text = |simulation: &Simulation, at_ms| {
         let claims = claims(simulation, Tempo { us_per_ms: 20 });
-        steady.choose(claims, simulation.world(), at_ms, true).now()
+        debouncer.choose(claims, simulation.world(), at_ms, true).now()
     };
-    assert!(says(&simulation, 0.0).contains("the others follow"));
+    assert!(text(&simulation, 0.0).contains("the others follow"));
     act(&mut simulation, "partition S1 S2 | S3 S4 S5");
-    let told = says(&simulation, 100.0);
-    assert!(told.contains("cut"), "{told}");
+    let sentence = text(&simulation, 100.0);
+    assert!(sentence.contains("partition"), "{sentence}");
 }
 
 #[test]
-fn a_moment_has_the_same_sentence_whenever_somebody_comes_to_it() {
+fn seeking_while_paused_shows_the_top_claim() {
     let mut simulation = fresh(5);
     pass(&mut simulation, 1_000);
-    let mut steady = Steady::default();
+    let mut debouncer = Debouncer::default();
     for step in 0..200 {
         let first = claims(&simulation, Tempo::STILL).remove(0);
-        let said = steady.choose(claims(&simulation, Tempo::STILL), simulation.world(), 0.0, false);
-        assert_eq!(said, first, "step {step}");
+        let chosen =
+            debouncer.choose(claims(&simulation, Tempo::STILL), simulation.world(), 0.0, false);
+        assert_eq!(chosen, first, "step {step}");
         pass(&mut simulation, 7);
     }
 }
