@@ -90,7 +90,7 @@ impl Bank {
             assert!(!node.disk().image().contains_key("repair"), "{case}: {server}");
         }
         assert_eq!(self.0.checkers().violations().next(), None, "{case}");
-        if let Some(audit) = self.0.checkers().trial() {
+        if let Some(audit) = self.0.checkers().accountability() {
             assert_eq!((audit.lies().count(), audit.liars().len()), (0, 0), "{case}");
         }
     }

@@ -29,7 +29,7 @@ impl Past {
         simulation.trace().after(self.last_event).for_each(|event| self.observe(event));
         self.last_event = simulation.trace().last_id();
         self.broken.extend(simulation.checkers().violations().map(|violation| violation.property));
-        let accountability = simulation.checkers().trial();
+        let accountability = simulation.checkers().accountability();
         self.convicted.extend(
             accountability.into_iter().flat_map(Accountability::lies).map(|(_, lie)| lie.liar),
         );

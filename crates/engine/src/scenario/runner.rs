@@ -355,7 +355,7 @@ impl Player {
         self.past.update(&self.simulation);
         self.lesson.update(&self.simulation, &self.past);
         let all_on = self.simulation.world().config().rules.all_on();
-        let accountability = self.simulation.checkers().trial();
+        let accountability = self.simulation.checkers().accountability();
         if let Some(why) = accountability.and_then(Accountability::broken).filter(|_| all_on) {
             return Err(PlayError::Unaccountable(why.to_string()));
         }

@@ -52,7 +52,7 @@ impl World {
             ActionKind::Heal => self.network.channel.heal(),
             ActionKind::Unite => self.network.channel.unite(),
             ActionKind::Cut { from, to } => self.network.channel.cut(from, to),
-            ActionKind::Mend { from, to } => self.network.channel.mend(from, to),
+            ActionKind::Mend { from, to } => self.network.channel.restore(from, to),
             ActionKind::Submit { client, operation, via } => {
                 return self.submit(client, operation, via, cause);
             }

@@ -31,7 +31,8 @@ impl Simulation {
         let world = World::new(config, seed, disks.clone())?;
         let Setup { opening, genesis, membership, work, keys, .. } = world.setup();
         let checkers = Checkers::new(opening, genesis, membership, work.difficulty);
-        let mut checkers = checkers.with_trial(keys.as_ref().map(|keys| keys.verifier.clone()));
+        let mut checkers =
+            checkers.with_accountability(keys.as_ref().map(|keys| keys.verifier.clone()));
         if world.config().rules.has(Change::RecordLogEnd) {
             let servers = world.nodes().filter_map(|(_, node)| node.server());
             let damaged = servers.filter(|it| it.raft().is_abstaining()).map(|it| it.id());

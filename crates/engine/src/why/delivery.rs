@@ -138,7 +138,7 @@ fn forecast(world: &World, trace: &Trace, envelope: &Envelope) -> Option<Deliver
     }
     let first =
         EventId(trace.last_id().0.saturating_sub(FORECAST_HISTORY_EVENTS).max(trace.forgotten()));
-    let (mut world, mut future) = (world.clone(), Trace::going_on(usize::MAX, first));
+    let (mut world, mut future) = (world.clone(), Trace::starting_after(usize::MAX, first));
     trace.after(first).for_each(|event| future.push(event.clone()));
     let mut has_arrived = false;
     for _ in 0..FORECAST_STEPS_MAX {
@@ -171,7 +171,7 @@ fn forecast(world: &World, trace: &Trace, envelope: &Envelope) -> Option<Deliver
 fn observe(world: &World, trace: &Trace, message: MessageId) -> Option<Delivery> {
     let view = world.view();
     let context = ExplainContext::new(world, trace, &view);
-    let event = context.newest(|kind| kind.passage().is_some_and(|it| it.message == message))?;
+    let event = context.newest(|kind| kind.envelope().is_some_and(|it| it.message == message))?;
     let (envelope, outcome) = match &event.what {
         EventKind::Dropped(envelope, reason) => (envelope, DeliveryOutcome::Lost(*reason)),
         EventKind::Arrived(envelope) => {

@@ -52,7 +52,7 @@ pub fn transfer(context: &ExplainContext<'_>, history: &RequestHistory<'_>) -> L
 /// Explains where a balance check was last seen. Servers emit no event when they drop one.
 pub fn balance_check(context: &ExplainContext<'_>, history: &RequestHistory<'_>) -> Location {
     let reason = last_arrival(history).and_then(|got| {
-        let Endpoint::Server(server) = got.what.passage()?.to else { return None };
+        let Endpoint::Server(server) = got.what.envelope()?.to else { return None };
         let fact =
             RequestFact::Forgotten { id: history.id, server, got, holding: Holding::Unknown };
         Some(context.state(fact))
@@ -88,7 +88,7 @@ fn not_kept(
     history: &RequestHistory<'_>,
     got: &Event,
 ) -> Option<Reason> {
-    let Endpoint::Server(server) = got.what.passage()?.to else { return None };
+    let Endpoint::Server(server) = got.what.envelope()?.to else { return None };
     let past = PastState::before(context, server, got.id);
     // A server also emits no event if the request is already in its queue.
     let is_new = history.submitted().is_some()

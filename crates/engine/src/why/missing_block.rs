@@ -148,7 +148,7 @@ pub fn gone(context: &ExplainContext<'_>, server: ServerId, block: &Block) -> An
 /// Describes the append that made a server truncate its log.
 fn overwritten(context: &ExplainContext<'_>, truncated: &Event) -> Option<Reason> {
     let EventKind::Server(_, Fact::Truncated(from)) = truncated.what else { return None };
-    let envelope = context.cause(truncated)?.what.passage()?;
+    let envelope = context.cause(truncated)?.what.envelope()?;
     let (Endpoint::Server(leader), Message::AppendEntries(append)) =
         (envelope.from, raft_message(envelope)?)
     else {

@@ -251,7 +251,8 @@ fn rejection(
     voter: ServerId,
     arrival: &Event,
 ) -> Option<Rejection> {
-    let Response::Sent(sent) = reply::find(context, voter, arrival, arrival.what.passage()?) else {
+    let Response::Sent(sent) = reply::find(context, voter, arrival, arrival.what.envelope()?)
+    else {
         return None;
     };
     let Message::AppendEntriesReply(reply) = raft_message(&sent)? else { return None };

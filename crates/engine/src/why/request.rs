@@ -215,7 +215,7 @@ fn answered(
     };
     let accepted = history.answered().and_then(|event| context.send_event(context.cause(event)?));
     let by = accepted.and_then(|sent| {
-        Some(context.state(RequestFact::Answered { id, server: sent.what.passage()?.from, sent }))
+        Some(context.state(RequestFact::Answered { id, server: sent.what.envelope()?.from, sent }))
     });
     answer.because(reason).because(by).because(history.failed_attempts(MAX_LISTED_FAILURES))
 }

@@ -295,7 +295,7 @@ impl<'a> RequestHistory<'a> {
             }
             origin.sent = self.context.send_event(arrival)?;
             origin.held_back += &self.held_back(Some(arrival));
-            let Endpoint::Server(relay) = origin.sent.what.passage()?.from else {
+            let Endpoint::Server(relay) = origin.sent.what.envelope()?.from else {
                 origin.through.reverse();
                 return Some(origin);
             };
@@ -317,7 +317,7 @@ impl<'a> RequestHistory<'a> {
 
     /// Returns a sentence suffix that names the user's `delay` actions on a message, if any.
     fn held_back(&self, arrival: Option<&Event>) -> String {
-        let envelope = arrival.and_then(|event| event.what.passage());
+        let envelope = arrival.and_then(|event| event.what.envelope());
         let delays =
             envelope.map(|envelope| self.context.delays(envelope.message)).unwrap_or_default();
         delays.iter().map(|delay| format!(", delayed by `{}`", delay.action)).collect()
@@ -359,7 +359,7 @@ pub fn is_about(event: &Event, id: RequestId) -> bool {
             Fact::Mined { block, .. } | Fact::Applied { block, .. } => holds(block, id),
             _ => false,
         },
-        other => other.passage().is_some_and(|envelope| match &*envelope.packet {
+        other => other.envelope().is_some_and(|envelope| match &*envelope.packet {
             Packet::Request(request) | Packet::Relay { request, .. } => request.id == id,
             Packet::Reply(reply, _) => reply.id == id,
             Packet::Raft(..) => false,

@@ -89,7 +89,7 @@ pub fn short(name: &str) -> &str {
 /// Returns a branch's total time without a leader, from `since` to the displayed moment.
 fn without_leader(branch: &Branch, since: Time) -> Span {
     let now = branch.shown().world().now();
-    let periods = branch.history().reigns().iter().map(|period| period.span);
+    let periods = branch.history().leader_spans().iter().map(|period| period.span);
     let mut periods: Vec<(Time, Time)> =
         periods.map(|it| (it.from.max(since), it.until.unwrap_or(now).min(now))).collect();
     shared_sort::sort(&mut periods);

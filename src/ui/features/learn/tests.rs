@@ -72,7 +72,7 @@ fn a_stored_step_beyond_the_lessons_end_still_opens() {
             let record = progress.of(lesson).expect("the progress is stored");
             assert!(record.is_done);
             assert_eq!(
-                Reader::new(prepared.clone(), Source::Course(lesson), record.step).place(),
+                Reader::new(prepared.clone(), Source::Course(lesson), record.step).step_index(),
                 opens
             );
         }

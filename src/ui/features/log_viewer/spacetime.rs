@@ -119,7 +119,7 @@ impl LoadedLog {
         let end = self.axis().horizon.end;
         let last_moment = self.replay.moment(self.log(), usize::MAX, end.0);
         let lanes = self.replay.servers().zip(last_moment.facts).map(|(server, facts)| {
-            let stretches = &self.analysis.report.diagram.lanes[server.place()];
+            let stretches = &self.analysis.report.diagram.lanes[server.index()];
             let end = facts.silent_since.map_or(end, |it| Time(self.log().events[it].at_us));
             let first = stretches.partition_point(|it| time(it.from) <= window.from);
             let last = stretches.partition_point(|it| time(it.from) <= window.to.min(end));

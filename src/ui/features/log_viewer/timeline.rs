@@ -173,7 +173,7 @@ impl LoadedLog {
         let has_two =
             findings.any(|(it, run)| it.promise == Property::OneLeader && *run == self.run);
         if has_two || periods.is_empty() {
-            let own = report.diagram.reigns().into_iter().filter(|it| is_own(it.from.line));
+            let own = report.diagram.leader_spans().into_iter().filter(|it| is_own(it.from.line));
             let until_us = |it: &logs::LeaderSpan| it.until_us.unwrap_or(u64::MAX);
             return own
                 .map(|it| leader_span((it.leader, it.term), it.from.at_us, until_us(&it)))

@@ -55,7 +55,8 @@ fn details(history: &History, Stamped { at, action, .. }: &Stamped) -> Option<St
         | ActionKind::Pause { server }
         | ActionKind::Stop { server }
         | ActionKind::FillDisk { server } => {
-            let mut leaders = history.reigns().iter().filter(|period| period.leader == server);
+            let mut leaders =
+                history.leader_spans().iter().filter(|period| period.leader == server);
             let leads =
                 leaders.any(|it| it.span.from <= *at && it.span.until.is_none_or(|end| end >= *at));
             leads.then(|| "It was leading.".to_owned())
@@ -85,7 +86,7 @@ fn milliseconds(span: Span) -> String {
 
 /// Describes a message, such as `A heartbeat from S1 to S2`.
 fn name(history: &History, message: MessageId) -> Option<String> {
-    let mut envelopes = history.tip().trace().iter().filter_map(|event| event.what.passage());
+    let mut envelopes = history.tip().trace().iter().filter_map(|event| event.what.envelope());
     let envelope = envelopes.find(|envelope| envelope.message == message)?;
     let what = messages::with_article(&messages::name(&envelope.packet));
     Some(format!("{} from {} to {}", capitalize(&what), envelope.from, envelope.to))

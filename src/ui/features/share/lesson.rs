@@ -23,7 +23,7 @@ impl LessonShare {
         let is_challenge = reader.prepared().challenge().is_some();
         Self {
             name: reader.source().course().map(|entry| entry.name),
-            step: reader.step().map(|_| reader.place() + 1).filter(|number| *number > 1),
+            step: reader.step().map(|_| reader.step_index() + 1).filter(|number| *number > 1),
             is_challenge,
             solution: reader.submission(),
             fingerprint: reader.source().fingerprint().filter(|_| is_challenge).map(str::to_owned),

@@ -124,7 +124,7 @@ impl Narrator {
     /// Returns the first proved lie or violation that has not been dismissed.
     fn alarm(&self, input: &NarrationInput) -> Option<Voice> {
         let simulation = input.simulation;
-        let trial = simulation.checkers().trial();
+        let trial = simulation.checkers().accountability();
         let all_honest = trial.is_none_or(|trial| trial.liars().is_empty());
         let all_well = all_honest && rules::are_safe(simulation.world().config().rules);
         // A lesson that switches off a safety rule or has lying servers explains the outcome

@@ -44,8 +44,8 @@ impl Trial {
             return false;
         };
         let world = simulation.world();
-        self.past.look(simulation);
-        attempt.look(world, &self.past);
+        self.past.update(simulation);
+        attempt.update(world, &self.past);
         let new = world.actions().get(self.actions_before + self.actions.len()..);
         self.actions.extend_from_slice(new.unwrap_or_default());
         *attempt.outcome() != Outcome::Open

@@ -138,7 +138,7 @@ fn in_general(property: Property) -> &'static str {
 
 /// Returns the server that an event concerns, or the sender of its message.
 fn subject(what: &EventKind) -> Option<ServerId> {
-    let sender = || match what.passage()?.from {
+    let sender = || match what.envelope()?.from {
         Endpoint::Server(server) => Some(server),
         Endpoint::Client(_) => None,
     };

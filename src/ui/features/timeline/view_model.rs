@@ -68,7 +68,7 @@ impl Film {
         let mut track = Self {
             leaderless: gaps(&spans, part(end)),
             reigns: spans,
-            cuts: run.reigns().cuts().map(stretch).collect(),
+            cuts: run.leader_spans().cuts().map(stretch).collect(),
             head: part(now),
             end: part(end),
             scale,
@@ -109,9 +109,9 @@ fn forks<'a>(branches: &'a Branches, viewed: &'a Branch) -> impl Iterator<Item =
 /// both have appears once, with the later end.
 fn leader_periods(branches: &Branches) -> Vec<history::LeaderSpan> {
     let mut all: Vec<history::LeaderSpan> =
-        branches.viewed().history().reigns().iter().copied().collect();
+        branches.viewed().history().leader_spans().iter().copied().collect();
     let Some(other) = branches.compared() else { return all };
-    for period in other.history().reigns().iter() {
+    for period in other.history().leader_spans().iter() {
         let is_same_span = |it: &&mut history::LeaderSpan| {
             (it.leader, it.term, it.span.from) == (period.leader, period.term, period.span.from)
         };

@@ -179,13 +179,13 @@ impl Faults {
             let (from, to) = (stretch.from, stretch.until.unwrap_or(end));
             window.sees(from, to).then_some((from, to))
         };
-        let periods = run.reigns().iter().filter_map(|period| {
+        let periods = run.leader_spans().iter().filter_map(|period| {
             let (from, to) = seen(&period.span)?;
             let span = RoleSpan { role: Role::Leader, term: period.term.0, from, to };
             Some(LeaderSpan { leader: period.leader.to_string(), spell: span })
         });
-        let cuts = run.reigns().cuts().map(|cut| (FaultKind::Cut, cut));
-        let network = cuts.chain(run.reigns().slow().map(|slow| (FaultKind::Slow, slow)));
+        let cuts = run.leader_spans().cuts().map(|cut| (FaultKind::Cut, cut));
+        let network = cuts.chain(run.leader_spans().slow().map(|slow| (FaultKind::Slow, slow)));
         let network = network.filter_map(|(kind, stretch)| {
             let (from, to) = seen(stretch)?;
             Some(Fault { kind, server: String::new(), from, to })

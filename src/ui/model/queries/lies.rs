@@ -8,7 +8,7 @@ use crate::sign::{BlockId, Text};
 use crate::sim::{Simulation, World};
 
 fn proved(simulation: &Simulation) -> impl Iterator<Item = &Lie> {
-    let trial = simulation.checkers().trial();
+    let trial = simulation.checkers().accountability();
     trial.into_iter().flat_map(Accountability::lies).map(|(_, lie)| lie)
 }
 

@@ -123,7 +123,8 @@ impl Tampering {
         };
         let is_mined = !self.mined.is_empty();
         let state = if is_mined { Link::MinedAgain } else { Link::Changed };
-        let mut parent = forge::mend(changed.last().unwrap_or(&self.original)).hash();
+        let mut parent =
+            forge::recompute_body_root(changed.last().unwrap_or(&self.original)).hash();
         let mut links: Vec<(Block, Link)> = changed.into_iter().map(|it| (it, state)).collect();
         let mut gone = None;
         for index in self.height().0 + links.len() as u64..=log.last.0 {

@@ -14,9 +14,9 @@ impl Driver {
         let (shown, other) = (branches.shown(), branches.compared().map(|other| other.shown()));
         let differences = other.map(|other| Emphasis::on_differences(shown, other));
         let emphasis = differences.as_ref().unwrap_or(&screen.state.emphasis);
-        screen.diagram.look(shown, view_state, emphasis);
+        screen.diagram.update(shown, view_state, emphasis);
         if let Some(other) = other {
-            screen.other_diagram.look(other, view_state, emphasis);
+            screen.other_diagram.update(other, view_state, emphasis);
         }
         self.paint_motion();
     }
@@ -55,7 +55,7 @@ impl Driver {
             }
             return true;
         }
-        let actions = self.screen.diagram.carry(self.session.run.branches.shown().world(), gesture);
+        let actions = self.screen.diagram.drag(self.session.run.branches.shown().world(), gesture);
         let acts = !actions.is_empty();
         for action in actions {
             self.act(action);

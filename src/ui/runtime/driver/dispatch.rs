@@ -89,7 +89,7 @@ impl Driver {
             Command::Reset { seed } => self.reset(seed),
             Command::Search(command) => self.search_command(command, runtime),
             Command::Undo => self.undo(),
-            Command::HearPromise(event) => self.screen.narrator.hear(event),
+            Command::HearPromise(event) => self.screen.narrator.dismiss(event),
             Command::CheckLie(step) => self.screen.narrator.checked = step,
             Command::Configure(config) => self.configure(*config),
             Command::Rejoin(server) => self.rejoin(server),

@@ -86,7 +86,7 @@ impl Driver {
             offers_tour: self.lessons.progress.latest().is_none()
                 && self.screen.display == Display::Page,
         };
-        let narration = self.screen.narrator.voice(&input);
+        let narration = self.screen.narrator.narration(&input);
         let emphasis = &mut self.screen.state.emphasis;
         emphasis.lit.clone_from(&narration.lit);
         emphasis.goal = narration.goal;

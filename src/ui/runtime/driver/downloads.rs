@@ -31,7 +31,7 @@ impl Driver {
                 (format!("server_{id}.log"), log(self.simulation(), is_of_server))
             }
             Download::ChannelLog => {
-                let is_message = |event: &Event| event.what.passage().is_some();
+                let is_message = |event: &Event| event.what.envelope().is_some();
                 ("channel.log".to_owned(), log(self.simulation(), is_message))
             }
             Download::Persisted(id) => (format!("server_{id}_state.json"), self.disk_as_file(*id)),

@@ -39,7 +39,7 @@ impl Driver {
         let Some(reader) = &mut self.session.run.script.reader else { return };
         let simulation = self.session.run.branches.shown();
         let course = match command {
-            LessonCommand::Next => reader.go_on(),
+            LessonCommand::Next => reader.proceed(),
             LessonCommand::Back => reader.back(simulation),
             LessonCommand::Again => reader.restart(simulation),
             LessonCommand::Solve => reader.solve(simulation),
@@ -157,8 +157,8 @@ impl Driver {
         let is_scripted = self.lessons.scripted_runs > 0;
         let Some(reader) = &mut self.session.run.script.reader else { return };
         let before = reader.clone();
-        let course = match reader.arrive() {
-            Course::Stay if is_scripted => reader.go_on(),
+        let course = match reader.on_stop_reached() {
+            Course::Stay if is_scripted => reader.proceed(),
             course => course,
         };
         match course {
@@ -187,7 +187,7 @@ impl Driver {
     pub(super) fn grade(&mut self) {
         if self.is_in_script()
             && let Some(reader) = &mut self.session.run.script.reader
-            && reader.look(self.session.run.branches.shown())
+            && reader.observe(self.session.run.branches.shown())
         {
             if self.lessons.scripted_runs == 0 {
                 self.session.run.script.is_waiting = true;
@@ -215,7 +215,7 @@ impl Driver {
         }
         let was_waiting = std::mem::take(&mut self.session.run.script.is_waiting);
         let reader = self.session.run.script.reader.as_mut().filter(|_| was_waiting);
-        reader.map_or(Course::Stay, |reader| reader.go_on())
+        reader.map_or(Course::Stay, |reader| reader.proceed())
     }
 
     fn apply_lesson_speed(&mut self) {
@@ -240,10 +240,10 @@ impl Driver {
             return;
         };
         let steps = reader.prepared().step_count();
-        if self.lessons.progress.note(lesson, reader.place(), steps, reader.is_done()) {
+        if self.lessons.progress.note(lesson, reader.step_index(), steps, reader.is_done()) {
             // Another tab may have saved progress since this one read it.
             let mut saved = saved_progress();
-            saved.note(lesson, reader.place(), steps, reader.is_done());
+            saved.note(lesson, reader.step_index(), steps, reader.is_done());
             browser::keep(PROGRESS, &saved.to_text());
         }
     }

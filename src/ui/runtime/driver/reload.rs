@@ -26,7 +26,7 @@ impl Driver {
     pub(super) fn save_for_reload(&self) {
         let lesson = self.session.run.script.reader.as_ref().zip(self.lessons.text.as_ref());
         let saved = match (lesson, &self.session.run.imported) {
-            (Some((reader, text)), _) => SavedScreen::Lesson(text.to_string(), reader.place()),
+            (Some((reader, text)), _) => SavedScreen::Lesson(text.to_string(), reader.step_index()),
             (None, Some(imported)) if imported.origin == Origin::Lab => {
                 SavedScreen::LabRun(self.run_for_export().to_json())
             }

@@ -72,7 +72,7 @@ impl Driver {
         }
         // A projector has no workspace.
         let reader = reader.filter(|_| screen.display != Display::Lecture);
-        let step = reader.and_then(|reader| Some((reader.place(), reader.view()?)));
+        let step = reader.and_then(|reader| Some((reader.step_index(), reader.view()?)));
         // Open the Ledger for the lab's logs, because the diagram fits only a few entries.
         let is_from_lab =
             self.session.run.imported.as_ref().is_some_and(|it| it.origin == Origin::Lab);

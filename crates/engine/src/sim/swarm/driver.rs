@@ -176,7 +176,7 @@ impl SwarmRun {
     /// Returns the record of proven lies. The previous world's checkers are preferred, since its
     /// lies explain conflicts in this one.
     pub(super) fn accountability(&self) -> Option<&Accountability> {
-        self.witness.as_deref().unwrap_or(self.simulation.checkers()).trial()
+        self.witness.as_deref().unwrap_or(self.simulation.checkers()).accountability()
     }
 
     /// Returns the earliest violation that no lie excuses, or another failure so far.

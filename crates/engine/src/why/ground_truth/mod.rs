@@ -143,7 +143,7 @@ fn check_moment(truth: &GroundTruth<'_>, rng: &mut Rng, report: &RefCell<Report>
     let trace = truth.trace;
     let kept = 1_u64 << rng.random_range(2..12);
     let first = EventId(trace.last_id().0.saturating_sub(kept).max(trace.forgotten()));
-    let mut short = Trace::going_on(usize::MAX, first);
+    let mut short = Trace::starting_after(usize::MAX, first);
     trace.after(first).for_each(|event| short.push(event.clone()));
     let (world, view) = (truth.world, truth.world.view());
     report.borrow_mut().moments += 1;

@@ -83,7 +83,7 @@ impl GroundTruth<'_> {
             let is_copy = self
                 .recording
                 .copies(sent)
-                .any(|it| it.what.passage().is_some_and(|it| it.message == copy));
+                .any(|it| it.what.envelope().is_some_and(|it| it.message == copy));
             self.world.flight(copy).filter(|_| is_copy).map(|flight| flight.arrives_at)
         };
         match whereabouts {

@@ -150,7 +150,7 @@ impl Recording {
             if new.iter().any(touches) {
                 let stored = &self.now(id).disk;
                 let may_write = new.iter().any(|it| {
-                    !matches!(it.what, EventKind::Server(..)) && it.what.passage().is_none()
+                    !matches!(it.what, EventKind::Server(..)) && it.what.envelope().is_none()
                 });
                 let disk = match may_write && **stored != *node.disk().image() {
                     true => Rc::new(node.disk().image().clone()),
@@ -186,7 +186,7 @@ impl Recording {
     }
 
     fn index(&mut self, event: &Event) {
-        if let Some(envelope) = event.what.passage() {
+        if let Some(envelope) = event.what.envelope() {
             let original = match event.what {
                 EventKind::Sent(_) => event.id,
                 EventKind::Duplicated(_) => {
@@ -205,7 +205,7 @@ impl Recording {
             Action::Heal => channel.heal(),
             Action::Unite => channel.unite(),
             Action::Cut { from, to } => channel.cut(from, to),
-            Action::Mend { from, to } => channel.mend(from, to),
+            Action::Mend { from, to } => channel.restore(from, to),
             Action::Network { settings } => channel.set(settings),
             Action::Link { from, to, settings } => channel.set_link(from, to, settings),
             Action::Lie { server, trick: Some(_) } => {
@@ -289,7 +289,7 @@ impl Recording {
 
     /// Returns the event that sent the original of the message in `event`.
     pub fn original(&self, event: &Event) -> EventId {
-        self.originals[&event.what.passage().expect("the event is about a message").message]
+        self.originals[&event.what.envelope().expect("the event is about a message").message]
     }
 
     /// Iterates over the events of all copies of the message in `event`.

@@ -48,13 +48,16 @@ impl GroundTruth<'_> {
                 let is_accepted = accepted
                     .and_then(|it| it.cause)
                     .is_some_and(|it| recording.original(recording.event(it)) == sent.id);
-                ("answered", is_accepted && sent.what.passage().is_some_and(|it| it.from == server))
+                (
+                    "answered",
+                    is_accepted && sent.what.envelope().is_some_and(|it| it.from == server),
+                )
             }
             RequestFact::Busy { id, server, heard } => {
                 let reply =
                     heard.cause.map(|it| recording.event(recording.original(recording.event(it))));
                 let is_from = reply
-                    .and_then(|it| it.what.passage())
+                    .and_then(|it| it.what.envelope())
                     .is_some_and(|it| it.from == Endpoint::Server(server));
                 ("busy", is_from && reply.and_then(|it| verdict(it, id)) == Some(Verdict::Busy))
             }
@@ -176,7 +179,7 @@ impl GroundTruth<'_> {
         let is_within = |event: &Event| (sent.id..retry.id).contains(&event.id);
         let is_unanswered = !window.iter().any(|it| verdict(it, id).is_some());
         let carries = |event: &Event, server| {
-            event.what.passage().is_some_and(|it| {
+            event.what.envelope().is_some_and(|it| {
                 it.to == Endpoint::Server(server) && request_in(&it.packet) == Some(id)
             })
         };

@@ -64,7 +64,7 @@ fn line(event: &Event, simulation: &Simulation) -> Line {
             _ => None,
         },
         server: server_of(&event.what).map(|server| server::state(server, simulation)),
-        message: event.what.passage().map(message::message),
+        message: event.what.envelope().map(message::message),
         block: block::of_event(&event.what),
         height: block::height_of(&event.what),
         client: client::of_event(&event.what),

@@ -53,8 +53,10 @@ fn nothing_overlaps_on_a_projector() {
             pass(&mut simulation, 500);
         }
         for (width, height) in [(1920, 1080), (1920, 800), (1280, 720), (1080, 1080)] {
-            let view_state =
-                ViewState { pane: Pane::new(width, height).on_a_wall(), ..ViewState::default() };
+            let view_state = ViewState {
+                pane: Pane::new(width, height).for_projector(),
+                ..ViewState::default()
+            };
             let diagram = Picture::of(&simulation, &view_state, &Emphasis::default(), None);
             assert!(diagram.layout.fits, "no room: {:?}", diagram.layout.needs);
             assert_eq!(

@@ -25,7 +25,7 @@ pub fn of(simulation: &Simulation, id: MessageId) -> Inspector {
 
 fn whereabouts(simulation: &Simulation, id: MessageId) -> Inspector {
     let (world, trace) = (simulation.world(), simulation.trace());
-    let is_about = |event: &&Event| event.what.passage().is_some_and(|it| it.message == id);
+    let is_about = |event: &&Event| event.what.envelope().is_some_and(|it| it.message == id);
     if let Some(flight) = world.flight(id) {
         let sent = trace.since(flight.sent_at).find(is_about);
         return in_flight(world, id, flight, sent);
@@ -36,7 +36,7 @@ fn whereabouts(simulation: &Simulation, id: MessageId) -> Inspector {
             "Cannot tell what became of this message: the trace no longer holds its events.";
         return Inspector::only("Message", format!("m{}", id.0), explanation);
     };
-    let Some(envelope) = end.what.passage() else { return Inspector::default() };
+    let Some(envelope) = end.what.envelope() else { return Inspector::default() };
     let sent = events.last().filter(|event| matches!(event.what, EventKind::Sent(_)));
     let sent = sent.map(|event| since("Sent", event, ""));
     let (explanation, how) = ended(envelope, &end.what);

@@ -89,7 +89,8 @@ fn broken(links: &[(Block, Link)]) -> Vec<String> {
     let mut broken = Vec::new();
     if let Some((block, Link::Changed)) = links.first() {
         broken.push("The payments do not match the block's body root.".to_owned());
-        let (zeros, needed) = (forge::mend(block).work_bits(), block.header().difficulty.into());
+        let (zeros, needed) =
+            (forge::recompute_body_root(block).work_bits(), block.header().difficulty.into());
         if zeros < needed {
             broken.push("The hash no longer meets the difficulty.".to_owned());
         }

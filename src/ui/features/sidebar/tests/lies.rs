@@ -31,7 +31,7 @@ fn check(narration: &Voice, expected: &Expect) {
 #[test]
 fn a_proved_lie_is_shown_with_what_its_liar_signed() {
     let simulation = two_chains();
-    let trial = simulation.checkers().trial().expect("servers sign");
+    let trial = simulation.checkers().accountability().expect("servers sign");
     let (event, found) = trial.convictions().next().expect("S3 is convicted");
     let narration = lie::narration(&simulation, event, found);
     assert_eq!(narration.signed.len(), 2);
@@ -52,7 +52,7 @@ fn a_proved_lie_is_shown_with_what_its_liar_signed() {
 #[test]
 fn each_signature_is_checked_in_its_turn() {
     let simulation = two_chains();
-    let trial = simulation.checkers().trial().expect("servers sign");
+    let trial = simulation.checkers().accountability().expect("servers sign");
     let (_, found) = trial.convictions().next().expect("S3 is convicted");
     let mut text = Vec::new();
     let mut checks = Vec::new();
@@ -73,7 +73,7 @@ fn each_signature_is_checked_in_its_turn() {
 #[test]
 fn a_bad_signature_fails_its_check() {
     let simulation = two_chains();
-    let trial = simulation.checkers().trial().expect("servers sign");
+    let trial = simulation.checkers().accountability().expect("servers sign");
     let mut found = *trial.convictions().next().expect("S3 is convicted").1;
     found.signatures[1].0[9] ^= 1;
     let step = |step| lie::checked(simulation.world(), &found, step).expect("servers sign");
@@ -173,7 +173,7 @@ fn a_server_with_a_rule_switched_off_is_not_called_a_liar() {
     );
     for (text, who) in [(forgets, "An invariant is violated"), (TWO_CHAINS, "A lie is proved")] {
         let simulation = play_to_end(text);
-        let trial = simulation.checkers().trial().expect("servers sign");
+        let trial = simulation.checkers().accountability().expect("servers sign");
         assert!(trial.lies().next().is_some(), "its signatures contradict each other");
         assert_eq!(narrate(&simulation).who, who);
     }

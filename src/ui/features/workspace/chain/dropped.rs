@@ -61,7 +61,7 @@ pub fn branches(
         }
     }
     let leader_of = |term: Term| {
-        let mut leaders = branches.viewed().history().reigns().iter();
+        let mut leaders = branches.viewed().history().leader_spans().iter();
         leaders.find(|period| period.term == term).map(|period| period.leader)
     };
     let chains = chains.iter().rev().take(BRANCHES_MAX);

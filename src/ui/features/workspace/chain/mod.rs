@@ -183,7 +183,7 @@ fn edited_row(logs: &Logs, edit: &Tampering, heights: &Heights, selected: Select
         };
         let is_selected = selected == Some((server, block.height()));
         let shown = ChainBlock::new(&block, state, Some(server), is_selected);
-        ChainBlock { note, hash: forge::mend(&block).hash(), ..shown }
+        ChainBlock { note, hash: forge::recompute_body_root(&block).hash(), ..shown }
     });
     let blocks = blocks.collect();
     let note = if edit.is_written() { "edited" } else { "edited, not written yet" };

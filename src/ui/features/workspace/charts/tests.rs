@@ -30,7 +30,8 @@ fn charts_show_load_and_then_a_partition() {
     assert!(latency.iter().any(|point| point.value.is_some()));
     let after = latency.iter().filter(|point| point.from >= Time(5_600_000));
     assert!(after.clone().count() > 3 && after.clone().all(|point| point.value.is_none()));
-    let led: Vec<Time> = bank.viewed().history().reigns().iter().map(|it| it.span.from).collect();
+    let led: Vec<Time> =
+        bank.viewed().history().leader_spans().iter().map(|it| it.span.from).collect();
     assert_eq!(charts.faults.reigns.iter().map(|it| it.spell.from).collect::<Vec<_>>(), led);
 }
 

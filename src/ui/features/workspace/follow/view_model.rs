@@ -13,7 +13,7 @@ use crate::ui::features::workspace::axis::{Window, round_step};
 use crate::ui::model::queries::members;
 use crate::ui::text::prose::{number, share};
 use crate::view::Tally;
-use crate::why::{Copy, Followed, Leg, follow, took};
+use crate::why::{BlockCopy, Leg, RequestPath, follow, took};
 use raftbank_text::thousands;
 
 /// Number of most recent requests that are listed.
@@ -111,7 +111,7 @@ struct WaterfallBuilder<'a> {
     world: &'a World,
     trace: &'a Trace,
     id: RequestId,
-    followed: &'a Followed,
+    followed: &'a RequestPath,
     /// The replication phase, which starts when the block is mined.
     copying: Option<&'a Leg>,
     /// The time range of the axis.
@@ -233,7 +233,7 @@ impl WaterfallBuilder<'_> {
     }
 
     /// Builds the row for replication to one server: AppendEntries, disk write and acknowledgement.
-    fn replication_row(&self, copy: &Copy) -> Row {
+    fn replication_row(&self, copy: &BlockCopy) -> Row {
         let is_miner = self.followed.block.is_some_and(|(miner, ..)| miner == copy.server);
         let at = |moment: Option<(EventId, Time)>| moment.map(|(_, at)| at);
         let (arrived, durable, acknowledged) = (at(copy.arrived), at(copy.durable), at(copy.heard));

@@ -118,7 +118,7 @@ pub fn ledger(branches: &Branches, pane: BlocksPane, selection: Option<Selection
 /// Returns the prevLogIndex of a message, if it is an AppendEntries.
 fn prev_log_index(simulation: &Simulation, message: MessageId) -> Option<u64> {
     let in_flight = simulation.world().flight(message).map(|flight| &flight.packet);
-    let mut envelopes = simulation.trace().iter().rev().filter_map(|event| event.what.passage());
+    let mut envelopes = simulation.trace().iter().rev().filter_map(|event| event.what.envelope());
     match &**in_flight.or_else(|| Some(&envelopes.find(|it| it.message == message)?.packet))? {
         Packet::Raft(Message::AppendEntries(append), _) => Some(append.prev_log.index.0),
         _ => None,

@@ -118,7 +118,7 @@ fn is_about(event: &Event, selection: Selection, selected: Option<Hash>) -> bool
         Selection::Server(id) => concerns(what, Endpoint::Server(id)),
         Selection::Client(id) => concerns(what, Endpoint::Client(id)),
         Selection::Link(one, other) => concerns(what, one) && concerns(what, other),
-        Selection::Message(id) => what.passage().is_some_and(|envelope| envelope.message == id),
+        Selection::Message(id) => what.envelope().is_some_and(|envelope| envelope.message == id),
         Selection::Request(id) => {
             why::is_about(event, id) || block.is_some_and(|block| why::holds(block, id))
         }
@@ -133,7 +133,9 @@ fn concerns(what: &EventKind, end: Endpoint) -> bool {
         EventKind::Client(client, _) => Endpoint::Client(*client) == end,
         what => {
             let own = what.server().is_some_and(|server| Endpoint::Server(server) == end);
-            own || what.passage().is_some_and(|envelope| envelope.from == end || envelope.to == end)
+            own || what
+                .envelope()
+                .is_some_and(|envelope| envelope.from == end || envelope.to == end)
         }
     }
 }
@@ -170,7 +172,7 @@ fn is_notable(trace: &Trace, event: &Event) -> bool {
 /// Whether an event was caused by an AppendEntries.
 fn is_from_leader(trace: &Trace, event: &Event) -> bool {
     let cause = event.cause.and_then(|cause| trace.get(cause));
-    let envelope = cause.and_then(|cause| cause.what.passage());
+    let envelope = cause.and_then(|cause| cause.what.envelope());
     envelope.is_some_and(|envelope| {
         matches!(&*envelope.packet, Packet::Raft(Message::AppendEntries(_), _))
     })

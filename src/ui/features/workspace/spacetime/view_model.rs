@@ -66,7 +66,7 @@ pub fn selection_of(simulation: &Simulation, event: u64) -> Option<Selection> {
             Some(Selection::Request(request.id))
         }
         EventKind::Client(client, _) => Some(Selection::Client(*client)),
-        what => match (what.passage(), what.server()) {
+        what => match (what.envelope(), what.server()) {
             (Some(envelope), _) => Some(payload_selection(envelope)),
             (None, server) => server.map(Selection::Server),
         },
@@ -211,7 +211,7 @@ impl Search<'_> {
     /// Builds a message that ends inside the window but was sent before the scan began.
     fn sent_before(&self, end: &Event) -> Option<Message> {
         let sent = self.simulation.trace().get(end.cause?)?;
-        let message = self.message(sent, sent.what.passage()?);
+        let message = self.message(sent, sent.what.envelope()?);
         Some(Message {
             ends: end.at,
             is_lost: matches!(end.what, EventKind::Dropped(..)),
@@ -251,7 +251,7 @@ impl Search<'_> {
         let mut cause = answer.cause;
         for _ in 0..3 {
             let event = self.simulation.trace().get(cause?)?;
-            if let Some(envelope) = event.what.passage() {
+            if let Some(envelope) = event.what.envelope() {
                 return Some(envelope);
             }
             cause = event.cause;

@@ -6,7 +6,7 @@
 
 use super::fence::is_writer;
 use crate::disk::journal::{
-    Batch, Gathering, Journal, JournalStatus, Mark, Next, missing, recover,
+    Batch, BatchBuilder, Journal, JournalStatus, Mark, Next, missing, recover,
 };
 use crate::disk::layout::Key;
 use crate::disk::{LocalStorageDisk, Write};
@@ -59,7 +59,7 @@ pub enum Event {
 type Listener = Box<dyn Fn(Event)>;
 
 struct Writer {
-    gathering: Gathering,
+    gathering: BatchBuilder,
     /// The time of the bank's first batch, in Unix milliseconds.
     since: f64,
     /// Whether a batch is being collected or written.
@@ -95,7 +95,7 @@ pub async fn open() -> Result<Option<Banner>, Banner> {
         false => Date::now(),
     };
     let newest = mark.map_or(newest, |mark| newest.max(mark.batch));
-    let (gathering, has_bank) = (Gathering::after(newest), bank_exists());
+    let (gathering, has_bank) = (BatchBuilder::after(newest), bank_exists());
     WRITER.set(Some(Writer { gathering, since, is_busy: false, has_bank }));
     browser::listen_forever("pagehide", flush);
     spawn_local(poll_for_deletion());
@@ -201,7 +201,7 @@ fn detect_deletion() -> bool {
         let is_deleted = writer.has_bank && !bank_exists();
         if is_deleted {
             set_mark(writer.gathering.newest(), None);
-            writer.gathering = Gathering::after(writer.gathering.newest());
+            writer.gathering = BatchBuilder::after(writer.gathering.newest());
             (writer.has_bank, writer.is_busy, writer.since) = (false, false, Date::now());
         }
         is_deleted
