@@ -5,17 +5,15 @@ use crate::scenario::parse_action;
 use crate::sim::{Config, Disks, Simulation, swarm};
 
 /// Creates a simulation in which nothing has happened yet.
-// RENAME: new_simulation
-pub fn begun(config: Config, seed: u64) -> Simulation {
+pub fn new_simulation(config: Config, seed: u64) -> Simulation {
     Simulation::new(config, seed, Disks::default()).expect("the settings are valid")
 }
 
 pub fn fresh(servers: u8) -> Simulation {
-    begun(Config { servers, ..Config::default() }, 42)
+    new_simulation(Config { servers, ..Config::default() }, 42)
 }
 
-// RENAME: run_ms
-pub fn pass(simulation: &mut Simulation, ms: u64) {
+pub fn run_ms(simulation: &mut Simulation, ms: u64) {
     simulation.run_until(simulation.world().now() + Span::ms(ms));
 }
 
@@ -26,8 +24,7 @@ pub fn act(simulation: &mut Simulation, action: &str) {
 }
 
 /// Replays a random run with many faults, and calls `inspect` after each `every` steps.
-// RENAME: sample_random_run
-pub fn watch(seed: u64, every: u64, mut inspect: impl FnMut(&Simulation)) {
+pub fn sample_random_run(seed: u64, every: u64, mut inspect: impl FnMut(&Simulation)) {
     let mut replay = swarm::sample(seed, Rules::ALL_ON).replay().expect("the sampled run is valid");
     while !replay.advance(every).expect("the replay is deterministic") {
         inspect(replay.simulation());

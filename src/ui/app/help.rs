@@ -16,7 +16,7 @@ use yew::prelude::*;
 const KEY: &str = "raftbank-keys";
 
 pub fn shortcuts_enabled() -> bool {
-    browser::kept(KEY).as_deref() != Some("off")
+    browser::storage_get(KEY).as_deref() != Some("off")
 }
 
 fn head(name: &str, summary: &str, send: &Callback<Command>) -> Html {
@@ -31,7 +31,7 @@ fn head(name: &str, summary: &str, send: &Callback<Command>) -> Html {
 pub fn shortcuts(send: &Callback<Command>) -> Html {
     let are_on = shortcuts_enabled();
     let switch = send.reform(move |_: MouseEvent| {
-        browser::keep(KEY, if are_on { "off" } else { "on" });
+        browser::storage_set(KEY, if are_on { "off" } else { "on" });
         Command::Show(Some(Panel::Keys))
     });
     let row = |row: &KeyBinding| {

@@ -77,14 +77,14 @@ fn item((name, about, key, command): &Item, choose: &Callback<Option<Command>>) 
 #[component]
 fn ThemeChoice() -> Html {
     let theme = use_state(|| {
-        let saved = browser::kept(KEY).unwrap_or_default();
+        let saved = browser::storage_get(KEY).unwrap_or_default();
         THEMES.iter().map(|(name, _)| *name).find(|name| *name == saved).unwrap_or_default()
     });
     let choose = {
         let theme = theme.clone();
         Callback::from(move |name: &'static str| {
             set_root_attribute("data-theme", name);
-            browser::keep(KEY, name);
+            browser::storage_set(KEY, name);
             theme.set(name);
         })
     };

@@ -17,12 +17,12 @@ use crate::ui::features::diagram::component::DiagramPane;
 use crate::ui::features::inspector::facts_card;
 use crate::ui::features::lab::component::LabPage;
 use crate::ui::features::learn::component::LearnPage;
-use crate::ui::features::log_viewer::component::OwnRaft;
+use crate::ui::features::log_viewer::component::LogViewer;
 use crate::ui::features::palette::component::use_palette;
 use crate::ui::features::share::component as share;
 use crate::ui::features::timeline::component::{Playback, timeline_bar};
 use crate::ui::features::workspace::ViewModel;
-use crate::ui::features::workspace::component::dock;
+use crate::ui::features::workspace::component::workspace_view;
 use crate::ui::model::command::Command;
 use crate::ui::model::selection::Panel;
 use crate::ui::platform::address::{Display, Tool};
@@ -124,13 +124,13 @@ pub fn App() -> Html {
             <main key="bank" {class}>
                 { top.clone() }
                 if let Some(comparison) = &page.comparison {
-                    { branches::pictures(cluster_region(page, &send), comparison, &send) }
+                    { branches::diagrams(cluster_region(page, &send), comparison, &send) }
                 } else {
                     { cluster_region(page, &send) }
                 }
                 { sidebar::view(page, &send, &choose) }
                 if view_state.workspace {
-                    { dock(&page.state, &page.views, headline, &send) }
+                    { workspace_view(&page.state, &page.views, headline, &send) }
                 }
                 { timeline_bar(&page.timeline, playback, window, &send) }
             </main>
@@ -143,7 +143,7 @@ pub fn App() -> Html {
                 <LabPage fragment={fragment.clone()} top={top.clone()} is_sharing={view_state.panel == Some(Panel::Share)}
                     column={(menu_is_open && menu_is_in_sidebar).then(|| menu::sheet(&choose))} send={&send} />
             } else if page.tool == Some(Tool::LogViewer) {
-                <main class="app own-raft">{ top.clone() }<OwnRaft send={&send} /></main>
+                <main class="app own-raft">{ top.clone() }<LogViewer send={&send} /></main>
             } else if page.display == Display::Lecture {
                 { projector::view(page, &send) }
             } else if let Some(learn) = &page.learn {
@@ -168,7 +168,7 @@ pub fn App() -> Html {
 /// names the lesson or the run.
 fn skip(event: MouseEvent) {
     event.prevent_default();
-    browser::focus_on_found(
+    browser::focus_selector(
         "main > .top ~ * :is([tabindex='0'], button, input), #cluster [tabindex='0']",
     );
 }

@@ -1,10 +1,10 @@
 //! Renders the printout of a lesson or a moment. It is hidden on screen.
 
 use crate::scenario::prose;
-use crate::ui::features::share::print::{Paper, PrintContext, Quiz};
+use crate::ui::features::share::print::{Printout, PrintContext, Quiz};
 use yew::prelude::*;
 
-pub fn view(paper: &Paper) -> Html {
+pub fn view(paper: &Printout) -> Html {
     html! {
         <article class="paper">
             <p>{ "Raftbank" }<span>{ &paper.about }</span></p>

@@ -3,7 +3,7 @@
 
 use super::cluster_region;
 use crate::scenario::prose;
-use crate::ui::features::sidebar::{Bet, BetState};
+use crate::ui::features::sidebar::{AnswerOption, AnswerState};
 use crate::ui::features::timeline::component::FilmView;
 use crate::ui::model::command::Command;
 use crate::ui::runtime::driver::PageModel;
@@ -13,7 +13,7 @@ use yew::prelude::*;
 pub fn view(page: &PageModel, send: &Callback<Command>) -> Html {
     let quiz = page.narration.ask.as_ref();
     let is_open = quiz
-        .is_some_and(|(_, answers)| answers.iter().all(|answer| answer.state != BetState::Right));
+        .is_some_and(|(_, answers)| answers.iter().all(|answer| answer.state != AnswerState::Right));
     html! {
         <main class={classes!("hall", quiz.map(|_| "asks"))}>
             <section aria-label="Story" aria-live="polite">
@@ -38,8 +38,8 @@ pub fn view(page: &PageModel, send: &Callback<Command>) -> Html {
 }
 
 /// Renders an answer, with a letter for a show of hands.
-fn option((answer, letter): (&Bet, char), is_open: bool) -> Html {
-    let is_right = answer.state == BetState::Right;
+fn option((answer, letter): (&AnswerOption, char), is_open: bool) -> Html {
+    let is_right = answer.state == AnswerState::Right;
     html! {
         <li class={classes!(is_right.then_some("right"), (!is_right && !is_open).then_some("ruled-out"))}>
             <b>{ letter }</b>

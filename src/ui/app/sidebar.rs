@@ -9,7 +9,7 @@ use crate::ui::features::inspector::{InspectorView, in_lesson};
 use crate::ui::features::search;
 use crate::ui::features::settings::component::SettingsPanel;
 use crate::ui::features::share::component as share;
-use crate::ui::features::sidebar::Foot;
+use crate::ui::features::sidebar::Footer;
 use crate::ui::features::sidebar::component::{self, Speaker};
 use crate::ui::model::command::Command;
 use crate::ui::model::selection::Panel;
@@ -84,7 +84,7 @@ fn narration(page: &PageModel, send: &Callback<Command>) -> Html {
         };
     }
     if let Some(view) = &page.search {
-        return search::component::column(view, page.time, send);
+        return search::component::panel(view, page.time, send);
     }
     html! {
         <>
@@ -98,12 +98,12 @@ fn narration(page: &PageModel, send: &Callback<Command>) -> Html {
 
 /// Renders a lesson's Back and Next below a message. They deselect the message, which would hide
 /// the next step.
-fn lesson_buttons(foot: &Foot, send: &Callback<Command>) -> Html {
+fn lesson_buttons(foot: &Footer, send: &Callback<Command>) -> Html {
     let deselecting = on(send.clone(), |send, command| {
         send.emit(Command::Select(None));
         send.emit(command);
     });
-    html! { if foot.steps.is_some() { { component::foot(foot, &deselecting) } } }
+    html! { if foot.steps.is_some() { { component::footer(foot, &deselecting) } } }
 }
 
 /// Returns the current address in full-page mode.

@@ -1,8 +1,8 @@
 //! The items of `ui::clock` in release 0.1.1.
 
 pub use crate::ui::features::timeline::{
-    Film, LeaderSpan as Reign, SPEED_DEFAULT, SPEEDS, Seek, Sign, Tab, TimelineBar as Clock,
-    branch_name, deed_name, gaps, in_rows, nearest_speed,
+    Track as Film, LeaderSpan as Reign, SPEED_DEFAULT, SPEEDS, Seek, TrackMarker as Sign, Tab, TimelineBar as Clock,
+    branch_name, action_name as deed_name, gaps, in_rows, nearest_speed,
 };
 
 #[cfg(target_arch = "wasm32")]

@@ -1,10 +1,10 @@
 //! The items of `ui::dock` in release 0.1.1.
 
-pub use crate::ui::features::workspace::{Ask, Open, Tab, ViewModel, Watch};
+pub use crate::ui::features::workspace::{WorkspaceCommand as Ask, OpenViews as Open, Tab, ViewModel, WorkspaceState as Watch};
 
 pub mod axis {
     pub use crate::ui::features::workspace::axis::{
-        Axis, AxisCommand, Horizon, View, Window, round_step, source,
+        Axis, AxisCommand, TimeBounds as Horizon, View, Window, round_step, source,
     };
 
     #[cfg(target_arch = "wasm32")]
@@ -15,7 +15,7 @@ pub mod axis {
     pub mod drawing {
         pub use crate::ui::features::workspace::axis::drawing::{
             Align, CROSS, DIAMOND, Drawing, HitArea as Spot, Label as Words, Pen, Picture, Plot,
-            Room, SQUARE, TRIANGLE, Target,
+            Size as Room, SQUARE, TRIANGLE, Target,
         };
     }
 
@@ -57,7 +57,7 @@ pub mod charts {
 
 #[cfg(target_arch = "wasm32")]
 pub mod component {
-    pub use crate::ui::features::workspace::component::{dock, heights};
+    pub use crate::ui::features::workspace::component::{workspace_view as dock, heights};
 
     pub mod keys {
         pub use crate::ui::features::workspace::component::legend::{faults, kinds, verdict};
@@ -87,7 +87,7 @@ pub mod follow {
 
 pub mod heights {
     pub use crate::ui::features::workspace::heights::{
-        BlocksPane, Heights, Position, block_at, block_id,
+        BlocksPane, IndexRange as Heights, Position, block_at, block_id,
     };
 }
 

@@ -2,14 +2,14 @@
 
 pub use crate::ui::widgets::Icon;
 #[cfg(target_arch = "wasm32")]
-pub use crate::ui::widgets::{choices, close_button, deed, icon_button};
+pub use crate::ui::widgets::{choices, close_button, suggestion_button as deed, icon_button};
 
 pub mod decimal {
     pub use crate::ui::text::decimal::{Decimal, hundredths, tenths, whole};
 }
 
 pub mod find {
-    pub use crate::ui::text::word_search::{Wanted, Word};
+    pub use crate::ui::text::word_search::{SearchTerms as Wanted, Word};
 }
 
 pub mod form {
@@ -21,7 +21,7 @@ pub mod input {
 }
 
 pub mod link {
-    pub use crate::ui::text::link::{loss, ms, read};
+    pub use crate::ui::text::link::{loss, ms, parse_settings as read};
 }
 
 #[cfg(target_arch = "wasm32")]
@@ -39,5 +39,5 @@ pub mod words {
 }
 
 pub mod time {
-    pub use crate::ui::text::time::{bare, clock, exact, format_time_and_unit as clock_and_unit};
+    pub use crate::ui::text::time::{format_seconds as bare, format_time as clock, format_exact as exact, format_time_and_unit as clock_and_unit};
 }

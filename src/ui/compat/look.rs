@@ -1,9 +1,9 @@
 //! The items of `ui::look` in release 0.1.1.
 
-pub use crate::ui::model::selection::{Pane, Panel, Selection, ViewState as Look, Watch};
+pub use crate::ui::model::selection::{Pane, Panel, Selection, ViewState as Look, UiState as Watch};
 
-use crate::ui::model::selection::Watch as PageState;
-use crate::ui::model::workspace::Watch as DockState;
+use crate::ui::model::selection::UiState as PageState;
+use crate::ui::model::workspace::WorkspaceState as DockState;
 
 impl Pane {
     #[deprecated(note = "renamed to `for_projector`")]

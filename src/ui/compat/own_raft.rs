@@ -7,13 +7,13 @@ pub use crate::ui::features::log_viewer::{
 
 #[cfg(target_arch = "wasm32")]
 pub mod component {
-    pub use crate::ui::features::log_viewer::component::{Message, OwnRaft, Props};
+    pub use crate::ui::features::log_viewer::component::{Message, LogViewer as OwnRaft, Props};
 }
 
 impl crate::ui::features::log_viewer::LoadedLog {
     #[doc(hidden)]
     #[deprecated(note = "renamed to `timeline`")]
-    pub fn film(&self) -> crate::ui::features::timeline::Film {
+    pub fn film(&self) -> crate::ui::features::timeline::Track {
         self.timeline()
     }
 }

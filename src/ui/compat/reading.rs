@@ -1,12 +1,12 @@
 //! The items of `ui::reading` in release 0.1.1.
 
 pub use crate::ui::model::queries::{
-    Condition, balance_to_come, can_talk, client_ids, copies, groups, leader, leader_id, members,
+    Condition, pending_balance as balance_to_come, can_talk, client_ids, copies, groups, leader, leader_id, members,
     most_advanced, term_and_commit, term_tint, voters_reached, voters_up, votes_needed,
 };
 
 pub mod deeds {
-    pub use crate::ui::model::queries::actions::{cut_in_two, is_cut, pay};
+    pub use crate::ui::model::queries::actions::{minority_partition as cut_in_two, is_cut, pay};
 }
 
 pub mod lies {
@@ -19,7 +19,7 @@ pub mod logs {
 
 pub mod messages {
     pub use crate::ui::model::queries::messages::{
-        blocks, hold_back, lost, name, request_name, with_article,
+        blocks, visible_delay as hold_back, drop_reason as lost, name, request_name, with_article,
     };
 }
 
@@ -28,7 +28,7 @@ pub mod promises {
 }
 
 pub mod rules {
-    pub use crate::ui::model::queries::rules::{consequence as without, label, risk, see_it_break};
+    pub use crate::ui::model::queries::rules::{consequence as without, label, risk, demo_lesson as see_it_break};
 }
 
 pub mod words {

@@ -4,20 +4,19 @@ use crate::ui::features::diagram::Destination;
 use crate::ui::widgets::geometry::Point;
 
 pub use crate::ui::features::diagram::{
-    Caption, Emphasis, Layout, LinkMark, Moving, Needs, Picture, Sizes, Standing, Way,
+    Caption, Emphasis, Layout, LinkMark, Motion as Moving, LayoutInput as Needs, ClusterDiagram as Picture, Sizes, Placement as Standing, LinkState as Way,
 };
 
 #[cfg(target_arch = "wasm32")]
 pub mod component {
     pub use crate::ui::features::diagram::component::{
-        LivePicture, OTHER_PICTURE, PICTURE, Props, other_picture,
+        LiveDiagram as LivePicture, OTHER_DIAGRAM_ID as OTHER_PICTURE, DIAGRAM_ID as PICTURE, Props, other_diagram as other_picture,
     };
 
     use crate::sim::{Action, Simulation, World};
     use crate::ui::features::diagram::controls::Ask;
     use crate::ui::model::selection::{Emphasis, ViewState};
 
-    #[allow(deprecated)]
     impl LivePicture {
         #[deprecated(note = "renamed to `update`")]
         pub fn look(&mut self, simulation: &Simulation, view: &ViewState, emphasis: &Emphasis) {
@@ -57,7 +56,7 @@ pub mod geometry {
 
 pub mod moving {
     pub use crate::ui::features::diagram::motion::{
-        ASIDE, LOST_MAX, MARKS_MAX, MarkKind, Moving, endpoints as way, kind,
+        ASIDE, LOST_MAX, MARKS_MAX, MarkKind, Motion as Moving, endpoints as way, kind,
     };
 }
 
@@ -67,7 +66,6 @@ pub mod shapes {
 
 // Methods that have been renamed since.
 
-#[allow(deprecated)]
 impl Picture {
     #[deprecated(note = "renamed to `placements`")]
     pub fn standings(&self) -> Vec<Standing> {

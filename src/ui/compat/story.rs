@@ -2,11 +2,11 @@
 
 use crate::sim::Simulation;
 use crate::trace::EventId;
-use crate::ui::features::sidebar::reader::Reader;
+use crate::ui::features::sidebar::reader::LessonPlayer;
 
 pub use crate::ui::features::sidebar::{
-    Bet, BetState, Claim, Foot, NarrationInput as Scene, Narrator as Teller, Tempo, Voice, Way,
-    WayLook, claims,
+    AnswerOption as Bet, AnswerState as BetState, Claim, Footer as Foot, NarrationInput as Scene, Narrator as Teller, PlaybackSpeed as Tempo, Narration as Voice, FooterButton as Way,
+    ButtonStyle as WayLook, claims,
 };
 
 pub mod announce {
@@ -14,7 +14,7 @@ pub mod announce {
 }
 
 pub mod banner {
-    pub use crate::ui::features::sidebar::banner::{Banner, news, refused};
+    pub use crate::ui::features::sidebar::banner::{Banner, footer as news, refused};
 }
 
 pub mod deeds {
@@ -26,19 +26,19 @@ pub mod guest {
 }
 
 pub mod promise {
-    pub use crate::ui::features::sidebar::violation::{first, says, voice};
+    pub use crate::ui::features::sidebar::violation::{first, describe as says, narration as voice};
 }
 
 pub mod reader {
-    pub use crate::ui::features::sidebar::reader::Course;
+    pub use crate::ui::features::sidebar::reader::PlaybackRequest as Course;
 }
 
 pub mod receipt {
-    pub use crate::ui::features::sidebar::receipt::voice;
+    pub use crate::ui::features::sidebar::receipt::narration as voice;
 }
 
 pub mod trial {
-    pub use crate::ui::features::sidebar::trial::Trial;
+    pub use crate::ui::features::sidebar::trial::ChallengeProgress as Trial;
 }
 
 pub mod words {
@@ -52,7 +52,6 @@ pub mod component {
 
 // Methods that have been renamed since.
 
-#[allow(deprecated)]
 impl Teller {
     #[deprecated(note = "renamed to `narration`")]
     pub fn voice(&mut self, input: &Scene) -> Voice {
@@ -65,8 +64,7 @@ impl Teller {
     }
 }
 
-#[allow(deprecated)]
-impl Reader {
+impl LessonPlayer {
     #[deprecated(note = "renamed to `step_index`")]
     pub fn place(&self) -> usize {
         self.step_index()

@@ -1,3 +1,3 @@
 //! The items of `ui::tamper` in release 0.1.1.
 
-pub use crate::ui::model::tamper::{Link, TamperCommand, Tampering, execute};
+pub use crate::ui::model::tamper::{BlockStatus as Link, TamperCommand, Tampering, execute};

@@ -79,9 +79,9 @@ pub enum Command {
     Blocks(Option<u64>),
     Tamper(TamperCommand),
     /// Changes the state of the workspace.
-    Dock(workspace::Ask),
+    Dock(workspace::WorkspaceCommand),
     /// Handles a click or a drag in the diagram.
-    Stage(StageCommand),
+    Stage(DiagramCommand),
     /// Seeks to an event, and shows it in the event log.
     Jump(u64),
     /// Asks for an explanation, or closes it.
@@ -181,8 +181,7 @@ pub enum Travel {
 
 /// A pointer or keyboard gesture in the diagram.
 #[derive(Clone, Copy, Debug, PartialEq)]
-// RENAME: DiagramCommand
-pub enum StageCommand {
+pub enum DiagramCommand {
     /// A click outside all servers and clients. `reach` is the hit tolerance.
     Press { at: Point, reach: f64 },
     /// Drags a server to a point.

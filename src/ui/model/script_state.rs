@@ -92,17 +92,17 @@ mod tests {
     use super::*;
     use crate::sim::Config;
     use crate::sim::history::History;
-    use crate::ui::testing::begun;
+    use crate::ui::testing::new_simulation;
 
     #[test]
     fn scripts_see_every_seed_exactly() {
-        let branches = Branches::new(History::new(begun(Config::default(), u64::MAX)));
+        let branches = Branches::new(History::new(new_simulation(Config::default(), u64::MAX)));
         assert_eq!(state(&branches, true)["seed"], "18446744073709551615");
     }
 
     #[test]
     fn an_unsaved_bank_is_not_live() {
-        let branches = Branches::new(History::new(begun(Config::default(), 1)));
+        let branches = Branches::new(History::new(new_simulation(Config::default(), 1)));
         for is_saved in [false, true] {
             assert_eq!(state(&branches, is_saved)["live"], is_saved);
         }

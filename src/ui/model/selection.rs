@@ -147,8 +147,7 @@ impl Emphasis {
 
 /// All user-interface state that view models are built from.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-// RENAME: UiState
-pub struct Watch {
+pub struct UiState {
     /// The selection and the open panels.
     pub look: ViewState,
     pub emphasis: Emphasis,
@@ -160,11 +159,11 @@ pub struct Watch {
     pub jumped: Option<u64>,
     pub why: Option<Question>,
     /// The state of the workspace.
-    pub dock: workspace::Watch,
+    pub dock: workspace::WorkspaceState,
     pub tampering: Option<Rc<Tampering>>,
 }
 
-impl Watch {
+impl UiState {
     /// Keeps the layout and clears everything that refers to the run, for when another run is
     /// shown.
     pub fn for_new_run(self) -> Self {

@@ -2,7 +2,7 @@
 
 use crate::sim::Run;
 use crate::sim::run::Stamp;
-use crate::ui::platform::address::Beside;
+use crate::ui::platform::address::EmbedParts;
 
 /// The options for all share formats. Switching the format keeps the others' values.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -12,7 +12,7 @@ pub struct ShareOptions {
     pub name: String,
     /// A hint for the recipient on what to watch, or empty.
     pub caption: String,
-    pub beside: Beside,
+    pub beside: EmbedParts,
     /// The size of the embed, in CSS pixels.
     pub width: u32,
     pub height: u32,
@@ -39,7 +39,7 @@ pub enum ShareEdit {
     Form(Form),
     Name(String),
     Caption(String),
-    Beside(Beside),
+    Beside(EmbedParts),
     Width(u32),
     Height(u32),
     FillsPage(bool),
@@ -89,7 +89,7 @@ impl Default for ShareOptions {
             form: Form::Link,
             name: String::new(),
             caption: String::new(),
-            beside: Beside::Clock,
+            beside: EmbedParts::Clock,
             width: 720,
             height: 440,
             fills_page: false,

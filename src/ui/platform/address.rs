@@ -31,8 +31,7 @@ pub enum Display {
 
 /// The parts that an embed shows besides the diagram.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-// RENAME: EmbedParts
-pub enum Beside {
+pub enum EmbedParts {
     Nothing,
     Clock,
     /// The timeline and the sidebar.
@@ -40,7 +39,7 @@ pub enum Beside {
     Story,
 }
 
-impl Beside {
+impl EmbedParts {
     pub fn word(self) -> &'static str {
         match self {
             Self::Nothing => "nothing",
@@ -79,13 +78,12 @@ const LESSON: &str = "lesson";
 
 /// The run (as a link code) or lesson (by name) that an address links to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-// RENAME: LinkTarget
-pub enum Wanted<'a> {
+pub enum LinkTarget<'a> {
     Run(&'a str),
     Lesson(&'a str),
 }
 
-impl<'a> Wanted<'a> {
+impl<'a> LinkTarget<'a> {
     pub fn of(address: &'a str) -> Option<Self> {
         let run = parameter(address, link::KEY).map(Self::Run);
         run.or_else(|| parameter(address, LESSON).map(Self::Lesson))
@@ -125,7 +123,7 @@ pub enum Destination {
 impl Destination {
     pub fn of(address: &str) -> Self {
         let has = |key| pairs(address).any(|pair| pair.split('=').next() == Some(key));
-        if Wanted::of(address).is_some() || has(IMPORTED) {
+        if LinkTarget::of(address).is_some() || has(IMPORTED) {
             Self::Imported
         } else if has(LAB) {
             Self::Tool(Tool::Lab(pairs(address).collect::<Vec<_>>().join("&").into()))
@@ -167,8 +165,8 @@ pub fn base(address: &str) -> &str {
 }
 
 /// Builds the address for a run or lesson, if any, in a display mode.
-pub fn write(address: &str, wanted: Option<Wanted>, display: Display) -> String {
-    join(address, wanted.map(Wanted::pair).as_deref().into_iter(), display)
+pub fn write(address: &str, wanted: Option<LinkTarget>, display: Display) -> String {
+    join(address, wanted.map(LinkTarget::pair).as_deref().into_iter(), display)
 }
 
 fn join<'a>(address: &str, pairs: impl Iterator<Item = &'a str>, display: Display) -> String {
@@ -188,15 +186,15 @@ mod tests {
     #[test]
     fn written_addresses_parse_back() {
         for display in [Display::Page, Display::Lecture, Display::Embed] {
-            for wanted in [None, Some(Wanted::Run("2.abc-_")), Some(Wanted::Lesson("terms"))] {
+            for wanted in [None, Some(LinkTarget::Run("2.abc-_")), Some(LinkTarget::Lesson("terms"))] {
                 let address = write(&format!("{PAGE}#run=old"), wanted, display);
                 assert!(address.starts_with(PAGE), "{address}");
                 assert_eq!(Display::of(&address), display, "{address}");
-                assert_eq!(Wanted::of(&address), wanted, "{address}");
+                assert_eq!(LinkTarget::of(&address), wanted, "{address}");
             }
         }
         assert_eq!(write(PAGE, None, Display::Page), PAGE);
-        let lecture = write(PAGE, Some(Wanted::Run("2.x")), Display::Lecture);
+        let lecture = write(PAGE, Some(LinkTarget::Run("2.x")), Display::Lecture);
         assert_eq!(lecture, format!("{PAGE}#run=2.x&view=lecture"));
     }
 
@@ -221,7 +219,7 @@ mod tests {
     fn unknown_keys_and_values_are_ignored() {
         for address in [PAGE, "#cluster", "#view=cinema", "#view", "#view=", "#=lecture", "#&&"] {
             assert_eq!(Display::of(address), Display::Page, "{address}");
-            assert_eq!(Wanted::of(address), None, "{address}");
+            assert_eq!(LinkTarget::of(address), None, "{address}");
         }
         assert_eq!(Display::of("#later=1&view=embed"), Display::Embed);
     }

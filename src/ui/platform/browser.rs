@@ -144,15 +144,13 @@ fn matches_media(media_query: &str) -> bool {
     query.ok().flatten().is_some_and(|query| query.matches())
 }
 
-// RENAME: prefers_reduced_motion
-pub fn wants_rest() -> bool {
+pub fn prefers_reduced_motion() -> bool {
     matches_media("(prefers-reduced-motion: reduce)")
 }
 
 /// Returns the size class to lay out for. A projector and an embed count as narrow, because they
 /// need a phone's fewer, larger labels. The breakpoint matches the stylesheets.
-// RENAME: screen_size
-pub fn form(display: Display) -> ScreenSize {
+pub fn screen_size(display: Display) -> ScreenSize {
     let is_narrow = display != Display::Page || matches_media("(max-width: 48rem)");
     if is_narrow { ScreenSize::Narrow } else { ScreenSize::Wide }
 }
@@ -187,14 +185,12 @@ fn storage() -> Option<Storage> {
 }
 
 /// Reads a key of `localStorage`.
-// RENAME: storage_get
-pub fn kept(key: &str) -> Option<String> {
+pub fn storage_get(key: &str) -> Option<String> {
     storage()?.get_item(key).ok()?
 }
 
 /// Writes a key of `localStorage`, unless that is read-only. Failures are ignored.
-// RENAME: storage_set
-pub fn keep(key: &str, text: &str) {
+pub fn storage_set(key: &str, text: &str) {
     if !element_exists(":root[data-read-only]") {
         let _ = storage().map(|storage| storage.set_item(key, text));
     }
@@ -249,16 +245,14 @@ pub fn element_exists(selector: &str) -> bool {
 }
 
 /// Returns the left, top, width and height of a visible element, relative to the viewport.
-// RENAME: bounding_box
-pub fn place_of(selector: &str) -> Option<(f64, f64, f64, f64)> {
+pub fn bounding_box(selector: &str) -> Option<(f64, f64, f64, f64)> {
     let rect = find(selector)?.get_bounding_client_rect();
     let is_visible = rect.width() > 0.0 && rect.height() > 0.0;
     is_visible.then(|| (rect.left(), rect.top(), rect.width(), rect.height()))
 }
 
 /// Scrolls an element into view, if necessary.
-// RENAME: scroll_into_view
-pub fn reveal(id: &str) {
+pub fn scroll_into_view(id: &str) {
     if let Some(element) = document().get_element_by_id(id) {
         let options = web_sys::ScrollIntoViewOptions::new();
         options.set_block(web_sys::ScrollLogicalPosition::Nearest);
@@ -280,14 +274,13 @@ pub fn focus(id: &str) {
     document().get_element_by_id(id).iter().for_each(focus_on);
 }
 
-// RENAME: focus_selector
-pub fn focus_on_found(selector: &str) {
+pub fn focus_selector(selector: &str) {
     find(selector).iter().for_each(focus_on);
 }
 
 /// Focuses an element and, if it is an input, selects its text.
 pub fn select_field(selector: &str) {
-    focus_on_found(selector);
+    focus_selector(selector);
     if let Some(field) = find(selector).and_then(|it| it.dyn_into::<HtmlInputElement>().ok()) {
         field.select();
     }
@@ -295,7 +288,7 @@ pub fn select_field(selector: &str) {
 
 /// Focuses an input, with the caret after its text.
 pub fn focus_at_end(selector: &str) {
-    focus_on_found(selector);
+    focus_selector(selector);
     if let Some(field) = find(selector).and_then(|it| it.dyn_into::<HtmlInputElement>().ok()) {
         let end = field.value().encode_utf16().count() as u32;
         let _ = field.set_selection_range(end, end);
@@ -323,14 +316,12 @@ fn closest(event: &Event, selector: &str) -> Option<Element> {
 }
 
 /// Returns the id of the element that [`closest`] finds.
-// RENAME: closest_id
-pub fn hit(event: &Event, selector: &str) -> Option<String> {
+pub fn closest_id(event: &Event, selector: &str) -> Option<String> {
     closest(event, selector).map(|element| element.id())
 }
 
 /// Returns the `value` attribute of the element that [`closest`] finds.
-// RENAME: closest_value
-pub fn hit_value(event: &Event, selector: &str) -> Option<String> {
+pub fn closest_value(event: &Event, selector: &str) -> Option<String> {
     closest(event, selector)?.get_attribute("value")
 }
 

@@ -7,8 +7,7 @@ use crate::ui::text::decimal::{decimal, parse_decimal};
 use raftbank_text::sentence;
 
 /// Parses delays in milliseconds and a loss rate in percent. The error is a sentence for the user.
-// RENAME: parse_settings
-pub fn read(min: &str, max: &str, loss: &str) -> Result<LinkSettings, String> {
+pub fn parse_settings(min: &str, max: &str, loss: &str) -> Result<LinkSettings, String> {
     let number = |field: &str, text: &str, scale: u64| {
         let parsed = parse_decimal(text.trim(), scale);
         parsed.ok_or_else(|| format!("{field} is a number in plain digits, such as 10 or 2.5."))
@@ -36,7 +35,7 @@ mod tests {
 
     #[test]
     fn valid_settings_parse_and_invalid_ones_explain_why() {
-        let read_ok = read(" 10 ", "30.5", "2.5");
+        let read_ok = parse_settings(" 10 ", "30.5", "2.5");
         let expected =
             LinkSettings { delay_min: Span::ms(10), delay_max: Span::us(30_500), loss: 25_000 };
         assert_eq!(read_ok, Ok(expected));
@@ -50,7 +49,7 @@ mod tests {
             ("0", "30", "0", "100us to 60s"),
             ("99999999999999999999", "30", "0", "100us to 60s"),
         ] {
-            let message = read(min, max, loss).expect_err(loss);
+            let message = parse_settings(min, max, loss).expect_err(loss);
             assert!(message.contains(expected), "{message}");
         }
     }

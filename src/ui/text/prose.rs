@@ -1,7 +1,7 @@
 //! Phrases for the sidebar's sentences: spelled-out numbers, quorums, blocks and times.
 
 use crate::base::{Index, Membership, Time, majority};
-use crate::ui::text::time::clock;
+use crate::ui::text::time::format_time;
 
 /// A no-break space, which keeps a number on the same line as its noun.
 pub const NBSP: char = '\u{a0}';
@@ -20,8 +20,7 @@ pub fn count(of: usize, noun: &str) -> String {
 }
 
 /// Describes the quorum: `three`, or `two majorities` during joint consensus.
-// RENAME: quorum_size
-pub fn needed(members: &Membership) -> String {
+pub fn quorum_size(members: &Membership) -> String {
     match members.is_joint() {
         true => "two majorities".to_owned(),
         false => number(majority(members.voters().len())),
@@ -34,8 +33,7 @@ pub fn more_copies(missing: usize) -> String {
 }
 
 /// Writes `three of five`.
-// RENAME: out_of
-pub fn share(some: usize, all: usize) -> String {
+pub fn out_of(some: usize, all: usize) -> String {
     format!("{} of {}", number(some), number(all))
 }
 
@@ -45,9 +43,8 @@ pub fn block(index: Index) -> String {
 }
 
 /// Formats a time without trailing zeros: `1.9 s`, `2.418 s`.
-// RENAME: short_time
-pub fn moment(time: Time) -> String {
-    let text = clock(time);
+pub fn short_time(time: Time) -> String {
+    let text = format_time(time);
     let short = text.strip_suffix(" s").map(|it| it.trim_end_matches('0').trim_end_matches('.'));
     short.map_or_else(|| text.replace(' ', "\u{a0}"), |short| format!("{short}{NBSP}s"))
 }

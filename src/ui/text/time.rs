@@ -3,8 +3,7 @@
 use crate::base::Time;
 
 /// Formats a time in a suitable unit: `0.412 s`, `12.050 s`, `3:05.2 min`.
-// RENAME: format_time
-pub fn clock(now: Time) -> String {
+pub fn format_time(now: Time) -> String {
     let ms = now.0 / 1000;
     match ms {
         0..60_000 => format!("{}.{:03} s", ms / 1000, ms % 1000),
@@ -17,25 +16,23 @@ pub fn clock(now: Time) -> String {
 
 /// Like [`format_time`], but returns the number and the unit separately.
 pub fn format_time_and_unit(now: Time) -> (String, &'static str) {
-    let text = clock(now);
+    let text = format_time(now);
     let unit = ["min", "h"].into_iter().find(|unit| text.ends_with(unit)).unwrap_or("s");
     (text.trim_end_matches(unit).trim_end().to_owned(), unit)
 }
 
 /// Formats a time to the millisecond, however large it is. Events are too close together for less.
-// RENAME: format_exact
-pub fn exact(at: Time) -> String {
+pub fn format_exact(at: Time) -> String {
     let ms = at.0 / 1000;
     if ms < 60_000 {
-        return clock(at);
+        return format_time(at);
     }
     format!("{}:{:02}.{:03} min", ms / 60_000, ms / 1000 % 60, ms % 1000)
 }
 
 /// Like [`format_exact`], but omits the unit if it is seconds: `2.418`.
-// RENAME: format_seconds
-pub fn bare(at: Time) -> String {
-    exact(at).trim_end_matches(" s").to_owned()
+pub fn format_seconds(at: Time) -> String {
+    format_exact(at).trim_end_matches(" s").to_owned()
 }
 
 #[cfg(test)]
@@ -45,12 +42,12 @@ mod tests {
 
     #[test]
     fn times_have_a_fixed_number_of_digits() {
-        let at = |ms| clock(Time::ZERO + Span::ms(ms));
+        let at = |ms| format_time(Time::ZERO + Span::ms(ms));
         assert_eq!(at(7), "0.007 s");
         assert_eq!(at(59_999), "59.999 s");
         assert_eq!(at(185_250), "3:05.2 min");
         assert_eq!(at(3_661_000), "1:01:01 h");
-        assert_eq!(exact(Time::ZERO + Span::ms(59_999)), "59.999 s");
-        assert_eq!(exact(Time::ZERO + Span::ms(3_661_007)), "61:01.007 min");
+        assert_eq!(format_exact(Time::ZERO + Span::ms(59_999)), "59.999 s");
+        assert_eq!(format_exact(Time::ZERO + Span::ms(3_661_007)), "61:01.007 min");
     }
 }

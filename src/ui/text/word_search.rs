@@ -17,13 +17,12 @@ const SYNONYMS: &str = "\
 /// Stop words, ignored beside other words: `became leader` searches for `leader`.
 const STOP_WORDS: [&str; 9] = ["a", "an", "the", "is", "was", "has", "became", "become", "becomes"];
 
-// RENAME: SearchTerms
-pub struct Wanted(Vec<Word>);
+pub struct SearchTerms(Vec<Word>);
 
 /// One search term: the stem of a typed word, and its synonyms.
 pub struct Word(Vec<String>);
 
-impl Wanted {
+impl SearchTerms {
     pub fn new(typed: &str) -> Self {
         let typed = typed.to_ascii_lowercase();
         let all = || typed.split_whitespace();
@@ -96,10 +95,10 @@ mod tests {
         let text = "S1 leads term 1";
         for typed in ["became leader", "S1 leader", "leader", "leading s1", "term 1", "elected", ""]
         {
-            assert!(Wanted::new(typed).is_in(text), "{typed}");
+            assert!(SearchTerms::new(typed).is_in(text), "{typed}");
         }
         for typed in ["S2 leader", "term 11", "follower", "crash"] {
-            assert!(!Wanted::new(typed).is_in(text), "{typed}");
+            assert!(!SearchTerms::new(typed).is_in(text), "{typed}");
         }
         for (typed, text) in [
             ("dropped", "S1’s heartbeat to S2 was lost"),
@@ -108,14 +107,14 @@ mod tests {
             ("mine block 8", "S2 mined block 8 after 4,182 tries"),
             ("a", "Alice asked S1"),
         ] {
-            assert!(Wanted::new(typed).is_in(text), "{typed}");
+            assert!(SearchTerms::new(typed).is_in(text), "{typed}");
         }
-        assert!(!Wanted::new("block 8").is_in("S2 mined block 80"), "8 is not 80");
+        assert!(!SearchTerms::new("block 8").is_in("S2 mined block 80"), "8 is not 80");
     }
 
     #[test]
     fn find_returns_the_matched_range() {
-        let wanted = Wanted::new("Leader");
+        let wanted = SearchTerms::new("Leader");
         assert_eq!(wanted.words()[0].find("S1 leads"), Some(3..7));
     }
 }

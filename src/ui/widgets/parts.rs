@@ -21,8 +21,7 @@ pub fn close_button(onclick: Callback<MouseEvent>) -> Html {
 }
 
 /// Renders a suggested action as a list item, with its name, description and shortcut key.
-// RENAME: suggestion_button
-pub fn deed(
+pub fn suggestion_button(
     icon: Icon,
     name: &str,
     description: &str,

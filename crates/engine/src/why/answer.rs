@@ -171,8 +171,7 @@ impl Answer {
         self
     }
 
-    // RENAME: with_remedies
-    pub(super) fn try_this(mut self, remedies: impl IntoIterator<Item = Remedy>) -> Self {
+    pub(super) fn with_remedies(mut self, remedies: impl IntoIterator<Item = Remedy>) -> Self {
         self.remedies.extend(remedies);
         self
     }
@@ -198,8 +197,7 @@ impl Answer {
     }
 
     /// Notes that `subject` is no longer in the trace, if the trace has discarded any events.
-    // RENAME: note_missing
-    pub(super) fn lacking(mut self, subject: &str, trace: &Trace) -> Self {
+    pub(super) fn note_missing(mut self, subject: &str, trace: &Trace) -> Self {
         if trace.forgotten() > 0 && self.forgotten.is_none() {
             let kept = trace.iter().len();
             self.forgotten = Some(format!(

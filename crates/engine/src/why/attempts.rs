@@ -1,7 +1,7 @@
 //! Explains why a client's earlier attempts to send a request failed.
 
 use super::facts::{AttemptFailure, RequestFact};
-use super::letter::{Fate, TrackedMessage};
+use super::letter::{MessageOutcome, TrackedMessage};
 use super::request_history::RequestHistory;
 use super::words::timestamp;
 use super::{Reason, handover, request};
@@ -19,11 +19,11 @@ impl<'a> RequestHistory<'a> {
                 break;
             }
             let (from, to) = (tracked.envelope.from, tracked.envelope.to);
-            let reason = match (tracked.fate, later) {
-                (Fate::Dropped(..), _) => {
+            let reason = match (tracked.outcome, later) {
+                (MessageOutcome::Dropped(..), _) => {
                     self.context.not_arrived(&tracked, &format!("{from}'s request to {to}"))
                 }
-                (Fate::Arrived(_), Some(later)) => Some(self.describe_failure(&tracked, later)),
+                (MessageOutcome::Arrived(_), Some(later)) => Some(self.describe_failure(&tracked, later)),
                 _ => None,
             };
             reasons.extend(reason);
@@ -47,7 +47,7 @@ impl<'a> RequestHistory<'a> {
                 Err(failure) => failure,
             }
         });
-        self.context.state(RequestFact::AttemptFailed {
+        self.context.describe(RequestFact::AttemptFailed {
             id: self.id,
             sent: tracked.sent,
             retry,
@@ -59,9 +59,9 @@ impl<'a> RequestHistory<'a> {
     /// later faults of its server are not a cause.
     fn reply_failure(&self, sent: &Event, retry: &Event) -> Option<AttemptFailure<'a>> {
         let between = self.replies().filter(|reply| (sent.id..retry.id).contains(&reply.sent.id));
-        let failures = between.map(|reply| match reply.fate {
+        let failures = between.map(|reply| match reply.outcome {
             _ if request::is_busy(&reply) => AttemptFailure::Busy(reply.envelope.from, reply.sent),
-            Fate::Dropped(dropped, _) if dropped.id < retry.id => {
+            MessageOutcome::Dropped(dropped, _) if dropped.id < retry.id => {
                 AttemptFailure::ReplyLost(reply.sent)
             }
             _ => AttemptFailure::ReplyLate(reply.sent),
@@ -83,9 +83,9 @@ impl<'a> RequestHistory<'a> {
             let Endpoint::Server(to) = tracked.envelope.to else {
                 return Err(AttemptFailure::Unknown);
             };
-            let arrival = match tracked.fate {
-                Fate::Arrived(arrival) if arrival.id < retry.id => arrival,
-                Fate::Dropped(dropped, reason) if dropped.id < retry.id => {
+            let arrival = match tracked.outcome {
+                MessageOutcome::Arrived(arrival) if arrival.id < retry.id => arrival,
+                MessageOutcome::Dropped(dropped, reason) if dropped.id < retry.id => {
                     return Err(AttemptFailure::Dropped { dropped, to, reason });
                 }
                 _ => return Err(AttemptFailure::Undelivered { sent: tracked.sent, to }),
@@ -137,7 +137,7 @@ impl<'a> RequestHistory<'a> {
     /// Returns the servers that have held the request since the client last sent it.
     pub fn newest_holders(&self) -> Vec<ServerId> {
         let arrived =
-            self.attempts().next().filter(|attempt| matches!(attempt.fate, Fate::Arrived(_)));
+            self.attempts().next().filter(|attempt| matches!(attempt.outcome, MessageOutcome::Arrived(_)));
         match arrived.map(|attempt| (attempt.envelope.to, attempt.sent)) {
             Some((Endpoint::Server(first), sent)) => self.holders(first, sent),
             _ => Vec::new(),

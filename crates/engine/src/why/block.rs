@@ -3,8 +3,8 @@
 //! Committed blocks are handled by [`committed`], absent ones by [`missing_block`].
 
 use super::facts::BlockFact;
-use super::leader::{self, hardly_leads, remedies};
-use super::letter::{Fate, between};
+use super::leader::{self, lacks_quorum, remedies};
+use super::letter::{MessageOutcome, between};
 use super::replication::missing;
 use super::scene::{ExplainContext, is_quorum};
 use super::words::{leader_of, took};
@@ -26,7 +26,7 @@ pub fn answer(context: &ExplainContext<'_>, id: ServerId, height: Index) -> Answ
         return Answer::nothing(format!("There is no server {id} in this cluster."));
     };
     let Some(server) = node.server() else {
-        return while_down(context, id, height).because(context.halted(id));
+        return while_down(context, id, height).because(context.not_running(id));
     };
     if let Some(block) = server.block_at(height) {
         return about(context, id, block);
@@ -51,7 +51,7 @@ fn while_down(context: &ExplainContext<'_>, id: ServerId, height: Index) -> Answ
         return compacted(context, id, height, base);
     }
     let is_unreadable = context.stored(id, ServerKey::Block(height)).is_some();
-    let headline = context.state(BlockFact::NotOnDisk { server: id, height, is_unreadable }).text;
+    let headline = context.describe(BlockFact::NotOnDisk { server: id, height, is_unreadable }).text;
     let gone = missing_block::last_held(context, id, height)
         .map(|(_, block)| missing_block::gone(context, id, block));
     Answer::nothing(headline).because(gone.map(|it| Reason::new(it.headline).because(it.reasons)))
@@ -87,7 +87,7 @@ pub fn answer_hash(context: &ExplainContext<'_>, prefix: &str) -> Answer {
         }
         Some((holder, block)) => missing_block::gone(context, holder, &block),
         None => Answer::nothing(format!("No server has a block whose hash begins with {prefix}."))
-            .lacking("Any earlier record of it", context.trace),
+            .note_missing("Any earlier record of it", context.trace),
     }
 }
 
@@ -118,7 +118,7 @@ fn compacted(context: &ExplainContext<'_>, id: ServerId, height: Index, base: In
     let taken = context.newest_fact(id, |fact| {
         matches!(fact, Fact::SnapshotTaken(_) | Fact::SnapshotInstalled { .. })
     });
-    let headline = context.state(BlockFact::Compacted { server: id, height, base }).text;
+    let headline = context.describe(BlockFact::Compacted { server: id, height, base }).text;
     let why = Reason::new("A snapshot covers only blocks that were committed and applied.");
     Answer::new(headline, Claim::Committed { height, hash: None })
         .because([why.at(taken.map(|event| event.id))])
@@ -157,13 +157,13 @@ fn holders(context: &ExplainContext<'_>, members: &Membership, block: &Block) ->
 fn on_disks(context: &ExplainContext<'_>, members: &Membership, block: &Block) -> String {
     let holders =
         Tally::of(members, |id| context.on_disk(id, block.height()) == Some(block.hash()));
-    context.state(BlockFact::OnDisks { block, holders }).text
+    context.describe(BlockFact::OnDisks { block, holders }).text
 }
 
 /// Returns `is not committed`, or a weaker phrase if the evidence does not prove that.
 pub fn is_uncommitted(context: &ExplainContext<'_>, block: &Block) -> String {
     let is_certain = committed::is_surely_uncommitted(context, block);
-    context.state(BlockFact::Uncommitted { block, is_certain }).text
+    context.describe(BlockFact::Uncommitted { block, is_certain }).text
 }
 
 fn claim(block: &Block, have: Set<ServerId>) -> Claim {
@@ -175,14 +175,14 @@ fn leaderless(context: &ExplainContext<'_>, block: &Block) -> Answer {
     let status = is_uncommitted(context, block);
     let headline = format!("Block {height} {status}: only a leader commits, and there is none.");
     let members = context.members();
-    let (now, reasons) = leader::now(context, &members);
+    let (now, reasons) = leader::election_status(context, &members);
     let holders = on_disks(context, &members, block);
     Answer::new(headline, claim(block, have))
         .because([
             Reason::new(format!("There is no leader: {now}")).because(reasons),
             Reason::new(holders),
         ])
-        .try_this(leader::answer(context).remedies)
+        .with_remedies(leader::answer(context).remedies)
 }
 
 /// Returns the latest term of this block or of any block in the log of a server that is up.
@@ -245,7 +245,7 @@ fn in_leaders_log(context: &ExplainContext<'_>, leader: &Server, block: &Block) 
     } else {
         format!("Block {height} {status}: {}", on_disks(context, members, block))
     };
-    let mut reasons: Vec<Reason> = hardly_leads(context, leader).into_iter().collect();
+    let mut reasons: Vec<Reason> = lacks_quorum(context, leader).into_iter().collect();
     if !is_counted {
         let found = reasons.iter().flat_map(|reason| &reason.because).map(|it| it.text.clone());
         let found: Set<String> = found.collect();
@@ -268,7 +268,7 @@ fn in_leaders_log(context: &ExplainContext<'_>, leader: &Server, block: &Block) 
     if context.view.can_commit(id) {
         return answer;
     }
-    answer.try_this(remedies(context, members, &Set::from([id])))
+    answer.with_remedies(remedies(context, members, &Set::from([id])))
 }
 
 /// Explains that a block of an earlier term commits with the first block of the leader's term.
@@ -377,8 +377,8 @@ fn conflicts(
         && !committed::is_surely_uncommitted(context, block)
     {
         let headline = format!("Block {height} of {holder} {status}: {leader_is}, {place}.");
-        let answer = Answer::new(headline, claim(block, have)).because(context.apart(id, holder));
-        return answer.lacking("The block that was committed there", context.trace);
+        let answer = Answer::new(headline, claim(block, have)).because(context.unreachable(id, holder));
+        return answer.note_missing("The block that was committed there", context.trace);
     }
     let headline = format!(
         "Block {height} of {holder} {status}, and {verb} be dropped: it is not in the log of \
@@ -389,14 +389,14 @@ fn conflicts(
         on_disks(context, leader.raft().membership(), block)
     ));
     let differs = Reason::new(format!("{id} {place}.")).because([holders]);
-    let coming = context.newest_letter(|envelope| {
+    let coming = context.newest_message(|envelope| {
         between(envelope, id, holder)
             && match &*envelope.packet {
                 Packet::Raft(Message::AppendEntries(append), _) => append.term == term,
                 _ => false,
             }
     });
-    let coming = coming.filter(|tracked| !matches!(tracked.fate, Fate::Arrived(_)));
+    let coming = coming.filter(|tracked| !matches!(tracked.outcome, MessageOutcome::Arrived(_)));
     let coming = coming
         .and_then(|tracked| context.not_arrived(&tracked, &format!("{id}'s append to {holder}")));
     let waits = if other.is_some() {
@@ -404,13 +404,13 @@ fn conflicts(
     } else {
         format!("{holder} drops it when {id} mines and sends a block with that index.")
     };
-    let waits = Reason::new(waits).because(context.apart(id, holder)).because(coming);
+    let waits = Reason::new(waits).because(context.unreachable(id, holder)).because(coming);
     let answer = Answer::new(headline, claim(block, have))
         .because([differs])
         .because([waits])
         .because(super::vote::won(context, id, term));
-    if context.apart(id, holder).is_none() {
+    if context.unreachable(id, holder).is_none() {
         return answer;
     }
-    answer.try_this(remedies(context, leader.raft().membership(), &Set::from([holder])))
+    answer.with_remedies(remedies(context, leader.raft().membership(), &Set::from([holder])))
 }

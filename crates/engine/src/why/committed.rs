@@ -69,19 +69,19 @@ pub fn answer(context: &ExplainContext<'_>, holder: ServerId, block: &Block) -> 
     }
     let commit = first_commit(context, block);
     let by = commit.as_ref().map(|it| (it.leader, it.commit_event, it.basis));
-    let headline = context.state(BlockFact::Committed { block, by }).text;
+    let headline = context.describe(BlockFact::Committed { block, by }).text;
     let is_unaware = context.server(holder).is_some_and(|server| server.raft().commit() < height);
     let answer = Answer::new(headline, claim).because(is_unaware.then(|| unaware(context, holder)));
     match commit {
         Some(commit) => answer.because(history(context, block, &commit)),
-        None => answer.lacking("The history of that commit", context.trace),
+        None => answer.note_missing("The history of that commit", context.trace),
     }
 }
 
 /// Explains that a server has not learned of a commit yet, and whether it soon will.
 fn unaware(context: &ExplainContext<'_>, holder: ServerId) -> Reason {
     let leader = context.leader().filter(|leader| leader.raft().progress(holder).is_some());
-    let apart = leader.and_then(|leader| context.apart(holder, leader.id()));
+    let apart = leader.and_then(|leader| context.unreachable(holder, leader.id()));
     let soon = match leader.is_some() && apart.is_none() {
         true => ": the leader's next append or heartbeat will tell it",
         false => "",
@@ -153,7 +153,7 @@ fn history(context: &ExplainContext<'_>, block: &Block, commit: &Commit<'_>) -> 
     let saved =
         (!disks.is_empty()).then_some(BlockFact::SavedBy { block, by: commit_event, disks });
     let decided = BlockFact::Decided { block, leader, commit_event, commit: index, decider };
-    [mined, saved, Some(decided)].into_iter().flatten().map(|fact| context.state(fact)).collect()
+    [mined, saved, Some(decided)].into_iter().flatten().map(|fact| context.describe(fact)).collect()
 }
 
 /// Returns the event in which a block was mined, its miner and the number of nonces tried.

@@ -72,7 +72,7 @@ impl Log {
 /// Describes a disk that is slower than the cluster's setting.
 pub fn slow_disk(context: &ExplainContext<'_>, server: ServerId) -> Option<Reason> {
     let (sync, usual) = (context.world.disk_sync(server), context.world.config().disk_sync);
-    (sync > usual).then(|| context.state(DiskFact::Slow { server, sync, usual }))
+    (sync > usual).then(|| context.describe(DiskFact::Slow { server, sync, usual }))
 }
 
 /// Finds the damage on a server's disk. A server that is down may not have noticed it yet.
@@ -101,12 +101,12 @@ pub fn damage(context: &ExplainContext<'_>, id: ServerId) -> Option<Reason> {
         ) => error == reported,
         _ => false,
     };
-    (!is_reported).then(|| context.state(fact))
+    (!is_reported).then(|| context.describe(fact))
 }
 
 /// Describes the stage of a server's repair, if there is one.
 pub fn repair_stage(context: &ExplainContext<'_>, server: ServerId) -> Option<Reason> {
-    Some(context.state(DiskFact::Repairing { server, stage: context.world.repair_stage(server)? }))
+    Some(context.describe(DiskFact::Repairing { server, stage: context.world.repair_stage(server)? }))
 }
 
 /// Suggests a repair, unless one is running or the run's engine revision does not support repairs.
@@ -132,6 +132,6 @@ pub fn no_election(context: &ExplainContext<'_>) -> Option<(String, Vec<Reason>)
     let members = context.members();
     let voters = members.all().filter(|id| members.is_voter(*id));
     let reasons =
-        voters.flat_map(|id| [context.halted(id), damage(context, id), repair_stage(context, id)]);
-    Some((context.state(fact).text, reasons.flatten().chain(counted).collect()))
+        voters.flat_map(|id| [context.not_running(id), damage(context, id), repair_stage(context, id)]);
+    Some((context.describe(fact).text, reasons.flatten().chain(counted).collect()))
 }

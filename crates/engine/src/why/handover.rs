@@ -2,7 +2,7 @@
 
 use super::Reason;
 use super::facts::{ElectionFact, HandoverOutcome};
-use super::letter::{Fate, TrackedMessage};
+use super::letter::{MessageOutcome, TrackedMessage};
 use super::reply::raft_message;
 use super::scene::ExplainContext;
 use super::words::took;
@@ -41,7 +41,7 @@ pub fn newest<'a>(
 /// Returns a clause if the leader is transferring leadership to a server that it cannot reach.
 pub fn stalled(context: &ExplainContext<'_>, leader: &Server) -> Option<String> {
     let to = leader.raft().transferee()?;
-    context.apart(leader.id(), to)?;
+    context.unreachable(leader.id(), to)?;
     Some(format!("is transferring leadership to {to}, which does not respond"))
 }
 
@@ -54,7 +54,7 @@ pub fn under_way(context: &ExplainContext<'_>, leader: &Server) -> Option<Reason
         return raft.is_handing_over().then(|| Reason::new(text));
     };
     let began = newest(context, id, EventId(u64::MAX)).map(|transfer| transfer.began);
-    let obstacle = context.apart(id, to).or_else(|| {
+    let obstacle = context.unreachable(id, to).or_else(|| {
         let (has, needs) = (raft.progress(to)?.match_index(), raft.last_index());
         let text =
             format!("{to} needs the whole log first: it has acknowledged {has} of {needs} blocks.");
@@ -63,7 +63,7 @@ pub fn under_way(context: &ExplainContext<'_>, leader: &Server) -> Option<Reason
             .or_else(|| undelivered(context, &timeout_now(context, id, began?)?, to))
     });
     let timeout = raft.transfer_timer().map(|timer| {
-        let left = took(context.until(id, timer));
+        let left = took(context.time_until(id, timer));
         Reason::new(format!("If {to} has not taken over in {left}, {id} abandons the transfer."))
     });
     let text = format!("{id} mines nothing while it transfers leadership to {to}.");
@@ -75,7 +75,7 @@ pub fn failed(context: &ExplainContext<'_>) -> Option<(String, Reason)> {
     let (leader, Transfer { to, began, ended }) = last_leaders_transfer(context)?;
     let candidacy = context.newest_fact(to, |fact| matches!(fact, Fact::BecameCandidate(_)));
     let (outcome, cause) = if candidacy.is_some_and(|candidacy| candidacy.id > began.id) {
-        (HandoverOutcome::StoppedRunning, Some(context.halted(to)?))
+        (HandoverOutcome::StoppedRunning, Some(context.not_running(to)?))
     } else {
         let (ended, request) = (ended?, timeout_now(context, leader, began));
         match obstacle(context, (leader, to), request.as_ref(), ended) {
@@ -90,7 +90,7 @@ pub fn failed(context: &ExplainContext<'_>) -> Option<(String, Reason)> {
         }
     };
     let fact = |is_brief| ElectionFact::HandoverFailed { leader, to, began, outcome, is_brief };
-    Some((context.state(fact(true)).text, context.state(fact(false)).because(cause)))
+    Some((context.describe(fact(true)).text, context.describe(fact(false)).because(cause)))
 }
 
 /// Finds the fault that kept the TimeoutNow message from the successor. A fault is not a cause if
@@ -101,13 +101,13 @@ fn obstacle<'a>(
     request: Option<&TrackedMessage<'a>>,
     ended: &Event,
 ) -> Option<Reason> {
-    let halted_before = |event| context.halted(to).filter(|it| it.precedes(event));
-    match request.map(|tracked| (tracked, tracked.fate)) {
-        Some((tracked, Fate::Dropped(dropped, _))) => {
+    let halted_before = |event| context.not_running(to).filter(|it| it.precedes(event));
+    match request.map(|tracked| (tracked, tracked.outcome)) {
+        Some((tracked, MessageOutcome::Dropped(dropped, _))) => {
             halted_before(dropped).or_else(|| undelivered(context, tracked, to))
         }
-        Some((_, Fate::OnItsWay(..))) => context.apart(leader, to),
-        Some((_, Fate::Arrived(_) | Fate::Unknown)) => None,
+        Some((_, MessageOutcome::OnItsWay(..))) => context.unreachable(leader, to),
+        Some((_, MessageOutcome::Arrived(_) | MessageOutcome::Unknown)) => None,
         None => halted_before(ended)
             .or_else(|| context.link_broken(leader, to).filter(|it| it.precedes(ended))),
     }

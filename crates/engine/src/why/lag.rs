@@ -78,7 +78,7 @@ pub fn refusal(context: &ExplainContext<'_>, leader: &Server, follower: ServerId
         times,
     };
     let cause = altered(context, event).or_else(|| fork(context, leader, follower));
-    let reason = context.state(fact).because(cause);
+    let reason = context.describe(fact).because(cause);
     Some(Lag { clause: format!("refuses the blocks of {id}"), reason })
 }
 
@@ -93,7 +93,7 @@ pub fn keeps_refusing(context: &ExplainContext<'_>, leader: &Server, follower: S
 pub fn altered(context: &ExplainContext<'_>, refused: &Event) -> Option<Reason> {
     let altered = context.cause(context.cause(refused)?)?;
     let is_altered = matches!(altered.what, EventKind::Tampered(_));
-    is_altered.then(|| context.state(ReplicationFact::Altered { refused, altered }))
+    is_altered.then(|| context.describe(ReplicationFact::Altered { refused, altered }))
 }
 
 /// Reports that leader and follower hold different blocks with the same index and term, which Raft
@@ -117,7 +117,7 @@ pub fn fork(context: &ExplainContext<'_>, leader: &Server, follower: ServerId) -
         };
         let edit = context.world.actions().iter().rev().find(|it| is_edit(&it.action))?;
         let event = context.acted(edit).map(|event| event.id);
-        Some(context.state(DiskFact::Edited { server: whose, edit, event }))
+        Some(context.describe(DiskFact::Edited { server: whose, edit, event }))
     });
     Some(Reason::new(text).because(edits))
 }
@@ -190,7 +190,7 @@ fn repeated(context: &ExplainContext<'_>, leader: &Server, follower: ServerId) -
     let why = Reason::new(format!("{id} takes a snapshot every {every} blocks. {kept}"));
     Some(
         context
-            .state(ReplicationFact::Reinstalled { leader: id, follower, installs })
+            .describe(ReplicationFact::Reinstalled { leader: id, follower, installs })
             .because([why]),
     )
 }
@@ -204,5 +204,5 @@ pub fn slow_link(context: &ExplainContext<'_>, one: ServerId, other: ServerId) -
         return None;
     }
     let round_trip_max = there.delay_max + back.delay_max;
-    Some(context.state(NetworkFact::Slow { one, other, round_trip_max, loss }))
+    Some(context.describe(NetworkFact::Slow { one, other, round_trip_max, loss }))
 }

@@ -24,9 +24,9 @@ pub fn answer(context: &ExplainContext<'_>) -> Answer {
 fn with_leader(context: &ExplainContext<'_>, leader: &Server) -> Answer {
     let (id, term) = (leader.id(), leader.raft().term());
     let claim = Claim::Leads { server: id, term };
-    let no_quorum = hardly_leads(context, leader).or_else(|| deposed(context, leader));
+    let no_quorum = lacks_quorum(context, leader).or_else(|| superseded(context, leader));
     let headline = match &no_quorum {
-        None => held_up(context, leader)
+        None => stalled_headline(context, leader)
             .unwrap_or_else(|| format!("There is a leader: {id} leads term {term}.")),
         Some(_) => format!("{id} leads term {term}, but can commit nothing."),
     };
@@ -34,14 +34,13 @@ fn with_leader(context: &ExplainContext<'_>, leader: &Server) -> Answer {
     let remedies = if no_quorum.is_some() { remedies } else { Vec::new() };
     Answer::new(headline, claim)
         .because(no_quorum)
-        .because(hindrances(context, leader))
+        .because(obstacles(context, leader))
         .because(vote::won(context, id, term))
-        .try_this(remedies)
+        .with_remedies(remedies)
 }
 
 /// Returns a headline if the leader reaches a majority but still makes no progress.
-// RENAME: stalled_headline
-pub fn held_up(context: &ExplainContext<'_>, leader: &Server) -> Option<String> {
+pub fn stalled_headline(context: &ExplainContext<'_>, leader: &Server) -> Option<String> {
     let (id, raft) = (leader.id(), leader.raft());
     let leads = format!("{id} leads term {}", raft.term());
     if let Some(clause) = handover::stalled(context, leader) {
@@ -56,31 +55,28 @@ pub fn held_up(context: &ExplainContext<'_>, leader: &Server) -> Option<String> 
 }
 
 /// Describes a leader's ongoing transfer, and the followers that refuse its blocks.
-// RENAME: obstacles
-pub fn hindrances(context: &ExplainContext<'_>, leader: &Server) -> Vec<Reason> {
+pub fn obstacles(context: &ExplainContext<'_>, leader: &Server) -> Vec<Reason> {
     let followers = leader.raft().membership().all();
     let refusals = followers.filter_map(|id| Some(lag::refusal(context, leader, id)?.reason));
     handover::under_way(context, leader).into_iter().chain(refusals).collect()
 }
 
 /// Explains that a server is paused or cannot reach a quorum; `None` if neither is the case.
-// RENAME: lacks_quorum
-pub fn hardly_leads(context: &ExplainContext<'_>, leader: &Server) -> Option<Reason> {
+pub fn lacks_quorum(context: &ExplainContext<'_>, leader: &Server) -> Option<Reason> {
     let id = leader.id();
-    if let Some(paused) = context.halted(id) {
+    if let Some(paused) = context.not_running(id) {
         return Some(paused);
     }
     let reach = context.reach(leader);
-    let barriers = reach.absent().into_iter().filter_map(|other| context.apart(id, other));
+    let barriers = reach.absent().into_iter().filter_map(|other| context.unreachable(id, other));
     (!reach.is_quorum()).then(|| reaches(context, leader).because(barriers))
 }
 
 /// Explains that a later term, unknown to this leader, keeps it from committing.
-// RENAME: superseded
-pub fn deposed(context: &ExplainContext<'_>, server: &Server) -> Option<Reason> {
+pub fn superseded(context: &ExplainContext<'_>, server: &Server) -> Option<Reason> {
     match context.view.authority(server.id())?.obstacle? {
         Obstacle::Replaced(by, term) => Some(
-            Reason::new(format!("{by} leads term {term}.")).because(context.apart(server.id(), by)),
+            Reason::new(format!("{by} leads term {term}.")).because(context.unreachable(server.id(), by)),
         ),
         Obstacle::Outdated => Some(Reason::new(format!(
             "Others are in term {} already, in which nobody leads.",
@@ -93,19 +89,18 @@ pub fn deposed(context: &ExplainContext<'_>, server: &Server) -> Option<Reason> 
 fn without_leader(context: &ExplainContext<'_>) -> Answer {
     let members = context.members();
     let mut reasons: Vec<Reason> = last_leader(context).into_iter().collect();
-    let (headline, more) = now(context, &members);
+    let (headline, more) = election_status(context, &members);
     reasons.extend(more);
     let electable = !context.view.connected_voters().is_empty();
     let everybody = members.all().collect();
     let remedies = if electable { Vec::new() } else { remedies(context, &members, &everybody) };
     Answer::new(format!("There is no leader: {headline}"), Claim::NoLeader)
         .because(reasons)
-        .try_this(remedies)
+        .with_remedies(remedies)
 }
 
 /// Returns a clause that completes "There is no leader: …", with its reasons.
-// RENAME: election_status
-pub fn now(context: &ExplainContext<'_>, members: &Membership) -> (String, Vec<Reason>) {
+pub fn election_status(context: &ExplainContext<'_>, members: &Membership) -> (String, Vec<Reason>) {
     let running: Vec<&Server> = running_voters(context, members).collect();
     if context.view.connected_voters().is_empty() {
         let damage = damage::no_election(context);
@@ -138,7 +133,7 @@ fn next_election(context: &ExplainContext<'_>, running: &[&Server]) -> (String, 
     let pre_candidates = campaigns(Role::PreCandidate);
     if let Some(pre_candidate) = pre_candidates.first() {
         let mut reasons: Vec<Reason> =
-            pre_candidates.iter().map(|pre_candidate| asks(context, pre_candidate)).collect();
+            pre_candidates.iter().map(|pre_candidate| pre_vote_state(context, pre_candidate)).collect();
         reasons.extend(cannot_win);
         let text =
             format!("{} is requesting pre-votes before it starts an election.", pre_candidate.id());
@@ -148,7 +143,7 @@ fn next_election(context: &ExplainContext<'_>, running: &[&Server]) -> (String, 
     let timers: Set<_> = running
         .iter()
         .filter_map(|server| {
-            Some((context.until(server.id(), server.raft().election_timer()?), server.id()))
+            Some((context.time_until(server.id(), server.raft().election_timer()?), server.id()))
         })
         .collect();
     let text = match timers.first() {
@@ -182,7 +177,7 @@ fn no_timeout_yet(context: &ExplainContext<'_>) -> Option<String> {
         Some(since) => campaign.is_none_or(|campaign| campaign.id < since.id),
         None => campaign.is_none() && context.is_complete(),
     };
-    is_true.then(|| context.state(ElectionFact::NoTimeoutYet { since }).text)
+    is_true.then(|| context.describe(ElectionFact::NoTimeoutYet { since }).text)
 }
 
 fn running_voters<'a>(
@@ -190,7 +185,7 @@ fn running_voters<'a>(
     members: &Membership,
 ) -> impl Iterator<Item = &'a Server> {
     let (context, members) = (*context, members.clone());
-    context.up().filter(move |server| members.is_voter(server.id()) && context.runs(server.id()))
+    context.up().filter(move |server| members.is_voter(server.id()) && context.is_running(server.id()))
 }
 
 fn no_majority(
@@ -199,10 +194,10 @@ fn no_majority(
     running: &[&Server],
 ) -> (String, Vec<Reason>) {
     let voters = members.all().filter(|voter| members.is_voter(*voter));
-    let mut reasons: Vec<Reason> = voters.filter_map(|voter| context.halted(voter)).collect();
+    let mut reasons: Vec<Reason> = voters.filter_map(|voter| context.not_running(voter)).collect();
     reasons.extend(running.iter().map(|server| {
         let (id, members) = (server.id(), server.raft().membership());
-        let links = members.all().filter(|other| context.runs(*other) && *other != id);
+        let links = members.all().filter(|other| context.is_running(*other) && *other != id);
         let links = links.filter_map(|other| context.link_broken(id, other));
         reaches(context, server).because(links)
     }));
@@ -214,7 +209,7 @@ fn no_majority(
 }
 
 fn reaches(context: &ExplainContext<'_>, server: &Server) -> Reason {
-    context.state(NetworkFact::Reaches { server: server.id(), voters: context.reach(server) })
+    context.describe(NetworkFact::Reaches { server: server.id(), voters: context.reach(server) })
 }
 
 fn election(
@@ -232,7 +227,7 @@ fn election(
         if !is_quorum(candidate.raft().membership(), &open.map(|it| it.voter).collect()) {
             cannot_win.push(candidate.id());
         }
-        reasons.push(stands(context, candidate, ballots));
+        reasons.push(election_state(context, candidate, ballots));
     }
     let names = list(candidates.iter().map(|candidate| candidate.id()));
     let none_can_win = cannot_win.len() == candidates.len();
@@ -252,7 +247,7 @@ fn election(
 /// Describes the votes or pre-votes that a server has counted.
 fn counted(context: &ExplainContext<'_>, candidate: &Server) -> Reason {
     let raft = candidate.raft();
-    context.state(ElectionFact::Counted {
+    context.describe(ElectionFact::Counted {
         candidate: candidate.id(),
         term: raft.term(),
         pre_vote: raft.role() == Role::PreCandidate,
@@ -261,16 +256,15 @@ fn counted(context: &ExplainContext<'_>, candidate: &Server) -> Reason {
 }
 
 /// Describes the state of a candidate's election.
-// RENAME: election_state
-pub fn stands(context: &ExplainContext<'_>, candidate: &Server, ballots: Vec<Ballot>) -> Reason {
+pub fn election_state(context: &ExplainContext<'_>, candidate: &Server, ballots: Vec<Ballot>) -> Reason {
     let (id, raft) = (candidate.id(), candidate.raft());
     let began = context.newest_fact(
         id,
         |fact| matches!(fact, Fact::BecameCandidate(term) if *term == raft.term()),
     );
-    let timer = raft.election_timer().filter(|_| context.runs(id));
+    let timer = raft.election_timer().filter(|_| context.is_running(id));
     let again =
-        timer.map(|it| Reason::new(format!("It tries again in {}.", took(context.until(id, it)))));
+        timer.map(|it| Reason::new(format!("It tries again in {}.", took(context.time_until(id, it)))));
     let ballots =
         ballots.into_iter().filter(|it| it.voter != id || it.state != BallotState::Granted);
     counted(context, candidate)
@@ -280,8 +274,7 @@ pub fn stands(context: &ExplainContext<'_>, candidate: &Server, ballots: Vec<Bal
 }
 
 /// Describes the state of a server's pre-vote.
-// RENAME: pre_vote_state
-pub fn asks(context: &ExplainContext<'_>, pre_candidate: &Server) -> Reason {
+pub fn pre_vote_state(context: &ExplainContext<'_>, pre_candidate: &Server) -> Reason {
     let others = vote::ballots(context, pre_candidate)
         .into_iter()
         .filter(|it| it.voter != pre_candidate.id());
@@ -345,7 +338,7 @@ fn last_leader(context: &ExplainContext<'_>) -> Option<Reason> {
         (_, Some(EventKind::Timer(_))) => LeaderLoss::NoQuorum,
         _ => LeaderLoss::Removed,
     };
-    Some(context.state(ElectionFact::Led { leader: id, term, won, ended, how }))
+    Some(context.describe(ElectionFact::Led { leader: id, term, won, ended, how }))
 }
 
 /// Whether an event ends the leadership of a server, given that it is leader.
@@ -362,7 +355,7 @@ pub fn remedies(
 ) -> Vec<Remedy> {
     let mut remedies = Vec::new();
     let voters: Vec<ServerId> = members.all().filter(|id| members.is_voter(*id)).collect();
-    let running: Vec<ServerId> = voters.iter().copied().filter(|id| context.runs(*id)).collect();
+    let running: Vec<ServerId> = voters.iter().copied().filter(|id| context.is_running(*id)).collect();
     let broken = running.iter().any(|one| {
         running.iter().any(|other| {
             let concerns = whose.contains(one) || whose.contains(other);

@@ -14,13 +14,11 @@ pub struct TrackedMessage<'a> {
     pub envelope: &'a Envelope,
     /// The event in which it was sent.
     pub sent: &'a Event,
-    // RENAME: outcome
-    pub fate: Fate<'a>,
+    pub outcome: MessageOutcome<'a>,
 }
 
 #[derive(Clone, Copy)]
-// RENAME: MessageOutcome
-pub enum Fate<'a> {
+pub enum MessageOutcome<'a> {
     /// A copy is due at this time. If that has passed, the copy is buffered at a paused server.
     OnItsWay(Time, MessageId),
     Arrived(&'a Event),
@@ -31,8 +29,7 @@ pub enum Fate<'a> {
 
 impl<'a> ExplainContext<'a> {
     /// Tracks the latest sent message that matches a predicate.
-    // RENAME: newest_message
-    pub fn newest_letter(
+    pub fn newest_message(
         &self,
         is_match: impl Fn(&Envelope) -> bool,
     ) -> Option<TrackedMessage<'a>> {
@@ -44,14 +41,14 @@ impl<'a> ExplainContext<'a> {
     /// Tracks the message that was sent in this event.
     pub fn track(&self, sent: &'a Event) -> Option<TrackedMessage<'a>> {
         let EventKind::Sent(envelope) = &sent.what else { return None };
-        Some(TrackedMessage { envelope, sent, fate: self.outcome(sent, envelope) })
+        Some(TrackedMessage { envelope, sent, outcome: self.outcome(sent, envelope) })
     }
 
-    fn outcome(&self, sent: &Event, envelope: &Envelope) -> Fate<'a> {
+    fn outcome(&self, sent: &Event, envelope: &Envelope) -> MessageOutcome<'a> {
         let mut copies: Vec<MessageId> = vec![envelope.message];
         // Copies may be duplicated too.
         let mut sources: Vec<EventId> = vec![sent.id];
-        let mut fate = Fate::Unknown;
+        let mut fate = MessageOutcome::Unknown;
         for event in self.trace.after(sent.id) {
             match &event.what {
                 EventKind::Duplicated(copy)
@@ -61,10 +58,10 @@ impl<'a> ExplainContext<'a> {
                     sources.push(event.id);
                 }
                 EventKind::Arrived(it) if copies.contains(&it.message) => {
-                    return Fate::Arrived(event);
+                    return MessageOutcome::Arrived(event);
                 }
                 EventKind::Dropped(it, reason) if copies.contains(&it.message) => {
-                    fate = Fate::Dropped(event, *reason);
+                    fate = MessageOutcome::Dropped(event, *reason);
                     copies.retain(|copy| *copy != it.message);
                     // If there is a second copy, its event follows at once.
                     if copies.is_empty() && event.at > sent.at {
@@ -77,7 +74,7 @@ impl<'a> ExplainContext<'a> {
         }
         let flights = copies.iter().filter_map(|copy| Some((self.world.flight(*copy)?, *copy)));
         let first = flights.map(|(flight, copy)| (flight.arrives_at, copy)).min();
-        first.map_or(fate, |(at, copy)| Fate::OnItsWay(at, copy))
+        first.map_or(fate, |(at, copy)| MessageOutcome::OnItsWay(at, copy))
     }
 
     /// Returns the user's actions that delayed a message.
@@ -115,24 +112,24 @@ impl<'a> ExplainContext<'a> {
     }
 
     fn undelivered(&self, tracked: &TrackedMessage<'a>, label: Label) -> Option<Reason> {
-        let TrackedMessage { envelope, sent, fate } = *tracked;
+        let TrackedMessage { envelope, sent, outcome: fate } = *tracked;
         let link = (envelope.from, envelope.to);
         let whereabouts = match fate {
-            Fate::Arrived(_) | Fate::Unknown => return None,
-            Fate::OnItsWay(at, copy) if self.is_buffered(envelope.to, at) => {
+            MessageOutcome::Arrived(_) | MessageOutcome::Unknown => return None,
+            MessageOutcome::OnItsWay(at, copy) if self.is_buffered(envelope.to, at) => {
                 Whereabouts::Buffered(copy)
             }
-            Fate::OnItsWay(arrives_at, copy) => {
+            MessageOutcome::OnItsWay(arrives_at, copy) => {
                 let with_event = |delay| (delay, self.acted(delay).map(|event| event.id));
                 let delays = self.delays(copy).into_iter().map(with_event).collect();
                 let is_link_broken = self.world.channel().passes(link.0, link.1).is_err();
                 Whereabouts::InFlight { copy, arrives_at, is_link_broken, delays }
             }
-            Fate::Dropped(event, reason) => {
+            MessageOutcome::Dropped(event, reason) => {
                 Whereabouts::Dropped(event, self.drop_cause(event, link, reason))
             }
         };
-        Some(self.state(NetworkFact::Undelivered { label, envelope, sent, whereabouts }))
+        Some(self.describe(NetworkFact::Undelivered { label, envelope, sent, whereabouts }))
     }
 
     /// Whether a message due at this time is buffered at its paused receiver.

@@ -1,7 +1,7 @@
 //! Explains a pending request that is neither in flight nor at any running server.
 
 use super::facts::{Holding, RequestFact};
-use super::letter::Fate;
+use super::letter::MessageOutcome;
 use super::past::PastState;
 use super::request::Location;
 use super::request_history::RequestHistory;
@@ -24,12 +24,12 @@ pub fn transfer(context: &ExplainContext<'_>, history: &RequestHistory<'_>) -> L
     });
     let reason = match last.map(|last| (last, &last.what)) {
         Some((_, EventKind::Server(who, Fact::Relayed(_, to)))) => {
-            let relay = context.newest_letter(|envelope| {
+            let relay = context.newest_message(|envelope| {
                 envelope.from == Endpoint::Server(*who)
                     && matches!(&*envelope.packet, Packet::Relay { request, .. } if request.id == history.id)
             });
-            relay.and_then(|relay| match relay.fate {
-                Fate::Arrived(arrival) => not_kept(context, history, arrival),
+            relay.and_then(|relay| match relay.outcome {
+                MessageOutcome::Arrived(arrival) => not_kept(context, history, arrival),
                 _ => context.not_arrived(&relay, &format!("{who}'s relay to {to}")),
             })
         }
@@ -42,7 +42,7 @@ pub fn transfer(context: &ExplainContext<'_>, history: &RequestHistory<'_>) -> L
         }
         Some((got, &EventKind::Server(server, _))) => {
             let holding = left_queue(context, server, got);
-            Some(context.state(RequestFact::Forgotten { id: history.id, server, got, holding }))
+            Some(context.describe(RequestFact::Forgotten { id: history.id, server, got, holding }))
         }
         _ => last_arrival(history).and_then(|arrival| not_kept(context, history, arrival)),
     };
@@ -55,19 +55,19 @@ pub fn balance_check(context: &ExplainContext<'_>, history: &RequestHistory<'_>)
         let Endpoint::Server(server) = got.what.envelope()?.to else { return None };
         let fact =
             RequestFact::Forgotten { id: history.id, server, got, holding: Holding::Unknown };
-        Some(context.state(fact))
+        Some(context.describe(fact))
     });
     nowhere(context, history).because(reason)
 }
 
 fn nowhere(context: &ExplainContext<'_>, history: &RequestHistory<'_>) -> Location {
     let is_any_server_down = context.world.nodes().any(|(_, node)| node.server().is_none());
-    Location::new(context.state(RequestFact::Nowhere { id: history.id, is_any_server_down }).text)
+    Location::new(context.describe(RequestFact::Nowhere { id: history.id, is_any_server_down }).text)
 }
 
 fn last_arrival<'a>(history: &RequestHistory<'a>) -> Option<&'a Event> {
-    history.attempts().find_map(|tracked| match tracked.fate {
-        Fate::Arrived(arrival) => Some(arrival),
+    history.attempts().find_map(|tracked| match tracked.outcome {
+        MessageOutcome::Arrived(arrival) => Some(arrival),
         _ => None,
     })
 }
@@ -99,5 +99,5 @@ fn not_kept(
         && context.caused_by(got).next().is_none()
         && !context.has_lied(server);
     let holding = if had_no_room { Holding::NoRoom } else { Holding::Unknown };
-    Some(context.state(RequestFact::Forgotten { id: history.id, server, got, holding }))
+    Some(context.describe(RequestFact::Forgotten { id: history.id, server, got, holding }))
 }

@@ -64,7 +64,7 @@ fn not_there(context: &ExplainContext<'_>, server: &Server, height: Index, last:
         let compacted = leader.filter(|leader| height < leader.base());
         let lag = compacted.and_then(|leader| Some(lag::lag(context, leader, id)?.reason));
         let answer = Answer::nothing(headline).because(removal).because(lag);
-        return answer.lacking("Any earlier record of it", context.trace);
+        return answer.note_missing("Any earlier record of it", context.trace);
     };
     if removal.is_some() {
         let headline = format!("{id} has no block {height}: it was removed from the cluster.");
@@ -108,7 +108,7 @@ fn refused(
 pub fn gone(context: &ExplainContext<'_>, server: ServerId, block: &Block) -> Answer {
     let claim = Claim::Dropped { server, height: block.height(), hash: block.hash() };
     let copy = loss::history(context, server, block);
-    let lost = context.state(BlockFact::Lost { server, block, how: copy.loss });
+    let lost = context.describe(BlockFact::Lost { server, block, how: copy.loss });
     let acknowledged = copy.acknowledged;
     let reasons = match copy.loss {
         BlockLoss::Truncated(truncated) => {
@@ -123,7 +123,7 @@ pub fn gone(context: &ExplainContext<'_>, server: ServerId, block: &Block) -> An
             let between = copy.appended.map(|appended| [appended, ended]);
             let fact =
                 between.map(|between| BlockFact::Unsaved { server, block, between, acknowledged });
-            [fact.map(|fact| context.state(fact)), None]
+            [fact.map(|fact| context.describe(fact)), None]
         }
         BlockLoss::Removed(_)
         | BlockLoss::Edited(_)
@@ -131,16 +131,16 @@ pub fn gone(context: &ExplainContext<'_>, server: ServerId, block: &Block) -> An
         | BlockLoss::Unknown => {
             let fact =
                 copy.saved.map(|saved| BlockFact::Saved { server, block, saved, acknowledged });
-            [fact.map(|fact| context.state(fact).at(lost.moments)), None]
+            [fact.map(|fact| context.describe(fact).at(lost.moments)), None]
         }
     };
     let appended = copy
         .appended
-        .map(|appended| context.state(BlockFact::Appended { server, block, appended }));
+        .map(|appended| context.describe(BlockFact::Appended { server, block, appended }));
     let answer =
         Answer::new(lost.text, claim).because(reasons.into_iter().flatten()).because(appended);
     match copy.loss {
-        BlockLoss::Unknown => answer.lacking("The cause", context.trace),
+        BlockLoss::Unknown => answer.note_missing("The cause", context.trace),
         _ => answer,
     }
 }
@@ -156,7 +156,7 @@ fn overwritten(context: &ExplainContext<'_>, truncated: &Event) -> Option<Reason
     };
     let (term, message) = (append.term, envelope.message);
     let fact = BlockFact::Overwritten { truncated, leader, term, message, from };
-    Some(context.state(fact).because(vote::won(context, leader, term)))
+    Some(context.describe(fact).because(vote::won(context, leader, term)))
 }
 
 /// States that a block was never committed, if the trace covers the block's whole history.
@@ -165,7 +165,7 @@ fn never_committed(context: &ExplainContext<'_>, block: &Block) -> Option<Reason
     let is_true = !committed::is_committed(context, block)
         && committed::is_surely_uncommitted(context, block);
     is_true.then(|| {
-        context.state(BlockFact::NeverCommitted {
+        context.describe(BlockFact::NeverCommitted {
             block,
             disks: committed::ever_saved(context, block),
         })

@@ -12,9 +12,8 @@ use crate::trace::{Event, EventId, EventKind};
 impl<'a> ExplainContext<'a> {
     /// Explains why a server cannot talk to another: the other is not running, or the link is
     /// broken in at least one direction.
-    // RENAME: unreachable
-    pub fn apart(&self, one: ServerId, other: ServerId) -> Option<Reason> {
-        self.halted(other).or_else(|| self.link_broken(one, other))
+    pub fn unreachable(&self, one: ServerId, other: ServerId) -> Option<Reason> {
+        self.not_running(other).or_else(|| self.link_broken(one, other))
     }
 
     /// Explains why a link is broken in either direction; `None` if it works both ways.
@@ -31,7 +30,7 @@ impl<'a> ExplainContext<'a> {
                 (None, Some(back)) => (other, one, false, back),
                 (None, None) => return None,
             };
-        Some(self.state(NetworkFact::Severed { from, to, both_ways, reason, since }))
+        Some(self.describe(NetworkFact::Severed { from, to, both_ways, reason, since }))
     }
 
     /// Returns why a directed link drops all messages, and the action that caused it.
@@ -42,19 +41,17 @@ impl<'a> ExplainContext<'a> {
     }
 
     /// Explains that a server is down or paused; `None` if it is running.
-    // RENAME: not_running
-    pub fn halted(&self, server: ServerId) -> Option<Reason> {
+    pub fn not_running(&self, server: ServerId) -> Option<Reason> {
         let node = self.world.node(server)?;
         if let Some(down) = node.down() {
-            return Some(self.state(ServerFact::Down { server, down, ended: self.ended(server) }));
+            return Some(self.describe(ServerFact::Down { server, down, ended: self.last_went_down(server) }));
         }
-        let paused = || self.state(ServerFact::Paused { server, since: self.paused_by(server) });
+        let paused = || self.describe(ServerFact::Paused { server, since: self.paused_by(server) });
         node.is_paused().then(paused)
     }
 
     /// Returns the event in which a server last went down or failed to start.
-    // RENAME: last_went_down
-    pub fn ended(&self, id: ServerId) -> Option<&'a Event> {
+    pub fn last_went_down(&self, id: ServerId) -> Option<&'a Event> {
         self.newest(|kind| goes_down(kind, id))
     }
 

@@ -26,7 +26,7 @@ pub fn location(context: &ExplainContext<'_>, server: &Server, read: ReadId) -> 
             at_leader(context, server, stage)
         }
         None => Location::new(format!("{id} has confirmed the read and is about to answer."))
-            .because(context.halted(id)),
+            .because(context.not_running(id)),
     }
 }
 
@@ -72,7 +72,7 @@ fn passed_on(
             context.not_arrived(&tracked, &format!("{id}'s read-index request to {leader}"))
         })
     };
-    let apart = context.apart(id, leader);
+    let apart = context.unreachable(id, leader);
     let again = Reason::new(format!(
         "{id} asks again after two more rounds of heartbeats without a reply."
     ));
@@ -85,7 +85,7 @@ fn newest<'a>(
     to: ServerId,
     is_match: impl Fn(&Message<crate::chain::Block>) -> bool,
 ) -> Option<TrackedMessage<'a>> {
-    context.newest_letter(|envelope| {
+    context.newest_message(|envelope| {
         between(envelope, from, to)
             && matches!(&*envelope.packet, Packet::Raft(message, _) if is_match(message))
     })
@@ -154,7 +154,7 @@ fn in_round(context: &ExplainContext<'_>, server: &Server, round: Round) -> Loca
         format!("{id} asks a majority whether it still leads: {}", shares(members, &answered));
     let silent_reasons = silent.iter().map(|voter| {
         context
-            .apart(id, *voter)
+            .unreachable(id, *voter)
             .unwrap_or_else(|| missing_heartbeat_reply(context, id, *voter, round))
     });
     let mut location = Location::new(text).because([Reason::new(format!(

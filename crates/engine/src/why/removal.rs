@@ -35,7 +35,7 @@ pub fn removal(context: &ExplainContext<'_>, id: ServerId) -> Option<Reason> {
     }
     let is_abandoned = context.up().all(|server| server.raft().progress(id).is_none());
     let mined = removing_block(context, id);
-    Some(context.state(ServerFact::Removed { server: id, members, mined, is_abandoned }))
+    Some(context.describe(ServerFact::Removed { server: id, members, mined, is_abandoned }))
 }
 
 /// Returns the mining event of the committed block that last removed a server.

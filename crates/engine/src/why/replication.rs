@@ -2,7 +2,7 @@
 //! disks.
 
 use super::facts::{Hold, Rejection, ReplicationFact};
-use super::letter::{Fate, TrackedMessage, between};
+use super::letter::{MessageOutcome, TrackedMessage, between};
 use super::reply::{self, Response, raft_message};
 use super::scene::ExplainContext;
 use super::{Reason, lag, missing_block};
@@ -58,7 +58,7 @@ pub fn missing(
         return (leader.raft().durable() < height).then(|| {
             let since = context.newest_fact(id, |fact| appends(fact, hash));
             let sync = context.world.disk_sync(id);
-            context.state(ReplicationFact::Syncing {
+            context.describe(ReplicationFact::Syncing {
                 server: id,
                 block,
                 is_leader: true,
@@ -77,14 +77,14 @@ pub fn missing(
     if is_in_snapshot || context.on_disk(voter, height) == Some(hash) {
         return Some(unacknowledged(context, leader, voter, block));
     }
-    if let Some(halted) = context.halted(voter) {
+    if let Some(halted) = context.not_running(voter) {
         return Some(halted);
     }
     if let Some(lag) = lag::lag(context, leader, voter) {
         return Some(lag.reason);
     }
     let tracked = context
-        .newest_letter(|envelope| between(envelope, id, voter) && carries(envelope, leader, block));
+        .newest_message(|envelope| between(envelope, id, voter) && carries(envelope, leader, block));
     let knows_term = || {
         let is_start = |fact: &Fact| appends(fact, hash) || matches!(fact, Fact::BecameLeader(_));
         context.newest_fact(id, is_start).is_some()
@@ -93,17 +93,17 @@ pub fn missing(
     // Once the leader has backed up to earlier blocks, an old append explains nothing.
     let tracked = tracked.filter(|tracked| {
         progress.next_index() > height
-            || matches!(tracked.fate, Fate::OnItsWay(..))
+            || matches!(tracked.outcome, MessageOutcome::OnItsWay(..))
             || !has_sent_blocks_since(context, tracked)
     });
     let Some(tracked) = tracked else { return unsent(context, leader, voter, block, never_sent) };
     let before = format!("{id}'s append with it to ");
-    if let Fate::Arrived(arrival) = tracked.fate {
+    if let MessageOutcome::Arrived(arrival) = tracked.outcome {
         return Some(received(context, leader, voter, block, arrival));
     }
     let reason = context.not_arrived_mergeable(&tracked, before)?;
-    Some(match tracked.fate {
-        Fate::Dropped(..) => {
+    Some(match tracked.outcome {
+        MessageOutcome::Dropped(..) => {
             let again = format!("After the next acknowledged heartbeat, {id} sends it again to ");
             reason.because([Reason::of(again, voter, ".".to_owned())])
         }
@@ -149,7 +149,7 @@ fn unacknowledged(
     block: &Block,
 ) -> Reason {
     let (id, term, height) = (leader.id(), leader.raft().term(), block.height());
-    let answer = context.newest_letter(|envelope| {
+    let answer = context.newest_message(|envelope| {
         between(envelope, voter, id)
             && match &*envelope.packet {
                 Packet::Raft(Message::AppendEntriesReply(reply), _) => {
@@ -165,16 +165,16 @@ fn unacknowledged(
                 _ => false,
             }
     });
-    let reason = context.state(ReplicationFact::Uncounted { leader: id, voter, block });
+    let reason = context.describe(ReplicationFact::Uncounted { leader: id, voter, block });
     match answer {
         Some(tracked) => {
             let name = format!("{voter}'s acknowledgement to {id}");
             let missing = context.not_arrived(&tracked, &name);
-            reason.because(missing).because(context.apart(id, voter))
+            reason.because(missing).because(context.unreachable(id, voter))
         }
         None => {
             let from = "The trace holds no acknowledgement of it in this term.";
-            reason.because([Reason::new(from)]).because(context.apart(id, voter))
+            reason.because([Reason::new(from)]).because(context.unreachable(id, voter))
         }
     }
 }
@@ -200,7 +200,7 @@ fn unsent(
     };
     let link = context.link_broken(id, voter).or_else(|| lag::slow_link(context, id, voter));
     let fact = ReplicationFact::Withheld { leader: id, voter, block, never_sent, hold };
-    Some(context.state(fact).because(link))
+    Some(context.describe(fact).because(link))
 }
 
 /// Explains why a voter's disk lacks a block although an append with it has arrived.
@@ -214,7 +214,7 @@ fn received(
     let in_log = context.server(voter).and_then(|server| server.block_at(block.height()));
     if in_log.is_some_and(|it| it.hash() == block.hash()) {
         let (since, sync) = (Some(arrival), context.world.disk_sync(voter));
-        return context.state(ReplicationFact::Syncing {
+        return context.describe(ReplicationFact::Syncing {
             server: voter,
             block,
             is_leader: false,
@@ -225,7 +225,7 @@ fn received(
     for refused in context.caused_by(arrival) {
         if let EventKind::Server(_, Fact::BlockRefused { height, why, .. }) = &refused.what {
             let (server, height) = (voter, *height);
-            return context.state(ReplicationFact::Refused {
+            return context.describe(ReplicationFact::Refused {
                 server,
                 refused,
                 is_snapshot: false,
@@ -241,7 +241,7 @@ fn received(
         return Reason::new(gone.headline).because(gone.reasons);
     }
     let rejection = rejection(context, leader, voter, arrival).unwrap_or(Rejection::Unknown);
-    context.state(ReplicationFact::Rejected { voter, block, arrival, rejection })
+    context.describe(ReplicationFact::Rejected { voter, block, arrival, rejection })
 }
 
 /// Reads from a voter's reply why it rejected an append.

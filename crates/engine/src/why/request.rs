@@ -2,7 +2,7 @@
 
 use super::block::{self, being_mined};
 use super::facts::RequestFact;
-use super::letter::{Fate, TrackedMessage};
+use super::letter::{MessageOutcome, TrackedMessage};
 use super::request_history::{RequestHistory, holds};
 use super::scene::{ExplainContext, is_leader};
 use super::words::took;
@@ -46,7 +46,7 @@ pub fn answer(context: &ExplainContext<'_>, id: RequestId) -> Answer {
     };
     answer.path = history.legs(&state.request.operation);
     if history.submitted().is_none() {
-        return answer.lacking("The start of its path", context.trace);
+        return answer.note_missing("The start of its path", context.trace);
     }
     answer
 }
@@ -108,7 +108,7 @@ fn waits(
     let headline = match &stuck {
         &Some((server, _)) => {
             let (has_it, is_paused) = (location.stage != Stage::Nowhere, context.is_paused(server));
-            context.state(RequestFact::Stuck { id, server, has_it, is_paused }).text
+            context.describe(RequestFact::Stuck { id, server, has_it, is_paused }).text
         }
         None => format!("{id} waits: {}", location.text),
     };
@@ -140,7 +140,7 @@ fn waits(
         .newest(None, |kind| matches!(kind, EventKind::Client(_, client::Event::Busy { .. })));
     let busy = busy.and_then(|heard| match heard.what {
         EventKind::Client(_, client::Event::Busy { from: server, .. }) => {
-            Some(context.state(RequestFact::Busy { id, server, heard }))
+            Some(context.describe(RequestFact::Busy { id, server, heard }))
         }
         _ => None,
     });
@@ -151,8 +151,8 @@ fn waits(
         .because(busy)
         .because(history.failed_attempts(MAX_LISTED_FAILURES))
         .because(resend)
-        .try_this(remedies.into_iter().flatten())
-        .try_this(location.remedies)
+        .with_remedies(remedies.into_iter().flatten())
+        .with_remedies(location.remedies)
 }
 
 /// Returns the server that holds or last held the request and cannot reach a majority, with the
@@ -173,7 +173,7 @@ fn stuck(
     };
     holders
         .into_iter()
-        .find_map(|at| Some((at, leader::hardly_leads(context, context.server(at)?)?)))
+        .find_map(|at| Some((at, leader::lacks_quorum(context, context.server(at)?)?)))
 }
 
 /// Whether a tree of reasons already contains this sentence.
@@ -215,7 +215,7 @@ fn answered(
     };
     let accepted = history.answered().and_then(|event| context.send_event(context.cause(event)?));
     let by = accepted.and_then(|sent| {
-        Some(context.state(RequestFact::Answered { id, server: sent.what.envelope()?.from, sent }))
+        Some(context.describe(RequestFact::Answered { id, server: sent.what.envelope()?.from, sent }))
     });
     answer.because(reason).because(by).because(history.failed_attempts(MAX_LISTED_FAILURES))
 }
@@ -249,7 +249,7 @@ fn transfer(context: &ExplainContext<'_>, history: &RequestHistory<'_>, id: Requ
     if let Some(server) = miner {
         let height = server.mining().map_or(Index::ZERO, |mining| mining.height());
         let text = format!("{} is mining block {height} with it.", server.id());
-        let no_quorum = leader::hardly_leads(context, server);
+        let no_quorum = leader::lacks_quorum(context, server);
         let reasons = [being_mined(context, server)].into_iter().chain(no_quorum);
         return Location::new(text).at(Stage::Mining(server.id(), height)).because(reasons);
     }
@@ -322,7 +322,7 @@ fn in_a_queue(
         None,
         |kind| matches!(kind, EventKind::Server(it, Fact::Queued(_) | Fact::Held(_)) if *it == who),
     );
-    let queued = context.state(RequestFact::Queued {
+    let queued = context.describe(RequestFact::Queued {
         id,
         server: who,
         is_leader: is_leader(server),
@@ -378,7 +378,7 @@ fn under_way(context: &ExplainContext<'_>, id: RequestId, noun: &str) -> Option<
         format!("it is on its way to {to}.")
     };
     let halted = match to {
-        Endpoint::Server(server) => context.halted(server),
+        Endpoint::Server(server) => context.not_running(server),
         Endpoint::Client(_) => None,
     };
     let sent = sending(context, message);
@@ -405,7 +405,7 @@ fn sending<'a>(context: &ExplainContext<'a>, message: MessageId) -> Option<Track
 /// Explains a committed transfer to which the trace holds no reply.
 fn no_reply(context: &ExplainContext<'_>, history: &RequestHistory<'_>, height: Index) -> Location {
     let is_certain = history.submitted().is_some();
-    let text = context.state(RequestFact::NoReply { id: history.id, height, is_certain }).text;
+    let text = context.describe(RequestFact::NoReply { id: history.id, height, is_certain }).text;
     let rule = "Only a server that leads when it applies the block answers by itself. A leader \
         that gets \
                 the request again answers at once.";
@@ -423,8 +423,8 @@ fn rejected_as_busy(
     if history.attempts().next().is_some_and(|again| again.sent.id > reply.sent.id) {
         return None;
     }
-    let text = match reply.fate {
-        Fate::Arrived(_) => {
+    let text = match reply.outcome {
+        MessageOutcome::Arrived(_) => {
             format!("{from} had no room for it, and {client} waits before asking again.")
         }
         _ => format!("{from} had no room for it."),
@@ -459,7 +459,7 @@ fn balance(context: &ExplainContext<'_>, history: &RequestHistory<'_>, id: Reque
 
 /// Finds a reply, other than "busy", that is still in flight.
 fn reply_in_flight<'a>(history: &RequestHistory<'a>) -> Option<TrackedMessage<'a>> {
-    history.replies().find(|reply| !is_busy(reply) && matches!(reply.fate, Fate::OnItsWay(..)))
+    history.replies().find(|reply| !is_busy(reply) && matches!(reply.outcome, MessageOutcome::OnItsWay(..)))
 }
 
 /// Explains a request whose reply is in flight or was lost. `height` is set for a committed
@@ -469,7 +469,7 @@ fn missing_reply(
     history: &RequestHistory<'_>,
     height: Option<Index>,
 ) -> Option<Location> {
-    let is_dropped = |reply: &TrackedMessage<'_>| matches!(reply.fate, Fate::Dropped(..));
+    let is_dropped = |reply: &TrackedMessage<'_>| matches!(reply.outcome, MessageOutcome::Dropped(..));
     let lost = || history.replies().find(|reply| !is_busy(reply) && is_dropped(reply));
     let reply = reply_in_flight(history).or_else(lost)?;
     let fact = RequestFact::ReplyMissing {
@@ -479,7 +479,7 @@ fn missing_reply(
         is_lost: is_dropped(&reply),
     };
     Some(
-        Location::new(context.state(fact).text)
+        Location::new(context.describe(fact).text)
             .at(Stage::Decided)
             .because(missing(context, &reply)),
     )

@@ -24,8 +24,7 @@ impl<'a> ExplainContext<'a> {
     }
 
     /// Turns a fact into a sentence with its evidence.
-    // RENAME: describe
-    pub fn state<'f>(&self, fact: impl Into<AnyFact<'f>>) -> Reason {
+    pub fn describe<'f>(&self, fact: impl Into<AnyFact<'f>>) -> Reason {
         let fact = fact.into();
         (self.observer)(&fact);
         fact.reason(self.now())
@@ -158,8 +157,7 @@ impl<'a> ExplainContext<'a> {
     }
 
     /// True if a server is up and not paused.
-    // RENAME: is_running
-    pub fn runs(&self, id: ServerId) -> bool {
+    pub fn is_running(&self, id: ServerId) -> bool {
         self.view.is_running(id)
     }
 
@@ -187,8 +185,7 @@ impl<'a> ExplainContext<'a> {
     }
 
     /// Returns the time until a server's timer fires, in world time rather than on its local clock.
-    // RENAME: time_until
-    pub fn until(&self, server: ServerId, timer: Timer) -> Span {
+    pub fn time_until(&self, server: ServerId, timer: Timer) -> Span {
         let node = self.world.node(server);
         let due = node.map_or(timer.deadline, |node| node.clock().world(timer.deadline));
         due.since(self.now())

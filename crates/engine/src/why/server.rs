@@ -14,9 +14,9 @@ pub mod state {
     pub use super::wording::reach_phrase;
 }
 
-use super::facts::{Contact, Culprit, ElectionFact, Seat, ServerFact};
-use super::leader::{self, asks, deposed, hardly_leads, remedies, stands};
-use super::letter::{Fate, between};
+use super::facts::{Contact, CrashCause, ElectionFact, MemberStatus, ServerFact};
+use super::leader::{self, pre_vote_state, superseded, lacks_quorum, remedies, election_state};
+use super::letter::{MessageOutcome, between};
 use super::reply::raft_message;
 use super::scene::{ExplainContext, is_leader};
 use super::words::took;
@@ -58,51 +58,51 @@ pub fn answer(context: &ExplainContext<'_>, id: ServerId) -> Answer {
         .because(damage::damage(context, id))
         .because(damage::slow_disk(context, id))
         .because(damage::repair_stage(context, id))
-        .try_this(repair);
-    match context.halted(id) {
+        .with_remedies(repair);
+    match context.not_running(id) {
         None => answer,
         Some(paused) => {
             let Answer { headline, claim, reasons, remedies, .. } = answer;
             Answer::new(format!("{headline} It is paused."), claim)
                 .because([paused])
                 .because(reasons)
-                .try_this([Remedy::resume(id)])
-                .try_this(remedies)
+                .with_remedies([Remedy::resume(id)])
+                .with_remedies(remedies)
         }
     }
 }
 
 fn down(context: &ExplainContext<'_>, id: ServerId, headline: String) -> Answer {
-    let ended = context.ended(id);
+    let ended = context.last_went_down(id);
     let how = ended.map(|ended| {
-        context.state(ServerFact::WentDown { ended, culprit: culprit(context, ended) })
+        context.describe(ServerFact::WentDown { ended, culprit: culprit(context, ended) })
     });
     let answer = Answer::new(headline, Claim::Down { server: id }).because(how);
     let answer =
-        if ended.is_none() { answer.lacking("When it went down", context.trace) } else { answer };
+        if ended.is_none() { answer.note_missing("When it went down", context.trace) } else { answer };
     answer
         .because(damage::damage(context, id))
         .because(damage::repair_stage(context, id))
-        .try_this(remedy(context, id))
+        .with_remedies(remedy(context, id))
 }
 
 /// Finds who caused a crash or a stop.
-fn culprit<'a>(context: &ExplainContext<'a>, ended: &Event) -> Culprit<'a> {
+fn culprit<'a>(context: &ExplainContext<'a>, ended: &Event) -> CrashCause<'a> {
     let Some(event @ Event { what: EventKind::Acted(action), .. }) = context.cause(ended) else {
-        return Culprit::Unknown;
+        return CrashCause::Unknown;
     };
     if !matches!(action.kind(), ActionKind::Crash { .. }) {
-        return Culprit::Action(event, action);
+        return CrashCause::Action(event, action);
     }
     match context.cause(event).map(|origin| &origin.what) {
-        None if event.cause.is_none() => Culprit::Somebody(event),
+        None if event.cause.is_none() => CrashCause::Somebody(event),
         Some(EventKind::Acted(origin)) if matches!(origin.kind(), ActionKind::Repair { .. }) => {
-            Culprit::Repair(event)
+            CrashCause::Repair(event)
         }
         Some(EventKind::Acted(origin)) if matches!(origin.kind(), ActionKind::Chaos { .. }) => {
-            Culprit::Chaos(event)
+            CrashCause::Chaos(event)
         }
-        _ => Culprit::Unknown,
+        _ => CrashCause::Unknown,
     }
 }
 
@@ -127,16 +127,16 @@ fn explain_leader(
 ) -> Answer {
     let (id, term) = (server.id(), server.raft().term());
     let claim = Claim::Leads { server: id, term };
-    let unreachable = hardly_leads(context, server).filter(|_| !context.is_paused(id));
-    let deposed = deposed(context, server);
+    let unreachable = lacks_quorum(context, server).filter(|_| !context.is_paused(id));
+    let deposed = superseded(context, server);
     // The trace can show that a leader with a quorum still makes no progress.
-    let stalled = (!activity.is_blocked_leader()).then(|| leader::held_up(context, server));
+    let stalled = (!activity.is_blocked_leader()).then(|| leader::stalled_headline(context, server));
     let headline = stalled.flatten().unwrap_or(headline);
     let steps_down = unreachable.is_some().then(|| {
         let timer = server.raft().quorum_timer();
         let timer = timer.filter(|_| context.is_on(crate::base::Rule::CheckQuorum));
         timer.map(|timer| {
-            let left = took(context.until(id, timer));
+            let left = took(context.time_until(id, timer));
             Reason::new(format!(
                 "In {left}, it checks whether a majority has answered recently. If not, it steps \
                  down."
@@ -148,15 +148,15 @@ fn explain_leader(
         .because(deposed)
         .because(unreachable)
         .because(steps_down.flatten())
-        .because(leader::hindrances(context, server));
+        .because(leader::obstacles(context, server));
     let answer = match vote::won(context, id, term) {
         Some(won) => answer.because([won]),
-        None => answer.lacking("Its election", context.trace),
+        None => answer.note_missing("Its election", context.trace),
     };
     if !is_troubled {
         return answer;
     }
-    answer.try_this(remedies(context, server.raft().membership(), &Set::from([id])))
+    answer.with_remedies(remedies(context, server.raft().membership(), &Set::from([id])))
 }
 
 fn explain_candidate(context: &ExplainContext<'_>, server: &Server, headline: String) -> Answer {
@@ -167,20 +167,20 @@ fn explain_candidate(context: &ExplainContext<'_>, server: &Server, headline: St
             let origin = election::origin(context, id);
             let timeout = origin.filter(|event| matches!(event.what, EventKind::Timer(_)));
             let fact = ElectionFact::Candidate { server: id, term, timeout };
-            (Some(context.state(fact)), stands(context, server, vote::ballots(context, server)))
+            (Some(context.describe(fact)), election_state(context, server, vote::ballots(context, server)))
         }
-        _ => (None, asks(context, server)),
+        _ => (None, pre_vote_state(context, server)),
     };
     let trigger = election::campaign_start(context, id).and_then(|began| {
         let cause = context.cause(began)?;
         let fact = ElectionFact::Campaigned { began, cause, trigger: election::trigger(cause)? };
-        Some(context.state(fact).because(lost_leader(context, id, began)))
+        Some(context.describe(fact).because(lost_leader(context, id, began)))
     });
     let answer = Answer::new(headline, claim).because(candidacy).because(trigger).because([votes]);
     if context.reach(server).is_quorum() {
         return answer;
     }
-    answer.try_this(remedies(context, server.raft().membership(), &Set::from([id])))
+    answer.with_remedies(remedies(context, server.raft().membership(), &Set::from([id])))
 }
 
 /// Explains why a server had stopped hearing from its leader when it began to campaign.
@@ -190,14 +190,14 @@ fn lost_leader(context: &ExplainContext<'_>, id: ServerId, campaigned: &Event) -
         return None;
     };
     let last = last_contact(context, id, leader, term).map(|heard| {
-        context.state(ServerFact::LastHeard { server: id, leader, heard, timeout_in: None })
+        context.describe(ServerFact::LastHeard { server: id, leader, heard, timeout_in: None })
     });
     let causes =
-        [context.halted(leader), context.link_broken(id, leader), resigned(context, leader, term)];
+        [context.not_running(leader), context.link_broken(id, leader), resigned(context, leader, term)];
     let cause = causes.into_iter().flatten().find(|cause| cause.precedes(campaigned));
     Some(
         context
-            .state(ServerFact::Followed { server: id, leader, term, began })
+            .describe(ServerFact::Followed { server: id, leader, term, began })
             .and(last)
             .because(cause),
     )
@@ -213,7 +213,7 @@ fn resigned(context: &ExplainContext<'_>, leader: ServerId, term: Term) -> Optio
         context.newest_fact(leader, |fact| matches!(fact, Fact::BecameLeader(it) if *it == term));
     let mut later = context.trace.after(won.map_or(EventId(0), |won| won.id));
     let ended = later.find(|event| leader::ends(event, leader));
-    Some(context.state(ServerFact::NoLongerLeads { leader, term }).citing(ended))
+    Some(context.describe(ServerFact::NoLongerLeads { leader, term }).citing(ended))
 }
 
 /// Finds the last append or snapshot that reached a server from the leader of a term.
@@ -243,12 +243,12 @@ fn contact<'a>(
 ) -> Contact<'a> {
     let Some(heard) = last_contact(context, id, leader, term) else { return Contact::Unknown };
     let sends = context.server(leader).map(Server::raft).is_some_and(|raft| {
-        raft.term() == term && raft.progress(id).is_some() && context.runs(leader)
+        raft.term() == term && raft.progress(id).is_some() && context.is_running(leader)
     });
     let passes =
         context.world.channel().passes(Endpoint::Server(leader), Endpoint::Server(id)).is_ok();
     let is_recent = context.now().since(heard.at) <= context.world.config().election_timeout_max;
-    match sends && passes && context.runs(id) && is_recent {
+    match sends && passes && context.is_running(id) && is_recent {
         true => Contact::Hears(heard),
         false => Contact::Silent(heard),
     }
@@ -269,18 +269,18 @@ fn explain_follower(
 ) -> Answer {
     let (id, term) = (server.id(), server.raft().term());
     let claim = Claim::Follows { server: id, leader: Some(leader) };
-    let seat = Seat::of(server.raft().membership(), id);
+    let seat = MemberStatus::of(server.raft().membership(), id);
     let contact = contact(context, id, leader, term);
     let mut reasons =
-        vec![context.state(ServerFact::Follows { server: id, seat, leader, term, contact })];
+        vec![context.describe(ServerFact::Follows { server: id, seat, leader, term, contact })];
     if let Some(lag) = context.server(leader).and_then(|leader| lag::lag(context, leader, id)) {
         headline += &format!(" It {}.", lag.clause);
         reasons.push(lag.reason);
     }
     if let Some(heard) = contact.message() {
-        let timer = server.raft().election_timer().filter(|_| context.runs(id));
-        let timeout_in = timer.map(|timer| context.until(id, timer));
-        reasons.push(context.state(ServerFact::LastHeard {
+        let timer = server.raft().election_timer().filter(|_| context.is_running(id));
+        let timeout_in = timer.map(|timer| context.time_until(id, timer));
+        reasons.push(context.describe(ServerFact::LastHeard {
             server: id,
             leader,
             heard,
@@ -288,7 +288,7 @@ fn explain_follower(
         }));
     }
     reasons.extend(vote::won(context, leader, term));
-    let gone = context.apart(id, leader).or_else(|| resigned(context, leader, term));
+    let gone = context.unreachable(id, leader).or_else(|| resigned(context, leader, term));
     let is_gone = gone.is_some();
     reasons.extend(gone);
     reasons.extend(handover::failed(context).map(|(_, reason)| reason));
@@ -296,14 +296,14 @@ fn explain_follower(
     if !is_gone {
         return answer;
     }
-    answer.try_this(remedies(context, server.raft().membership(), &Set::from([leader])))
+    answer.with_remedies(remedies(context, server.raft().membership(), &Set::from([leader])))
 }
 
 fn explain_leaderless(context: &ExplainContext<'_>, server: &Server, headline: String) -> Answer {
     let (id, raft) = (server.id(), server.raft());
     let (term, is_voter) = (raft.term(), raft.membership().is_voter(id));
     let claim = Claim::Follows { server: id, leader: None };
-    let noun = Seat::of(raft.membership(), id).noun();
+    let noun = MemberStatus::of(raft.membership(), id).noun();
     let mut reasons = vec![Reason::new(format!("It is {noun}, in term {term}."))];
     let entered = context.newest_fact(id, |fact| {
         matches!(fact, Fact::EnteredTerm(it) if *it == term)
@@ -311,7 +311,7 @@ fn explain_leaderless(context: &ExplainContext<'_>, server: &Server, headline: S
     });
     if let Some(event) = entered {
         let cause = context.cause(event);
-        reasons.push(context.state(ServerFact::InTermSince { server: id, event, cause }));
+        reasons.push(context.describe(ServerFact::InTermSince { server: id, event, cause }));
     }
     if let Some(candidate) = raft.vote() {
         let voted = context.newest_fact(
@@ -323,8 +323,8 @@ fn explain_leaderless(context: &ExplainContext<'_>, server: &Server, headline: S
                 .at(voted.map(|event| event.id)),
         );
     }
-    if let Some(timer) = raft.election_timer().filter(|_| context.runs(id)) {
-        let left = took(context.until(id, timer));
+    if let Some(timer) = raft.election_timer().filter(|_| context.is_running(id)) {
+        let left = took(context.time_until(id, timer));
         reasons.push(Reason::new(format!("It times out in {left}.")));
     } else if !is_voter {
         reasons.push(Reason::new("It never starts an election, since it has no vote."));
@@ -335,28 +335,28 @@ fn explain_leaderless(context: &ExplainContext<'_>, server: &Server, headline: S
             let never = leader.raft().progress(id).is_none().then(|| {
                 Reason::new(format!("{id} does not belong to the cluster: nobody sends to it."))
             });
-            let apart = context.apart(id, leader.id());
-            let in_flight = context.newest_letter(|envelope| {
+            let apart = context.unreachable(id, leader.id());
+            let in_flight = context.newest_message(|envelope| {
                 between(envelope, leader.id(), id) && is_from_leader(envelope)
             });
             let in_flight = in_flight
-                .filter(|message| !matches!(message.fate, Fate::Arrived(_)))
+                .filter(|message| !matches!(message.outcome, MessageOutcome::Arrived(_)))
                 .and_then(|message| {
                     context.not_arrived(&message, &format!("{}'s message to {id}", leader.id()))
                 });
             Some(Reason::new(text).because(never.or(apart)).because(in_flight))
         }
         None => {
-            let (now, reasons) = leader::now(context, &context.members());
+            let (now, reasons) = leader::election_status(context, &context.members());
             Some(Reason::new(format!("There is no leader: {now}")).because(reasons))
         }
     });
     let remedies = match context.leader() {
-        Some(leader) if context.apart(id, leader.id()).is_some() => {
+        Some(leader) if context.unreachable(id, leader.id()).is_some() => {
             remedies(context, raft.membership(), &Set::from([id]))
         }
         Some(_) => Vec::new(),
         None => leader::answer(context).remedies,
     };
-    Answer::new(headline, claim).because(reasons).try_this(remedies)
+    Answer::new(headline, claim).because(reasons).with_remedies(remedies)
 }

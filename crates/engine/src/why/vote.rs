@@ -2,7 +2,7 @@
 
 use super::denial::{self, Denial};
 use super::facts::{BallotState, ElectionFact, NoReply};
-use super::letter::{Fate, TrackedMessage, between};
+use super::letter::{MessageOutcome, TrackedMessage, between};
 use super::past::PastState;
 use super::reply::{self, Response};
 use super::scene::ExplainContext;
@@ -35,15 +35,15 @@ pub fn answer(context: &ExplainContext<'_>, voter: ServerId, candidate: ServerId
     let removals = [voter, candidate].into_iter().filter_map(|id| removal::removal(context, id));
     let Some((tracked, request)) = newest_request(context, voter, candidate, |_| true) else {
         let fact = ElectionFact::NotAsked { voter, candidate, is_certain: context.is_complete() };
-        return Answer::new(context.state(fact).text, no_vote)
+        return Answer::new(context.describe(fact).text, no_vote)
             .because(removals)
-            .lacking("Any earlier request", context.trace);
+            .note_missing("Any earlier request", context.trace);
     };
     let Ballot { state, reason, .. } = after_request(context, voter, candidate, request, &tracked);
     let fact = ElectionFact::Ballot { voter, candidate, request, sent: tracked.sent, state };
     let has_voted = state == BallotState::Granted && !request.pre_vote;
     let claim = if has_voted { Claim::Voted { voter, candidate } } else { no_vote };
-    Answer::new(context.state(fact).text, claim).because([reason]).because(removals)
+    Answer::new(context.describe(fact).text, claim).because([reason]).because(removals)
 }
 
 /// Returns the state of each vote for a candidate, its own first.
@@ -118,9 +118,9 @@ fn after_request<'a>(
     let kind = if request.pre_vote { "pre-vote request" } else { "vote request" };
     if let Some(reason) = context.not_arrived(tracked, &format!("{candidate}'s {kind} to {voter}"))
     {
-        return match tracked.fate {
-            Fate::OnItsWay(..) => {
-                let reason = reason.because(context.apart(candidate, voter));
+        return match tracked.outcome {
+            MessageOutcome::OnItsWay(..) => {
+                let reason = reason.because(context.unreachable(candidate, voter));
                 Ballot { voter, state: BallotState::UnderWay, reason }
             }
             _ => Ballot { voter, state: BallotState::Lost, reason },
@@ -131,13 +131,13 @@ fn after_request<'a>(
     let arrivals = context.trace.after(tracked.sent.id).filter(is_copy);
     let replies =
         arrivals.map(|arrival| (arrival, reply_to(context, voter, arrival, tracked.envelope)));
-    let best = replies.min_by_key(|(_, reply)| match reply.map(|(tracked, _)| tracked.fate) {
-        Ok(Fate::Arrived(event)) => (0, Some(event.id)),
+    let best = replies.min_by_key(|(_, reply)| match reply.map(|(tracked, _)| tracked.outcome) {
+        Ok(MessageOutcome::Arrived(event)) => (0, Some(event.id)),
         // A reply that the trace cannot match to its request may have arrived.
         Err(NoReply::Unknown) => (1, None),
-        Ok(Fate::OnItsWay(..)) => (2, None),
+        Ok(MessageOutcome::OnItsWay(..)) => (2, None),
         Err(NoReply::WaitsForDisk) => (3, None),
-        Ok(Fate::Dropped(..) | Fate::Unknown) => (4, None),
+        Ok(MessageOutcome::Dropped(..) | MessageOutcome::Unknown) => (4, None),
         Err(NoReply::WentDown(_)) => (5, None),
     });
     let (arrival, answer, granted) = match best {
@@ -164,7 +164,7 @@ fn after_request<'a>(
             is_honest,
             compares_logs,
         };
-        (BallotState::Granted, context.state(fact))
+        (BallotState::Granted, context.describe(fact))
     } else {
         (BallotState::Refused, denial(context, voter, candidate, request, arrival))
     };
@@ -176,9 +176,9 @@ fn after_request<'a>(
     match context.not_arrived(&answer, &format!("{voter}'s {name} to {candidate}")) {
         None => Ballot { voter, state, reason },
         Some(missing) => {
-            let state = match (state, answer.fate) {
+            let state = match (state, answer.outcome) {
                 (BallotState::Refused, _) => BallotState::Refused,
-                (_, Fate::OnItsWay(..)) => BallotState::UnderWay,
+                (_, MessageOutcome::OnItsWay(..)) => BallotState::UnderWay,
                 _ => BallotState::Lost,
             };
             Ballot { voter, state, reason: missing.because([reason]) }
@@ -217,10 +217,10 @@ fn unanswered(
     arrival: &Event,
     why: NoReply<'_>,
 ) -> Ballot {
-    let reason = context.state(ElectionFact::Unanswered { voter, arrival, why });
+    let reason = context.describe(ElectionFact::Unanswered { voter, arrival, why });
     let (state, reason) = match why {
         NoReply::WentDown(_) => (BallotState::Lost, reason),
-        NoReply::WaitsForDisk => (BallotState::UnderWay, reason.because(context.halted(voter))),
+        NoReply::WaitsForDisk => (BallotState::UnderWay, reason.because(context.not_running(voter))),
         NoReply::Unknown => (BallotState::Unknown, reason),
     };
     Ballot { voter, state, reason }
@@ -244,7 +244,7 @@ fn denial(
         Denial::LogIsNewer(_) | Denial::Abstains => past.log_moment,
     });
     let election_timeout_min = context.world.config().election_timeout_min;
-    context.state(ElectionFact::Denied {
+    context.describe(ElectionFact::Denied {
         voter,
         candidate,
         request,
@@ -261,7 +261,7 @@ fn newest_request<'a>(
     candidate: ServerId,
     is_match: impl Fn(&RequestVote) -> bool,
 ) -> Option<(TrackedMessage<'a>, &'a RequestVote)> {
-    let tracked = context.newest_letter(|envelope| {
+    let tracked = context.newest_message(|envelope| {
         between(envelope, candidate, voter) && request(envelope).is_some_and(&is_match)
     })?;
     Some((tracked, request(tracked.envelope)?))
@@ -298,7 +298,7 @@ pub fn won(context: &ExplainContext<'_>, leader: ServerId, term: Term) -> Option
         shared_sort::sort_by_key(&mut late, |(voter, _)| *voter);
         late
     });
-    Some(context.state(ElectionFact::Won { leader, term, won, votes, uncounted }))
+    Some(context.describe(ElectionFact::Won { leader, term, won, votes, uncounted }))
 }
 
 /// Returns the votes that had reached a candidate when it won; `None` if the trace cannot tell.

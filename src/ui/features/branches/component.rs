@@ -1,17 +1,16 @@
 //! Renders a comparison of two branches: both diagrams, and the table of differences in the
 //! sidebar.
 
-use super::{Contrast, short};
-use crate::ui::features::diagram::component::other_picture;
+use super::{Comparison, short};
+use crate::ui::features::diagram::component::other_diagram;
 use crate::ui::model::command::{Command, Travel};
 use crate::ui::widgets::close_button;
 use crate::ui::widgets::press::press;
 use yew::prelude::*;
 
 /// Renders both diagrams. Only the viewed branch's diagram is interactive.
-// RENAME: diagrams
-pub fn pictures(diagram: Html, comparison: &Contrast, send: &Callback<Command>) -> Html {
-    let other = html! { <div class="stage other" inert=true>{ other_picture() }</div> };
+pub fn diagrams(diagram: Html, comparison: &Comparison, send: &Callback<Command>) -> Html {
+    let other = html! { <div class="stage other" inert=true>{ other_diagram() }</div> };
     let mut pair = [diagram, other];
     if comparison.viewed == 1 {
         pair.reverse();
@@ -28,7 +27,7 @@ pub fn pictures(diagram: Html, comparison: &Contrast, send: &Callback<Command>) 
     html! { <div class="pair">{ for sections }</div> }
 }
 
-pub fn differences(comparison: &Contrast, send: &Callback<Command>) -> Html {
+pub fn differences(comparison: &Comparison, send: &Callback<Command>) -> Html {
     let close = close_button(press(send, Command::Travel(Travel::Compare(None))));
     html! {
         <>

@@ -18,8 +18,7 @@ const LEADERLESS_MIN: Span = Span::ms(10);
 
 /// View model of two branches shown side by side.
 #[derive(Clone, Debug, PartialEq)]
-// RENAME: Comparison
-pub struct Contrast {
+pub struct Comparison {
     pub branches: [(BranchId, String); 2],
     /// Index in `branches` of the viewed branch.
     pub viewed: usize,
@@ -35,7 +34,7 @@ pub struct ComparisonRow {
     pub values: [String; 2],
 }
 
-impl Contrast {
+impl Comparison {
     /// Compares the two displayed branches. Returns `None` if only one is displayed.
     pub fn of(branches: &Branches) -> Option<Self> {
         let mut pair = [branches.viewed(), branches.compared()?];

@@ -1,8 +1,8 @@
 //! Tests of viewing the past and of comparing two branches.
 
 use crate::base::Time;
-use crate::ui::features::branches::Contrast;
-use crate::ui::features::workspace::testing::{self, Bank, act, pass};
+use crate::ui::features::branches::Comparison;
+use crate::ui::features::workspace::testing::{self, Bank, act, advance};
 use crate::ui::model::queries::leader_id;
 use crate::ui::model::script_state::state;
 use expect_test::expect;
@@ -15,11 +15,11 @@ fn crash_the_leader(bank: &mut Bank) {
 /// Returns a four-second run of three servers whose leader crashes after three seconds.
 fn bank() -> Bank {
     let mut bank = testing::bank();
-    pass(&mut bank, 2_000);
+    advance(&mut bank, 2_000);
     act(&mut bank, "Alice: transfer Bob 5");
-    pass(&mut bank, 1_000);
+    advance(&mut bank, 1_000);
     crash_the_leader(&mut bank);
-    pass(&mut bank, 1_000);
+    advance(&mut bank, 1_000);
     bank
 }
 
@@ -38,9 +38,9 @@ fn only_differing_values_are_listed() {
     let main = bank.live().id();
     bank.look_at(main, Time(1_500_000));
     act(&mut bank, "Alice: transfer Bob 30");
-    pass(&mut bank, 2_500);
+    advance(&mut bank, 2_500);
     bank.compare(main);
-    let comparison = Contrast::of(&bank).expect("two are shown");
+    let comparison = Comparison::of(&bank).expect("two are shown");
     let row = |what: &str| {
         let row = comparison.rows.iter().find(|row| row.what == what);
         row.map(|row| row.values.each_ref().map(String::as_str))
@@ -59,10 +59,10 @@ fn the_summary_reports_time_without_a_leader() {
     let main = bank.live().id();
     bank.look_at(main, Time(1_900_000));
     crash_the_leader(&mut bank);
-    pass(&mut bank, 800);
+    advance(&mut bank, 800);
     bank.compare(main);
     bank.look_at(main, Time(2_700_000));
-    let comparison = Contrast::of(&bank).expect("two are shown");
+    let comparison = Comparison::of(&bank).expect("two are shown");
     expect![
         "In “Branch 2”, the bank had no leader for 368 ms. The committed blocks differ from block 2 on."
     ]

@@ -3,7 +3,7 @@
 
 use super::geometry::{Point, Rect, between, distance, hull};
 use super::layout::core;
-use super::{Layout, Standing};
+use super::{Layout, Placement};
 
 /// Maximum length of a partition line, in server radii, with two groups and with more.
 const LONG: f64 = 18.0;
@@ -16,10 +16,10 @@ const STEP: f64 = 8.0;
 /// Returns the convex outline of a group's backdrop. The drawn backdrop extends
 /// [`Sizes::backdrop_padding`](super::Sizes::backdrop_padding) beyond it. Servers side by side get a level edge, even if
 /// only one of them has a caption.
-pub fn outline(members: &[usize], placements: &[Standing], layout: &Layout) -> Vec<Point> {
+pub fn outline(members: &[usize], placements: &[Placement], layout: &Layout) -> Vec<Point> {
     let sizes = &layout.sizes;
     let places = members.iter().flat_map(|member| {
-        let Standing { spot, .. } = placements[*member];
+        let Placement { spot, .. } = placements[*member];
         let beside = members.iter().map(|other| &placements[*other]).filter(|other| {
             other.spot.up == spot.up && (other.spot.at.y - spot.at.y).abs() < sizes.radius / 2.0
         });

@@ -101,7 +101,7 @@ fn client(
         }
         None => (committed.balance_at(account, committed.height()), None),
     };
-    let soon = queries::balance_to_come(world, id);
+    let soon = queries::pending_balance(world, id);
     let selected = match view_state.selection {
         Some(Selection::Client(client)) => Some(client),
         Some(Selection::Request(request)) => Some(request.client),

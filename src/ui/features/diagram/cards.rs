@@ -2,7 +2,7 @@
 //! to the servers.
 
 use super::geometry::Rect;
-use super::layout::Needs;
+use super::layout::LayoutInput;
 
 /// Number of clients from which each card shrinks to one line.
 pub const SINGLE_LINE_FROM: usize = 5;
@@ -46,7 +46,7 @@ pub struct Cards {
 }
 
 /// Lays out the cards in a column or in rows, depending on the pane's shape.
-pub fn place(input: &Needs) -> Cards {
+pub fn place(input: &LayoutInput) -> Cards {
     let pane = Rect::new(0.0, 0.0, f64::from(input.pane.width), f64::from(input.pane.height));
     let is_tiny = pane.width < PANE_MIN.0 || pane.height < PANE_MIN.1;
     if input.clients == 0 || (is_tiny && input.paying.is_none()) {
@@ -66,13 +66,13 @@ pub fn place(input: &Needs) -> Cards {
 }
 
 /// Returns how many rows of payees follow the first, with `names` per row.
-fn more_rows(input: &Needs, names: usize) -> f64 {
+fn more_rows(input: &LayoutInput, names: usize) -> f64 {
     input.clients.saturating_sub(1).div_ceil(names).saturating_sub(1) as f64
 }
 
 /// Lays out a column at the left: full cards if they fit, otherwise single lines. The other cards
 /// move aside for an open form, or are hidden until it closes if there is no room.
-fn column(input: &Needs, pane: Rect) -> Cards {
+fn column(input: &LayoutInput, pane: Rect) -> Cards {
     let (x, width) = match input.pane.is_far {
         // Aligns with the first letter of the projector's caption.
         true => (pane.width / 30.0, 120.0),
@@ -126,7 +126,7 @@ fn column(input: &Needs, pane: Rect) -> Cards {
 }
 
 /// Lays out rows below the servers, as on a phone. An open form goes beside its card.
-fn rows(input: &Needs, pane: Rect) -> Cards {
+fn rows(input: &LayoutInput, pane: Rect) -> Cards {
     let lines = input.clients >= SINGLE_LINE_FROM;
     let in_row = if lines { input.clients.div_ceil(2) } else { input.clients.max(1) };
     let (height, gap) = match lines {

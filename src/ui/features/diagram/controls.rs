@@ -1,11 +1,11 @@
 //! View models for the controls beside the diagram: the legend and the payment form.
 
-pub use crate::ui::model::command::StageCommand as Ask;
+pub use crate::ui::model::command::DiagramCommand as Ask;
 
 use super::geometry::Rect;
 use super::motion::{Dial, MarkKind, kind};
 
-use super::{BlockState, Moving, Picture, Way};
+use super::{BlockState, Motion, ClusterDiagram, LinkState};
 use crate::base::{AccountId, ClientId, ServerId, majority};
 use crate::sim::{Flight, World};
 use crate::ui::model::queries;
@@ -142,7 +142,7 @@ impl Sign {
 
 impl Controls {
     /// Builds the controls of a diagram. `signs` are the recently visible symbols.
-    pub fn of(world: &World, diagram: &Picture, mut signs: Vec<Sign>) -> Self {
+    pub fn of(world: &World, diagram: &ClusterDiagram, mut signs: Vec<Sign>) -> Self {
         let room = (diagram.layout.cards.key / LINE).max(0.0) as usize;
         signs.truncate(LINES_MAX.min(room));
         let term = queries::most_advanced(world).map_or(0, |server| server.raft().term().0);
@@ -151,7 +151,7 @@ impl Controls {
 }
 
 impl PayForm {
-    fn of(world: &World, diagram: &Picture) -> Option<Self> {
+    fn of(world: &World, diagram: &ClusterDiagram) -> Option<Self> {
         let layout = &diagram.layout;
         let client = diagram.clients.get(layout.needs.paying?)?;
         let account = client.id.account();
@@ -189,7 +189,7 @@ pub fn sign(world: &World, flight: &Flight) -> Sign {
 }
 
 /// Returns the symbols that are currently visible, in legend order.
-pub fn signs(world: &World, diagram: &Picture, motion: &Moving) -> Vec<Sign> {
+pub fn signs(world: &World, diagram: &ClusterDiagram, motion: &Motion) -> Vec<Sign> {
     let mut signs = Vec::new();
     let has =
         |condition: fn(&MarkKind) -> bool| motion.marks.iter().any(|mark| condition(&mark.kind));
@@ -217,8 +217,8 @@ pub fn signs(world: &World, diagram: &Picture, motion: &Moving) -> Vec<Sign> {
     add(Sign::Payment, has(|kind| *kind == MarkKind::Payment));
     add(Sign::Heartbeat, has(|kind| *kind == MarkKind::Heartbeat));
     let ways = || diagram.links.iter().flat_map(|link| link.ways);
-    add(Sign::Cut, ways().any(|way| way == Way::Cut));
-    add(Sign::Slow, ways().any(|way| way == Way::Own));
+    add(Sign::Cut, ways().any(|way| way == LinkState::Cut));
+    add(Sign::Slow, ways().any(|way| way == LinkState::Own));
     add(Sign::Lost, has(|kind| *kind == MarkKind::Lost));
     signs
 }

@@ -10,8 +10,8 @@ use super::geometry::{Point, Rect};
 use super::layout::{DISC, LEADER, Spot, width};
 use super::motion::{ASIDE, Dial};
 use super::{
-    BlockMark, BlockState, Caption, ClientMark, LinkMark, Picture, ServerMark, Sizes, Standing,
-    Tone, Way,
+    BlockMark, BlockState, Caption, ClientMark, LinkMark, ClusterDiagram, ServerMark, Sizes, Placement,
+    Tone, LinkState,
 };
 use crate::ui::model::queries::{Condition, term_tint};
 use crate::ui::text::decimal::{hundredths, tenths};
@@ -45,7 +45,7 @@ fn line(class: &str, from: Point, to: Point) -> String {
 }
 
 /// Draws the background layer: group backdrops, links, votes and partition lines.
-pub fn background(diagram: &Picture, placements: &[Standing]) -> String {
+pub fn background(diagram: &ClusterDiagram, placements: &[Placement]) -> String {
     let (sizes, layout) = (&diagram.layout.sizes, &diagram.layout);
     let mut text = String::new();
     let outlines: Vec<_> =
@@ -71,7 +71,7 @@ pub fn background(diagram: &Picture, placements: &[Standing]) -> String {
 
 /// Draws a faulty or selected link. A selected link shows both directions; otherwise each fault is
 /// drawn on the receiver's half.
-fn link(mark: &LinkMark, placements: &[Standing], sizes: &Sizes) -> String {
+fn link(mark: &LinkMark, placements: &[Placement], sizes: &Sizes) -> String {
     let ends = [placements[mark.ends.0].spot.at, placements[mark.ends.1].spot.at];
     let length = ends[0].distance(ends[1]).max(1.0);
     let rim = sizes.radius * 1.42 / length;
@@ -85,12 +85,12 @@ fn link(mark: &LinkMark, placements: &[Standing], sizes: &Sizes) -> String {
             Point::new(at.x - y * aside, at.y + x * aside)
         };
         let class = match way {
-            Way::Cut => "off",
-            Way::Own => "own",
-            Way::Open => "",
+            LinkState::Cut => "off",
+            LinkState::Own => "own",
+            LinkState::Open => "",
         };
         let (begin, end) = (at(if mark.is_selected { rim } else { 0.5 }), at(1.0 - rim));
-        if mark.is_selected || way == Way::Cut {
+        if mark.is_selected || way == LinkState::Cut {
             let head = |side: f64| {
                 Point::new(end.x - 12.0 * x + 6.0 * side * y, end.y - 12.0 * y - 6.0 * side * x)
             };

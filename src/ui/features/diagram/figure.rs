@@ -8,7 +8,7 @@ use super::geometry::Point;
 use super::layout::width;
 use super::motion::MarkKind;
 use super::shapes::{Shapes, class};
-use super::{Emphasis, Moving, Picture, draw};
+use super::{Emphasis, Motion, ClusterDiagram, draw};
 use crate::sim::Simulation;
 use crate::ui::model::queries::{most_advanced, term_tint};
 use crate::ui::model::selection::{Pane, ViewState};
@@ -84,19 +84,19 @@ impl Figure {
 
     /// Builds the diagram and its messages, leaving `below` pixels free at the bottom. Crosses for
     /// lost messages are omitted, because they only make sense in an animation.
-    fn diagram(&self, simulation: &Simulation, below: f64) -> (Picture, Moving) {
+    fn diagram(&self, simulation: &Simulation, below: f64) -> (ClusterDiagram, Motion) {
         let pane = self.look.pane;
         let pane = Pane { height: pane.height.saturating_sub(below as u32), ..pane };
         let view_state = ViewState { pane, ..self.look };
-        let diagram = Picture::of(simulation, &view_state, &self.emphasis, None);
-        let mut motion = Moving::of(simulation, &diagram);
+        let diagram = ClusterDiagram::of(simulation, &view_state, &self.emphasis, None);
+        let mut motion = Motion::of(simulation, &diagram);
         motion.marks.retain(|mark| mark.kind != MarkKind::Lost);
         (diagram, motion)
     }
 }
 
 /// Renders all layers, in the same order as on the page.
-pub fn inside(diagram: &Picture, motion: &Moving) -> String {
+pub fn inside(diagram: &ClusterDiagram, motion: &Motion) -> String {
     let (placements, sizes) = (diagram.placements(), &diagram.layout.sizes);
     let mut shapes = Shapes::default();
     shapes.draw(diagram, &placements, motion, None);

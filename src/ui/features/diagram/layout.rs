@@ -25,8 +25,7 @@ const EDGE: f64 = 5.0;
 
 /// The inputs that determine a layout.
 #[derive(Clone, Debug, PartialEq)]
-// RENAME: LayoutInput
-pub struct Needs {
+pub struct LayoutInput {
     pub pane: Pane,
     /// The servers' positions in the list, by partition group. There is one group without a
     /// partition.
@@ -41,7 +40,7 @@ pub struct Needs {
 /// The position and size of everything in the diagram.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Layout {
-    pub needs: Needs,
+    pub needs: LayoutInput,
     pub sizes: Sizes,
     pub servers: Vec<Spot>,
     pub cards: Cards,
@@ -80,7 +79,7 @@ pub struct Sizes {
 }
 
 impl Sizes {
-    fn of(radius: f64, blocks: usize, captions: bool, input: &Needs) -> Self {
+    fn of(radius: f64, blocks: usize, captions: bool, input: &LayoutInput) -> Self {
         // Interpolate between a phone's radius (28 px) and a desktop's (43 px), extrapolating a
         // little.
         let part = (radius - 28.0) / 15.0;
@@ -177,7 +176,7 @@ pub fn core(spot: Spot, reach: f64, wide: f64, sizes: &Sizes) -> [Point; 4] {
 }
 
 impl Layout {
-    pub fn new(input: Needs) -> Self {
+    pub fn new(input: LayoutInput) -> Self {
         let cards = cards::place(&input);
         let (mut sizes, servers, fits) = largest(&input, &cards);
         // Until there is a block, captions go close to their servers.
@@ -189,7 +188,7 @@ impl Layout {
 }
 
 /// Finds the largest server size that fits. The flag is false if none does.
-fn largest(input: &Needs, cards: &Cards) -> (Sizes, Vec<Spot>, bool) {
+fn largest(input: &LayoutInput, cards: &Cards) -> (Sizes, Vec<Spot>, bool) {
     let servers: usize = input.groups.iter().map(Vec::len).sum();
     let area = cards.area;
     let crowd = if servers < CROWDED_FROM { 1.0 } else { 0.8 };
@@ -328,7 +327,7 @@ fn level_out(spots: &mut [Spot], slack: f64) {
 }
 
 /// Whether nothing overlaps and everything is inside the area.
-fn fits(spots: &[Spot], input: &Needs, sizes: &Sizes, area: Rect) -> bool {
+fn fits(spots: &[Spot], input: &LayoutInput, sizes: &Sizes, area: Rect) -> bool {
     let block_boxes: Vec<Rect> = spots.iter().map(|spot| reserved(*spot, sizes)).collect();
     let body = sizes.radius * (CANDIDATE + 0.1);
     for (position, spot) in spots.iter().enumerate() {

@@ -33,9 +33,9 @@ mod view_model;
 
 pub use crate::ui::model::selection::Emphasis;
 pub use crate::ui::widgets::geometry;
-pub use layout::{Layout, Needs, Sizes};
-pub use motion::Moving;
-pub use placement::Standing;
+pub use layout::{Layout, LayoutInput, Sizes};
+pub use motion::Motion;
+pub use placement::Placement;
 pub use regroup::Destination;
 
 use crate::base::{ClientId, ServerId};
@@ -45,8 +45,7 @@ use crate::ui::model::queries::Condition;
 ///
 /// Servers and clients are referred to by their position in `servers` and `clients`.
 #[derive(Clone, Debug, PartialEq)]
-// RENAME: ClusterDiagram
-pub struct Picture {
+pub struct ClusterDiagram {
     pub layout: Layout,
     pub servers: Vec<ServerMark>,
     pub clients: Vec<ClientMark>,
@@ -171,14 +170,13 @@ pub struct LinkMark {
     /// Positions of its two servers.
     pub ends: (usize, usize),
     /// The direction from the first server to the second, then the reverse.
-    pub ways: [Way; 2],
+    pub ways: [LinkState; 2],
     pub is_selected: bool,
 }
 
 /// The state of one direction of a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-// RENAME: LinkState
-pub enum Way {
+pub enum LinkState {
     Open,
     /// The link has its own delay or loss setting.
     Own,

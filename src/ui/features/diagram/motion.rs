@@ -3,7 +3,7 @@
 
 use super::geometry::Point;
 use super::layout::LEADER;
-use super::{Picture, Standing};
+use super::{ClusterDiagram, Placement};
 use crate::base::{Endpoint, Span, Time};
 use crate::channel::DropReason;
 use crate::server::{Packet, Server};
@@ -21,8 +21,7 @@ const RECENT_MAX: usize = 400;
 
 /// The moving elements at one moment.
 #[derive(Clone, Debug, Default, PartialEq)]
-// RENAME: Motion
-pub struct Moving {
+pub struct Motion {
     pub marks: Vec<Mark>,
     /// One for each server, in the diagram's order.
     pub dials: Vec<Dial>,
@@ -75,9 +74,9 @@ pub enum Dial {
     Mining(u64),
 }
 
-impl Moving {
+impl Motion {
     /// Builds the moving elements of a diagram at the simulation's current time.
-    pub fn of(simulation: &Simulation, diagram: &Picture) -> Self {
+    pub fn of(simulation: &Simulation, diagram: &ClusterDiagram) -> Self {
         let world = simulation.world();
         let mut marks = Self::draw(&messages(world), diagram).marks;
         marks.extend(lost(simulation, diagram));
@@ -89,7 +88,7 @@ impl Moving {
     }
 
     /// Builds the moving elements from the messages of any cluster view.
-    pub fn draw(messages: &[MessageView], diagram: &Picture) -> Self {
+    pub fn draw(messages: &[MessageView], diagram: &ClusterDiagram) -> Self {
         let mut marks: Vec<Mark> =
             messages.iter().filter_map(|it| message_mark(diagram, it)).collect();
         if !diagram.layout.sizes.all {
@@ -104,8 +103,8 @@ impl Moving {
         &self,
         at: Point,
         reach: f64,
-        diagram: &Picture,
-        placements: &[Standing],
+        diagram: &ClusterDiagram,
+        placements: &[Placement],
     ) -> Option<MessageId> {
         let marks = self.marks.iter().filter(|mark| mark.kind != MarkKind::Lost);
         let near = marks.filter_map(|mark| {
@@ -124,8 +123,8 @@ pub const ASIDE: f64 = 9.0;
 /// selected link, each direction has its own line.
 pub fn endpoints(
     mark: &Mark,
-    diagram: &Picture,
-    placements: &[Standing],
+    diagram: &ClusterDiagram,
+    placements: &[Placement],
 ) -> Option<(Point, Point)> {
     let layout = &diagram.layout;
     // Keep the whole message clear of the largest server shape.
@@ -147,7 +146,7 @@ pub fn endpoints(
     Some((at(near / length), at(1.0 - far / length)))
 }
 
-impl Picture {
+impl ClusterDiagram {
     /// Whether both ends of a message are outside the spotlight.
     pub(super) fn dims(&self, mark: &Mark) -> bool {
         [mark.from, mark.to].into_iter().all(|end| match end {
@@ -163,13 +162,13 @@ impl Picture {
     }
 }
 
-fn end(diagram: &Picture, party: Party) -> Option<End> {
+fn end(diagram: &ClusterDiagram, party: Party) -> Option<End> {
     let server = diagram.servers.iter().position(|it| party == Party::Server(it.id));
     let client = || diagram.clients.iter().position(|it| party == Party::Client(it.id.number()));
     server.map(End::Server).or_else(|| client().map(End::Client))
 }
 
-fn message_mark(diagram: &Picture, message: &MessageView) -> Option<Mark> {
+fn message_mark(diagram: &ClusterDiagram, message: &MessageView) -> Option<Mark> {
     let (kind, number) = shape(message.kind);
     let (from, to) = (end(diagram, message.from)?, end(diagram, message.to)?);
     Some(Mark { message: MessageId(message.id), from, to, part: message.progress, kind, number })
@@ -218,7 +217,7 @@ fn shape(kind: MessageKind) -> (MarkKind, u64) {
 
 /// Returns a cross for each recently lost message, except at a cut link or partition, which is
 /// drawn anyway.
-fn lost(simulation: &Simulation, diagram: &Picture) -> Vec<Mark> {
+fn lost(simulation: &Simulation, diagram: &ClusterDiagram) -> Vec<Mark> {
     let now = simulation.world().now();
     let moment = simulation.world().channel().settings().delay_max;
     let recent = simulation.trace().iter().rev().take(RECENT_MAX);

@@ -3,20 +3,19 @@
 
 use super::geometry::Point;
 use super::layout::{CANDIDATE, DISC, LEADER, Spot};
-use super::{Layout, Picture, ServerMark, Sizes};
+use super::{Layout, ClusterDiagram, ServerMark, Sizes};
 use crate::base::ServerId;
 use crate::ui::model::queries::Condition;
 
 /// A server's position and extent, which are interpolated while the layout is animated.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-// RENAME: Placement
-pub struct Standing {
+pub struct Placement {
     pub spot: Spot,
     /// Distance from its centre to the far edge of its blocks and caption.
     pub reach: f64,
 }
 
-impl Standing {
+impl Placement {
     /// Interpolates towards `other` by `part`, from 0 to 1.
     pub fn towards(self, other: Self, part: f64) -> Self {
         let at = self.spot.at.towards(other.spot.at, part);
@@ -43,11 +42,11 @@ impl ServerMark {
     }
 }
 
-impl Picture {
+impl ClusterDiagram {
     /// Returns every server's placement at the end of any animation.
-    pub fn placements(&self) -> Vec<Standing> {
+    pub fn placements(&self) -> Vec<Placement> {
         let all = self.servers.iter().zip(&self.layout.servers);
-        all.map(|(mark, spot)| Standing { spot: *spot, reach: mark.reach(&self.layout.sizes) })
+        all.map(|(mark, spot)| Placement { spot: *spot, reach: mark.reach(&self.layout.sizes) })
             .collect()
     }
 }
@@ -63,14 +62,14 @@ impl Layout {
     }
 }
 
-impl Picture {
+impl ClusterDiagram {
     /// Returns the ends of the link nearest to a point, if one is within `reach`. A crowded diagram
     /// draws no ordinary links, so those are not found.
     pub fn link_at(
         &self,
         at: Point,
         reach: f64,
-        placements: &[Standing],
+        placements: &[Placement],
     ) -> Option<(ServerId, ServerId)> {
         let drawn = self.links.iter().map(|link| link.ends).chain(self.wires());
         let far = |(one, other): (usize, usize)| {

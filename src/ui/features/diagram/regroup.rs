@@ -2,7 +2,7 @@
 
 use super::backdrop::outline;
 use super::geometry::{Point, distance};
-use super::{Picture, Standing};
+use super::{ClusterDiagram, Placement};
 use crate::base::{Endpoint, ServerId};
 use crate::channel::Groups;
 use crate::sim::{Action, World};
@@ -15,14 +15,14 @@ pub enum Destination {
     Alone,
 }
 
-impl Picture {
+impl ClusterDiagram {
     /// Returns the destination of a server dropped at a point: the group whose backdrop is there,
     /// if any.
     pub fn drop_destination(
         &self,
         server: usize,
         at: Point,
-        placements: &[Standing],
+        placements: &[Placement],
     ) -> Destination {
         let backdrop_padding = self.layout.sizes.backdrop_padding();
         let far = |members: &[usize]| {
@@ -43,7 +43,7 @@ impl Picture {
 
     /// Returns a preview for a drag, with the server in the group that it would join if dropped
     /// here.
-    pub fn drag_preview(&self, server: usize, at: Point, placements: &[Standing]) -> Self {
+    pub fn drag_preview(&self, server: usize, at: Point, placements: &[Placement]) -> Self {
         let destination = self.drop_destination(server, at, placements);
         let mut diagram = self.clone();
         for group in &mut diagram.groups {

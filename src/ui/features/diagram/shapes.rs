@@ -2,7 +2,7 @@
 
 use super::geometry::Point;
 use super::motion::{Dial, Mark, MarkKind, endpoints};
-use super::{Moving, Picture, Sizes, Standing};
+use super::{Motion, ClusterDiagram, Sizes, Placement};
 use crate::trace::MessageId;
 use crate::ui::model::queries::term_tint;
 use crate::ui::text::decimal::tenths;
@@ -48,9 +48,9 @@ impl Shapes {
     /// Replaces the contents with the given moment, reusing the buffers.
     pub fn draw(
         &mut self,
-        diagram: &Picture,
-        placements: &[Standing],
-        motion: &Moving,
+        diagram: &ClusterDiagram,
+        placements: &[Placement],
+        motion: &Motion,
         selected: Option<MessageId>,
     ) {
         let digits = [&mut self.terms, &mut self.numbers].into_iter();

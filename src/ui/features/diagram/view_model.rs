@@ -5,7 +5,7 @@ use super::blocks;
 use super::captions::{CaptionText, beside_servers};
 use super::draw::second_line;
 use super::layout::{MAX_BLOCKS, Sizes, width};
-use super::{Emphasis, Layout, LinkMark, Needs, Picture, ServerMark, Tone, Way};
+use super::{Emphasis, Layout, LinkMark, LayoutInput, ClusterDiagram, ServerMark, Tone, LinkState};
 use crate::base::Index;
 use crate::base::{Endpoint, ServerId};
 use crate::raft::Role;
@@ -15,7 +15,7 @@ use crate::ui::model::selection::{Selection, ViewState};
 use crate::view::{ClusterView, LinkFault, ServerView, Tally};
 use crate::why::server_state::ServerStatus;
 
-impl Picture {
+impl ClusterDiagram {
     /// Builds the diagram of a simulation. The layout of the earlier diagram `before` is reused if
     /// its inputs are unchanged.
     pub fn of(
@@ -49,7 +49,7 @@ impl Picture {
         let groups = view.groups();
         let top = view.last_index().max(view.commit_index()).0;
         let term = view.servers.iter().filter_map(|it| it.term).max().unwrap_or_default().0;
-        let input = Needs {
+        let input = LayoutInput {
             pane: view_state.pane,
             groups: groups.iter().map(|group| group.iter().map(position).collect()).collect(),
             clients: clients.len(),
@@ -196,9 +196,9 @@ fn links(
     view_state: &ViewState,
 ) -> Vec<LinkMark> {
     let way = |from: usize, to: usize| match view.link_fault(ids[from], ids[to]) {
-        Some(LinkFault::Cut) => Way::Cut,
-        Some(_) => Way::Own,
-        None => Way::Open,
+        Some(LinkFault::Cut) => LinkState::Cut,
+        Some(_) => LinkState::Own,
+        None => LinkState::Open,
     };
     let mut links = Vec::new();
     for one in 0..ids.len() {
@@ -208,7 +208,7 @@ fn links(
             let is_selected =
                 view_state.selection.is_some_and(|it| it == link || it == link.reversed());
             let is_near = groups.iter().any(|it| it.contains(&one) && it.contains(&other));
-            if is_selected || (is_near && ways != [Way::Open; 2]) {
+            if is_selected || (is_near && ways != [LinkState::Open; 2]) {
                 links.push(LinkMark { ends: (one, other), ways, is_selected });
             }
         }

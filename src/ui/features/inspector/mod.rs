@@ -25,7 +25,7 @@ mod view_model;
 pub use component::{InspectorView, facts_card, in_lesson};
 
 pub use crate::ui::model::queries::isolation::rejoin;
-pub use crate::ui::model::queries::membership::take_out;
+pub use crate::ui::model::queries::membership::remove_member;
 
 use crate::bank::RequestId;
 use crate::base::{Endpoint, ServerId};

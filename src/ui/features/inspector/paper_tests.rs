@@ -13,13 +13,13 @@ use crate::server::{MessageProof, Packet, Server};
 use crate::sim::{Simulation, World, swarm};
 use crate::trace::{Envelope, EventKind, MessageId};
 use crate::ui::model::queries::leader_id;
-use crate::ui::model::selection::{Selection, ViewState, Watch};
-use crate::ui::testing::{act, fresh, pass};
+use crate::ui::model::selection::{Selection, ViewState, UiState};
+use crate::ui::testing::{act, fresh, run_ms};
 use crate::why::{Decision, Delivery, DeliveryOutcome, Response, delivery};
 
 fn inspect(simulation: &Simulation, selection: Selection) -> Inspector {
     let view_state = ViewState { selection: Some(selection), ..ViewState::default() };
-    Inspector::of(simulation, &Watch { look: view_state, ..Watch::default() }, &|_| None)
+    Inspector::of(simulation, &UiState { look: view_state, ..UiState::default() }, &|_| None)
         .expect("it is selected")
 }
 
@@ -305,9 +305,9 @@ fn value(paper: &InPaper, name: &str) -> Option<String> {
 #[test]
 fn a_crashed_server_has_only_its_persistent_state() {
     let mut simulation = fresh(3);
-    pass(&mut simulation, 2_000);
+    run_ms(&mut simulation, 2_000);
     act(&mut simulation, "Alice: transfer Bob 5");
-    pass(&mut simulation, 1_000);
+    run_ms(&mut simulation, 1_000);
     let leader = leader_id(simulation.world()).expect("somebody leads");
     let values = |simulation: &Simulation, id: ServerId| {
         let paper = inspect(simulation, Selection::Server(id)).paper.expect("it is a server");
@@ -340,7 +340,7 @@ fn a_message_that_is_not_handled_says_why() {
         ("delay ID 60s", "It has not arrived"),
     ] {
         let mut simulation = fresh(3);
-        pass(&mut simulation, 2_000);
+        run_ms(&mut simulation, 2_000);
         while simulation.world().in_flight().next().is_none() {
             simulation.step();
         }

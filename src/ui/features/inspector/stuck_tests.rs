@@ -9,8 +9,8 @@ use crate::server::Packet;
 use crate::sim::{Config, Simulation, World};
 use crate::ui::model::command::Command;
 use crate::ui::model::queries::{can_talk, leader_id, voters_reached, votes_needed};
-use crate::ui::model::selection::{Selection, ViewState, Watch};
-use crate::ui::testing::{act, begun, pass};
+use crate::ui::model::selection::{Selection, ViewState, UiState};
+use crate::ui::testing::{act, new_simulation, run_ms};
 use crate::why::holds;
 
 const STEP_MS: u64 = 5;
@@ -18,10 +18,10 @@ const STEP_MS: u64 = 5;
 #[test]
 fn the_cause_is_named_all_the_time_while_a_payment_is_stuck() {
     for (seed, followers) in (0..12).flat_map(|seed| [(seed, 0), (seed, 1)]) {
-        let mut simulation = begun(Config::default(), seed);
-        pass(&mut simulation, 1_000);
+        let mut simulation = new_simulation(Config::default(), seed);
+        run_ms(&mut simulation, 1_000);
         while leader_id(simulation.world()).is_none() {
-            pass(&mut simulation, STEP_MS);
+            run_ms(&mut simulation, STEP_MS);
         }
         let leader = leader_id(simulation.world()).expect("somebody leads");
         let request = pay_in_minority(&mut simulation, leader, followers);
@@ -33,7 +33,7 @@ fn the_cause_is_named_all_the_time_while_a_payment_is_stuck() {
                 let at = format!("seed {seed}, {leader} with {followers}, at {now}");
                 check_inspector(&simulation, request, leader, &at);
             }
-            pass(&mut simulation, STEP_MS);
+            run_ms(&mut simulation, STEP_MS);
         }
         assert!(stuck_ms >= 300, "seed {seed}: it was stuck for {stuck_ms} ms alone");
     }
@@ -81,7 +81,7 @@ fn check_inspector(simulation: &Simulation, request: RequestId, leader: ServerId
     let world = simulation.world();
     let view_state =
         ViewState { selection: Some(Selection::Request(request)), ..ViewState::default() };
-    let watch = Watch { look: view_state, ..Watch::default() };
+    let watch = UiState { look: view_state, ..UiState::default() };
     let inspector = Inspector::of(simulation, &watch, &|_| None).expect("it was selected");
     // A retry may reach another server of the leader's group.
     let is_first = state(world, request).attempts == 1;
@@ -105,16 +105,16 @@ fn check_inspector(simulation: &Simulation, request: RequestId, leader: ServerId
         let Command::Act(action) = command else { panic!("{at}: '{}' does nothing", best.name) };
         after.act(action.clone()).expect("what is offered can be done");
     }
-    pass(&mut after, 3_000);
+    run_ms(&mut after, 3_000);
     assert!(!is_pending(after.world(), request), "{at}: '{}' does not help", best.name);
 }
 
 #[test]
 fn a_block_that_may_still_win_gets_a_conditional_prediction() {
-    use crate::ui::testing::watch;
+    use crate::ui::testing::sample_random_run;
     let mut seen = [0, 0];
     for seed in 0..30 {
-        watch(seed, 13, |simulation| {
+        sample_random_run(seed, 13, |simulation| {
             let world = simulation.world();
             let Some(leader) = crate::ui::model::queries::leader(world) else { return };
             for server in world.nodes().filter_map(|(_, node)| node.server()) {
@@ -122,7 +122,7 @@ fn a_block_that_may_still_win_gets_a_conditional_prediction() {
                 if leader.block_at(index).is_none_or(|theirs| theirs == server.tip()) {
                     continue;
                 }
-                let mut watch = crate::ui::model::selection::Watch::default();
+                let mut watch = crate::ui::model::selection::UiState::default();
                 watch.look.selection =
                     Some(crate::ui::model::selection::Selection::Block(server.id(), index));
                 let inspector =

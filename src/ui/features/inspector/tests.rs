@@ -12,9 +12,9 @@ use crate::sim::{Action, Simulation, World, swarm};
 use crate::trace::{EventId, MessageId, Trace};
 use crate::ui::model::command::Command;
 use crate::ui::model::queries::{leader, members, votes_needed};
-use crate::ui::model::selection::{Selection, ViewState, Watch};
+use crate::ui::model::selection::{Selection, ViewState, UiState};
 use crate::ui::text::prose::number;
-use crate::ui::text::time::exact;
+use crate::ui::text::time::format_exact;
 use crate::why::Question;
 use rand::RngExt;
 
@@ -67,7 +67,7 @@ fn statements_are_true_and_offered_actions_are_accepted() {
 }
 
 /// Lists every possible selection and question, plus some that refer to nothing.
-fn everything(world: &World) -> Vec<Watch> {
+fn everything(world: &World) -> Vec<UiState> {
     let servers: Vec<ServerId> = ServerId::first(world.config().servers + 1).collect();
     let last = world.nodes().filter_map(|(_, node)| node.server());
     let last = last.map(|server| server.raft().last_index().0).max().unwrap_or(0);
@@ -89,22 +89,22 @@ fn everything(world: &World) -> Vec<Watch> {
         let ids = requests.into_iter().rev().take(4).map(|state| state.request.id);
         selections.extend(ids.chain([RequestId { client, seq: 999 }]).map(Selection::Request));
     }
-    let select = |selection| Watch {
+    let select = |selection| UiState {
         look: ViewState { selection: Some(selection), ..ViewState::default() },
-        ..Watch::default()
+        ..UiState::default()
     };
     let mut questions = vec![Question::NoLeader];
     questions.extend(servers.iter().map(|id| Question::Server(*id)));
     let voter = |id: &ServerId| Question::Vote { voter: *id, candidate: servers[0] };
     questions.extend(servers.iter().map(voter));
     questions.extend(servers.iter().map(|id| Question::Block { server: *id, height: Index(last) }));
-    let ask = |question| Watch { why: Some(question), ..Watch::default() };
+    let ask = |question| UiState { why: Some(question), ..UiState::default() };
     selections.into_iter().map(select).chain(questions.into_iter().map(ask)).collect()
 }
 
 fn wrong(
     simulation: &Simulation,
-    watch: &Watch,
+    watch: &UiState,
     inspector: &Inspector,
     tried: &mut Vec<Vec<Action>>,
 ) -> Option<String> {
@@ -152,7 +152,7 @@ fn moments(inspector: &Inspector) -> impl Iterator<Item = &Moment> {
 
 fn dead_link(trace: &Trace, moment: &Moment) -> Option<String> {
     let event = trace.get(EventId(moment.event));
-    let is_true = event.is_some_and(|event| exact(event.at).starts_with(&moment.when));
+    let is_true = event.is_some_and(|event| format_exact(event.at).starts_with(&moment.when));
     (!is_true).then(|| format!("{moment:?} leads nowhere"))
 }
 

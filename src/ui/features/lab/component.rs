@@ -132,7 +132,7 @@ impl Component for LabPage {
                     browser::focus_at_end(&selector)
                 }
             }
-            (None, Some(selector)) => browser::focus_on_found(selector),
+            (None, Some(selector)) => browser::focus_selector(selector),
             (None, None) => {}
         }
     }

@@ -14,7 +14,7 @@ use crate::base::shared_sort;
 use crate::scenario::library::{self, Chapter, Entry, LIBRARY};
 use crate::ui::features::palette::rank;
 use crate::ui::model::queries::glossary;
-use crate::ui::text::word_search::Wanted;
+use crate::ui::text::word_search::SearchTerms;
 use editor::Problem;
 use progress::Progress;
 use std::rc::Rc;
@@ -115,7 +115,7 @@ fn lessons(all: impl Iterator<Item = &'static Entry>, progress: &Progress) -> Ve
 /// Searches for lessons that contain every word of the query or a synonym. Lessons on a glossary
 /// term in the query rank first, then those that match by title.
 pub fn found(progress: &Progress, search: &str) -> Vec<Lesson> {
-    let wanted = Wanted::new(search);
+    let wanted = SearchTerms::new(search);
     let on_term = glossary::lessons_on(search);
     let ranked = LIBRARY.iter().filter_map(|entry| {
         let also = [entry.words, " ", entry.chapter.name()].concat();
@@ -129,5 +129,5 @@ pub fn found(progress: &Progress, search: &str) -> Vec<Lesson> {
 }
 
 pub fn matches_lab(search: &str) -> bool {
-    rank(["Log lab", "", glossary::LAB_KEYWORDS], &Wanted::new(search)).is_some()
+    rank(["Log lab", "", glossary::LAB_KEYWORDS], &SearchTerms::new(search)).is_some()
 }

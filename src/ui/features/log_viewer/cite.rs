@@ -2,7 +2,7 @@
 
 use crate::base::Time;
 use crate::logs::{Log, Timestamp};
-use crate::ui::text::time::clock;
+use crate::ui::text::time::format_time;
 
 /// Maximum number of characters shown of a line.
 const LINE_MAX: usize = 400;
@@ -24,7 +24,7 @@ pub fn timestamp(log: &Log, event: usize, at: Time) -> Option<Timestamp> {
 
 /// Formats [`timestamp`], or the relative time if the log has no timestamps.
 pub fn time_after(log: &Log, event: usize, at: Time) -> String {
-    timestamp(log, event, at).map_or_else(|| clock(at), |time| time.to_string())
+    timestamp(log, event, at).map_or_else(|| format_time(at), |time| time.to_string())
 }
 
 /// Formats an event's time as its server printed it.

@@ -7,7 +7,7 @@ use super::LoadedLog;
 use super::cards::Card;
 use crate::base::ServerId;
 use crate::logs::{Moment, Position};
-use crate::ui::features::diagram::{LinkMark, Moving, Picture, Way, figure};
+use crate::ui::features::diagram::{LinkMark, Motion, ClusterDiagram, LinkState, figure};
 use crate::ui::model::queries::Condition;
 use crate::ui::model::selection::{Emphasis, Pane, ViewState};
 use crate::ui::text::decimal::tenths;
@@ -48,7 +48,7 @@ impl LoadedLog {
         sizes.name = sizes.name.min(2.6 * sizes.radius / longest as f64);
 
         let mut svg = requests(&moment, &diagram);
-        svg += &figure::inside(&diagram, &Moving::draw(&moment.view.messages, &diagram));
+        svg += &figure::inside(&diagram, &Motion::draw(&moment.view.messages, &diagram));
         let has_entries = cards.iter().any(|card| card.log_end.is_some());
         if let Some(row) = row {
             for (card, spot) in cards.iter().zip(&diagram.layout.servers) {
@@ -72,11 +72,11 @@ impl LoadedLog {
 
 /// Lays out the servers without their log entries. The cards and the Ledger view show those,
 /// because they can mark an entry as unknown.
-fn lay_out(moment: &Moment, pane: Pane) -> Picture {
+fn lay_out(moment: &Moment, pane: Pane) -> ClusterDiagram {
     let mut view = moment.view.clone();
     view.servers.iter_mut().for_each(|it| (it.log, it.commit) = (LogView::default(), None));
     let look = ViewState { pane, ..ViewState::default() };
-    let mut diagram = Picture::draw(&view, None, &look, &Emphasis::default(), None);
+    let mut diagram = ClusterDiagram::draw(&view, None, &look, &Emphasis::default(), None);
     // A group's background would claim that its servers reach each other, which logs cannot prove.
     diagram.groups.clear();
     for (position, (server, facts)) in view.servers.iter().zip(&moment.facts).enumerate() {
@@ -90,11 +90,11 @@ fn lay_out(moment: &Moment, pane: Pane) -> Picture {
             Some(term) => format!("term {term}"),
             None => "term ?".to_owned(),
         });
-        let cut = facts.unreachable.iter().chain(&facts.cut).map(|peer| (peer, Way::Cut));
-        let faulty = cut.chain(facts.degraded.iter().map(|peer| (peer, Way::Own)));
+        let cut = facts.unreachable.iter().chain(&facts.cut).map(|peer| (peer, LinkState::Cut));
+        let faulty = cut.chain(facts.degraded.iter().map(|peer| (peer, LinkState::Own)));
         diagram.links.extend(faulty.map(|(peer, way)| LinkMark {
             ends: (position, place_of(*peer)),
-            ways: [way, Way::Open],
+            ways: [way, LinkState::Open],
             is_selected: false,
         }));
     }
@@ -107,7 +107,7 @@ fn place_of(id: ServerId) -> usize {
 
 /// Arranges the servers clockwise in rows and returns the row height, or `None` if cards do not
 /// fit.
-fn arrange(diagram: &mut Picture, pane: Pane) -> Option<f64> {
+fn arrange(diagram: &mut ClusterDiagram, pane: Pane) -> Option<f64> {
     let (width, height) = (f64::from(pane.width), f64::from(pane.height) - 2.0 * EDGE);
     let count = diagram.servers.len();
     let rows = count.div_ceil(2);
@@ -141,7 +141,7 @@ fn arrange(diagram: &mut Picture, pane: Pane) -> Option<f64> {
 
 /// Draws a dotted line for each unanswered vote request, and a line up to the arrow of each faulty
 /// link.
-fn requests(moment: &Moment, diagram: &Picture) -> String {
+fn requests(moment: &Moment, diagram: &ClusterDiagram) -> String {
     let (spots, rim) = (&diagram.layout.servers, 1.2 * diagram.layout.sizes.radius);
     let asked = moment.facts.iter().enumerate().flat_map(|(position, facts)| {
         let open = facts.asked.iter().filter(|peer| !facts.unreachable.contains(peer));

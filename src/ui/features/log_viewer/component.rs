@@ -40,8 +40,7 @@ pub struct Props {
 
 /// The log viewer page.
 #[derive(Default)]
-// RENAME: LogViewer
-pub struct OwnRaft {
+pub struct LogViewer {
     /// The open files and the user's patterns. The patterns survive closing, for the program's next
     /// log.
     input: Input,
@@ -105,7 +104,7 @@ pub enum Message {
     ContinueSearch,
 }
 
-impl OwnRaft {
+impl LogViewer {
     /// Starts a worker to read the files. The current log stays open until it succeeds.
     fn read(&mut self, input: Input, reason: Reason) {
         self.player.pause();
@@ -169,7 +168,7 @@ impl OwnRaft {
     }
 }
 
-impl Component for OwnRaft {
+impl Component for LogViewer {
     type Message = Message;
     type Properties = Props;
 
@@ -258,7 +257,7 @@ impl Component for OwnRaft {
         let line = self.log.as_ref().filter(|log| !log.search.is_on());
         let line = line.map(|log| (log.current_line(), log.key_lines_only));
         if std::mem::replace(&mut self.revealed, line) != line {
-            browser::reveal("own-line");
+            browser::scroll_into_view("own-line");
         }
     }
 
@@ -320,5 +319,5 @@ impl Component for OwnRaft {
 }
 
 fn is_wide() -> bool {
-    browser::form(Display::Page) == ScreenSize::Wide
+    browser::screen_size(Display::Page) == ScreenSize::Wide
 }

@@ -3,7 +3,7 @@
 
 use super::{LoadedLog, cite};
 use crate::logs::Log;
-use crate::ui::text::word_search::Wanted;
+use crate::ui::text::word_search::SearchTerms;
 use std::collections::BTreeSet;
 
 /// Maximum number of matching lines shown.
@@ -30,7 +30,7 @@ impl Search {
 
     /// Searches up to `lines` more lines. Returns true when the search is complete.
     pub fn advance(&mut self, log: &Log, lines: u32) -> bool {
-        let (wanted, last) = (Wanted::new(&self.text), log.line_count() as u32);
+        let (wanted, last) = (SearchTerms::new(&self.text), log.line_count() as u32);
         let until = if self.is_on() { self.seen.saturating_add(lines).min(last) } else { 0 };
         for line in self.seen + 1..=until {
             if wanted.is_in(&log.line(line).unwrap_or_default()) {

@@ -23,9 +23,9 @@ pub use lines::{Row, SHOWN_MAX, Search};
 
 use crate::base::{Span, Time, shared_sort};
 use crate::logs::{Analysis, Finding, Log, Moment, Replay, Run, Server, TestFailure};
-use crate::ui::features::timeline::{Film, Label, Seek};
+use crate::ui::features::timeline::{Track, Label, Seek};
 use crate::ui::features::workspace::axis::drawing::Target;
-use crate::ui::features::workspace::axis::{Axis, AxisCommand, Horizon, View};
+use crate::ui::features::workspace::axis::{Axis, AxisCommand, TimeBounds, View};
 use crate::ui::features::workspace::spacetime::Kind;
 use harness::Harness;
 use sidebar::{Focus, Sidebar};
@@ -91,7 +91,7 @@ pub struct LoadedLog {
     default_span: Option<Span>,
     view: View,
     timing: spacetime::Timing,
-    timeline: Film,
+    timeline: Track,
     pub timeline_labels: Rc<[Label]>,
     /// Event indexes, sorted by line number.
     by_line: Vec<u32>,
@@ -123,7 +123,7 @@ impl LoadedLog {
             at: 0,
             default_span: None,
             view: View::Usual,
-            timeline: Film::default(),
+            timeline: Track::default(),
             timeline_labels: Rc::default(),
             by_line,
         };
@@ -291,7 +291,7 @@ impl LoadedLog {
 
     pub fn axis(&self) -> Axis {
         let (begin, end) = self.span();
-        let horizon = Horizon { begin, end, moment: self.now, past: true };
+        let horizon = TimeBounds { begin, end, moment: self.now, past: true };
         Axis::new(self.view, horizon, self.default_span)
     }
 

@@ -2,8 +2,8 @@
 
 use super::*;
 use crate::logs::{Examination, FileSet, Options, Outcome};
-use crate::ui::features::timeline::{Seek, Sign};
-use crate::ui::features::workspace::axis::drawing::{Picture, Room};
+use crate::ui::features::timeline::{Seek, TrackMarker};
+use crate::ui::features::workspace::axis::drawing::{Picture, Size};
 use crate::ui::features::workspace::ledger::Ledger;
 use crate::ui::features::workspace::spacetime::MarkKind;
 use crate::ui::model::selection::Pane;
@@ -192,7 +192,7 @@ fn next_violation_wraps_around() {
 fn text_and_diagram_share_the_selection() {
     let mut log = open(EXAMPLE);
     let window = log.axis().window;
-    let drawing = log.diagram().draw(Room { width: 1000.0, height: 600.0 }, None);
+    let drawing = log.diagram().draw(Size { width: 1000.0, height: 600.0 }, None);
     let spot = drawing.spots.first().expect("there are messages");
     let Target::Event(line) = spot.target else { panic!("{spot:?}") };
     log.on_axis(AxisCommand::Press(spot.target));
@@ -225,7 +225,7 @@ fn a_log_without_violations_is_shown_whole() {
 fn the_timeline_covers_the_whole_log_and_seeks_to_its_lines() {
     let mut log = open(EXAMPLE);
     let timeline = log.timeline();
-    let broken = timeline.signs.iter().find(|(_, sign)| *sign == Sign::BrokenPromise);
+    let broken = timeline.signs.iter().find(|(_, sign)| *sign == TrackMarker::BrokenPromise);
     let (at, _) = broken.expect("the violation is marked");
     assert!((timeline.head - at).abs() < 1e-6, "the playhead is at the first violation");
     assert!(timeline.reigns.iter().any(|span| span.rows == 2), "two led at once: {timeline:?}");
@@ -292,7 +292,7 @@ fn only_the_visible_part_of_a_long_log_is_drawn() {
     };
     let text: String = (0..20_000).map(|round| beat(round * 50)).collect();
     let mut log = open(&("0 LEAD S1 term=1\n".to_owned() + &text));
-    let size = Room { width: 960.0, height: 352.0 };
+    let size = Size { width: 960.0, height: 352.0 };
     assert!(!log.diagram().is_crowded, "the initial window is small enough to draw");
     log.on_axis(AxisCommand::Show(log.axis().toggled()));
     let drawing = log.diagram().draw(size, None);

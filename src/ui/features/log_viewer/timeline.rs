@@ -5,7 +5,7 @@ use super::{LoadedLog, cite};
 use crate::base::{Span, Time, shared_sort};
 use crate::logs::{self, Property, Role, Server};
 use crate::ui::features::timeline::{
-    Film, Label, LeaderSpan, SPEED_DEFAULT, Seek, Sign, in_rows, nearest_speed,
+    Track, Label, LeaderSpan, SPEED_DEFAULT, Seek, TrackMarker, in_rows, nearest_speed,
 };
 use crate::ui::features::workspace::axis::View;
 use std::rc::Rc;
@@ -29,11 +29,11 @@ const PLAYBACK_MS: u64 = 60_000;
 
 impl LoadedLog {
     /// Returns the timeline with its playhead at the current time.
-    pub fn timeline(&self) -> Film {
+    pub fn timeline(&self) -> Track {
         let description =
             format!("{} of {}", self.printed(self.now), self.printed(self.timeline.scale));
         let head = self.part(self.now.0);
-        Film { head, says: description, ..self.timeline.clone() }
+        Track { head, says: description, ..self.timeline.clone() }
     }
 
     /// Returns the current time as the latest line's server printed it, and its unit or time zone.
@@ -113,7 +113,7 @@ impl LoadedLog {
         self.now < self.timeline.scale
     }
 
-    pub(super) fn build_timeline(&self) -> (Film, Rc<[Label]>) {
+    pub(super) fn build_timeline(&self) -> (Track, Rc<[Label]>) {
         let report = &self.analysis.report;
         let (begin, end) = self.times_us();
         let is_own = |line: u32| self.run().events.contains(&self.event_of(line));
@@ -122,7 +122,7 @@ impl LoadedLog {
             thinned(own.map(|it| self.part(it.at_us)).collect())
         };
         let downs = report.diagram.lanes.iter().flatten().filter(|it| it.role == Role::Down);
-        let crashes = parts(&mut downs.map(|it| it.from)).into_iter().map(|at| (at, Sign::Crash));
+        let crashes = parts(&mut downs.map(|it| it.from)).into_iter().map(|at| (at, TrackMarker::Crash));
         let findings = report.findings.iter();
         let violations =
             parts(&mut findings.map(|it| logs::Point { at_us: it.at_us, line: it.line }));
@@ -140,17 +140,17 @@ impl LoadedLog {
         times.dedup_by(|next, kept| next.1 == kept.1);
         let times = times.into_iter().map(|(at, text)| Label::Time { at, text });
 
-        let timeline = Film {
+        let timeline = Track {
             leaderless: outages.iter().map(|(from, until, _)| (*from, *until)).collect(),
             reigns: in_rows(&merge_short_bars(self.leader_bars(&is_own))),
             commits: parts(&mut report.diagram.commits.iter().copied()),
             signs: crashes
-                .chain(violations.into_iter().map(|at| (at, Sign::BrokenPromise)))
+                .chain(violations.into_iter().map(|at| (at, TrackMarker::BrokenPromise)))
                 .collect(),
             end: 1.0,
             begin: Time(begin),
             scale: Time(end.max(begin.saturating_add(1))),
-            ..Film::default()
+            ..Track::default()
         };
         (timeline, lengths.chain(times).collect())
     }

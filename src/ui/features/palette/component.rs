@@ -35,7 +35,7 @@ pub fn use_palette(send: Callback<Command>) -> Palette {
     let palette = Palette { open: use_mut_ref(|| None), redraw: use_force_update(), send };
     use_effect_with(palette.is_open(), |_| browser::focus(FIELD));
     let chosen = palette.open.borrow().as_ref().map_or(0, |open| open.search.chosen);
-    use_effect_with(chosen, |chosen| browser::reveal(&format!("found-{chosen}")));
+    use_effect_with(chosen, |chosen| browser::scroll_into_view(&format!("found-{chosen}")));
     palette
 }
 
@@ -55,7 +55,7 @@ impl Palette {
     /// Handles a key that was pressed anywhere while the palette is open.
     pub fn press(&self, event: &KeyboardEvent) {
         let is_chord = event.ctrl_key() || event.meta_key();
-        let misses_field = !is_chord && browser::hit(event, ".palette input").is_none();
+        let misses_field = !is_chord && browser::closest_id(event, ".palette input").is_none();
         match event.key().as_str() {
             _ if event.is_composing() => return,
             "ArrowDown" => self.change(&|search| search.move_by(1)),

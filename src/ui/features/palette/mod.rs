@@ -12,7 +12,7 @@ mod view_model;
 use crate::base::shared_sort;
 use crate::sim::World;
 use crate::ui::model::command::Command;
-use crate::ui::text::word_search::{Wanted, Word};
+use crate::ui::text::word_search::{SearchTerms, Word};
 use crate::ui::widgets::Icon;
 use view_model::entries;
 
@@ -93,7 +93,7 @@ pub struct Found {
 /// Returns the best entries of each group that contain every word of the query. Matches in the name
 /// rank first. An empty query matches everything.
 fn search(entries: &[Entry], text: &str) -> Vec<Found> {
-    let terms = Wanted::new(text);
+    let terms = SearchTerms::new(text);
     let mut found = Vec::new();
     for group in Group::ALL {
         let in_group = entries.iter().filter(|entry| entry.group == group);
@@ -115,13 +115,13 @@ fn search(entries: &[Entry], text: &str) -> Vec<Found> {
 
 /// Ranks an item by where the query's words occur in its name, description and keywords. 0 is best;
 /// `None` means that a word is missing.
-pub fn rank(texts: [&str; 3], terms: &Wanted) -> Option<usize> {
+pub fn rank(texts: [&str; 3], terms: &SearchTerms) -> Option<usize> {
     let rank_of = |word| texts.iter().position(|text| Word::find(word, text).is_some());
     terms.words().iter().map(rank_of).sum()
 }
 
 /// Splits a text into segments, each with whether it matches the query.
-fn marked(text: &str, terms: &Wanted) -> Vec<(String, bool)> {
+fn marked(text: &str, terms: &SearchTerms) -> Vec<(String, bool)> {
     let mut ranges: Vec<_> = terms.words().iter().filter_map(|word| word.find(text)).collect();
     shared_sort::sort_by_key(&mut ranges, |range| range.start);
     let mut parts = Vec::new();

@@ -2,11 +2,11 @@
 
 use super::*;
 use crate::sim::World;
-use crate::ui::features::workspace::testing::{Bank, bank_of, pass};
+use crate::ui::features::workspace::testing::{Bank, bank_of, advance};
 
 fn bank() -> Bank {
     let mut bank = bank_of(5);
-    pass(&mut bank, 2_000);
+    advance(&mut bank, 2_000);
     bank
 }
 

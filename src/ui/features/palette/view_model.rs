@@ -10,7 +10,7 @@ use crate::ui::model::queries::isolation::is_cut_off;
 use crate::ui::model::queries::{actions, glossary, leader_id};
 use crate::ui::model::selection::{Panel, Selection};
 use crate::ui::model::workspace::Query;
-use crate::ui::model::workspace::{Ask, Tab};
+use crate::ui::model::workspace::{WorkspaceCommand, Tab};
 use crate::ui::platform::address::Display;
 use crate::ui::text::input;
 use crate::ui::widgets::Icon;
@@ -77,7 +77,7 @@ fn common(world: &World) -> Vec<Entry> {
         let pay = act(Icon::Pay, &name, "from the first client", action);
         all.push(Entry { key: Some("P"), also: "money transfer", ..pay });
     }
-    if let Some(groups) = actions::cut_in_two(world) {
+    if let Some(groups) = actions::minority_partition(world) {
         let about = groups.to_string().replace('-', " ").replace(';', " and ");
         let cut = act(Icon::Cut, "Partition the network", &about, Action::Partition { groups });
         all.push(Entry { key: Some("X"), also: "split brain cut", ..cut });
@@ -193,7 +193,7 @@ fn views() -> Vec<Entry> {
     let (diagram, projector) =
         (Command::Download(Download::Diagram), Command::Display(Display::Lecture));
     let views = Tab::ENTRIES.map(|(tab, label, _, about)| {
-        let open = Command::Dock(Ask::Open(tab));
+        let open = Command::Dock(WorkspaceCommand::Open(tab));
         show(label, about, "", open)
     });
     let others = [

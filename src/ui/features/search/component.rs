@@ -2,23 +2,22 @@
 
 use super::{Meter, Step, View};
 use crate::base::Time;
-use crate::ui::features::sidebar::component::foot;
+use crate::ui::features::sidebar::component::footer;
 use crate::ui::model::command::{Command, SearchCommand, Travel};
 use crate::ui::model::queries::rules::label;
-use crate::ui::text::time::{bare, exact};
+use crate::ui::text::time::{format_seconds, format_exact};
 use crate::ui::widgets::press::press;
 use crate::ui::widgets::{Icon, close_button};
 use yew::prelude::*;
 
 /// Renders the panel. The last step at or before `now` is highlighted.
-// RENAME: panel
-pub fn column(view: &View, now: Time, send: &Callback<Command>) -> Html {
+pub fn panel(view: &View, now: Time, send: &Callback<Command>) -> Html {
     let close = close_button(press(send, Command::Search(SearchCommand::Close)));
     html! {
         <>
             <p class="who"><b>{ "Find a failure" }</b>{ close }</p>
             <div class="search">
-                <h1 class="say">{ &view.says }</h1>
+                <h1 class="say">{ &view.headline }</h1>
                 { rules(view, send) }
                 { view.meter.as_ref().map(meter).unwrap_or_default() }
                 if !view.text.is_empty() {
@@ -30,7 +29,7 @@ pub fn column(view: &View, now: Time, send: &Callback<Command>) -> Html {
                 }
                 <p class="barred">{ &view.note }</p>
             </div>
-            { foot(&view.foot, send) }
+            { footer(&view.foot, send) }
         </>
     }
 }
@@ -77,9 +76,9 @@ fn lines(view: &View, now: Time, send: &Callback<Command>) -> Html {
             <li {class}>
                 { if is_broken { Icon::Warning.view() } else { html! { <i aria-hidden="true">{ number }</i> } } }
                 <b>{ &step.title }</b>
-                <button type="button" class="at" aria-label={format!("Go to {}", exact(step.at))}
+                <button type="button" class="at" aria-label={format!("Go to {}", format_exact(step.at))}
                     aria-current={(number == current).then_some("step")}
-                    onclick={press(send, Command::Travel(Travel::To(step.at)))}>{ bare(step.at) }</button>
+                    onclick={press(send, Command::Travel(Travel::To(step.at)))}>{ format_seconds(step.at) }</button>
                 <span>{ &step.about }</span>
             </li>
         }

@@ -3,8 +3,8 @@
 use super::*;
 use crate::base::{Rule, Rules, Span};
 use crate::sim::{Action, Simulation, Trick};
-use crate::ui::features::timeline::Film;
-use crate::ui::testing::{act, begun, pass};
+use crate::ui::features::timeline::Track;
+use crate::ui::testing::{act, new_simulation, run_ms};
 
 fn without(rules: &[Rule]) -> Config {
     let rules = rules.iter().fold(Rules::ALL_ON, |rules, rule| rules.without(*rule));
@@ -29,8 +29,8 @@ fn button_names(view: &View) -> Vec<&str> {
 }
 
 fn with_leader(config: Config) -> (Simulation, String) {
-    let mut simulation = begun(config, 1);
-    pass(&mut simulation, 2_000);
+    let mut simulation = new_simulation(config, 1);
+    run_ms(&mut simulation, 2_000);
     let leader = simulation.world().leader().expect("a leader is elected by now").to_string();
     (simulation, leader)
 }
@@ -49,7 +49,7 @@ fn a_found_failure_is_listed_and_disappears_with_the_rule_on() {
         |it: &Search| Vec::from_iter(it.failure.iter().flat_map(Failure::tabs).map(|it| it.1));
     let view = view_of(&mut search, SearchTab::Failure);
     assert_eq!(tabs(&search), ["Your run", "The failure"]);
-    assert!(view.says.ends_with("has taken a block that doesn’t check out."), "{}", view.says);
+    assert!(view.headline.ends_with("has taken a block that doesn’t check out."), "{}", view.headline);
     assert!(view.heading.starts_with(&format!("Run {},", seed - 499)), "{}", view.heading);
     assert_eq!(view.steps.len(), run.actions.len());
     assert!(view.steps.iter().any(|step| step.title == "A block is altered"), "{view:?}");
@@ -58,7 +58,7 @@ fn a_found_failure_is_listed_and_disappears_with_the_rule_on() {
 
     let retry = view_of(&mut search, SearchTab::Retry);
     assert_eq!(tabs(&search), ["Your run", "The failure", "With the rule on"]);
-    assert_eq!(retry.says, "With the rule on, every invariant holds in this run.");
+    assert_eq!(retry.headline, "With the rule on, every invariant holds in this run.");
     assert_eq!(retry.violation, None);
 }
 
@@ -67,7 +67,7 @@ fn steps_describe_consequences_and_skipped_actions() {
     let config = without(&[Rule::StepDown]);
     let (mut simulation, leader) = with_leader(config.clone());
     act(&mut simulation, &format!("crash {leader}"));
-    pass(&mut simulation, 2_000);
+    run_ms(&mut simulation, 2_000);
     let mut run = simulation.to_run();
     let mut again = run.actions[0].clone();
     again.at = run.until;
@@ -89,12 +89,12 @@ fn a_violation_with_the_rule_on_is_reported() {
     // No rule protects against Byzantine servers.
     let rules = Rules::ALL_ON.with(Rule::Signatures).without(Rule::PreVote);
     let config = Config { servers: 3, difficulty: 0, rules, ..Config::default() };
-    let mut simulation = begun(config.clone(), 1);
+    let mut simulation = new_simulation(config.clone(), 1);
     for server in config.server_ids() {
         simulation.act(Action::Lie { server, trick: Some(Trick::TwoChains) }).unwrap();
     }
     for _ in 0..5 {
-        pass(&mut simulation, 1_000);
+        run_ms(&mut simulation, 1_000);
         act(&mut simulation, "Alice: transfer Bob 1");
         act(&mut simulation, "Bob: transfer Alice 1");
     }
@@ -102,9 +102,9 @@ fn a_violation_with_the_rule_on_is_reported() {
     finish(&mut search, 0, 99, simulation.to_run());
     let view = view_of(&mut search, SearchTab::Retry);
     assert!(
-        view.says.starts_with("An invariant is violated with the rule on, too."),
+        view.headline.starts_with("An invariant is violated with the rule on, too."),
         "{}",
-        view.says
+        view.headline
     );
     assert!(view.violation.is_some());
 }
@@ -120,7 +120,7 @@ fn a_result_notes_changed_settings_and_expires_when_the_user_acts() {
     assert!(note.contains("fewer hashes") && note.contains("Signatures are off here"), "{note}");
 
     let replayed = search.failure.as_ref().unwrap().get(SearchTab::Failure).unwrap();
-    pass(&mut simulation, 100);
+    run_ms(&mut simulation, 100);
     assert!(replayed.describes(simulation.world()));
     act(&mut simulation, &format!("crash {leader}"));
     assert!(!replayed.describes(simulation.world()));
@@ -134,7 +134,7 @@ fn an_empty_result_explains_its_limits() {
         (&[Rule::PreVote, Rule::PersistentVote], "may be rare"),
     ] {
         let view = Search { status: Status::Nothing(3), ..Search::new(without(off), 10) }.view();
-        assert_eq!(view.says, "No failure in 2,000 runs. That doesn’t prove there is none.");
+        assert_eq!(view.headline, "No failure in 2,000 runs. That doesn’t prove there is none.");
         assert!(view.text.contains(reason), "{}", view.text);
         assert!(view.note.starts_with("Seeds 10..2010.") && view.note.contains("3 of the runs"));
         assert_eq!(button_names(&view), ["Search again"]);
@@ -155,7 +155,7 @@ fn progress_has_an_estimate_once_there_are_enough_runs() {
 
 #[test]
 fn the_search_gets_the_network_as_it_is_now() {
-    let mut simulation = begun(Config::default(), 1);
+    let mut simulation = new_simulation(Config::default(), 1);
     let network = crate::channel::Settings { delay_max: Span::ms(77), ..Default::default() };
     simulation.act(Action::Network { settings: network }).unwrap();
     assert_eq!(settings(simulation.world()), Config { network, ..Config::default() });
@@ -190,7 +190,7 @@ fn invalid_settings_end_in_an_error() {
 #[test]
 fn overlapping_step_numbers_on_the_timeline_are_merged() {
     let pins = vec![(0.1, 1), (0.5, 2), (0.5, 3), (0.53, 4), (0.9, 5)];
-    let film = Film { pins, ..Film::default() };
+    let film = Track { pins, ..Track::default() };
     let labels = |width| Vec::from_iter(film.pin_labels(width).iter().map(|pin| pin.text()));
     assert_eq!(labels(1000.0), ["1", "2–3", "4", "5"]);
     assert_eq!(labels(200.0), ["1", "2–4", "5"]);

@@ -5,10 +5,10 @@ use super::{RUNS, Retry, Search, Status};
 use crate::base::Rule;
 use crate::check::{RuleEffect, Violation};
 use crate::sim::history::History;
-use crate::ui::features::sidebar::{Foot, Way, WayLook, violation};
+use crate::ui::features::sidebar::{Footer, FooterButton, ButtonStyle, violation};
 use crate::ui::model::command::{Command, SearchCommand, SearchTab};
 use crate::ui::model::queries::invariants;
-use crate::ui::text::prose::{NBSP, moment, number};
+use crate::ui::text::prose::{NBSP, short_time, number};
 use raftbank_text::{count, plural, thousands};
 
 /// Number of runs after which the rate is steady enough to estimate the remaining time.
@@ -17,8 +17,7 @@ const ESTIMATE_AFTER_RUNS: u64 = 50;
 /// The content of the search panel.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct View {
-    // RENAME: headline
-    pub says: String,
+    pub headline: String,
     pub rules_off: Vec<Rule>,
     /// The command that switches the rule back on, if exactly one is off.
     pub switch_on: Option<Command>,
@@ -31,7 +30,7 @@ pub struct View {
     pub violation: Option<Step>,
     /// Fine print at the bottom.
     pub note: String,
-    pub foot: Foot,
+    pub foot: Footer,
 }
 
 /// A progress bar with its label.
@@ -47,15 +46,15 @@ impl Search {
     pub fn view(&self) -> View {
         let rules = self.config.rules;
         let view = self.view_with_rules(|rule| Command::Rules(rules.with(rule)));
-        let again = button("Search again", WayLook::Main, SearchCommand::Start);
-        let cancel = button("Cancel", WayLook::Button, SearchCommand::Close);
+        let again = button("Search again", ButtonStyle::Main, SearchCommand::Start);
+        let cancel = button("Cancel", ButtonStyle::Button, SearchCommand::Close);
         let foot = match self.status.is_running() {
-            true => Foot {
+            true => Footer {
                 says: "Your own run stays as it is.".to_owned(),
                 ways: vec![cancel],
                 steps: None,
             },
-            false => Foot { ways: vec![again], ..Foot::default() },
+            false => Footer { ways: vec![again], ..Footer::default() },
         };
         let seeds = format!("Seeds {}..{}.", self.first_seed, self.first_seed + RUNS);
         let (headline, meter, text, note) = match &self.status {
@@ -102,7 +101,7 @@ impl Search {
                 (headline, None, text.to_owned(), String::new())
             }
         };
-        View { says: headline, meter, text, note, foot, ..view }
+        View { headline: headline, meter, text, note, foot, ..view }
     }
 
     fn meter(&self, tried: u64) -> Meter {
@@ -151,26 +150,26 @@ impl Search {
             note +=
                 " Signatures are off here. With them, these actions didn’t violate this invariant.";
         }
-        let mut buttons = vec![button("Watch it break", WayLook::Main, SearchCommand::Watch)];
+        let mut buttons = vec![button("Watch it break", ButtonStyle::Main, SearchCommand::Watch)];
         let mut text = String::new();
         match view.rules_off.len() {
             0 => text += "All the rules are on, so this is a bug in Raftbank.",
             off => {
                 let name = plural(off, "Try with the rule on", "Try with the rules on");
-                buttons.insert(0, button(name, WayLook::Button, retry));
+                buttons.insert(0, button(name, ButtonStyle::Button, retry));
             }
         }
         View {
-            says: format!(
+            headline: format!(
                 "Found one. {}",
-                violation.map(|it| violation::says(end, it)).unwrap_or_default()
+                violation.map(|it| violation::describe(end, it)).unwrap_or_default()
             ),
             text,
             heading,
             steps: steps(history, actions, &vec![Ok(()); actions.len()]),
             violation: violation.map(violation_step),
             note,
-            foot: Foot { ways: buttons, ..Foot::default() },
+            foot: Footer { ways: buttons, ..Footer::default() },
             ..view
         }
     }
@@ -183,7 +182,7 @@ impl Search {
             Some(it) => {
                 format!(
                     "An invariant is violated with the {rules} on, too. {}",
-                    violation::says(end, it)
+                    violation::describe(end, it)
                 )
             }
             None => format!("With the {rules} on, every invariant holds in this run."),
@@ -200,15 +199,15 @@ impl Search {
         };
         let note = format!(
             "Checked up to {}. Servers act differently with the {rules} on, so an action may meet another situation.",
-            moment(end.world().now())
+            short_time(end.world().now())
         );
         let buttons = vec![
-            button("Search again", WayLook::Button, SearchCommand::Start),
-            button("Watch it", WayLook::Main, SearchCommand::Watch),
+            button("Search again", ButtonStyle::Button, SearchCommand::Start),
+            button("Watch it", ButtonStyle::Main, SearchCommand::Watch),
         ];
-        let foot = Foot { ways: buttons, ..Foot::default() };
+        let foot = Footer { ways: buttons, ..Footer::default() };
         View {
-            says: headline,
+            headline: headline,
             heading,
             steps,
             violation: violation.map(violation_step),
@@ -237,6 +236,6 @@ fn violation_step(violation: &Violation) -> Step {
     Step { at: *at, title: "An invariant is violated".to_owned(), about, is_skipped: false }
 }
 
-fn button(name: &str, look: WayLook, command: SearchCommand) -> Way {
-    Way { name: name.to_owned(), look, command: Command::Search(command) }
+fn button(name: &str, look: ButtonStyle, command: SearchCommand) -> FooterButton {
+    FooterButton { name: name.to_owned(), look, command: Command::Search(command) }
 }

@@ -7,7 +7,7 @@ use super::{NOT_SAVED, SettingsSummary};
 use crate::base::{Rule, Rules};
 use crate::sim::{Action, Chaos, Config, LoadRate};
 use crate::ui::model::command::{Command, RESTORE, SearchCommand};
-use crate::ui::model::queries::rules::{label, risk, see_it_break};
+use crate::ui::model::queries::rules::{label, risk, demo_lesson};
 use crate::ui::model::selection::Panel;
 use crate::ui::text::input;
 use crate::ui::widgets::press::{on, press, value_of};
@@ -151,7 +151,7 @@ fn rules_view(rules: Rules, send: &Callback<Command>) -> Html {
 fn switch(rule: Rule, rules: Rules, send: &Callback<Command>) -> Html {
     let is_on = rules.is_on(rule);
     let switched = if is_on { rules.without(rule) } else { rules.with(rule) };
-    let lesson = see_it_break(rule).filter(|_| !is_on);
+    let lesson = demo_lesson(rule).filter(|_| !is_on);
     html! {
         <li key={rule.name()} class={(!is_on).then_some("is-off")}>
             <button role="switch" aria-checked={is_on.to_string()} title={rule.source()}

@@ -3,10 +3,10 @@
 use super::{Form, Link, LinkReady, Preview, Share, ShareEdit, ShareOptions, Theme, bytes};
 use crate::sim::run::{MAX_CAPTION, MAX_NAME};
 use crate::ui::features::sidebar::component::Speaker;
-use crate::ui::features::timeline::Film;
+use crate::ui::features::timeline::Track;
 use crate::ui::features::timeline::component::FilmView;
 use crate::ui::model::command::{Command, Download, Travel};
-use crate::ui::platform::address::Beside;
+use crate::ui::platform::address::EmbedParts;
 use crate::ui::platform::browser;
 use crate::ui::text::decimal::whole;
 use crate::ui::widgets::press::{on, press, value_of};
@@ -20,10 +20,10 @@ const FORMS: [(Form, &str); 4] = [
     (Form::Picture, "Picture"),
 ];
 const PHONE_FORMS: [(Form, &str); 3] = [FORMS[0], FORMS[2], FORMS[3]];
-const BESIDE: [(Beside, &str); 3] = [
-    (Beside::Nothing, "Nothing"),
-    (Beside::Clock, "Timeline"),
-    (Beside::Story, "Timeline, sidebar"),
+const BESIDE: [(EmbedParts, &str); 3] = [
+    (EmbedParts::Nothing, "Nothing"),
+    (EmbedParts::Clock, "Timeline"),
+    (EmbedParts::Story, "Timeline, sidebar"),
 ];
 const SHAPES: [(usize, &str); 3] = [(0, "Slide"), (1, "Page"), (2, "Post")];
 const FRAME_THEMES: [(Theme, &str); 3] =
@@ -313,7 +313,7 @@ fn picture(share: &Share, send: &Callback<Command>) -> Html {
 }
 
 /// Renders a non-interactive preview of what recipients will see.
-pub fn preview(share: &Share, film: &Film, send: &Callback<Command>) -> Html {
+pub fn preview(share: &Share, film: &Track, send: &Callback<Command>) -> Html {
     let Some(preview) = &share.preview else { return Html::default() };
     let lines = html! { <p class="greek"><i></i><i></i><i></i></p> };
     let page = page(preview, share, film, send);
@@ -324,7 +324,7 @@ pub fn preview(share: &Share, film: &Film, send: &Callback<Command>) -> Html {
     html! { <div class="showing"><h2>{ &preview.title }</h2>{ page }</div> }
 }
 
-fn page(preview: &Preview, share: &Share, film: &Film, send: &Callback<Command>) -> Html {
+fn page(preview: &Preview, share: &Share, film: &Track, send: &Callback<Command>) -> Html {
     let sidebar_width = preview.story.as_ref().map_or(0, |(_, width)| *width);
     let size = format!(
         "width:{}px;height:{}px;grid-template-columns:minmax(0,1fr) {sidebar_width}px",

@@ -2,7 +2,7 @@
 
 use super::ShareOptions;
 use crate::scenario::Submission;
-use crate::ui::features::sidebar::reader::Reader;
+use crate::ui::features::sidebar::reader::LessonPlayer;
 
 /// The parts of the open lesson that a link can include.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -19,7 +19,7 @@ pub struct LessonShare {
 }
 
 impl LessonShare {
-    pub fn of(reader: &Reader) -> Self {
+    pub fn of(reader: &LessonPlayer) -> Self {
         let is_challenge = reader.prepared().challenge().is_some();
         Self {
             name: reader.source().course().map(|entry| entry.name),

@@ -21,10 +21,10 @@ use crate::sim::history::Branches;
 use crate::sim::run::link::{LONGEST, SHORT};
 use crate::sim::{Run, Simulation, Stamped};
 use crate::ui::features::diagram::figure::Figure;
-use crate::ui::features::sidebar::Voice;
+use crate::ui::features::sidebar::Narration;
 use crate::ui::model::selection::{Emphasis, Pane, ViewState};
-use crate::ui::platform::address::{self, Beside, Display, Wanted};
-use crate::ui::text::time::clock;
+use crate::ui::platform::address::{self, EmbedParts, Display, LinkTarget};
+use crate::ui::text::time::format_time;
 use crate::ui::text::words::escaped;
 use lesson::LessonShare;
 use raftbank_text::thousands;
@@ -78,7 +78,7 @@ pub struct Preview {
     pub picture: Rc<str>,
     pub has_clock: bool,
     /// The sidebar's content and width, if the preview includes it.
-    pub story: Option<(Rc<Voice>, u32)>,
+    pub story: Option<(Rc<Narration>, u32)>,
 }
 
 impl LinkReady {
@@ -110,7 +110,7 @@ impl LinkReady {
     pub fn frame(&self, options: &ShareOptions) -> Option<String> {
         let link = self.address.as_ref()?;
         let ShareOptions { beside, height, frame_theme, .. } = options;
-        let mut source = address::write(link, Wanted::of(link), Display::Embed);
+        let mut source = address::write(link, LinkTarget::of(link), Display::Embed);
         // Keep the parameters after the first, which hold a lesson's step or solution.
         let fragment = &link[address::base(link).len()..];
         source += fragment.find('&').map_or("", |rest| &fragment[rest..]);
@@ -192,7 +192,7 @@ impl Share {
         Self {
             opening: openings.iter().position(|(_, at)| *at == now),
             openings,
-            moment: clock(now).replace(' ', "\u{a0}"),
+            moment: format_time(now).replace(' ', "\u{a0}"),
             preview: pane.map(|pane| Preview::of(options, shown, headline, pane)),
             options: options.clone(),
             link,
@@ -249,16 +249,16 @@ impl Preview {
                 let width = if options.fills_page { wide } else { options.width };
                 ("On your page", width.min(wide), options.height.min(high), options.beside)
             }
-            Form::Paper => ("The lesson", max_width.min(960), max_height.min(576), Beside::Nothing),
+            Form::Paper => ("The lesson", max_width.min(960), max_height.min(576), EmbedParts::Nothing),
             Form::Link | Form::File => {
-                ("What they will see", max_width.min(960), max_height.min(576), Beside::Story)
+                ("What they will see", max_width.min(960), max_height.min(576), EmbedParts::Story)
             }
         };
-        let sidebar = (beside == Beside::Story).then(|| {
-            let voice = Voice::cover("A shared run", &options.name, &options.caption, headline);
+        let sidebar = (beside == EmbedParts::Story).then(|| {
+            let voice = Narration::cover("A shared run", &options.name, &options.caption, headline);
             (Rc::new(voice), SIDEBAR_WIDTH.min(width / 2))
         });
-        let has_clock = beside != Beside::Nothing;
+        let has_clock = beside != EmbedParts::Nothing;
         let diagram = Pane::new(
             width - sidebar.as_ref().map_or(0, |(_, wide)| *wide),
             height.saturating_sub(if has_clock { TIMELINE_HEIGHT } else { 0 }),

@@ -19,8 +19,7 @@ const STYLES: &str = "fill fill-opacity stroke stroke-width stroke-opacity strok
     stroke-dashoffset stroke-linecap stroke-linejoin paint-order font-size font-weight text-anchor";
 
 /// Converts a figure's markup to a standalone SVG document.
-// RENAME: export_svg
-pub fn drawing(figure: &str, options: &ShareOptions, title: &str) -> Option<String> {
+pub fn export_svg(figure: &str, options: &ShareOptions, title: &str) -> Option<String> {
     let document = window().document()?;
     let page = document.create_element("div").ok()?;
     page.set_class_name(&format!("figure unseen {}", options.picture_theme.unwrap_or_default()));
@@ -52,8 +51,7 @@ fn standalone_svg(page: &Element, options: &ShareOptions, title: &str) -> Option
 }
 
 /// Rasterizes an SVG document to a PNG.
-// RENAME: rasterize
-pub async fn photograph(drawing: String) -> Result<Blob, JsValue> {
+pub async fn rasterize(drawing: String) -> Result<Blob, JsValue> {
     let image = HtmlImageElement::new()?;
     let text = String::from(js_sys::encode_uri_component(&drawing));
     image.set_src(&format!("data:image/svg+xml;charset=utf-8,{text}"));
@@ -74,7 +72,7 @@ pub async fn copy(drawing: String) -> Result<(), JsValue> {
     if !crate::ui::platform::browser::navigator_has("clipboard") {
         return Err("there is no clipboard".into());
     }
-    let blob = photograph(drawing).await?;
+    let blob = rasterize(drawing).await?;
     let forms = Object::new();
     Reflect::set(&forms, &"image/png".into(), &blob)?;
     // Look `ClipboardItem` up dynamically, because some browsers lack it.

@@ -6,9 +6,9 @@ use crate::sim::history::{Branches, Mark, MarkKind};
 use crate::ui::features::diagram::Emphasis;
 use crate::ui::features::diagram::figure::Figure;
 use crate::ui::features::inspector::{Cause, Inspector};
-use crate::ui::features::timeline::deed_name;
+use crate::ui::features::timeline::action_name;
 use crate::ui::model::selection::{Pane, ViewState};
-use crate::ui::text::time::{clock, exact};
+use crate::ui::text::time::{format_time, format_exact};
 use crate::ui::text::typeset::typeset;
 use raftbank_text::sentence;
 use std::rc::Rc;
@@ -24,8 +24,7 @@ const SMALL_PANE: Pane = Pane::new(600, 390);
 
 /// A document to print.
 #[derive(Clone, Debug, PartialEq)]
-// RENAME: Printout
-pub struct Paper {
+pub struct Printout {
     /// The page header: `At 2.841 s, seed 42`, or the lesson's title.
     pub about: String,
     /// The headline.
@@ -54,7 +53,7 @@ pub struct Quiz {
     pub solution: Option<(usize, String)>,
 }
 
-impl Paper {
+impl Printout {
     /// Builds the printout of the displayed moment. It explains the selection if there is one, and
     /// otherwise repeats the sidebar's `headline`.
     pub fn of(
@@ -72,7 +71,7 @@ impl Paper {
             causes => causes.iter().map(describe_cause).collect(),
         };
         Self {
-            about: format!("At {}, seed {}", clock(world.now()), world.seed()),
+            about: format!("At {}, seed {}", format_time(world.now()), world.seed()),
             says: inspector.map_or(headline, |it| &it.say).to_owned(),
             scenes: vec![PrintContext {
                 picture: Figure { look, has_key: true, ..Figure::default() }.svg(shown).into(),
@@ -151,10 +150,10 @@ fn marks(branches: &Branches) -> Vec<(String, String)> {
     let before = marks.skip_while(|mark| mark.turn > turn).take(EVENTS_MAX);
     let describe_event = |mark: &Mark| {
         let words = match &mark.kind {
-            MarkKind::Network(action) => deed_name(action),
+            MarkKind::Network(action) => action_name(action),
             _ => mark.words.to_string(),
         };
-        (exact(mark.at), sentence(&words))
+        (format_exact(mark.at), sentence(&words))
     };
     let mut led_here: Vec<_> = before.map(describe_event).collect();
     led_here.reverse();

@@ -1,15 +1,15 @@
 //! Tests of share links, embed code, previews, file names and printouts.
 
-use super::print::Paper;
+use super::print::Printout;
 use super::*;
 use crate::base::Rule;
 use crate::scenario::{Scenario, library, prepare_lesson};
 use crate::sim::history::History;
 use crate::sim::run::{Stamp, link};
 use crate::sim::{Config, Disks, Simulation};
-use crate::ui::features::workspace::testing::{Bank, act, from_history, pass};
+use crate::ui::features::workspace::testing::{Bank, act, from_history, advance};
 use crate::ui::model::selection::{Pane, ViewState};
-use crate::ui::platform::address::Beside;
+use crate::ui::platform::address::EmbedParts;
 
 fn simulation() -> Simulation {
     Simulation::new(Config::default(), 42, Disks::default()).expect("the settings are valid")
@@ -18,9 +18,9 @@ fn simulation() -> Simulation {
 /// Returns a three-second run in which S2 is isolated after two seconds.
 fn bank() -> Bank {
     let mut bank = from_history(History::new(simulation()));
-    pass(&mut bank, 2_000);
+    advance(&mut bank, 2_000);
     act(&mut bank, "isolate S2");
-    pass(&mut bank, 1_000);
+    advance(&mut bank, 1_000);
     bank
 }
 
@@ -32,7 +32,7 @@ fn look_at(bank: &mut Bank, time: Time) {
 fn ready(code: &str) -> LinkReady {
     let page = "https://example.org/bank/#run=old&view=lecture";
     LinkReady::at(
-        address::write(page, Some(Wanted::Run(code)), Display::Page),
+        address::write(page, Some(LinkTarget::Run(code)), Display::Page),
         &simulation().to_run(),
     )
 }
@@ -49,7 +49,7 @@ fn embed_code_reflects_the_options() {
     ] {
         assert!(frame.contains(part), "{frame}");
     }
-    (options.beside, options.fills_page) = (Beside::Story, true);
+    (options.beside, options.fills_page) = (EmbedParts::Story, true);
     options.frame_theme = Some("dark");
     let frame = ready.frame(&options).expect("it has a link");
     for part in ["with=story&amp;theme=dark\"", "width=\"100%\""] {
@@ -118,7 +118,7 @@ fn a_preview_fits_its_pane() {
 fn a_printed_moment_lists_the_events_before_it() {
     let mut bank = bank();
     look_at(&mut bank, Time(2_000_001));
-    let printout = Paper::of(&bank, &ViewState::default(), "S2 is cut off.", None);
+    let printout = Printout::of(&bank, &ViewState::default(), "S2 is cut off.", None);
     assert_eq!([&*printout.about, &*printout.says], ["At 2.000 s, seed 42", "S2 is cut off."]);
     let (when, what) = printout.led_here.last().expect("something happened");
     assert!(when == "2.000 s" && what.contains("S2"), "{when}: {what}");
@@ -138,9 +138,9 @@ fn a_worksheet_gives_no_answer_away() {
          answer \"Another\" if not S1 leads\nbecause \"S1 is down.\"\ncrash S1\nrun 2s\n\
          cluster servers=5\nstep \"So another one led.\"\n",
     );
-    let [sheet, key] = [false, true].map(|answers| Paper::of_lesson(&two_runs, answers).unwrap());
+    let [sheet, key] = [false, true].map(|answers| Printout::of_lesson(&two_runs, answers).unwrap());
     let steps =
-        |printout: &Paper| printout.scenes.iter().map(|it| it.step.clone()).collect::<Vec<_>>();
+        |printout: &Printout| printout.scenes.iter().map(|it| it.step.clone()).collect::<Vec<_>>();
     assert_eq!(steps(&sheet), ["Step 1 of 3", "Step 2 of 3"]);
     assert_eq!(steps(&key), ["Step 1 of 3", "Step 2 of 3", "Step 3 of 3"]);
     assert_eq!([&sheet.says, &key.says], ["A crash", "Others take over."]);
@@ -154,7 +154,7 @@ fn a_worksheet_gives_no_answer_away() {
     assert_ne!(key.scenes[1].picture, sheet.scenes[1].picture);
     assert!(key.scenes[2].picture.contains("S5"), "the last step is in the second run");
     let challenge = lesson(library::find("two_cables").unwrap().text());
-    assert_eq!(Paper::of_lesson(&challenge, true), None, "a challenge gives nothing away");
+    assert_eq!(Printout::of_lesson(&challenge, true), None, "a challenge gives nothing away");
 }
 
 #[test]

@@ -18,7 +18,7 @@ pub fn since(simulation: &Simulation, last_seen: EventId) -> Option<String> {
         let broken = plural(fresh, "An invariant is violated.", "Several invariants are violated.");
         announcements.push(match found {
             Some(found) => {
-                format!("An invariant is violated. {}", violation::says(simulation, found))
+                format!("An invariant is violated. {}", violation::describe(simulation, found))
             }
             None => broken.to_owned(),
         });

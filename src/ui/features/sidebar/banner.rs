@@ -3,7 +3,7 @@
 //!
 //! An urgent notice replaces the sidebar's narration. The others appear in its footer.
 
-use super::{Foot, Suggestion, Tone, Voice, Way, WayLook};
+use super::{Footer, Suggestion, Tone, Narration, FooterButton, ButtonStyle};
 use crate::base::ServerId;
 use crate::scenario::library::Entry;
 use crate::sim::Action;
@@ -65,21 +65,20 @@ pub enum Banner {
 }
 
 /// Returns the first urgent banner as a narration.
-pub fn urgent(banners: &[Banner]) -> Option<Voice> {
+pub fn urgent(banners: &[Banner]) -> Option<Narration> {
     let mut notices = banners.iter().enumerate();
     notices.find_map(|(position, banner)| banner.narration(Command::Dismiss(position)))
 }
 
 /// Returns the explanation of why a requested lesson or run was not opened. It is shown at once,
 /// even during a lesson.
-pub fn refused(banners: &[Banner]) -> Option<Voice> {
+pub fn refused(banners: &[Banner]) -> Option<Narration> {
     let position = banners.iter().position(Banner::is_refusal)?;
     banners[position].narration(Command::Dismiss(position))
 }
 
 /// Returns the first non-urgent banner as the sidebar's footer.
-// RENAME: footer
-pub fn news(banners: &[Banner]) -> Option<Foot> {
+pub fn footer(banners: &[Banner]) -> Option<Footer> {
     let repairable =
         banners.iter().filter(|it| matches!(it, Banner::Damaged { can_repair: true, .. }));
     let news = repairable.chain(banners).find_map(|banner| match banner {
@@ -117,7 +116,7 @@ pub fn news(banners: &[Banner]) -> Option<Foot> {
         _ => None,
     });
     let (text, name, command) = news?;
-    Some(Foot::new(text, vec![Way::new(name, WayLook::Button, command)]))
+    Some(Footer::new(text, vec![FooterButton::new(name, ButtonStyle::Button, command)]))
 }
 
 impl Banner {
@@ -130,7 +129,7 @@ impl Banner {
         matches!(self, Self::NoLesson { .. } | Self::NotOpened { .. })
     }
 
-    fn narration(&self, dismiss: Command) -> Option<Voice> {
+    fn narration(&self, dismiss: Command) -> Option<Narration> {
         let (who, text, because) = self.texts()?;
         let buttons = match self {
             Self::NoLesson { lesson } => {
@@ -138,21 +137,21 @@ impl Banner {
                     Some(lesson) => ("Try again", Command::Lesson(lesson.name)),
                     None => ("See all lessons", Command::Learn),
                 };
-                let proceed = Way::new("Continue", WayLook::Button, dismiss);
-                vec![proceed, Way::new(other.0, WayLook::Main, other.1)]
+                let proceed = FooterButton::new("Continue", ButtonStyle::Button, dismiss);
+                vec![proceed, FooterButton::new(other.0, ButtonStyle::Main, other.1)]
             }
-            Self::Superseded => vec![Way::new("Continue here", WayLook::Main, Command::Reload)],
-            _ => vec![Way::new("Continue", WayLook::Main, dismiss)],
+            Self::Superseded => vec![FooterButton::new("Continue here", ButtonStyle::Main, Command::Reload)],
+            _ => vec![FooterButton::new("Continue", ButtonStyle::Main, dismiss)],
         };
-        Some(Voice {
+        Some(Narration {
             comes_first: *self == Self::Superseded,
             who: who.to_owned(),
             tone: Tone::Name,
             says: text.to_owned(),
             because: Some(("", because)),
             deeds: self.suggestions(),
-            foot: Foot::new("", buttons),
-            ..Voice::default()
+            foot: Footer::new("", buttons),
+            ..Narration::default()
         })
     }
 

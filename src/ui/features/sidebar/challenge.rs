@@ -3,18 +3,18 @@
 
 use super::lesson::{lesson_button, next_lesson_button};
 use super::moves::Move;
-use super::reader::{Phase, Reader};
-use super::trial::Trial;
-use super::{Foot, Suggestion, Tone, Voice, Way, WayLook, review};
+use super::reader::{Phase, LessonPlayer};
+use super::trial::ChallengeProgress;
+use super::{Footer, Suggestion, Tone, Narration, FooterButton, ButtonStyle, review};
 use crate::base::{Endpoint, ServerId, Span};
 use crate::scenario::{Challenge, Condition, Goal, Outcome, ServerState};
 use crate::sim::{Action, Simulation, World};
 use crate::trace::MessageId;
 use crate::ui::model::command::{Command, LessonCommand};
-use crate::ui::model::queries::actions::{cut_in_two, is_cut};
+use crate::ui::model::queries::actions::{minority_partition, is_cut};
 use crate::ui::model::selection::Panel;
-use crate::ui::model::workspace::{Ask, Tab};
-use crate::ui::text::prose::{count, moment};
+use crate::ui::model::workspace::{WorkspaceCommand, Tab};
+use crate::ui::text::prose::{count, short_time};
 use crate::ui::text::typeset::typeset;
 use crate::ui::widgets::Icon;
 use raftbank_text::{capitalize, list_or_nobody, plural};
@@ -25,20 +25,20 @@ const PERMITTED_ACTIONS_MAX: usize = 4;
 const MOVES_MAX: usize = 40;
 
 /// Builds the narration for the challenge's current state.
-pub(super) fn narration(player: &Reader, progress: &Trial, simulation: &Simulation) -> Voice {
-    let Some(challenge) = &player.playback().challenge else { return Voice::default() };
+pub(super) fn narration(player: &LessonPlayer, progress: &ChallengeProgress, simulation: &Simulation) -> Narration {
+    let Some(challenge) = &player.playback().challenge else { return Narration::default() };
     let goal = &challenge.goal;
     if let Some(grade) = player.grade() {
         return review::narration(player, grade, goal);
     }
     let status = progress.status(simulation.world());
-    let narration = Voice {
+    let narration = Narration {
         who: "Challenge".to_owned(),
         tone: Tone::Name,
         says: typeset(&goal.sentence),
         tries: progress.failures.iter().chain(&status).map(|why| typeset(why)).collect(),
         goal: who_should_lead(goal).map(|server| (server, progress.is_won())),
-        ..Voice::default()
+        ..Narration::default()
     };
     if progress.shows_solution {
         return solution(narration, player, goal);
@@ -57,18 +57,18 @@ fn who_should_lead(goal: &Goal) -> Option<ServerId> {
     }
 }
 
-fn open(narration: Voice, goal: &Goal, progress: &Trial, world: &World) -> Voice {
+fn open(narration: Narration, goal: &Goal, progress: &ChallengeProgress, world: &World) -> Narration {
     let hint = goal.hint.as_ref().filter(|_| progress.has_hint);
     let mut buttons = buttons(progress);
     if is_split(world) {
         buttons
-            .insert(1, Way::new("Show links", WayLook::Bare, Command::Dock(Ask::Open(Tab::Links))));
+            .insert(1, FooterButton::new("Show links", ButtonStyle::Bare, Command::Dock(WorkspaceCommand::Open(Tab::Links))));
     }
-    Voice {
+    Narration {
         because: hint.map(|hint| ("", typeset(hint))),
         deeds: permitted_actions(progress, world),
         note: switched_off(progress),
-        foot: Foot::new("", buttons),
+        foot: Footer::new("", buttons),
         ..narration
     }
 }
@@ -78,29 +78,29 @@ fn is_split(world: &World) -> bool {
     is_cut(world) && world.view().groups().len() > 1
 }
 
-fn failed(narration: Voice, progress: &Trial) -> Voice {
-    let again = lesson_button("Start again", WayLook::Main, LessonCommand::Again);
+fn failed(narration: Narration, progress: &ChallengeProgress) -> Narration {
+    let again = lesson_button("Start again", ButtonStyle::Main, LessonCommand::Again);
     let help = buttons(progress).swap_remove(0);
-    Voice { comes_first: true, foot: Foot::new("", vec![help, again]), ..narration }
+    Narration { comes_first: true, foot: Footer::new("", vec![help, again]), ..narration }
 }
 
-fn buttons(progress: &Trial) -> Vec<Way> {
+fn buttons(progress: &ChallengeProgress) -> Vec<FooterButton> {
     let help = match progress.has_hint {
-        false => lesson_button("Give me a hint", WayLook::Button, LessonCommand::Hint),
-        true => lesson_button("Show me how", WayLook::Button, LessonCommand::Solve),
+        false => lesson_button("Give me a hint", ButtonStyle::Button, LessonCommand::Hint),
+        true => lesson_button("Show me how", ButtonStyle::Button, LessonCommand::Solve),
     };
-    vec![help, lesson_button("Start again", WayLook::Bare, LessonCommand::Again)]
+    vec![help, lesson_button("Start again", ButtonStyle::Bare, LessonCommand::Again)]
 }
 
-fn won(narration: Voice, player: &Reader, progress: &Trial, challenge: &Challenge) -> Voice {
+fn won(narration: Narration, player: &LessonPlayer, progress: &ChallengeProgress, challenge: &Challenge) -> Narration {
     let (made, shortest) = (player.moves(&progress.actions), player.solution_moves().len());
     let note = match made.len() > shortest {
         true => format!("There is a solution with only {}.", count(shortest, "move")),
         false => String::new(),
     };
-    let again = lesson_button("Start again", WayLook::Button, LessonCommand::Again);
-    let share = Way::new("Share solution", WayLook::Button, Command::Show(Some(Panel::Share)));
-    Voice {
+    let again = lesson_button("Start again", ButtonStyle::Button, LessonCommand::Again);
+    let share = FooterButton::new("Share solution", ButtonStyle::Button, Command::Show(Some(Panel::Share)));
+    Narration {
         comes_first: true,
         who: "Challenge done".to_owned(),
         tone: Tone::Done,
@@ -109,7 +109,7 @@ fn won(narration: Voice, player: &Reader, progress: &Trial, challenge: &Challeng
         moves: listed("Your moves", &made),
         note,
         tries: Vec::new(),
-        foot: Foot::new("", [again, share].into_iter().chain(next_lesson_button(player)).collect()),
+        foot: Footer::new("", [again, share].into_iter().chain(next_lesson_button(player)).collect()),
         ..narration
     }
 }
@@ -119,7 +119,7 @@ pub(super) fn listed(
     heading: &'static str,
     moves: &[Move],
 ) -> Option<(&'static str, Vec<(String, String)>)> {
-    let row = |it: &Move| (moment(it.at), typeset(&it.says));
+    let row = |it: &Move| (short_time(it.at), typeset(&it.says));
     let mut rows: Vec<_> = moves.iter().take(MOVES_MAX).map(row).collect();
     if moves.len() > MOVES_MAX {
         rows.push((String::new(), format!("and {}", count(moves.len() - MOVES_MAX, "more move"))));
@@ -127,24 +127,24 @@ pub(super) fn listed(
     (!rows.is_empty()).then_some((heading, rows))
 }
 
-fn solution(narration: Voice, player: &Reader, goal: &Goal) -> Voice {
+fn solution(narration: Narration, player: &LessonPlayer, goal: &Goal) -> Narration {
     let is_over = player.phase() == Phase::Explained;
-    let mut buttons = vec![lesson_button("Try it yourself", WayLook::Main, LessonCommand::Again)];
+    let mut buttons = vec![lesson_button("Try it yourself", ButtonStyle::Main, LessonCommand::Again)];
     if !is_over {
-        buttons.insert(0, lesson_button("Skip", WayLook::Button, LessonCommand::Next));
+        buttons.insert(0, lesson_button("Skip", ButtonStyle::Button, LessonCommand::Next));
     }
-    Voice {
+    Narration {
         because: goal.success.as_ref().filter(|_| is_over).map(|why| ("", typeset(why))),
         moves: listed("The moves", &player.solution_moves()),
         tries: Vec::new(),
         note: "This is one way to do it.".to_owned(),
-        foot: Foot::new("", buttons),
+        foot: Footer::new("", buttons),
         ..narration
     }
 }
 
 /// Lists the kinds of action that are permitted and useful now, with how to perform each.
-fn permitted_actions(progress: &Trial, world: &World) -> Vec<Suggestion> {
+fn permitted_actions(progress: &ChallengeProgress, world: &World) -> Vec<Suggestion> {
     let servers = || world.nodes().map(|(id, _)| id);
     let can =
         |action: &dyn Fn(ServerId) -> Action| servers().any(|id| progress.allows(&action(id)));
@@ -156,7 +156,7 @@ fn permitted_actions(progress: &Trial, world: &World) -> Vec<Suggestion> {
     let cuts = can_link(|from, to| Action::Cut { from, to });
     let restores = can_link(|from, to| Action::Mend { from, to });
     let drags =
-        cut_in_two(world).is_some_and(|groups| progress.allows(&Action::Partition { groups }));
+        minority_partition(world).is_some_and(|groups| progress.allows(&Action::Partition { groups }));
     let is_down = world.nodes().any(|(_, node)| node.server().is_none());
     let restarts = is_down && can(&|server| Action::Restart { server });
     let crashes = can(&|server| Action::Crash { server });
@@ -189,7 +189,7 @@ fn permitted_actions(progress: &Trial, world: &World) -> Vec<Suggestion> {
 }
 
 /// Describes the actions that the challenge forbids or limits.
-fn switched_off(progress: &Trial) -> String {
+fn switched_off(progress: &ChallengeProgress) -> String {
     const NAMES: [(&str, &str); 5] = [
         ("crash", "crashing"),
         ("pause", "pausing"),

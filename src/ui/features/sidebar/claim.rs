@@ -7,7 +7,7 @@ use super::repair;
 use crate::bank::RequestId;
 use crate::base::{AccountId, Endpoint, Index, ServerId, Time};
 use crate::sim::RepairStage;
-use crate::ui::text::prose::{block, count, moment, more_copies, number, share};
+use crate::ui::text::prose::{block, count, short_time, more_copies, number, out_of};
 use raftbank_text::{capitalize, list_or_nobody, plural};
 
 use crate::why::Question;
@@ -123,11 +123,11 @@ impl Claim {
                 "Only {} {} up. It takes {} servers to decide anything.",
                 list_or_nobody(up),
                 plural(up.len(), "is", "are"),
-                share(*needed, *of)
+                out_of(*needed, *of)
             ),
             Self::NoGroup { needed, of } => format!(
                 "The partition leaves no group with {} servers, so nobody can lead.",
-                share(*needed, *of)
+                out_of(*needed, *of)
             ),
             Self::Stuck => "Too few servers can reach each other, so nobody can lead.".to_owned(),
             Self::TooDamaged { servers } => repair::too_damaged(servers),
@@ -153,7 +153,7 @@ impl Claim {
             Self::Candidate { server, share: of, nobody_leads } => {
                 let nobody = if *nobody_leads { "Nobody leads, so " } else { "" };
                 let wins = of.map_or(String::new(), |(needed, all)| {
-                    format!(" With {}, it leads.", share(needed, all))
+                    format!(" With {}, it leads.", out_of(needed, all))
                 });
                 format!("{nobody}{server} asks the others for their votes.{wins}")
             }
@@ -163,7 +163,7 @@ impl Claim {
                     [] => "alone".to_owned(),
                     _ => format!("only {}", list_or_nobody(company)),
                 };
-                let few = capitalize(&share(company.len() + 1, *of));
+                let few = capitalize(&out_of(company.len() + 1, *of));
                 format!(
                     "{leader} still leads, but the partition leaves it {left}. {few} servers can’t decide \
                      anything."
@@ -202,7 +202,7 @@ impl Claim {
             }
             Self::Elected { leader, votes, of } => format!(
                 "{} servers voted for {leader}, so it leads now.",
-                capitalize(&share(*votes, *of))
+                capitalize(&out_of(*votes, *of))
             ),
             Self::Paid { payment, height } => format!(
                 "The leader has committed {}, which holds {}.",
@@ -328,7 +328,7 @@ impl Claim {
             }
             _ => past(&self.now()),
         };
-        format!("At {}, {then}.", moment(time))
+        format!("At {}, {then}.", short_time(time))
     }
 
     /// Returns the question that the "Why?" button beside the sentence asks.

@@ -16,8 +16,7 @@ use crate::why::server_state::{Activity, Impairment, MemberKind, Outage, ServerS
 
 /// The playback speed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-// RENAME: PlaybackSpeed
-pub struct Tempo {
+pub struct PlaybackSpeed {
     /// Virtual microseconds per real millisecond; 0 while paused.
     pub us_per_ms: u64,
 }
@@ -31,7 +30,7 @@ const RECENT_MS: u64 = 3_000;
 /// Virtual time for which an event counts as recent while paused.
 const RECENT_WHILE_PAUSED: Span = Span::ms(20);
 
-impl Tempo {
+impl PlaybackSpeed {
     pub const STILL: Self = Self { us_per_ms: 0 };
 
     /// Whether messages are in flight long enough to be seen.
@@ -48,7 +47,7 @@ impl Tempo {
 }
 
 /// Returns all true claims, the most important first. There is always at least one.
-pub fn claims(simulation: &Simulation, speed: Tempo) -> Vec<Claim> {
+pub fn claims(simulation: &Simulation, speed: PlaybackSpeed) -> Vec<Claim> {
     let cluster = ClusterSummary::of(simulation.world());
     match cluster.leader.filter(|leader| cluster.can_commit(leader)) {
         Some(leader) => with_majority_leader(simulation, &cluster, leader, speed),
@@ -225,7 +224,7 @@ fn with_majority_leader(
     simulation: &Simulation,
     cluster: &ClusterSummary,
     leader: &Server,
-    speed: Tempo,
+    speed: PlaybackSpeed,
 ) -> Vec<Claim> {
     let (id, steps) = (leader.id(), speed.shows_steps(cluster.world));
     let mut claims = Vec::new();

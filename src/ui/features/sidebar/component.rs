@@ -1,6 +1,6 @@
 //! The Yew component that renders a [`Narration`] in the sidebar.
 
-use super::{Bet, BetState, Check, Foot, Signed, Suggestion, Tone, Voice, Way, WayLook};
+use super::{AnswerOption, AnswerState, Check, Footer, Signed, Suggestion, Tone, Narration, FooterButton, ButtonStyle};
 use crate::scenario::prose;
 use crate::ui::model::command::{Command, LessonCommand};
 use crate::ui::model::queries::rules;
@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    pub voice: Rc<Voice>,
+    pub voice: Rc<Narration>,
     pub send: Callback<Command>,
 }
 
@@ -70,12 +70,12 @@ pub fn Speaker(props: &Props) -> Html {
                     { for narration.tries.iter().enumerate().map(|(position, text)| html! { <li><span>{ position + 1 }</span><span>{ text }</span></li> }) }
                 </ol>
             }
-            { foot(&narration.foot, send) }
+            { footer(&narration.foot, send) }
         </>
     }
 }
 
-fn title(narration: &Voice, send: &Callback<Command>) -> Html {
+fn title(narration: &Narration, send: &Callback<Command>) -> Html {
     let name = html! { <b>{ &narration.who }</b> };
     let (class, name) = match narration.tone {
         Tone::Plain => ("who plain", html! { &narration.who }),
@@ -121,18 +121,18 @@ fn proof(texts: &[Signed]) -> Html {
     html! { <ul class="proof" aria-label="The proof">{ for texts.iter().map(card) }</ul> }
 }
 
-fn answer_button(position: usize, option: &Bet, send: &Callback<Command>) -> Html {
+fn answer_button(position: usize, option: &AnswerOption, send: &Callback<Command>) -> Html {
     let state = match option.state {
-        BetState::Open => None,
-        BetState::Right => Some("right"),
-        BetState::Past => Some("past"),
+        AnswerState::Open => None,
+        AnswerState::Right => Some("right"),
+        AnswerState::Past => Some("past"),
     };
     let chosen = option.is_chosen.then_some("chosen");
     html! {
         <li key={option.words.clone()}>
             <button type="button" class={classes!("bet", state, chosen)} aria-pressed={option.is_chosen.to_string()}
-                aria-disabled={(option.state != BetState::Open).to_string()} onclick={press(send, Command::Story(LessonCommand::Answer(position)))}>
-                <i>{ if option.state == BetState::Right { Icon::Tick.view() } else { Html::default() } }</i>{ &option.words }
+                aria-disabled={(option.state != AnswerState::Open).to_string()} onclick={press(send, Command::Story(LessonCommand::Answer(position)))}>
+                <i>{ if option.state == AnswerState::Right { Icon::Tick.view() } else { Html::default() } }</i>{ &option.words }
             </button>
         </li>
     }
@@ -141,7 +141,7 @@ fn answer_button(position: usize, option: &Bet, send: &Callback<Command>) -> Htm
 fn suggestion_item(suggestion: &Suggestion, send: &Callback<Command>) -> Html {
     let Suggestion { icon, name, about, key, command } = suggestion;
     if let Some(command) = command {
-        return widgets::deed(*icon, name, about, *key, press(send, command.clone()));
+        return widgets::suggestion_button(*icon, name, about, *key, press(send, command.clone()));
     }
     html! {
         <li class="verb">
@@ -164,8 +164,7 @@ fn words(text: &str) -> Html {
     prose::parts(text).map(part).collect()
 }
 
-// RENAME: footer
-pub fn foot(footer: &Foot, send: &Callback<Command>) -> Html {
+pub fn footer(footer: &Footer, send: &Callback<Command>) -> Html {
     if footer.says.is_empty() && footer.ways.is_empty() {
         return Html::default();
     }
@@ -191,12 +190,12 @@ fn steps(done: usize, of: usize) -> Html {
     html! { <span class="steps" role="img" aria-label={label}>{ for (0..of).map(dot) }</span> }
 }
 
-fn footer_button(button: &Way, send: &Callback<Command>) -> Html {
+fn footer_button(button: &FooterButton, send: &Callback<Command>) -> Html {
     let class = match button.look {
-        WayLook::Main => "button go",
-        WayLook::Button => "button",
-        WayLook::Bare => "button bare",
-        WayLook::Link => "why",
+        ButtonStyle::Main => "button go",
+        ButtonStyle::Button => "button",
+        ButtonStyle::Bare => "button bare",
+        ButtonStyle::Link => "why",
     };
     html! {
         <button type="button" key={button.name.clone()} {class} onclick={press(send, button.command.clone())}>

@@ -3,7 +3,7 @@
 
 use super::claim::{BlockContents, Claim, Handling, Payment};
 use super::cluster_summary::ClusterSummary;
-use super::commentary::Tempo;
+use super::commentary::PlaybackSpeed;
 use crate::bank::{Operation, Outcome, Refusal, Request, RequestId, Transaction, Verdict};
 use crate::base::{Endpoint, Rule, ServerId, Span, Time};
 use crate::chain::Body;
@@ -17,7 +17,7 @@ pub fn elected(
     simulation: &Simulation,
     cluster: &ClusterSummary,
     leader: &Server,
-    speed: Tempo,
+    speed: PlaybackSpeed,
 ) -> Option<Claim> {
     let (id, term, of) = (leader.id(), leader.raft().term(), cluster.voters());
     let since = since(cluster.world, speed.news());
@@ -111,7 +111,7 @@ pub fn rate(
     simulation: &Simulation,
     cluster: &ClusterSummary,
     leader: &Server,
-    speed: Tempo,
+    speed: PlaybackSpeed,
 ) -> Option<Claim> {
     let metrics = simulation.metrics();
     let width = metrics.width().0.max(1);

@@ -1,7 +1,7 @@
 //! The sidebar's contents during a lesson: the current step, its question, and the closing summary.
 
-use super::reader::{Phase, Reader};
-use super::{Bet, BetState, Foot, Tone, Voice, Way, WayLook, challenge, rules};
+use super::reader::{Phase, LessonPlayer};
+use super::{AnswerOption, AnswerState, Footer, Tone, Narration, FooterButton, ButtonStyle, challenge, rules};
 use crate::base::Rule;
 use crate::scenario::library::{Chapter, Entry, LIBRARY};
 use crate::scenario::{Answer, Question, Step};
@@ -11,7 +11,7 @@ use crate::ui::text::typeset::typeset;
 
 /// Builds the narration for the lesson's current step. Returns `None` once the visitor has left the
 /// script by acting.
-pub fn narration(player: &Reader, simulation: &Simulation) -> Option<Voice> {
+pub fn narration(player: &LessonPlayer, simulation: &Simulation) -> Option<Narration> {
     if player.is_away() {
         return None;
     }
@@ -20,54 +20,54 @@ pub fn narration(player: &Reader, simulation: &Simulation) -> Option<Voice> {
         (None, Some(progress)) => challenge::narration(player, progress, simulation),
         (None, None) => summary(player),
     };
-    Some(Voice { leave: Some(("Leave", Command::Return)), ..narration })
+    Some(Narration { leave: Some(("Leave", Command::Return)), ..narration })
 }
 
 /// Builds the projector's version: a short caption and the question, without buttons.
-pub fn caption(player: &Reader, simulation: &Simulation) -> Option<Voice> {
+pub fn caption(player: &LessonPlayer, simulation: &Simulation) -> Option<Narration> {
     let caption = player.step().and_then(|step| step.caption.clone());
     let narration = narration(player, simulation)?;
     let text = caption.map_or(narration.says, |caption| typeset(&caption));
-    let Voice { ask, lit, goal, .. } = narration;
-    Some(Voice { comes_first: true, says: text, ask, lit, goal, ..Voice::default() })
+    let Narration { ask, lit, goal, .. } = narration;
+    Some(Narration { comes_first: true, says: text, ask, lit, goal, ..Narration::default() })
 }
 
-fn of_step(player: &Reader, step: &Step) -> Voice {
+fn of_step(player: &LessonPlayer, step: &Step) -> Narration {
     let is_explained = player.phase() == Phase::Explained;
     let ask = step.question.as_ref().map(|question| ask(player, question));
     let because = step.question.as_ref().filter(|_| is_explained);
     let is_unanswered = step.question.is_some() && player.chosen().is_none();
     let is_reading = player.phase() == Phase::Reading;
     let next = match (is_reading && !is_unanswered) || is_explained {
-        true => lesson_button("Next", WayLook::Main, LessonCommand::Next),
-        false => lesson_button("Skip", WayLook::Button, LessonCommand::Next),
+        true => lesson_button("Next", ButtonStyle::Main, LessonCommand::Next),
+        false => lesson_button("Skip", ButtonStyle::Button, LessonCommand::Next),
     };
     let can_go_back = player.step_index() > 0 || !is_reading;
-    let back = can_go_back.then(|| lesson_button("Back", WayLook::Button, LessonCommand::Back));
-    Voice {
+    let back = can_go_back.then(|| lesson_button("Back", ButtonStyle::Button, LessonCommand::Back));
+    Narration {
         comes_first: true,
         who: typeset(player.prepared().title()),
         tone: Tone::Name,
         says: typeset(&step.sentence),
         ask,
         because: because.map(|question| because_of(question, player.chosen())),
-        foot: Foot {
+        foot: Footer {
             steps: Some((player.step_index(), player.prepared().step_count())),
             ways: back.into_iter().chain([next]).collect(),
-            ..Foot::default()
+            ..Footer::default()
         },
         lit: step.spotlight.clone(),
-        ..Voice::default()
+        ..Narration::default()
     }
 }
 
-fn ask(player: &Reader, question: &Question) -> (String, Vec<Bet>) {
-    let option = |(position, answer): (usize, &Answer)| Bet {
+fn ask(player: &LessonPlayer, question: &Question) -> (String, Vec<AnswerOption>) {
+    let option = |(position, answer): (usize, &Answer)| AnswerOption {
         words: typeset(&answer.text),
         state: match player.phase() {
-            Phase::Reading => BetState::Open,
-            Phase::Explained | Phase::Preparing if question.right == position => BetState::Right,
-            _ => BetState::Past,
+            Phase::Reading => AnswerState::Open,
+            Phase::Explained | Phase::Preparing if question.right == position => AnswerState::Right,
+            _ => AnswerState::Past,
         },
         is_chosen: player.chosen() == Some(position),
     };
@@ -85,10 +85,10 @@ fn because_of(question: &Question, chosen: Option<usize>) -> (&'static str, Stri
 }
 
 /// Builds the closing summary, with buttons for where to go next.
-fn summary(player: &Reader) -> Voice {
+fn summary(player: &LessonPlayer) -> Narration {
     let playback = player.playback();
-    let back = lesson_button("Back", WayLook::Button, LessonCommand::Back);
-    let buttons = [back, lesson_button("Try it yourself", WayLook::Button, LessonCommand::Free)];
+    let back = lesson_button("Back", ButtonStyle::Button, LessonCommand::Back);
+    let buttons = [back, lesson_button("Try it yourself", ButtonStyle::Button, LessonCommand::Free)];
     // Offer to rerun with the missing rule on, unless another run of the lesson already showed
     // that.
     let shown = playback.run.config.rules;
@@ -96,14 +96,14 @@ fn summary(player: &Reader) -> Voice {
     let is_never_on = |rule: &Rule| runs.iter().all(|it| !it.run.config.rules.is_on(*rule));
     let rule = rules::missing(shown).find(is_never_on);
     let rule = rule.map(|rule| (rule, Command::Rules(shown.with(rule))));
-    Voice {
+    Narration {
         comes_first: true,
         who: typeset(player.prepared().title()),
         tone: Tone::Done,
         says: typeset(playback.know.as_ref().unwrap_or(&playback.claim)),
         rule,
-        foot: Foot::new("", buttons.into_iter().chain(next_lesson_button(player)).collect()),
-        ..Voice::default()
+        foot: Footer::new("", buttons.into_iter().chain(next_lesson_button(player)).collect()),
+        ..Narration::default()
     }
 }
 
@@ -113,17 +113,17 @@ fn next(lesson: &Entry) -> Option<&'static Entry> {
     LIBRARY.get(position + 1).or_else(|| Chapter::Challenges.lessons().next())
 }
 
-pub(super) fn next_lesson_button(player: &Reader) -> Option<Way> {
+pub(super) fn next_lesson_button(player: &LessonPlayer) -> Option<FooterButton> {
     let lesson = player.lesson().and_then(next)?;
     let name = format!("Next: {}", typeset(lesson.title));
-    Some(Way::new(name, WayLook::Main, Command::Lesson(lesson.name)))
+    Some(FooterButton::new(name, ButtonStyle::Main, Command::Lesson(lesson.name)))
 }
 
-pub(super) fn lesson_button(name: &str, style: WayLook, lesson_button: LessonCommand) -> Way {
-    Way::new(name, style, Command::Story(lesson_button))
+pub(super) fn lesson_button(name: &str, style: ButtonStyle, lesson_button: LessonCommand) -> FooterButton {
+    FooterButton::new(name, style, Command::Story(lesson_button))
 }
 
-pub fn return_footer() -> Foot {
-    let back = lesson_button("Back to the lesson", WayLook::Button, LessonCommand::Back);
-    Foot::new("This bank is yours now. Break it as you like.", vec![back])
+pub fn return_footer() -> Footer {
+    let back = lesson_button("Back to the lesson", ButtonStyle::Button, LessonCommand::Back);
+    Footer::new("This bank is yours now. Break it as you like.", vec![back])
 }

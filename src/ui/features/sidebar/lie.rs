@@ -1,7 +1,7 @@
 //! The sidebar's contents when a server is proved to have lied: the two contradictory signed
 //! statements, the possible responses, and a step-by-step check of the signatures.
 
-use super::{Check, Foot, Signed, Suggestion, Tone, Voice, Way, WayLook};
+use super::{Check, Footer, Signed, Suggestion, Tone, Narration, FooterButton, ButtonStyle};
 use crate::audit::{Conviction, Lie};
 use crate::base::Endpoint;
 use crate::sign::{BlockId, Signature, Text};
@@ -9,9 +9,9 @@ use crate::sim::{Simulation, World};
 use crate::trace::EventId;
 use crate::ui::model::command::Command;
 use crate::ui::model::queries::lies::{find, payments};
-use crate::ui::model::queries::membership::take_out;
+use crate::ui::model::queries::membership::remove_member;
 use crate::ui::model::queries::{copies, members};
-use crate::ui::text::prose::{block as block_name, moment, number};
+use crate::ui::text::prose::{block as block_name, short_time, number};
 use crate::ui::text::typeset::typeset;
 use crate::ui::widgets::Icon;
 use raftbank_text::{capitalize, list_or_nobody};
@@ -23,23 +23,23 @@ const LETTERS_SHOWN: usize = 8;
 /// The steps of a check: the key, the two signatures, and the conclusion.
 const STEPS: usize = 4;
 
-pub fn narration(simulation: &Simulation, proved: EventId, found: &Conviction) -> Voice {
+pub fn narration(simulation: &Simulation, proved: EventId, found: &Conviction) -> Narration {
     let (world, lie) = (simulation.world(), &found.lie);
     let liar = lie.liar;
-    let take_out = take_out(world, liar).map(|action| {
+    let take_out = remove_member(world, liar).map(|action| {
         let others = number(members(world).all().count() - 1);
         let about = format!("the other {others} continue without it");
         let name = format!("Remove {liar} from the cluster");
         Suggestion::new(Icon::Leave, name, about, Command::Act(action))
     });
     let go = simulation.trace().get(proved).map(|event| {
-        let about = format!("it was proved at {}", moment(event.at));
+        let about = format!("it was proved at {}", short_time(event.at));
         Suggestion::new(Icon::Restart, "Go to the lie", about, Command::Jump(proved.0))
     });
     let check = Command::CheckLie(Some(0));
     let check = Suggestion::new(Icon::Find, "Check the signatures", "step by step", check);
     let only = format!("The keys are simulated. Within this run, only {liar} signs as {liar}.");
-    Voice {
+    Narration {
         comes_first: true,
         who: "A lie is proved".to_owned(),
         tone: Tone::Alarm,
@@ -47,8 +47,8 @@ pub fn narration(simulation: &Simulation, proved: EventId, found: &Conviction) -
         says: typeset(&accusation(lie)),
         signed: cards(world, found),
         deeds: take_out.into_iter().chain(go).chain([check]).collect(),
-        foot: Foot::new(only, Vec::new()),
-        ..Voice::default()
+        foot: Footer::new(only, Vec::new()),
+        ..Narration::default()
     }
 }
 
@@ -72,7 +72,7 @@ fn accusation(lie: &Lie) -> String {
 }
 
 /// Builds the narration for one step of the signature check. Returns `None` if signatures are off.
-pub fn checked(world: &World, found: &Conviction, step: usize) -> Option<Voice> {
+pub fn checked(world: &World, found: &Conviction, step: usize) -> Option<Narration> {
     let (headline, because) = findings(world, found, step)?;
     let mut signed = cards(world, found);
     for (place, card) in signed.iter_mut().enumerate() {
@@ -83,10 +83,10 @@ pub fn checked(world: &World, found: &Conviction, step: usize) -> Option<Voice> 
         };
     }
     let next = match step + 1 < STEPS {
-        true => Way::new("Next", WayLook::Main, Command::CheckLie(Some(step + 1))),
-        false => Way::new("Done", WayLook::Main, Command::CheckLie(None)),
+        true => FooterButton::new("Next", ButtonStyle::Main, Command::CheckLie(Some(step + 1))),
+        false => FooterButton::new("Done", ButtonStyle::Main, Command::CheckLie(None)),
     };
-    Some(Voice {
+    Some(Narration {
         comes_first: true,
         who: format!("Check {} of {STEPS}", step + 1),
         tone: Tone::Name,
@@ -94,8 +94,8 @@ pub fn checked(world: &World, found: &Conviction, step: usize) -> Option<Voice> 
         says: typeset(&headline),
         because: Some(("", typeset(&because))),
         signed,
-        foot: Foot::new("", vec![next]),
-        ..Voice::default()
+        foot: Footer::new("", vec![next]),
+        ..Narration::default()
     })
 }
 

@@ -38,7 +38,7 @@ pub mod violation;
 pub mod component;
 
 pub use claim::Claim;
-pub use commentary::{Tempo, claims};
+pub use commentary::{PlaybackSpeed, claims};
 pub use narrator::{NarrationInput, Narrator};
 
 use crate::base::{Endpoint, Rule, ServerId};
@@ -48,8 +48,7 @@ use crate::why::Question;
 
 /// The complete contents of the sidebar.
 #[derive(Clone, Debug, Default, PartialEq)]
-// RENAME: Narration
-pub struct Voice {
+pub struct Narration {
     /// Whether this takes precedence over the inspector, as a proved lie, a violation or a lesson
     /// does.
     pub comes_first: bool,
@@ -66,7 +65,7 @@ pub struct Voice {
     pub rule: Option<(Rule, Command)>,
     pub signed: Vec<Signed>,
     /// A lesson's question and its possible answers.
-    pub ask: Option<(String, Vec<Bet>)>,
+    pub ask: Option<(String, Vec<AnswerOption>)>,
     /// An explanation: a bold lead-in, then the text.
     pub because: Option<(&'static str, String)>,
     /// The suggested actions.
@@ -77,7 +76,7 @@ pub struct Voice {
     pub moves: Option<(&'static str, Vec<(String, String)>)>,
     /// The outcomes of attempts at a challenge, oldest first.
     pub tries: Vec<String>,
-    pub foot: Foot,
+    pub foot: Footer,
     /// The servers and clients to spotlight in the diagram.
     pub lit: Vec<Endpoint>,
     /// The server that a challenge wants as leader, and whether it leads.
@@ -86,7 +85,7 @@ pub struct Voice {
     pub rules_off: usize,
 }
 
-impl Voice {
+impl Narration {
     pub fn is_lesson(&self) -> bool {
         self.tone == Tone::Done || self.foot.steps.is_some() || self.acts_in_picture()
     }
@@ -162,16 +161,14 @@ impl Suggestion {
 
 /// One possible answer to a lesson's question.
 #[derive(Clone, Debug, PartialEq)]
-// RENAME: AnswerOption
-pub struct Bet {
+pub struct AnswerOption {
     pub words: String,
-    pub state: BetState,
+    pub state: AnswerState,
     pub is_chosen: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-// RENAME: AnswerState
-pub enum BetState {
+pub enum AnswerState {
     Open,
     Right,
     /// The answer was wrong, or can no longer be chosen.
@@ -180,39 +177,36 @@ pub enum BetState {
 
 /// The sidebar's footer: a remark or a lesson's progress, and buttons.
 #[derive(Clone, Debug, Default, PartialEq)]
-// RENAME: Footer
-pub struct Foot {
+pub struct Footer {
     /// A lesson's progress: steps done, and steps in total.
     pub steps: Option<(usize, usize)>,
     /// The remark.
     pub says: String,
     /// The buttons.
-    pub ways: Vec<Way>,
+    pub ways: Vec<FooterButton>,
 }
 
-impl Foot {
-    fn new(text: impl Into<String>, buttons: Vec<Way>) -> Self {
+impl Footer {
+    fn new(text: impl Into<String>, buttons: Vec<FooterButton>) -> Self {
         Self { says: text.into(), ways: buttons, ..Self::default() }
     }
 }
 
 #[derive(Clone, Debug, PartialEq)]
-// RENAME: FooterButton
-pub struct Way {
+pub struct FooterButton {
     pub name: String,
-    pub look: WayLook,
+    pub look: ButtonStyle,
     pub command: Command,
 }
 
-impl Way {
-    fn new(name: impl Into<String>, style: WayLook, command: Command) -> Self {
+impl FooterButton {
+    fn new(name: impl Into<String>, style: ButtonStyle, command: Command) -> Self {
         Self { name: name.into(), look: style, command }
     }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-// RENAME: ButtonStyle
-pub enum WayLook {
+pub enum ButtonStyle {
     /// The primary button.
     Main,
     Button,

@@ -7,7 +7,7 @@
 use crate::bank::Operation;
 use crate::base::{Endpoint, Time};
 use crate::sim::{Action, ActionKind, Stamped};
-use crate::ui::features::timeline::deed_name;
+use crate::ui::features::timeline::action_name;
 use raftbank_text::list_or_nobody;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -88,7 +88,7 @@ pub fn describe(action: &Action) -> String {
             let groups: Vec<String> = groups.iter().map(names).collect();
             format!("The network is partitioned: {}", groups.join(" | "))
         }
-        _ => deed_name(action),
+        _ => action_name(action),
     }
 }
 

@@ -3,11 +3,11 @@
 
 use super::banner::{self, Banner};
 use super::claim::Claim;
-use super::commentary::{Tempo, claims};
+use super::commentary::{PlaybackSpeed, claims};
 use super::debounce::Debouncer;
 use super::imported_run::{ImportedRun, Origin};
-use super::reader::Reader;
-use super::{Foot, Tone, Voice, Way, WayLook, lesson, lie, rules, suggestions, violation};
+use super::reader::LessonPlayer;
+use super::{Footer, Tone, Narration, FooterButton, ButtonStyle, lesson, lie, rules, suggestions, violation};
 use crate::base::Set;
 use crate::check::Trial;
 use crate::scenario::library;
@@ -15,7 +15,7 @@ use crate::sim::Simulation;
 use crate::trace::EventId;
 use crate::ui::model::command::Command;
 use crate::ui::model::queries::lies::is_accused;
-use crate::ui::model::workspace::{Ask, Tab};
+use crate::ui::model::workspace::{WorkspaceCommand, Tab};
 use crate::ui::text::prose::count;
 use crate::ui::text::typeset::typeset;
 use raftbank_text::capitalize;
@@ -38,10 +38,10 @@ pub struct NarrationInput<'a> {
     pub simulation: &'a Simulation,
     /// Whether the simulation shows a moment in the past.
     pub looks_back: bool,
-    pub tempo: Tempo,
+    pub tempo: PlaybackSpeed,
     /// The real time, in milliseconds.
     pub at_ms: f64,
-    pub lesson: Option<&'a Reader>,
+    pub lesson: Option<&'a LessonPlayer>,
     /// Whether the page is in projector mode, where only a few words are legible.
     pub is_projector: bool,
     pub banners: &'a [Banner],
@@ -75,7 +75,7 @@ pub struct Narrator {
     /// The current step of the signature check for a proved lie.
     pub checked: Option<usize>,
     /// The result of checking a receipt, while it is shown.
-    pub receipt: Option<Voice>,
+    pub receipt: Option<Narration>,
     /// The undoable operation, with the action count and the time at which it was first offered.
     undone: Option<(&'static str, usize, f64)>,
 }
@@ -87,12 +87,12 @@ impl Narrator {
         self.checked = None;
     }
 
-    pub fn narration(&mut self, input: &NarrationInput) -> Voice {
+    pub fn narration(&mut self, input: &NarrationInput) -> Narration {
         let on = input.simulation.world().config().rules;
-        Voice { rules_off: rules::count_off(on, input.teaches()), ..self.choose(input) }
+        Narration { rules_off: rules::count_off(on, input.teaches()), ..self.choose(input) }
     }
 
-    fn choose(&mut self, input: &NarrationInput) -> Voice {
+    fn choose(&mut self, input: &NarrationInput) -> Narration {
         if let Some(text) = &input.opening {
             return loading(text);
         }
@@ -108,7 +108,7 @@ impl Narrator {
         {
             let has_acted = input
                 .lesson
-                .and_then(Reader::trial)
+                .and_then(LessonPlayer::trial)
                 .is_some_and(|it| it.has_acted() && !it.is_on_other_branch);
             let waits = has_acted && narration.acts_in_picture() && input.tempo.us_per_ms == 0;
             if let Some(attempt) = narration.tries.last_mut().filter(|_| waits) {
@@ -116,13 +116,13 @@ impl Narrator {
             }
             // An embedded page has no bank to return to.
             let leave = narration.leave.clone().filter(|_| !input.is_frame);
-            return Voice { leave, ..narration };
+            return Narration { leave, ..narration };
         }
         banner::urgent(input.banners).unwrap_or_else(|| self.now(input))
     }
 
     /// Returns the first proved lie or violation that has not been dismissed.
-    fn alarm(&self, input: &NarrationInput) -> Option<Voice> {
+    fn alarm(&self, input: &NarrationInput) -> Option<Narration> {
         let simulation = input.simulation;
         let trial = simulation.checkers().accountability();
         let all_honest = trial.is_none_or(|trial| trial.liars().is_empty());
@@ -142,11 +142,11 @@ impl Narrator {
             return checked.or_else(|| Some(lie::narration(simulation, event, found)));
         }
         let broken = violation::first(simulation).filter(|it| !self.dismissed.contains(&it.event));
-        broken.map(|found| violation::voice(simulation, found))
+        broken.map(|found| violation::narration(simulation, found))
     }
 
     /// Returns a footer that offers to undo a recent operation.
-    fn undone(&mut self, input: &NarrationInput) -> Option<Foot> {
+    fn undone(&mut self, input: &NarrationInput) -> Option<Footer> {
         let text = input.undone?;
         let action_count = input.simulation.world().actions().len();
         if self.undone.is_none_or(|(previous, ..)| previous != text) {
@@ -156,26 +156,26 @@ impl Narrator {
         let is_new = self.undone.is_some_and(|(_, count_then, since)| {
             action_count == count_then && input.at_ms - since < UNDO_MS
         });
-        let undo = Way::new("Undo", WayLook::Main, Command::Undo);
-        is_new.then(|| Foot::new(text, vec![undo]))
+        let undo = FooterButton::new("Undo", ButtonStyle::Main, Command::Undo);
+        is_new.then(|| Footer::new(text, vec![undo]))
     }
 
-    fn now(&mut self, input: &NarrationInput) -> Voice {
-        let (world, is_playing) = (input.simulation.world(), input.tempo != Tempo::STILL);
+    fn now(&mut self, input: &NarrationInput) -> Narration {
+        let (world, is_playing) = (input.simulation.world(), input.tempo != PlaybackSpeed::STILL);
         let claims = claims(input.simulation, input.tempo);
         let claim = self.debouncer.choose(claims, world, input.at_ms, is_playing);
         let (who, tone, text) = match input.looks_back {
             true => ("Looking back", Tone::Plain, claim.at(world.now())),
             false => ("Now", Tone::Live, claim.now()),
         };
-        let narration = Voice {
+        let narration = Narration {
             who: who.to_owned(),
             tone,
             says: text,
             why: Some(claim.question()),
             deeds: suggestions::of(world, &claim, input.looks_back),
             foot: foot(input, &claim),
-            ..Voice::default()
+            ..Narration::default()
         };
         let narration = match input.guest {
             Some(imported) if !input.looks_back => for_imported_run(narration, imported, input),
@@ -183,53 +183,53 @@ impl Narrator {
         };
         let has_way_back = narration.comes_first || input.lesson.is_some() || input.is_frame;
         match self.undone(input).filter(|_| !has_way_back) {
-            Some(footer) => Voice { foot: footer, ..narration },
+            Some(footer) => Narration { foot: footer, ..narration },
             None => narration,
         }
     }
 }
 
-impl Voice {
+impl Narration {
     /// Builds the cover that introduces a shared run until it is played. Without a name, it shows
     /// the sentence `says`.
     pub fn cover(who: &str, name: &str, caption: &str, text: &str) -> Self {
         let filled = |text: &str| Some(text.trim().to_owned()).filter(|text| !text.is_empty());
-        let watch = Way::new("Watch", WayLook::Main, Command::Play(true));
+        let watch = FooterButton::new("Watch", ButtonStyle::Main, Command::Play(true));
         Self {
             comes_first: true,
             who: who.to_owned(),
             tone: Tone::Name,
             says: filled(name).unwrap_or_else(|| text.to_owned()),
             because: filled(caption).map(|caption| ("", caption)),
-            foot: Foot::new("", vec![watch]),
+            foot: Footer::new("", vec![watch]),
             ..Self::default()
         }
     }
 }
 
-fn loading(text: &str) -> Voice {
-    let cancel = Way::new("Cancel", WayLook::Button, Command::Abandon);
-    Voice {
+fn loading(text: &str) -> Narration {
+    let cancel = FooterButton::new("Cancel", ButtonStyle::Button, Command::Abandon);
+    Narration {
         who: "One moment".to_owned(),
         says: text.to_owned(),
-        foot: Foot::new("", vec![cancel]),
-        ..Voice::default()
+        foot: Footer::new("", vec![cancel]),
+        ..Narration::default()
     }
 }
 
 /// Adapts the live commentary to an imported run.
-fn for_imported_run(narration: Voice, imported: &ImportedRun, input: &NarrationInput) -> Voice {
+fn for_imported_run(narration: Narration, imported: &ImportedRun, input: &NarrationInput) -> Narration {
     let (name, caption) = (imported.name.as_deref(), imported.caption.as_deref());
     let footer = match input.lesson {
-        _ if input.is_frame => Foot::default(),
+        _ if input.is_frame => Footer::default(),
         Some(_) => lesson::return_footer(),
-        None if input.is_from_lab() => Foot::new(
+        None if input.is_from_lab() => Footer::new(
             "",
-            vec![Way::new("Back to the Log lab", WayLook::Button, Command::Lab(None))],
+            vec![FooterButton::new("Back to the Log lab", ButtonStyle::Button, Command::Lab(None))],
         ),
-        None => Foot::new(
+        None => Footer::new(
             "Your own bank is unchanged.",
-            vec![Way::new("Keep this one", WayLook::Button, Command::Adopt)],
+            vec![FooterButton::new("Keep this one", ButtonStyle::Button, Command::Adopt)],
         ),
     };
     let leave = (!input.is_frame).then_some(("Leave", Command::Return));
@@ -237,9 +237,9 @@ fn for_imported_run(narration: Voice, imported: &ImportedRun, input: &NarrationI
     let warning = imported.warning.as_ref().map(|why| ("Careful.", why.to_string()));
     if imported.cover_until == Some(input.simulation.world().turn()) && warning.is_none() {
         let (name, caption) = (name.unwrap_or_default(), caption.unwrap_or_default());
-        return Voice { leave, ..Voice::cover(what, name, caption, &narration.says) };
+        return Narration { leave, ..Narration::cover(what, name, caption, &narration.says) };
     }
-    Voice {
+    Narration {
         who: name.map_or(what.to_owned(), |name| format!("{what}: {name}")),
         tone: Tone::Name,
         leave,
@@ -249,29 +249,29 @@ fn for_imported_run(narration: Voice, imported: &ImportedRun, input: &NarrationI
     }
 }
 
-fn foot(input: &NarrationInput, claim: &Claim) -> Foot {
+fn foot(input: &NarrationInput, claim: &Claim) -> Footer {
     let world = input.simulation.world();
     if input.looks_back {
-        return Foot::new("What you do here begins a new branch. This one stays as it is.", vec![]);
+        return Footer::new("What you do here begins a new branch. This one stays as it is.", vec![]);
     }
-    if let Some(footer) = banner::news(input.banners) {
+    if let Some(footer) = banner::footer(input.banners) {
         return footer;
     }
     if input.offers_tour && world.actions().len() < TOUR_OFFER_ACTIONS_MAX {
-        let button = Way::new("Take the tour", WayLook::Main, Command::Lesson(library::TOUR));
-        return Foot::new(INTRODUCTION, vec![button]);
+        let button = FooterButton::new("Take the tour", ButtonStyle::Main, Command::Lesson(library::TOUR));
+        return Footer::new(INTRODUCTION, vec![button]);
     }
     let waiting: usize = world.clients().map(|client| client.unanswered()).sum();
     if waiting >= WAITING_MIN {
         let text = format!("{} are waiting for an answer.", capitalize(&count(waiting, "request")));
-        let show = Command::Dock(Ask::Open(Tab::History));
-        return Foot::new(text, vec![Way::new("Show them", WayLook::Button, show)]);
+        let show = Command::Dock(WorkspaceCommand::Open(Tab::History));
+        return Footer::new(text, vec![FooterButton::new("Show them", ButtonStyle::Button, show)]);
     }
     lesson_offer(claim).unwrap_or_default()
 }
 
 /// Suggests a lesson that answers a question which the current claim may raise.
-fn lesson_offer(claim: &Claim) -> Option<Foot> {
+fn lesson_offer(claim: &Claim) -> Option<Footer> {
     let (question, file) = match claim {
         Claim::Rivals { .. } => ("What if nobody gets enough votes?", "why_the_timers_are_random"),
         Claim::SplitVote { .. } | Claim::Timers { .. } | Claim::Candidate { .. } => {
@@ -303,6 +303,6 @@ fn lesson_offer(claim: &Claim) -> Option<Foot> {
         _ => return None,
     };
     let entry = library::find(file)?;
-    let button = Way::new(typeset(entry.title), WayLook::Button, Command::Lesson(entry.name));
-    Some(Foot::new(question, vec![button]))
+    let button = FooterButton::new(typeset(entry.title), ButtonStyle::Button, Command::Lesson(entry.name));
+    Some(Footer::new(question, vec![button]))
 }

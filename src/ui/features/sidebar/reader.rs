@@ -8,7 +8,7 @@
 //! runtime carries out.
 
 use super::moves::{Move, moves};
-use super::trial::Trial;
+use super::trial::ChallengeProgress;
 use crate::base::Span;
 use crate::scenario::library::{Entry, LIBRARY};
 use crate::scenario::{
@@ -24,8 +24,7 @@ const STEP_MS: u64 = 4_000;
 
 /// The playback that the player asks the runtime for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-// RENAME: PlaybackRequest
-pub enum Course {
+pub enum PlaybackRequest {
     /// Stay paused: the visitor is reading, or the lesson is over.
     Stay,
     /// Play up to [`LessonPlayer::stop`].
@@ -75,8 +74,7 @@ impl Source {
 
 /// An open lesson and the visitor's position in it.
 #[derive(Clone, Debug)]
-// RENAME: LessonPlayer
-pub struct Reader {
+pub struct LessonPlayer {
     source: Source,
     /// A shared solution and its grade, while it is under review.
     review: Option<Rc<(Submission, Grade)>>,
@@ -85,12 +83,12 @@ pub struct Reader {
     step_index: usize,
     phase: Phase,
     chosen: Vec<Option<usize>>,
-    trial: Trial,
+    trial: ChallengeProgress,
     /// Whether the visitor has acted, so that the run has left the lesson's script.
     is_away: bool,
 }
 
-impl Reader {
+impl LessonPlayer {
     /// Opens a lesson at a step.
     pub fn new(prepared: Rc<PreparedLesson>, source: Source, step_index: usize) -> Self {
         Self {
@@ -99,7 +97,7 @@ impl Reader {
             step_index: step_index.min(prepared.step_count()),
             phase: Phase::Reading,
             chosen: vec![None; prepared.step_count()],
-            trial: Trial::default(),
+            trial: ChallengeProgress::default(),
             is_away: false,
             prepared,
         }
@@ -201,7 +199,7 @@ impl Reader {
     }
 
     /// Returns the visitor's attempts, if the challenge has been reached.
-    pub fn trial(&self) -> Option<&Trial> {
+    pub fn trial(&self) -> Option<&ChallengeProgress> {
         self.is_challenged().then_some(&self.trial)
     }
 
@@ -261,47 +259,47 @@ impl Reader {
     }
 
     /// Continues: plays the step, skips the rest of it, or moves to the next step.
-    pub fn proceed(&mut self) -> Course {
+    pub fn proceed(&mut self) -> PlaybackRequest {
         match self.phase {
             _ if self.is_away || (self.step().is_none() && !self.trial.shows_solution) => {
-                Course::Stay
+                PlaybackRequest::Stay
             }
             Phase::Reading => {
                 self.phase = Phase::Watching;
-                Course::Play
+                PlaybackRequest::Play
             }
-            Phase::Explained if self.step().is_none() => Course::Stay,
+            Phase::Explained if self.step().is_none() => PlaybackRequest::Stay,
             Phase::Explained => {
                 self.phase = Phase::Preparing;
-                Course::Rush
+                PlaybackRequest::Rush
             }
-            Phase::Watching | Phase::Preparing => Course::Rush,
+            Phase::Watching | Phase::Preparing => PlaybackRequest::Rush,
         }
     }
 
     /// Moves to the next phase once playback has reached [`stop`](Self::stop).
-    pub fn on_stop_reached(&mut self) -> Course {
+    pub fn on_stop_reached(&mut self) -> PlaybackRequest {
         let asks = self.step().is_none_or(|step| step.question.is_some());
         match self.phase {
             Phase::Watching if asks => self.phase = Phase::Explained,
             Phase::Watching => {
                 self.phase = Phase::Preparing;
-                return Course::Rush;
+                return PlaybackRequest::Rush;
             }
             Phase::Preparing => {
                 let run = self.run_index();
                 (self.step_index, self.phase) = (self.step_index + 1, Phase::Reading);
                 if self.run_index() != run {
-                    return Course::From(self.from());
+                    return PlaybackRequest::From(self.from());
                 }
             }
             Phase::Reading | Phase::Explained => {}
         }
-        Course::Stay
+        PlaybackRequest::Stay
     }
 
     /// Goes back to the start of this step, or to the previous step if this one has not started.
-    pub fn back(&mut self, simulation: &Simulation) -> Course {
+    pub fn back(&mut self, simulation: &Simulation) -> PlaybackRequest {
         if let Some(review) = self.review.take() {
             let request = self.solve(simulation);
             self.review = Some(review);
@@ -313,31 +311,31 @@ impl Reader {
         self.restart(simulation)
     }
 
-    pub fn restart(&mut self, simulation: &Simulation) -> Course {
+    pub fn restart(&mut self, simulation: &Simulation) -> PlaybackRequest {
         (self.is_away, self.phase, self.review) = (false, Phase::Reading, None);
         if let Some(chosen) = self.chosen.get_mut(self.step_index) {
             *chosen = None;
         }
         self.trial.end(simulation);
-        Course::From(self.from())
+        PlaybackRequest::From(self.from())
     }
 
-    pub fn solve(&mut self, simulation: &Simulation) -> Course {
+    pub fn solve(&mut self, simulation: &Simulation) -> PlaybackRequest {
         let request = self.restart(simulation);
         (self.trial.shows_solution, self.phase) = (true, Phase::Watching);
         request
     }
 
-    pub fn hint(&mut self) -> Course {
+    pub fn hint(&mut self) -> PlaybackRequest {
         self.trial.has_hint = true;
-        Course::Stay
+        PlaybackRequest::Stay
     }
 
     /// Records the answer to the step's question and plays the step. An answer cannot be changed.
-    pub fn answer(&mut self, answer: usize) -> Course {
+    pub fn answer(&mut self, answer: usize) -> PlaybackRequest {
         match self.chosen.get_mut(self.step_index) {
             Some(chosen) if self.phase == Phase::Reading => *chosen = Some(answer),
-            _ => return Course::Stay,
+            _ => return PlaybackRequest::Stay,
         }
         self.proceed()
     }

@@ -1,7 +1,7 @@
 //! Checks a payment receipt that the visitor opens: what it proves, and whether this bank's chains
 //! agree.
 
-use super::{Foot, Tone, Voice, lie};
+use super::{Footer, Tone, Narration, lie};
 use crate::audit::{Conviction, Excerpt, NoProof, ParseError, Proof, Report};
 use crate::bank::{Outcome, Refusal};
 use crate::base::ServerId;
@@ -29,8 +29,7 @@ enum Comparison {
 }
 
 /// Builds the narration for a file that claims to be a receipt, or a server's chain or disk.
-// RENAME: narration
-pub fn voice(world: &World, text: &str) -> Voice {
+pub fn narration(world: &World, text: &str) -> Narration {
     let checked = parse(text).and_then(|receipt| check(world, &receipt));
     let (headline, comparison) = checked.unwrap_or_else(|why| {
         ("This receipt proves nothing.".to_owned(), Comparison::NoProof(why))
@@ -44,7 +43,7 @@ pub fn voice(world: &World, text: &str) -> Voice {
         Comparison::Contradicted { conviction: Some(found), .. } => lie::cards(world, found),
         _ => Vec::new(),
     };
-    Voice {
+    Narration {
         comes_first: true,
         who: "A receipt".to_owned(),
         tone,
@@ -52,8 +51,8 @@ pub fn voice(world: &World, text: &str) -> Voice {
         says: typeset(&headline),
         because: Some((label, typeset(&comparison.explanation()))),
         signed,
-        foot: Foot::new("It did not leave your browser. The keys are simulated.", vec![]),
-        ..Voice::default()
+        foot: Footer::new("It did not leave your browser. The keys are simulated.", vec![]),
+        ..Narration::default()
     }
 }
 

@@ -2,15 +2,15 @@
 
 use super::challenge::listed;
 use super::lesson::lesson_button;
-use super::reader::{Phase, Reader, Source};
-use super::{Foot, Tone, Voice, WayLook};
+use super::reader::{Phase, LessonPlayer, Source};
+use super::{Footer, Tone, Narration, ButtonStyle};
 use crate::scenario::{Goal, Grade};
 use crate::ui::model::command::LessonCommand;
 use crate::ui::text::typeset::typeset;
 
 /// Builds the verdict. Its headline is fixed text, so that no title or sentence from the link can
 /// imitate it.
-pub(super) fn narration(player: &Reader, grade: &Grade, goal: &Goal) -> Voice {
+pub(super) fn narration(player: &LessonPlayer, grade: &Grade, goal: &Goal) -> Narration {
     let task = format!("The task: {}", goal.sentence);
     let (tone, text, because) = match (player.source(), &grade.result) {
         (Source::Altered(difference, _), result) => (
@@ -39,10 +39,10 @@ pub(super) fn narration(player: &Reader, grade: &Grade, goal: &Goal) -> Voice {
         ),
     };
     let watch = match player.phase() {
-        Phase::Watching => lesson_button("Skip", WayLook::Button, LessonCommand::Next),
-        _ => lesson_button("Watch it", WayLook::Main, LessonCommand::Back),
+        Phase::Watching => lesson_button("Skip", ButtonStyle::Button, LessonCommand::Next),
+        _ => lesson_button("Watch it", ButtonStyle::Main, LessonCommand::Back),
     };
-    Voice {
+    Narration {
         comes_first: true,
         who: typeset(player.prepared().title()),
         tone,
@@ -50,10 +50,10 @@ pub(super) fn narration(player: &Reader, grade: &Grade, goal: &Goal) -> Voice {
         because: Some(("", typeset(&because))),
         moves: listed("The moves", &player.solution_moves()),
         note,
-        foot: Foot::new(
+        foot: Footer::new(
             "",
-            vec![lesson_button("Try it yourself", WayLook::Button, LessonCommand::Again), watch],
+            vec![lesson_button("Try it yourself", ButtonStyle::Button, LessonCommand::Again), watch],
         ),
-        ..Voice::default()
+        ..Narration::default()
     }
 }

@@ -1,6 +1,6 @@
 //! Opens the workspace view that a lesson step asks for, and restores the workspace afterwards.
 
-use crate::ui::model::workspace::{Open, Tab};
+use crate::ui::model::workspace::{OpenViews, Tab};
 
 /// The changes that a lesson has made to the workspace.
 #[derive(Clone, Debug, Default)]
@@ -25,7 +25,7 @@ impl StepView {
         &mut self,
         step: Option<(usize, Tab)>,
         is_open: &mut bool,
-        views: &mut Open,
+        views: &mut OpenViews,
     ) -> bool {
         self.borrowed.take_if(|borrowed| !*is_open || borrowed.after != views.names());
         if std::mem::replace(&mut self.step, step) == step {
@@ -48,9 +48,9 @@ impl StepView {
     }
 }
 
-fn set(views: &mut Open, names: &str) {
+fn set(views: &mut OpenViews, names: &str) {
     let room = views.room;
-    *views = Open::named(names);
+    *views = OpenViews::named(names);
     views.room = room;
 }
 
@@ -58,11 +58,11 @@ fn set(views: &mut Open, names: &str) {
 mod tests {
     use super::*;
 
-    struct Page(StepView, bool, Open);
+    struct Page(StepView, bool, OpenViews);
 
     impl Page {
         fn new(is_open: bool) -> Self {
-            Self(StepView::default(), is_open, Open::named("charts"))
+            Self(StepView::default(), is_open, OpenViews::named("charts"))
         }
 
         /// Applies a step and returns the visible views.

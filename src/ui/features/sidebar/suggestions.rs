@@ -8,7 +8,7 @@ use crate::raft::Role;
 use crate::server::{PacketKind, Server};
 use crate::sim::{Action, ActionKind, Chaos, LoadRate, World};
 use crate::ui::model::command::Command;
-use crate::ui::model::queries::actions::{cut_in_two, is_cut, pay};
+use crate::ui::model::queries::actions::{minority_partition, is_cut, pay};
 use crate::ui::text::prose::number;
 use crate::ui::widgets::Icon;
 use raftbank_text::{list_or_nobody, plural};
@@ -98,7 +98,7 @@ fn crash(cluster: &ClusterSummary, claim: &Claim) -> Option<Suggestion> {
 }
 
 fn cut(world: &World) -> Option<Suggestion> {
-    let groups = cut_in_two(world)?;
+    let groups = minority_partition(world)?;
     let mut sizes: Vec<usize> = groups.iter().map(|group| group.len()).collect();
     shared_sort::sort_by_key(&mut sizes, |size| Reverse(*size));
     let [many, few] = sizes.as_slice() else { return None };

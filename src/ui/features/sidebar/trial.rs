@@ -7,8 +7,7 @@ const OTHER_BRANCH: &str = "Acting in the past began another branch, and that is
 
 /// The current attempt, and the outcomes of earlier ones.
 #[derive(Clone, Debug, Default)]
-// RENAME: ChallengeProgress
-pub struct Trial {
+pub struct ChallengeProgress {
     attempt: Option<Attempt>,
     past: Past,
     /// Number of actions in the run before the attempt began.
@@ -23,7 +22,7 @@ pub struct Trial {
     pub shows_solution: bool,
 }
 
-impl Trial {
+impl ChallengeProgress {
     pub(super) fn begin(&mut self, challenge: &Challenge, simulation: &Simulation) {
         self.past = challenge.past.clone();
         self.actions_before = challenge.from.actions;

@@ -5,7 +5,7 @@
 //! before it, and the replies that clients received. Details that cannot be found are left out.
 
 use super::claim::Payment;
-use super::{Foot, Suggestion, Tone, Voice, Way, WayLook, leader_work};
+use super::{Footer, Suggestion, Tone, Narration, FooterButton, ButtonStyle, leader_work};
 use crate::bank::{RequestId, Verdict};
 use crate::base::{Endpoint, Index, Rule, ServerId, Term};
 use crate::check::{Property, RuleEffect, Violation};
@@ -16,8 +16,8 @@ use crate::sim::{Simulation, World};
 use crate::trace::{Event, EventId, EventKind};
 use crate::ui::model::command::Command;
 use crate::ui::model::queries::{leader, lies, most_advanced};
-use crate::ui::model::workspace::{Ask, Tab};
-use crate::ui::text::prose::{block, moment};
+use crate::ui::model::workspace::{WorkspaceCommand, Tab};
+use crate::ui::text::prose::{block, short_time};
 use crate::ui::widgets::Icon;
 use crate::why::holds;
 use raftbank_text::list_or_nobody;
@@ -32,8 +32,7 @@ pub fn first(simulation: &Simulation) -> Option<&Violation> {
     found.min_by_key(|found| (!is_defended(found), found.event))
 }
 
-// RENAME: narration
-pub fn voice(simulation: &Simulation, found: &Violation) -> Voice {
+pub fn narration(simulation: &Simulation, found: &Violation) -> Narration {
     let rules = simulation.world().config().rules;
     let rule =
         culprit(simulation, found.property).map(|off| (off, Command::Rules(rules.with(off))));
@@ -43,18 +42,18 @@ pub fn voice(simulation: &Simulation, found: &Violation) -> Voice {
     });
     let all = Property::ALL.len();
     let held = all - simulation.checkers().violations().count();
-    let see = Way::new("See them all", WayLook::Link, Command::Dock(Ask::Open(Tab::Safety)));
-    Voice {
+    let see = FooterButton::new("See them all", ButtonStyle::Link, Command::Dock(WorkspaceCommand::Open(Tab::Safety)));
+    Narration {
         comes_first: true,
         who: "An invariant is violated".to_owned(),
         tone: Tone::Alarm,
         leave: Some(("Close", Command::HearPromise(found.event))),
-        says: says(simulation, found),
+        says: describe(simulation, found),
         because: rule.is_none().then(|| ("", blame(simulation))),
         rule,
         deeds: jump_to_cause(simulation, found).into_iter().chain(again).collect(),
-        foot: Foot::new(format!("{held} of {all} invariants still hold."), vec![see]),
-        ..Voice::default()
+        foot: Footer::new(format!("{held} of {all} invariants still hold."), vec![see]),
+        ..Narration::default()
     }
 }
 
@@ -75,8 +74,7 @@ fn culprit(simulation: &Simulation, property: Property) -> Option<Rule> {
 }
 
 /// Describes a violation in one or two sentences.
-// RENAME: describe
-pub fn says(simulation: &Simulation, found: &Violation) -> String {
+pub fn describe(simulation: &Simulation, found: &Violation) -> String {
     let world = simulation.world();
     if let Some(lost) = lost(world) {
         return lost.sentence();
@@ -244,16 +242,16 @@ fn jump_to_cause(simulation: &Simulation, found: &Violation) -> Option<Suggestio
         Some(Suggestion::new(Icon::Restart, name, about, Command::Jump(to.0)))
     };
     if let Some((event, voter, leader)) = wrong_vote(simulation) {
-        let about = format!("{voter} voted for {leader} at {}", moment(event.at));
+        let about = format!("{voter} voted for {leader} at {}", short_time(event.at));
         return go("Go to the vote that did it", about, event.id);
     }
     let trace = simulation.trace();
     let event = trace.get(found.event)?;
     match event.cause.filter(|_| trace.last_id() == event.id) {
         Some(cause) => {
-            go("Go one step back", format!("at {}", moment(trace.get(cause)?.at)), cause)
+            go("Go one step back", format!("at {}", short_time(trace.get(cause)?.at)), cause)
         }
-        None => go("Go to the moment", format!("at {}", moment(event.at)), event.id),
+        None => go("Go to the moment", format!("at {}", short_time(event.at)), event.id),
     }
 }
 

@@ -63,7 +63,7 @@ pub struct TimelineBar {
     /// Whether that moment is before the end of the branch.
     pub is_past: bool,
     /// The track.
-    pub film: Film,
+    pub film: Track,
     pub branches: Rc<Vec<Tab>>,
     /// The user's own run and a search's results, once there are any.
     pub runs: Vec<RunTab>,
@@ -89,15 +89,14 @@ pub struct Tab {
 
 /// The overview of a run. Positions are fractions of the track's width, from 0 to 1.
 #[derive(Clone, Debug, Default, PartialEq)]
-// RENAME: Track
-pub struct Film {
+pub struct Track {
     /// The periods in which each server was leader.
     pub reigns: Vec<LeaderSpan>,
     pub leaderless: Vec<(f64, f64)>,
     pub commits: Vec<f64>,
     /// The periods in which the network was partitioned or a link was cut.
     pub cuts: Vec<(f64, f64)>,
-    pub signs: Vec<(f64, Sign)>,
+    pub signs: Vec<(f64, TrackMarker)>,
     /// Numbered actions, in order.
     pub pins: Vec<(f64, usize)>,
     /// The position of the moment that is shown.
@@ -146,8 +145,7 @@ pub enum Label {
 
 /// A symbol on the track.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-// RENAME: TrackMarker
-pub enum Sign {
+pub enum TrackMarker {
     Crash,
     /// An invariant was violated, or a lie was proved.
     BrokenPromise,
@@ -155,7 +153,7 @@ pub enum Sign {
     Fork,
 }
 
-impl Film {
+impl Track {
     /// Returns the time at a position, or `None` at or past the end of the run.
     pub fn time_at(&self, position: f64) -> Option<Time> {
         let after = self.scale.since(self.begin).0 as f64 * position.max(0.0);
@@ -211,12 +209,11 @@ impl Pin {
 /// Names a branch after the action that created it: `S2 crashes at 1.2 s`.
 pub fn branch_name(action: &Action, at: Time) -> String {
     let tenths = at.0 / 100_000;
-    format!("{} at {}.{} s", deed_name(action), tenths / 10, tenths % 10)
+    format!("{} at {}.{} s", action_name(action), tenths / 10, tenths % 10)
 }
 
 /// Describes an action as a short sentence without a full stop.
-// RENAME: action_name
-pub fn deed_name(action: &Action) -> String {
+pub fn action_name(action: &Action) -> String {
     match action.kind() {
         ActionKind::Crash { server } => format!("{server} crashes"),
         ActionKind::Restart { server } => format!("{server} restarts"),

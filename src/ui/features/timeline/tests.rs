@@ -39,7 +39,7 @@ fn the_track_shows_leaders_and_the_gaps_between_them() {
     let track = TimelineBar::of(&branches, None).film;
     assert_eq!(track.reigns[0].name.as_deref(), Some(format!("{leader} leads").as_str()));
     assert!(track.leaderless.len() >= 2, "before the first leader and after it: {track:?}");
-    assert!(track.signs.iter().any(|(_, sign)| *sign == Sign::Crash));
+    assert!(track.signs.iter().any(|(_, sign)| *sign == TrackMarker::Crash));
     assert!(track.head == track.end && track.end < 1.0, "there is a margin after the end");
     for gap in &track.leaderless {
         let overlaps = |span: &LeaderSpan| span.from < gap.1 && span.until > gap.0;
@@ -96,7 +96,7 @@ fn an_action_in_the_past_names_its_branch() {
     assert_eq!(timeline.branches.len(), 2);
     assert_eq!(&*timeline.branches[0].name, "Your bank");
     assert!(timeline.branches[0].is_live && timeline.branches[1].is_shown);
-    assert!(timeline.film.signs.iter().any(|(_, sign)| *sign == Sign::Fork));
+    assert!(timeline.film.signs.iter().any(|(_, sign)| *sign == TrackMarker::Fork));
 }
 
 #[test]

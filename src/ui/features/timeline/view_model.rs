@@ -1,9 +1,9 @@
 //! Builds the timeline's view model from the branches of a run.
 
-use super::{Film, LeaderSpan, Sign, Tab, TimelineBar};
+use super::{Track, LeaderSpan, TrackMarker, Tab, TimelineBar};
 use crate::base::{Time, shared_sort};
 use crate::sim::history::{self, Branch, Branches, MarkKind, Stretch};
-use crate::ui::text::time::{clock, format_time_and_unit};
+use crate::ui::text::time::{format_time, format_time_and_unit};
 use std::rc::Rc;
 
 /// The margin at the track's right end while the present is shown, as a fraction of the run.
@@ -30,7 +30,7 @@ impl TimelineBar {
             now: text,
             unit,
             is_past,
-            film: Film::of(branches, now, is_past),
+            film: Track::of(branches, now, is_past),
             branches: Rc::new(tabs(branches)),
             runs: Vec::new(),
             is_pair: branches.compared().is_some(),
@@ -51,7 +51,7 @@ fn tabs(branches: &Branches) -> Vec<Tab> {
     branches.iter().map(tab).collect()
 }
 
-impl Film {
+impl Track {
     fn of(branches: &Branches, now: Time, is_past: bool) -> Self {
         let viewed = branches.viewed();
         let run = viewed.history();
@@ -73,8 +73,8 @@ impl Film {
             end: part(end),
             scale,
             says: match is_past {
-                true => format!("{} of {}", clock(now), clock(end)),
-                false => format!("{}, now", clock(now)),
+                true => format!("{} of {}", format_time(now), format_time(end)),
+                false => format!("{}, now", format_time(now)),
             },
             ..Self::default()
         };
@@ -86,14 +86,14 @@ impl Film {
                         track.commits.push(at);
                     }
                 }
-                MarkKind::Crashed(..) => track.signs.push((at, Sign::Crash)),
+                MarkKind::Crashed(..) => track.signs.push((at, TrackMarker::Crash)),
                 MarkKind::Violated(..) | MarkKind::Convicted(..) => {
-                    track.signs.push((at, Sign::BrokenPromise))
+                    track.signs.push((at, TrackMarker::BrokenPromise))
                 }
                 MarkKind::Elected(..) | MarkKind::Recovered(..) | MarkKind::Network(..) => {}
             }
         }
-        track.signs.extend(forks(branches, viewed).map(|at| (part(at), Sign::Fork)));
+        track.signs.extend(forks(branches, viewed).map(|at| (part(at), TrackMarker::Fork)));
         track
     }
 }

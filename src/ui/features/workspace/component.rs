@@ -4,15 +4,15 @@ pub mod legend;
 
 use super::chain::component::chain_view;
 use super::follow::component::follow_view;
-use super::heights::{Heights, Position};
+use super::heights::{IndexRange, Position};
 use super::ledger::component::ledger_view;
 use super::links::component::{links_view, matrix};
 use super::log::component::{lines, log_view};
 use super::safety::component::safety_view;
 use super::spacetime::Kind;
-use super::{Ask, Tab, ViewModel, axis, chain, ledger, links, log};
+use super::{WorkspaceCommand, Tab, ViewModel, axis, chain, ledger, links, log};
 use crate::ui::model::command::Command;
-use crate::ui::model::selection::Watch;
+use crate::ui::model::selection::UiState;
 use crate::ui::platform::browser;
 use crate::ui::platform::screen_size::ScreenSize;
 use crate::ui::widgets::press::{on, press};
@@ -22,8 +22,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// Renders the workspace. `headline` is the sidebar's, repeated here on narrow screens.
-// RENAME: workspace_view
-pub fn dock(watch: &Watch, views: &[ViewModel], headline: &str, send: &Callback<Command>) -> Html {
+pub fn workspace_view(watch: &UiState, views: &[ViewModel], headline: &str, send: &Callback<Command>) -> Html {
     let open = watch.dock.open.shown();
     let close = press(send, Command::Work(false));
     html! {
@@ -65,7 +64,7 @@ fn view_tab(tab: Tab, shown: &[Tab], send: &Callback<Command>) -> Html {
     html! {
         <button key={name} id={format!("tab-{name}")} role="tab" title={about} aria-selected={is_open.to_string()}
             aria-controls={is_open.then(|| format!("view-{name}"))} tabindex={if shown.first() == Some(&tab) { "0" } else { "-1" }}
-            onclick={press(send, Command::Dock(Ask::Toggle(tab)))} {onkeydown}>{ label }</button>
+            onclick={press(send, Command::Dock(WorkspaceCommand::Toggle(tab)))} {onkeydown}>{ label }</button>
     }
 }
 
@@ -94,24 +93,24 @@ fn view_content(view: &ViewModel, send: &Callback<Command>) -> Html {
         }
         ViewModel::Safety(model) => return safety_view(&model, send),
         ViewModel::SpaceTime(model) => {
-            let toggle = send.reform(|kind| Command::Dock(Ask::ToggleMessages(kind)));
+            let toggle = send.reform(|kind| Command::Dock(WorkspaceCommand::ToggleMessages(kind)));
             let kinds = Kind::ALL.map(|kind| (kind, kind.name()));
             (legend::kinds(&kinds, &model.hidden, &toggle), model)
         }
         ViewModel::History(model) => (legend::verdict(&model.verdict, send), model),
         ViewModel::Charts(model) => (legend::faults(&model.faults), model),
     };
-    let on_axis = send.reform(|command| Command::Dock(Ask::Axis(command)));
+    let on_axis = send.reform(|command| Command::Dock(WorkspaceCommand::Axis(command)));
     axis::component::view(legend, picture, "Whole run", Html::default(), on_axis)
 }
 
 /// Renders the range of visible block indexes, with buttons to page through the rest.
-pub fn heights(tab: Tab, heights: &Heights, send: &Callback<Command>) -> Html {
-    let Heights { first, last, newest, .. } = *heights;
+pub fn heights(tab: Tab, heights: &IndexRange, send: &Callback<Command>) -> Html {
+    let IndexRange { first, last, newest, .. } = *heights;
     if last < first {
         return Html::default();
     }
-    let show = |to: Position| press(send, Command::Dock(Ask::Show(tab, to)));
+    let show = |to: Position| press(send, Command::Dock(WorkspaceCommand::Show(tab, to)));
     let [earlier, later] = heights.neighbours();
     let follows = heights.is_at_newest();
     let follow = if follows { Position::UpTo(newest) } else { Position::Newest };
@@ -147,7 +146,7 @@ fn Memoized(MemoizedProps { model, send }: &MemoizedProps) -> Html {
     let pane = use_size({
         let send = send.clone();
         move |width, height| {
-            send.emit(Command::Dock(Ask::Resize(tab, (width as u32, height as u32))));
+            send.emit(Command::Dock(WorkspaceCommand::Resize(tab, (width as u32, height as u32))));
         }
     });
     match model {
@@ -170,7 +169,7 @@ const RESIZE_STEP: i32 = 24;
 #[component]
 fn ResizeHandle() -> Html {
     let height =
-        use_state_eq(|| browser::kept(HEIGHT_KEY).and_then(|text| text.parse::<i32>().ok()));
+        use_state_eq(|| browser::storage_get(HEIGHT_KEY).and_then(|text| text.parse::<i32>().ok()));
     use_effect_with(*height, |height| {
         if let Some(height) = height {
             browser::set_root_property("--dock", &format!("{height}px"));
@@ -180,9 +179,9 @@ fn ResizeHandle() -> Html {
     let resize = {
         let height = height.setter();
         move |by: &dyn Fn(f64) -> i32| {
-            if let Some((_, top, _, now)) = browser::place_of(".dock") {
+            if let Some((_, top, _, now)) = browser::bounding_box(".dock") {
                 let wanted = (now as i32 + by(top)).max(HEIGHT_MIN);
-                browser::keep(HEIGHT_KEY, &wanted.to_string());
+                browser::storage_set(HEIGHT_KEY, &wanted.to_string());
                 height.set(Some(wanted));
             }
         }

@@ -24,7 +24,7 @@ pub mod spacetime;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 pub(in crate::ui) mod testing;
 
-pub use crate::ui::model::workspace::{Ask, Open, Tab, Watch, heights};
+pub use crate::ui::model::workspace::{WorkspaceCommand, OpenViews, Tab, WorkspaceState, heights};
 
 use crate::sim::history::Branches;
 use crate::ui::model::selection;
@@ -47,7 +47,7 @@ pub enum ViewModel {
 
 impl ViewModel {
     /// Builds the view model of a tab for the displayed moment.
-    pub fn of(tab: Tab, branches: &Branches, all: &selection::Watch) -> Self {
+    pub fn of(tab: Tab, branches: &Branches, all: &selection::UiState) -> Self {
         let (shown, selection) = (branches.shown(), all.look.selection);
         match tab {
             Tab::Ledger => {

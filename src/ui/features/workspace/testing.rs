@@ -48,8 +48,7 @@ pub fn from_scenario(text: &str) -> Bank {
 }
 
 /// Advances simulated time by `ms` milliseconds.
-// RENAME: advance
-pub fn pass(bank: &mut Bank, ms: u64) {
+pub fn advance(bank: &mut Bank, ms: u64) {
     let until = bank.shown().world().now() + Span::ms(ms);
     while bank.branches.step_by(until, &mut bank.mirror) {}
     bank.branches.set_clock(until);
@@ -83,14 +82,14 @@ pub fn act(bank: &mut Bank, action: &str) {
 /// moved on, and that old leader's ID.
 pub fn with_diverged_leader() -> (Bank, ServerId) {
     let mut bank = bank();
-    pass(&mut bank, 2_000);
+    advance(&mut bank, 2_000);
     let old = leader_id(bank.shown().world()).expect("there is a leader");
     act(&mut bank, "Alice: transfer Bob 5");
-    pass(&mut bank, 500);
+    advance(&mut bank, 500);
     act(&mut bank, &format!("isolate {old}"));
     act(&mut bank, &format!("Alice: transfer Bob 7 via {old}"));
-    pass(&mut bank, 60);
+    advance(&mut bank, 60);
     act(&mut bank, &format!("Alice: transfer Bob 8 via {old}"));
-    pass(&mut bank, 3_000);
+    advance(&mut bank, 3_000);
     (bank, old)
 }

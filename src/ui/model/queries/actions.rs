@@ -33,8 +33,7 @@ pub fn is_cut(world: &World) -> bool {
 
 /// Splits the servers into a minority with the leader, and the rest. Returns `None` if the network
 /// already has a partition or a cut link, or if there is only one server.
-// RENAME: minority_partition
-pub fn cut_in_two(world: &World) -> Option<Groups> {
+pub fn minority_partition(world: &World) -> Option<Groups> {
     let servers: Vec<ServerId> = world.nodes().map(|(id, _)| id).collect();
     if is_cut(world) || servers.len() < 2 {
         return None;
@@ -57,11 +56,11 @@ pub fn cut_in_two(world: &World) -> Option<Groups> {
 mod tests {
     use super::*;
     use crate::sim::Config;
-    use crate::ui::testing::{begun, pass};
+    use crate::ui::testing::{new_simulation, run_ms};
 
     fn world(servers: u8, clients: u8) -> World {
-        let mut simulation = begun(Config { servers, clients, ..Config::default() }, 7);
-        pass(&mut simulation, 2_000);
+        let mut simulation = new_simulation(Config { servers, clients, ..Config::default() }, 7);
+        run_ms(&mut simulation, 2_000);
         simulation.world().clone()
     }
 
@@ -70,7 +69,7 @@ mod tests {
         for servers in 2..=9 {
             let world = world(servers, 2);
             let leader = leader_id(&world).expect("there is a leader by now");
-            let groups = cut_in_two(&world).expect("the network is not partitioned yet");
+            let groups = minority_partition(&world).expect("the network is not partitioned yet");
             let with_leader = groups.iter().find(|group| group.contains(&Endpoint::Server(leader)));
             let minority = with_leader.expect("it is in a group").len();
             assert!(2 * minority <= usize::from(servers), "{servers}: {groups}");
@@ -79,7 +78,7 @@ mod tests {
                 "{groups}"
             );
         }
-        assert!(cut_in_two(&world(1, 2)).is_none());
+        assert!(minority_partition(&world(1, 2)).is_none());
     }
 
     #[test]

@@ -109,22 +109,22 @@ pub fn term_and_commit(node: &Node) -> (u64, u64) {
 mod tests {
     use super::*;
     use crate::sim::{Config, Simulation};
-    use crate::ui::testing::{act, begun, pass};
+    use crate::ui::testing::{act, new_simulation, run_ms};
 
     #[test]
     fn non_members_and_learners_are_distinguished_from_voters() {
-        let mut simulation = begun(Config { servers: 4, spares: 1, ..Config::default() }, 1);
+        let mut simulation = new_simulation(Config { servers: 4, spares: 1, ..Config::default() }, 1);
         let words = |simulation: &Simulation| {
             let world = simulation.world();
             let word = |(id, node): (ServerId, &Node)| Condition::of(world, id, node).word();
             world.nodes().map(word).collect::<Vec<_>>()
         };
-        pass(&mut simulation, 2_000);
+        run_ms(&mut simulation, 2_000);
         let before = words(&simulation);
         assert_eq!(before[3], "not a member");
         assert!(before[..3].contains(&"leader"), "{before:?}");
         act(&mut simulation, "members S1-S2-S3 learners S4");
-        pass(&mut simulation, 2_000);
+        run_ms(&mut simulation, 2_000);
         assert_eq!(words(&simulation)[3], "learner");
     }
 }

@@ -5,17 +5,15 @@ use crate::base::{Membership, ServerId, Set};
 use crate::sim::{Action, World};
 
 /// Returns the action that removes a server from the cluster, if it is a member and others remain.
-// RENAME: remove_member
-pub fn take_out(world: &World, id: ServerId) -> Option<Action> {
+pub fn remove_member(world: &World, id: ServerId) -> Option<Action> {
     let members = leader(world)?.raft().membership();
-    let membership = with(members, id, false, false).filter(|_| members.contains(id))?;
+    let membership = with_member(members, id, false, false).filter(|_| members.contains(id))?;
     Some(Action::Members { membership }).filter(|action| world.check(action).is_ok())
 }
 
 /// Returns the membership with this server as a voter, as a learner, or removed. Returns `None` if
 /// no voter would remain.
-// RENAME: with_member
-pub fn with(members: &Membership, id: ServerId, votes: bool, learns: bool) -> Option<Membership> {
+pub fn with_member(members: &Membership, id: ServerId, votes: bool, learns: bool) -> Option<Membership> {
     let with = |of: &Set<ServerId>, is_in: bool| {
         let others = of.iter().copied().filter(|other| *other != id);
         others.chain(is_in.then_some(id)).collect()

@@ -70,8 +70,7 @@ pub fn blocks(entries: &[Block]) -> String {
 }
 
 /// Explains why a message to `to` was dropped, as the end of a sentence.
-// RENAME: drop_reason
-pub fn lost(to: impl std::fmt::Display, reason: DropReason) -> String {
+pub fn drop_reason(to: impl std::fmt::Display, reason: DropReason) -> String {
     match reason {
         DropReason::Cut => "the link is cut".to_owned(),
         DropReason::Partition => "they are in different groups".to_owned(),
@@ -84,7 +83,6 @@ pub fn lost(to: impl std::fmt::Display, reason: DropReason) -> String {
 }
 
 /// Returns the time by which a click delays a message: long enough to be seen.
-// RENAME: visible_delay
-pub fn hold_back(world: &World) -> Span {
+pub fn visible_delay(world: &World) -> Span {
     world.channel().settings().delay_max.max(Span::ms(100))
 }

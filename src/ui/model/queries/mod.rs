@@ -74,8 +74,7 @@ pub fn voters_reached(world: &World, id: ServerId) -> usize {
 
 /// Predicts a client's balance once the newest blocks are committed. Its unanswered payments that
 /// are only in another log, such as a partitioned leader's, are subtracted too.
-// RENAME: pending_balance
-pub fn balance_to_come(world: &World, id: ClientId) -> Option<u64> {
+pub fn pending_balance(world: &World, id: ClientId) -> Option<u64> {
     // Without a leader, the server with the most up-to-date log is the likeliest next one.
     let servers = world.nodes().filter_map(|(_, node)| node.server());
     let last = |server: &&Server| (server.tip().term(), server.tip().height());

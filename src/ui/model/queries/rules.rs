@@ -20,8 +20,7 @@ pub fn consequence(rule: Rule) -> &'static str {
 }
 
 /// Returns the lesson that shows that failure, if the library has one.
-// RENAME: demo_lesson
-pub fn see_it_break(rule: Rule) -> Option<&'static Entry> {
+pub fn demo_lesson(rule: Rule) -> Option<&'static Entry> {
     library::find(&rule.name().replace('-', "_"))
 }
 

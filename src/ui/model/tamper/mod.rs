@@ -55,8 +55,7 @@ pub struct Tampering {
 
 /// The status of a block in the edited chain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-// RENAME: BlockStatus
-pub enum Link {
+pub enum BlockStatus {
     /// Its parent hash matches.
     Fits,
     /// The block was edited, so its hash no longer meets the difficulty.
@@ -116,25 +115,25 @@ impl Tampering {
     }
 
     /// Returns the blocks from the edited one to the tip, each with its status.
-    pub fn links(&self, logs: &Logs) -> Vec<(Block, Link)> {
+    pub fn links(&self, logs: &Logs) -> Vec<(Block, BlockStatus)> {
         let changed = self.changed();
         let Some(log) = logs.get(self.server).filter(|_| !changed.is_empty()) else {
             return Vec::new();
         };
         let is_mined = !self.mined.is_empty();
-        let state = if is_mined { Link::MinedAgain } else { Link::Changed };
+        let state = if is_mined { BlockStatus::MinedAgain } else { BlockStatus::Changed };
         let mut parent =
             forge::recompute_body_root(changed.last().unwrap_or(&self.original)).hash();
-        let mut links: Vec<(Block, Link)> = changed.into_iter().map(|it| (it, state)).collect();
+        let mut links: Vec<(Block, BlockStatus)> = changed.into_iter().map(|it| (it, state)).collect();
         let mut gone = None;
         for index in self.height().0 + links.len() as u64..=log.last.0 {
             let Some(block) = logs.at(log, Index(index)).block() else { break };
             let link = match gone {
-                Some(first) => Link::After(first),
-                None if block.header().parent == parent => Link::Fits,
+                Some(first) => BlockStatus::After(first),
+                None if block.header().parent == parent => BlockStatus::Fits,
                 None => {
                     gone = Some(index);
-                    Link::ParentGone
+                    BlockStatus::ParentGone
                 }
             };
             parent = block.hash();

@@ -5,20 +5,20 @@ use crate::base::{Index, ServerId};
 use crate::chain::forge::Forgery;
 use crate::sim::Action;
 use crate::ui::features::inspector::Inspector;
-use crate::ui::features::workspace::testing::{Bank, act, bank, pass};
+use crate::ui::features::workspace::testing::{Bank, act, bank, advance};
 use crate::ui::model::queries::leader_id;
 use crate::ui::model::queries::logs::Logs;
-use crate::ui::model::selection::{Selection, ViewState, Watch};
+use crate::ui::model::selection::{Selection, ViewState, UiState};
 use expect_test::expect;
 use std::rc::Rc;
 
 /// Builds a bank with three payments, and starts editing a follower's block with the first of them.
 fn start_edit() -> (Bank, Tampering) {
     let mut bank = bank();
-    pass(&mut bank, 2_000);
+    advance(&mut bank, 2_000);
     for amount in [5, 6, 7] {
         act(&mut bank, &format!("Alice: transfer Bob {amount}"));
-        pass(&mut bank, 500);
+        advance(&mut bank, 500);
     }
     let leader = leader_id(bank.shown().world());
     let follower = ServerId::first(3).find(|id| Some(*id) != leader).expect("a follower");
@@ -52,7 +52,7 @@ fn inspector_text(bank: &Bank, edit: &Tampering) -> String {
     let selection = Some(Selection::Block(edit.server, edit.height()));
     let view_state = ViewState { selection, ..ViewState::default() };
     let state =
-        Watch { look: view_state, tampering: Some(Rc::new(edit.clone())), ..Watch::default() };
+        UiState { look: view_state, tampering: Some(Rc::new(edit.clone())), ..UiState::default() };
     let shown = Inspector::of(bank.shown(), &state, &|_| None).expect("it is selected");
     let mut text = format!("{} {}: {}\n", shown.kind, shown.name, shown.say);
     if let Some(edit) = &shown.edit {
@@ -115,9 +115,9 @@ fn only_its_own_server_accepts_a_chain_that_was_mined_again() {
     let mut text = inspector_text(&bank, &edit);
     let edit = written(&mut bank, &edit);
     bank.act(Action::Restart { server: edit.server });
-    pass(&mut bank, 300);
+    advance(&mut bank, 300);
     act(&mut bank, "Alice: transfer Bob 1");
-    pass(&mut bank, 1_000);
+    advance(&mut bank, 1_000);
     text += &inspector_text(&bank, &edit);
     expect![[r#"
         Tamper with block 2 on S1: All blocks fit again. S1 would believe its disk.

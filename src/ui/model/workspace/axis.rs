@@ -20,8 +20,7 @@ const AHEAD_PAST: f64 = 0.3;
 
 /// The limits of the time axis, and the current moment within them.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-// RENAME: TimeBounds
-pub struct Horizon {
+pub struct TimeBounds {
     /// The oldest time that is still in the trace.
     pub begin: Time,
     pub end: Time,
@@ -50,7 +49,7 @@ pub enum View {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Axis {
     pub view: View,
-    pub horizon: Horizon,
+    pub horizon: TimeBounds,
     pub window: Window,
 }
 
@@ -82,7 +81,7 @@ impl View {
 impl Axis {
     /// Resolves a view. [`View::Usual`] shows the length `usual`, or the whole run if that is
     /// `None`.
-    pub fn new(view: View, horizon: Horizon, usual: Option<Span>) -> Self {
+    pub fn new(view: View, horizon: TimeBounds, usual: Option<Span>) -> Self {
         let window = match (view, usual) {
             (View::Fixed { window, at }, _)
                 if !horizon.past || at == horizon.moment || window.holds(horizon.moment) =>
@@ -146,7 +145,7 @@ fn length(span: f64) -> Span {
 }
 
 /// Returns a range with the current moment near its right edge, and little room past the run's end.
-fn latest(horizon: &Horizon, span: Span) -> Window {
+fn latest(horizon: &TimeBounds, span: Span) -> Window {
     let after = |time: Time, part: f64| time.0 + (span.0 as f64 * part) as u64;
     let to = match horizon.past {
         true => after(horizon.moment, AHEAD_PAST).min(after(horizon.end, AHEAD)),
@@ -157,7 +156,7 @@ fn latest(horizon: &Horizon, span: Span) -> Window {
 }
 
 /// Returns the range of the whole run, with a small margin after it.
-fn whole(horizon: &Horizon) -> Window {
+fn whole(horizon: &TimeBounds) -> Window {
     let end = horizon.end.max(horizon.moment);
     let span = end.since(horizon.begin).0 as f64 / (1.0 - AHEAD);
     Window { from: horizon.begin, to: horizon.begin + length(span) }
@@ -204,8 +203,8 @@ impl Window {
 
     /// Describes the range for screen readers: `1.2 s to 2.2 s`.
     pub fn words(&self) -> String {
-        use crate::ui::text::time::clock;
-        format!("{} to {}", clock(self.from), clock(self.to))
+        use crate::ui::text::time::format_time;
+        format!("{} to {}", format_time(self.from), format_time(self.to))
     }
 }
 
@@ -250,7 +249,7 @@ pub fn source(branches: &Branches) -> &Simulation {
     if tip.trace().forgotten() == 0 || oldest <= shown.world().now() { tip } else { shown }
 }
 
-impl Horizon {
+impl TimeBounds {
     /// Returns the range that the viewed branch's trace still covers.
     pub fn of(branches: &Branches) -> Self {
         let source = source(branches);

@@ -6,15 +6,15 @@ fn at(ms: u64) -> Time {
     Time(ms * 1000)
 }
 
-fn horizon(end: u64, moment: u64) -> Horizon {
-    Horizon { begin: Time::ZERO, end: at(end), moment: at(moment), past: moment < end }
+fn horizon(end: u64, moment: u64) -> TimeBounds {
+    TimeBounds { begin: Time::ZERO, end: at(end), moment: at(moment), past: moment < end }
 }
 
-fn axis(view: View, horizon: Horizon) -> Axis {
+fn axis(view: View, horizon: TimeBounds) -> Axis {
     Axis::new(view, horizon, Some(Span::secs(1)))
 }
 
-fn edges(view: View, horizon: Horizon) -> (u64, u64) {
+fn edges(view: View, horizon: TimeBounds) -> (u64, u64) {
     let window = axis(view, horizon).window;
     (window.from.0 / 1000, window.to.0 / 1000)
 }

@@ -76,8 +76,7 @@ impl MessageKind {
     }
 
     /// Returns the names of one such message and of its reply.
-    // RENAME: message_names
-    pub(crate) fn each(self) -> [&'static str; 2] {
+    pub(crate) fn message_names(self) -> [&'static str; 2] {
         match self {
             Self::Payment => ["request", "answer"],
             Self::Block => ["block", "block acknowledgement"],

@@ -27,8 +27,7 @@ pub enum Position {
 
 /// The visible range of block indexes, and the bounds of the whole chain.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-// RENAME: IndexRange
-pub struct Heights {
+pub struct IndexRange {
     pub first: u64,
     /// Below `first` if there is no block yet.
     pub last: u64,
@@ -39,7 +38,7 @@ pub struct Heights {
 
 impl Position {
     /// Resolves this position to `count` indexes of a chain, which is given as `(lowest, newest)`.
-    pub fn heights(self, chain: (u64, u64), count: u64, selected: Option<u64>) -> Heights {
+    pub fn heights(self, chain: (u64, u64), count: u64, selected: Option<u64>) -> IndexRange {
         let (lowest, newest) = chain;
         let full = (lowest + count).saturating_sub(1).min(newest);
         let last = match self {
@@ -48,11 +47,11 @@ impl Position {
             Self::UpTo(index) => index,
         };
         let last = last.clamp(full, newest);
-        Heights { first: (last + 1).saturating_sub(count).max(lowest), last, lowest, newest }
+        IndexRange { first: (last + 1).saturating_sub(count).max(lowest), last, lowest, newest }
     }
 }
 
-impl Heights {
+impl IndexRange {
     pub fn contains(&self, index: u64) -> bool {
         (self.first..=self.last).contains(&index)
     }

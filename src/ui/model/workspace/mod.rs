@@ -57,20 +57,19 @@ impl Tab {
 
 /// The one or two open views, with the most recently opened last.
 #[derive(Clone, Debug, PartialEq, Eq)]
-// RENAME: OpenViews
-pub struct Open {
+pub struct OpenViews {
     tabs: Vec<Tab>,
     /// The number of views that fit side by side.
     pub room: usize,
 }
 
-impl Default for Open {
+impl Default for OpenViews {
     fn default() -> Self {
         Self { tabs: vec![Tab::default()], room: 2 }
     }
 }
 
-impl Open {
+impl OpenViews {
     /// Parses the output of [`names`](Self::names).
     pub fn named(names: &str) -> Self {
         let mut open = Self { tabs: Vec::new(), ..Self::default() };
@@ -113,9 +112,8 @@ impl Open {
 
 /// The open views, and the scroll position and filters of each view.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-// RENAME: WorkspaceState
-pub struct Watch {
-    pub open: Open,
+pub struct WorkspaceState {
+    pub open: OpenViews,
     pub ledger: BlocksPane,
     pub chain: BlocksPane,
     pub search: Search,
@@ -127,7 +125,7 @@ pub struct Watch {
     pub query: Query,
 }
 
-impl Watch {
+impl WorkspaceState {
     /// Keeps the layout and the log query, and resets the rest, for when another run is shown.
     pub fn for_new_run(self) -> Self {
         let query = Query { pages: 1, ..self.query };
@@ -140,8 +138,7 @@ impl Watch {
 
 /// A command for the workspace.
 #[derive(Clone, Debug, PartialEq, Eq)]
-// RENAME: WorkspaceCommand
-pub enum Ask {
+pub enum WorkspaceCommand {
     Open(Tab),
     Toggle(Tab),
     Show(Tab, Position),

@@ -1,6 +1,6 @@
 //! Tests of opening and closing workspace views.
 
-use super::{Open, Tab};
+use super::{OpenViews, Tab};
 
 #[test]
 fn entries_are_in_the_order_of_the_variants() {
@@ -9,23 +9,23 @@ fn entries_are_in_the_order_of_the_variants() {
 
 #[test]
 fn one_or_two_views_are_open() {
-    let mut open = Open::named("log ledger");
+    let mut open = OpenViews::named("log ledger");
     assert_eq!(open.shown(), [Tab::Ledger, Tab::Log]);
     open.toggle(Tab::Charts);
     assert_eq!(open.shown(), [Tab::Ledger, Tab::Charts], "a third replaces the older");
     open.toggle(Tab::Charts);
     open.toggle(Tab::Ledger);
     assert_eq!(open.shown(), [Tab::Ledger], "the last view cannot be closed");
-    assert_eq!(Open::named("unknown names"), Open::default());
+    assert_eq!(OpenViews::named("unknown names"), OpenViews::default());
 }
 
 #[test]
 fn a_narrow_workspace_shows_the_view_opened_last() {
-    let mut open = Open { room: 1, ..Open::named("log ledger") };
+    let mut open = OpenViews { room: 1, ..OpenViews::named("log ledger") };
     assert_eq!(open.shown(), [Tab::Ledger]);
     open.toggle(Tab::Log);
     assert_eq!(open.shown(), [Tab::Log]);
     open.room = 2;
     assert_eq!(open.shown(), [Tab::Ledger, Tab::Log], "the other view returns when it fits");
-    assert_eq!(Open::named(&open.names()), open);
+    assert_eq!(OpenViews::named(&open.names()), open);
 }

@@ -6,11 +6,11 @@ use crate::sim::history::{BranchError, Moment};
 use crate::sim::{Action, ActionKind, Config, Run};
 use crate::trace::EventId;
 use crate::ui::features::inspector::rejoin;
-use crate::ui::features::sidebar::reader::Course;
+use crate::ui::features::sidebar::reader::PlaybackRequest;
 use crate::ui::features::timeline::auto_speed::SpeedUp;
 use crate::ui::features::timeline::branch_name;
 use crate::ui::features::workspace::axis::AxisCommand;
-use crate::ui::features::workspace::{Ask, Tab};
+use crate::ui::features::workspace::{WorkspaceCommand, Tab};
 use crate::ui::model::command::Command;
 use crate::ui::model::selection::{Panel, Selection};
 use crate::ui::platform::address::Tool;
@@ -47,7 +47,7 @@ impl Driver {
             return self.paint();
         }
         // On a phone, showing a notice resizes the diagram, so a resize must not clear it.
-        if !matches!(command, Command::Pane(_) | Command::Resized | Command::Dock(Ask::Resize(..)))
+        if !matches!(command, Command::Pane(_) | Command::Resized | Command::Dock(WorkspaceCommand::Resize(..)))
         {
             self.screen.notice = None;
         }
@@ -62,7 +62,7 @@ impl Driver {
                 }
             }
             Command::Play(true) => match self.resume_lesson() {
-                Course::Stay => self.play(true),
+                PlaybackRequest::Stay => self.play(true),
                 course => self.apply_course(course),
             },
             Command::Play(false) => self.play(false),
@@ -113,7 +113,7 @@ impl Driver {
             }
             Command::SearchLog(query) => {
                 self.screen.state.dock.query = query;
-                self.workspace_command(Ask::Open(Tab::Log));
+                self.workspace_command(WorkspaceCommand::Open(Tab::Log));
             }
             Command::ChooseFile => {
                 let runtime = runtime.clone();
@@ -127,7 +127,7 @@ impl Driver {
             Command::Pane(pane) => self.screen.state.look.pane = pane,
             Command::Blocks(index) => self.screen.state.blocks_to = index,
             // Panning sends many commands, and affects only the open views.
-            Command::Dock(command @ Ask::Axis(AxisCommand::Show(_))) => {
+            Command::Dock(command @ WorkspaceCommand::Axis(AxisCommand::Show(_))) => {
                 self.workspace_command(command);
                 return self.refresh_time_views();
             }
@@ -135,7 +135,7 @@ impl Driver {
             Command::Tamper(command) => self.tamper(command),
             Command::Jump(event) => {
                 self.seek_to_event(event);
-                browser::reveal("cluster");
+                browser::scroll_into_view("cluster");
             }
             Command::Why(question) => self.screen.state.why = question,
             Command::Download(download) => self.download(&download, runtime),
@@ -177,7 +177,7 @@ impl Driver {
             Command::AddressChanged => self.address_changed(runtime),
             Command::Print(is_printing) => self.screen.is_printing = is_printing,
             Command::Resized => {
-                self.screen.state.form = browser::form(self.screen.display);
+                self.screen.state.form = browser::screen_size(self.screen.display);
                 self.screen.state.dock.open.room = browser::max_open_views();
             }
         }

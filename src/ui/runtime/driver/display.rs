@@ -4,8 +4,8 @@ use super::{Driver, Runtime};
 use crate::base::Rules;
 use crate::ui::features::share::window_title;
 use crate::ui::features::sidebar::banner::Banner;
-use crate::ui::features::sidebar::{NarrationInput, Tempo, Voice};
-use crate::ui::platform::address::{Beside, Display, Tool, Wanted};
+use crate::ui::features::sidebar::{NarrationInput, PlaybackSpeed, Narration};
+use crate::ui::platform::address::{EmbedParts, Display, Tool, LinkTarget};
 use crate::ui::platform::{address, browser};
 use std::rc::Rc;
 
@@ -21,9 +21,9 @@ impl Driver {
 
     /// Sets the root element's class for the display mode.
     pub(super) fn set_display_class(&mut self) {
-        self.screen.state.form = browser::form(self.screen.display);
+        self.screen.state.form = browser::screen_size(self.screen.display);
         let class = match self.screen.display {
-            Display::Embed => format!("embed with-{}", Beside::of(&browser::address()).word()),
+            Display::Embed => format!("embed with-{}", EmbedParts::of(&browser::address()).word()),
             display => display.word().unwrap_or_default().to_owned(),
         };
         browser::set_root_attribute("class", &class);
@@ -63,18 +63,18 @@ impl Driver {
     /// Removes the run or the lesson from the address, so that a reload does not open it again.
     pub(super) fn clear_link(&self) {
         let address = browser::address();
-        if Wanted::of(&address).is_some() {
+        if LinkTarget::of(&address).is_some() {
             browser::set_address(&address::write(&address, None, self.screen.display));
         }
     }
 
-    pub(super) fn narration(&mut self) -> Rc<Voice> {
+    pub(super) fn narration(&mut self) -> Rc<Narration> {
         let banners = self.session.banners();
         let us_per_ms = if self.session.run.playing { self.chosen_speed() as u64 } else { 0 };
         let input = NarrationInput {
             simulation: self.session.run.branches.shown(),
             looks_back: self.session.run.branches.viewed().looks_back(),
-            tempo: Tempo { us_per_ms },
+            tempo: PlaybackSpeed { us_per_ms },
             at_ms: browser::clock_ms(),
             lesson: self.session.run.script.reader.as_ref(),
             is_projector: self.screen.display == Display::Lecture,

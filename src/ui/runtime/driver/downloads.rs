@@ -8,17 +8,17 @@ use crate::scenario::to_text;
 use crate::sim::{Simulation, disk_file};
 use crate::trace::Event;
 use crate::ui::features::share::picture;
-use crate::ui::features::workspace::axis::drawing::{Picture, Room};
+use crate::ui::features::workspace::axis::drawing::{Picture, Size};
 use crate::ui::features::workspace::axis::svg::svg;
 use crate::ui::features::workspace::spacetime::view_model::diagram;
 use crate::ui::model::command::Download;
 use crate::ui::platform::browser;
-use crate::ui::text::time::clock;
+use crate::ui::text::time::format_time;
 use std::fmt::Write as _;
 use wasm_bindgen_futures::spawn_local;
 
 /// The size of a downloaded space-time diagram, in pixels. With many lanes it grows taller.
-const DIAGRAM: Room = Room { width: 1280.0, height: 480.0 };
+const DIAGRAM: Size = Size { width: 1280.0, height: 480.0 };
 
 impl Driver {
     pub(super) fn download(&mut self, download: &Download, runtime: &Runtime) {
@@ -50,7 +50,7 @@ impl Driver {
             }
             Download::Key(key) => {
                 let name = format!("{}.txt", key.replace('/', "_"));
-                (name, browser::kept(key).unwrap_or_default())
+                (name, browser::storage_get(key).unwrap_or_default())
             }
         };
         self.report_save(browser::download(&name, &text).is_ok());
@@ -61,9 +61,9 @@ impl Driver {
         let options = &self.sharing.as_ref()?.options;
         let (world, narration) =
             (self.simulation().world(), &self.screen.shown.as_ref()?.narration);
-        let title = format!("Raftbank · {} · seed {}", clock(world.now()), world.seed());
+        let title = format!("Raftbank · {} · seed {}", format_time(world.now()), world.seed());
         let figure = options.figure(&narration.says).svg(self.simulation());
-        picture::drawing(&figure, options, &title)
+        picture::export_svg(&figure, options, &title)
     }
 
     pub(super) fn copy_image(&self, done: impl FnOnce(bool) + 'static) {
@@ -81,7 +81,7 @@ impl Driver {
         }
         let runtime = runtime.clone();
         spawn_local(async move {
-            let png = picture::photograph(drawing).await;
+            let png = picture::rasterize(drawing).await;
             let save = |blob| browser::save_blob(&blob, &format!("{name}.png")).is_ok();
             let saved = png.is_ok_and(save);
             runtime.with(|driver| {

@@ -90,7 +90,7 @@ impl Driver {
             Kind::Run => open_run(runtime, text, OpenMode::Import(Origin::File), |_| {}),
             Kind::Excerpt | Kind::Disk => {
                 self.screen.narrator.receipt =
-                    Some(receipt::voice(self.simulation().world(), text));
+                    Some(receipt::narration(self.simulation().world(), text));
             }
             Kind::Link(link) => self.open_link(link, LinkOptions::find(text), runtime),
             _ => self

@@ -7,8 +7,8 @@ use crate::sim::Action;
 use crate::sim::history::History;
 use crate::ui::features::learn::progress::Progress;
 use crate::ui::features::sidebar::imported_run::{ImportedRun, Origin};
-use crate::ui::features::sidebar::reader::{Course, Phase, Reader};
-use crate::ui::features::sidebar::trial::Trial;
+use crate::ui::features::sidebar::reader::{PlaybackRequest, Phase, LessonPlayer};
+use crate::ui::features::sidebar::trial::ChallengeProgress;
 use crate::ui::model::command::LessonCommand;
 use crate::ui::platform::address::Display;
 use crate::ui::platform::browser;
@@ -19,7 +19,7 @@ use std::rc::Rc;
 const PROGRESS: &str = "raftbank-lessons";
 
 pub(super) fn saved_progress() -> Progress {
-    Progress::parse(&browser::kept(PROGRESS).unwrap_or_default())
+    Progress::parse(&browser::storage_get(PROGRESS).unwrap_or_default())
 }
 
 impl Driver {
@@ -51,7 +51,7 @@ impl Driver {
             }
         };
         match course {
-            Course::From(moment) => {
+            PlaybackRequest::From(moment) => {
                 if let Some(reader) = std::mem::replace(&mut self.session.run.script.reader, before)
                 {
                     self.return_to(reader, moment);
@@ -76,21 +76,21 @@ impl Driver {
         self.session.run.script.reader.iter_mut().for_each(|reader| reader.see_branch(is_other));
     }
 
-    pub(super) fn apply_course(&mut self, course: Course) {
+    pub(super) fn apply_course(&mut self, course: PlaybackRequest) {
         match course {
-            Course::Stay => {}
-            Course::Play => {
+            PlaybackRequest::Stay => {}
+            PlaybackRequest::Play => {
                 self.session.run.script.is_waiting = false;
                 self.apply_lesson_speed();
                 self.play(true);
             }
-            Course::Rush => {
+            PlaybackRequest::Rush => {
                 self.session.run.script.is_waiting = false;
-                let stop = self.session.run.script.reader.as_ref().and_then(Reader::stop);
+                let stop = self.session.run.script.reader.as_ref().and_then(LessonPlayer::stop);
                 self.session.run.script.fast_forward_to = stop.map(|stop| stop.at);
                 self.fast_forward(BLOCKING_MS);
             }
-            Course::From(moment) => {
+            PlaybackRequest::From(moment) => {
                 if let Some(reader) = self.session.run.script.reader.clone() {
                     self.return_to(reader, moment);
                 }
@@ -113,7 +113,7 @@ impl Driver {
     }
 
     /// Shows a lesson's run, replayed up to `moment`, and continues the lesson from there.
-    pub(super) fn show_lesson(&mut self, history: History, reader: Reader, moment: Moment) {
+    pub(super) fn show_lesson(&mut self, history: History, reader: LessonPlayer, moment: Moment) {
         // A speed that the user chose outside a lesson does not carry over into it.
         let has_user_speed =
             self.session.run.script.has_user_speed && self.session.run.script.reader.is_some();
@@ -134,14 +134,14 @@ impl Driver {
         self.play(false);
         self.begin_attempt();
         if plays {
-            self.apply_course(Course::Play);
+            self.apply_course(PlaybackRequest::Play);
         }
         self.save_progress();
     }
 
     /// Starts the user's attempt, if the lesson has reached a challenge.
     fn begin_attempt(&mut self) {
-        let is_due = |trial: &Trial| trial.attempt().is_none() && !trial.shows_solution;
+        let is_due = |trial: &ChallengeProgress| trial.attempt().is_none() && !trial.shows_solution;
         if let Some(reader) = &mut self.session.run.script.reader
             && reader.trial().is_some_and(is_due)
         {
@@ -158,19 +158,19 @@ impl Driver {
         let Some(reader) = &mut self.session.run.script.reader else { return };
         let before = reader.clone();
         let course = match reader.on_stop_reached() {
-            Course::Stay if is_scripted => reader.proceed(),
+            PlaybackRequest::Stay if is_scripted => reader.proceed(),
             course => course,
         };
         match course {
             // The reader stays at the end of this run until the next one has loaded.
-            Course::From(moment) => {
+            PlaybackRequest::From(moment) => {
                 let next = std::mem::replace(reader, before);
                 self.session.run.script.is_waiting = true;
                 self.play(false);
                 return self.load_next_run(next, moment);
             }
             _ if is_scripted => {}
-            Course::Rush => {
+            PlaybackRequest::Rush => {
                 self.session.run.script.fast_forward_to = reader.stop().map(|stop| stop.at)
             }
             _ => {
@@ -200,7 +200,7 @@ impl Driver {
     /// Whether all these actions are allowed now. Only a challenge forbids any.
     pub(super) fn allows(&self, actions: &[Action]) -> bool {
         let reader = self.session.run.script.reader.as_ref().filter(|_| self.is_in_script());
-        reader.and_then(Reader::trial).is_none_or(|trial| trial.allows_all(actions))
+        reader.and_then(LessonPlayer::trial).is_none_or(|trial| trial.allows_all(actions))
     }
 
     pub(super) fn lesson_text(&self) -> Option<Rc<str>> {
@@ -209,13 +209,13 @@ impl Driver {
     }
 
     /// Resumes a lesson that is waiting at the end of a step. Called before time advances.
-    pub(super) fn resume_lesson(&mut self) -> Course {
+    pub(super) fn resume_lesson(&mut self) -> PlaybackRequest {
         if !self.is_in_script() {
-            return Course::Stay;
+            return PlaybackRequest::Stay;
         }
         let was_waiting = std::mem::take(&mut self.session.run.script.is_waiting);
         let reader = self.session.run.script.reader.as_mut().filter(|_| was_waiting);
-        reader.map_or(Course::Stay, |reader| reader.proceed())
+        reader.map_or(PlaybackRequest::Stay, |reader| reader.proceed())
     }
 
     fn apply_lesson_speed(&mut self) {
@@ -244,7 +244,7 @@ impl Driver {
             // Another tab may have saved progress since this one read it.
             let mut saved = saved_progress();
             saved.note(lesson, reader.step_index(), steps, reader.is_done());
-            browser::keep(PROGRESS, &saved.to_text());
+            browser::storage_set(PROGRESS, &saved.to_text());
         }
     }
 }

@@ -12,7 +12,7 @@ use crate::scenario::{
 use crate::sim::history::{History, HistoryReplay};
 use crate::ui::features::learn::editor::Problem;
 use crate::ui::features::sidebar::banner::Banner;
-use crate::ui::features::sidebar::reader::{Reader, Source};
+use crate::ui::features::sidebar::reader::{LessonPlayer, Source};
 use crate::ui::features::sidebar::start::step_index;
 use crate::ui::platform::browser;
 use std::rc::Rc;
@@ -43,9 +43,9 @@ pub(super) enum Loading {
     /// Playing the scenario off screen. `text` is kept for error messages.
     Preparing { preparation: Box<Preparation>, text: Rc<str>, source: Source, start: Start },
     /// Grading a solution of the scenario's challenge.
-    Grading { grading: Box<Grading>, text: Rc<str>, reader: Box<Reader>, submission: Submission },
+    Grading { grading: Box<Grading>, text: Rc<str>, reader: Box<LessonPlayer>, submission: Submission },
     /// Replaying the run up to the moment `to`. Progress is shown from `shown_from_ms` on.
-    Replaying { replay: Box<HistoryReplay>, reader: Box<Reader>, to: Moment, shown_from_ms: f64 },
+    Replaying { replay: Box<HistoryReplay>, reader: Box<LessonPlayer>, to: Moment, shown_from_ms: f64 },
 }
 
 impl Driver {
@@ -86,18 +86,18 @@ impl Driver {
     }
 
     /// Replays a lesson up to a moment, and continues from there.
-    pub(super) fn return_to(&mut self, reader: Reader, to: Moment) {
+    pub(super) fn return_to(&mut self, reader: LessonPlayer, to: Moment) {
         self.begin_replay(reader, to, 0.0);
         self.continue_loading(BLOCKING_MS);
     }
 
     /// Loads a lesson's next run in the coming frames: the open run cannot be replaced while it
     /// steps.
-    pub(super) fn load_next_run(&mut self, reader: Reader, to: Moment) {
+    pub(super) fn load_next_run(&mut self, reader: LessonPlayer, to: Moment) {
         self.begin_replay(reader, to, browser::clock_ms() + NEXT_RUN_MS);
     }
 
-    fn begin_replay(&mut self, reader: Reader, to: Moment, shown_from_ms: f64) {
+    fn begin_replay(&mut self, reader: LessonPlayer, to: Moment, shown_from_ms: f64) {
         match History::replay(to.part_of(&reader.playback().run)) {
             Ok(replay) => {
                 let (replay, reader) = (Box::new(replay), Box::new(reader));
@@ -185,7 +185,7 @@ impl Driver {
             Start::Solution(submission) => {
                 return match Grading::new(lesson.last_run(), &submission).map(Box::new) {
                     Ok(grading) => {
-                        let reader = Box::new(Reader::new(lesson, source, 0));
+                        let reader = Box::new(LessonPlayer::new(lesson, source, 0));
                         let loading = Loading::Grading { grading, text, reader, submission };
                         self.lessons.loading = Some(loading);
                     }
@@ -193,7 +193,7 @@ impl Driver {
                 };
             }
         };
-        let reader = Reader::new(lesson, source, index);
+        let reader = LessonPlayer::new(lesson, source, index);
         self.lessons.text = Some(text);
         let from = reader.from();
         self.return_to(reader, from);

@@ -54,7 +54,7 @@ use crate::ui::features::learn::editor::Problem;
 use crate::ui::features::learn::progress::Progress;
 use crate::ui::features::sidebar::announce;
 use crate::ui::model::command::Command;
-use crate::ui::model::selection::{Panel, Watch};
+use crate::ui::model::selection::{Panel, UiState};
 use crate::ui::platform::address::Display;
 use crate::ui::platform::{browser, crash_journal};
 use gloo_render::{AnimationFrame, request_animation_frame};
@@ -116,7 +116,7 @@ impl Runtime {
         // An embed starts paused.
         session.run.playing = display != Display::Embed;
         crash_journal::begin(session.run.branches.shown());
-        let mut state = Watch { form: browser::form(display), ..Watch::default() };
+        let mut state = UiState { form: browser::screen_size(display), ..UiState::default() };
         state.dock.open = workspace::saved_views();
         let driver = Driver {
             session,

@@ -14,7 +14,7 @@ use crate::ui::features::sidebar::banner::Banner;
 use crate::ui::features::sidebar::imported_run::{ImportedRun, Origin, warning};
 use crate::ui::features::timeline::{SPEEDS, nearest_speed};
 use crate::ui::model::selection::Selection;
-use crate::ui::platform::address::{Destination, Wanted};
+use crate::ui::platform::address::{Destination, LinkTarget};
 use crate::ui::platform::{browser, crash_journal};
 use crate::ui::runtime::session::{LoadTicket, Script};
 use gloo_timers::future::TimeoutFuture;
@@ -74,9 +74,9 @@ pub fn open_initial_run(runtime: &Runtime) {
     let has_solution = LinkOptions::find(&address).solution.is_some();
     match crash_journal::take_saved_run() {
         Some(run) => open_run(runtime, &run, OpenMode::Import(Origin::Bug), |_| {}),
-        None => match (Wanted::of(&address), Destination::of(&address)) {
+        None => match (LinkTarget::of(&address), Destination::of(&address)) {
             // A reload resumes the lesson at the same step.
-            (Some(Wanted::Lesson(_)), _) if is_reload && !has_solution => {
+            (Some(LinkTarget::Lesson(_)), _) if is_reload && !has_solution => {
                 reload::restore(runtime);
             }
             (Some(_), _) => {

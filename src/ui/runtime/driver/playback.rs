@@ -2,7 +2,7 @@
 
 use super::{Driver, WORK_MS};
 use crate::base::Time;
-use crate::ui::features::sidebar::reader::Course;
+use crate::ui::features::sidebar::reader::PlaybackRequest;
 use crate::ui::features::timeline::SPEEDS;
 use crate::ui::features::timeline::auto_speed::{Activity, speed_label};
 use crate::ui::model::command::LessonCommand;
@@ -75,7 +75,7 @@ impl Driver {
         }
         let from = self.session.run.pause_after_turn;
         match self.resume_lesson() {
-            Course::Stay => {}
+            PlaybackRequest::Stay => {}
             course => return self.apply_course(course),
         }
         let turn = from.unwrap_or(self.simulation().world().turn());

@@ -7,19 +7,19 @@
 use super::Driver;
 use crate::base::Time;
 use crate::sim::Config;
-use crate::ui::features::branches::Contrast;
+use crate::ui::features::branches::Comparison;
 use crate::ui::features::diagram::controls::Controls;
 use crate::ui::features::inspector::Inspector;
 use crate::ui::features::learn::Learn;
 use crate::ui::features::search;
 use crate::ui::features::settings::SettingsSummary;
-use crate::ui::features::share::print::Paper;
+use crate::ui::features::share::print::Printout;
 use crate::ui::features::share::{self, Share};
-use crate::ui::features::sidebar::Voice;
+use crate::ui::features::sidebar::Narration;
 use crate::ui::features::timeline::TimelineBar;
 use crate::ui::features::workspace::ViewModel;
 use crate::ui::model::render_schedule::{Part, Refresh};
-use crate::ui::model::selection::{Selection, Watch};
+use crate::ui::model::selection::{Selection, UiState};
 use crate::ui::platform::address::{Display, Tool};
 use crate::ui::platform::screen_size::ScreenSize;
 use std::rc::Rc;
@@ -35,8 +35,8 @@ pub struct PageModel {
     pub controls: Rc<Controls>,
     pub timeline: Rc<TimelineBar>,
     /// The compared branch, and its differences.
-    pub comparison: Option<Rc<Contrast>>,
-    pub state: Watch,
+    pub comparison: Option<Rc<Comparison>>,
+    pub state: UiState,
     pub playing: bool,
     /// The index of the chosen speed.
     pub speed: usize,
@@ -48,7 +48,7 @@ pub struct PageModel {
     /// The settings for the next reset.
     pub config: Rc<Config>,
     /// The sidebar's narration.
-    pub narration: Rc<Voice>,
+    pub narration: Rc<Narration>,
     /// A search for a failure, while the sidebar shows it.
     pub search: Option<Rc<search::View>>,
     /// The moment that is shown.
@@ -62,7 +62,7 @@ pub struct PageModel {
     /// The Share panel, while it is open.
     pub share: Option<Rc<Share>>,
     /// The printout, during printing.
-    pub printout: Option<Rc<Paper>>,
+    pub printout: Option<Rc<Printout>>,
     /// The tool that is shown instead of the bank.
     pub tool: Option<Tool>,
     pub display: Display,
@@ -181,10 +181,10 @@ impl Driver {
             let chosen =
                 options.filter(|it| it.form == share::Form::Paper).map(|it| it.has_answers);
             let lesson = reader.and_then(|reader| {
-                Paper::of_lesson(reader.prepared(), chosen.unwrap_or(reader.is_done()))
+                Printout::of_lesson(reader.prepared(), chosen.unwrap_or(reader.is_done()))
             });
             let moment =
-                || Paper::of(&self.session.run.branches, view_state, &narration.says, inspector);
+                || Printout::of(&self.session.run.branches, view_state, &narration.says, inspector);
             Rc::new(lesson.unwrap_or_else(moment))
         });
         let mut controls = self.controls();
@@ -198,7 +198,7 @@ impl Driver {
             timeline: Rc::new(
                 self.with_search(TimelineBar::of(&self.session.run.branches, self.seek_target())),
             ),
-            comparison: Contrast::of(&self.session.run.branches).map(Rc::new),
+            comparison: Comparison::of(&self.session.run.branches).map(Rc::new),
             state: self.screen.state.clone(),
             playing: self.session.run.playing,
             speed: self.session.run.speed,

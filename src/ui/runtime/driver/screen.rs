@@ -2,21 +2,21 @@
 
 use super::PageModel;
 use crate::trace::EventId;
-use crate::ui::features::diagram::component::{LivePicture, OTHER_PICTURE, PICTURE};
+use crate::ui::features::diagram::component::{LiveDiagram, OTHER_DIAGRAM_ID, DIAGRAM_ID};
 use crate::ui::features::sidebar::Narrator;
 use crate::ui::features::sidebar::step_view::StepView;
 use crate::ui::model::render_schedule::RenderSchedule;
-use crate::ui::model::selection::Watch;
+use crate::ui::model::selection::UiState;
 use crate::ui::platform::address::Display;
 use std::rc::Rc;
 
 pub(super) struct Screen {
     pub(super) display: Display,
-    pub(super) state: Watch,
+    pub(super) state: UiState,
     pub(super) schedule: RenderSchedule,
-    pub(super) diagram: LivePicture,
+    pub(super) diagram: LiveDiagram,
     /// The diagram of the compared branch.
-    pub(super) other_diagram: LivePicture,
+    pub(super) other_diagram: LiveDiagram,
     /// The text for screen readers, and the last event that was considered for it.
     pub(super) announcement: Rc<str>,
     pub(super) announced_up_to: EventId,
@@ -37,15 +37,15 @@ pub(super) struct Screen {
 impl Screen {
     pub(super) fn new(
         display: Display,
-        state: Watch,
+        state: UiState,
         render: impl Fn(Rc<PageModel>) + 'static,
     ) -> Self {
         Self {
             display,
             state,
             schedule: RenderSchedule::default(),
-            diagram: LivePicture::new(PICTURE),
-            other_diagram: LivePicture::new(OTHER_PICTURE),
+            diagram: LiveDiagram::new(DIAGRAM_ID),
+            other_diagram: LiveDiagram::new(OTHER_DIAGRAM_ID),
             announcement: "".into(),
             announced_up_to: EventId(0),
             notice: None,

@@ -8,7 +8,7 @@
 use super::Driver;
 use crate::base::Time;
 use crate::scenario::Moment;
-use crate::ui::features::sidebar::reader::Reader;
+use crate::ui::features::sidebar::reader::LessonPlayer;
 use raftbank_text::sentence;
 
 impl Driver {
@@ -71,7 +71,7 @@ impl Driver {
 
     /// Returns the lesson's next stop, if the simulation has reached it.
     fn reached_stop(&self) -> Option<Moment> {
-        let stop = self.session.run.script.reader.as_ref().and_then(Reader::stop);
+        let stop = self.session.run.script.reader.as_ref().and_then(LessonPlayer::stop);
         stop.filter(|stop| self.is_at(*stop))
     }
 

@@ -72,7 +72,7 @@ impl Driver {
         if worker.is_none() {
             search.status = Status::NoWorker;
         }
-        self.screen.announcement = search.view().says.into();
+        self.screen.announcement = search.view().headline.into();
         let started_ms = browser::clock_ms();
         self.search = Some(ActiveSearch { search, worker, started_ms, tab: SearchTab::Failure });
     }
@@ -117,7 +117,7 @@ impl Driver {
             return self.refresh_progress();
         }
         *worker = None;
-        self.screen.announcement = search.view().says.into();
+        self.screen.announcement = search.view().headline.into();
         self.refresh();
     }
 
@@ -149,7 +149,7 @@ impl Driver {
             return;
         };
         let (history, announcement) =
-            (replayed.history.clone(), replayed.view.says.as_str().into());
+            (replayed.history.clone(), replayed.view.headline.as_str().into());
         let (origin, name) = (Origin::Search, Some(replayed.name.into()));
         active.tab = tab;
         let end = history.tip().world().now();

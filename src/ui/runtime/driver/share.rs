@@ -14,7 +14,7 @@ use crate::ui::features::share::{
     Form, Link, LinkReady, Share, ShareEdit, ShareOptions, file_name,
 };
 use crate::ui::model::selection::Panel;
-use crate::ui::platform::address::{self, Display, Wanted};
+use crate::ui::platform::address::{self, Display, LinkTarget};
 use crate::ui::platform::compression::CompressionError;
 use crate::ui::platform::screen_size;
 use crate::ui::platform::{browser, compression, crash_journal};
@@ -188,7 +188,7 @@ impl Driver {
                 Some((lesson, text)) => lesson_address(&lesson, &text, &options).await,
                 None => compression::compress(&run.to_json())
                     .await
-                    .map(|code| page_with(Wanted::Run(&code))),
+                    .map(|code| page_with(LinkTarget::Run(&code))),
             };
             runtime.with(|driver| {
                 let Some(sharing) = driver.with_link(ticket) else { return };
@@ -275,8 +275,8 @@ async fn lesson_address(
     options: &ShareOptions,
 ) -> Result<String, CompressionError> {
     let mut address = match lesson.name {
-        Some(name) => page_with(Wanted::Lesson(name)),
-        None => page_with(Wanted::Run(&compression::compress(text).await?)),
+        Some(name) => page_with(LinkTarget::Lesson(name)),
+        None => page_with(LinkTarget::Run(&compression::compress(text).await?)),
     };
     if let Some(solution) = lesson.linked_solution(options) {
         address += &format!("&solution={}", compression::compress(&solution.to_json()).await?);
@@ -286,7 +286,7 @@ async fn lesson_address(
     Ok(address)
 }
 
-fn page_with(wanted: Wanted) -> String {
+fn page_with(wanted: LinkTarget) -> String {
     address::write(&browser::address(), Some(wanted), Display::Page)
 }
 

@@ -4,7 +4,7 @@ use super::Driver;
 use crate::base::ServerId;
 use crate::sim::Action;
 use crate::ui::features::timeline::SPEEDS;
-use crate::ui::features::workspace::{Ask, Tab};
+use crate::ui::features::workspace::{WorkspaceCommand, Tab};
 use crate::ui::model::command::{Command, LessonCommand, SearchCommand, Travel};
 use crate::ui::model::queries::isolation::is_cut_off;
 use crate::ui::model::queries::{actions, leader_id};
@@ -32,7 +32,7 @@ impl Driver {
             Shortcut::Faster => Command::Speed((self.session.run.speed + 1).min(SPEEDS.len() - 1)),
             Shortcut::Pay => Command::Act(actions::pay(world)?.1),
             Shortcut::Cut => {
-                Command::Act(Action::Partition { groups: actions::cut_in_two(world)? })
+                Command::Act(Action::Partition { groups: actions::minority_partition(world)? })
             }
             Shortcut::Heal => Command::Act(Action::Heal),
             Shortcut::Select => {
@@ -56,7 +56,7 @@ impl Driver {
             }
             Shortcut::Why => Command::Why(Some(self.question())),
             Shortcut::Workspace => Command::Work(!self.screen.state.look.workspace),
-            Shortcut::Log => Command::Dock(Ask::Open(Tab::Log)),
+            Shortcut::Log => Command::Dock(WorkspaceCommand::Open(Tab::Log)),
             Shortcut::Back => self.back_command()?,
             Shortcut::Keys => Command::Show(Some(Panel::Keys)),
             Shortcut::Beat => Command::Beat,

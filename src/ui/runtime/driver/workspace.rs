@@ -8,7 +8,7 @@ use crate::ui::features::workspace::axis::drawing::Target;
 use crate::ui::features::workspace::axis::source;
 use crate::ui::features::workspace::heights::BlocksPane;
 use crate::ui::features::workspace::spacetime::view_model::selection_of;
-use crate::ui::features::workspace::{Ask, Open, Tab, ViewModel, chain};
+use crate::ui::features::workspace::{WorkspaceCommand, OpenViews, Tab, ViewModel, chain};
 use crate::ui::model::command::Command;
 use crate::ui::model::selection::Selection;
 use crate::ui::platform::address::Display;
@@ -18,38 +18,38 @@ use crate::ui::platform::screen_size::ScreenSize;
 /// The `localStorage` key of the open views.
 const KEY: &str = "raftbank-views";
 
-pub(super) fn saved_views() -> Open {
-    let mut open = Open::named(&browser::kept(KEY).unwrap_or_default());
+pub(super) fn saved_views() -> OpenViews {
+    let mut open = OpenViews::named(&browser::storage_get(KEY).unwrap_or_default());
     open.room = browser::max_open_views();
     open
 }
 
 impl Driver {
-    pub(super) fn workspace_command(&mut self, command: Ask) {
+    pub(super) fn workspace_command(&mut self, command: WorkspaceCommand) {
         match command {
-            Ask::Open(tab) => {
+            WorkspaceCommand::Open(tab) => {
                 let workspace = &mut self.screen.state.dock;
                 workspace.open.show(tab);
-                browser::keep(KEY, &workspace.open.names());
+                browser::storage_set(KEY, &workspace.open.names());
                 self.screen.state.look.workspace = true;
             }
-            Ask::Toggle(tab) => {
+            WorkspaceCommand::Toggle(tab) => {
                 let workspace = &mut self.screen.state.dock;
                 workspace.open.toggle(tab);
-                browser::keep(KEY, &workspace.open.names());
+                browser::storage_set(KEY, &workspace.open.names());
             }
-            Ask::Query(edit) => {
+            WorkspaceCommand::Query(edit) => {
                 self.screen.state.dock.query.edit(edit);
                 self.screen.state.jumped = None;
             }
-            Ask::Show(tab, position) => self.blocks_pane(tab).position = position,
-            Ask::Resize(tab, size) => self.blocks_pane(tab).size = size,
-            Ask::Find(text) => self.find_block(&text),
-            Ask::Follow(follow) => self.screen.state.dock.follow = follow,
-            Ask::Jump(event) => self.seek_to_event(event),
-            Ask::Axis(AxisCommand::Show(view)) => self.screen.state.dock.axis = view,
-            Ask::Axis(AxisCommand::Press(target)) => self.select_target(target),
-            Ask::ToggleMessages(kind) => {
+            WorkspaceCommand::Show(tab, position) => self.blocks_pane(tab).position = position,
+            WorkspaceCommand::Resize(tab, size) => self.blocks_pane(tab).size = size,
+            WorkspaceCommand::Find(text) => self.find_block(&text),
+            WorkspaceCommand::Follow(follow) => self.screen.state.dock.follow = follow,
+            WorkspaceCommand::Jump(event) => self.seek_to_event(event),
+            WorkspaceCommand::Axis(AxisCommand::Show(view)) => self.screen.state.dock.axis = view,
+            WorkspaceCommand::Axis(AxisCommand::Press(target)) => self.select_target(target),
+            WorkspaceCommand::ToggleMessages(kind) => {
                 let hidden = &mut self.screen.state.dock.hidden_messages[kind as usize];
                 *hidden = !*hidden;
             }

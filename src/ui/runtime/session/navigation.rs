@@ -5,7 +5,7 @@
 //! follows it.
 
 use super::{Session, Undo};
-use crate::ui::platform::address::{self, Destination, Display, Tool, Wanted};
+use crate::ui::platform::address::{self, Destination, Display, Tool, LinkTarget};
 use std::rc::Rc;
 
 #[derive(Default)]
@@ -106,7 +106,7 @@ impl Session {
             Destination::Learn => Route::Learn,
             Destination::Tool(tool) => Route::Tool(tool),
             Destination::Imported if is_known && self.resume_imported() => Route::Run,
-            Destination::Imported if Wanted::of(address).is_none() => {
+            Destination::Imported if LinkTarget::of(address).is_none() => {
                 self.close_imported();
                 Route::Expired
             }
@@ -166,7 +166,7 @@ impl Session {
         let lesson = self.run.script.reader.as_ref().and_then(|reader| reader.source().course());
         let destination = match (place, lesson) {
             (Place::Imported(_), Some(lesson)) => {
-                return address::write(address, Some(Wanted::Lesson(lesson.name)), display);
+                return address::write(address, Some(LinkTarget::Lesson(lesson.name)), display);
             }
             (Place::Imported(_), None) => Destination::Imported,
             (Place::Bank, _) => Destination::Bank,

@@ -9,7 +9,7 @@ use crate::sim::history::{BranchId, Branches, History, Seek};
 use crate::sim::{Config, Mirror, Stamped, World};
 use crate::ui::features::sidebar::banner::Banner;
 use crate::ui::features::sidebar::imported_run::ImportedRun;
-use crate::ui::features::sidebar::reader::Reader;
+use crate::ui::features::sidebar::reader::LessonPlayer;
 use crate::ui::features::timeline::SPEED_DEFAULT;
 use crate::ui::features::timeline::auto_speed::SpeedUp;
 use crate::ui::features::timeline::lag::LagMeter;
@@ -83,7 +83,7 @@ impl OpenRun {
 /// The remaining actions of a lesson or a shared run.
 #[derive(Debug, Default)]
 pub struct Script {
-    pub reader: Option<Reader>,
+    pub reader: Option<LessonPlayer>,
     pub steps: VecDeque<Stamped>,
     /// Whether the lesson is waiting for the user to continue.
     pub is_waiting: bool,

@@ -27,7 +27,7 @@ pub use election::{BallotState, ElectionFact, HandoverOutcome, LeaderLoss, NoRep
 pub use network::{DropCause, Label, NetworkFact, Whereabouts};
 pub use replication::{Hold, Rejection, ReplicationFact};
 pub use request::{AttemptFailure, Holding, RequestFact};
-pub use server::{Contact, Culprit, Seat, ServerFact};
+pub use server::{Contact, CrashCause, MemberStatus, ServerFact};
 
 use super::Reason;
 use crate::base::Time;

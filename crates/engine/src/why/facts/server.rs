@@ -12,11 +12,11 @@ pub enum ServerFact<'a> {
     /// A server has been down since the event `ended`, which may be a failure to start.
     Down { server: ServerId, down: &'a Down, ended: Option<&'a Event> },
     /// A server went down or failed to start in this event, because of `culprit`.
-    WentDown { ended: &'a Event, culprit: Culprit<'a> },
+    WentDown { ended: &'a Event, culprit: CrashCause<'a> },
     /// A server has been paused since this time and event.
     Paused { server: ServerId, since: Option<(Time, Option<EventId>)> },
     /// A server regards `leader` as the leader of its term.
-    Follows { server: ServerId, seat: Seat, leader: ServerId, term: Term, contact: Contact<'a> },
+    Follows { server: ServerId, seat: MemberStatus, leader: ServerId, term: Term, contact: Contact<'a> },
     /// The latest append or snapshot that a server received from a leader, and the time left until
     /// its election timeout.
     LastHeard { server: ServerId, leader: ServerId, heard: &'a Event, timeout_in: Option<Span> },
@@ -38,8 +38,7 @@ pub enum ServerFact<'a> {
 
 /// A server's status according to its own view of the membership.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-// RENAME: MemberStatus
-pub enum Seat {
+pub enum MemberStatus {
     Voter,
     Learner,
     Outsider,
@@ -58,8 +57,7 @@ pub enum Contact<'a> {
 
 /// The origin of a crash or stop, with the event of the action that caused it.
 #[derive(Clone, Copy, Debug)]
-// RENAME: CrashCause
-pub enum Culprit<'a> {
+pub enum CrashCause<'a> {
     Somebody(&'a Event),
     Chaos(&'a Event),
     Repair(&'a Event),
@@ -68,7 +66,7 @@ pub enum Culprit<'a> {
     Unknown,
 }
 
-impl Seat {
+impl MemberStatus {
     pub fn of(members: &Membership, id: ServerId) -> Self {
         match (members.is_voter(id), members.contains(id)) {
             (true, _) => Self::Voter,
@@ -181,7 +179,7 @@ impl<'a> Contact<'a> {
     }
 }
 
-fn went_down(ended: &Event, culprit: Culprit<'_>) -> Reason {
+fn went_down(ended: &Event, culprit: CrashCause<'_>) -> Reason {
     let at = timestamp(ended.at);
     let (verb, detail) = match &ended.what {
         EventKind::Stopped(_, StopReason::Unreadable(error)) => {
@@ -193,13 +191,13 @@ fn went_down(ended: &Event, culprit: Culprit<'_>) -> Reason {
         _ => ("went down", String::new()),
     };
     let (text, action) = match culprit {
-        Culprit::Somebody(event) => (format!("You crashed it at {at}."), Some(event)),
-        Culprit::Chaos(event) => (format!("Chaos crashed it at {at}."), Some(event)),
-        Culprit::Repair(event) => (format!("Its repair took it down at {at}."), Some(event)),
-        Culprit::Action(event, action) => {
+        CrashCause::Somebody(event) => (format!("You crashed it at {at}."), Some(event)),
+        CrashCause::Chaos(event) => (format!("Chaos crashed it at {at}."), Some(event)),
+        CrashCause::Repair(event) => (format!("Its repair took it down at {at}."), Some(event)),
+        CrashCause::Action(event, action) => {
             (format!("It {verb} at {at}, after `{action}`."), Some(event))
         }
-        Culprit::Unknown => (format!("It {verb} at {at}."), None),
+        CrashCause::Unknown => (format!("It {verb} at {at}."), None),
     };
     Reason::new(text + &detail).citing([ended]).citing(action)
 }

@@ -7,7 +7,7 @@ use crate::raft::{Message, Position, RequestVote};
 use crate::server::Fact;
 use crate::sim::{Action, ActionKind, Down};
 use crate::trace::{Event, EventKind, StopReason};
-use crate::why::facts::{Contact, Culprit, DiskFact, Seat, ServerFact};
+use crate::why::facts::{Contact, CrashCause, DiskFact, MemberStatus, ServerFact};
 
 pub const KINDS: &[&str] = &[
     "down",
@@ -67,7 +67,7 @@ impl GroundTruth<'_> {
                     kind,
                     is_true
                         && (state.leader, state.term) == (Some(leader), term)
-                        && is_voter == (seat == Seat::Voter),
+                        && is_voter == (seat == MemberStatus::Voter),
                 )
             }
             ServerFact::LastHeard { server, leader, heard, timeout_in } => {
@@ -118,7 +118,7 @@ impl GroundTruth<'_> {
     fn contact(
         &self,
         id: ServerId,
-        seat: Seat,
+        seat: MemberStatus,
         (leader, term): (ServerId, Term),
         contact: Contact<'_>,
     ) -> CheckResult {
@@ -138,7 +138,7 @@ impl GroundTruth<'_> {
                 ("hears its leader", is_true)
             }
             Contact::Silent(heard) => {
-                let kind = if seat == Seat::Learner {
+                let kind = if seat == MemberStatus::Learner {
                     "learner in silence"
                 } else {
                     "follower in silence"
@@ -157,7 +157,7 @@ impl GroundTruth<'_> {
         last.is_some_and(|last| last.id == heard.id)
     }
 
-    fn culprit(&self, ended: &Event, culprit: Culprit<'_>) -> CheckResult {
+    fn culprit(&self, ended: &Event, culprit: CrashCause<'_>) -> CheckResult {
         let is_cause = |event: &Event| ended.cause == Some(event.id);
         let by_hand = |event: &Event| {
             self.world
@@ -168,21 +168,21 @@ impl GroundTruth<'_> {
         let origin = |event: &Event| event.cause.and_then(|id| action(self.recording.event(id)));
         let was_up = ended.what.server().is_some_and(|id| self.recording.before(id, ended).is_up());
         match culprit {
-            Culprit::Somebody(event) => {
+            CrashCause::Somebody(event) => {
                 ("crashed by somebody", was_up && is_cause(event) && by_hand(event))
             }
-            Culprit::Chaos(event) => (
+            CrashCause::Chaos(event) => (
                 "crashed by chaos",
                 is_cause(event) && matches!(origin(event), Some(Action::Chaos { .. })),
             ),
-            Culprit::Repair(event) => (
+            CrashCause::Repair(event) => (
                 "crashed by a repair",
                 is_cause(event) && origin(event).and_then(Action::repaired) == ended.what.server(),
             ),
-            Culprit::Action(event, expected) => {
+            CrashCause::Action(event, expected) => {
                 ("down after an action", is_cause(event) && action(event) == Some(expected))
             }
-            Culprit::Unknown => (
+            CrashCause::Unknown => (
                 "went down",
                 ended.what.server().is_some_and(|id| !self.recording.after(id, ended).is_up()),
             ),

@@ -7,7 +7,7 @@ use crate::sim::{Action, Simulation, World};
 use crate::ui::features::diagram::controls::{Ask, Controls, Sign, signs};
 use crate::ui::features::diagram::geometry::Point;
 use crate::ui::features::diagram::regroup::Destination;
-use crate::ui::features::diagram::{Emphasis, Moving, Picture, Standing};
+use crate::ui::features::diagram::{Emphasis, Motion, ClusterDiagram, Placement};
 use crate::ui::model::selection::{Selection, ViewState};
 use crate::ui::platform::browser;
 use std::rc::Rc;
@@ -22,15 +22,14 @@ const LEGEND_LINGER_MS: f64 = 2500.0;
 const LINK_HIT_RADIUS: f64 = 9.0;
 
 /// A diagram on the page, together with the painter that writes it to the DOM.
-// RENAME: LiveDiagram
-pub struct LivePicture {
+pub struct LiveDiagram {
     painter: Painter,
-    diagram: Option<Rc<Picture>>,
-    motion: Moving,
+    diagram: Option<Rc<ClusterDiagram>>,
+    motion: Motion,
     /// The servers' current positions.
-    placements: Vec<Standing>,
+    placements: Vec<Placement>,
     /// While a layout change is animated: the starting positions and the start time.
-    animation: Option<(Vec<Standing>, f64)>,
+    animation: Option<(Vec<Placement>, f64)>,
     /// The dragged server's position in the list, and the pointer's location.
     drag: Option<(usize, Point)>,
     /// Whether the static elements need repainting.
@@ -39,13 +38,13 @@ pub struct LivePicture {
     seen: Vec<(Sign, f64)>,
 }
 
-impl LivePicture {
+impl LiveDiagram {
     /// Creates a diagram that paints into the `svg` element with this id.
     pub fn new(name: &'static str) -> Self {
         Self {
             painter: Painter::new(name),
             diagram: None,
-            motion: Moving::default(),
+            motion: Motion::default(),
             placements: Vec::new(),
             animation: None,
             drag: None,
@@ -56,7 +55,7 @@ impl LivePicture {
 
     /// Rebuilds the diagram, and starts an animation if any server has moved.
     pub fn update(&mut self, simulation: &Simulation, view_state: &ViewState, emphasis: &Emphasis) {
-        let diagram = Picture::of(simulation, view_state, emphasis, self.diagram.as_deref());
+        let diagram = ClusterDiagram::of(simulation, view_state, emphasis, self.diagram.as_deref());
         if self.diagram.as_deref() == Some(&diagram) {
             return;
         }
@@ -65,7 +64,7 @@ impl LivePicture {
         let before = before.map(|before| (before.layout.needs.pane, before.placements()));
         let is_same_pane = before.as_ref().is_some_and(|(pane, _)| *pane == view_state.pane);
         if is_same_pane && self.placements.len() == goal.len() {
-            if before.is_some_and(|(_, before)| before != goal) && !browser::wants_rest() {
+            if before.is_some_and(|(_, before)| before != goal) && !browser::prefers_reduced_motion() {
                 self.animation = Some((self.placements.clone(), browser::clock_ms()));
             }
         } else {
@@ -105,7 +104,7 @@ impl LivePicture {
             self.painter.paint(&diagram, &self.placements);
             self.needs_repaint = false;
         }
-        self.motion = Moving::of(simulation, &diagram);
+        self.motion = Motion::of(simulation, &diagram);
         let selected = match view_state.selection {
             Some(Selection::Message(message)) => Some(message),
             _ => None,

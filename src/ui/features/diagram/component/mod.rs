@@ -6,7 +6,7 @@ mod live;
 mod paint;
 mod pay;
 
-pub use live::LivePicture;
+pub use live::LiveDiagram;
 
 use super::controls::{Ask, Controls};
 use super::geometry::Point;
@@ -22,10 +22,8 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// Element ids of the diagram, and of the compared branch's diagram beside it.
-// RENAME: DIAGRAM_ID
-pub const PICTURE: &str = "picture";
-// RENAME: OTHER_DIAGRAM_ID
-pub const OTHER_PICTURE: &str = "other-picture";
+pub const DIAGRAM_ID: &str = "picture";
+pub const OTHER_DIAGRAM_ID: &str = "other-picture";
 
 /// Hit radius around a message, in pixels, for a mouse and for touch.
 const HIT_RADIUS: f64 = 14.0;
@@ -134,7 +132,7 @@ pub fn DiagramPane(props: &Props) -> Html {
     };
     html! {
         <>
-            <svg id={PICTURE} ref={svg} role="group" aria-label="Diagram of the cluster" {onpointerdown} {onpointermove}
+            <svg id={DIAGRAM_ID} ref={svg} role="group" aria-label="Diagram of the cluster" {onpointerdown} {onpointermove}
                 onpointerup={release(Ask::Drop)} onpointercancel={release(Ask::Keep)} {onclick} {onkeydown} />
             if let Some(form) = &props.controls.form {
                 <PayCard key={form.client.number()} form={form.clone()} send={props.send.clone()} />
@@ -146,9 +144,8 @@ pub fn DiagramPane(props: &Props) -> Html {
 
 /// Renders the SVG element for the compared branch. It is inert, because actions apply only to the
 /// current branch.
-// RENAME: other_diagram
-pub fn other_picture() -> Html {
-    html! { <svg id={OTHER_PICTURE} role="img" aria-label="Diagram of the other branch" inert=true /> }
+pub fn other_diagram() -> Html {
+    html! { <svg id={OTHER_DIAGRAM_ID} role="img" aria-label="Diagram of the other branch" inert=true /> }
 }
 
 /// Parses the attribute `name` of the event's target or its closest ancestor that has it.

@@ -10,7 +10,7 @@ use crate::trace::MessageId;
 use crate::ui::features::diagram::geometry::Point;
 use crate::ui::features::diagram::motion::Dial;
 use crate::ui::features::diagram::shapes::{Digits, Shapes, class};
-use crate::ui::features::diagram::{Moving, Picture, Sizes, Standing, draw};
+use crate::ui::features::diagram::{Motion, ClusterDiagram, Sizes, Placement, draw};
 use crate::ui::model::selection::Pane;
 use crate::ui::text::decimal::tenths;
 use web_sys::{Document, Element};
@@ -102,7 +102,7 @@ impl Painter {
     }
 
     /// Paints the static elements.
-    pub fn paint(&mut self, diagram: &Picture, placements: &[Standing]) {
+    pub fn paint(&mut self, diagram: &ClusterDiagram, placements: &[Placement]) {
         let (Some(document), Some(layers)) = (&self.document, &self.layers) else { return };
         let pane = diagram.layout.needs.pane;
         if self.pane != pane {
@@ -118,7 +118,7 @@ impl Painter {
         resize(&mut self.servers, diagram.servers.len());
         for (position, (mark, cached)) in diagram.servers.iter().zip(&mut self.servers).enumerate()
         {
-            let Standing { spot, .. } = placements[position];
+            let Placement { spot, .. } = placements[position];
             let class = draw::server_class(mark);
             let id = mark.id.to_string();
             cached.begin(document, &layers.servers, "data-server", &id, position == 0);
@@ -146,9 +146,9 @@ impl Painter {
     /// Paints the messages and timers, with a ring around the selected message.
     pub fn paint_motion(
         &mut self,
-        diagram: &Picture,
-        placements: &[Standing],
-        motion: &Moving,
+        diagram: &ClusterDiagram,
+        placements: &[Placement],
+        motion: &Motion,
         selected: Option<MessageId>,
     ) {
         let (Some(document), Some(layers)) = (&self.document, &self.layers) else { return };

@@ -84,7 +84,7 @@ pub fn PayCard(props: &Props) -> Html {
         Callback::from(move |event: KeyboardEvent| {
             if event.key() == "Escape" {
                 event.stop_propagation();
-                browser::focus_on_found(&format!("[data-client={client}]"));
+                browser::focus_selector(&format!("[data-client={client}]"));
                 send.emit(Command::Pay(None));
             }
         })

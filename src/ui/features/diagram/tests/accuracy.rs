@@ -3,7 +3,7 @@
 use super::super::controls::{Controls, Sign, signs};
 use super::super::motion::{Dial, MarkKind, endpoints};
 use super::super::regroup::Destination;
-use super::super::{BlockState, Caption, Tone, Way};
+use super::super::{BlockState, Caption, Tone, LinkState};
 use super::*;
 use crate::bank::{Operation, RequestId};
 use crate::base::{AccountId, ClientId, Endpoint, Rule, Rules};
@@ -20,7 +20,7 @@ fn pay(simulation: &mut Simulation, amount: u64) {
 }
 
 /// Lists each server with its second line and its caption.
-fn words(diagram: &Picture) -> Vec<String> {
+fn words(diagram: &ClusterDiagram) -> Vec<String> {
     let servers = diagram.servers.iter().map(|mark| {
         let caption = mark.caption.as_ref().map_or("", |caption| &caption.words);
         format!("{}: {} | {caption}", mark.id, mark.note.as_deref().unwrap_or(""))
@@ -32,7 +32,7 @@ fn words(diagram: &Picture) -> Vec<String> {
 /// leader and that follower.
 fn partitioned() -> (Simulation, ServerId, ServerId) {
     let mut simulation = simulation(5, 42);
-    pass(&mut simulation, 2000);
+    run_ms(&mut simulation, 2000);
     let old = leader_of(&simulation);
     let with = ServerId::first(5).find(|id| *id != old).expect("there are others");
     let others: Vec<String> = ServerId::first(5)
@@ -47,7 +47,7 @@ fn partitioned() -> (Simulation, ServerId, ServerId) {
 #[test]
 fn a_partitioned_leader_shows_how_many_servers_it_reaches() {
     let mut simulation = simulation(5, 42);
-    pass(&mut simulation, 2000);
+    run_ms(&mut simulation, 2000);
     let position = usize::from(leader_of(&simulation).number()) - 1;
     assert!(words(&diagram(&simulation))[position].ends_with(": term 1 | leader"));
     let (simulation, old, _) = partitioned();
@@ -61,7 +61,7 @@ fn a_partitioned_leader_shows_how_many_servers_it_reaches() {
 #[test]
 fn a_partition_labels_the_new_leader_and_the_minority() {
     let (mut simulation, old, with) = partitioned();
-    pass(&mut simulation, 3000);
+    run_ms(&mut simulation, 3000);
     let diagram = diagram(&simulation);
     let captions = diagram.servers.iter().filter_map(|it| Some((it.id, it.caption.as_ref()?)));
     let (rest, most): (Vec<_>, Vec<_>) = captions.partition(|(id, _)| [old, with].contains(id));
@@ -105,7 +105,7 @@ fn votes_show_on_the_candidate_and_on_its_voters() {
 #[test]
 fn a_block_goes_from_uncommitted_to_committed() {
     let mut simulation = simulation(5, 42);
-    pass(&mut simulation, 2000);
+    run_ms(&mut simulation, 2000);
     let leader = usize::from(leader_of(&simulation).number()) - 1;
     pay(&mut simulation, 10);
     let states = |simulation: &Simulation| {
@@ -120,7 +120,7 @@ fn a_block_goes_from_uncommitted_to_committed() {
     assert_eq!(states(&simulation).1, 1, "only the leader has it");
     step_until(&mut simulation, |it| states(it).0 == Some(BlockState::Final));
     assert!(states(&simulation).1 >= 3, "a majority has it");
-    pass(&mut simulation, 500);
+    run_ms(&mut simulation, 500);
     // A crashed server still shows the block and its term, from its disk.
     let server = leader_of(&simulation);
     simulation.act(Action::Crash { server }).expect("it is up");
@@ -131,7 +131,7 @@ fn a_block_goes_from_uncommitted_to_committed() {
     let client = RequestId { client: ClientId::new(1).expect("it exists"), seq: 1 };
     let view_state =
         ViewState { selection: Some(Selection::Request(client)), ..ViewState::default() };
-    let diagram = Picture::of(&simulation, &view_state, &Emphasis::default(), None);
+    let diagram = ClusterDiagram::of(&simulation, &view_state, &Emphasis::default(), None);
     let selected = diagram.servers.iter().flat_map(|mark| &mark.blocks).filter(|it| it.is_selected);
     assert!(selected.map(|block| block.height).all(|height| height == 2));
     assert!(diagram.clients[0].is_selected);
@@ -140,7 +140,7 @@ fn a_block_goes_from_uncommitted_to_committed() {
 #[test]
 fn a_client_shows_its_committed_and_pending_balance() {
     let mut simulation = simulation(5, 42);
-    pass(&mut simulation, 2000);
+    run_ms(&mut simulation, 2000);
     assert_eq!(diagram(&simulation).clients[0].name(), "Alice, 100");
     pay(&mut simulation, 10);
     step_until(&mut simulation, |it| diagram(it).clients[0].name() == "Alice, 100, soon 90");
@@ -213,9 +213,9 @@ fn a_dragged_server_joins_a_group_or_is_isolated() {
 fn a_press_finds_the_nearest_message_or_a_link() {
     let mut simulation = simulation(5, 42);
     step_until(&mut simulation, |it| it.world().in_flight().count() > 3);
-    pass(&mut simulation, 3);
+    run_ms(&mut simulation, 3);
     let diagram = diagram(&simulation);
-    let (motion, placements) = (Moving::of(&simulation, &diagram), diagram.placements());
+    let (motion, placements) = (Motion::of(&simulation, &diagram), diagram.placements());
     let mark = motion.marks[0];
     let (from, to) = endpoints(&mark, &diagram, &placements).expect("both ends are there");
     let at = from.towards(to, mark.part);
@@ -230,12 +230,12 @@ fn a_press_finds_the_nearest_message_or_a_link() {
 #[test]
 fn a_lost_message_leaves_a_cross_except_at_a_cut() {
     let lost = |simulation: &Simulation| {
-        let marks = Moving::of(simulation, &diagram(simulation)).marks;
+        let marks = Motion::of(simulation, &diagram(simulation)).marks;
         marks.iter().filter(|mark| mark.kind == MarkKind::Lost).count()
     };
     let (mut simulation, old, with) = partitioned();
     for _ in 0..100 {
-        pass(&mut simulation, 5);
+        run_ms(&mut simulation, 5);
         assert_eq!(lost(&simulation), 0);
     }
     // The leader's messages to the crashed follower are dropped on arrival.
@@ -251,9 +251,9 @@ fn a_one_way_cut_is_marked() {
     simulation.act(Action::Cut { from: ends(2), to: ends(4) }).expect("there is a link");
     let diagram = diagram(&simulation);
     let links: Vec<_> = diagram.links.iter().map(|link| (link.ends, link.ways)).collect();
-    assert_eq!(links, [((1, 3), [Way::Cut, Way::Open])]);
+    assert_eq!(links, [((1, 3), [LinkState::Cut, LinkState::Open])]);
     assert_eq!(diagram.groups.len(), 1, "they still hear each other by others");
-    let signs = signs(simulation.world(), &diagram, &Moving::of(&simulation, &diagram));
+    let signs = signs(simulation.world(), &diagram, &Motion::of(&simulation, &diagram));
     assert!(signs.contains(&Sign::Cut) && signs.contains(&Sign::Timer), "{signs:?}");
     let controls = Controls::of(simulation.world(), &diagram, signs);
     assert!(controls.form.is_none());
@@ -265,9 +265,9 @@ fn the_legend_lists_the_messages_in_flight() {
     let mut seen = std::collections::BTreeSet::new();
     pay(&mut simulation, 10);
     for _ in 0..400 {
-        pass(&mut simulation, 5);
+        run_ms(&mut simulation, 5);
         let diagram = diagram(&simulation);
-        let motion = Moving::of(&simulation, &diagram);
+        let motion = Motion::of(&simulation, &diagram);
         let has = |kind: fn(&MarkKind) -> bool| motion.marks.iter().any(|mark| kind(&mark.kind));
         let signs = signs(simulation.world(), &diagram, &motion);
         assert_eq!(signs.contains(&Sign::Block), has(|kind| matches!(kind, MarkKind::Block(_))));
@@ -287,7 +287,7 @@ fn overwritten(seed: u64) -> Option<(Simulation, ServerId, ServerId)> {
     let rules = Rules::ALL_ON.without(Rule::ElectionRestriction);
     let config = Config { servers: 3, rules, ..Config::default() };
     let mut simulation = Simulation::new(config, seed, Disks::default()).expect("it is valid");
-    pass(&mut simulation, 2000);
+    run_ms(&mut simulation, 2000);
     let old = leader_of(&simulation);
     let missing = ServerId::first(3).find(|id| *id != old).expect("there are others");
     simulation.act(Action::Isolate { server: missing }).expect("it exists");
@@ -295,7 +295,7 @@ fn overwritten(seed: u64) -> Option<(Simulation, ServerId, ServerId)> {
     step_until(&mut simulation, |it| diagram(it).clients[0].name() == "Alice, 90");
     simulation.act(Action::Crash { server: old }).expect("it is up");
     simulation.act(Action::Heal).expect("it can always be healed");
-    pass(&mut simulation, 3000);
+    run_ms(&mut simulation, 3000);
     (queries::leader_id(simulation.world()) == Some(missing)).then_some((simulation, old, missing))
 }
 
@@ -320,7 +320,7 @@ fn an_overwritten_committed_block_is_marked() {
 #[test]
 fn a_drag_previews_the_resulting_groups() {
     let mut simulation = simulation(5, 42);
-    pass(&mut simulation, 2000);
+    run_ms(&mut simulation, 2000);
     let diagram = diagram(&simulation);
     let placements = diagram.placements();
     let groups = |at| diagram.drag_preview(0, at, &placements).groups;
@@ -332,18 +332,18 @@ fn a_drag_previews_the_resulting_groups() {
 #[test]
 fn differences_between_branches_are_marked() {
     let mut one = simulation(5, 42);
-    pass(&mut one, 2000);
+    run_ms(&mut one, 2000);
     let mut other = one.clone();
     assert_eq!(Emphasis::on_differences(&one, &other), Emphasis::default());
     let server = leader_of(&other);
     other.act(Action::Crash { server }).expect("it is up");
     pay(&mut one, 10);
-    pass(&mut one, 200);
+    run_ms(&mut one, 200);
     let differences = Emphasis::on_differences(&one, &other);
     assert_eq!(differences.servers_that_differ, [server]);
     let names: Vec<String> =
         differences.clients_that_differ.iter().map(ToString::to_string).collect();
     assert_eq!(names, ["Alice", "Bob"]);
-    let diagram = Picture::of(&one, &ViewState::default(), &differences, None);
+    let diagram = ClusterDiagram::of(&one, &ViewState::default(), &differences, None);
     assert_eq!(diagram.servers.iter().filter(|mark| mark.differs).count(), 1);
 }

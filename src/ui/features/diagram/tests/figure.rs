@@ -20,11 +20,11 @@ fn texts(svg: &str) -> Vec<(String, f64)> {
 #[test]
 fn slide_text_is_large_enough() {
     let mut simulation = simulation(5, 42);
-    pass(&mut simulation, 2_000);
+    run_ms(&mut simulation, 2_000);
     simulation
         .act(Action::Isolate { server: leader_of(&simulation) })
         .expect("the action is accepted");
-    pass(&mut simulation, 600);
+    run_ms(&mut simulation, 600);
     let caption = "Two servers lead, but only one of them can commit a payment, since only one has a majority.";
     for (shape, is) in SHAPES.iter().enumerate() {
         let options =
@@ -46,18 +46,18 @@ fn slide_text_is_large_enough() {
 fn nothing_overlaps_on_a_projector() {
     for seed in 1..20 {
         let mut simulation = simulation(3 + 2 * (seed % 3) as u8, seed);
-        pass(&mut simulation, 1_500 + 37 * seed);
+        run_ms(&mut simulation, 1_500 + 37 * seed);
         if seed % 2 == 0 {
             let server = server(1 + (seed % 3) as u8);
             simulation.act(Action::Isolate { server }).expect("the action is accepted");
-            pass(&mut simulation, 500);
+            run_ms(&mut simulation, 500);
         }
         for (width, height) in [(1920, 1080), (1920, 800), (1280, 720), (1080, 1080)] {
             let view_state = ViewState {
                 pane: Pane::new(width, height).for_projector(),
                 ..ViewState::default()
             };
-            let diagram = Picture::of(&simulation, &view_state, &Emphasis::default(), None);
+            let diagram = ClusterDiagram::of(&simulation, &view_state, &Emphasis::default(), None);
             assert!(diagram.layout.fits, "no room: {:?}", diagram.layout.needs);
             assert_eq!(
                 overlaps(&diagram),
@@ -71,7 +71,7 @@ fn nothing_overlaps_on_a_projector() {
 #[test]
 fn clients_can_be_left_out() {
     let mut simulation = simulation(5, 42);
-    pass(&mut simulation, 2_000);
+    run_ms(&mut simulation, 2_000);
     let emphasis = Emphasis { is_without_clients: true, ..Emphasis::default() };
     let svg = Figure { emphasis, ..Figure::default() }.svg(&simulation);
     assert!(!svg.contains("Alice") && svg.contains("S5"));
@@ -81,7 +81,7 @@ fn clients_can_be_left_out() {
 fn placeholder_svgs_match_a_new_bank() {
     let mut bank = simulation(5, 42);
     // The page skips most of the time before the first election.
-    pass(&mut bank, 282);
+    run_ms(&mut bank, 282);
     let still = |width, height| {
         let view_state = ViewState { pane: Pane::new(width, height), ..ViewState::default() };
         Figure { look: view_state, ..Figure::default() }.svg(&bank) + "\n"
@@ -95,8 +95,8 @@ fn placeholder_svgs_match_a_new_bank() {
 fn the_spotlight_dims_other_servers_and_clients() {
     use crate::base::{ClientId, Endpoint};
     let mut simulation = simulation(3, 42);
-    pass(&mut simulation, 2_000);
-    let dimmed = |diagram: Picture| {
+    run_ms(&mut simulation, 2_000);
+    let dimmed = |diagram: ClusterDiagram| {
         let servers = diagram.servers.iter().filter(|it| it.is_dimmed).map(|it| it.id.to_string());
         let clients = diagram.clients.iter().filter(|it| it.is_dimmed).map(|it| it.id.to_string());
         servers.chain(clients).collect::<Vec<_>>().join(" ")
@@ -105,7 +105,7 @@ fn the_spotlight_dims_other_servers_and_clients() {
     let emphasis = Emphasis { lit, ..Emphasis::default() };
     assert_eq!(dimmed(diagram(&simulation)), "");
     assert_eq!(
-        dimmed(Picture::of(&simulation, &ViewState::default(), &emphasis, None)),
+        dimmed(ClusterDiagram::of(&simulation, &ViewState::default(), &emphasis, None)),
         "S2 S3 Alice Carol"
     );
 
@@ -116,7 +116,7 @@ fn the_spotlight_dims_other_servers_and_clients() {
     let view_state =
         ViewState { selection: Some(Selection::Message(message)), ..ViewState::default() };
     assert_eq!(
-        dimmed(Picture::of(&simulation, &view_state, &emphasis, None)),
+        dimmed(ClusterDiagram::of(&simulation, &view_state, &emphasis, None)),
         "S1 Alice Bob Carol"
     );
 }
@@ -124,10 +124,10 @@ fn the_spotlight_dims_other_servers_and_clients() {
 #[test]
 fn blocks_show_index_and_term_in_logs_and_in_flight() {
     let mut simulation = simulation(3, 42);
-    pass(&mut simulation, 2_000);
+    run_ms(&mut simulation, 2_000);
     crate::ui::testing::act(&mut simulation, "Alice: transfer Bob 1");
     step_until(&mut simulation, |it| {
-        Moving::of(it, &diagram(it)).marks.iter().any(|it| it.number == 2)
+        Motion::of(it, &diagram(it)).marks.iter().any(|it| it.number == 2)
     });
     let svg = Figure::default().svg(&simulation);
     // All three have block 1, and the leader block 2.

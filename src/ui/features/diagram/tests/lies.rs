@@ -11,16 +11,16 @@ fn captions_mark_the_liar_and_show_each_version_of_the_disputed_block() {
     let rules = Rules::ALL_ON.with(Rule::Signatures);
     let config = Config { servers: 5, rules, ..Config::default() };
     let mut simulation = Simulation::new(config, 42, Disks::default()).expect("a world");
-    pass(&mut simulation, 2000);
+    run_ms(&mut simulation, 2000);
     let liar = leader_of(&simulation);
     let lie = Action::Lie { server: liar, trick: Some(Trick::TwoChains) };
     simulation.act(lie).expect("signatures are on");
-    pass(&mut simulation, 200);
+    run_ms(&mut simulation, 200);
     let [alice, bob] = [1, 2].map(|number| ClientId::new(number).expect("a client"));
     let operation = Operation::Transfer { to: bob.account(), amount: 4 };
     let pays = Action::Submit { client: alice, operation, via: None };
     simulation.act(pays).expect("the request is accepted");
-    pass(&mut simulation, 300);
+    run_ms(&mut simulation, 300);
     let diagram = diagram(&simulation);
     let mut captions_seen: Vec<(&str, usize)> = Vec::new();
     for mark in &diagram.servers {

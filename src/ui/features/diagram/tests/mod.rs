@@ -5,22 +5,22 @@ mod figure;
 mod lies;
 mod overlap;
 
-use super::{Emphasis, Moving, Picture};
+use super::{Emphasis, Motion, ClusterDiagram};
 use crate::base::ServerId;
 use crate::sim::{Action, Config, Disks, Simulation};
 use crate::ui::model::selection::{Pane, Selection, ViewState};
-use crate::ui::testing::{begun, pass};
+use crate::ui::testing::{new_simulation, run_ms};
 
 fn server(number: u8) -> ServerId {
     ServerId::new(number).expect("a valid server number")
 }
 
 fn simulation(servers: u8, seed: u64) -> Simulation {
-    begun(Config { servers, ..Config::default() }, seed)
+    new_simulation(Config { servers, ..Config::default() }, seed)
 }
 
-fn diagram(simulation: &Simulation) -> Picture {
-    Picture::of(simulation, &ViewState::default(), &Emphasis::default(), None)
+fn diagram(simulation: &Simulation) -> ClusterDiagram {
+    ClusterDiagram::of(simulation, &ViewState::default(), &Emphasis::default(), None)
 }
 
 /// Steps the simulation until the condition holds.

@@ -4,8 +4,8 @@
 use super::super::backdrop::outline;
 use super::super::captions::{baseline, blocks_box};
 use super::super::geometry::{Rect, distance};
-use super::super::layout::{CANDIDATE, Needs, width};
-use super::super::{Layout, Picture};
+use super::super::layout::{CANDIDATE, LayoutInput, width};
+use super::super::{Layout, ClusterDiagram};
 use super::*;
 use crate::bank::Operation;
 use crate::base::{AccountId, ClientId, Endpoint};
@@ -18,7 +18,7 @@ const MARGIN: f64 = 12.0;
 type Named = (String, Rect);
 
 /// Returns the boxes of all captions, rows of blocks, cards and forms.
-fn boxes(diagram: &Picture) -> Vec<Named> {
+fn boxes(diagram: &ClusterDiagram) -> Vec<Named> {
     let (layout, sizes) = (&diagram.layout, &diagram.layout.sizes);
     let words = |text: &str, x: f64, line: f64| {
         let wide = width(text, sizes.caption);
@@ -44,7 +44,7 @@ fn boxes(diagram: &Picture) -> Vec<Named> {
 }
 
 /// Lists the overlaps and clipped elements of a diagram.
-pub fn overlaps(diagram: &Picture) -> Vec<String> {
+pub fn overlaps(diagram: &ClusterDiagram) -> Vec<String> {
     let layout = &diagram.layout;
     let pane = Rect::new(
         0.0,
@@ -152,13 +152,13 @@ fn nothing_overlaps_or_leaves_the_pane() {
         let mut simulation = Simulation::new(config, seed, Disks::default()).expect("valid");
         simulation.act(Action::Load { rate: LoadRate(5000) }).expect("it can always be set");
         for _ in 0..60 {
-            pass(&mut simulation, rng.below(400));
+            run_ms(&mut simulation, rng.below(400));
             // An action that is impossible now is skipped.
             let action = fault(&mut rng, &simulation);
             let _ = simulation.act(action);
             let paying = ClientId::new(1 + rng.below(clients) as u8).filter(|_| rng.below(4) == 0);
             let view_state = ViewState { pane: pane(&mut rng), paying, ..ViewState::default() };
-            let diagram = Picture::of(&simulation, &view_state, &Emphasis::default(), None);
+            let diagram = ClusterDiagram::of(&simulation, &view_state, &Emphasis::default(), None);
             let overlaps = overlaps(&diagram);
             let input = &diagram.layout.needs;
             assert!(diagram.layout.fits, "no room: {input:?}");
@@ -179,7 +179,7 @@ fn servers_keep_the_sizes_of_the_design() {
     let radius = |width, height, servers: usize| {
         let groups = vec![(0..servers).collect()];
         let pane = Pane::new(width, height);
-        let layout = Layout::new(Needs { pane, groups, clients: 3, paying: None, digits: 1 });
+        let layout = Layout::new(LayoutInput { pane, groups, clients: 3, paying: None, digits: 1 });
         (layout.sizes.radius.round(), layout.sizes.blocks)
     };
     assert_eq!(radius(1072, 764, 5), (43.0, 4));
@@ -192,7 +192,7 @@ fn servers_keep_the_sizes_of_the_design() {
 fn a_partition_moves_servers_only_a_little() {
     let layout = |groups: Vec<Vec<usize>>| {
         let pane = Pane::new(944, 584);
-        Layout::new(Needs { pane, groups, clients: 3, paying: None, digits: 1 })
+        Layout::new(LayoutInput { pane, groups, clients: 3, paying: None, digits: 1 })
     };
     let whole = layout(vec![vec![0, 1, 2, 3, 4]]);
     for groups in [vec![vec![0, 1], vec![2, 3, 4]], vec![vec![0, 4], vec![1, 2, 3]]] {

@@ -5,7 +5,7 @@ use crate::sim::Action;
 use crate::ui::features::inspector::{Direction, Edit, TrickChoice};
 use crate::ui::model::command::Command;
 use crate::ui::model::tamper::TamperCommand;
-use crate::ui::text::link::{loss, ms, read};
+use crate::ui::text::link::{loss, ms, parse_settings};
 use crate::ui::widgets::press::{on, press, press_all};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -30,7 +30,7 @@ pub fn DirectionForm(props: &DirectionProps) -> Html {
         Callback::from(move |event: Event| {
             let Some((texts, _)) = &*draft else { return };
             event.prevent_default();
-            match read(&texts[0], &texts[1], &texts[2]) {
+            match parse_settings(&texts[0], &texts[1], &texts[2]) {
                 Ok(own) => {
                     draft.set(None);
                     if own != settings {

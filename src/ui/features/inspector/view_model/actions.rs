@@ -7,7 +7,7 @@ use crate::sim::{Action, World};
 use crate::ui::features::inspector::ActionButton;
 use crate::ui::model::command::Command;
 use crate::ui::model::queries::isolation::{is_cut_off, rejoin};
-use crate::ui::model::queries::membership::with;
+use crate::ui::model::queries::membership::with_member;
 use crate::ui::model::queries::repair::{REPAIR, needs_repair};
 use crate::ui::model::queries::{can_talk, leader};
 
@@ -109,7 +109,7 @@ fn membership(world: &World, id: ServerId) -> Vec<ActionButton> {
         (true, false) => [out, ("Promote to voter", true, false)],
     };
     let button = |(words, votes, learns)| {
-        let membership = with(members, id, votes, learns)?;
+        let membership = with_member(members, id, votes, learns)?;
         Some(ActionButton::act(words, vec![Action::Members { membership }]))
     };
     changes.into_iter().filter_map(button).collect()

@@ -7,7 +7,7 @@ use crate::sim::{Simulation, World};
 use crate::trace::Trace;
 use crate::ui::features::inspector::{Cause, Inspector};
 use crate::ui::model::queries::{leader, members, voters_up};
-use crate::ui::text::prose::{needed, number};
+use crate::ui::text::prose::{quorum_size, number};
 use crate::view::Tally;
 use crate::why::{self, Claim, Question, Reason};
 use raftbank_text::{list_or_nobody, plural};
@@ -81,7 +81,7 @@ fn nobody_leads(world: &World) -> String {
         );
     }
     if !Tally::of(&members, |id| world.server(id).is_some()).is_quorum() {
-        let (are, needed) = (plural(up.len(), "is", "are"), needed(&members));
+        let (are, needed) = (plural(up.len(), "is", "are"), quorum_size(&members));
         let up = number(up.len());
         return format!(
             "Nobody leads because only {up} of the servers {are} up. It takes {needed}."

@@ -13,13 +13,13 @@ use crate::ui::features::inspector::{ActionButton, Contrast, Fact, Inspector};
 use crate::ui::model::command::Command;
 use crate::ui::model::queries::logs::{Held, Log};
 use crate::ui::model::queries::{block_copies, can_talk, leader};
-use crate::ui::model::selection::Watch;
+use crate::ui::model::selection::UiState;
 use crate::ui::model::tamper::TamperCommand;
-use crate::ui::model::workspace::{Ask, Tab};
+use crate::ui::model::workspace::{WorkspaceCommand, Tab};
 use crate::ui::text::prose::more_copies;
 use crate::why::{self, Claim, Question, will_or_may};
 
-pub fn of(simulation: &Simulation, id: ServerId, index: Index, watch: &Watch) -> Inspector {
+pub fn of(simulation: &Simulation, id: ServerId, index: Index, watch: &UiState) -> Inspector {
     let (world, trace) = (simulation.world(), simulation.trace());
     let question = Question::Block { server: id, height: index };
     let answer = why::answer(world, trace, &question);
@@ -70,7 +70,7 @@ pub fn of(simulation: &Simulation, id: ServerId, index: Index, watch: &Watch) ->
 
 /// Returns the actions for a block of this log.
 fn buttons(world: &World, block: &Block, log: &Log, is_in_chain: bool) -> Vec<ActionButton> {
-    let open = Command::Dock(Ask::Open(Tab::Chain));
+    let open = Command::Dock(WorkspaceCommand::Open(Tab::Chain));
     let open = (!is_in_chain).then(|| ActionButton::show("Open it in Chain", vec![open]));
     let can_change = !block.body().transactions.is_empty() && block.height() > log.base;
     let begin = Command::Tamper(TamperCommand::Begin(log.id, block.height()));

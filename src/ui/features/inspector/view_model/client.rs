@@ -8,7 +8,7 @@ use crate::client::{RequestState, Status};
 use crate::sim::{Action, World};
 use crate::ui::features::inspector::{ActionButton, Inspector, Item};
 use crate::ui::model::command::Command;
-use crate::ui::model::queries::{balance_to_come, most_advanced};
+use crate::ui::model::queries::{pending_balance, most_advanced};
 use crate::ui::text::prose::number;
 use raftbank_text::capitalize;
 
@@ -22,7 +22,7 @@ pub fn of(world: &World, id: ClientId) -> Inspector {
     let account = id.account();
     let committed_balance =
         most_advanced(world).and_then(|server| server.committed_ledger().balance(account));
-    let soon = balance_to_come(world, id);
+    let soon = pending_balance(world, id);
     let requests = client.requests();
     let open = requests.iter().filter(|state| state.status == Status::Pending).count();
     let mut facts = Vec::new();

@@ -6,10 +6,10 @@ use crate::base::Rule;
 use crate::check::{Property, RuleEffect};
 use crate::sim::Simulation;
 use crate::ui::features::inspector::{ActionButton, Inspector};
-use crate::ui::features::sidebar::violation::says;
+use crate::ui::features::sidebar::violation::describe;
 use crate::ui::model::command::Command;
 use crate::ui::model::queries::invariants::sentence;
-use crate::ui::model::queries::rules::{label, see_it_break};
+use crate::ui::model::queries::rules::{label, demo_lesson};
 use raftbank_text::thousands;
 
 pub fn of(simulation: &Simulation, property: Property) -> Inspector {
@@ -32,13 +32,13 @@ pub fn of(simulation: &Simulation, property: Property) -> Inspector {
     facts.extend(rules.iter().map(|rule| fact("Protected by", label(*rule))));
     let go = broken.map(|found| ("Go to the moment", Command::Jump(found.event.0)));
     let see = || {
-        let lesson = rules.iter().find_map(|rule| see_it_break(*rule))?;
+        let lesson = rules.iter().find_map(|rule| demo_lesson(*rule))?;
         Some(("See it break", Command::Lesson(lesson.name)))
     };
     let button =
         go.or_else(see).map(|(words, commands)| ActionButton::show(words, vec![commands]).best());
     let explanation =
-        broken.map_or_else(|| sentence(property).into(), |found| says(simulation, found));
+        broken.map_or_else(|| sentence(property).into(), |found| describe(simulation, found));
     Inspector {
         facts,
         causes: moment

@@ -11,7 +11,7 @@ use crate::server::Packet;
 use crate::sim::{Action, Flight, Simulation, World};
 use crate::trace::{Envelope, Event, EventKind, MessageId};
 use crate::ui::features::inspector::{ActionButton, Fact, Inspector};
-use crate::ui::model::queries::messages::{blocks, hold_back, lost, name, request_name};
+use crate::ui::model::queries::messages::{blocks, visible_delay, drop_reason, name, request_name};
 use crate::why::{delivery, took};
 
 pub fn of(simulation: &Simulation, id: MessageId) -> Inspector {
@@ -65,7 +65,7 @@ fn in_flight(world: &World, id: MessageId, flight: &Flight, sent: Option<&Event>
 }
 
 fn buttons(world: &World, message: MessageId, flight: &Flight) -> Vec<ActionButton> {
-    let by = hold_back(world);
+    let by = visible_delay(world);
     let mut buttons = vec![
         ActionButton::act("Drop it", vec![Action::Drop { message }]),
         ActionButton::act("Hold it back", vec![Action::Delay { message, by }])
@@ -163,7 +163,7 @@ fn ended(envelope: &Envelope, how: &EventKind) -> (String, &'static str) {
     let (from, to, what) = (envelope.from, envelope.to, name(&envelope.packet));
     match how {
         EventKind::Dropped(_, reason) => {
-            let why = lost(to, *reason);
+            let why = drop_reason(to, *reason);
             (format!("{from}'s {what} never reached {to}: {why}."), "Lost")
         }
         EventKind::Arrived(_) => (format!("{to} got {from}'s {what}."), "Arrived"),

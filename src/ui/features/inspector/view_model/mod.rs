@@ -19,8 +19,8 @@ use super::paper::InPaper;
 use super::{Cause, Fact, Inspector, Moment};
 use crate::sim::Simulation;
 use crate::trace::{Event, EventId, Trace};
-use crate::ui::model::selection::{Selection, Watch};
-use crate::ui::text::time::bare;
+use crate::ui::model::selection::{Selection, UiState};
+use crate::ui::text::time::format_seconds;
 use crate::ui::text::typeset::typeset;
 
 /// Reads the value that persistent storage holds under a full key.
@@ -28,7 +28,7 @@ type ReadStorage<'a> = &'a dyn Fn(&str) -> Option<String>;
 
 impl Inspector {
     /// Builds the inspector for the current question or selection, if there is one.
-    pub fn of(simulation: &Simulation, watch: &Watch, stored: ReadStorage) -> Option<Self> {
+    pub fn of(simulation: &Simulation, watch: &UiState, stored: ReadStorage) -> Option<Self> {
         if let Some(question) = &watch.why {
             return Some(answer::of(simulation, question).typeset());
         }
@@ -70,7 +70,7 @@ impl Inspector {
 
 impl From<&Event> for Moment {
     fn from(event: &Event) -> Self {
-        Self { event: event.id.0, when: bare(event.at) }
+        Self { event: event.id.0, when: format_seconds(event.at) }
     }
 }
 

@@ -8,16 +8,16 @@ use crate::ui::features::inspector::{ActionButton, Cause, Inspector, Moment};
 use crate::ui::features::workspace::charts::{Charts, charts};
 use crate::ui::features::workspace::faults::{FaultKind, Faults};
 use crate::ui::model::command::{Command, Travel};
-use crate::ui::model::selection::Watch;
+use crate::ui::model::selection::UiState;
 use crate::ui::model::workspace::axis::Window;
-use crate::ui::text::time::{bare, exact};
+use crate::ui::text::time::{format_seconds, format_exact};
 use raftbank_text::{list_or_nobody, sentence};
 
 const CAUSES_MAX: usize = 4;
 
 impl Inspector {
     pub fn of_moment(branches: &Branches, time: Time) -> Self {
-        let charts = charts(branches, &Watch::default());
+        let charts = charts(branches, &UiState::default());
         let faults = Faults::of(branches, &Window { from: time, to: time });
         let go = vec![Command::Travel(Travel::To(time))];
         let marks = branches.viewed().history().marks().iter();
@@ -25,18 +25,18 @@ impl Inspector {
             .take_while(|mark| mark.at <= time)
             .filter(|mark| !matches!(mark.kind, MarkKind::Committed(_)))
             .map(|mark| Cause {
-                at: Some(Moment { event: mark.event.0, when: bare(mark.at) }),
+                at: Some(Moment { event: mark.event.0, when: format_seconds(mark.at) }),
                 text: sentence(&mark.words),
             })
             .collect();
         causes.drain(..causes.len().saturating_sub(CAUSES_MAX));
-        let go = ActionButton::show(format!("Go to {}", exact(time)), go).best();
+        let go = ActionButton::show(format!("Go to {}", format_exact(time)), go).best();
         let explanation = explain(&charts, &faults, time);
         let inspector = Self {
             facts: charts.charts.iter().map(|it| fact(it.title, it.fact_at(time))).collect(),
             causes,
             deeds: vec![go],
-            ..Self::only("Moment", format!("{} s", bare(time)), explanation)
+            ..Self::only("Moment", format!("{} s", format_seconds(time)), explanation)
         };
         inspector.typeset()
     }

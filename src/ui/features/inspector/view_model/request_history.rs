@@ -10,7 +10,7 @@ use crate::sim::Simulation;
 use crate::trace::{DiskRecord, Event, EventKind};
 use crate::ui::features::inspector::Cause;
 use crate::ui::model::queries::{can_talk, members};
-use crate::ui::text::prose::{needed, number};
+use crate::ui::text::prose::{quorum_size, number};
 use crate::{client, why};
 use raftbank_text::list_or_nobody;
 
@@ -31,7 +31,7 @@ impl RequestHistory {
     pub fn of(simulation: &Simulation, id: RequestId) -> Self {
         let mut history = Self {
             id,
-            needed: needed(&members(simulation.world())),
+            needed: quorum_size(&members(simulation.world())),
             events: Vec::new(),
             block: None,
             stored_by: Set::new(),

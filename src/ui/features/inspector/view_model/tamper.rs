@@ -11,7 +11,7 @@ use crate::ui::model::command::Command;
 use crate::ui::model::queries::logs::Logs;
 use crate::ui::model::queries::members;
 use crate::ui::model::queries::repair::{REPAIR, needs_repair};
-use crate::ui::model::tamper::{Link, TamperCommand, Tampering};
+use crate::ui::model::tamper::{BlockStatus, TamperCommand, Tampering};
 use crate::ui::text::prose::number;
 use crate::view::Tally;
 use raftbank_text::{list_or_nobody, plural, thousands};
@@ -65,7 +65,7 @@ fn payments(edit: &Tampering) -> Vec<EditedPayment> {
     payments.collect()
 }
 
-fn explain(edit: &Tampering, links: &[(Block, Link)], all_fits: bool) -> String {
+fn explain(edit: &Tampering, links: &[(Block, BlockStatus)], all_fits: bool) -> String {
     let index = edit.height();
     let after = links.len().saturating_sub(1);
     match (links.len(), edit.mining) {
@@ -85,9 +85,9 @@ fn explain(edit: &Tampering, links: &[(Block, Link)], all_fits: bool) -> String 
     }
 }
 
-fn broken(links: &[(Block, Link)]) -> Vec<String> {
+fn broken(links: &[(Block, BlockStatus)]) -> Vec<String> {
     let mut broken = Vec::new();
-    if let Some((block, Link::Changed)) = links.first() {
+    if let Some((block, BlockStatus::Changed)) = links.first() {
         broken.push("The payments do not match the block's body root.".to_owned());
         let (zeros, needed) =
             (forge::recompute_body_root(block).work_bits(), block.header().difficulty.into());
@@ -95,7 +95,7 @@ fn broken(links: &[(Block, Link)]) -> Vec<String> {
             broken.push("The hash no longer meets the difficulty.".to_owned());
         }
     }
-    let orphan = links.iter().find(|(_, link)| *link == Link::ParentGone);
+    let orphan = links.iter().find(|(_, link)| *link == BlockStatus::ParentGone);
     broken.extend(
         orphan.map(|(block, _)| {
             format!("Block {} names a parent that does not exist.", block.height())
@@ -109,7 +109,7 @@ fn hiding(
     simulation: &Simulation,
     logs: &Logs,
     edit: &Tampering,
-    links: &[(Block, Link)],
+    links: &[(Block, BlockStatus)],
 ) -> String {
     let world = simulation.world();
     let rate = world.setup().work.attempts_per_second.max(1);

@@ -25,7 +25,7 @@ pub struct Props {
 #[component]
 pub fn Editor(props: &Props) -> Html {
     let Props { learn, send, on_back } = props;
-    let draft = use_state(|| browser::kept(DRAFT_KEY).unwrap_or_else(|| TEMPLATE.to_owned()));
+    let draft = use_state(|| browser::storage_get(DRAFT_KEY).unwrap_or_else(|| TEMPLATE.to_owned()));
     let (area, margin) = (use_node_ref(), use_node_ref());
     // An error from playing the lesson is shown until the text changes.
     let is_changed = use_state_eq(|| true);
@@ -52,7 +52,7 @@ pub fn Editor(props: &Props) -> Html {
         (draft.setter(), is_changed.setter(), copied.setter()),
         move |(draft, is_changed, copied), event: InputEvent| {
             let text = value_of(&event);
-            browser::keep(DRAFT_KEY, &text);
+            browser::storage_set(DRAFT_KEY, &text);
             is_changed.set(true);
             copied.set(None);
             draft.set(text);
@@ -77,7 +77,7 @@ pub fn Editor(props: &Props) -> Html {
         let copied = copied.clone();
         browser::copy(draft.to_string(), move |done| copied.set(Some(done)));
     });
-    let earlier = browser::kept(PREVIOUS_DRAFT_KEY).filter(|text| *text != **draft);
+    let earlier = browser::storage_get(PREVIOUS_DRAFT_KEY).filter(|text| *text != **draft);
     let restore = earlier.map(|earlier| {
         let draft = draft.clone();
         Callback::from(move |_: MouseEvent| replace(&draft, &earlier))
@@ -148,9 +148,9 @@ fn reference(section: &Section, is_open: bool) -> Html {
 /// Replaces the draft, and saves the old one so that it can be restored.
 fn replace(draft: &UseStateHandle<String>, text: &str) {
     if **draft != TEMPLATE {
-        browser::keep(PREVIOUS_DRAFT_KEY, draft);
+        browser::storage_set(PREVIOUS_DRAFT_KEY, draft);
     }
-    browser::keep(DRAFT_KEY, text);
+    browser::storage_set(DRAFT_KEY, text);
     draft.set(text.to_owned());
 }
 

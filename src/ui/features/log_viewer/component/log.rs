@@ -1,13 +1,13 @@
 //! Renders an open log: the cluster diagram, the tabbed views below it, and the timeline.
 
 use super::player::Player;
-use super::{Message, OwnRaft};
+use super::{Message, LogViewer};
 use crate::logs::{Format, Outcome};
 use crate::ui::features::log_viewer::{LoadedLog, Row, SHOWN_MAX, Search};
 use crate::ui::features::timeline::Seek;
 use crate::ui::features::timeline::component::{FilmView, speeds};
 use crate::ui::features::workspace::axis::component::view;
-use crate::ui::features::workspace::axis::drawing::{Picture, Room};
+use crate::ui::features::workspace::axis::drawing::{Picture, Size};
 use crate::ui::features::workspace::axis::svg::svg;
 use crate::ui::features::workspace::component::legend;
 use crate::ui::features::workspace::ledger::Ledger;
@@ -67,12 +67,12 @@ impl Tab {
 }
 
 /// Size in pixels of an exported diagram. It grows taller if there are many lanes.
-const EXPORT_SIZE: Room = Room { width: 1280.0, height: 640.0 };
+const EXPORT_SIZE: Size = Size { width: 1280.0, height: 640.0 };
 
 /// An update to apply to the open log.
 pub type Change = Box<dyn FnOnce(&mut LoadedLog)>;
 
-fn change<E: 'static>(link: &Scope<OwnRaft>, act: fn(&mut LoadedLog, E)) -> Callback<E> {
+fn change<E: 'static>(link: &Scope<LogViewer>, act: fn(&mut LoadedLog, E)) -> Callback<E> {
     link.callback(move |event: E| Message::Log(Box::new(move |log| act(log, event))))
 }
 
@@ -87,7 +87,7 @@ pub fn timeline(
     log: &LoadedLog,
     player: &Player,
     shows_window: bool,
-    link: &Scope<OwnRaft>,
+    link: &Scope<LogViewer>,
 ) -> Html {
     let send = change(link, LoadedLog::seek);
     let seek = |seek| send.reform(move |_: MouseEvent| seek);
@@ -115,7 +115,7 @@ pub fn timeline(
     }
 }
 
-pub fn cluster(log: &LoadedLog, pane: Pane, link: &Scope<OwnRaft>) -> Html {
+pub fn cluster(log: &LoadedLog, pane: Pane, link: &Scope<LogViewer>) -> Html {
     let cluster = log.cluster(pane);
     let raw = |svg: String| Html::from_html_unchecked(svg.into());
     html! {
@@ -147,7 +147,7 @@ pub fn views(
     log: &LoadedLog,
     open: Option<Tab>,
     unread: Option<Html>,
-    link: &Scope<OwnRaft>,
+    link: &Scope<LogViewer>,
 ) -> Html {
     let tabs: Vec<_> =
         Tab::ALL.into_iter().filter(|it| it.0 != Tab::Unread || unread.is_some()).collect();
@@ -195,7 +195,7 @@ pub fn views(
     }
 }
 
-fn space_time(log: &LoadedLog, link: &Scope<OwnRaft>) -> Html {
+fn space_time(log: &LoadedLog, link: &Scope<LogViewer>) -> Html {
     let kinds = [(Kind::Block, "Entries"), (Kind::Vote, "Votes"), (Kind::Heartbeat, "Heartbeats")];
     let toggle = change(link, |log, kind: Kind| log.hidden[kind as usize] ^= true);
     let key = legend::kinds(&kinds, &log.hidden, &toggle);
@@ -240,7 +240,7 @@ fn Entries(EntriesProps { view }: &EntriesProps) -> Html {
 }
 
 /// Renders the log's text below a search field. Enter jumps to the next match.
-fn text(log: &LoadedLog, link: &Scope<OwnRaft>) -> Html {
+fn text(log: &LoadedLog, link: &Scope<LogViewer>) -> Html {
     let oninput = change(link, |log, event: InputEvent| {
         log.search = Search::new(value_of(&event));
     });
@@ -250,7 +250,7 @@ fn text(log: &LoadedLog, link: &Scope<OwnRaft>) -> Html {
         }
     });
     let onclick = change(link, |log, event: MouseEvent| {
-        let line = browser::hit_value(&event, "button").and_then(|line| line.parse().ok());
+        let line = browser::closest_value(&event, "button").and_then(|line| line.parse().ok());
         line.into_iter().for_each(|line| log.choose(line));
     });
     let found = log.search.count;

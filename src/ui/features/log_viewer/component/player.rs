@@ -1,6 +1,6 @@
 //! Playback state of the log viewer: the speed and the animation-frame loop.
 
-use super::{Message, OwnRaft};
+use super::{Message, LogViewer};
 use crate::base::Span;
 use crate::ui::features::timeline::{SPEED_DEFAULT, SPEEDS};
 use gloo_render::{AnimationFrame, request_animation_frame};
@@ -30,7 +30,7 @@ impl Player {
         self.next.is_some()
     }
 
-    pub fn request_frame(&mut self, link: &Scope<OwnRaft>) {
+    pub fn request_frame(&mut self, link: &Scope<LogViewer>) {
         let link = link.clone();
         let next = request_animation_frame(move |at| link.send_message(Message::Frame(at)));
         self.next = Some(next);

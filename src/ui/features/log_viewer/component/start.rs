@@ -1,19 +1,19 @@
 //! The log viewer's start screen: a paste field, a guide to the log format, and the progress bar.
 
-use super::{Message, OwnRaft, Reading, file};
+use super::{Message, LogViewer, Reading, file};
 use crate::ui::features::log_viewer::{EXAMPLE, PRINT_SNIPPETS, SAMPLE_LINES};
 use crate::ui::model::command::Command;
 use crate::ui::platform::address::Display;
 use crate::ui::platform::browser;
 use crate::ui::text::decimal::whole;
 use crate::ui::widgets::press::{on, press};
-use crate::ui::widgets::{Icon, choices, close_button, deed};
+use crate::ui::widgets::{Icon, choices, close_button, suggestion_button};
 use raftbank_text::count;
 use web_sys::HtmlTextAreaElement;
 use yew::html::Scope;
 use yew::prelude::*;
 
-pub fn paste_area(link: &Scope<OwnRaft>) -> Html {
+pub fn paste_area(link: &Scope<LogViewer>) -> Html {
     let onpaste = link.batch_callback(|event: Event| {
         // Intercept the paste, because a log may be too long for a text field.
         let text = browser::pasted_text(&event)?;
@@ -38,7 +38,7 @@ pub fn paste_area(link: &Scope<OwnRaft>) -> Html {
     }
 }
 
-pub fn welcome(page: &OwnRaft, context: &Context<OwnRaft>) -> Html {
+pub fn welcome(page: &LogViewer, context: &Context<LogViewer>) -> Html {
     let link = context.link();
     let example = link.batch_callback(|_| file::of_text(EXAMPLE, "example.log").map(Message::Open));
     let choose = link.callback(|_| Message::Pick { adds: false });
@@ -49,9 +49,9 @@ pub fn welcome(page: &OwnRaft, context: &Context<OwnRaft>) -> Html {
             <p class="who"><b>{ "Log viewer" }</b>{ close_button(press(&context.props().send, Command::Display(Display::Page))) }</p>
             <h1 class="say">{ "Open logs from a Raft cluster to see its leaders, its outages and any violated invariant." }</h1>
             <ul class="verbs">
-                { deed(Icon::Run, "Try the example", "a Raft that forgets its votes", None, example) }
-                { deed(Icon::File, "Open files", "or drop them on the page", None, choose) }
-                { deed(Icon::Code, "Print these lines", "from Go, Rust, Java or Python", None, print) }
+                { suggestion_button(Icon::Run, "Try the example", "a Raft that forgets its votes", None, example) }
+                { suggestion_button(Icon::File, "Open files", "or drop them on the page", None, choose) }
+                { suggestion_button(Icon::Code, "Print these lines", "from Go, Rust, Java or Python", None, print) }
             </ul>
             if let Some((position, is_copied)) = page.snippet {
                 { snippet_view(position, is_copied, link) }
@@ -61,7 +61,7 @@ pub fn welcome(page: &OwnRaft, context: &Context<OwnRaft>) -> Html {
     }
 }
 
-fn snippet_view(position: usize, is_copied: bool, link: &Scope<OwnRaft>) -> Html {
+fn snippet_view(position: usize, is_copied: bool, link: &Scope<LogViewer>) -> Html {
     let languages: Vec<(usize, &str)> =
         PRINT_SNIPPETS.iter().enumerate().map(|(position, (name, _))| (position, *name)).collect();
     let code = PRINT_SNIPPETS[position].1;
@@ -80,7 +80,7 @@ fn snippet_view(position: usize, is_copied: bool, link: &Scope<OwnRaft>) -> Html
     }
 }
 
-pub fn progress(reading: &Reading, link: &Scope<OwnRaft>) -> Html {
+pub fn progress(reading: &Reading, link: &Scope<LogViewer>) -> Html {
     let percent = reading.done.map(|done| whole(done * 100.0).to_string());
     let what = match &reading.input.files[..] {
         [file] => file.name(),

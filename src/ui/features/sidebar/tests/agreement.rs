@@ -2,7 +2,7 @@
 //! agree about the same moment.
 
 use super::super::claim::Claim;
-use super::super::commentary::{Tempo, claims};
+use super::super::commentary::{PlaybackSpeed, claims};
 use crate::base::Rules;
 use crate::base::{Endpoint, Index, ServerId, reached_by_quorum};
 use crate::scenario::{Scenario, library, prepare_exactly};
@@ -13,19 +13,19 @@ use crate::sim::World;
 use crate::sim::history::{Branches, History};
 use crate::sim::swarm;
 use crate::ui::features::diagram::motion::Dial;
-use crate::ui::features::diagram::{BlockState, Emphasis, Picture, Tone, draw};
+use crate::ui::features::diagram::{BlockState, Emphasis, ClusterDiagram, Tone, draw};
 use crate::ui::features::inspector::Inspector;
 use crate::ui::features::workspace::chain::chain;
 use crate::ui::features::workspace::heights::BlocksPane;
 use crate::ui::features::workspace::ledger::{Ledger, ledger};
-use crate::ui::model::selection::{Selection, ViewState, Watch};
-use crate::ui::testing::{act, fresh, pass};
+use crate::ui::model::selection::{Selection, ViewState, UiState};
+use crate::ui::testing::{act, fresh, run_ms};
 use crate::ui::text::typeset::typeset;
 use crate::why::{self, Question};
 
 fn inspector(simulation: &Simulation, id: ServerId) -> String {
     let view_state = ViewState { selection: Some(Selection::Server(id)), ..ViewState::default() };
-    Inspector::of(simulation, &Watch { look: view_state, ..Watch::default() }, &|_| None)
+    Inspector::of(simulation, &UiState { look: view_state, ..UiState::default() }, &|_| None)
         .unwrap()
         .say
 }
@@ -38,7 +38,7 @@ fn ledger_text(bank: &Branches) -> String {
 #[test]
 fn a_leader_with_three_of_four_followers_paused_commits_nothing() {
     let mut simulation = fresh(5);
-    pass(&mut simulation, 2_000);
+    run_ms(&mut simulation, 2_000);
     let leader = simulation.world().leader().unwrap();
     for follower in ServerId::first(5).filter(|id| *id != leader).take(3) {
         act(&mut simulation, &format!("pause {follower}"));
@@ -56,7 +56,7 @@ fn without_a_leader_only_committed_blocks_are_agreed() {
     let bank = old_blocks(3);
     assert_eq!(bank.shown().world().leaders().count(), 0);
 
-    let agreed = &chain(&bank, &Watch::default()).rows[0].blocks;
+    let agreed = &chain(&bank, &UiState::default()).rows[0].blocks;
     assert_eq!(agreed.iter().map(|block| block.height).collect::<Vec<_>>(), [1]);
     assert!(ledger_text(&bank).contains("S5, block 2: term 2"));
     assert!(!ledger_text(&bank).contains("not the leader"));
@@ -66,13 +66,13 @@ fn without_a_leader_only_committed_blocks_are_agreed() {
 fn a_block_that_can_still_win_is_not_said_to_be_lost() {
     let bank = old_blocks(2);
     let (simulation, s5) = (bank.shown(), ServerId::new(5).unwrap());
-    assert!(format!("{:?}", chain(&bank, &Watch::default())).contains("S5 may drop it."));
+    assert!(format!("{:?}", chain(&bank, &UiState::default())).contains("S5 may drop it."));
     let why = why::answer(simulation.world(), simulation.trace(), &"S5 block 2".parse().unwrap());
     assert!(why.headline.contains("may be dropped"), "{}", why.headline);
     let view_state =
         ViewState { selection: Some(Selection::Block(s5, Index(2))), ..ViewState::default() };
     assert_eq!(
-        Inspector::of(simulation, &Watch { look: view_state, ..Watch::default() }, &|_| None)
+        Inspector::of(simulation, &UiState { look: view_state, ..UiState::default() }, &|_| None)
             .unwrap()
             .say,
         "S5 may drop this block, because the leader has another block\u{a0}2."
@@ -101,11 +101,11 @@ fn can_commit(world: &World, leader: &Server) -> bool {
         })
 }
 
-fn check_leadership(simulation: &Simulation, diagram: &Picture, context: &str) -> bool {
+fn check_leadership(simulation: &Simulation, diagram: &ClusterDiagram, context: &str) -> bool {
     let world = simulation.world();
     let leader = world.leaders().max_by_key(|server| server.raft().term());
     let commits = leader.is_some_and(|leader| can_commit(world, leader));
-    let claim = claims(simulation, Tempo::STILL).pop().unwrap();
+    let claim = claims(simulation, PlaybackSpeed::STILL).pop().unwrap();
     let is_calm = matches!(claim, Claim::Calm { .. } | Claim::Unheard { .. } | Claim::Alone { .. });
     assert_eq!(is_calm, commits, "{context}: {claim:?}");
 
@@ -140,11 +140,11 @@ fn check_leadership(simulation: &Simulation, diagram: &Picture, context: &str) -
     commits
 }
 
-fn check_blocks(bank: &Branches, diagram: &Picture, context: &str) {
+fn check_blocks(bank: &Branches, diagram: &ClusterDiagram, context: &str) {
     let (world, committed) = (bank.shown().world(), bank.shown().checkers().committed());
     let has_leader = world.leaders().next().is_some();
     assert!(has_leader || !ledger_text(bank).contains("not the leader"), "{context}");
-    for block in &chain(bank, &Watch::default()).rows[0].blocks {
+    for block in &chain(bank, &UiState::default()).rows[0].blocks {
         let height = Index(block.height);
         let up = world.nodes().filter_map(|(_, node)| node.server());
         let known =
@@ -177,7 +177,7 @@ fn all_parts_agree_at_random_moments() {
             let (simulation, world) = (bank.shown(), bank.shown().world());
             let context = format!("seed {seed} at {}", world.now());
             let diagram =
-                Picture::of(simulation, &ViewState::default(), &Emphasis::default(), None);
+                ClusterDiagram::of(simulation, &ViewState::default(), &Emphasis::default(), None);
             let commits = check_leadership(simulation, &diagram, &context);
             check_blocks(&bank, &diagram, &context);
             moments += 1;
@@ -198,7 +198,7 @@ fn a_parsed_log_is_drawn_without_inventing_what_it_omits() {
     let mut view = report.view_at(30_000);
     view.servers[0].name = "<b>".to_owned();
 
-    let diagram = Picture::draw(&view, None, &ViewState::default(), &Emphasis::default(), None);
+    let diagram = ClusterDiagram::draw(&view, None, &ViewState::default(), &Emphasis::default(), None);
     let notes: Vec<_> =
         diagram.servers.iter().map(|it| (it.condition.word(), it.note.as_deref())).collect();
     assert_eq!(notes, [("leader", Some("term 4")), ("role unknown", None)]);
@@ -214,16 +214,16 @@ fn a_parsed_log_is_drawn_without_inventing_what_it_omits() {
 #[test]
 fn a_server_that_was_shut_down_is_not_said_to_have_crashed() {
     let mut simulation = fresh(3);
-    pass(&mut simulation, 2_000);
+    run_ms(&mut simulation, 2_000);
     let id = ServerId::first(3).find(|id| Some(*id) != simulation.world().leader()).unwrap();
     simulation.act(Action::Stop { server: id }).unwrap();
-    pass(&mut simulation, 100);
+    run_ms(&mut simulation, 100);
 
     let sentence = inspector(&simulation, id);
     assert_eq!(sentence, format!("{id} was shut down. Its chain is safe on its disk."));
     let answer = why::answer(simulation.world(), simulation.trace(), &Question::Server(id));
     assert_eq!(answer.headline, sentence);
-    let diagram = Picture::of(&simulation, &ViewState::default(), &Emphasis::default(), None);
+    let diagram = ClusterDiagram::of(&simulation, &ViewState::default(), &Emphasis::default(), None);
     assert_eq!(diagram.servers[usize::from(id.number() - 1)].note.as_deref(), Some("stopped"));
 }
 

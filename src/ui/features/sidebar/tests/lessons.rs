@@ -5,8 +5,8 @@ use crate::scenario::{
     Difference, Grading, Moment, Scenario, Submission, library, parse_action, prepare_lesson,
 };
 use crate::sim::{Simulation, Stamped};
-use crate::ui::features::sidebar::reader::{Course, Phase, Reader, Source};
-use crate::ui::features::sidebar::{BetState, Tone, Voice, lesson};
+use crate::ui::features::sidebar::reader::{PlaybackRequest, Phase, LessonPlayer, Source};
+use crate::ui::features::sidebar::{AnswerState, Tone, Narration, lesson};
 use crate::ui::features::timeline::{SPEED_DEFAULT, SPEEDS};
 use crate::ui::model::workspace::Tab;
 use std::rc::Rc;
@@ -27,9 +27,9 @@ const CHALLENGE: &str = "# A claim.\ncluster servers=3 seed=1 leader=S1 Alice=10
     forbid crash S1\nforbid more than 2 cut\n\
     solution\nisolate S1\nrun 3s\n";
 
-fn reader(text: &str) -> Reader {
+fn reader(text: &str) -> LessonPlayer {
     let scenario = Scenario::parse(text).expect("the scenario parses");
-    Reader::new(
+    LessonPlayer::new(
         Rc::new(prepare_lesson(&scenario).expect("the scenario plays")),
         Source::Text(scenario.fingerprint()),
         0,
@@ -37,18 +37,18 @@ fn reader(text: &str) -> Reader {
 }
 
 /// Replays the lesson up to a moment.
-fn world_at(player: &Reader, moment: Moment) -> Simulation {
+fn world_at(player: &LessonPlayer, moment: Moment) -> Simulation {
     let mut replay = moment.part_of(&player.playback().run).replay().expect("the run exists");
     while !replay.advance(1_000).expect("the replay advances") {}
     replay.into_simulation()
 }
 
-fn narration(player: &Reader) -> Voice {
+fn narration(player: &LessonPlayer) -> Narration {
     let simulation = world_at(player, player.from());
     lesson::narration(player, &simulation).expect("the lesson is open")
 }
 
-fn buttons(narration: &Voice) -> Vec<&str> {
+fn buttons(narration: &Narration) -> Vec<&str> {
     narration.foot.ways.iter().map(|button| button.name.as_str()).collect()
 }
 
@@ -59,35 +59,35 @@ fn a_lesson_is_read_step_by_step() {
     let one = narration(&player);
     assert_eq!((one.who.as_str(), one.says.as_str(), one.lit.len()), ("A name", "One.", 2));
     assert_eq!(buttons(&one), ["Next"]);
-    assert_eq!(player.proceed(), Course::Play);
+    assert_eq!(player.proceed(), PlaybackRequest::Play);
     assert_eq!(player.stop(), Some(steps[0].stop));
     assert_eq!(
         player.on_stop_reached(),
-        Course::Rush,
+        PlaybackRequest::Rush,
         "what only prepares the next step is not watched"
     );
     assert_eq!(player.stop(), Some(steps[0].to));
-    assert_eq!(player.on_stop_reached(), Course::Stay, "the next sentence is read");
+    assert_eq!(player.on_stop_reached(), PlaybackRequest::Stay, "the next sentence is read");
 
     let (_, options) = narration(&player).ask.expect("it asks");
-    assert!(options.iter().all(|option| option.state == BetState::Open), "nothing is given away");
+    assert!(options.iter().all(|option| option.state == AnswerState::Open), "nothing is given away");
     assert_eq!(buttons(&narration(&player)), ["Back", "Skip"]);
-    assert_eq!(player.answer(0), Course::Play, "an answer lets time pass");
-    assert_eq!(player.answer(1), Course::Stay);
+    assert_eq!(player.answer(0), PlaybackRequest::Play, "an answer lets time pass");
+    assert_eq!(player.answer(1), PlaybackRequest::Stay);
     assert_eq!(player.chosen(), Some(0), "the first answer stands");
     assert_eq!(narration(&player).because, None, "it is not decided yet");
-    assert_eq!(player.on_stop_reached(), Course::Stay);
+    assert_eq!(player.on_stop_reached(), PlaybackRequest::Stay);
     let two = narration(&player);
     assert_eq!(two.because, Some(("Not quite.", "S1 is down.".to_owned())));
-    assert_eq!(two.ask.as_ref().expect("it asked").1[1].state, BetState::Right);
+    assert_eq!(two.ask.as_ref().expect("it asked").1[1].state, AnswerState::Right);
     assert_eq!(buttons(&two), ["Back", "Next"]);
 
-    assert_eq!(player.proceed(), Course::Rush);
-    assert_eq!((player.on_stop_reached(), player.is_done()), (Course::Stay, true));
+    assert_eq!(player.proceed(), PlaybackRequest::Rush);
+    assert_eq!((player.on_stop_reached(), player.is_done()), (PlaybackRequest::Stay, true));
     let end = narration(&player);
     assert_eq!((end.tone, end.says.as_str()), (Tone::Done, "Others take over."));
     assert_eq!(buttons(&end), ["Back", "Try it yourself"]);
-    assert_eq!((player.stop(), player.proceed()), (None, Course::Stay), "there is no more");
+    assert_eq!((player.stop(), player.proceed()), (None, PlaybackRequest::Stay), "there is no more");
 }
 
 #[test]
@@ -99,10 +99,10 @@ fn back_goes_to_the_beginning_of_the_step_and_then_to_the_one_before() {
         let _ = (player.proceed(), player.on_stop_reached());
     }
     player.answer(1);
-    assert_eq!(player.back(&simulation), Course::From(steps[1].from));
+    assert_eq!(player.back(&simulation), PlaybackRequest::From(steps[1].from));
     assert_eq!((player.chosen(), player.phase()), (None, Phase::Reading), "it asks again");
-    assert_eq!(player.back(&simulation), Course::From(steps[0].from));
-    assert_eq!(player.back(&simulation), Course::From(steps[0].from), "there is no earlier step");
+    assert_eq!(player.back(&simulation), PlaybackRequest::From(steps[0].from));
+    assert_eq!(player.back(&simulation), PlaybackRequest::From(steps[0].from), "there is no earlier step");
 }
 
 #[test]
@@ -112,15 +112,15 @@ fn next_and_back_cross_from_one_run_into_the_other() {
          cluster servers=3\nrun 200ms\nstep \"On.\"\nrun 1s\nknow \"Both.\"\n",
     );
     let runs = player.prepared().runs().to_vec();
-    let state = |it: &Reader| {
+    let state = |it: &LessonPlayer| {
         (narration(it).foot.steps, it.playback().run.config.rules.all_on(), it.view())
     };
     assert_eq!(state(&player), (Some((0, 2)), false, Some(Tab::Chain)));
-    assert_eq!((player.proceed(), player.on_stop_reached()), (Course::Play, Course::Rush));
-    assert_eq!(player.on_stop_reached(), Course::From(runs[1].steps[0].from));
+    assert_eq!((player.proceed(), player.on_stop_reached()), (PlaybackRequest::Play, PlaybackRequest::Rush));
+    assert_eq!(player.on_stop_reached(), PlaybackRequest::From(runs[1].steps[0].from));
     assert_eq!(state(&player), (Some((1, 2)), true, None));
     let simulation = world_at(&player, player.from());
-    assert_eq!(player.back(&simulation), Course::From(runs[0].steps[0].from));
+    assert_eq!(player.back(&simulation), PlaybackRequest::From(runs[0].steps[0].from));
     assert_eq!(state(&player), (Some((0, 2)), false, Some(Tab::Chain)));
 }
 
@@ -130,7 +130,7 @@ fn the_end_offers_only_a_rule_that_the_lesson_never_showed() {
         let run = |off: &&str| format!("cluster servers=3 {off}\nstep \"A.\"\n");
         let text = format!("# A claim.\n{}", clusters.iter().map(run).collect::<String>());
         let end =
-            Reader::new(reader(&text).prepared().clone(), Source::Text(String::new()), usize::MAX);
+            LessonPlayer::new(reader(&text).prepared().clone(), Source::Text(String::new()), usize::MAX);
         narration(&end).rule.map(|(rule, _)| rule)
     };
     assert_eq!(offer(&["off=pre-vote"]), Some(Rule::PreVote));
@@ -146,9 +146,9 @@ fn acting_suspends_the_lesson_until_back_is_pressed() {
     let simulation = world_at(&player, player.from());
     player.proceed();
     player.act();
-    assert_eq!((player.stop(), player.proceed()), (None, Course::Stay));
+    assert_eq!((player.stop(), player.proceed()), (None, PlaybackRequest::Stay));
     assert!(lesson::narration(&player, &simulation).is_none());
-    assert_eq!(player.back(&simulation), Course::From(player.playback().steps[0].from));
+    assert_eq!(player.back(&simulation), PlaybackRequest::From(player.playback().steps[0].from));
     assert!(!player.is_away());
 }
 
@@ -163,7 +163,7 @@ fn a_projector_shows_a_few_words() {
     );
 }
 
-fn run(player: &mut Reader, simulation: &mut Simulation, span: Span) -> bool {
+fn run(player: &mut LessonPlayer, simulation: &mut Simulation, span: Span) -> bool {
     let limit = simulation.world().now() + span;
     while simulation.step_by(limit) {
         if player.observe(simulation) {
@@ -175,7 +175,7 @@ fn run(player: &mut Reader, simulation: &mut Simulation, span: Span) -> bool {
 }
 
 /// Returns a player and a simulation at the start of the challenge.
-fn challenged() -> (Reader, Simulation) {
+fn challenged() -> (LessonPlayer, Simulation) {
     let mut player = reader(CHALLENGE);
     let simulation = world_at(&player, player.from());
     assert_eq!(player.script(player.from()), [], "no actions are scripted");
@@ -206,9 +206,9 @@ fn failed_attempts_are_listed_and_success_is_explained() {
     let (mut player, mut simulation) = challenged();
     assert!(run(&mut player, &mut simulation, Span::secs(6)), "its time is up");
     let narrate =
-        |player: &Reader, simulation: &Simulation| lesson::narration(player, simulation).unwrap();
+        |player: &LessonPlayer, simulation: &Simulation| lesson::narration(player, simulation).unwrap();
     assert_eq!(narrate(&player, &simulation).tries, ["Time’s up. S1 still leads."]);
-    assert_eq!(player.restart(&simulation), Course::From(player.from()));
+    assert_eq!(player.restart(&simulation), PlaybackRequest::From(player.from()));
 
     let mut simulation = world_at(&player, player.from());
     player.begin_attempt(&simulation);
@@ -255,12 +255,12 @@ fn only_the_courses_own_challenge_is_shown_as_solved() {
             Submission::new(vec![Stamped { at: from.at, after_steps: from.steps, action }]);
         let mut grading = Grading::new(lesson.last_run(), &submission).unwrap();
         let grade = grading.advance(u64::MAX).unwrap().unwrap();
-        let mut player = Reader::new(lesson.clone(), source, 0).reviewing(submission, grade);
+        let mut player = LessonPlayer::new(lesson.clone(), source, 0).reviewing(submission, grade);
         let verdict = narration(&player);
         assert_eq!((verdict.tone, verdict.says.as_str(), player.is_done()), (tone, narrate, false));
 
         let simulation = world_at(&player, from);
-        assert_eq!(player.back(&simulation), Course::From(from));
+        assert_eq!(player.back(&simulation), PlaybackRequest::From(from));
         assert_eq!((player.script(from).len(), narration(&player).says), (1, verdict.says));
         player.restart(&simulation);
         assert_eq!(
@@ -274,11 +274,11 @@ fn only_the_courses_own_challenge_is_shown_as_solved() {
 fn a_solution_can_be_watched() {
     let (mut player, simulation) = challenged();
     let from = player.from();
-    assert_eq!(player.solve(&simulation), Course::From(from));
+    assert_eq!(player.solve(&simulation), PlaybackRequest::From(from));
     assert_eq!((player.stop(), player.script(from).len()), (Some(player.playback().end), 1));
-    assert_eq!(player.proceed(), Course::Rush);
-    assert_eq!((player.on_stop_reached(), player.proceed()), (Course::Stay, Course::Stay));
-    assert_eq!(player.restart(&simulation), Course::From(from));
+    assert_eq!(player.proceed(), PlaybackRequest::Rush);
+    assert_eq!((player.on_stop_reached(), player.proceed()), (PlaybackRequest::Stay, PlaybackRequest::Stay));
+    assert_eq!(player.restart(&simulation), PlaybackRequest::From(from));
     assert_eq!(player.stop(), None, "the visitor is in control again");
 }
 
@@ -292,7 +292,7 @@ fn the_tour_takes_two_to_three_minutes() {
     let playback = tour.playback();
     let mut waited_ms = 0;
     for (position, step) in playback.steps.iter().enumerate() {
-        let player = Reader::new(tour.prepared().clone(), tour.source().clone(), position);
+        let player = LessonPlayer::new(tour.prepared().clone(), tour.source().clone(), position);
         assert!(player.pace() >= SPEED_DEFAULT);
         let wait_ms = step.stop.at.since(step.from.at).0 / SPEEDS[player.pace()].1;
         assert!(wait_ms <= STEP_MS, "{wait_ms} ms: {}", step.sentence);

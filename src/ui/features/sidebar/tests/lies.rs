@@ -1,7 +1,7 @@
 //! Tests the sidebar's narration of proved lies and of receipts.
 
 use super::super::narrator::Narrator;
-use super::super::{Check, NarrationInput, Tempo, Voice, lie, receipt};
+use super::super::{Check, NarrationInput, PlaybackSpeed, Narration, lie, receipt};
 use super::violations::play_to_end;
 use crate::base::ClientId;
 use crate::scenario::{Scenario, play_exactly};
@@ -15,7 +15,7 @@ fn two_chains() -> Simulation {
     play_to_end(TWO_CHAINS)
 }
 
-fn check(narration: &Voice, expected: &Expect) {
+fn check(narration: &Narration, expected: &Expect) {
     let mut text = format!("{}\n{}\n", narration.who, narration.says);
     text += narration.because.as_ref().map_or("", |(_, because)| because);
     for card in &narration.signed {
@@ -103,7 +103,7 @@ fn a_bank_agrees_only_with_what_it_has_committed() {
         ("identity=1", other, "Cannot tell.", "another bank"),
     ] {
         let because =
-            receipt::voice(signed_bank(settings, then).world(), &receipt).because.unwrap();
+            receipt::narration(signed_bank(settings, then).world(), &receipt).because.unwrap();
         assert!(because.0 == label && because.1.contains(reason), "{then}: {because:?}");
     }
 }
@@ -113,8 +113,8 @@ fn changed_members_count_only_where_the_bank_confirms_them() {
     let bank =
         signed_bank("", "members S1\nrun 1s\nsnapshot S1\nAlice: transfer Bob 4 via S1\nrun 1s");
     let receipt = receipt_of(&bank, 1);
-    assert_eq!(receipt::voice(bank.world(), &receipt).because.unwrap().1, "This bank agrees.");
-    let elsewhere = receipt::voice(signed_bank("", "run 1s").world(), &receipt);
+    assert_eq!(receipt::narration(bank.world(), &receipt).because.unwrap().1, "This bank agrees.");
+    let elsewhere = receipt::narration(signed_bank("", "run 1s").world(), &receipt);
     assert_eq!(elsewhere.says, "This receipt proves nothing.");
 }
 
@@ -129,7 +129,7 @@ fn a_receipt_is_compared_with_the_chains_of_this_bank() {
     let simulation = two_chains();
     let alice = receipt_of(&simulation, 1);
     check(
-        &receipt::voice(simulation.world(), &alice),
+        &receipt::narration(simulation.world(), &alice),
         &expect![[r#"
         A receipt
         Alice paid Bob 4. A majority has signed for block 3.
@@ -140,7 +140,7 @@ fn a_receipt_is_compared_with_the_chains_of_this_bank() {
     let forged = alice.replace(r#""amount":4"#, r#""amount":9"#);
     assert_ne!(forged, alice);
     check(
-        &receipt::voice(simulation.world(), &forged),
+        &receipt::narration(simulation.world(), &forged),
         &expect![[r#"
             A receipt
             This receipt proves nothing.
@@ -149,11 +149,11 @@ fn a_receipt_is_compared_with_the_chains_of_this_bank() {
 }
 
 /// Returns the narration of a run outside any lesson.
-fn narrate(simulation: &Simulation) -> Voice {
+fn narrate(simulation: &Simulation) -> Narration {
     Narrator::default().narration(&NarrationInput {
         simulation,
         looks_back: false,
-        tempo: Tempo::STILL,
+        tempo: PlaybackSpeed::STILL,
         at_ms: 0.0,
         lesson: None,
         is_projector: false,

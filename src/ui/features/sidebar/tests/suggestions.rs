@@ -1,10 +1,10 @@
 //! Tests that every suggested action is possible and changes something.
 
-use super::super::commentary::{Tempo, claims};
+use super::super::commentary::{PlaybackSpeed, claims};
 use super::super::{Suggestion, suggestions};
 use crate::sim::{Action, Simulation};
 use crate::ui::model::command::Command;
-use crate::ui::testing::{act, fresh, pass, watch};
+use crate::ui::testing::{act, fresh, run_ms, sample_random_run};
 
 /// Returns a suggestion's action.
 fn action(suggestion: &Suggestion) -> &Action {
@@ -39,7 +39,7 @@ fn seen(simulation: &Simulation) -> String {
 }
 
 fn offered(simulation: &Simulation) -> Vec<Suggestion> {
-    let claim = &claims(simulation, Tempo::STILL)[0];
+    let claim = &claims(simulation, PlaybackSpeed::STILL)[0];
     suggestions::of(simulation.world(), claim, false)
 }
 
@@ -51,7 +51,7 @@ fn names(simulation: &Simulation) -> Vec<String> {
 fn each_suggestion_is_possible_and_changes_something() {
     let mut tried = 0;
     for seed in 100..130 {
-        watch(seed, 90, |simulation| {
+        sample_random_run(seed, 90, |simulation| {
             let offers = offered(simulation);
             assert!(offers.len() <= suggestions::SUGGESTIONS_MAX);
             for suggestion in
@@ -75,7 +75,7 @@ fn suggestions_follow_the_state_of_the_cluster() {
         names(&simulation),
         ["Pay Bob 10", "Partition the network", "Start an election on S1"]
     );
-    pass(&mut simulation, 2_000);
+    run_ms(&mut simulation, 2_000);
     assert_eq!(names(&simulation), ["Pay Bob 10", "Crash the leader", "Partition the network"]);
     let cut = offered(&simulation).remove(2);
     assert_eq!(cut.about, "into three servers and two");
@@ -95,12 +95,12 @@ fn suggestions_follow_the_state_of_the_cluster() {
 fn the_suggested_partition_leaves_the_leader_in_the_minority() {
     for servers in 3..=9 {
         let mut simulation = fresh(servers);
-        pass(&mut simulation, 3_000);
+        run_ms(&mut simulation, 3_000);
         let cut = offered(&simulation).into_iter().find(|suggestion| suggestion.key == Some("X"));
         simulation
             .act(action(&cut.expect("nothing is cut")).clone())
             .expect("the action is accepted");
-        let text = claims(&simulation, Tempo::STILL)[0].now();
+        let text = claims(&simulation, PlaybackSpeed::STILL)[0].now();
         assert!(text.contains("still leads, but the partition leaves it"), "{servers}: {text}");
     }
 }

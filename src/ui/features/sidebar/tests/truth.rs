@@ -2,7 +2,7 @@
 //! moments. Predictions are checked by running a copy of the simulation forward.
 
 use super::super::claim::{BlockContents, Claim, DownReason, Handling, NoLeaderReason};
-use super::super::commentary::{Tempo, claims};
+use super::super::commentary::{PlaybackSpeed, claims};
 use crate::bank::{Outcome, RequestId};
 use crate::base::{Endpoint, Index, ServerId, Set, Span, Term};
 use crate::chain::Block;
@@ -11,7 +11,7 @@ use crate::raft::{Raft, Role};
 use crate::server::{Fact, PacketKind, Server};
 use crate::sim::{Down, Simulation, World};
 use crate::trace::{EventKind, StopReason};
-use crate::ui::testing::{at, fresh, watch};
+use crate::ui::testing::{at, fresh, sample_random_run};
 
 /// The playback speeds tested: paused, 1/50, 1/5 and 10 times real time.
 const SPEEDS_US_PER_MS: [u64; 4] = [0, 20, 200, 10_000];
@@ -21,9 +21,9 @@ fn claims_are_true_at_random_moments() {
     let (mut moments, mut checked) = (0, 0);
     let mut kinds = std::collections::BTreeSet::new();
     for seed in 0..24 {
-        watch(seed, 37, |simulation| {
+        sample_random_run(seed, 37, |simulation| {
             moments += 1;
-            let speed = Tempo { us_per_ms: SPEEDS_US_PER_MS[moments % SPEEDS_US_PER_MS.len()] };
+            let speed = PlaybackSpeed { us_per_ms: SPEEDS_US_PER_MS[moments % SPEEDS_US_PER_MS.len()] };
             for claim in claims(simulation, speed) {
                 let oracle = Oracle { simulation, world: simulation.world() };
                 if let Err(why) = oracle.check(&claim) {

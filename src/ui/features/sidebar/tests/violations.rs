@@ -24,7 +24,7 @@ fn narrated(rule: Rule) -> String {
         std::fs::read_to_string(format!("tests/data/rules/{name}.txt")).expect("the run exists");
     let simulation = play_to_end(&text);
     let found = violation::first(&simulation).expect("an invariant is violated");
-    let narration = violation::voice(&simulation, found);
+    let narration = violation::narration(&simulation, found);
     assert_eq!(narration.rule.as_ref().map(|(rule, _)| *rule), Some(rule));
     let [go, again] = narration.deeds.as_slice() else { panic!("{:?}", narration.deeds) };
     assert_eq!(again.name, "Run it again with the rule on");

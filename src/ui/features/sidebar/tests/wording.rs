@@ -2,10 +2,10 @@
 //! claim.
 
 use super::super::claim::Claim;
-use super::super::commentary::{Tempo, claims};
+use super::super::commentary::{PlaybackSpeed, claims};
 use crate::sim::Simulation;
 use crate::ui::model::queries::leader_id;
-use crate::ui::testing::{act, at, fresh, pass, watch};
+use crate::ui::testing::{act, at, fresh, run_ms, sample_random_run};
 use crate::ui::text::prose::number;
 use expect_test::expect;
 use std::collections::BTreeMap;
@@ -38,9 +38,9 @@ fn every_sentence_is_short_and_names_its_servers() {
     // The past tense is derived from the present, so keep an example of each kind of claim.
     let mut past: BTreeMap<Option<String>, String> = BTreeMap::new();
     for seed in 200..212 {
-        watch(seed, 101, |simulation| {
+        sample_random_run(seed, 101, |simulation| {
             for us_per_ms in [0, 10_000] {
-                for claim in claims(simulation, Tempo { us_per_ms }) {
+                for claim in claims(simulation, PlaybackSpeed { us_per_ms }) {
                     let (now, then) = (claim.now(), claim.at(simulation.world().now()));
                     check_length(&now);
                     check_length(&then);
@@ -102,11 +102,11 @@ fn narrated(simulation: &mut Simulation, ms: u64, every: u64) -> String {
     let mut text = String::new();
     let end = simulation.world().now().0 / 1000 + ms;
     while simulation.world().now() < at(end) {
-        let line = claims(simulation, Tempo::STILL)[0].now() + "\n";
+        let line = claims(simulation, PlaybackSpeed::STILL)[0].now() + "\n";
         if !text.ends_with(&line) {
             text += &line;
         }
-        pass(simulation, every);
+        run_ms(simulation, every);
     }
     text.replace('\u{a0}', " ")
 }

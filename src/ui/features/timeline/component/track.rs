@@ -1,7 +1,7 @@
 //! The timeline's track: an SVG drawn at its real pixel width, below an invisible slider that makes
 //! it usable with a pointer, a keyboard or a screen reader.
 
-use crate::ui::features::timeline::{Film, Label, LeaderSpan, Pin, Seek, Sign};
+use crate::ui::features::timeline::{Track, Label, LeaderSpan, Pin, Seek, TrackMarker};
 use crate::ui::model::queries::term_tint;
 use crate::ui::model::workspace::axis::Window;
 use crate::ui::text::decimal::tenths;
@@ -25,7 +25,7 @@ const TIMES_WIDTH_MIN: f64 = 400.0;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    pub film: Film,
+    pub film: Track,
     /// The time range that the workspace shows, unless that is the whole run.
     #[prop_or_default]
     pub window: Option<Window>,
@@ -147,12 +147,12 @@ fn view_pin(pin: &Pin) -> Html {
     }
 }
 
-fn view_marker(marker: Sign, at: f64) -> Html {
+fn view_marker(marker: TrackMarker, at: f64) -> Html {
     let x = tenths(at);
     let (class, d) = match marker {
-        Sign::Crash => ("crash", format!("M{x} 14m-5 0 10 10m0-10-10 10")),
-        Sign::BrokenPromise => ("bad-mark", format!("M{x}-8l7 12h-14z")),
-        Sign::Fork => ("forked", format!("M{x} 8v22M{x}-5.5m-3 0h12m-9 0c3 0 2 7 9 7")),
+        TrackMarker::Crash => ("crash", format!("M{x} 14m-5 0 10 10m0-10-10 10")),
+        TrackMarker::BrokenPromise => ("bad-mark", format!("M{x}-8l7 12h-14z")),
+        TrackMarker::Fork => ("forked", format!("M{x} 8v22M{x}-5.5m-3 0h12m-9 0c3 0 2 7 9 7")),
     };
     html! { <path {class} {d} /> }
 }

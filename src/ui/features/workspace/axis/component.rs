@@ -1,12 +1,12 @@
 //! The component for views with a time axis. Handles zooming, panning and selection by mouse, touch
 //! and keyboard.
 
-use super::drawing::{Drawing, Picture, Room, Target};
+use super::drawing::{Drawing, Picture, Size, Target};
 use super::svg::inline_svg;
 use super::{Axis, AxisCommand, View};
 use crate::ui::platform::browser::window;
 use crate::ui::text::decimal::tenths;
-use crate::ui::text::time::exact;
+use crate::ui::text::time::format_exact;
 use crate::ui::widgets::size::use_size;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -72,12 +72,12 @@ impl PartialEq for Props {
 #[component]
 fn PictureView(props: &Props) -> Html {
     let Props { picture, send } = props;
-    let size = use_state_eq(|| (Room::default(), 1.0));
+    let size = use_state_eq(|| (Size::default(), 1.0));
     let frame = use_size({
         let size = size.setter();
         move |width, height| {
             let scale = text_scale();
-            size.set((Room { width: width / scale, height: height / scale }, scale));
+            size.set((Size { width: width / scale, height: height / scale }, scale));
         }
     });
     // The hovered or keyboard-focused target.
@@ -88,7 +88,7 @@ fn PictureView(props: &Props) -> Html {
     let view_box = format!("0 0 {} {}", tenths(drawing.width), tenths(drawing.height));
     let inside = Html::from_html_unchecked(inline_svg(&drawing).into());
     let name = focus.and_then(|focus| match (picture.name_of(focus), focus) {
-        (None, Target::Moment(time)) => Some(exact(time)),
+        (None, Target::Moment(time)) => Some(format_exact(time)),
         (name, _) => name,
     });
     let (picture, send) = (picture.clone(), send.clone());

@@ -14,15 +14,14 @@ use crate::ui::text::decimal::tenths;
 pub trait Picture {
     fn axis(&self) -> &Axis;
     fn title(&self) -> &'static str;
-    fn draw(&self, size: Room, focus: Option<Target>) -> Drawing;
+    fn draw(&self, size: Size, focus: Option<Target>) -> Drawing;
     /// Describes a target, for its tooltip and for screen readers.
     fn name_of(&self, target: Target) -> Option<String>;
 }
 
 /// The space available for a drawing.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-// RENAME: Size
-pub struct Room {
+pub struct Size {
     pub width: f64,
     pub height: f64,
 }

@@ -7,7 +7,7 @@ use super::dropped::Branch;
 use super::{Chain, Row};
 use crate::ui::features::workspace::component::heights;
 use crate::ui::features::workspace::heights::{block_at, block_id};
-use crate::ui::features::workspace::{Ask, Tab};
+use crate::ui::features::workspace::{WorkspaceCommand, Tab};
 use crate::ui::model::command::Command;
 use crate::ui::platform::browser;
 use crate::ui::widgets::Icon;
@@ -18,7 +18,7 @@ use yew::prelude::*;
 
 pub fn chain_view(chain: &Rc<Chain>, pane: NodeRef, send: &Callback<Command>) -> Html {
     let onclick = on((chain.clone(), send.clone()), move |(chain, send), event: MouseEvent| {
-        let hit = browser::hit(&event, "[role=option]").and_then(|id| block_at(&id));
+        let hit = browser::closest_id(&event, "[role=option]").and_then(|id| block_at(&id));
         let block = hit.and_then(|(row, index)| {
             chain.rows.get(row)?.blocks.iter().find(|block| block.height == index)
         });
@@ -48,7 +48,7 @@ fn search(chain: &Chain, send: &Callback<Command>) -> Html {
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
         if event.key() == "Enter" {
             let text = value_of(&event);
-            send.emit(Command::Dock(Ask::Find(text)));
+            send.emit(Command::Dock(WorkspaceCommand::Find(text)));
         }
     });
     html! {

@@ -4,11 +4,11 @@ use super::{ChainBlock, Row};
 use crate::base::Index;
 use crate::sim::Down;
 use crate::trace::StopReason;
-use crate::ui::features::workspace::heights::Heights;
+use crate::ui::features::workspace::heights::IndexRange;
 use crate::ui::model::queries::logs::{Held, Log, Logs};
 
 /// Builds the row for the first such server, marking every block from the first invalid one on.
-pub fn row(logs: &Logs, heights: &Heights) -> Option<Row> {
+pub fn row(logs: &Logs, heights: &IndexRange) -> Option<Row> {
     let refuses = |log: &&Log| {
         let down = logs.world.node(log.id).and_then(|node| node.down());
         matches!(down, Some(Down::Stopped(StopReason::Unreadable(_))))

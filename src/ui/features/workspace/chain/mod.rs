@@ -14,7 +14,7 @@ mod tests;
 
 pub use search::Search;
 
-use super::heights::Heights;
+use super::heights::IndexRange;
 use crate::base::{Hash, Index, ServerId};
 use crate::chain::{Block, forge};
 use crate::sim::Simulation;
@@ -24,8 +24,8 @@ use crate::ui::features::workspace::ledger::draw_payments;
 use crate::ui::model::command::Command;
 use crate::ui::model::queries::logs::Logs;
 use crate::ui::model::queries::term_tint;
-use crate::ui::model::selection::{Selection, Watch};
-use crate::ui::model::tamper::{Link, Tampering};
+use crate::ui::model::selection::{Selection, UiState};
+use crate::ui::model::tamper::{BlockStatus, Tampering};
 use crate::ui::widgets::entry::{index_text, term_text};
 use crate::view::ClusterView;
 use crate::why::Question;
@@ -36,7 +36,7 @@ use dropped::Branch;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Chain {
     /// The range of visible indexes.
-    pub heights: Heights,
+    pub heights: IndexRange,
     /// The agreed chain, followed by any disk that is edited, damaged or differs at the selected
     /// block.
     pub rows: Vec<Row>,
@@ -77,7 +77,7 @@ pub struct ChainBlock {
 type Selected = Option<(ServerId, Index)>;
 
 /// Builds the view model for the displayed moment.
-pub fn chain(branches: &Branches, watch: &Watch) -> Chain {
+pub fn chain(branches: &Branches, watch: &UiState) -> Chain {
     let pane = watch.dock.chain;
     let logs = Logs::with_commits(branches.shown());
     let selected = match watch.look.selection {
@@ -132,7 +132,7 @@ fn holder(logs: &Logs, block: &Block, wanted: Option<ServerId>) -> Option<Server
     wanted.into_iter().chain(leader).chain(logs.all.iter().map(|log| log.id)).find(has)
 }
 
-fn agreed_row(view: &ClusterView, logs: &Logs, heights: &Heights, selected: Selected) -> Row {
+fn agreed_row(view: &ClusterView, logs: &Logs, heights: &IndexRange, selected: Selected) -> Row {
     let blocks = heights.iter().filter_map(|index| {
         let block = logs.agreed(Index(index))?;
         let wanted = selected.filter(|(_, at)| at.0 == index).map(|(server, _)| server);
@@ -150,7 +150,7 @@ fn agreed_row(view: &ClusterView, logs: &Logs, heights: &Heights, selected: Sele
 /// Builds a row for the selected block's server, if that block is not in the agreed chain.
 fn differing_row(
     logs: &Logs,
-    heights: &Heights,
+    heights: &IndexRange,
     (server, selected): (ServerId, Index),
 ) -> Option<Row> {
     let log = logs.get(server)?;
@@ -167,19 +167,19 @@ fn differing_row(
 }
 
 /// Builds a row for the disk that the user is editing.
-fn edited_row(logs: &Logs, edit: &Tampering, heights: &Heights, selected: Selected) -> Option<Row> {
+fn edited_row(logs: &Logs, edit: &Tampering, heights: &IndexRange, selected: Selected) -> Option<Row> {
     let (server, log) = (edit.server, logs.get(edit.server)?);
     let links = edit.links(logs);
     let before = heights.iter().take_while(|index| *index < edit.height().0);
-    let before = before.map_while(|at| Some((logs.at(log, Index(at)).block()?, Link::Fits)));
+    let before = before.map_while(|at| Some((logs.at(log, Index(at)).block()?, BlockStatus::Fits)));
     let changed = links.iter().filter(|(block, _)| heights.contains(block.height().0)).cloned();
     let blocks = before.chain(changed).map(|(block, link)| {
         let (state, note) = match link {
-            Link::Fits => ("", String::new()),
-            Link::MinedAgain => ("", "mined again".to_owned()),
-            Link::Changed => ("wrong", "hash mismatch".to_owned()),
-            Link::ParentGone => ("loose", "parent missing".to_owned()),
-            Link::After(index) => ("loose", format!("after block {index}")),
+            BlockStatus::Fits => ("", String::new()),
+            BlockStatus::MinedAgain => ("", "mined again".to_owned()),
+            BlockStatus::Changed => ("wrong", "hash mismatch".to_owned()),
+            BlockStatus::ParentGone => ("loose", "parent missing".to_owned()),
+            BlockStatus::After(index) => ("loose", format!("after block {index}")),
         };
         let is_selected = selected == Some((server, block.height()));
         let shown = ChainBlock::new(&block, state, Some(server), is_selected);
@@ -220,7 +220,7 @@ impl ChainBlock {
 
 impl Row {
     /// Returns the command that moves the selection for an arrow key, Home or End.
-    pub fn after_key(&self, key: &str, heights: &Heights) -> Option<Command> {
+    pub fn after_key(&self, key: &str, heights: &IndexRange) -> Option<Command> {
         let selected = self.blocks.iter().find(|block| block.is_selected);
         let from = selected.or(self.blocks.last())?;
         let index = match key {

@@ -2,8 +2,8 @@
 
 use super::{Chain, ChainBlock, Search, chain, search};
 use crate::base::Index;
-use crate::ui::features::workspace::testing::{Bank, act, pass, with_diverged_leader};
-use crate::ui::model::selection::{Selection, ViewState, Watch};
+use crate::ui::features::workspace::testing::{Bank, act, advance, with_diverged_leader};
+use crate::ui::model::selection::{Selection, ViewState, UiState};
 use crate::ui::model::tamper::Tampering;
 use expect_test::expect;
 use std::rc::Rc;
@@ -34,8 +34,8 @@ fn render(chain: &Chain) -> String {
     text
 }
 
-fn selected(selection: Option<Selection>) -> Watch {
-    Watch { look: ViewState { selection, ..ViewState::default() }, ..Watch::default() }
+fn selected(selection: Option<Selection>) -> UiState {
+    UiState { look: ViewState { selection, ..ViewState::default() }, ..UiState::default() }
 }
 
 #[test]
@@ -48,32 +48,32 @@ fn a_fork_is_listed_before_and_after_it_is_dropped() {
         Agreed after 3: [(95, false), (105, false)] 200
     "#]]
     .assert_eq(&render(&chain(&bank, &watch)));
-    let forks = render(&chain(&bank, &Watch::default()));
+    let forks = render(&chain(&bank, &UiState::default()));
     let (_, forks) = forks
         .split_once("fork: ")
         .expect("the fork is listed while none of its blocks is selected");
     assert_eq!(forks, "3 p term 1, 4 p term 1. Mined by S2 in term 1. S2 will drop them.\n");
     act(&mut bank, "heal");
-    pass(&mut bank, 1_000);
+    advance(&mut bank, 1_000);
     expect![[r#"
         The agreed chain: 1  term 1, 2  term 1, 3  term 3, 4  term 3, 5  term 3
         Agreed after 5: [(80, false), (120, false)] 200
         fork: 3 p term 1, 4 p term 1. Mined by S2 in term 1. S1’s blocks 3 and 4 took their place.
     "#]]
-    .assert_eq(&render(&chain(&bank, &Watch::default())));
+    .assert_eq(&render(&chain(&bank, &UiState::default())));
 }
 
 #[test]
 fn an_edited_disk_gets_its_own_row_and_balances() {
     let (mut bank, _) = with_diverged_leader();
     act(&mut bank, "heal");
-    pass(&mut bank, 1_000);
+    advance(&mut bank, 1_000);
     let server = crate::base::ServerId::new(3).expect("a server");
     let edit =
         Tampering::begin(bank.shown().world(), server, Index(4)).expect("the block has a payment");
     let edit = Tampering { amounts: vec!["70".to_owned()], ..edit };
     let watch = selected(Some(Selection::Block(server, Index(4))));
-    let watch = Watch { tampering: Some(Rc::new(edit)), ..watch };
+    let watch = UiState { tampering: Some(Rc::new(edit)), ..watch };
     expect![[r#"
         The agreed chain: 1  term 1, 2  term 1, 3  term 3, 4  term 3, 5  term 3
         On S3’s disk edited, not written yet: 1  term 1, 2  term 1, 3  term 3, *4 wrong hash mismatch, 5 loose parent missing
@@ -94,7 +94,7 @@ fn find(bank: &Bank, text: &str) -> String {
 #[test]
 fn search_matches_payments_indexes_and_hashes() {
     let (bank, _) = with_diverged_leader();
-    let hash = chain(&bank, &Watch::default()).rows[0].blocks[0].hash.to_string();
+    let hash = chain(&bank, &UiState::default()).rows[0].blocks[0].hash.to_string();
     let payments = ["", "Alice", "alice #1", "Alice Bob 8", "bob pays alice"];
     let blocks = ["2", "block 2", "99", &hash[..9]];
     let render: String = payments.into_iter().chain(blocks).map(|text| find(&bank, text)).collect();

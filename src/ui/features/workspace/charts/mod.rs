@@ -8,14 +8,14 @@ use crate::base::{Span, Time};
 use crate::sim::history::Branches;
 use crate::sim::metrics::{Bucket, Metrics};
 use crate::ui::features::workspace::axis::drawing::{
-    Align, Drawing, Label, Picture, Plot, Room, Target,
+    Align, Drawing, Label, Picture, Plot, Size, Target,
 };
 use crate::ui::features::workspace::axis::style::{Colour, Style};
-use crate::ui::features::workspace::axis::{Axis, Horizon, Window};
+use crate::ui::features::workspace::axis::{Axis, TimeBounds, Window};
 use crate::ui::features::workspace::faults::Faults;
-use crate::ui::model::selection::{Selection, Watch};
+use crate::ui::model::selection::{Selection, UiState};
 use crate::ui::text::decimal::tenths;
-use crate::ui::text::time::exact;
+use crate::ui::text::time::format_exact;
 
 /// View model of the Charts view.
 #[derive(Clone, Debug, Default)]
@@ -81,9 +81,9 @@ const POINTS_MAX: u64 = 128;
 const WINDOW_MIN: Span = Span::secs(4);
 
 /// Builds the charts for the visible time range.
-pub fn charts(branches: &Branches, watch: &Watch) -> Charts {
+pub fn charts(branches: &Branches, watch: &UiState) -> Charts {
     let run = branches.viewed().history().tip();
-    let horizon = Horizon { end: run.world().now(), ..Horizon::of_run(branches) };
+    let horizon = TimeBounds { end: run.world().now(), ..TimeBounds::of_run(branches) };
     let mut axis = Axis::new(watch.dock.axis, horizon, None);
     if axis.window.span() < WINDOW_MIN && !axis.is_whole() {
         let from = Time(axis.window.to.0.saturating_sub(WINDOW_MIN.0));
@@ -186,10 +186,10 @@ impl Picture for Charts {
     fn name_of(&self, target: Target) -> Option<String> {
         let Target::Moment(time) = target else { return None };
         let values = self.charts.iter().map(|it| format!("{} {}", it.title, it.words_at(time)));
-        Some(format!("{}: {}", exact(time), values.collect::<Vec<_>>().join(", ")))
+        Some(format!("{}: {}", format_exact(time), values.collect::<Vec<_>>().join(", ")))
     }
 
-    fn draw(&self, size: Room, focus: Option<Target>) -> Drawing {
+    fn draw(&self, size: Size, focus: Option<Target>) -> Drawing {
         let columns = if size.width < 560.0 { 1 } else { 3 };
         let rows = self.charts.len().div_ceil(columns);
         let width = (size.width - GAP * (columns - 1) as f64) / columns as f64;

@@ -2,20 +2,20 @@
 
 use super::*;
 use crate::ui::features::workspace::axis::View;
-use crate::ui::features::workspace::axis::drawing::{Picture, Room, Target};
-use crate::ui::features::workspace::testing::{act, bank, pass};
-use crate::ui::model::selection::Watch;
+use crate::ui::features::workspace::axis::drawing::{Picture, Size, Target};
+use crate::ui::features::workspace::testing::{act, bank, advance};
+use crate::ui::model::selection::UiState;
 use expect_test::expect;
 
 #[test]
 fn charts_show_load_and_then_a_partition() {
     let mut bank = bank();
-    pass(&mut bank, 1000);
+    advance(&mut bank, 1000);
     act(&mut bank, "load 20/s");
-    pass(&mut bank, 4000);
+    advance(&mut bank, 4000);
     act(&mut bank, "partition S1 | S2 | S3");
-    pass(&mut bank, 3000);
-    let charts = charts(&bank, &Watch::default());
+    advance(&mut bank, 3000);
+    let charts = charts(&bank, &UiState::default());
     let at = |ms: u64| {
         charts.name_of(Target::Moment(Time(ms * 1000))).expect("every moment has a description")
     };
@@ -38,15 +38,15 @@ fn charts_show_load_and_then_a_partition() {
 #[test]
 fn the_number_of_points_is_bounded_at_any_zoom() {
     let mut bank = bank();
-    pass(&mut bank, 200_000);
-    let whole = charts(&bank, &Watch::default());
+    advance(&mut bank, 200_000);
+    let whole = charts(&bank, &UiState::default());
     assert!((32..=130).contains(&whole.charts[0].points.len()));
-    let mut watch = Watch::default();
+    let mut watch = UiState::default();
     watch.dock.axis = View::Latest(crate::base::Span::ms(10));
     let near = charts(&bank, &watch);
     assert!((8..=12).contains(&near.charts[0].points.len()));
     assert!(near.charts[3].at(Time(199_000_000)).is_some(), "heartbeats never stop");
-    let drawing = near.draw(Room { width: 1464.0, height: 350.0 }, None);
+    let drawing = near.draw(Size { width: 1464.0, height: 350.0 }, None);
     assert_eq!((drawing.plots.len(), drawing.height), (6, 350.0));
     assert!(matches!(drawing.target_at(300.0, 90.0), Some(Target::Moment(_))));
 }

@@ -1,6 +1,6 @@
 //! Legends of the views with a time axis. The legend of message kinds doubles as a filter.
 
-use crate::ui::features::workspace::Ask;
+use crate::ui::features::workspace::WorkspaceCommand;
 use crate::ui::features::workspace::axis::component::sign;
 use crate::ui::features::workspace::faults::{FaultKind, Faults, LeaderSpan};
 use crate::ui::features::workspace::history::Verdict;
@@ -55,7 +55,7 @@ fn verdict_summary(verdict: &Verdict, send: &Callback<Command>) -> Html {
         Verdict::Broken { what: description, event, request } => {
             let (event, request, send) = (*event, *request, send.clone());
             let show = Callback::from(move |_: MouseEvent| {
-                send.emit(Command::Dock(Ask::Jump(event)));
+                send.emit(Command::Dock(WorkspaceCommand::Jump(event)));
                 send.emit(Command::Select(request.map(Selection::Request)));
             });
             html! {

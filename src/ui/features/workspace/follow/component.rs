@@ -1,7 +1,7 @@
 //! Renders the Follow view: the list of requests, and the waterfall chart of the followed one.
 
 use super::{Bar, Follow, FollowState, RequestItem, Row, Waterfall};
-use crate::ui::features::workspace::Ask;
+use crate::ui::features::workspace::WorkspaceCommand;
 use crate::ui::model::command::Command;
 use crate::ui::model::queries::term_tint;
 use crate::ui::model::selection::Selection;
@@ -27,7 +27,7 @@ pub fn follow_view(model: &Follow, send: &Callback<Command>) -> Html {
     let state_of_block =
         if chart.committed.is_some() { EntryState::Committed } else { EntryState::Unknown };
     let toggle = |label: &'static str, is_on: bool, next: FollowState| {
-        let onclick = press(send, Command::Dock(Ask::Follow(next)));
+        let onclick = press(send, Command::Dock(WorkspaceCommand::Follow(next)));
         html! { <button type="button" aria-pressed={is_on.to_string()} {onclick}>{ label }</button> }
     };
     html! {
@@ -84,7 +84,7 @@ fn row(row: &Row, send: &Callback<Command>) -> Html {
     html! {
         <li>
             if let Some(event) = row.event {
-                <button type="button" title="Go to the moment it begins" onclick={press(send, Command::Dock(Ask::Jump(event)))}>{ &row.name }</button>
+                <button type="button" title="Go to the moment it begins" onclick={press(send, Command::Dock(WorkspaceCommand::Jump(event)))}>{ &row.name }</button>
             } else {
                 <span>{ &row.name }</span>
             }

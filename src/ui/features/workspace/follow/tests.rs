@@ -2,14 +2,14 @@
 
 use super::view_model::view;
 use super::{Follow, FollowState};
-use crate::ui::features::workspace::testing::{Bank, act, bank_of, pass};
+use crate::ui::features::workspace::testing::{Bank, act, bank_of, advance};
 use crate::ui::model::queries::leader_id;
 use expect_test::{Expect, expect};
 
 /// Returns a five-server cluster that has elected a leader.
 fn with_leader() -> Bank {
     let mut bank = bank_of(5);
-    pass(&mut bank, 1_000);
+    advance(&mut bank, 1_000);
     bank
 }
 
@@ -54,7 +54,7 @@ fn the_view_is_empty_without_requests() {
 fn a_payment_is_charted_while_pending_and_once_committed() {
     let mut bank = with_leader();
     act(&mut bank, "Alice: transfer Bob 10");
-    pass(&mut bank, 50);
+    advance(&mut bank, 50);
     check(
         &bank,
         false,
@@ -65,7 +65,7 @@ fn a_payment_is_charted_while_pending_and_once_committed() {
         S2 mines block 2 16 ms [mining 0.6753-1]
     "#]],
     );
-    pass(&mut bank, 1_000);
+    advance(&mut bank, 1_000);
     check(
         &bank,
         false,
@@ -104,13 +104,13 @@ fn a_payment_is_charted_while_pending_and_once_committed() {
 fn the_longest_wait_is_followed_unless_another_is_chosen() {
     let mut bank = with_leader();
     act(&mut bank, "Alice: transfer Bob 1");
-    pass(&mut bank, 1_000);
+    advance(&mut bank, 1_000);
     let leader = leader_id(bank.shown().world()).expect("there is a leader");
     act(&mut bank, &format!("isolate {leader}"));
-    pass(&mut bank, 1);
+    advance(&mut bank, 1);
     for payment in ["Alice: transfer Bob 2", "Bob: transfer Alice 3"] {
         act(&mut bank, &format!("{payment} via {leader}"));
-        pass(&mut bank, 50);
+        advance(&mut bank, 50);
     }
     let followed = |state| {
         let all = view(bank.shown(), state).requests.into_iter();
@@ -127,9 +127,9 @@ fn an_isolated_leader_waits_for_acknowledgements() {
     let mut bank = with_leader();
     let leader = leader_id(bank.shown().world()).expect("there is a leader");
     act(&mut bank, &format!("isolate {leader}"));
-    pass(&mut bank, 1);
+    advance(&mut bank, 1);
     act(&mut bank, &format!("Alice: transfer Bob 10 via {leader}"));
-    pass(&mut bank, 250);
+    advance(&mut bank, 250);
     check(
         &bank,
         false,

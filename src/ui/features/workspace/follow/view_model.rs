@@ -11,7 +11,7 @@ use crate::sim::{Simulation, World};
 use crate::trace::{EventId, EventKind, Trace};
 use crate::ui::features::workspace::axis::{Window, round_step};
 use crate::ui::model::queries::members;
-use crate::ui::text::prose::{number, share};
+use crate::ui::text::prose::{number, out_of};
 use crate::view::Tally;
 use crate::why::{BlockCopy, Leg, RequestPath, follow, took};
 use raftbank_text::thousands;
@@ -295,7 +295,7 @@ impl WaterfallBuilder<'_> {
         let at = self.time(self.copying.filter(|leg| !leg.under_way)?, 1)?;
         let copies = self.acknowledgements().into_values().filter(|known| *known <= at).count();
         let voters = Tally::of(&members(self.world), |_| true).counted.len();
-        Some((at, format!("committed: {}", share(copies, voters))))
+        Some((at, format!("committed: {}", out_of(copies, voters))))
     }
 }
 

@@ -3,11 +3,11 @@
 use super::{Client, History, Kind, Operation};
 use crate::ui::features::workspace::axis::Axis;
 use crate::ui::features::workspace::axis::drawing::{
-    DIAMOND, Drawing, Label, Picture, Plot, Room, Target,
+    DIAMOND, Drawing, Label, Picture, Plot, Size, Target,
 };
 use crate::ui::features::workspace::axis::style::{Colour, Style};
 use crate::ui::model::selection::Selection;
-use crate::ui::text::time::exact;
+use crate::ui::text::time::format_exact;
 
 /// Top and bottom margins in pixels.
 const TOP: f64 = 22.0;
@@ -29,17 +29,17 @@ impl Picture for History {
         let mut all = self.clients.iter().flat_map(|client| &client.operations);
         let it = all.find(|it| Target::Request(it.found.id) == target)?;
         let (client, description) = (it.found.id.client, it.found.describe("pay"));
-        let mut name = format!("{client}: {description}, asked {}", exact(it.asked));
+        let mut name = format!("{client}: {description}, asked {}", format_exact(it.asked));
         if let Some(effect) = it.found.effect {
-            name += &format!(", took effect {}", exact(effect));
+            name += &format!(", took effect {}", format_exact(effect));
         }
         if it.kind != Kind::Unanswered {
-            name += &format!(", answered {}", exact(it.ends));
+            name += &format!(", answered {}", format_exact(it.ends));
         }
         Some(name)
     }
 
-    fn draw(&self, size: Room, focus: Option<Target>) -> Drawing {
+    fn draw(&self, size: Size, focus: Option<Target>) -> Drawing {
         let left = if size.width < 520.0 { 64.0 } else { 92.0 };
         let mut drawing = Drawing::new(size.width, 0.0);
         let window = self.axis.window;

@@ -15,9 +15,9 @@ use crate::check::Property;
 use crate::sim::Simulation;
 use crate::sim::history::Branches;
 use crate::ui::features::workspace::axis::source;
-use crate::ui::features::workspace::axis::{Axis, Horizon, Window};
+use crate::ui::features::workspace::axis::{Axis, TimeBounds, Window};
 use crate::ui::features::workspace::faults::Faults;
-use crate::ui::model::selection::{Selection, Watch};
+use crate::ui::model::selection::{Selection, UiState};
 use operations::{TracedOperation, find};
 use raftbank_text::sentence;
 
@@ -81,9 +81,9 @@ pub enum Kind {
 }
 
 /// Builds the view model for the visible time range.
-pub fn history(branches: &Branches, watch: &Watch) -> History {
+pub fn history(branches: &Branches, watch: &UiState) -> History {
     let simulation = source(branches);
-    let axis = Axis::new(watch.dock.axis, Horizon::of(branches), Some(DEFAULT_SPAN));
+    let axis = Axis::new(watch.dock.axis, TimeBounds::of(branches), Some(DEFAULT_SPAN));
     let found = find(simulation, &axis.window);
     let verdict = verdict(simulation);
     let wrong = match &verdict {

@@ -3,12 +3,12 @@
 use super::*;
 use crate::ui::features::workspace::axis::View;
 use crate::ui::features::workspace::axis::drawing::{Picture, Target};
-use crate::ui::features::workspace::testing::{Bank, act, bank, from_scenario, pass};
+use crate::ui::features::workspace::testing::{Bank, act, bank, from_scenario, advance};
 use expect_test::expect;
 
 /// Builds the view model for the whole run.
 fn whole(bank: &Bank) -> History {
-    let mut watch = Watch::default();
+    let mut watch = UiState::default();
     watch.dock.axis = View::Whole;
     history(bank, &watch)
 }
@@ -33,20 +33,20 @@ fn render(history: &History) -> String {
 #[test]
 fn history_lists_operations_faults_and_leaders() {
     let mut bank = bank();
-    pass(&mut bank, 1500);
+    advance(&mut bank, 1500);
     act(&mut bank, "Alice: transfer Bob 30");
     act(&mut bank, "Bob: balance");
-    pass(&mut bank, 20);
+    advance(&mut bank, 20);
     act(&mut bank, "Alice: transfer Bob 90");
-    pass(&mut bank, 300);
+    advance(&mut bank, 300);
     for action in ["crash S1", "network delay=5ms-9ms loss=20%", "pause S3", "cut S1 -> S3"] {
         act(&mut bank, action);
-        pass(&mut bank, 50);
+        advance(&mut bank, 50);
     }
     act(&mut bank, "heal");
     act(&mut bank, "restart S1");
     act(&mut bank, "Bob: balance");
-    pass(&mut bank, 10);
+    advance(&mut bank, 10);
     expect![[r#"
         Linearizable(3)
         row 0 Paid: Alice: pay Bob 30, asked 1.500 s, took effect 1.611 s, answered 1.631 s
@@ -69,9 +69,9 @@ fn each_operation_takes_effect_within_its_bar() {
     for round in 0..60 {
         act(&mut bank, if round % 3 == 0 { "Bob: balance" } else { "Alice: transfer Bob 1" });
         act(&mut bank, if round % 2 == 0 { "Alice: balance" } else { "Bob: transfer Alice 2" });
-        pass(&mut bank, 130);
+        advance(&mut bank, 130);
     }
-    pass(&mut bank, 4000);
+    advance(&mut bank, 4000);
     let history = whole(&bank);
     assert!(matches!(history.verdict, Verdict::Linearizable(_)), "{:?}", history.verdict);
     let all: Vec<&Operation> = history.clients.iter().flat_map(|it| &it.operations).collect();

@@ -24,7 +24,7 @@ const LEGEND: &str = concat!(
 
 pub fn ledger_view(ledger: &Rc<Ledger>, pane: NodeRef, send: &Callback<Command>) -> Html {
     let onclick = on((ledger.clone(), send.clone()), move |(ledger, send), event: MouseEvent| {
-        let cell = browser::hit(&event, "[role=gridcell]").and_then(|id| block_at(&id));
+        let cell = browser::closest_id(&event, "[role=gridcell]").and_then(|id| block_at(&id));
         if let Some((row, height)) = cell
             && let Some((server, _)) = ledger.logs.get(row)
         {

@@ -9,7 +9,7 @@ pub mod component;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
-use super::heights::{BlocksPane, Heights, block_id};
+use super::heights::{BlocksPane, IndexRange, block_id};
 use crate::base::{Endpoint, Index, ServerId};
 use crate::raft::{Message, Role};
 use crate::server::Packet;
@@ -27,7 +27,7 @@ use raftbank_text::count;
 #[derive(Debug, PartialEq)]
 pub struct Ledger {
     /// The range of visible indexes.
-    pub heights: Heights,
+    pub heights: IndexRange,
     /// Each server with its last log index.
     pub logs: Vec<(ServerId, u64)>,
     /// The selected block, as a position in `logs` and a log index.
@@ -129,7 +129,7 @@ struct Painter<'a> {
     view: &'a ClusterView,
     layout: &'static Layout,
     width: u64,
-    heights: Heights,
+    heights: IndexRange,
     selected: Option<(usize, u64)>,
     /// The highlighted index: the selected block's, or the selected message's prevLogIndex.
     column: Option<u64>,

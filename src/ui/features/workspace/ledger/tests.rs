@@ -2,7 +2,7 @@
 
 use super::{BlocksPane, Layout, Ledger, ledger};
 use crate::base::{Index, ServerId};
-use crate::ui::features::workspace::testing::{Bank, act, bank, pass, with_diverged_leader};
+use crate::ui::features::workspace::testing::{Bank, act, bank, advance, with_diverged_leader};
 use crate::ui::model::selection::Selection;
 use expect_test::{Expect, expect};
 
@@ -70,10 +70,10 @@ fn an_isolated_leaders_blocks_are_marked_as_conflicting() {
 #[test]
 fn compacted_entries_are_labelled_as_in_the_snapshot() {
     let mut bank = bank();
-    pass(&mut bank, 2_000);
+    advance(&mut bank, 2_000);
     for _ in 0..3 {
         act(&mut bank, "Alice: transfer Bob 1");
-        pass(&mut bank, 300);
+        advance(&mut bank, 300);
     }
     act(&mut bank, "snapshot S1");
     check(

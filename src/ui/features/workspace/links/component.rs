@@ -80,7 +80,7 @@ fn view_cell(links: &Matrix, (row, column): (usize, usize), cell: &Cell, is_stop
 }
 
 fn clicked_cell(event: &Event) -> Option<(usize, usize)> {
-    let value = browser::hit_value(event, "button")?;
+    let value = browser::closest_value(event, "button")?;
     let (row, column) = value.split_once(' ')?;
     Some((row.parse().ok()?, column.parse().ok()?))
 }
@@ -88,7 +88,7 @@ fn clicked_cell(event: &Event) -> Option<(usize, usize)> {
 fn messages(links: &Links, send: &Callback<Command>) -> Html {
     let by = links.hold_back;
     let onclick = send.reform(move |event: MouseEvent| {
-        let value = browser::hit_value(&event, "button").unwrap_or_default();
+        let value = browser::closest_value(&event, "button").unwrap_or_default();
         let (action, message) = value.split_once(' ').unwrap_or_default();
         let message = MessageId(message.parse().unwrap_or_default());
         match action {

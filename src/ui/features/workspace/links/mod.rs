@@ -90,7 +90,7 @@ pub fn links(world: &World, selection: Option<Selection>) -> Links {
         matrix: Rc::new(matrix(world, selection)),
         messages: messages.collect(),
         more: flights.len().saturating_sub(MESSAGES_MAX),
-        hold_back: messages::hold_back(world),
+        hold_back: messages::visible_delay(world),
         term: most_advanced(world).map_or(0, |server| server.raft().term().0),
     }
 }

@@ -2,13 +2,13 @@
 
 use super::links;
 use crate::base::{Endpoint, ServerId};
-use crate::ui::features::workspace::testing::{Bank, act, bank_of, pass};
+use crate::ui::features::workspace::testing::{Bank, act, bank_of, advance};
 use crate::ui::model::selection::Selection;
 use expect_test::expect;
 
 fn with_leader(servers: u8) -> Bank {
     let mut bank = bank_of(servers);
-    pass(&mut bank, 1_000);
+    advance(&mut bank, 1_000);
     bank
 }
 

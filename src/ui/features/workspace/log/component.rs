@@ -2,7 +2,7 @@
 
 use super::{Before, Line, Log};
 use crate::base::ServerId;
-use crate::ui::features::workspace::Ask;
+use crate::ui::features::workspace::WorkspaceCommand;
 use crate::ui::model::command::{Command, Download};
 use crate::ui::model::workspace::QueryEdit;
 use crate::ui::platform::browser;
@@ -14,14 +14,14 @@ use yew::prelude::*;
 
 pub fn log_view(log: &Log, lines: Html, send: &Callback<Command>) -> Html {
     let query = &log.query;
-    let ask = |edit| Command::Dock(Ask::Query(edit));
+    let ask = |edit| Command::Dock(WorkspaceCommand::Query(edit));
     let oninput = send.reform(move |event: InputEvent| ask(QueryEdit::Text(value_of(&event))));
     let (everything, older) = (ask(QueryEdit::ToggleEverything), ask(QueryEdit::AddPage));
     // Use one listener for the whole list, because lines are added and removed constantly.
     let onclick = on(send.clone(), move |send, event: MouseEvent| {
-        let event = browser::hit_value(&event, "button");
+        let event = browser::closest_value(&event, "button");
         if let Some(event) = event.and_then(|event| event.parse().ok()) {
-            send.emit(Command::Dock(Ask::Jump(event)));
+            send.emit(Command::Dock(WorkspaceCommand::Jump(event)));
         }
     });
     html! {

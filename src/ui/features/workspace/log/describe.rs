@@ -9,8 +9,8 @@ use crate::client;
 use crate::server::{Checkpoint, Fact};
 use crate::sim::{Action, ActionKind};
 use crate::trace::{Envelope, Event, EventKind, StopReason};
-use crate::ui::model::queries::messages::{lost, name, with_article};
-use crate::ui::text::time::exact;
+use crate::ui::model::queries::messages::{drop_reason, name, with_article};
+use crate::ui::text::time::format_exact;
 use raftbank_text::{count, list_or_nobody, thousands};
 use std::fmt::Display;
 
@@ -36,7 +36,7 @@ pub fn describe(event: &Event) -> (String, String) {
             (&"Attacker", format!("changed {from}’s {} in transit to {to}", name(packet)))
         }
         EventKind::Dropped(Envelope { from, to, packet, .. }, reason) => {
-            (from, format!("{} to {to} was lost: {}", name(packet), lost(to, *reason)))
+            (from, format!("{} to {to} was lost: {}", name(packet), drop_reason(to, *reason)))
         }
         EventKind::Timer(owner) => (owner, "timer fired".to_owned()),
         EventKind::Server(server, fact) => (server, describe_fact(fact)),
@@ -164,7 +164,7 @@ fn describe_client_event(client_event: &client::Event) -> String {
             format!("asked again, this time {to} (#{}, attempt {attempt})", id.seq)
         }
         client::Event::Busy { id, from, resend_at } => {
-            let at = exact(*resend_at);
+            let at = format_exact(*resend_at);
             format!("found {from} too busy for #{}, and asks again at {at}", id.seq)
         }
         client::Event::Answered { id, from, verdict, attempts } => {

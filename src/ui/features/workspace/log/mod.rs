@@ -15,9 +15,9 @@ use crate::raft::Message;
 use crate::server::{Fact, Packet};
 use crate::sim::{ActionKind, Simulation};
 use crate::trace::{Event, EventKind, Trace};
-use crate::ui::model::selection::{Selection, Watch};
-use crate::ui::text::time::bare;
-use crate::ui::text::word_search::Wanted;
+use crate::ui::model::selection::{Selection, UiState};
+use crate::ui::text::time::format_seconds;
+use crate::ui::text::word_search::SearchTerms;
 use crate::why;
 use describe::describe;
 
@@ -61,9 +61,9 @@ pub struct Line {
 }
 
 /// Builds the list of the newest events that match the query.
-pub fn log(simulation: &Simulation, watch: &Watch) -> Log {
+pub fn log(simulation: &Simulation, watch: &UiState) -> Log {
     let (trace, query) = (simulation.trace(), &watch.dock.query);
-    let wanted = Wanted::new(&query.text);
+    let wanted = SearchTerms::new(&query.text);
     let selection = watch.look.selection;
     let block = match selection {
         Some(Selection::Block(server, height)) => {
@@ -91,7 +91,7 @@ pub fn log(simulation: &Simulation, watch: &Watch) -> Log {
         if is_here(event) || wanted.is_in(&format!("{who} {what}")) {
             log.lines.push(Line {
                 event: event.id.0,
-                time: bare(event.at),
+                time: format_seconds(event.at),
                 who,
                 what,
                 is_open: is_open(&event.what),

@@ -2,9 +2,9 @@
 
 use super::{Before, Log, PAGE_LINES, Query, log};
 use crate::base::ServerId;
-use crate::ui::features::workspace::testing::{Bank, act, bank, pass};
+use crate::ui::features::workspace::testing::{Bank, act, bank, advance};
 use crate::ui::model::queries::leader_id;
-use crate::ui::model::selection::{Selection, Watch};
+use crate::ui::model::selection::{Selection, UiState};
 use expect_test::expect;
 
 /// Returns a three-server run with an election, a payment, a crash, a restart and a partition.
@@ -16,7 +16,7 @@ fn eventful_run() -> Bank {
         (100, "restart S1"),
         (400, "partition S1;S2-S3"),
     ] {
-        pass(&mut bank, ms);
+        advance(&mut bank, ms);
         act(&mut bank, action);
     }
     bank
@@ -24,7 +24,7 @@ fn eventful_run() -> Bank {
 
 /// Builds the view model for a search text and a selection.
 fn ask(bank: &Bank, text: &str, everything: bool, selection: Option<Selection>) -> Log {
-    let mut watch = Watch::default();
+    let mut watch = UiState::default();
     watch.dock.query = Query { text: text.to_owned(), everything, pages: 1 };
     watch.look.selection = selection;
     log(bank.shown(), &watch)
@@ -90,7 +90,7 @@ fn search_filters_the_lines() {
 #[test]
 fn the_event_jumped_to_is_always_listed() {
     let bank = eventful_run();
-    let watch = Watch { jumped: Some(5), ..Watch::default() };
+    let watch = UiState { jumped: Some(5), ..UiState::default() };
     let shown = log(bank.shown(), &watch);
     assert!(shown.lines.iter().any(|line| line.event == 5 && line.is_here));
 }

@@ -3,12 +3,12 @@
 use super::{Diagram, Kind, Lane, Mark, MarkKind, Message, Role, RoleSpan};
 use crate::ui::features::workspace::axis::Axis;
 use crate::ui::features::workspace::axis::drawing::{
-    Align, Drawing, Label, Picture, Plot, Room, Target,
+    Align, Drawing, Label, Picture, Plot, Size, Target,
 };
 use crate::ui::features::workspace::axis::drawing::{CROSS, DIAMOND, SQUARE, TRIANGLE};
 use crate::ui::features::workspace::axis::style::{Colour, Style};
 use crate::ui::features::workspace::faults::FaultKind;
-use crate::ui::text::time::exact;
+use crate::ui::text::time::format_exact;
 
 /// Half the height in pixels of each kind of row, before scaling to fit the pane.
 const SERVER: f64 = 20.0;
@@ -52,18 +52,18 @@ impl Picture for Diagram {
         }
         if let Some(mark) = self.marks.iter().find(|mark| mark.target == target) {
             let lane = &self.lanes.get(usize::from(mark.lane))?.name;
-            return Some(format!("{lane} {}, {}", mark.text, exact(mark.from)));
+            return Some(format!("{lane} {}, {}", mark.text, format_exact(mark.from)));
         }
         let message = self.visible().find(|it| Target::Event(it.id) == target)?;
         let lane = |index: u8| self.lanes.get(usize::from(index)).map(|lane| &*lane.name);
-        let [question, answer] = message.kind.each();
+        let [question, answer] = message.kind.message_names();
         let what = if message.is_reply { answer } else { question };
-        let (from, to, sent) = (lane(message.from)?, lane(message.to)?, exact(message.sent));
+        let (from, to, sent) = (lane(message.from)?, lane(message.to)?, format_exact(message.sent));
         let fate = if message.is_lost { ", lost" } else { "" };
         Some(format!("{from} to {to}: {what}, {sent}{fate}"))
     }
 
-    fn draw(&self, size: Room, focus: Option<Target>) -> Drawing {
+    fn draw(&self, size: Size, focus: Option<Target>) -> Drawing {
         let mut rows = self.rows(size.height);
         let mut drawing = Drawing::new(size.width, rows.bottom + BOTTOM);
         let left = if size.width < 520.0 { 50.0 } else { 64.0 };

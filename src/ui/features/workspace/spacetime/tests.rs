@@ -2,18 +2,18 @@
 
 use super::view_model::{diagram, selection_of};
 use super::*;
-use crate::ui::features::workspace::axis::drawing::{Picture, Room, Target};
+use crate::ui::features::workspace::axis::drawing::{Picture, Size, Target};
 use crate::ui::features::workspace::axis::source;
 use crate::ui::features::workspace::axis::svg::svg;
 use crate::ui::features::workspace::axis::{View, Window};
-use crate::ui::features::workspace::testing::{Bank, act, bank, pass};
-use crate::ui::model::selection::{Selection, Watch};
+use crate::ui::features::workspace::testing::{Bank, act, bank, advance};
+use crate::ui::model::selection::{Selection, UiState};
 use expect_test::expect;
 
-const SIZE: Room = Room { width: 960.0, height: 352.0 };
+const SIZE: Size = Size { width: 960.0, height: 352.0 };
 
-fn watch(view: View) -> Watch {
-    let mut watch = Watch::default();
+fn watch(view: View) -> UiState {
+    let mut watch = UiState::default();
     watch.dock.axis = view;
     watch
 }
@@ -44,13 +44,13 @@ fn render(diagram: &Diagram) -> String {
 /// Returns a two-second run with a crash, a pause, a partition and a pending payment.
 fn faulty_run() -> Bank {
     let mut bank = bank();
-    pass(&mut bank, 1000);
+    advance(&mut bank, 1000);
     for action in ["crash S1", "pause S3", "restart S1", "resume S3", "partition S2 | S1 S3"] {
         act(&mut bank, action);
-        pass(&mut bank, 100);
+        advance(&mut bank, 100);
     }
     act(&mut bank, "Alice: transfer Bob 4 via S2");
-    pass(&mut bank, 500);
+    advance(&mut bank, 500);
     bank
 }
 
@@ -74,10 +74,10 @@ fn lanes_messages_and_requests_match_the_run() {
 #[test]
 fn clicking_a_message_selects_its_payload_and_highlights_related_messages() {
     let mut bank = bank();
-    pass(&mut bank, 1000);
+    advance(&mut bank, 1000);
     act(&mut bank, "Alice: transfer Bob 4");
-    pass(&mut bank, 300);
-    let shown = diagram(&bank, &Watch::default());
+    advance(&mut bank, 300);
+    let shown = diagram(&bank, &UiState::default());
     let request =
         shown.messages.iter().find(|it| it.kind == Kind::Payment).expect("Alice sent a request");
     let selection = selection_of(source(&bank), request.id).expect("it carries her request");
@@ -85,7 +85,7 @@ fn clicking_a_message_selects_its_payload_and_highlights_related_messages() {
     let block =
         shown.messages.iter().find(|it| it.kind == Kind::Block).expect("the block was replicated");
     assert!(matches!(selection_of(source(&bank), block.id), Some(Selection::Block(..))));
-    let mut watch = Watch::default();
+    let mut watch = UiState::default();
     watch.look.selection = Some(selection);
     let selected = diagram(&bank, &watch);
     let selected = selected.messages.iter().filter(|it| it.is_selected);
@@ -117,7 +117,7 @@ fn any_window_shows_the_same_messages_as_the_whole_run() {
 #[test]
 fn labels_do_not_overlap() {
     let bank = faulty_run();
-    for (view, size) in [(View::Usual, SIZE), (View::Whole, Room { width: 360.0, height: 250.0 })] {
+    for (view, size) in [(View::Usual, SIZE), (View::Whole, Size { width: 360.0, height: 250.0 })] {
         let labels = diagram(&bank, &watch(view)).draw(size, None).words;
         for (index, one) in labels.iter().enumerate() {
             assert_eq!(labels[..index].iter().find(|other| other.covers(one)), None, "{one:?}");
@@ -127,7 +127,7 @@ fn labels_do_not_overlap() {
 
 #[test]
 fn keyboard_and_pointer_reach_every_target() {
-    let drawing = diagram(&faulty_run(), &Watch::default()).draw(SIZE, None);
+    let drawing = diagram(&faulty_run(), &UiState::default()).draw(SIZE, None);
     let mut target = None;
     for _ in 0..drawing.spots.len() {
         let next = drawing.next_target(target, true).expect("there are more");

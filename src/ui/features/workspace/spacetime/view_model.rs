@@ -10,10 +10,10 @@ use crate::sim::history::Branches;
 use crate::trace::{Envelope, Event, EventId, EventKind, MessageId};
 use crate::ui::features::workspace::axis::drawing::Target;
 use crate::ui::features::workspace::axis::source;
-use crate::ui::features::workspace::axis::{Axis, Horizon, Window};
+use crate::ui::features::workspace::axis::{Axis, TimeBounds, Window};
 use crate::ui::features::workspace::faults::{Faults, role_spans};
 use crate::ui::features::workspace::history::operations::find;
-use crate::ui::model::selection::{Selection, Watch};
+use crate::ui::model::selection::{Selection, UiState};
 
 /// Time range shown before the user zooms.
 const DEFAULT_SPAN: Span = Span::ms(600);
@@ -28,9 +28,9 @@ const SCAN_LEAD: Span = Span::ms(100);
 const LOOK_AHEAD_EVENTS: usize = 3_000;
 
 /// Builds the diagram for the visible time range.
-pub fn diagram(branches: &Branches, watch: &Watch) -> Diagram {
+pub fn diagram(branches: &Branches, watch: &UiState) -> Diagram {
     let simulation = source(branches);
-    let axis = Axis::new(watch.dock.axis, Horizon::of(branches), Some(DEFAULT_SPAN));
+    let axis = Axis::new(watch.dock.axis, TimeBounds::of(branches), Some(DEFAULT_SPAN));
     let window = axis.window;
     let selection = watch.look.selection;
     let trace = simulation.trace();

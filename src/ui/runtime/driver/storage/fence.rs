@@ -46,30 +46,30 @@ thread_local! {
 
 /// Makes this tab the writer, and waits until the previous one has stopped.
 pub async fn acquire() {
-    let (previous, token) = (browser::kept(WRITER), browser::random());
-    browser::keep(WRITER, &to_text(token));
+    let (previous, token) = (browser::storage_get(WRITER), browser::random());
+    browser::storage_set(WRITER, &to_text(token));
     STATE.set(State::Writer(token));
     browser::listen_forever("pagehide", move || {
         if is_writer() {
-            browser::keep(STOPPED, &to_text(token));
+            browser::storage_set(STOPPED, &to_text(token));
         }
     });
     browser::listen_forever("pageshow", move || {
-        if is_writer() && browser::kept(STOPPED) == Some(to_text(token)) {
-            browser::keep(STOPPED, &to_text(0));
+        if is_writer() && browser::storage_get(STOPPED) == Some(to_text(token)) {
+            browser::storage_set(STOPPED, &to_text(0));
         }
     });
     if !browser::navigator_has("locks") {
         TimeoutFuture::new(PROPAGATION_MS).await;
     }
     let deadline = browser::clock_ms() + HANDOVER_TIMEOUT_MS;
-    while previous.is_some() && browser::kept(STOPPED) != previous && browser::clock_ms() < deadline
+    while previous.is_some() && browser::storage_get(STOPPED) != previous && browser::clock_ms() < deadline
     {
         TimeoutFuture::new(POLL_INTERVAL_MS).await;
     }
     // Reserves the room for this tab's own confirmation.
-    if browser::kept(STOPPED).is_none() {
-        browser::keep(STOPPED, &to_text(0));
+    if browser::storage_get(STOPPED).is_none() {
+        browser::storage_set(STOPPED, &to_text(0));
     }
 }
 
@@ -77,15 +77,15 @@ pub async fn acquire() {
 pub fn is_writer() -> bool {
     let State::Writer(token) = STATE.get() else { return false };
     let token = to_text(token);
-    match browser::kept(WRITER) {
+    match browser::storage_get(WRITER) {
         Some(stored) if stored != token => {
             STATE.set(State::Superseded);
-            browser::keep(STOPPED, &token);
+            browser::storage_set(STOPPED, &token);
             return false;
         }
         Some(_) => {}
         // The storage was cleared, or had no room for the token.
-        None => browser::keep(WRITER, &token),
+        None => browser::storage_set(WRITER, &token),
     }
     true
 }

@@ -83,7 +83,7 @@ pub async fn open() -> Result<Option<Banner>, Banner> {
             return Ok(Some(Banner::NoJournal));
         }
     };
-    let mark: Option<Mark> = browser::kept(MARK).and_then(|text| text.parse().ok());
+    let mark: Option<Mark> = browser::storage_get(MARK).and_then(|text| text.parse().ok());
     let journal = Journal { newest, age_ms: at - since };
     let banner = match journal.compare(mark, browser::storage_len(), !bank_exists()) {
         JournalStatus::Level => None,
@@ -278,11 +278,11 @@ fn with<T>(operation: impl FnOnce(&mut Writer) -> T) -> Option<T> {
 
 /// Returns whether the storage holds a bank. During a replacement its settings may be in transit.
 fn bank_exists() -> bool {
-    browser::kept(&Key::Cluster.to_string()).is_some() || browser::kept(STEP_KEY).is_some()
+    browser::storage_get(&Key::Cluster.to_string()).is_some() || browser::storage_get(STEP_KEY).is_some()
 }
 
 fn set_mark(batch: u64, keys: Option<u32>) {
-    browser::keep(MARK, &Mark { batch, keys }.to_string());
+    browser::storage_set(MARK, &Mark { batch, keys }.to_string());
 }
 
 fn error_text(error: &JsValue) -> String {

@@ -44,7 +44,7 @@ pub async fn prepare() {
 
 /// Whether a newer Raftbank has written what is stored.
 fn is_newer() -> bool {
-    format::is_newer(browser::kept(format::KEY).as_deref())
+    format::is_newer(browser::storage_get(format::KEY).as_deref())
 }
 
 /// Returns the access that [`prepare`] has obtained, and any banner about the journal.

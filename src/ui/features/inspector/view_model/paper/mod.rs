@@ -12,7 +12,7 @@ use crate::server::{Fact, Packet};
 use crate::sim::World;
 use crate::trace::Envelope;
 use crate::ui::features::inspector::paper::{InPaper, Receiver, Reply};
-use crate::ui::model::queries::messages::lost;
+use crate::ui::model::queries::messages::drop_reason;
 use crate::why::{Decision, Delivery, DeliveryOutcome, Handling, Response};
 
 pub fn of_message(world: &World, delivery: &Delivery) -> InPaper {
@@ -66,7 +66,7 @@ fn receiver(world: &World, delivery: &Delivery) -> Option<Receiver> {
         DeliveryOutcome::Lost(reason) if will => {
             return only(format!(
                 "Nothing. Unless something changes, it will be lost: {}.",
-                lost(to, *reason)
+                drop_reason(to, *reason)
             ));
         }
         DeliveryOutcome::Lost(_) => {
