@@ -89,7 +89,7 @@
 // Items that only the Raftbank simulator needs are marked `cfg_attr(doc, doc(hidden), deprecated)`.
 // That leaves them out of this crate's documentation without giving any caller a warning.
 // cargo-semver-checks reads the documentation, and keeps checking a hidden item only if it is
-// deprecated.
+// deprecated. For a struct, mark the re-export: a hidden definition gets no auto traits in the docs.
 
 pub mod base;
 mod check_quorum;
@@ -128,6 +128,7 @@ pub use error::{
     ChangeRefused, CompactError, NotLeader, ProposeError, StartError, TransferRefused,
     TryProposeError,
 };
+#[cfg_attr(doc, doc(hidden), deprecated = "only for the Raftbank simulator")]
 pub use legacy::Conflict;
 pub use log::{Log, Position};
 pub use message::{

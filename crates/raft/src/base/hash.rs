@@ -8,7 +8,6 @@ use std::str::FromStr;
 /// A SHA-256 hash.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
-#[cfg_attr(doc, doc(hidden), deprecated = "only for the Raftbank simulator")]
 pub struct Hash(pub [u8; 32]);
 
 impl Hash {
@@ -72,7 +71,6 @@ impl FromStr for Hash {
 /// An incremental SHA-256 hasher. Numbers are always fed as eight little-endian bytes, so that
 /// 32-bit and 64-bit machines agree.
 #[derive(Clone, Debug, Default)]
-#[cfg_attr(doc, doc(hidden), deprecated = "only for the Raftbank simulator")]
 pub struct Digest(Sha256);
 
 impl Digest {

@@ -31,6 +31,7 @@ pub use identity::Identity;
 #[doc(hidden)]
 pub use revision::{Change, Revision};
 
+#[cfg_attr(doc, doc(hidden), deprecated = "only for the Raftbank simulator")]
 pub use hash::{Digest, Hash};
 pub use id::{Index, InvalidServerId, MAX_MEMBERS, MAX_SERVERS, ServerId, Term};
 pub use map::{Entry, Iter, Map};

@@ -6,7 +6,6 @@ use serde::{Deserialize, Serialize};
 
 /// The point at which a follower's log differs from the leader's.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(doc, doc(hidden), deprecated = "only for the Raftbank simulator")]
 pub struct Conflict {
     /// The term of the follower's entry at the rejected index, or `None` if its log is shorter.
     pub term: Option<Term>,
