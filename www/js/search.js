@@ -1,4 +1,4 @@
-// Starts the worker that searches for a failure. See src/ui/runtime/search_worker.rs.
+// Starts the worker that searches for a failure. See src/ui/runtime/driver/search_worker.rs.
 window.raftbankSearch = (module, request, listener) => {
   // Both builds of the page preload wasm-bindgen's glue, under a name with its digest.
   const glue = /** @type {HTMLLinkElement} */ (document.querySelector("link[rel=modulepreload]")).href;

@@ -5,14 +5,15 @@
   const app = document.getElementById("app");
   if (!boot || !app) return;
   /** @param {string} picture */
-  const show = (picture) => boot.querySelectorAll(".stage").forEach((it) => (it.innerHTML = picture));
+  const show = (picture) => boot.querySelectorAll(".diagram-pane").forEach((it) => (it.innerHTML = picture));
   const page = new MutationObserver(() => (page.disconnect(), boot.remove()));
   page.observe(app, { childList: true });
   // What an address asks for is not what was left, and a frame in another page keeps nothing.
   if (/[#&](run|lesson|view)=/.test(location.hash)) return show("");
   try {
     const picture = localStorage.getItem(KEY);
-    if (picture !== null) show(picture);
+    // Releases up to 0.2.0 used other class names, so their picture would be drawn without styles.
+    if (picture !== null && !picture.includes('class="look"')) show(picture);
   } catch {
     // A browser that keeps nothing shows a new bank.
   }

@@ -1,6 +1,6 @@
 //! The sidebar's help panels: keyboard shortcuts, the diagram's legend, and the glossary.
 
-use crate::ui::features::diagram::component::key;
+use crate::ui::features::diagram::component::legend;
 use crate::ui::model::command::Command;
 use crate::ui::model::queries::glossary::{KEYWORDS, KEYWORDS_TITLE, SECTIONS, Term};
 use crate::ui::model::selection::Panel;
@@ -22,8 +22,8 @@ pub fn shortcuts_enabled() -> bool {
 fn head(name: &str, summary: &str, send: &Callback<Command>) -> Html {
     html! {
         <>
-            <p class="who"><b>{ name.to_owned() }</b>{ close_button(press(send, Command::Show(None))) }</p>
-            <h1 class="say">{ summary.to_owned() }</h1>
+            <p class="overline"><b>{ name.to_owned() }</b>{ close_button(press(send, Command::Show(None))) }</p>
+            <h1 class="headline">{ summary.to_owned() }</h1>
         </>
     }
 }
@@ -58,7 +58,7 @@ pub fn legend(send: &Callback<Command>) -> Html {
         <>
             { head("Help", "Select anything in the diagram, and this sidebar explains it.", send) }
             <p class="note">{ "A disc is a server. The black hexagon is the leader. The boxes beside a server are its newest blocks." }</p>
-            { key::all() }
+            { legend::all() }
             <p class="note">{ "Your bank is saved in this browser. If the browser crashes, the payments of its last instant can be lost." }</p>
             <p class="note"><button type="button" class="why" onclick={press(send, Command::Show(Some(Panel::Glossary)))}>{ "Glossary: our words and the Raft paper’s" }</button></p>
         </>

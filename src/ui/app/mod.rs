@@ -110,7 +110,7 @@ pub fn App() -> Html {
         view_state.workspace.then_some("work"),
         page.timeline.has_tabs().then_some("branched"),
         page.timeline.is_pair.then_some("two"),
-        page.timeline.is_past.then_some("looks-back")
+        page.timeline.is_past.then_some("in-past")
     );
     let bank = || {
         let headline = page.inspector.as_ref().map_or(&page.narration.says, |it| &it.say);
@@ -141,9 +141,9 @@ pub fn App() -> Html {
             <a class="skip" href="#cluster" onclick={skip}>{ "Skip to the cluster" }</a>
             if let Some(Tool::Lab(fragment)) = &page.tool {
                 <LabPage fragment={fragment.clone()} top={top.clone()} is_sharing={view_state.panel == Some(Panel::Share)}
-                    column={(menu_is_open && menu_is_in_sidebar).then(|| menu::sheet(&choose))} send={&send} />
+                    sidebar={(menu_is_open && menu_is_in_sidebar).then(|| menu::sheet(&choose))} send={&send} />
             } else if page.tool == Some(Tool::LogViewer) {
-                <main class="app own-raft">{ top.clone() }<LogViewer send={&send} /></main>
+                <main class="app log-viewer">{ top.clone() }<LogViewer send={&send} /></main>
             } else if page.display == Display::Lecture {
                 { projector::view(page, &send) }
             } else if let Some(learn) = &page.learn {
@@ -176,7 +176,7 @@ fn skip(event: MouseEvent) {
 /// Renders the Cluster region.
 fn cluster_region(page: &PageModel, send: &Callback<Command>) -> Html {
     html! {
-        <section id="cluster" class="stage" aria-label="Cluster">
+        <section id="cluster" class="diagram-pane" aria-label="Cluster">
             <DiagramPane controls={page.controls.clone()} {send} />
             if let Some(inspector) = page.inspector.as_ref().filter(|_| page.narration.comes_first) {
                 { facts_card(inspector, send) }

@@ -1,12 +1,12 @@
 //! Renders the printout of a lesson or a moment. It is hidden on screen.
 
 use crate::scenario::prose;
-use crate::ui::features::share::print::{Printout, PrintContext, Quiz};
+use crate::ui::features::share::print::{PrintContext, Printout, Quiz};
 use yew::prelude::*;
 
 pub fn view(paper: &Printout) -> Html {
     html! {
-        <article class="paper">
+        <article class="printout">
             <p>{ "Raftbank" }<span>{ &paper.about }</span></p>
             <h1>{ &paper.says }</h1>
             { for paper.scenes.iter().map(section) }

@@ -4,7 +4,7 @@
 use super::cluster_region;
 use crate::scenario::prose;
 use crate::ui::features::sidebar::{AnswerOption, AnswerState};
-use crate::ui::features::timeline::component::FilmView;
+use crate::ui::features::timeline::component::TrackView;
 use crate::ui::model::command::Command;
 use crate::ui::runtime::driver::PageModel;
 use crate::ui::widgets::Icon;
@@ -12,12 +12,13 @@ use yew::prelude::*;
 
 pub fn view(page: &PageModel, send: &Callback<Command>) -> Html {
     let quiz = page.narration.ask.as_ref();
-    let is_open = quiz
-        .is_some_and(|(_, answers)| answers.iter().all(|answer| answer.state != AnswerState::Right));
+    let is_open = quiz.is_some_and(|(_, answers)| {
+        answers.iter().all(|answer| answer.state != AnswerState::Right)
+    });
     html! {
-        <main class={classes!("hall", quiz.map(|_| "asks"))}>
-            <section aria-label="Story" aria-live="polite">
-                <h1 class="say">{ prose::plain(&page.narration.says) }</h1>
+        <main class={classes!("projector", quiz.map(|_| "asks"))}>
+            <section aria-label="Sidebar" aria-live="polite">
+                <h1 class="headline">{ prose::plain(&page.narration.says) }</h1>
                 if let Some((question, answers)) = quiz {
                     // A caption may already end with the question.
                     <p class={if page.narration.says.ends_with(question) { "sr" } else { "question" }} id="question">{ question }</p>
@@ -26,7 +27,7 @@ pub fn view(page: &PageModel, send: &Callback<Command>) -> Html {
             </section>
             { cluster_region(page, send) }
             <footer>
-                <section aria-label="Timeline" inert=true><FilmView film={page.timeline.film.clone()} send={send.reform(Command::from)} /></section>
+                <section aria-label="Timeline" inert=true><TrackView film={page.timeline.film.clone()} send={send.reform(Command::from)} /></section>
                 <p class="hint">
                     <span><kbd>{ "→" }</kbd>{ if is_open { "answer" } else { "next" } }</span>
                     <span><kbd>{ "←" }</kbd>{ "back" }</span>

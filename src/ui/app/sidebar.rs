@@ -10,7 +10,7 @@ use crate::ui::features::search;
 use crate::ui::features::settings::component::SettingsPanel;
 use crate::ui::features::share::component as share;
 use crate::ui::features::sidebar::Footer;
-use crate::ui::features::sidebar::component::{self, Speaker};
+use crate::ui::features::sidebar::component::{self, NarrationView};
 use crate::ui::model::command::Command;
 use crate::ui::model::selection::Panel;
 use crate::ui::platform::address::Display;
@@ -24,9 +24,9 @@ pub fn view(
     send: &Callback<Command>,
     choose: &Callback<Option<Command>>,
 ) -> Html {
-    let class = classes!("story", panel(page).map(|_| "inspect"));
+    let class = classes!("sidebar", panel(page).map(|_| "inspect"));
     html! {
-        <section {class} aria-label="Story">
+        <section {class} aria-label="Sidebar">
             { content(page, send, choose) }
             if let Some(notice) = &page.notice {
                 <p class="notice" role="alert">{ &**notice }</p>
@@ -65,14 +65,14 @@ fn narration(page: &PageModel, send: &Callback<Command>) -> Html {
     if let Some(inspector) = page.inspector.as_ref().filter(|_| !page.narration.comes_first) {
         return html! {
             <>
-                if page.narration.acts_in_picture() {
+                if page.narration.acts_in_diagram() {
                     <p class="aim"><b>{ "Your goal: " }</b>{ &page.narration.says }</p>
                 }
                 <InspectorView key={inspector.name.clone()} inspector={inspector.clone()} {send} />
             </>
         };
     }
-    if let Some(inspector) = page.inspector.as_ref().filter(|it| it.needs_column()) {
+    if let Some(inspector) = page.inspector.as_ref().filter(|it| it.needs_sidebar()) {
         return html! {
             <>
                 if !page.narration.is_lesson() {
@@ -88,7 +88,7 @@ fn narration(page: &PageModel, send: &Callback<Command>) -> Html {
     }
     html! {
         <>
-            <Speaker voice={page.narration.clone()} {send} />
+            <NarrationView voice={page.narration.clone()} {send} />
             if page.display == Display::Embed && page.narration.foot.steps.is_none() {
                 <a class="button" target="_blank" rel="noopener" href={whole_page()}>{ "Open in Raftbank" }</a>
             }

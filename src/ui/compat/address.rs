@@ -1,3 +1,5 @@
 //! The items of `ui::address` in release 0.1.1.
 
-pub use crate::ui::platform::address::{EmbedParts as Beside, Display, LinkTarget as Wanted, base, write};
+pub use crate::ui::platform::address::{
+    Display, EmbedParts as Beside, LinkTarget as Wanted, base, write,
+};

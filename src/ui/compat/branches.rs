@@ -1,8 +1,10 @@
 //! The items of `ui::branches` in release 0.1.1.
 
-pub use crate::ui::features::branches::{ComparisonRow as ContrastRow, Comparison as Contrast, short};
+pub use crate::ui::features::branches::{
+    Comparison as Contrast, ComparisonRow as ContrastRow, short,
+};
 
 #[cfg(target_arch = "wasm32")]
 pub mod component {
-    pub use crate::ui::features::branches::component::{differences, diagrams as pictures};
+    pub use crate::ui::features::branches::component::{diagrams as pictures, differences};
 }

@@ -1,14 +1,14 @@
 //! The items of `ui::clock` in release 0.1.1.
 
 pub use crate::ui::features::timeline::{
-    Track as Film, LeaderSpan as Reign, SPEED_DEFAULT, SPEEDS, Seek, TrackMarker as Sign, Tab, TimelineBar as Clock,
-    branch_name, action_name as deed_name, gaps, in_rows, nearest_speed,
+    LeaderSpan as Reign, SPEED_DEFAULT, SPEEDS, Seek, Tab, TimelineBar as Clock, Track as Film,
+    TrackMarker as Sign, action_name as deed_name, branch_name, gaps, in_rows, nearest_speed,
 };
 
 #[cfg(target_arch = "wasm32")]
 pub mod component {
     pub use crate::ui::features::timeline::component::{
-        FilmView, speeds, timeline_bar as clock_bar,
+        TrackView as FilmView, speeds, timeline_bar as clock_bar,
     };
 }
 

@@ -1,6 +1,8 @@
 //! The items of `ui::dock` in release 0.1.1.
 
-pub use crate::ui::features::workspace::{WorkspaceCommand as Ask, OpenViews as Open, Tab, ViewModel, WorkspaceState as Watch};
+pub use crate::ui::features::workspace::{
+    OpenViews as Open, Tab, ViewModel, WorkspaceCommand as Ask, WorkspaceState as Watch,
+};
 
 pub mod axis {
     pub use crate::ui::features::workspace::axis::{
@@ -14,8 +16,8 @@ pub mod axis {
 
     pub mod drawing {
         pub use crate::ui::features::workspace::axis::drawing::{
-            Align, CROSS, DIAMOND, Drawing, HitArea as Spot, Label as Words, Pen, Picture, Plot,
-            Size as Room, SQUARE, TRIANGLE, Target,
+            Align, CROSS, DIAMOND, Drawing, HitArea as Spot, Label as Words, Pen, Plot, SQUARE,
+            Size as Room, TRIANGLE, Target, TimeView as Picture,
         };
     }
 
@@ -57,7 +59,7 @@ pub mod charts {
 
 #[cfg(target_arch = "wasm32")]
 pub mod component {
-    pub use crate::ui::features::workspace::component::{workspace_view as dock, heights};
+    pub use crate::ui::features::workspace::component::{heights, workspace_view as dock};
 
     pub mod keys {
         pub use crate::ui::features::workspace::component::legend::{faults, kinds, verdict};

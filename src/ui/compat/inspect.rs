@@ -1,6 +1,10 @@
 //! The items of `ui::inspect` in release 0.1.1.
 
-pub use crate::ui::features::inspector::{Edit, Inspector, rejoin, remove_member as take_out};
+pub use crate::ui::features::inspector::{
+    ActionButton as Deed, Cause, Cell, CellState, Chain, Contrast, Copies, Direction, Edit,
+    EditedPayment, Fact, File, Inspector, Item, Moment, TrickChoice, rejoin,
+    remove_member as take_out,
+};
 #[cfg(target_arch = "wasm32")]
 pub use crate::ui::features::inspector::{InspectorView, facts_card};
 

@@ -2,7 +2,7 @@
 
 pub use crate::ui::widgets::Icon;
 #[cfg(target_arch = "wasm32")]
-pub use crate::ui::widgets::{choices, close_button, suggestion_button as deed, icon_button};
+pub use crate::ui::widgets::{choices, close_button, icon_button, suggestion_button as deed};
 
 pub mod decimal {
     pub use crate::ui::text::decimal::{Decimal, hundredths, tenths, whole};
@@ -35,9 +35,18 @@ pub mod size {
 }
 
 pub mod words {
-    pub use crate::ui::text::words::{capital, count, escaped, list, sentence, thousands};
+    pub use crate::ui::text::markup::escaped;
+    pub use raftbank_text::{capitalize as capital, count, sentence, thousands};
+
+    #[deprecated(since = "0.3.0", note = "use `raftbank_text::list_or_nobody`")]
+    pub fn list<T: ToString>(names: &[T]) -> String {
+        raftbank_text::list_or_nobody(names.iter().map(T::to_string))
+    }
 }
 
 pub mod time {
-    pub use crate::ui::text::time::{format_seconds as bare, format_time as clock, format_exact as exact, format_time_and_unit as clock_and_unit};
+    pub use crate::ui::text::time::{
+        format_exact as exact, format_seconds as bare, format_time as clock,
+        format_time_and_unit as clock_and_unit,
+    };
 }

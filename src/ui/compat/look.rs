@@ -1,6 +1,8 @@
 //! The items of `ui::look` in release 0.1.1.
 
-pub use crate::ui::model::selection::{Pane, Panel, Selection, ViewState as Look, UiState as Watch};
+pub use crate::ui::model::selection::{
+    Pane, Panel, Selection, UiState as Watch, ViewState as Look,
+};
 
 use crate::ui::model::selection::UiState as PageState;
 use crate::ui::model::workspace::WorkspaceState as DockState;

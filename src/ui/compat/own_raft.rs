@@ -7,7 +7,7 @@ pub use crate::ui::features::log_viewer::{
 
 #[cfg(target_arch = "wasm32")]
 pub mod component {
-    pub use crate::ui::features::log_viewer::component::{Message, LogViewer as OwnRaft, Props};
+    pub use crate::ui::features::log_viewer::component::{LogViewer as OwnRaft, Message, Props};
 }
 
 impl crate::ui::features::log_viewer::LoadedLog {

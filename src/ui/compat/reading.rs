@@ -1,12 +1,13 @@
 //! The items of `ui::reading` in release 0.1.1.
 
 pub use crate::ui::model::queries::{
-    Condition, pending_balance as balance_to_come, can_talk, client_ids, copies, groups, leader, leader_id, members,
-    most_advanced, term_and_commit, term_tint, voters_reached, voters_up, votes_needed,
+    Condition, can_talk, client_ids, copies, groups, leader, leader_id, members, most_advanced,
+    pending_balance as balance_to_come, term_and_commit, term_tint, voters_reached, voters_up,
+    votes_needed,
 };
 
 pub mod deeds {
-    pub use crate::ui::model::queries::actions::{minority_partition as cut_in_two, is_cut, pay};
+    pub use crate::ui::model::queries::actions::{is_cut, minority_partition as cut_in_two, pay};
 }
 
 pub mod lies {
@@ -19,7 +20,7 @@ pub mod logs {
 
 pub mod messages {
     pub use crate::ui::model::queries::messages::{
-        blocks, visible_delay as hold_back, drop_reason as lost, name, request_name, with_article,
+        blocks, drop_reason as lost, name, request_name, visible_delay as hold_back, with_article,
     };
 }
 
@@ -28,7 +29,9 @@ pub mod promises {
 }
 
 pub mod rules {
-    pub use crate::ui::model::queries::rules::{consequence as without, label, risk, demo_lesson as see_it_break};
+    pub use crate::ui::model::queries::rules::{
+        consequence as without, demo_lesson as see_it_break, label, risk,
+    };
 }
 
 pub mod words {

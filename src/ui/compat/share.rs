@@ -15,12 +15,14 @@ pub mod options {
 }
 
 pub mod paper {
-    pub use crate::ui::features::share::print::{Printout as Paper, PrintContext as Scene};
+    pub use crate::ui::features::share::print::{PrintContext as Scene, Printout as Paper};
 }
 
 #[cfg(target_arch = "wasm32")]
 pub mod picture {
-    pub use crate::ui::features::share::picture::{copy, export_svg as drawing, rasterize as photograph};
+    pub use crate::ui::features::share::image::{
+        copy, export_svg as drawing, rasterize as photograph,
+    };
 }
 
 impl crate::ui::features::share::LinkReady {

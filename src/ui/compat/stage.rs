@@ -4,13 +4,16 @@ use crate::ui::features::diagram::Destination;
 use crate::ui::widgets::geometry::Point;
 
 pub use crate::ui::features::diagram::{
-    Caption, Emphasis, Layout, LinkMark, Motion as Moving, LayoutInput as Needs, ClusterDiagram as Picture, Sizes, Placement as Standing, LinkState as Way,
+    BlockMark, BlockState, Caption, ClientMark, ClusterDiagram as Picture, Emphasis, Layout,
+    LayoutInput as Needs, LinkMark, LinkState as Way, Motion as Moving, Placement as Standing,
+    ServerMark, Sizes, Tone,
 };
 
 #[cfg(target_arch = "wasm32")]
 pub mod component {
     pub use crate::ui::features::diagram::component::{
-        LiveDiagram as LivePicture, OTHER_DIAGRAM_ID as OTHER_PICTURE, DIAGRAM_ID as PICTURE, Props, other_diagram as other_picture,
+        DIAGRAM_ID as PICTURE, LiveDiagram as LivePicture, OTHER_DIAGRAM_ID as OTHER_PICTURE,
+        Props, other_diagram as other_picture,
     };
 
     use crate::sim::{Action, Simulation, World};
@@ -30,17 +33,17 @@ pub mod component {
     }
 
     pub mod key {
-        pub use crate::ui::features::diagram::component::key::{all, view};
+        pub use crate::ui::features::diagram::component::legend::{all, view};
     }
 }
 
 pub mod controls {
-    pub use crate::ui::features::diagram::controls::{Controls, sign};
+    pub use crate::ui::features::diagram::controls::{Ask, Controls, PayForm, Sign, sign, signs};
 }
 
 pub mod draw {
     pub use crate::ui::features::diagram::draw::{
-        background as back, client, client_class, second_line, server_class,
+        background as back, client, client_class, second_line, server, server_class,
     };
 }
 
@@ -50,18 +53,19 @@ pub mod figure {
 
 pub mod geometry {
     pub use crate::ui::features::diagram::geometry::{
-        Point, Rect, between, direction, distance, hull, is_inside,
+        Point, Rect, between, direction, distance, hull, is_inside, sides,
     };
 }
 
 pub mod moving {
     pub use crate::ui::features::diagram::motion::{
-        ASIDE, LOST_MAX, MARKS_MAX, MarkKind, Motion as Moving, endpoints as way, kind,
+        ASIDE, Dial, End, LOST_MAX, MARKS_MAX, Mark, MarkKind, Motion as Moving, endpoints as way,
+        kind,
     };
 }
 
 pub mod shapes {
-    pub use crate::ui::features::diagram::shapes::{Shapes, class};
+    pub use crate::ui::features::diagram::shapes::{Digits, Shapes, class};
 }
 
 // Methods that have been renamed since.

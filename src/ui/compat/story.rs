@@ -2,11 +2,12 @@
 
 use crate::sim::Simulation;
 use crate::trace::EventId;
-use crate::ui::features::sidebar::reader::LessonPlayer;
+use crate::ui::features::sidebar::lesson_player::LessonPlayer;
 
 pub use crate::ui::features::sidebar::{
-    AnswerOption as Bet, AnswerState as BetState, Claim, Footer as Foot, NarrationInput as Scene, Narrator as Teller, PlaybackSpeed as Tempo, Narration as Voice, FooterButton as Way,
-    ButtonStyle as WayLook, claims,
+    AnswerOption as Bet, AnswerState as BetState, ButtonStyle as WayLook, Check, Claim,
+    Footer as Foot, FooterButton as Way, Narration as Voice, NarrationInput as Scene,
+    Narrator as Teller, PlaybackSpeed as Tempo, Signed, Suggestion as Deed, Tone, claims,
 };
 
 pub mod announce {
@@ -14,7 +15,7 @@ pub mod announce {
 }
 
 pub mod banner {
-    pub use crate::ui::features::sidebar::banner::{Banner, footer as news, refused};
+    pub use crate::ui::features::sidebar::banner::{Banner, footer as news, refused, urgent};
 }
 
 pub mod deeds {
@@ -22,15 +23,19 @@ pub mod deeds {
 }
 
 pub mod guest {
-    pub use crate::ui::features::sidebar::imported_run::ImportedRun as Guest;
+    pub use crate::ui::features::sidebar::imported_run::{ImportedRun as Guest, Origin, warning};
 }
 
 pub mod promise {
-    pub use crate::ui::features::sidebar::violation::{first, describe as says, narration as voice};
+    pub use crate::ui::features::sidebar::violation::{
+        describe as says, first, narration as voice,
+    };
 }
 
 pub mod reader {
-    pub use crate::ui::features::sidebar::reader::PlaybackRequest as Course;
+    pub use crate::ui::features::sidebar::lesson_player::{
+        LessonPlayer as Reader, Phase, PlaybackRequest as Course,
+    };
 }
 
 pub mod receipt {
@@ -38,11 +43,15 @@ pub mod receipt {
 }
 
 pub mod trial {
-    pub use crate::ui::features::sidebar::trial::ChallengeProgress as Trial;
+    pub use crate::ui::features::sidebar::challenge_progress::ChallengeProgress as Trial;
 }
 
 pub mod words {
-    pub use crate::ui::text::prose::{NBSP, by, count, more_copies, number};
+    pub use crate::ui::text::prose::{
+        NBSP, block, count_in_words as count, more_copies, number, out_of as share,
+        short_time as moment,
+    };
+    pub use raftbank_text::plural as by;
 }
 
 #[cfg(target_arch = "wasm32")]
@@ -64,7 +73,19 @@ impl Teller {
     }
 }
 
+impl Voice {
+    #[deprecated(note = "renamed to `acts_in_diagram`")]
+    pub fn acts_in_picture(&self) -> bool {
+        self.acts_in_diagram()
+    }
+}
+
 impl LessonPlayer {
+    #[deprecated(note = "renamed to `progress`")]
+    pub fn trial(&self) -> Option<&trial::Trial> {
+        self.progress()
+    }
+
     #[deprecated(note = "renamed to `step_index`")]
     pub fn place(&self) -> usize {
         self.step_index()

@@ -13,6 +13,7 @@
 //! | `with` | parts of an embed besides the diagram: `nothing`, `clock` (timeline) or `story` (timeline and sidebar) |
 //! | `theme` | `light` or `dark`; otherwise the user's choice. `www/js/theme.js` reads it |
 
+use crate::input::Fragment;
 use crate::sim::run::link;
 use crate::sim::run::link::parameter;
 use std::rc::Rc;
@@ -122,7 +123,7 @@ pub enum Destination {
 
 impl Destination {
     pub fn of(address: &str) -> Self {
-        let has = |key| pairs(address).any(|pair| pair.split('=').next() == Some(key));
+        let has = |key| Fragment::of(address).has(key);
         if LinkTarget::of(address).is_some() || has(IMPORTED) {
             Self::Imported
         } else if has(LAB) {
@@ -150,8 +151,7 @@ impl Destination {
 
 /// Returns the pairs of the fragment, except the display mode.
 fn pairs(address: &str) -> impl Iterator<Item = &str> {
-    let (_, fragment) = address.split_once('#').unwrap_or_default();
-    fragment.split('&').filter(|pair| !pair.is_empty() && pair.split('=').next() != Some(VIEW))
+    Fragment::of(address).pairs().filter(|pair| pair.key != VIEW).map(|pair| pair.text)
 }
 
 /// Returns the same address with another display mode.
@@ -161,7 +161,7 @@ pub fn with_display(address: &str, display: Display) -> String {
 
 /// Returns the address without its fragment.
 pub fn base(address: &str) -> &str {
-    address.split('#').next().unwrap_or_default()
+    Fragment::split(address).0
 }
 
 /// Builds the address for a run or lesson, if any, in a display mode.
@@ -186,7 +186,9 @@ mod tests {
     #[test]
     fn written_addresses_parse_back() {
         for display in [Display::Page, Display::Lecture, Display::Embed] {
-            for wanted in [None, Some(LinkTarget::Run("2.abc-_")), Some(LinkTarget::Lesson("terms"))] {
+            for wanted in
+                [None, Some(LinkTarget::Run("2.abc-_")), Some(LinkTarget::Lesson("terms"))]
+            {
                 let address = write(&format!("{PAGE}#run=old"), wanted, display);
                 assert!(address.starts_with(PAGE), "{address}");
                 assert_eq!(Display::of(&address), display, "{address}");

@@ -3,8 +3,8 @@
 pub mod decimal;
 pub mod input;
 pub mod link;
+pub mod markup;
 pub mod prose;
 pub mod time;
 pub mod typeset;
 pub mod word_search;
-pub mod words;

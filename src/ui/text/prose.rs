@@ -2,6 +2,7 @@
 
 use crate::base::{Index, Membership, Time, majority};
 use crate::ui::text::time::format_time;
+use raftbank_text::plural;
 
 /// A no-break space, which keeps a number on the same line as its noun.
 pub const NBSP: char = '\u{a0}';
@@ -14,8 +15,8 @@ pub fn number(number: usize) -> String {
 }
 
 /// Writes a spelled-out count with its noun: `one payment`, `three payments`, `12 payments`.
-pub fn count(of: usize, noun: &str) -> String {
-    let s = if of == 1 { "" } else { "s" };
+pub fn count_in_words(of: usize, noun: &str) -> String {
+    let s = plural(of, "", "s");
     format!("{}{}{noun}{s}", number(of), if of > 9 { NBSP } else { ' ' })
 }
 
@@ -29,7 +30,7 @@ pub fn quorum_size(members: &Membership) -> String {
 
 /// Writes `one more copy` or `three more copies`.
 pub fn more_copies(missing: usize) -> String {
-    format!("{} more {}", number(missing), by(missing, "copy", "copies"))
+    format!("{} more {}", number(missing), plural(missing, "copy", "copies"))
 }
 
 /// Writes `three of five`.
@@ -47,8 +48,4 @@ pub fn short_time(time: Time) -> String {
     let text = format_time(time);
     let short = text.strip_suffix(" s").map(|it| it.trim_end_matches('0').trim_end_matches('.'));
     short.map_or_else(|| text.replace(' ', "\u{a0}"), |short| format!("{short}{NBSP}s"))
-}
-
-pub fn by<'a>(number: usize, one: &'a str, more: &'a str) -> &'a str {
-    if number == 1 { one } else { more }
 }

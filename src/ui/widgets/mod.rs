@@ -13,4 +13,4 @@ mod parts;
 
 pub use icon::Icon;
 #[cfg(target_arch = "wasm32")]
-pub use parts::{choices, close_button, suggestion_button, icon_button};
+pub use parts::{choices, close_button, icon_button, suggestion_button};

@@ -30,7 +30,7 @@ pub fn suggestion_button(
 ) -> Html {
     html! {
         <li key={name.to_owned()}>
-            <button type="button" class="verb" {onclick}>
+            <button type="button" class="suggestion" {onclick}>
                 { icon.view() }
                 <b>{ name.to_owned() }</b>
                 if let Some(key) = key {

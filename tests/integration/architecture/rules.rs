@@ -40,7 +40,7 @@ const BROWSER_PATHS: [&str; 8] = [
     "ui/platform/compression.rs",
     "ui/platform/crash_journal.rs",
     "ui/widgets/",
-    "ui/features/share/picture.rs",
+    "ui/features/share/image.rs",
     "ui/runtime/driver/",
     "ui/app/",
 ];

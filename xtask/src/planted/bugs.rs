@@ -65,8 +65,7 @@ pub const BUGS: &[Bug] = &[
         name: "change-signatures-unchecked",
         mode: Mode::Signed,
         file: "engine/src/server/certificate.rs",
-        old: "change.verify(&signing.verifier)\
-            .map_err(|error| format!(\"its certificate: {error}\"))?;",
+        old: "change.verify(&signing.verifier).map_err(Rejection::InvalidChangeCertificate)?;",
         new: "if !BUG { OLD }",
     },
     // Bugs that show only while somebody lies.

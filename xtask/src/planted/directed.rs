@@ -42,7 +42,7 @@ pub const DIRECTED_TESTS: &[DirectedTest] = &[
     DirectedTest {
         bug: "change-before-first-commit",
         target: RAFT_CORE,
-        name: "traps::members_change_only_after_an_entry_of_the_own_term_is_committed",
+        name: "known_bugs::members_change_only_after_an_entry_of_the_own_term_is_committed",
     },
 ];
 

@@ -157,7 +157,7 @@ impl fmt::Display for Invalid {
             Self::UnknownReceiver => "the bank has no such account to pay to",
             Self::ToOneself => "sender and receiver are the same",
             Self::ZeroAmount => "the amount must be at least 1",
-            Self::AboveSupply => "the amount is more than all the money there is",
+            Self::AboveSupply => "insufficient funds: the amount exceeds the bank's total supply",
             Self::OutsideWindow => "its number is too far from the lowest unanswered one",
         })
     }

@@ -7,9 +7,9 @@ mod fields;
 mod id;
 pub(crate) mod json;
 mod quote;
-pub mod sort;
 pub mod verdict;
 
+pub use crate::legacy::sort;
 pub use fields::Fields;
 pub use id::{AccountId, ClientId, Endpoint, MAX_CLIENTS, MessageId};
 pub use quote::quote;

@@ -13,4 +13,6 @@ mod fields;
 pub(crate) mod scenario;
 pub(crate) mod server;
 pub(crate) mod sim;
+pub mod sort;
 pub(crate) mod trace;
+pub(crate) mod why;

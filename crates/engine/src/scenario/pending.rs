@@ -35,12 +35,12 @@ pub(super) struct Search {
     seek: Seek,
     /// The seed to try next.
     next: u64,
-    trial: Option<Trial>,
+    attempt: Option<SeedAttempt>,
 }
 
 /// A run with one candidate seed.
 #[derive(Clone, Debug)]
-struct Trial {
+struct SeedAttempt {
     player: Player,
     /// A copy of the player from when its cluster was set up, and the trial's deadline.
     ready: Option<(Player, Time)>,
@@ -52,7 +52,7 @@ impl PendingStep {
     }
 
     pub(super) fn seek(seek: &Seek) -> Self {
-        Self::Seek(Box::new(Search { seek: seek.clone(), next: seek.first, trial: None }))
+        Self::Seek(Box::new(Search { seek: seek.clone(), next: seek.first, attempt: None }))
     }
 }
 
@@ -190,23 +190,23 @@ impl Player {
         steps: &mut u64,
     ) -> Result<Option<PendingStep>, PlayError> {
         loop {
-            if search.trial.is_none() {
+            if search.attempt.is_none() {
                 if search.next > search.seek.last {
                     let Seek { first, last, condition, within } = search.seek;
                     return Err(PlayError::NoSeed { first, last, condition, within });
                 }
                 let opening = Opening { seed: search.next, ..self.opening.clone() };
-                search.trial = Some(Trial { player: Self::set_up(&opening)?, ready: None });
+                search.attempt = Some(SeedAttempt { player: Self::set_up(&opening)?, ready: None });
                 *steps = steps.saturating_sub(STEPS_TO_SET_UP);
             }
-            let trial = search.trial.as_mut().expect("a trial was just started");
-            let Some(found) = self.attempt(trial, &search.seek, steps)? else {
+            let attempt = search.attempt.as_mut().expect("a trial was just started");
+            let Some(found) = self.attempt(attempt, &search.seek, steps)? else {
                 return Ok(Some(PendingStep::Seek(search)));
             };
             // The steps of failed trials count too.
-            self.steps_left = trial.player.steps_left;
-            let trial = search.trial.take();
-            if let (true, Some((ready, _))) = (found, trial.and_then(|trial| trial.ready)) {
+            self.steps_left = attempt.player.steps_left;
+            let attempt = search.attempt.take();
+            if let (true, Some((ready, _))) = (found, attempt.and_then(|attempt| attempt.ready)) {
                 *self = ready;
                 self.transcript.add(format!("seed {} is the first that shows it", search.next));
                 return Ok(None);
@@ -218,11 +218,11 @@ impl Player {
     /// Continues a trial. Returns whether the condition came true, or `None` if the steps ran out.
     fn attempt(
         &self,
-        trial: &mut Trial,
+        attempt: &mut SeedAttempt,
         seek: &Seek,
         steps: &mut u64,
     ) -> Result<Option<bool>, PlayError> {
-        let Trial { player, ready } = trial;
+        let SeedAttempt { player, ready } = attempt;
         if ready.is_none() {
             if !player.resume(steps)? {
                 return Ok(None);

@@ -1,8 +1,8 @@
 //! Explains why a client's earlier attempts to send a request failed.
 
 use super::facts::{AttemptFailure, RequestFact};
-use super::letter::{MessageOutcome, TrackedMessage};
 use super::request_history::RequestHistory;
+use super::tracked_message::{MessageOutcome, TrackedMessage};
 use super::words::timestamp;
 use super::{Reason, handover, request};
 use crate::base::{Endpoint, ServerId};
@@ -23,7 +23,9 @@ impl<'a> RequestHistory<'a> {
                 (MessageOutcome::Dropped(..), _) => {
                     self.context.not_arrived(&tracked, &format!("{from}'s request to {to}"))
                 }
-                (MessageOutcome::Arrived(_), Some(later)) => Some(self.describe_failure(&tracked, later)),
+                (MessageOutcome::Arrived(_), Some(later)) => {
+                    Some(self.describe_failure(&tracked, later))
+                }
                 _ => None,
             };
             reasons.extend(reason);
@@ -136,8 +138,10 @@ impl<'a> RequestHistory<'a> {
 
     /// Returns the servers that have held the request since the client last sent it.
     pub fn newest_holders(&self) -> Vec<ServerId> {
-        let arrived =
-            self.attempts().next().filter(|attempt| matches!(attempt.outcome, MessageOutcome::Arrived(_)));
+        let arrived = self
+            .attempts()
+            .next()
+            .filter(|attempt| matches!(attempt.outcome, MessageOutcome::Arrived(_)));
         match arrived.map(|attempt| (attempt.envelope.to, attempt.sent)) {
             Some((Endpoint::Server(first), sent)) => self.holders(first, sent),
             _ => Vec::new(),

@@ -2,11 +2,11 @@
 //!
 //! Committed blocks are handled by [`committed`], absent ones by [`missing_block`].
 
+use super::context::{ExplainContext, is_quorum};
 use super::facts::BlockFact;
 use super::leader::{self, lacks_quorum, remedies};
-use super::letter::{MessageOutcome, between};
 use super::replication::missing;
-use super::scene::{ExplainContext, is_quorum};
+use super::tracked_message::{MessageOutcome, between};
 use super::words::{leader_of, took};
 use super::{Answer, Claim, Reason, committed, missing_block};
 use crate::base::{Index, Membership, Rule, ServerId, Set, Term};
@@ -51,7 +51,8 @@ fn while_down(context: &ExplainContext<'_>, id: ServerId, height: Index) -> Answ
         return compacted(context, id, height, base);
     }
     let is_unreadable = context.stored(id, ServerKey::Block(height)).is_some();
-    let headline = context.describe(BlockFact::NotOnDisk { server: id, height, is_unreadable }).text;
+    let headline =
+        context.describe(BlockFact::NotOnDisk { server: id, height, is_unreadable }).text;
     let gone = missing_block::last_held(context, id, height)
         .map(|(_, block)| missing_block::gone(context, id, block));
     Answer::nothing(headline).because(gone.map(|it| Reason::new(it.headline).because(it.reasons)))
@@ -377,7 +378,8 @@ fn conflicts(
         && !committed::is_surely_uncommitted(context, block)
     {
         let headline = format!("Block {height} of {holder} {status}: {leader_is}, {place}.");
-        let answer = Answer::new(headline, claim(block, have)).because(context.unreachable(id, holder));
+        let answer =
+            Answer::new(headline, claim(block, have)).because(context.unreachable(id, holder));
         return answer.note_missing("The block that was committed there", context.trace);
     }
     let headline = format!(

@@ -1,9 +1,9 @@
 //! Explains how a block was committed.
 
+use super::context::ExplainContext;
 use super::facts::{BlockFact, CommitBasis, Decider};
 use super::past::PastState;
 use super::reply::raft_message;
-use super::scene::ExplainContext;
 use super::{Answer, Claim, Reason};
 use crate::base::{Hash, Index, Rule, ServerId};
 use crate::chain::Block;

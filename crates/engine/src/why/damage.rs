@@ -1,7 +1,7 @@
 //! Explains damaged disks: which servers abstain from elections, and what a repair is waiting for.
 
+use super::context::ExplainContext;
 use super::facts::DiskFact;
-use super::scene::ExplainContext;
 use super::words::shares;
 use super::{Reason, Remedy};
 use crate::base::{Change, Map, ServerId};
@@ -106,7 +106,10 @@ pub fn damage(context: &ExplainContext<'_>, id: ServerId) -> Option<Reason> {
 
 /// Describes the stage of a server's repair, if there is one.
 pub fn repair_stage(context: &ExplainContext<'_>, server: ServerId) -> Option<Reason> {
-    Some(context.describe(DiskFact::Repairing { server, stage: context.world.repair_stage(server)? }))
+    Some(
+        context
+            .describe(DiskFact::Repairing { server, stage: context.world.repair_stage(server)? }),
+    )
 }
 
 /// Suggests a repair, unless one is running or the run's engine revision does not support repairs.
@@ -131,7 +134,7 @@ pub fn no_election(context: &ExplainContext<'_>) -> Option<(String, Vec<Reason>)
     };
     let members = context.members();
     let voters = members.all().filter(|id| members.is_voter(*id));
-    let reasons =
-        voters.flat_map(|id| [context.not_running(id), damage(context, id), repair_stage(context, id)]);
+    let reasons = voters
+        .flat_map(|id| [context.not_running(id), damage(context, id), repair_stage(context, id)]);
     Some((context.describe(fact).text, reasons.flatten().chain(counted).collect()))
 }

@@ -4,10 +4,10 @@
 //! For a message that is still in flight, a copy of the world is stepped until the message has been
 //! handled (a forecast), and the copy's events are read in the same way.
 
+use super::context::ExplainContext;
 use super::denial::{self, Denial};
 use super::past::{self, PastState};
 use super::reply::{self, Response, is_request, raft_message};
-use super::scene::ExplainContext;
 use crate::base::{Endpoint, Index, ServerId, Term};
 use crate::chain::Block;
 use crate::channel::DropReason;

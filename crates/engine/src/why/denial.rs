@@ -2,9 +2,9 @@
 //!
 //! A vote reply carries no reason, so it is reconstructed from the voter's earlier trace events.
 
-use super::letter::between;
+use super::context::{ExplainContext, is_quorum};
 use super::past::{self, PastState};
-use super::scene::{ExplainContext, is_quorum};
+use super::tracked_message::between;
 use crate::base::{Endpoint, Rule, ServerId, Set, Span, Term};
 use crate::raft::{Message, Position, RequestVote};
 use crate::server::{Fact, Packet};

@@ -1,7 +1,7 @@
 //! Timing data for one request: the legs of its path, and how its block reached each server's disk.
 
+use super::context::ExplainContext;
 use super::request_history::RequestHistory;
-use super::scene::ExplainContext;
 use super::{Leg, request};
 use crate::bank::RequestId;
 use crate::base::{Endpoint, Hash, Index, ServerId, Time};

@@ -1,10 +1,10 @@
 //! Explains a leadership transfer that is stalling the cluster, or that left it without a leader.
 
 use super::Reason;
+use super::context::ExplainContext;
 use super::facts::{ElectionFact, HandoverOutcome};
-use super::letter::{MessageOutcome, TrackedMessage};
 use super::reply::raft_message;
-use super::scene::ExplainContext;
+use super::tracked_message::{MessageOutcome, TrackedMessage};
 use super::words::took;
 use crate::base::{Endpoint, ServerId};
 use crate::raft::Message;

@@ -2,9 +2,9 @@
 //! snapshot.
 
 use super::Reason;
+use super::context::ExplainContext;
 use super::facts::{DiskFact, NetworkFact, ReplicationFact};
-use super::letter::between;
-use super::scene::ExplainContext;
+use super::tracked_message::between;
 use crate::base::{Change, Endpoint, Index, ServerId};
 use crate::channel::DropReason;
 use crate::raft::{Flow, MAX_RETAINED_ENTRIES};

@@ -1,7 +1,7 @@
 //! Answers "Why is there no leader?": describes the election in progress, or what prevents one.
 
+use super::context::{ExplainContext, goes_down, is_quorum};
 use super::facts::{BallotState, ElectionFact, LeaderLoss, NetworkFact};
-use super::scene::{ExplainContext, goes_down, is_quorum};
 use super::vote::{self, Ballot};
 use super::words::{log_end, took};
 use super::{Answer, Claim, Reason, Remedy, damage, handover, lag, server};
@@ -76,7 +76,8 @@ pub fn lacks_quorum(context: &ExplainContext<'_>, leader: &Server) -> Option<Rea
 pub fn superseded(context: &ExplainContext<'_>, server: &Server) -> Option<Reason> {
     match context.view.authority(server.id())?.obstacle? {
         Obstacle::Replaced(by, term) => Some(
-            Reason::new(format!("{by} leads term {term}.")).because(context.unreachable(server.id(), by)),
+            Reason::new(format!("{by} leads term {term}."))
+                .because(context.unreachable(server.id(), by)),
         ),
         Obstacle::Outdated => Some(Reason::new(format!(
             "Others are in term {} already, in which nobody leads.",
@@ -100,7 +101,10 @@ fn without_leader(context: &ExplainContext<'_>) -> Answer {
 }
 
 /// Returns a clause that completes "There is no leader: …", with its reasons.
-pub fn election_status(context: &ExplainContext<'_>, members: &Membership) -> (String, Vec<Reason>) {
+pub fn election_status(
+    context: &ExplainContext<'_>,
+    members: &Membership,
+) -> (String, Vec<Reason>) {
     let running: Vec<&Server> = running_voters(context, members).collect();
     if context.view.connected_voters().is_empty() {
         let damage = damage::no_election(context);
@@ -132,8 +136,10 @@ fn next_election(context: &ExplainContext<'_>, running: &[&Server]) -> (String, 
     let cannot_win = outdated_candidates(context, running);
     let pre_candidates = campaigns(Role::PreCandidate);
     if let Some(pre_candidate) = pre_candidates.first() {
-        let mut reasons: Vec<Reason> =
-            pre_candidates.iter().map(|pre_candidate| pre_vote_state(context, pre_candidate)).collect();
+        let mut reasons: Vec<Reason> = pre_candidates
+            .iter()
+            .map(|pre_candidate| pre_vote_state(context, pre_candidate))
+            .collect();
         reasons.extend(cannot_win);
         let text =
             format!("{} is requesting pre-votes before it starts an election.", pre_candidate.id());
@@ -185,7 +191,9 @@ fn running_voters<'a>(
     members: &Membership,
 ) -> impl Iterator<Item = &'a Server> {
     let (context, members) = (*context, members.clone());
-    context.up().filter(move |server| members.is_voter(server.id()) && context.is_running(server.id()))
+    context
+        .up()
+        .filter(move |server| members.is_voter(server.id()) && context.is_running(server.id()))
 }
 
 fn no_majority(
@@ -256,15 +264,19 @@ fn counted(context: &ExplainContext<'_>, candidate: &Server) -> Reason {
 }
 
 /// Describes the state of a candidate's election.
-pub fn election_state(context: &ExplainContext<'_>, candidate: &Server, ballots: Vec<Ballot>) -> Reason {
+pub fn election_state(
+    context: &ExplainContext<'_>,
+    candidate: &Server,
+    ballots: Vec<Ballot>,
+) -> Reason {
     let (id, raft) = (candidate.id(), candidate.raft());
     let began = context.newest_fact(
         id,
         |fact| matches!(fact, Fact::BecameCandidate(term) if *term == raft.term()),
     );
     let timer = raft.election_timer().filter(|_| context.is_running(id));
-    let again =
-        timer.map(|it| Reason::new(format!("It tries again in {}.", took(context.time_until(id, it)))));
+    let again = timer
+        .map(|it| Reason::new(format!("It tries again in {}.", took(context.time_until(id, it)))));
     let ballots =
         ballots.into_iter().filter(|it| it.voter != id || it.state != BallotState::Granted);
     counted(context, candidate)
@@ -355,7 +367,8 @@ pub fn remedies(
 ) -> Vec<Remedy> {
     let mut remedies = Vec::new();
     let voters: Vec<ServerId> = members.all().filter(|id| members.is_voter(*id)).collect();
-    let running: Vec<ServerId> = voters.iter().copied().filter(|id| context.is_running(*id)).collect();
+    let running: Vec<ServerId> =
+        voters.iter().copied().filter(|id| context.is_running(*id)).collect();
     let broken = running.iter().any(|one| {
         running.iter().any(|other| {
             let concerns = whose.contains(one) || whose.contains(other);

@@ -4,8 +4,8 @@
 //! The world records only the user's actions. Those of chaos mode appear only in the trace. Either
 //! kind can undo the other, so both are merged into one history.
 
+use super::context::{ExplainContext, is_quorum};
 use super::past;
-use super::scene::{ExplainContext, is_quorum};
 use super::words::timestamp;
 use crate::action::{Action, ActionKind};
 use crate::base::random::Ppm;

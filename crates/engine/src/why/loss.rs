@@ -1,10 +1,10 @@
 //! Follows one server's copy of a block through the trace, to find out how it was lost.
 
 use super::committed::disk_change;
+use super::context::{ExplainContext, goes_down};
 use super::facts::BlockLoss;
 use super::past::PastState;
 use super::reply::raft_message;
-use super::scene::{ExplainContext, goes_down};
 use crate::base::{Endpoint, ServerId, Term};
 use crate::chain::Block;
 use crate::disk::layout::ServerKey;

@@ -1,11 +1,11 @@
 //! Explains a pending request that is neither in flight nor at any running server.
 
+use super::context::ExplainContext;
 use super::facts::{Holding, RequestFact};
-use super::letter::MessageOutcome;
 use super::past::PastState;
 use super::request::Location;
 use super::request_history::RequestHistory;
-use super::scene::ExplainContext;
+use super::tracked_message::MessageOutcome;
 use super::{Reason, missing_block};
 use crate::base::{Endpoint, ServerId};
 use crate::server::{Fact, Packet};
@@ -62,7 +62,9 @@ pub fn balance_check(context: &ExplainContext<'_>, history: &RequestHistory<'_>)
 
 fn nowhere(context: &ExplainContext<'_>, history: &RequestHistory<'_>) -> Location {
     let is_any_server_down = context.world.nodes().any(|(_, node)| node.server().is_none());
-    Location::new(context.describe(RequestFact::Nowhere { id: history.id, is_any_server_down }).text)
+    Location::new(
+        context.describe(RequestFact::Nowhere { id: history.id, is_any_server_down }).text,
+    )
 }
 
 fn last_arrival<'a>(history: &RequestHistory<'a>) -> Option<&'a Event> {

@@ -1,9 +1,9 @@
 //! Explains why a server lacks a block: it never received the block, refused it, or lost it.
 
+use super::context::ExplainContext;
 use super::facts::{BlockFact, BlockLoss};
 use super::replication::missing;
 use super::reply::raft_message;
-use super::scene::ExplainContext;
 use super::words::{leader_of, timestamp};
 use super::{Answer, Claim, Reason, committed, damage, lag, loss, removal, vote};
 use crate::base::{Endpoint, Index, ServerId};

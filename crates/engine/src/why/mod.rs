@@ -41,6 +41,7 @@ mod answer;
 mod attempts;
 mod block;
 mod committed;
+mod context;
 mod damage;
 mod delivery;
 mod denial;
@@ -51,8 +52,6 @@ mod ground_truth;
 mod handover;
 mod lag;
 mod leader;
-mod legacy;
-mod letter;
 mod links;
 mod loss;
 mod lost_request;
@@ -66,8 +65,8 @@ mod replication;
 mod reply;
 mod request;
 mod request_history;
-mod scene;
 mod server;
+mod tracked_message;
 mod vote;
 mod words;
 
@@ -75,7 +74,9 @@ pub use answer::{Answer, Claim, Leg, Reason, Remedy, Stage};
 pub use block::will_or_may;
 pub use delivery::{Decision, Delivery, DeliveryOutcome, Handling, delivery};
 pub use follow::{BlockCopy, LostAppend, Moment, RequestPath, follow};
-pub use legacy::*;
+
+pub use crate::legacy::why::*;
+
 pub use question::Question;
 pub use reply::Response;
 pub use request_history::{holds, is_about};
@@ -87,7 +88,7 @@ use crate::base::ServerId;
 use crate::client::Status;
 use crate::sim::World;
 use crate::trace::{EventId, Trace};
-use scene::ExplainContext;
+use context::ExplainContext;
 
 /// Answers a question about the present state of a world.
 ///

@@ -1,6 +1,6 @@
 //! Reconstructs a server's state at an earlier event from the facts that it reported to the trace.
 
-use super::scene::ExplainContext;
+use super::context::ExplainContext;
 use crate::base::{Index, Membership, ServerId, Term, Time};
 use crate::chain::Block;
 use crate::raft::{Position, Raft, Role};

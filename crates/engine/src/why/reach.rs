@@ -1,9 +1,9 @@
 //! Explains which servers can reach each other, and why not.
 
 use super::Reason;
+use super::context::{ExplainContext, goes_down};
 use super::facts::{DropCause, NetworkFact, ServerFact};
 use super::links::{Link, LinkChange};
-use super::scene::{ExplainContext, goes_down};
 use crate::action::Action;
 use crate::base::{Endpoint, ServerId, Time};
 use crate::channel::DropReason;
@@ -44,7 +44,11 @@ impl<'a> ExplainContext<'a> {
     pub fn not_running(&self, server: ServerId) -> Option<Reason> {
         let node = self.world.node(server)?;
         if let Some(down) = node.down() {
-            return Some(self.describe(ServerFact::Down { server, down, ended: self.last_went_down(server) }));
+            return Some(self.describe(ServerFact::Down {
+                server,
+                down,
+                ended: self.last_went_down(server),
+            }));
         }
         let paused = || self.describe(ServerFact::Paused { server, since: self.paused_by(server) });
         node.is_paused().then(paused)

@@ -1,9 +1,9 @@
 //! Explains why a balance check (a ReadIndex read) is still pending at a server.
 
 use super::block::{self, being_mined};
-use super::letter::{TrackedMessage, between};
+use super::context::{ExplainContext, is_leader};
 use super::request::Location;
-use super::scene::{ExplainContext, is_leader};
+use super::tracked_message::{TrackedMessage, between};
 use super::words::shares;
 use super::{Reason, leader, removal};
 use crate::base::{Index, ServerId, Set};

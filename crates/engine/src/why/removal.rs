@@ -1,8 +1,8 @@
 //! Explains that a membership change removed a server from the cluster.
 
 use super::committed::first_applied;
+use super::context::{ExplainContext, is_leader};
 use super::facts::ServerFact;
-use super::scene::{ExplainContext, is_leader};
 use super::{Answer, Reason};
 use crate::base::{Index, ServerId};
 use crate::server::{Fact, Server};

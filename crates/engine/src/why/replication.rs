@@ -1,10 +1,10 @@
 //! Explains why a leader has no acknowledgement of a block from a voter, and reads blocks from
 //! disks.
 
+use super::context::ExplainContext;
 use super::facts::{Hold, Rejection, ReplicationFact};
-use super::letter::{MessageOutcome, TrackedMessage, between};
 use super::reply::{self, Response, raft_message};
-use super::scene::ExplainContext;
+use super::tracked_message::{MessageOutcome, TrackedMessage, between};
 use super::{Reason, lag, missing_block};
 use crate::base::{Hash, Index, ServerId};
 use crate::chain::Block;
@@ -83,8 +83,9 @@ pub fn missing(
     if let Some(lag) = lag::lag(context, leader, voter) {
         return Some(lag.reason);
     }
-    let tracked = context
-        .newest_message(|envelope| between(envelope, id, voter) && carries(envelope, leader, block));
+    let tracked = context.newest_message(|envelope| {
+        between(envelope, id, voter) && carries(envelope, leader, block)
+    });
     let knows_term = || {
         let is_start = |fact: &Fact| appends(fact, hash) || matches!(fact, Fact::BecameLeader(_));
         context.newest_fact(id, is_start).is_some()

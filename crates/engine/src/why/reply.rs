@@ -4,7 +4,7 @@
 //! has the sync as its cause instead. Such replies are sent in the order in which their requests
 //! arrived, so they are matched by replaying the queue from a moment at which it was empty.
 
-use super::scene::ExplainContext;
+use super::context::ExplainContext;
 use crate::base::{Endpoint, ServerId};
 use crate::chain::Block;
 use crate::raft::{AppendOutcome, Message};

@@ -1,10 +1,10 @@
 //! Explains where a client's request is and why it is still pending, or how it was answered.
 
 use super::block::{self, being_mined};
+use super::context::{ExplainContext, is_leader};
 use super::facts::RequestFact;
-use super::letter::{MessageOutcome, TrackedMessage};
 use super::request_history::{RequestHistory, holds};
-use super::scene::{ExplainContext, is_leader};
+use super::tracked_message::{MessageOutcome, TrackedMessage};
 use super::words::took;
 use super::{
     Answer, Claim, Reason, Remedy, Stage, committed, handover, leader, lost_request, read,
@@ -215,7 +215,11 @@ fn answered(
     };
     let accepted = history.answered().and_then(|event| context.send_event(context.cause(event)?));
     let by = accepted.and_then(|sent| {
-        Some(context.describe(RequestFact::Answered { id, server: sent.what.envelope()?.from, sent }))
+        Some(context.describe(RequestFact::Answered {
+            id,
+            server: sent.what.envelope()?.from,
+            sent,
+        }))
     });
     answer.because(reason).because(by).because(history.failed_attempts(MAX_LISTED_FAILURES))
 }
@@ -459,7 +463,9 @@ fn balance(context: &ExplainContext<'_>, history: &RequestHistory<'_>, id: Reque
 
 /// Finds a reply, other than "busy", that is still in flight.
 fn reply_in_flight<'a>(history: &RequestHistory<'a>) -> Option<TrackedMessage<'a>> {
-    history.replies().find(|reply| !is_busy(reply) && matches!(reply.outcome, MessageOutcome::OnItsWay(..)))
+    history
+        .replies()
+        .find(|reply| !is_busy(reply) && matches!(reply.outcome, MessageOutcome::OnItsWay(..)))
 }
 
 /// Explains a request whose reply is in flight or was lost. `height` is set for a committed
@@ -469,7 +475,8 @@ fn missing_reply(
     history: &RequestHistory<'_>,
     height: Option<Index>,
 ) -> Option<Location> {
-    let is_dropped = |reply: &TrackedMessage<'_>| matches!(reply.outcome, MessageOutcome::Dropped(..));
+    let is_dropped =
+        |reply: &TrackedMessage<'_>| matches!(reply.outcome, MessageOutcome::Dropped(..));
     let lost = || history.replies().find(|reply| !is_busy(reply) && is_dropped(reply));
     let reply = reply_in_flight(history).or_else(lost)?;
     let fact = RequestFact::ReplyMissing {

@@ -1,8 +1,8 @@
 //! Collects the trace events about one client request, and divides its path into timed legs.
 
 use super::Leg;
-use super::letter::TrackedMessage;
-use super::scene::ExplainContext;
+use super::context::ExplainContext;
+use super::tracked_message::TrackedMessage;
 
 use crate::bank::{Operation, RequestId};
 use crate::base::{Endpoint, Index, ServerId};

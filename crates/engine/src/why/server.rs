@@ -14,11 +14,11 @@ pub mod state {
     pub use super::wording::reach_phrase;
 }
 
+use super::context::{ExplainContext, is_leader};
 use super::facts::{Contact, CrashCause, ElectionFact, MemberStatus, ServerFact};
-use super::leader::{self, pre_vote_state, superseded, lacks_quorum, remedies, election_state};
-use super::letter::{MessageOutcome, between};
+use super::leader::{self, election_state, lacks_quorum, pre_vote_state, remedies, superseded};
 use super::reply::raft_message;
-use super::scene::{ExplainContext, is_leader};
+use super::tracked_message::{MessageOutcome, between};
 use super::words::took;
 use super::{Answer, Claim, Reason, Remedy, damage, handover, lag, removal, vote};
 use crate::base::{Endpoint, ServerId, Set, Term};
@@ -78,8 +78,11 @@ fn down(context: &ExplainContext<'_>, id: ServerId, headline: String) -> Answer 
         context.describe(ServerFact::WentDown { ended, culprit: culprit(context, ended) })
     });
     let answer = Answer::new(headline, Claim::Down { server: id }).because(how);
-    let answer =
-        if ended.is_none() { answer.note_missing("When it went down", context.trace) } else { answer };
+    let answer = if ended.is_none() {
+        answer.note_missing("When it went down", context.trace)
+    } else {
+        answer
+    };
     answer
         .because(damage::damage(context, id))
         .because(damage::repair_stage(context, id))
@@ -95,7 +98,7 @@ fn culprit<'a>(context: &ExplainContext<'a>, ended: &Event) -> CrashCause<'a> {
         return CrashCause::Action(event, action);
     }
     match context.cause(event).map(|origin| &origin.what) {
-        None if event.cause.is_none() => CrashCause::Somebody(event),
+        None if event.cause.is_none() => CrashCause::User(event),
         Some(EventKind::Acted(origin)) if matches!(origin.kind(), ActionKind::Repair { .. }) => {
             CrashCause::Repair(event)
         }
@@ -130,7 +133,8 @@ fn explain_leader(
     let unreachable = lacks_quorum(context, server).filter(|_| !context.is_paused(id));
     let deposed = superseded(context, server);
     // The trace can show that a leader with a quorum still makes no progress.
-    let stalled = (!activity.is_blocked_leader()).then(|| leader::stalled_headline(context, server));
+    let stalled =
+        (!activity.is_blocked_leader()).then(|| leader::stalled_headline(context, server));
     let headline = stalled.flatten().unwrap_or(headline);
     let steps_down = unreachable.is_some().then(|| {
         let timer = server.raft().quorum_timer();
@@ -167,7 +171,10 @@ fn explain_candidate(context: &ExplainContext<'_>, server: &Server, headline: St
             let origin = election::origin(context, id);
             let timeout = origin.filter(|event| matches!(event.what, EventKind::Timer(_)));
             let fact = ElectionFact::Candidate { server: id, term, timeout };
-            (Some(context.describe(fact)), election_state(context, server, vote::ballots(context, server)))
+            (
+                Some(context.describe(fact)),
+                election_state(context, server, vote::ballots(context, server)),
+            )
         }
         _ => (None, pre_vote_state(context, server)),
     };
@@ -192,8 +199,11 @@ fn lost_leader(context: &ExplainContext<'_>, id: ServerId, campaigned: &Event) -
     let last = last_contact(context, id, leader, term).map(|heard| {
         context.describe(ServerFact::LastHeard { server: id, leader, heard, timeout_in: None })
     });
-    let causes =
-        [context.not_running(leader), context.link_broken(id, leader), resigned(context, leader, term)];
+    let causes = [
+        context.not_running(leader),
+        context.link_broken(id, leader),
+        resigned(context, leader, term),
+    ];
     let cause = causes.into_iter().flatten().find(|cause| cause.precedes(campaigned));
     Some(
         context

@@ -1,11 +1,11 @@
 //! Explains why a voter did or did not vote for a candidate, and how an election was won.
 
+use super::context::ExplainContext;
 use super::denial::{self, Denial};
 use super::facts::{BallotState, ElectionFact, NoReply};
-use super::letter::{MessageOutcome, TrackedMessage, between};
 use super::past::PastState;
 use super::reply::{self, Response};
-use super::scene::ExplainContext;
+use super::tracked_message::{MessageOutcome, TrackedMessage, between};
 use super::{Answer, Claim, Reason, removal};
 use crate::base::{Endpoint, Map, Rule, ServerId, Term, shared_sort};
 use crate::raft::{Message, RequestVote, RequestVoteReply, Role};
@@ -220,7 +220,9 @@ fn unanswered(
     let reason = context.describe(ElectionFact::Unanswered { voter, arrival, why });
     let (state, reason) = match why {
         NoReply::WentDown(_) => (BallotState::Lost, reason),
-        NoReply::WaitsForDisk => (BallotState::UnderWay, reason.because(context.not_running(voter))),
+        NoReply::WaitsForDisk => {
+            (BallotState::UnderWay, reason.because(context.not_running(voter)))
+        }
         NoReply::Unknown => (BallotState::Unknown, reason),
     };
     Ballot { voter, state, reason }

@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 /// Renders both diagrams. Only the viewed branch's diagram is interactive.
 pub fn diagrams(diagram: Html, comparison: &Comparison, send: &Callback<Command>) -> Html {
-    let other = html! { <div class="stage other" inert=true>{ other_diagram() }</div> };
+    let other = html! { <div class="diagram-pane other" inert=true>{ other_diagram() }</div> };
     let mut pair = [diagram, other];
     if comparison.viewed == 1 {
         pair.reverse();
@@ -31,8 +31,8 @@ pub fn differences(comparison: &Comparison, send: &Callback<Command>) -> Html {
     let close = close_button(press(send, Command::Travel(Travel::Compare(None))));
     html! {
         <>
-            <p class="who"><b>{ "Side by side" }</b>{ close }</p>
-            <h1 class="say">{ &comparison.says }</h1>
+            <p class="overline"><b>{ "Side by side" }</b>{ close }</p>
+            <h1 class="headline">{ &comparison.says }</h1>
             if !comparison.rows.is_empty() {
                 <table class="differ">
                     <thead><tr><th scope="col">{ "What differs" }</th>{ for comparison.branches.iter().map(|(_, name)| html! { <th scope="col">{ short(name).to_owned() }</th> }) }</tr></thead>

@@ -5,7 +5,7 @@ pub use crate::ui::model::command::DiagramCommand as Ask;
 use super::geometry::Rect;
 use super::motion::{Dial, MarkKind, kind};
 
-use super::{BlockState, Motion, ClusterDiagram, LinkState};
+use super::{BlockState, ClusterDiagram, LinkState, Motion};
 use crate::base::{AccountId, ClientId, ServerId, majority};
 use crate::sim::{Flight, World};
 use crate::ui::model::queries;
@@ -123,7 +123,7 @@ impl Sign {
             Self::Ballot => r#"<path class="m-vote rep" stroke-width="2" d="M7 2l5 9.5H2z"/>"#,
             Self::Vote => r#"<path class="tie" d="M0 7h14"/>"#,
             Self::Candidate(_) => {
-                r#"<path class="stands" stroke-width="2" d="M7 1l5.5 3v6L7 13l-5.5-3V4z"/>"#
+                r#"<path class="candidate-ring" stroke-width="2" d="M7 1l5.5 3v6L7 13l-5.5-3V4z"/>"#
             }
             Self::Block => r#"<rect class="m-blk" x="1" y="1" width="12" height="12" rx="3"/>"#,
             Self::Stored => r#"<rect class="m-rep" x="2" y="2" width="10" height="10" rx="2.5"/>"#,

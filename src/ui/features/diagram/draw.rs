@@ -10,12 +10,12 @@ use super::geometry::{Point, Rect};
 use super::layout::{DISC, LEADER, Spot, width};
 use super::motion::{ASIDE, Dial};
 use super::{
-    BlockMark, BlockState, Caption, ClientMark, LinkMark, ClusterDiagram, ServerMark, Sizes, Placement,
-    Tone, LinkState,
+    BlockMark, BlockState, Caption, ClientMark, ClusterDiagram, LinkMark, LinkState, Placement,
+    ServerMark, Sizes, Tone,
 };
 use crate::ui::model::queries::{Condition, term_tint};
 use crate::ui::text::decimal::{hundredths, tenths};
-use crate::ui::text::words::escaped;
+use crate::ui::text::markup::escaped;
 use crate::ui::widgets::entry::{index_text, term_text};
 use std::fmt::Write as _;
 
@@ -52,7 +52,7 @@ pub fn background(diagram: &ClusterDiagram, placements: &[Placement]) -> String 
         diagram.groups.iter().map(|it| outline(it, placements, layout)).collect();
     let wide = tenths(2.0 * sizes.backdrop_padding());
     for outline in &outlines {
-        put!(text, "<path class=\"ground\" stroke-width=\"{wide}\" d=\"{}Z\"/>", path(outline));
+        put!(text, "<path class=\"backdrop\" stroke-width=\"{wide}\" d=\"{}Z\"/>", path(outline));
     }
     for (one, other) in diagram.wires() {
         let is_dimmed = diagram.servers[one].is_dimmed || diagram.servers[other].is_dimmed;
@@ -94,9 +94,9 @@ fn link(mark: &LinkMark, placements: &[Placement], sizes: &Sizes) -> String {
             let head = |side: f64| {
                 Point::new(end.x - 12.0 * x + 6.0 * side * y, end.y - 12.0 * y - 6.0 * side * x)
             };
-            text += &line(&format!("way-line {class}"), begin, end);
+            text += &line(&format!("link-line {class}"), begin, end);
             let head = path(&[head(1.0), end, head(-1.0)]);
-            put!(text, "<path class=\"way-head {class}\" d=\"{head}\"/>");
+            put!(text, "<path class=\"link-arrow {class}\" d=\"{head}\"/>");
         } else {
             text += &line(&format!("wire {class}"), at(0.5), to);
         }
@@ -112,7 +112,7 @@ fn cut(cut: &Cut, sizes: &Sizes) -> String {
     let (x, y) = (hundredths(size * cosine), hundredths(size * sine));
     let back = hundredths(-size * sine);
     format!(
-        "{}<circle class=\"snip\" cx=\"{cx}\" cy=\"{cy}\" r=\"{}\"/>\
+        "{}<circle class=\"cut-mark\" cx=\"{cx}\" cy=\"{cy}\" r=\"{}\"/>\
          <g class=\"snip-sign\" transform=\"matrix({x} {y} {back} {x} {cx} {cy}) translate(-9.5 -9)\">\
          <circle cx=\"4.3\" cy=\"4.6\" r=\"2.5\"/><circle cx=\"4.3\" cy=\"13.4\" r=\"2.5\"/>\
          <path d=\"M6.4 6.1 17 13.2M6.4 11.9 17 4.8\"/></g>",
@@ -187,18 +187,18 @@ pub fn server(mark: &ServerMark, up: bool, dial: Dial, sizes: &Sizes) -> String 
     if mark.condition == Condition::Leader {
         svg += &hexagon_of("hex-ring", LEADER, 0.1, &dial);
         svg += &hexagon_of("hex", 1.03, 0.14, "");
-        svg += &hexagon_of("look", 1.49, 0.06, "");
+        svg += &hexagon_of("focus-ring", 1.49, 0.06, "");
     } else {
         svg += &circle("disc", 1.0, 0.05, "");
         svg += &circle("ring", DISC, 0.13, "");
         svg += &circle("arc", DISC, 0.13, &format!("{dial} transform=\"rotate(-90)\""));
         let is_wide = mark.won.is_some() || mark.goal.is_some();
-        svg += &circle("look", if is_wide { 1.56 } else { 1.24 }, 0.06, "");
+        svg += &circle("focus-ring", if is_wide { 1.56 } else { 1.24 }, 0.06, "");
     }
     if let Some(won) = mark.won {
         let got = format!("{length} stroke-dasharray=\"{} 200\"", tenths(100.0 * won));
-        svg += &hexagon_of("stands", 1.42, 0.06, "");
-        svg += &hexagon_of("stands got", 1.42, 0.13, &got);
+        svg += &hexagon_of("candidate-ring", 1.42, 0.06, "");
+        svg += &hexagon_of("candidate-ring got", 1.42, 0.13, &got);
     }
     let (name, term) = (sizes.name, sizes.term);
     let y = if mark.note.is_some() { 0.1 } else { 0.36 };
@@ -265,7 +265,7 @@ fn difference_badge(at: Point) -> String {
 pub fn client_class(mark: &ClientMark) -> String {
     let on = if mark.is_selected { " on" } else { "" };
     let was = match (mark.balance, mark.was) {
-        (Some(balance), Some(was)) if balance < was => " hurt",
+        (Some(balance), Some(was)) if balance < was => " lost-money",
         (_, Some(_)) => " was",
         _ => "",
     };
@@ -290,7 +290,7 @@ pub fn client(mark: &ClientMark, card: &Rect, is_line: bool) -> String {
             (if wide < 100.0 { 12.0 } else { 13.0 }, if wide < 100.0 { 8.0 } else { 12.0 });
         let size =
             fit(if wide < 100.0 { 14.0 } else { 17.0 }, wide - 2.0 * pad - width(&name, small));
-        svg += &text("who-n", pad, height / 2.0 + small * 0.36, small, &name);
+        svg += &text("client-name", pad, height / 2.0 + small * 0.36, small, &name);
         svg += &text("bal end", wide - pad, height / 2.0 + size * 0.36, size, &balance);
     } else {
         let is_small = height < 55.0;
@@ -302,7 +302,7 @@ pub fn client(mark: &ClientMark, card: &Rect, is_line: bool) -> String {
         let then = then.or(mark.soon.map(|soon| format!("→ {soon}"))).unwrap_or_default();
         let room = wide - 2.0 * pad;
         let size = fit(size, room);
-        svg += &text("who-n", pad, top + small * 0.8, small, &name);
+        svg += &text("client-name", pad, top + small * 0.8, small, &name);
         svg += &text("bal", pad, line, size, &balance);
         if balance.len() as f64 * size * 0.58 + width(&then, 12.0) + 4.0 < room {
             svg += &text("soon end", wide - pad, line, small.min(13.0), &then);

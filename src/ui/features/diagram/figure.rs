@@ -8,12 +8,12 @@ use super::geometry::Point;
 use super::layout::width;
 use super::motion::MarkKind;
 use super::shapes::{Shapes, class};
-use super::{Emphasis, Motion, ClusterDiagram, draw};
+use super::{ClusterDiagram, Emphasis, Motion, draw};
 use crate::sim::Simulation;
 use crate::ui::model::queries::{most_advanced, term_tint};
 use crate::ui::model::selection::{Pane, ViewState};
 use crate::ui::text::decimal::tenths;
-use crate::ui::text::words::escaped;
+use crate::ui::text::markup::escaped;
 use std::fmt::Write as _;
 
 /// The legend's font size, line height, and gap between entries.
@@ -65,7 +65,7 @@ impl Figure {
         let mut y = f64::from(height_px) - below - EDGE / 2.0 + LEGEND_LINE / 2.0;
         let tint = term_tint(most_advanced(simulation.world()).map_or(1, |it| it.raft().term().0));
         for line in &key {
-            put!(svg, "<g class=\"signs {tint}\">{}</g>", legend_line(line, middle, y));
+            put!(svg, "<g class=\"legend-list {tint}\">{}</g>", legend_line(line, middle, y));
             y += LEGEND_LINE;
         }
         for line in &caption {

@@ -3,7 +3,7 @@
 
 use super::geometry::Point;
 use super::layout::{CANDIDATE, DISC, LEADER, Spot};
-use super::{Layout, ClusterDiagram, ServerMark, Sizes};
+use super::{ClusterDiagram, Layout, ServerMark, Sizes};
 use crate::base::ServerId;
 use crate::ui::model::queries::Condition;
 

@@ -2,7 +2,7 @@
 
 use super::geometry::Point;
 use super::motion::{Dial, Mark, MarkKind, endpoints};
-use super::{Motion, ClusterDiagram, Sizes, Placement};
+use super::{ClusterDiagram, Motion, Placement, Sizes};
 use crate::trace::MessageId;
 use crate::ui::model::queries::term_tint;
 use crate::ui::text::decimal::tenths;

@@ -5,7 +5,7 @@ use super::blocks;
 use super::captions::{CaptionText, beside_servers};
 use super::draw::second_line;
 use super::layout::{MAX_BLOCKS, Sizes, width};
-use super::{Emphasis, Layout, LinkMark, LayoutInput, ClusterDiagram, ServerMark, Tone, LinkState};
+use super::{ClusterDiagram, Emphasis, Layout, LayoutInput, LinkMark, LinkState, ServerMark, Tone};
 use crate::base::Index;
 use crate::base::{Endpoint, ServerId};
 use crate::raft::Role;

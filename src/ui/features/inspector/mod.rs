@@ -209,7 +209,7 @@ pub struct Item {
 
 impl Inspector {
     /// Whether this needs the sidebar even during a lesson, because it does not fit a card.
-    pub fn needs_column(&self) -> bool {
+    pub fn needs_sidebar(&self) -> bool {
         self.kind == "Message"
     }
 

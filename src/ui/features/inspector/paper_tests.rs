@@ -13,7 +13,7 @@ use crate::server::{MessageProof, Packet, Server};
 use crate::sim::{Simulation, World, swarm};
 use crate::trace::{Envelope, EventKind, MessageId};
 use crate::ui::model::queries::leader_id;
-use crate::ui::model::selection::{Selection, ViewState, UiState};
+use crate::ui::model::selection::{Selection, UiState, ViewState};
 use crate::ui::testing::{act, fresh, run_ms};
 use crate::why::{Decision, Delivery, DeliveryOutcome, Response, delivery};
 

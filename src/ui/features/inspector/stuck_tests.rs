@@ -9,7 +9,7 @@ use crate::server::Packet;
 use crate::sim::{Config, Simulation, World};
 use crate::ui::model::command::Command;
 use crate::ui::model::queries::{can_talk, leader_id, voters_reached, votes_needed};
-use crate::ui::model::selection::{Selection, ViewState, UiState};
+use crate::ui::model::selection::{Selection, UiState, ViewState};
 use crate::ui::testing::{act, new_simulation, run_ms};
 use crate::why::holds;
 

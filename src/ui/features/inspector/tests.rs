@@ -12,7 +12,7 @@ use crate::sim::{Action, Simulation, World, swarm};
 use crate::trace::{EventId, MessageId, Trace};
 use crate::ui::model::command::Command;
 use crate::ui::model::queries::{leader, members, votes_needed};
-use crate::ui::model::selection::{Selection, ViewState, UiState};
+use crate::ui::model::selection::{Selection, UiState, ViewState};
 use crate::ui::text::prose::number;
 use crate::ui::text::time::format_exact;
 use crate::why::Question;

@@ -19,7 +19,7 @@ pub struct Props {
     pub fragment: Rc<str>,
     pub top: Html,
     /// Content that replaces the question in the sidebar: the menu, on a phone.
-    pub column: Option<Html>,
+    pub sidebar: Option<Html>,
     pub is_sharing: bool,
     pub send: Callback<Command>,
 }
@@ -138,12 +138,12 @@ impl Component for LabPage {
     }
 
     fn view(&self, context: &Context<Self>) -> Html {
-        let (Props { top, column, .. }, link) = (context.props(), context.link());
+        let (Props { top, sidebar, .. }, link) = (context.props(), context.link());
         html! {
             <>
                 <main class="app lab">
                     { top.clone() }
-                    <section class="lab-desk" aria-label="Logs">
+                    <section class="lab-editor" aria-label="Logs">
                         { self.presets(link) }
                         if let Some(text) = &self.pasted {
                             { self.paste_form(text, link) }
@@ -151,8 +151,8 @@ impl Component for LabPage {
                             { table::view(&self.lab, link) }
                         }
                     </section>
-                    <section class="story" aria-label="Story">
-                        { column.clone().unwrap_or_else(|| sidebar::view(self, context)) }
+                    <section class="sidebar" aria-label="Sidebar">
+                        { sidebar.clone().unwrap_or_else(|| sidebar::view(self, context)) }
                     </section>
                 </main>
                 <worksheet::Worksheet logs={self.lab.logs().cloned()} pair={self.lab.pair} with_answers={self.prints_answers} />

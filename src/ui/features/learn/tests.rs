@@ -4,7 +4,7 @@ use super::progress::Progress;
 use super::*;
 use crate::scenario::library::{LIBRARY, TOUR, find};
 use crate::scenario::{Scenario, prepare_lesson};
-use crate::ui::features::sidebar::reader::{LessonPlayer, Source};
+use crate::ui::features::sidebar::lesson_player::{LessonPlayer, Source};
 
 fn entry(name: &str) -> &'static Entry {
     find(name).expect("the lesson is in the library")
@@ -72,7 +72,8 @@ fn a_stored_step_beyond_the_lessons_end_still_opens() {
             let record = progress.of(lesson).expect("the progress is stored");
             assert!(record.is_done);
             assert_eq!(
-                LessonPlayer::new(prepared.clone(), Source::Course(lesson), record.step).step_index(),
+                LessonPlayer::new(prepared.clone(), Source::Course(lesson), record.step)
+                    .step_index(),
                 opens
             );
         }

@@ -299,8 +299,8 @@ impl Component for LogViewer {
         // Keep the sidebar visible during a quick re-read after a pattern changes.
         let is_slow = |it: &&Reading| it.reason != Reason::Reworded || it.done.is_some();
         html! {
-            <div class="own-parts" {ondrop}>
-                <section class={classes!("story", sidebar.is_some().then_some("report"))} aria-label="Story">
+            <div class="log-viewer-parts" {ondrop}>
+                <section class={classes!("sidebar", sidebar.is_some().then_some("report"))} aria-label="Sidebar">
                     if let Some(notice) = &self.notice {
                         <p class="notice" role="alert">{ notice }</p>
                     }

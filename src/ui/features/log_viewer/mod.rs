@@ -23,7 +23,7 @@ pub use lines::{Row, SHOWN_MAX, Search};
 
 use crate::base::{Span, Time, shared_sort};
 use crate::logs::{Analysis, Finding, Log, Moment, Replay, Run, Server, TestFailure};
-use crate::ui::features::timeline::{Track, Label, Seek};
+use crate::ui::features::timeline::{Label, Seek, Track};
 use crate::ui::features::workspace::axis::drawing::Target;
 use crate::ui::features::workspace::axis::{Axis, AxisCommand, TimeBounds, View};
 use crate::ui::features::workspace::spacetime::Kind;

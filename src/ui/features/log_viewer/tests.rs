@@ -3,7 +3,7 @@
 use super::*;
 use crate::logs::{Examination, FileSet, Options, Outcome};
 use crate::ui::features::timeline::{Seek, TrackMarker};
-use crate::ui::features::workspace::axis::drawing::{Picture, Size};
+use crate::ui::features::workspace::axis::drawing::{Size, TimeView};
 use crate::ui::features::workspace::ledger::Ledger;
 use crate::ui::features::workspace::spacetime::MarkKind;
 use crate::ui::model::selection::Pane;

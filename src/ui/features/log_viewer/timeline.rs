@@ -5,7 +5,7 @@ use super::{LoadedLog, cite};
 use crate::base::{Span, Time, shared_sort};
 use crate::logs::{self, Property, Role, Server};
 use crate::ui::features::timeline::{
-    Track, Label, LeaderSpan, SPEED_DEFAULT, Seek, TrackMarker, in_rows, nearest_speed,
+    Label, LeaderSpan, SPEED_DEFAULT, Seek, Track, TrackMarker, in_rows, nearest_speed,
 };
 use crate::ui::features::workspace::axis::View;
 use std::rc::Rc;
@@ -122,7 +122,8 @@ impl LoadedLog {
             thinned(own.map(|it| self.part(it.at_us)).collect())
         };
         let downs = report.diagram.lanes.iter().flatten().filter(|it| it.role == Role::Down);
-        let crashes = parts(&mut downs.map(|it| it.from)).into_iter().map(|at| (at, TrackMarker::Crash));
+        let crashes =
+            parts(&mut downs.map(|it| it.from)).into_iter().map(|at| (at, TrackMarker::Crash));
         let findings = report.findings.iter();
         let violations =
             parts(&mut findings.map(|it| logs::Point { at_us: it.at_us, line: it.line }));

@@ -113,7 +113,7 @@ fn dialog(Search { typed, found, chosen, .. }: &Search, palette: &Palette) -> Ht
         Group::ALL.into_iter().filter(|group| found.iter().any(|it| it.entry.group == *group));
     html! {
         <>
-            <div class="veil" onclick={on(palette.clone(), |palette, _: MouseEvent| palette.close())}></div>
+            <div class="overlay" onclick={on(palette.clone(), |palette, _: MouseEvent| palette.close())}></div>
             <div class="palette" role="dialog" aria-modal="true" aria-label="Search commands">
                 <label class="find">
                     { Icon::Search.view() }

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::sim::World;
-use crate::ui::features::workspace::testing::{Bank, bank_of, advance};
+use crate::ui::features::workspace::testing::{Bank, advance, bank_of};
 
 fn bank() -> Bank {
     let mut bank = bank_of(5);

@@ -10,7 +10,7 @@ use crate::ui::model::queries::isolation::is_cut_off;
 use crate::ui::model::queries::{actions, glossary, leader_id};
 use crate::ui::model::selection::{Panel, Selection};
 use crate::ui::model::workspace::Query;
-use crate::ui::model::workspace::{WorkspaceCommand, Tab};
+use crate::ui::model::workspace::{Tab, WorkspaceCommand};
 use crate::ui::platform::address::Display;
 use crate::ui::text::input;
 use crate::ui::widgets::Icon;

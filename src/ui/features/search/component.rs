@@ -5,7 +5,7 @@ use crate::base::Time;
 use crate::ui::features::sidebar::component::footer;
 use crate::ui::model::command::{Command, SearchCommand, Travel};
 use crate::ui::model::queries::rules::label;
-use crate::ui::text::time::{format_seconds, format_exact};
+use crate::ui::text::time::{format_exact, format_seconds};
 use crate::ui::widgets::press::press;
 use crate::ui::widgets::{Icon, close_button};
 use yew::prelude::*;
@@ -15,9 +15,9 @@ pub fn panel(view: &View, now: Time, send: &Callback<Command>) -> Html {
     let close = close_button(press(send, Command::Search(SearchCommand::Close)));
     html! {
         <>
-            <p class="who"><b>{ "Find a failure" }</b>{ close }</p>
+            <p class="overline"><b>{ "Find a failure" }</b>{ close }</p>
             <div class="search">
-                <h1 class="say">{ &view.headline }</h1>
+                <h1 class="headline">{ &view.headline }</h1>
                 { rules(view, send) }
                 { view.meter.as_ref().map(meter).unwrap_or_default() }
                 if !view.text.is_empty() {

@@ -5,10 +5,10 @@ use super::{RUNS, Retry, Search, Status};
 use crate::base::Rule;
 use crate::check::{RuleEffect, Violation};
 use crate::sim::history::History;
-use crate::ui::features::sidebar::{Footer, FooterButton, ButtonStyle, violation};
+use crate::ui::features::sidebar::{ButtonStyle, Footer, FooterButton, violation};
 use crate::ui::model::command::{Command, SearchCommand, SearchTab};
 use crate::ui::model::queries::invariants;
-use crate::ui::text::prose::{NBSP, short_time, number};
+use crate::ui::text::prose::{NBSP, number, short_time};
 use raftbank_text::{count, plural, thousands};
 
 /// Number of runs after which the rate is steady enough to estimate the remaining time.

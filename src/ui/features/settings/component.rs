@@ -7,7 +7,7 @@ use super::{NOT_SAVED, SettingsSummary};
 use crate::base::{Rule, Rules};
 use crate::sim::{Action, Chaos, Config, LoadRate};
 use crate::ui::model::command::{Command, RESTORE, SearchCommand};
-use crate::ui::model::queries::rules::{label, risk, demo_lesson};
+use crate::ui::model::queries::rules::{demo_lesson, label, risk};
 use crate::ui::model::selection::Panel;
 use crate::ui::text::input;
 use crate::ui::widgets::press::{on, press, value_of};
@@ -53,7 +53,7 @@ pub fn SettingsPanel(props: &Props) -> Html {
 fn head(name: &'static str, send: &Callback<Command>) -> Html {
     let show = |panel: Option<Panel>| press(send, Command::Show(panel));
     html! {
-        <p class="who">
+        <p class="overline">
             <button class="up" onclick={show(Some(Panel::ThisRun))}>{ Icon::Back.view() }{ "Settings" }</button>
             <b>{ name }</b>
             { close_button(show(None)) }
@@ -91,9 +91,9 @@ fn overview(
     };
     html! {
         <>
-            <p class="who"><b>{ "Settings" }</b>{ close_button(show(None)) }</p>
-            <h1 class="say">{ run.undo.unwrap_or("Start it again, or let it run by itself.") }</h1>
-            <div class="deeds">
+            <p class="overline"><b>{ "Settings" }</b>{ close_button(show(None)) }</p>
+            <h1 class="headline">{ run.undo.unwrap_or("Start it again, or let it run by itself.") }</h1>
+            <div class="actions">
                 if run.undo.is_some() {
                     <button class="button go" onclick={press(send, Command::Undo)}>{ "Undo" }</button>
                 }
@@ -142,7 +142,7 @@ fn rules_view(rules: Rules, send: &Callback<Command>) -> Html {
     html! {
         <>
             { head("Rules", send) }
-            <h1 class="say">{ headline }</h1>
+            <h1 class="headline">{ headline }</h1>
             <ul class="switches all">{ for Rule::ALL.into_iter().map(|rule| switch(rule, rules, send)) }</ul>
         </>
     }

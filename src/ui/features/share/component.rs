@@ -2,9 +2,9 @@
 
 use super::{Form, Link, LinkReady, Preview, Share, ShareEdit, ShareOptions, Theme, bytes};
 use crate::sim::run::{MAX_CAPTION, MAX_NAME};
-use crate::ui::features::sidebar::component::Speaker;
+use crate::ui::features::sidebar::component::NarrationView;
 use crate::ui::features::timeline::Track;
-use crate::ui::features::timeline::component::FilmView;
+use crate::ui::features::timeline::component::TrackView;
 use crate::ui::model::command::{Command, Download, Travel};
 use crate::ui::platform::address::EmbedParts;
 use crate::ui::platform::browser;
@@ -61,8 +61,8 @@ pub fn panel(share: &Share, send: &Callback<Command>) -> Html {
     let forms: Vec<_> = forms.iter().copied().chain(paper).collect();
     html! {
         <div class="shares">
-            <p class="who"><b>{ "Share" }</b>{ close_button(press(send, Command::Show(None))) }</p>
-            <h1 class="say">{ message.to_owned() }</h1>
+            <p class="overline"><b>{ "Share" }</b>{ close_button(press(send, Command::Show(None))) }</p>
+            <h1 class="headline">{ message.to_owned() }</h1>
             { choice("As", &forms, options.form, ShareEdit::Form, send) }
             { match options.form {
                 Form::Link if share.lesson.is_some() => html! { <>{ lesson(share, send) }{ link(share, send) }</> },
@@ -162,7 +162,7 @@ fn print_form(options: &ShareOptions, send: &Callback<Command>) -> Html {
     html! {
         <>
             { choice("Answers", &ANSWERS, options.has_answers, ShareEdit::HasAnswers, send) }
-            <div class="deeds"><button class="button go" onclick={print}>{ "Print" }</button></div>
+            <div class="actions"><button class="button go" onclick={print}>{ "Print" }</button></div>
         </>
     }
 }
@@ -194,7 +194,7 @@ fn link(share: &Share, send: &Callback<Command>) -> Html {
                     { copy(share, if share.preview.is_some() { "Copy" } else { "Copy the link" }, share.preview.is_some(), send) }
                 </div>
                 <p class="same" role="status">{ ready.length_note() }</p>
-                <p class="foot"><span>{ if share.lesson.is_some() { "The link is all they need. No server keeps anything." } else { "The run travels in the link. No server keeps it." } }</span></p>
+                <p class="footer"><span>{ if share.lesson.is_some() { "The link is all they need. No server keeps anything." } else { "The run travels in the link. No server keeps it." } }</span></p>
             </>
         }
     })
@@ -212,7 +212,7 @@ fn file(share: &Share, send: &Callback<Command>) -> Html {
     when_ready(share, |ready| {
         html! {
             <>
-                <div class="deeds"><button class="button go" onclick={press(send, Command::Download(Download::Run))}>{ "Save the file" }</button></div>
+                <div class="actions"><button class="button go" onclick={press(send, Command::Download(Download::Run))}>{ "Save the file" }</button></div>
                 <p class="same">{ format!("{}. Nothing else is needed to repeat the run.", bytes(ready.file_bytes)) }</p>
             </>
         }
@@ -269,8 +269,8 @@ fn frame(share: &Share, send: &Callback<Command>) -> Html {
                 Some(code) => html! {
                     <>
                         <pre class="code" tabindex="0" aria-label="Code">{ code }</pre>
-                        <div class="deeds">{ copy(share, "Copy the code", true, send) }</div>
-                        <p class="foot"><span>{ "The run travels in the code. No server keeps it." }</span></p>
+                        <div class="actions">{ copy(share, "Copy the code", true, send) }</div>
+                        <p class="footer"><span>{ "The run travels in the code. No server keeps it." }</span></p>
                     </>
                 },
                 None => html! { <p class="notice" role="status">{ ready.length_note() }</p> },
@@ -303,7 +303,7 @@ fn picture(share: &Share, send: &Callback<Command>) -> Html {
                 { switch("Legend", options.has_key, ShareEdit::HasKey) }
                 { switch("The headline, as a caption", options.has_caption, ShareEdit::HasCaption) }
             </ul>
-            <div class="deeds">
+            <div class="actions">
                 { copy(share, "Copy", true, send) }
                 { save("Save as PNG", Download::Photograph) }
                 { save("Save as SVG", Download::Drawing) }
@@ -315,7 +315,7 @@ fn picture(share: &Share, send: &Callback<Command>) -> Html {
 /// Renders a non-interactive preview of what recipients will see.
 pub fn preview(share: &Share, film: &Track, send: &Callback<Command>) -> Html {
     let Some(preview) = &share.preview else { return Html::default() };
-    let lines = html! { <p class="greek"><i></i><i></i><i></i></p> };
+    let lines = html! { <p class="placeholder-text"><i></i><i></i><i></i></p> };
     let page = page(preview, share, film, send);
     let page = match share.options.form {
         Form::Embed => html! { <div class="article">{ lines.clone() }{ page }{ lines }</div> },
@@ -331,15 +331,15 @@ fn page(preview: &Preview, share: &Share, film: &Track, send: &Callback<Command>
         preview.width, preview.height
     );
     let form = if share.options.form == Form::Picture { "sheet" } else { "page" };
-    let class = classes!("peek", form, share.options.theme());
+    let class = classes!("preview", form, share.options.theme());
     html! {
         <div {class} role="img" aria-label="Preview" inert=true ~style={size}>
             <div class="figure">{ Html::from_html_unchecked(preview.picture.to_string().into()) }</div>
-            if let Some((voice, _)) = &preview.story {
-                <div class="peek-story"><Speaker voice={voice.clone()} {send} /></div>
+            if let Some((narration, _)) = &preview.story {
+                <div class="preview-sidebar"><NarrationView voice={narration.clone()} {send} /></div>
             }
             if preview.has_clock {
-                <div class="peek-time"><span class="play">{ Icon::Play.view() }</span><FilmView film={film.clone()} send={send.reform(Command::from)} /></div>
+                <div class="preview-timeline"><span class="play">{ Icon::Play.view() }</span><TrackView film={film.clone()} send={send.reform(Command::from)} /></div>
             }
         </div>
     }

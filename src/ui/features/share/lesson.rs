@@ -2,7 +2,7 @@
 
 use super::ShareOptions;
 use crate::scenario::Submission;
-use crate::ui::features::sidebar::reader::LessonPlayer;
+use crate::ui::features::sidebar::lesson_player::LessonPlayer;
 
 /// The parts of the open lesson that a link can include.
 #[derive(Clone, Debug, PartialEq, Eq)]

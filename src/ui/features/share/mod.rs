@@ -5,9 +5,9 @@
 
 #[cfg(target_arch = "wasm32")]
 pub mod component;
-pub mod lesson;
 #[cfg(target_arch = "wasm32")]
-pub mod picture;
+pub mod image;
+pub mod lesson;
 pub mod print;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
@@ -23,9 +23,9 @@ use crate::sim::{Run, Simulation, Stamped};
 use crate::ui::features::diagram::figure::Figure;
 use crate::ui::features::sidebar::Narration;
 use crate::ui::model::selection::{Emphasis, Pane, ViewState};
-use crate::ui::platform::address::{self, EmbedParts, Display, LinkTarget};
+use crate::ui::platform::address::{self, Display, EmbedParts, LinkTarget};
+use crate::ui::text::markup::escaped;
 use crate::ui::text::time::format_time;
-use crate::ui::text::words::escaped;
 use lesson::LessonShare;
 use raftbank_text::thousands;
 use std::rc::Rc;
@@ -249,7 +249,9 @@ impl Preview {
                 let width = if options.fills_page { wide } else { options.width };
                 ("On your page", width.min(wide), options.height.min(high), options.beside)
             }
-            Form::Paper => ("The lesson", max_width.min(960), max_height.min(576), EmbedParts::Nothing),
+            Form::Paper => {
+                ("The lesson", max_width.min(960), max_height.min(576), EmbedParts::Nothing)
+            }
             Form::Link | Form::File => {
                 ("What they will see", max_width.min(960), max_height.min(576), EmbedParts::Story)
             }

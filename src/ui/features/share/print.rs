@@ -8,7 +8,7 @@ use crate::ui::features::diagram::figure::Figure;
 use crate::ui::features::inspector::{Cause, Inspector};
 use crate::ui::features::timeline::action_name;
 use crate::ui::model::selection::{Pane, ViewState};
-use crate::ui::text::time::{format_time, format_exact};
+use crate::ui::text::time::{format_exact, format_time};
 use crate::ui::text::typeset::typeset;
 use raftbank_text::sentence;
 use std::rc::Rc;

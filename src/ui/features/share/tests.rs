@@ -7,7 +7,7 @@ use crate::scenario::{Scenario, library, prepare_lesson};
 use crate::sim::history::History;
 use crate::sim::run::{Stamp, link};
 use crate::sim::{Config, Disks, Simulation};
-use crate::ui::features::workspace::testing::{Bank, act, from_history, advance};
+use crate::ui::features::workspace::testing::{Bank, act, advance, from_history};
 use crate::ui::model::selection::{Pane, ViewState};
 use crate::ui::platform::address::EmbedParts;
 
@@ -138,7 +138,8 @@ fn a_worksheet_gives_no_answer_away() {
          answer \"Another\" if not S1 leads\nbecause \"S1 is down.\"\ncrash S1\nrun 2s\n\
          cluster servers=5\nstep \"So another one led.\"\n",
     );
-    let [sheet, key] = [false, true].map(|answers| Printout::of_lesson(&two_runs, answers).unwrap());
+    let [sheet, key] =
+        [false, true].map(|answers| Printout::of_lesson(&two_runs, answers).unwrap());
     let steps =
         |printout: &Printout| printout.scenes.iter().map(|it| it.step.clone()).collect::<Vec<_>>();
     assert_eq!(steps(&sheet), ["Step 1 of 3", "Step 2 of 3"]);

@@ -3,7 +3,7 @@
 //!
 //! An urgent notice replaces the sidebar's narration. The others appear in its footer.
 
-use super::{Footer, Suggestion, Tone, Narration, FooterButton, ButtonStyle};
+use super::{ButtonStyle, Footer, FooterButton, Narration, Suggestion, Tone};
 use crate::base::ServerId;
 use crate::scenario::library::Entry;
 use crate::sim::Action;
@@ -140,7 +140,9 @@ impl Banner {
                 let proceed = FooterButton::new("Continue", ButtonStyle::Button, dismiss);
                 vec![proceed, FooterButton::new(other.0, ButtonStyle::Main, other.1)]
             }
-            Self::Superseded => vec![FooterButton::new("Continue here", ButtonStyle::Main, Command::Reload)],
+            Self::Superseded => {
+                vec![FooterButton::new("Continue here", ButtonStyle::Main, Command::Reload)]
+            }
             _ => vec![FooterButton::new("Continue", ButtonStyle::Main, dismiss)],
         };
         Some(Narration {

@@ -1,20 +1,20 @@
 //! The sidebar's contents during a challenge: the goal, the permitted actions, and the outcome of
 //! each attempt.
 
+use super::challenge_progress::ChallengeProgress;
 use super::lesson::{lesson_button, next_lesson_button};
+use super::lesson_player::{LessonPlayer, Phase};
 use super::moves::Move;
-use super::reader::{Phase, LessonPlayer};
-use super::trial::ChallengeProgress;
-use super::{Footer, Suggestion, Tone, Narration, FooterButton, ButtonStyle, review};
+use super::{ButtonStyle, Footer, FooterButton, Narration, Suggestion, Tone, review};
 use crate::base::{Endpoint, ServerId, Span};
 use crate::scenario::{Challenge, Condition, Goal, Outcome, ServerState};
 use crate::sim::{Action, Simulation, World};
 use crate::trace::MessageId;
 use crate::ui::model::command::{Command, LessonCommand};
-use crate::ui::model::queries::actions::{minority_partition, is_cut};
+use crate::ui::model::queries::actions::{is_cut, minority_partition};
 use crate::ui::model::selection::Panel;
-use crate::ui::model::workspace::{WorkspaceCommand, Tab};
-use crate::ui::text::prose::{count, short_time};
+use crate::ui::model::workspace::{Tab, WorkspaceCommand};
+use crate::ui::text::prose::{count_in_words, short_time};
 use crate::ui::text::typeset::typeset;
 use crate::ui::widgets::Icon;
 use raftbank_text::{capitalize, list_or_nobody, plural};
@@ -25,7 +25,11 @@ const PERMITTED_ACTIONS_MAX: usize = 4;
 const MOVES_MAX: usize = 40;
 
 /// Builds the narration for the challenge's current state.
-pub(super) fn narration(player: &LessonPlayer, progress: &ChallengeProgress, simulation: &Simulation) -> Narration {
+pub(super) fn narration(
+    player: &LessonPlayer,
+    progress: &ChallengeProgress,
+    simulation: &Simulation,
+) -> Narration {
     let Some(challenge) = &player.playback().challenge else { return Narration::default() };
     let goal = &challenge.goal;
     if let Some(grade) = player.grade() {
@@ -57,12 +61,23 @@ fn who_should_lead(goal: &Goal) -> Option<ServerId> {
     }
 }
 
-fn open(narration: Narration, goal: &Goal, progress: &ChallengeProgress, world: &World) -> Narration {
+fn open(
+    narration: Narration,
+    goal: &Goal,
+    progress: &ChallengeProgress,
+    world: &World,
+) -> Narration {
     let hint = goal.hint.as_ref().filter(|_| progress.has_hint);
     let mut buttons = buttons(progress);
     if is_split(world) {
-        buttons
-            .insert(1, FooterButton::new("Show links", ButtonStyle::Bare, Command::Dock(WorkspaceCommand::Open(Tab::Links))));
+        buttons.insert(
+            1,
+            FooterButton::new(
+                "Show links",
+                ButtonStyle::Bare,
+                Command::Dock(WorkspaceCommand::Open(Tab::Links)),
+            ),
+        );
     }
     Narration {
         because: hint.map(|hint| ("", typeset(hint))),
@@ -92,24 +107,33 @@ fn buttons(progress: &ChallengeProgress) -> Vec<FooterButton> {
     vec![help, lesson_button("Start again", ButtonStyle::Bare, LessonCommand::Again)]
 }
 
-fn won(narration: Narration, player: &LessonPlayer, progress: &ChallengeProgress, challenge: &Challenge) -> Narration {
+fn won(
+    narration: Narration,
+    player: &LessonPlayer,
+    progress: &ChallengeProgress,
+    challenge: &Challenge,
+) -> Narration {
     let (made, shortest) = (player.moves(&progress.actions), player.solution_moves().len());
     let note = match made.len() > shortest {
-        true => format!("There is a solution with only {}.", count(shortest, "move")),
+        true => format!("There is a solution with only {}.", count_in_words(shortest, "move")),
         false => String::new(),
     };
     let again = lesson_button("Start again", ButtonStyle::Button, LessonCommand::Again);
-    let share = FooterButton::new("Share solution", ButtonStyle::Button, Command::Show(Some(Panel::Share)));
+    let share =
+        FooterButton::new("Share solution", ButtonStyle::Button, Command::Show(Some(Panel::Share)));
     Narration {
         comes_first: true,
         who: "Challenge done".to_owned(),
         tone: Tone::Done,
-        says: format!("You did it. It took you {}.", count(made.len(), "move")),
+        says: format!("You did it. It took you {}.", count_in_words(made.len(), "move")),
         because: challenge.goal.success.as_ref().map(|why| ("", typeset(why))),
         moves: listed("Your moves", &made),
         note,
         tries: Vec::new(),
-        foot: Footer::new("", [again, share].into_iter().chain(next_lesson_button(player)).collect()),
+        foot: Footer::new(
+            "",
+            [again, share].into_iter().chain(next_lesson_button(player)).collect(),
+        ),
         ..narration
     }
 }
@@ -122,14 +146,18 @@ pub(super) fn listed(
     let row = |it: &Move| (short_time(it.at), typeset(&it.says));
     let mut rows: Vec<_> = moves.iter().take(MOVES_MAX).map(row).collect();
     if moves.len() > MOVES_MAX {
-        rows.push((String::new(), format!("and {}", count(moves.len() - MOVES_MAX, "more move"))));
+        rows.push((
+            String::new(),
+            format!("and {}", count_in_words(moves.len() - MOVES_MAX, "more move")),
+        ));
     }
     (!rows.is_empty()).then_some((heading, rows))
 }
 
 fn solution(narration: Narration, player: &LessonPlayer, goal: &Goal) -> Narration {
     let is_over = player.phase() == Phase::Explained;
-    let mut buttons = vec![lesson_button("Try it yourself", ButtonStyle::Main, LessonCommand::Again)];
+    let mut buttons =
+        vec![lesson_button("Try it yourself", ButtonStyle::Main, LessonCommand::Again)];
     if !is_over {
         buttons.insert(0, lesson_button("Skip", ButtonStyle::Button, LessonCommand::Next));
     }
@@ -155,8 +183,8 @@ fn permitted_actions(progress: &ChallengeProgress, world: &World) -> Vec<Suggest
     };
     let cuts = can_link(|from, to| Action::Cut { from, to });
     let restores = can_link(|from, to| Action::Mend { from, to });
-    let drags =
-        minority_partition(world).is_some_and(|groups| progress.allows(&Action::Partition { groups }));
+    let drags = minority_partition(world)
+        .is_some_and(|groups| progress.allows(&Action::Partition { groups }));
     let is_down = world.nodes().any(|(_, node)| node.server().is_none());
     let restarts = is_down && can(&|server| Action::Restart { server });
     let crashes = can(&|server| Action::Crash { server });
@@ -207,7 +235,7 @@ fn switched_off(progress: &ChallengeProgress) -> String {
         text.push(capitalize(&format!("{} {are} switched off here.", list_or_nobody(&off))));
     }
     text.extend(used().filter(|(it, _)| it.at_most > 0).map(|(forbidden, used)| {
-        let left = count(forbidden.at_most.saturating_sub(used), &forbidden.words);
+        let left = count_in_words(forbidden.at_most.saturating_sub(used), &forbidden.words);
         let is_per_direction =
             matches!(forbidden.words.as_str(), "cut" | "mend") && used < forbidden.at_most;
         let remark = if is_per_direction { ", one for each direction" } else { "" };

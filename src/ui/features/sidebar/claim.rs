@@ -7,7 +7,7 @@ use super::repair;
 use crate::bank::RequestId;
 use crate::base::{AccountId, Endpoint, Index, ServerId, Time};
 use crate::sim::RepairStage;
-use crate::ui::text::prose::{block, count, short_time, more_copies, number, out_of};
+use crate::ui::text::prose::{block, count_in_words, more_copies, number, out_of, short_time};
 use raftbank_text::{capitalize, list_or_nobody, plural};
 
 use crate::why::Question;
@@ -273,7 +273,7 @@ impl Claim {
             }
             Self::Behind { server, leader, blocks } => format!(
                 "{server} has missed {}, so {leader} sends what is missing.",
-                count(usize::try_from(*blocks).unwrap_or(usize::MAX), "block")
+                count_in_words(usize::try_from(*blocks).unwrap_or(usize::MAX), "block")
             ),
             Self::Busy { leader, rate, cut_off } => {
                 let payments =
@@ -430,7 +430,9 @@ impl BlockContents {
             Self::Members => "the new members are committed".to_owned(),
             Self::Payment(payment) => format!("{} is committed", payment.name()),
             Self::Refusal(payment) => format!("{} is refused for good", payment.name()),
-            Self::Payments(number) => format!("its {} are committed", count(*number, "payment")),
+            Self::Payments(number) => {
+                format!("its {} are committed", count_in_words(*number, "payment"))
+            }
         }
     }
 
@@ -454,7 +456,7 @@ impl BlockContents {
             Self::Nothing => "the first block of a new term".to_owned(),
             Self::Members => "the bank’s new members".to_owned(),
             Self::Payment(payment) | Self::Refusal(payment) => payment.name_with_payee(),
-            Self::Payments(number) => count(*number, "payment"),
+            Self::Payments(number) => count_in_words(*number, "payment"),
         }
     }
 }

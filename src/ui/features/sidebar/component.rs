@@ -1,6 +1,9 @@
 //! The Yew component that renders a [`Narration`] in the sidebar.
 
-use super::{AnswerOption, AnswerState, Check, Footer, Signed, Suggestion, Tone, Narration, FooterButton, ButtonStyle};
+use super::{
+    AnswerOption, AnswerState, ButtonStyle, Check, Footer, FooterButton, Narration, Signed,
+    Suggestion, Tone,
+};
 use crate::scenario::prose;
 use crate::ui::model::command::{Command, LessonCommand};
 use crate::ui::model::queries::rules;
@@ -16,12 +19,12 @@ pub struct Props {
 }
 
 #[component]
-pub fn Speaker(props: &Props) -> Html {
+pub fn NarrationView(props: &Props) -> Html {
     let (narration, send) = (&*props.voice, &props.send);
     html! {
         <>
             { title(narration, send) }
-            <h1 class="say">
+            <h1 class="headline">
                 { words(&narration.says) }
                 if let Some(question) = &narration.why {
                     { " " }<button type="button" class="why" onclick={press(send, Command::Why(Some(question.clone())))}>{ "Why?" }</button>
@@ -40,7 +43,7 @@ pub fn Speaker(props: &Props) -> Html {
             }
             if let Some((question, options)) = &narration.ask {
                 <p class="ask" id="question">{ question }</p>
-                <ul class="bets" aria-labelledby="question">
+                <ul class="answer-options" aria-labelledby="question">
                     { for options.iter().enumerate().map(|(position, option)| answer_button(position, option, send)) }
                 </ul>
             }
@@ -53,7 +56,7 @@ pub fn Speaker(props: &Props) -> Html {
                 </p>
             }
             if !narration.deeds.is_empty() {
-                <ul class={classes!("verbs", narration.acts_in_picture().then_some("means"))}>{ for narration.deeds.iter().map(|suggestion| suggestion_item(suggestion, send)) }</ul>
+                <ul class={classes!("suggestions", narration.acts_in_diagram().then_some("means"))}>{ for narration.deeds.iter().map(|suggestion| suggestion_item(suggestion, send)) }</ul>
             }
             if let Some((heading, moves)) = &narration.moves {
                 <p class="ask" id="moves">{ *heading }</p>
@@ -78,11 +81,13 @@ pub fn Speaker(props: &Props) -> Html {
 fn title(narration: &Narration, send: &Callback<Command>) -> Html {
     let name = html! { <b>{ &narration.who }</b> };
     let (class, name) = match narration.tone {
-        Tone::Plain => ("who plain", html! { &narration.who }),
-        Tone::Live => ("who plain live", html! { &narration.who }),
-        Tone::Name => ("who", name),
-        Tone::Done => ("who", html! { <><i class="won-sign">{ Icon::Tick.view() }</i>{ name }</> }),
-        Tone::Alarm => ("who bad", html! { <>{ Icon::Warning.view() }{ name }</> }),
+        Tone::Plain => ("overline plain", html! { &narration.who }),
+        Tone::Live => ("overline plain live", html! { &narration.who }),
+        Tone::Name => ("overline", name),
+        Tone::Done => {
+            ("overline", html! { <><i class="won-sign">{ Icon::Tick.view() }</i>{ name }</> })
+        }
+        Tone::Alarm => ("overline bad", html! { <>{ Icon::Warning.view() }{ name }</> }),
     };
     html! {
         <p {class}>
@@ -130,7 +135,7 @@ fn answer_button(position: usize, option: &AnswerOption, send: &Callback<Command
     let chosen = option.is_chosen.then_some("chosen");
     html! {
         <li key={option.words.clone()}>
-            <button type="button" class={classes!("bet", state, chosen)} aria-pressed={option.is_chosen.to_string()}
+            <button type="button" class={classes!("answer-option", state, chosen)} aria-pressed={option.is_chosen.to_string()}
                 aria-disabled={(option.state != AnswerState::Open).to_string()} onclick={press(send, Command::Story(LessonCommand::Answer(position)))}>
                 <i>{ if option.state == AnswerState::Right { Icon::Tick.view() } else { Html::default() } }</i>{ &option.words }
             </button>
@@ -144,7 +149,7 @@ fn suggestion_item(suggestion: &Suggestion, send: &Callback<Command>) -> Html {
         return widgets::suggestion_button(*icon, name, about, *key, press(send, command.clone()));
     }
     html! {
-        <li class="verb">
+        <li class="suggestion">
             { icon.view() }
             <b>{ name }</b>
             if let Some(key) = key {
@@ -169,7 +174,7 @@ pub fn footer(footer: &Footer, send: &Callback<Command>) -> Html {
         return Html::default();
     }
     html! {
-        <div class="foot">
+        <div class="footer">
             if let Some((done, of)) = footer.steps {
                 { steps(done, of) }
             } else if !footer.says.is_empty() {

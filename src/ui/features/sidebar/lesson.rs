@@ -1,7 +1,9 @@
 //! The sidebar's contents during a lesson: the current step, its question, and the closing summary.
 
-use super::reader::{Phase, LessonPlayer};
-use super::{AnswerOption, AnswerState, Footer, Tone, Narration, FooterButton, ButtonStyle, challenge, rules};
+use super::lesson_player::{LessonPlayer, Phase};
+use super::{
+    AnswerOption, AnswerState, ButtonStyle, Footer, FooterButton, Narration, Tone, challenge, rules,
+};
 use crate::base::Rule;
 use crate::scenario::library::{Chapter, Entry, LIBRARY};
 use crate::scenario::{Answer, Question, Step};
@@ -15,7 +17,7 @@ pub fn narration(player: &LessonPlayer, simulation: &Simulation) -> Option<Narra
     if player.is_away() {
         return None;
     }
-    let narration = match (player.step(), player.trial()) {
+    let narration = match (player.step(), player.progress()) {
         (Some(step), _) => of_step(player, step),
         (None, Some(progress)) => challenge::narration(player, progress, simulation),
         (None, None) => summary(player),
@@ -88,7 +90,8 @@ fn because_of(question: &Question, chosen: Option<usize>) -> (&'static str, Stri
 fn summary(player: &LessonPlayer) -> Narration {
     let playback = player.playback();
     let back = lesson_button("Back", ButtonStyle::Button, LessonCommand::Back);
-    let buttons = [back, lesson_button("Try it yourself", ButtonStyle::Button, LessonCommand::Free)];
+    let buttons =
+        [back, lesson_button("Try it yourself", ButtonStyle::Button, LessonCommand::Free)];
     // Offer to rerun with the missing rule on, unless another run of the lesson already showed
     // that.
     let shown = playback.run.config.rules;
@@ -119,7 +122,11 @@ pub(super) fn next_lesson_button(player: &LessonPlayer) -> Option<FooterButton> 
     Some(FooterButton::new(name, ButtonStyle::Main, Command::Lesson(lesson.name)))
 }
 
-pub(super) fn lesson_button(name: &str, style: ButtonStyle, lesson_button: LessonCommand) -> FooterButton {
+pub(super) fn lesson_button(
+    name: &str,
+    style: ButtonStyle,
+    lesson_button: LessonCommand,
+) -> FooterButton {
     FooterButton::new(name, style, Command::Story(lesson_button))
 }
 

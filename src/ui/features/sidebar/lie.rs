@@ -1,7 +1,7 @@
 //! The sidebar's contents when a server is proved to have lied: the two contradictory signed
 //! statements, the possible responses, and a step-by-step check of the signatures.
 
-use super::{Check, Footer, Signed, Suggestion, Tone, Narration, FooterButton, ButtonStyle};
+use super::{ButtonStyle, Check, Footer, FooterButton, Narration, Signed, Suggestion, Tone};
 use crate::audit::{Conviction, Lie};
 use crate::base::Endpoint;
 use crate::sign::{BlockId, Signature, Text};
@@ -11,7 +11,7 @@ use crate::ui::model::command::Command;
 use crate::ui::model::queries::lies::{find, payments};
 use crate::ui::model::queries::membership::remove_member;
 use crate::ui::model::queries::{copies, members};
-use crate::ui::text::prose::{block as block_name, short_time, number};
+use crate::ui::text::prose::{block as block_name, number, short_time};
 use crate::ui::text::typeset::typeset;
 use crate::ui::widgets::Icon;
 use raftbank_text::{capitalize, list_or_nobody};

@@ -11,6 +11,7 @@
 pub mod announce;
 pub mod banner;
 mod challenge;
+pub mod challenge_progress;
 mod claim;
 mod cluster_summary;
 mod commentary;
@@ -18,10 +19,10 @@ mod debounce;
 pub mod imported_run;
 mod leader_work;
 mod lesson;
+pub mod lesson_player;
 mod lie;
 pub mod moves;
 mod narrator;
-pub mod reader;
 pub mod receipt;
 mod repair;
 mod review;
@@ -31,7 +32,6 @@ pub mod step_view;
 pub mod suggestions;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
-pub mod trial;
 pub mod violation;
 
 #[cfg(target_arch = "wasm32")]
@@ -87,11 +87,11 @@ pub struct Narration {
 
 impl Narration {
     pub fn is_lesson(&self) -> bool {
-        self.tone == Tone::Done || self.foot.steps.is_some() || self.acts_in_picture()
+        self.tone == Tone::Done || self.foot.steps.is_some() || self.acts_in_diagram()
     }
 
     /// Whether the suggestions are instructions for the diagram rather than buttons.
-    pub fn acts_in_picture(&self) -> bool {
+    pub fn acts_in_diagram(&self) -> bool {
         self.deeds.first().is_some_and(|suggestion| suggestion.command.is_none())
     }
 }

@@ -6,17 +6,19 @@ use super::claim::Claim;
 use super::commentary::{PlaybackSpeed, claims};
 use super::debounce::Debouncer;
 use super::imported_run::{ImportedRun, Origin};
-use super::reader::LessonPlayer;
-use super::{Footer, Tone, Narration, FooterButton, ButtonStyle, lesson, lie, rules, suggestions, violation};
+use super::lesson_player::LessonPlayer;
+use super::{
+    ButtonStyle, Footer, FooterButton, Narration, Tone, lesson, lie, rules, suggestions, violation,
+};
 use crate::base::Set;
-use crate::check::Trial;
+use crate::check::Accountability;
 use crate::scenario::library;
 use crate::sim::Simulation;
 use crate::trace::EventId;
 use crate::ui::model::command::Command;
 use crate::ui::model::queries::lies::is_accused;
-use crate::ui::model::workspace::{WorkspaceCommand, Tab};
-use crate::ui::text::prose::count;
+use crate::ui::model::workspace::{Tab, WorkspaceCommand};
+use crate::ui::text::prose::count_in_words;
 use crate::ui::text::typeset::typeset;
 use raftbank_text::capitalize;
 
@@ -108,9 +110,9 @@ impl Narrator {
         {
             let has_acted = input
                 .lesson
-                .and_then(LessonPlayer::trial)
+                .and_then(LessonPlayer::progress)
                 .is_some_and(|it| it.has_acted() && !it.is_on_other_branch);
-            let waits = has_acted && narration.acts_in_picture() && input.tempo.us_per_ms == 0;
+            let waits = has_acted && narration.acts_in_diagram() && input.tempo.us_per_ms == 0;
             if let Some(attempt) = narration.tries.last_mut().filter(|_| waits) {
                 attempt.push_str(" Press Play to continue.");
             }
@@ -124,15 +126,16 @@ impl Narrator {
     /// Returns the first proved lie or violation that has not been dismissed.
     fn alarm(&self, input: &NarrationInput) -> Option<Narration> {
         let simulation = input.simulation;
-        let trial = simulation.checkers().accountability();
-        let all_honest = trial.is_none_or(|trial| trial.liars().is_empty());
+        let accountability = simulation.checkers().accountability();
+        let all_honest =
+            accountability.is_none_or(|accountability| accountability.liars().is_empty());
         let all_well = all_honest && rules::are_safe(simulation.world().config().rules);
         // A lesson that switches off a safety rule or has lying servers explains the outcome
         // itself.
         if input.lesson.is_some() && !all_well {
             return None;
         }
-        let lies = trial.into_iter().flat_map(Trial::convictions);
+        let lies = accountability.into_iter().flat_map(Accountability::convictions);
         let lies = lies.filter(|(event, found)| {
             !self.dismissed.contains(event) && is_accused(simulation.world(), found.lie.liar)
         });
@@ -218,7 +221,11 @@ fn loading(text: &str) -> Narration {
 }
 
 /// Adapts the live commentary to an imported run.
-fn for_imported_run(narration: Narration, imported: &ImportedRun, input: &NarrationInput) -> Narration {
+fn for_imported_run(
+    narration: Narration,
+    imported: &ImportedRun,
+    input: &NarrationInput,
+) -> Narration {
     let (name, caption) = (imported.name.as_deref(), imported.caption.as_deref());
     let footer = match input.lesson {
         _ if input.is_frame => Footer::default(),
@@ -252,18 +259,25 @@ fn for_imported_run(narration: Narration, imported: &ImportedRun, input: &Narrat
 fn foot(input: &NarrationInput, claim: &Claim) -> Footer {
     let world = input.simulation.world();
     if input.looks_back {
-        return Footer::new("What you do here begins a new branch. This one stays as it is.", vec![]);
+        return Footer::new(
+            "What you do here begins a new branch. This one stays as it is.",
+            vec![],
+        );
     }
     if let Some(footer) = banner::footer(input.banners) {
         return footer;
     }
     if input.offers_tour && world.actions().len() < TOUR_OFFER_ACTIONS_MAX {
-        let button = FooterButton::new("Take the tour", ButtonStyle::Main, Command::Lesson(library::TOUR));
+        let button =
+            FooterButton::new("Take the tour", ButtonStyle::Main, Command::Lesson(library::TOUR));
         return Footer::new(INTRODUCTION, vec![button]);
     }
     let waiting: usize = world.clients().map(|client| client.unanswered()).sum();
     if waiting >= WAITING_MIN {
-        let text = format!("{} are waiting for an answer.", capitalize(&count(waiting, "request")));
+        let text = format!(
+            "{} are waiting for an answer.",
+            capitalize(&count_in_words(waiting, "request"))
+        );
         let show = Command::Dock(WorkspaceCommand::Open(Tab::History));
         return Footer::new(text, vec![FooterButton::new("Show them", ButtonStyle::Button, show)]);
     }
@@ -303,6 +317,7 @@ fn lesson_offer(claim: &Claim) -> Option<Footer> {
         _ => return None,
     };
     let entry = library::find(file)?;
-    let button = FooterButton::new(typeset(entry.title), ButtonStyle::Button, Command::Lesson(entry.name));
+    let button =
+        FooterButton::new(typeset(entry.title), ButtonStyle::Button, Command::Lesson(entry.name));
     Some(Footer::new(question, vec![button]))
 }

@@ -1,7 +1,7 @@
 //! Checks a payment receipt that the visitor opens: what it proves, and whether this bank's chains
 //! agree.
 
-use super::{Footer, Tone, Narration, lie};
+use super::{Footer, Narration, Tone, lie};
 use crate::audit::{Conviction, Excerpt, NoProof, ParseError, Proof, Report};
 use crate::bank::{Outcome, Refusal};
 use crate::base::ServerId;

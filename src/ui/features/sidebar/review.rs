@@ -2,8 +2,8 @@
 
 use super::challenge::listed;
 use super::lesson::lesson_button;
-use super::reader::{Phase, LessonPlayer, Source};
-use super::{Footer, Tone, Narration, ButtonStyle};
+use super::lesson_player::{LessonPlayer, Phase, Source};
+use super::{ButtonStyle, Footer, Narration, Tone};
 use crate::scenario::{Goal, Grade};
 use crate::ui::model::command::LessonCommand;
 use crate::ui::text::typeset::typeset;
@@ -52,7 +52,10 @@ pub(super) fn narration(player: &LessonPlayer, grade: &Grade, goal: &Goal) -> Na
         note,
         foot: Footer::new(
             "",
-            vec![lesson_button("Try it yourself", ButtonStyle::Button, LessonCommand::Again), watch],
+            vec![
+                lesson_button("Try it yourself", ButtonStyle::Button, LessonCommand::Again),
+                watch,
+            ],
         ),
         ..Narration::default()
     }

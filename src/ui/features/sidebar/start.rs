@@ -1,11 +1,11 @@
 //! Parses the step number at which a link opens a lesson.
 
 use crate::base::quote;
-use crate::ui::text::prose::count;
+use crate::ui::text::prose::count_in_words;
 
 /// The error for a link that names a step which the lesson does not have.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("the link asks for step “{}”, but this lesson has {}. It opens at the beginning", quote(.asked), count(*.steps, "step"))]
+#[error("the link asks for step “{}”, but this lesson has {}. It opens at the beginning", quote(.asked), count_in_words(*.steps, "step"))]
 pub struct NoSuchStep {
     asked: String,
     steps: usize,

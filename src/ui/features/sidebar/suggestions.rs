@@ -8,7 +8,7 @@ use crate::raft::Role;
 use crate::server::{PacketKind, Server};
 use crate::sim::{Action, ActionKind, Chaos, LoadRate, World};
 use crate::ui::model::command::Command;
-use crate::ui::model::queries::actions::{minority_partition, is_cut, pay};
+use crate::ui::model::queries::actions::{is_cut, minority_partition, pay};
 use crate::ui::text::prose::number;
 use crate::ui::widgets::Icon;
 use raftbank_text::{list_or_nobody, plural};

@@ -5,7 +5,7 @@
 //! before it, and the replies that clients received. Details that cannot be found are left out.
 
 use super::claim::Payment;
-use super::{Footer, Suggestion, Tone, Narration, FooterButton, ButtonStyle, leader_work};
+use super::{ButtonStyle, Footer, FooterButton, Narration, Suggestion, Tone, leader_work};
 use crate::bank::{RequestId, Verdict};
 use crate::base::{Endpoint, Index, Rule, ServerId, Term};
 use crate::check::{Property, RuleEffect, Violation};
@@ -16,7 +16,7 @@ use crate::sim::{Simulation, World};
 use crate::trace::{Event, EventId, EventKind};
 use crate::ui::model::command::Command;
 use crate::ui::model::queries::{leader, lies, most_advanced};
-use crate::ui::model::workspace::{WorkspaceCommand, Tab};
+use crate::ui::model::workspace::{Tab, WorkspaceCommand};
 use crate::ui::text::prose::{block, short_time};
 use crate::ui::widgets::Icon;
 use crate::why::holds;
@@ -42,7 +42,11 @@ pub fn narration(simulation: &Simulation, found: &Violation) -> Narration {
     });
     let all = Property::ALL.len();
     let held = all - simulation.checkers().violations().count();
-    let see = FooterButton::new("See them all", ButtonStyle::Link, Command::Dock(WorkspaceCommand::Open(Tab::Safety)));
+    let see = FooterButton::new(
+        "See them all",
+        ButtonStyle::Link,
+        Command::Dock(WorkspaceCommand::Open(Tab::Safety)),
+    );
     Narration {
         comes_first: true,
         who: "An invariant is violated".to_owned(),

@@ -3,7 +3,7 @@
 
 mod track;
 
-pub use track::FilmView;
+pub use track::TrackView;
 
 use super::{RunTab, SPEEDS, Tab, TimelineBar};
 use crate::ui::model::command::{Command, SearchCommand, Travel};
@@ -46,7 +46,7 @@ pub fn timeline_bar(
                 </span>
             }
             <output class="clock" aria-label="Virtual time">{ &timeline.now }{ " " }<small>{ timeline.unit }</small></output>
-            <FilmView film={timeline.film.clone()} {window} send={send.reform(Command::from)} />
+            <TrackView film={timeline.film.clone()} {window} send={send.reform(Command::from)} />
             if timeline.is_past {
                 <button class="button now" onclick={press(send, Command::Travel(Travel::Now))}>{ "Now" }<kbd aria-hidden="true">{ "0" }</kbd></button>
             }

@@ -1,6 +1,6 @@
 //! Builds the timeline's view model from the branches of a run.
 
-use super::{Track, LeaderSpan, TrackMarker, Tab, TimelineBar};
+use super::{LeaderSpan, Tab, TimelineBar, Track, TrackMarker};
 use crate::base::{Time, shared_sort};
 use crate::sim::history::{self, Branch, Branches, MarkKind, Stretch};
 use crate::ui::text::time::{format_time, format_time_and_unit};

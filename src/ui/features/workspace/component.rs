@@ -10,7 +10,7 @@ use super::links::component::{links_view, matrix};
 use super::log::component::{lines, log_view};
 use super::safety::component::safety_view;
 use super::spacetime::Kind;
-use super::{WorkspaceCommand, Tab, ViewModel, axis, chain, ledger, links, log};
+use super::{Tab, ViewModel, WorkspaceCommand, axis, chain, ledger, links, log};
 use crate::ui::model::command::Command;
 use crate::ui::model::selection::UiState;
 use crate::ui::platform::browser;
@@ -22,11 +22,16 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// Renders the workspace. `headline` is the sidebar's, repeated here on narrow screens.
-pub fn workspace_view(watch: &UiState, views: &[ViewModel], headline: &str, send: &Callback<Command>) -> Html {
+pub fn workspace_view(
+    watch: &UiState,
+    views: &[ViewModel],
+    headline: &str,
+    send: &Callback<Command>,
+) -> Html {
     let open = watch.dock.open.shown();
     let close = press(send, Command::Work(false));
     html! {
-        <section id="workspace" class="dock" aria-label="Workspace">
+        <section id="workspace" class="workspace" aria-label="Workspace">
             <ResizeHandle />
             <div class="tabs">
                 <div role="tablist" aria-label="Views" aria-multiselectable="true">
@@ -81,7 +86,7 @@ fn pane(tab: Tab, view: &ViewModel, send: &Callback<Command>) -> Html {
 
 fn view_content(view: &ViewModel, send: &Callback<Command>) -> Html {
     let memoized = |model: MemoizedModel| html! { <Memoized {model} {send} /> };
-    let (legend, picture): (Html, Rc<dyn axis::drawing::Picture>) = match view.clone() {
+    let (legend, picture): (Html, Rc<dyn axis::drawing::TimeView>) = match view.clone() {
         ViewModel::Ledger(ledger) => return memoized(MemoizedModel::Ledger(ledger)),
         ViewModel::Chain(chain) => return memoized(MemoizedModel::Chain(chain)),
         ViewModel::Follow(model) => return follow_view(&model, send),
@@ -172,14 +177,14 @@ fn ResizeHandle() -> Html {
         use_state_eq(|| browser::storage_get(HEIGHT_KEY).and_then(|text| text.parse::<i32>().ok()));
     use_effect_with(*height, |height| {
         if let Some(height) = height {
-            browser::set_root_property("--dock", &format!("{height}px"));
+            browser::set_root_property("--workspace", &format!("{height}px"));
         }
     });
     // `by` maps the workspace's current top coordinate to the change in height.
     let resize = {
         let height = height.setter();
         move |by: &dyn Fn(f64) -> i32| {
-            if let Some((_, top, _, now)) = browser::bounding_box(".dock") {
+            if let Some((_, top, _, now)) = browser::bounding_box(".workspace") {
                 let wanted = (now as i32 + by(top)).max(HEIGHT_MIN);
                 browser::storage_set(HEIGHT_KEY, &wanted.to_string());
                 height.set(Some(wanted));
@@ -206,7 +211,7 @@ fn ResizeHandle() -> Html {
         let _ = edge.set_pointer_capture(event.pointer_id());
     });
     html! {
-        <div class="dock-edge" role="separator" aria-orientation="horizontal" aria-label="Height of the workspace" tabindex="0"
+        <div class="workspace-edge" role="separator" aria-orientation="horizontal" aria-label="Height of the workspace" tabindex="0"
             aria-valuenow={height.unwrap_or(HEIGHT_MIN).to_string()} {onpointerdown} {onpointermove} {onkeydown}></div>
     }
 }

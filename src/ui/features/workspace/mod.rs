@@ -24,11 +24,11 @@ pub mod spacetime;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 pub(in crate::ui) mod testing;
 
-pub use crate::ui::model::workspace::{WorkspaceCommand, OpenViews, Tab, WorkspaceState, heights};
+pub use crate::ui::model::workspace::{OpenViews, Tab, WorkspaceCommand, WorkspaceState, heights};
 
 use crate::sim::history::Branches;
 use crate::ui::model::selection;
-use axis::drawing::Picture;
+use axis::drawing::TimeView;
 use std::rc::Rc;
 
 /// The view model of one open tab.

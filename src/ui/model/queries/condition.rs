@@ -113,7 +113,8 @@ mod tests {
 
     #[test]
     fn non_members_and_learners_are_distinguished_from_voters() {
-        let mut simulation = new_simulation(Config { servers: 4, spares: 1, ..Config::default() }, 1);
+        let mut simulation =
+            new_simulation(Config { servers: 4, spares: 1, ..Config::default() }, 1);
         let words = |simulation: &Simulation| {
             let world = simulation.world();
             let word = |(id, node): (ServerId, &Node)| Condition::of(world, id, node).word();

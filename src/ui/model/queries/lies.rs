@@ -8,8 +8,8 @@ use crate::sign::{BlockId, Text};
 use crate::sim::{Simulation, World};
 
 fn proved(simulation: &Simulation) -> impl Iterator<Item = &Lie> {
-    let trial = simulation.checkers().accountability();
-    trial.into_iter().flat_map(Accountability::lies).map(|(_, lie)| lie)
+    let accountability = simulation.checkers().accountability();
+    accountability.into_iter().flat_map(Accountability::lies).map(|(_, lie)| lie)
 }
 
 /// Whether to call a convicted server a liar. With a rule switched off, an honest server may

@@ -13,7 +13,12 @@ pub fn remove_member(world: &World, id: ServerId) -> Option<Action> {
 
 /// Returns the membership with this server as a voter, as a learner, or removed. Returns `None` if
 /// no voter would remain.
-pub fn with_member(members: &Membership, id: ServerId, votes: bool, learns: bool) -> Option<Membership> {
+pub fn with_member(
+    members: &Membership,
+    id: ServerId,
+    votes: bool,
+    learns: bool,
+) -> Option<Membership> {
     let with = |of: &Set<ServerId>, is_in: bool| {
         let others = of.iter().copied().filter(|other| *other != id);
         others.chain(is_in.then_some(id)).collect()

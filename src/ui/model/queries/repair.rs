@@ -1,8 +1,8 @@
-//! Decides which servers the page offers to repair, and describes a repair's progress.
+//! Decides which servers the page offers to repair.
 
 use crate::base::ServerId;
+use crate::sim::World;
 use crate::sim::view::status;
-use crate::sim::{RepairStage, World};
 use crate::view::Status;
 
 /// The label of the repair action.
@@ -15,22 +15,4 @@ pub fn needs_repair(world: &World, id: ServerId) -> bool {
         None => matches!(status(node), Status::Unreadable(_)),
     });
     is_damaged && world.can_repair(id)
-}
-
-/// Describes the current stage of a repair.
-pub fn repair_sentence(server: ServerId, stage: RepairStage) -> String {
-    match stage {
-        RepairStage::Leaving => {
-            format!(
-                "{server} has lost its term and vote. Its repair first removes it from the cluster."
-            )
-        }
-        RepairStage::Learning => {
-            format!("{server} must catch up. It copies the chain as a learner, without a vote.")
-        }
-        RepairStage::Promoting => format!("{server} has caught up, and gets its vote back."),
-        _ => format!(
-            "{server} waits for its repair. That takes a leader and a majority of healthy servers."
-        ),
-    }
 }

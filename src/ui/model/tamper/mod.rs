@@ -124,7 +124,8 @@ impl Tampering {
         let state = if is_mined { BlockStatus::MinedAgain } else { BlockStatus::Changed };
         let mut parent =
             forge::recompute_body_root(changed.last().unwrap_or(&self.original)).hash();
-        let mut links: Vec<(Block, BlockStatus)> = changed.into_iter().map(|it| (it, state)).collect();
+        let mut links: Vec<(Block, BlockStatus)> =
+            changed.into_iter().map(|it| (it, state)).collect();
         let mut gone = None;
         for index in self.height().0 + links.len() as u64..=log.last.0 {
             let Some(block) = logs.at(log, Index(index)).block() else { break };

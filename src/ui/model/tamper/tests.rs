@@ -5,10 +5,10 @@ use crate::base::{Index, ServerId};
 use crate::chain::forge::Forgery;
 use crate::sim::Action;
 use crate::ui::features::inspector::Inspector;
-use crate::ui::features::workspace::testing::{Bank, act, bank, advance};
+use crate::ui::features::workspace::testing::{Bank, act, advance, bank};
 use crate::ui::model::queries::leader_id;
 use crate::ui::model::queries::logs::Logs;
-use crate::ui::model::selection::{Selection, ViewState, UiState};
+use crate::ui::model::selection::{Selection, UiState, ViewState};
 use expect_test::expect;
 use std::rc::Rc;
 

@@ -5,7 +5,7 @@ use super::lesson_loader::Start;
 use super::{Driver, Runtime};
 use crate::scenario::{Scenario, library};
 use crate::ui::features::sidebar::banner::Banner;
-use crate::ui::features::sidebar::reader::Source;
+use crate::ui::features::sidebar::lesson_player::Source;
 use crate::ui::runtime::session::LoadTicket;
 use js_sys::Promise;
 use wasm_bindgen::prelude::*;

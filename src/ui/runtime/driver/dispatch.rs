@@ -6,11 +6,11 @@ use crate::sim::history::{BranchError, Moment};
 use crate::sim::{Action, ActionKind, Config, Run};
 use crate::trace::EventId;
 use crate::ui::features::inspector::rejoin;
-use crate::ui::features::sidebar::reader::PlaybackRequest;
+use crate::ui::features::sidebar::lesson_player::PlaybackRequest;
 use crate::ui::features::timeline::auto_speed::SpeedUp;
 use crate::ui::features::timeline::branch_name;
 use crate::ui::features::workspace::axis::AxisCommand;
-use crate::ui::features::workspace::{WorkspaceCommand, Tab};
+use crate::ui::features::workspace::{Tab, WorkspaceCommand};
 use crate::ui::model::command::Command;
 use crate::ui::model::selection::{Panel, Selection};
 use crate::ui::platform::address::Tool;
@@ -47,8 +47,10 @@ impl Driver {
             return self.paint();
         }
         // On a phone, showing a notice resizes the diagram, so a resize must not clear it.
-        if !matches!(command, Command::Pane(_) | Command::Resized | Command::Dock(WorkspaceCommand::Resize(..)))
-        {
+        if !matches!(
+            command,
+            Command::Pane(_) | Command::Resized | Command::Dock(WorkspaceCommand::Resize(..))
+        ) {
             self.screen.notice = None;
         }
         self.prepare_for(&command);

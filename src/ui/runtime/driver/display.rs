@@ -4,8 +4,8 @@ use super::{Driver, Runtime};
 use crate::base::Rules;
 use crate::ui::features::share::window_title;
 use crate::ui::features::sidebar::banner::Banner;
-use crate::ui::features::sidebar::{NarrationInput, PlaybackSpeed, Narration};
-use crate::ui::platform::address::{EmbedParts, Display, Tool, LinkTarget};
+use crate::ui::features::sidebar::{Narration, NarrationInput, PlaybackSpeed};
+use crate::ui::platform::address::{Display, EmbedParts, LinkTarget, Tool};
 use crate::ui::platform::{address, browser};
 use std::rc::Rc;
 

@@ -7,8 +7,8 @@ use crate::disk::layout::server_prefix;
 use crate::scenario::to_text;
 use crate::sim::{Simulation, disk_file};
 use crate::trace::Event;
-use crate::ui::features::share::picture;
-use crate::ui::features::workspace::axis::drawing::{Picture, Size};
+use crate::ui::features::share::image;
+use crate::ui::features::workspace::axis::drawing::{Size, TimeView};
 use crate::ui::features::workspace::axis::svg::svg;
 use crate::ui::features::workspace::spacetime::view_model::diagram;
 use crate::ui::model::command::Download;
@@ -63,12 +63,12 @@ impl Driver {
             (self.simulation().world(), &self.screen.shown.as_ref()?.narration);
         let title = format!("Raftbank · {} · seed {}", format_time(world.now()), world.seed());
         let figure = options.figure(&narration.says).svg(self.simulation());
-        picture::export_svg(&figure, options, &title)
+        image::export_svg(&figure, options, &title)
     }
 
     pub(super) fn copy_image(&self, done: impl FnOnce(bool) + 'static) {
         if let Some(drawing) = self.share_svg() {
-            spawn_local(async move { done(picture::copy(drawing).await.is_ok()) });
+            spawn_local(async move { done(image::copy(drawing).await.is_ok()) });
         }
     }
 
@@ -81,7 +81,7 @@ impl Driver {
         }
         let runtime = runtime.clone();
         spawn_local(async move {
-            let png = picture::rasterize(drawing).await;
+            let png = image::rasterize(drawing).await;
             let save = |blob| browser::save_blob(&blob, &format!("{name}.png")).is_ok();
             let saved = png.is_ok_and(save);
             runtime.with(|driver| {

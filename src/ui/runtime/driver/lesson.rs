@@ -6,9 +6,9 @@ use crate::scenario::{Moment, library};
 use crate::sim::Action;
 use crate::sim::history::History;
 use crate::ui::features::learn::progress::Progress;
+use crate::ui::features::sidebar::challenge_progress::ChallengeProgress;
 use crate::ui::features::sidebar::imported_run::{ImportedRun, Origin};
-use crate::ui::features::sidebar::reader::{PlaybackRequest, Phase, LessonPlayer};
-use crate::ui::features::sidebar::trial::ChallengeProgress;
+use crate::ui::features::sidebar::lesson_player::{LessonPlayer, Phase, PlaybackRequest};
 use crate::ui::model::command::LessonCommand;
 use crate::ui::platform::address::Display;
 use crate::ui::platform::browser;
@@ -141,9 +141,10 @@ impl Driver {
 
     /// Starts the user's attempt, if the lesson has reached a challenge.
     fn begin_attempt(&mut self) {
-        let is_due = |trial: &ChallengeProgress| trial.attempt().is_none() && !trial.shows_solution;
+        let is_due =
+            |progress: &ChallengeProgress| progress.attempt().is_none() && !progress.shows_solution;
         if let Some(reader) = &mut self.session.run.script.reader
-            && reader.trial().is_some_and(is_due)
+            && reader.progress().is_some_and(is_due)
         {
             self.session.run.script.is_waiting = false;
             reader.begin_attempt(self.session.run.branches.shown());
@@ -200,7 +201,7 @@ impl Driver {
     /// Whether all these actions are allowed now. Only a challenge forbids any.
     pub(super) fn allows(&self, actions: &[Action]) -> bool {
         let reader = self.session.run.script.reader.as_ref().filter(|_| self.is_in_script());
-        reader.and_then(LessonPlayer::trial).is_none_or(|trial| trial.allows_all(actions))
+        reader.and_then(LessonPlayer::progress).is_none_or(|progress| progress.allows_all(actions))
     }
 
     pub(super) fn lesson_text(&self) -> Option<Rc<str>> {

@@ -12,7 +12,7 @@ use crate::scenario::{
 use crate::sim::history::{History, HistoryReplay};
 use crate::ui::features::learn::editor::Problem;
 use crate::ui::features::sidebar::banner::Banner;
-use crate::ui::features::sidebar::reader::{LessonPlayer, Source};
+use crate::ui::features::sidebar::lesson_player::{LessonPlayer, Source};
 use crate::ui::features::sidebar::start::step_index;
 use crate::ui::platform::browser;
 use std::rc::Rc;
@@ -43,9 +43,19 @@ pub(super) enum Loading {
     /// Playing the scenario off screen. `text` is kept for error messages.
     Preparing { preparation: Box<Preparation>, text: Rc<str>, source: Source, start: Start },
     /// Grading a solution of the scenario's challenge.
-    Grading { grading: Box<Grading>, text: Rc<str>, reader: Box<LessonPlayer>, submission: Submission },
+    Grading {
+        grading: Box<Grading>,
+        text: Rc<str>,
+        reader: Box<LessonPlayer>,
+        submission: Submission,
+    },
     /// Replaying the run up to the moment `to`. Progress is shown from `shown_from_ms` on.
-    Replaying { replay: Box<HistoryReplay>, reader: Box<LessonPlayer>, to: Moment, shown_from_ms: f64 },
+    Replaying {
+        replay: Box<HistoryReplay>,
+        reader: Box<LessonPlayer>,
+        to: Moment,
+        shown_from_ms: f64,
+    },
 }
 
 impl Driver {

@@ -2,7 +2,7 @@
 
 use super::{Driver, WORK_MS};
 use crate::base::Time;
-use crate::ui::features::sidebar::reader::PlaybackRequest;
+use crate::ui::features::sidebar::lesson_player::PlaybackRequest;
 use crate::ui::features::timeline::SPEEDS;
 use crate::ui::features::timeline::auto_speed::{Activity, speed_label};
 use crate::ui::model::command::LessonCommand;

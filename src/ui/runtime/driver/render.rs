@@ -188,7 +188,8 @@ impl Driver {
             Rc::new(lesson.unwrap_or_else(moment))
         });
         let mut controls = self.controls();
-        if self.session.run.script.reader.as_ref().is_some_and(|reader| reader.trial().is_some()) {
+        if self.session.run.script.reader.as_ref().is_some_and(|reader| reader.progress().is_some())
+        {
             controls.form.iter_mut().for_each(|form| form.offer_servers(self.simulation().world()));
         }
         PageModel {

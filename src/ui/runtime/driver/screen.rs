@@ -2,7 +2,7 @@
 
 use super::PageModel;
 use crate::trace::EventId;
-use crate::ui::features::diagram::component::{LiveDiagram, OTHER_DIAGRAM_ID, DIAGRAM_ID};
+use crate::ui::features::diagram::component::{DIAGRAM_ID, LiveDiagram, OTHER_DIAGRAM_ID};
 use crate::ui::features::sidebar::Narrator;
 use crate::ui::features::sidebar::step_view::StepView;
 use crate::ui::model::render_schedule::RenderSchedule;

@@ -8,7 +8,7 @@
 use super::Driver;
 use crate::base::Time;
 use crate::scenario::Moment;
-use crate::ui::features::sidebar::reader::LessonPlayer;
+use crate::ui::features::sidebar::lesson_player::LessonPlayer;
 use raftbank_text::sentence;
 
 impl Driver {

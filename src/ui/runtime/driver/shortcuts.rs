@@ -4,7 +4,7 @@ use super::Driver;
 use crate::base::ServerId;
 use crate::sim::Action;
 use crate::ui::features::timeline::SPEEDS;
-use crate::ui::features::workspace::{WorkspaceCommand, Tab};
+use crate::ui::features::workspace::{Tab, WorkspaceCommand};
 use crate::ui::model::command::{Command, LessonCommand, SearchCommand, Travel};
 use crate::ui::model::queries::isolation::is_cut_off;
 use crate::ui::model::queries::{actions, leader_id};

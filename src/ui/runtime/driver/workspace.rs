@@ -8,7 +8,7 @@ use crate::ui::features::workspace::axis::drawing::Target;
 use crate::ui::features::workspace::axis::source;
 use crate::ui::features::workspace::heights::BlocksPane;
 use crate::ui::features::workspace::spacetime::view_model::selection_of;
-use crate::ui::features::workspace::{WorkspaceCommand, OpenViews, Tab, ViewModel, chain};
+use crate::ui::features::workspace::{OpenViews, Tab, ViewModel, WorkspaceCommand, chain};
 use crate::ui::model::command::Command;
 use crate::ui::model::selection::Selection;
 use crate::ui::platform::address::Display;
@@ -63,12 +63,12 @@ impl Driver {
         let reader = self.session.run.script.reader.as_ref().filter(|reader| !reader.is_away());
         let phase = match reader {
             Some(reader) if reader.step().is_some() => "step",
-            Some(reader) if reader.trial().is_some() => "challenge",
+            Some(reader) if reader.progress().is_some() => "challenge",
             _ => "",
         };
         if std::mem::replace(&mut screen.lesson_phase, phase) != phase {
             // A phone's layout depends on it.
-            browser::set_root_attribute("data-story", phase);
+            browser::set_root_attribute("data-lesson", phase);
         }
         // A projector has no workspace.
         let reader = reader.filter(|_| screen.display != Display::Lecture);

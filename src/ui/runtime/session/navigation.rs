@@ -5,7 +5,7 @@
 //! follows it.
 
 use super::{Session, Undo};
-use crate::ui::platform::address::{self, Destination, Display, Tool, LinkTarget};
+use crate::ui::platform::address::{self, Destination, Display, LinkTarget, Tool};
 use std::rc::Rc;
 
 #[derive(Default)]

@@ -9,7 +9,7 @@ use crate::sim::history::{BranchId, Branches, History, Seek};
 use crate::sim::{Config, Mirror, Stamped, World};
 use crate::ui::features::sidebar::banner::Banner;
 use crate::ui::features::sidebar::imported_run::ImportedRun;
-use crate::ui::features::sidebar::reader::LessonPlayer;
+use crate::ui::features::sidebar::lesson_player::LessonPlayer;
 use crate::ui::features::timeline::SPEED_DEFAULT;
 use crate::ui::features::timeline::auto_speed::SpeedUp;
 use crate::ui::features::timeline::lag::LagMeter;

@@ -47,7 +47,7 @@ pub async fn axe_finds_no_serious_violation(page: &Page) {
         page.type_keys(&escape).await;
         page.wait_until("it is closed", async || page.dialog().count().await == 0).await;
         page.type_keys("?").await;
-        page.region("Story").shows("Use the keys").await;
+        page.region("Sidebar").shows("Use the keys").await;
         page.assert_accessible("html", &format!("the keys, {at}")).await;
         page.type_keys(&escape).await;
         if width > 1000 {
@@ -95,7 +95,7 @@ pub async fn motion_can_be_reduced(page: &Page) {
 
 /// Script that lists the projector's text that is too small to read from ten metres.
 const SMALL_TEXT: &str = "
-    return [...document.querySelectorAll('.hall :is(h1, text)')]
+    return [...document.querySelectorAll('.projector :is(h1, text)')]
       .filter((it) => it.checkVisibility() && it.textContent)
       .map((it) => [it.textContent, parseFloat(getComputedStyle(it).fontSize) * (it.getScreenCTM?.().a ?? 1)])
       .filter(([, size]) => size < 27)";

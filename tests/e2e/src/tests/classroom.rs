@@ -61,32 +61,32 @@ async fn is_visible(page: &Page, selector: &str) -> bool {
 /// By touch, on a phone: a step can open a workspace view without hiding the lesson's controls, and
 /// Next and Back move between the lesson's two runs.
 pub async fn a_lesson_shows_a_view_and_a_second_run(page: &Page) {
-    const NEXT: &str = ".story .foot .button:last-child";
+    const NEXT: &str = ".sidebar .footer .button:last-child";
     page.set_viewport(390, 844).await;
     page.enable_touch().await;
     open_lesson(page, "").await;
-    let sidebar = page.region("Story");
+    let sidebar = page.region("Sidebar");
     sidebar.named("Step 1 of 2").appears().await;
-    assert!(is_visible(page, ".dock").await && is_visible(page, NEXT).await);
+    assert!(is_visible(page, ".workspace").await && is_visible(page, NEXT).await);
     page.assert_accessible("html", "a step shows the Ledger").await;
-    page.tap(".bet").await;
+    page.tap(".answer-option").await;
     sidebar.shows("Right. Nothing tells it otherwise.").await;
     page.tap(NEXT).await;
     sidebar.named("Step 2 of 2").appears().await;
     assert_eq!(page.state().await["servers"].as_array().map(Vec::len), Some(3));
-    assert!(!is_visible(page, ".dock").await && !is_visible(page, ".top .off").await);
-    page.tap(".story .foot .button").await;
+    assert!(!is_visible(page, ".workspace").await && !is_visible(page, ".top .off").await);
+    page.tap(".sidebar .footer .button").await;
     sidebar.named("Step 1 of 2").appears().await;
-    assert!(is_visible(page, ".dock").await && is_visible(page, ".top .off").await);
-    page.tap(".story .out").await;
-    page.wait_until("the view is closed", async || !is_visible(page, ".dock").await).await;
+    assert!(is_visible(page, ".workspace").await && is_visible(page, ".top .off").await);
+    page.tap(".sidebar .out").await;
+    page.wait_until("the view is closed", async || !is_visible(page, ".workspace").await).await;
 }
 
 /// A challenge is solved with the mouse and shared as a link. Opening the link grades the solution
 /// again, without adding to the recipient's progress.
 pub async fn a_solution_link_is_graded_again(page: &Page) {
     open(page, "lesson=take_a_block_back").await;
-    let (sidebar, inspector) = (page.region("Story"), page.region("Inspector"));
+    let (sidebar, inspector) = (page.region("Sidebar"), page.region("Inspector"));
     sidebar.button("Give me a hint").appears().await;
     page.server("S1").click().await;
     inspector.button("Cut off S1").click().await;
@@ -123,7 +123,7 @@ pub async fn a_solution_link_is_graded_again(page: &Page) {
 pub async fn altered_homework_is_not_shown_as_solved(page: &Page) {
     const EASIER: &str = "# A claim.\ntitle \"Two leaders\"\ncluster servers=3\n\
                           goal \"Get two leaders.\" reach a leader within 5s\nsolution\nrun 5s\n";
-    let sidebar = page.region("Story");
+    let sidebar = page.region("Sidebar");
     let no_actions = encode(page, r#"{"version":1,"actions":[]}"#).await;
     let forged = encode(page, r#"{"version":1,"actions":[],"solved":true}"#).await;
     let crash = r#"{"version":1,"actions":[{"at":9000000,"after_steps":999,"action":"crash S1"}]}"#;
@@ -155,8 +155,8 @@ pub async fn altered_homework_is_not_shown_as_solved(page: &Page) {
 }
 
 pub async fn a_lesson_is_shared_at_a_step_and_printed(page: &Page) {
-    const PRINTED: &str = "return document.querySelector('.paper')?.textContent ?? ''";
-    let sidebar = page.region("Story");
+    const PRINTED: &str = "return document.querySelector('.printout')?.textContent ?? ''";
+    let sidebar = page.region("Sidebar");
     open(page, "lesson=terms&step=99").await;
     sidebar.shows("The link asks for step “99”").await;
     sidebar.named("Step 1 of").appears().await;
@@ -185,7 +185,7 @@ pub async fn a_lesson_is_shared_at_a_step_and_printed(page: &Page) {
 /// On the projector, a quiz shows its options, and a clicker reveals the answer. All text is large.
 pub async fn the_projector_shows_a_quiz(page: &Page) {
     const SMALL_TEXT: &str = "
-        return [...document.querySelectorAll('.hall :is(h1, p, li, kbd, text)')]
+        return [...document.querySelectorAll('.projector :is(h1, p, li, kbd, text)')]
           .filter((it) => it.checkVisibility() && it.textContent)
           .filter((it) => parseFloat(getComputedStyle(it).fontSize) * (it.getScreenCTM?.().a ?? 1) < 27)
           .map((it) => it.textContent)";
@@ -193,7 +193,7 @@ pub async fn the_projector_shows_a_quiz(page: &Page) {
         "return document.querySelector('.options .right span')?.textContent ?? null";
     page.set_viewport(1920, 1080).await;
     open_lesson(page, "&view=lecture").await;
-    page.region("Story").shows("It steps down").await;
+    page.region("Sidebar").shows("It steps down").await;
     page.main().shows("leave").await;
     assert_eq!(page.run(RIGHT_ANSWER, vec![]).await, json!(null));
     page.type_keys(&char::from(Key::PageDown).to_string()).await;
@@ -213,7 +213,7 @@ pub async fn the_editor_has_a_reference_and_hides_the_claim(page: &Page) {
     page.assert_accessible("html", "the editor").await;
     learn.text_field("Text of the lesson").fill(&LESSON.replace("title \"Cut off\"\n", "")).await;
     learn.button("Play it").click().await;
-    let sidebar = page.region("Story");
+    let sidebar = page.region("Sidebar");
     sidebar.shows("Untitled lesson").await;
     assert!(!sidebar.text().await.contains("without a majority"));
 }
@@ -222,7 +222,7 @@ pub async fn the_editor_has_a_reference_and_hides_the_claim(page: &Page) {
 pub async fn a_notice_stays_on_a_phone(page: &Page) {
     page.set_viewport(390, 844).await;
     page.go(&format!("{}#lesson=terms&step=99", page.address())).await;
-    page.region("Story").named("Step 1 of").appears().await;
+    page.region("Sidebar").named("Step 1 of").appears().await;
     let frames = "return (async () => { for (let n = 0; n < 10; n++) await new Promise(requestAnimationFrame); })()";
     page.run(frames, vec![]).await;
     page.alert().shows("99").await;

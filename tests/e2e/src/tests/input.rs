@@ -105,7 +105,7 @@ pub async fn the_page_works_by_keyboard(page: &Page) {
     page.wait_until("S3 is down", async || server("S3").await["up"] == false).await;
 
     page.type_keys("?").await;
-    let list = page.region("Story");
+    let list = page.region("Sidebar");
     list.shows("Cut the network in two").await;
     list.find("switch", "Use the keys").click().await;
     page.type_keys("k").await;
@@ -136,7 +136,7 @@ pub async fn fast_typing_loses_no_key(page: &Page) {
     let burst =
         format!("return new Promise((done) => setTimeout(() => done((() => {{ {burst} }})())))");
     assert_eq!(page.run(&burst, vec![]).await, json!(["S3"]));
-    page.region("Story").shows("Use the keys").await;
+    page.region("Sidebar").shows("Use the keys").await;
 
     // The palette traps the focus while it is open, and restores it on closing.
     let focused = async || page.run("return document.activeElement.ariaLabel", vec![]).await;
@@ -177,7 +177,7 @@ pub async fn the_page_works_by_touch(page: &Page) {
     page.tap(".pay [type=submit]").await;
     page.wait_until("it is committed", async || page.committed("Alice").await == 1).await;
 
-    let timeline = page.center_of(".film").await;
+    let timeline = page.center_of(".track").await;
     page.swipe(&[(timeline, (timeline.0 - 60.0, timeline.1))]).await;
     page.wait_until("the past is shown", async || {
         page.state().await["looking_at_ms"] != Value::Null

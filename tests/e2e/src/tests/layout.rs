@@ -33,7 +33,7 @@ const RECORD_PLACEHOLDER: &str = "
 pub async fn the_page_opens(page: &Page) {
     page.set_real_time_speed().await;
     page.leader().await;
-    for region in ["Cluster", "Story", "Timeline"] {
+    for region in ["Cluster", "Sidebar", "Timeline"] {
         page.named(region).appears().await;
     }
     let controls = page.run(CONTROLS, vec![]).await;
@@ -72,7 +72,7 @@ const OVERFLOW: &str = "
 
 /// Script that lists the main controls that are smaller than a 44-pixel touch target.
 const SMALL_TARGETS: &str = "
-    return [...document.querySelectorAll('.top button, .play, .verb, .story .button, .tabs button')]
+    return [...document.querySelectorAll('.top button, .play, .suggestion, .sidebar .button, .tabs button')]
       .filter((it) => it.checkVisibility())
       .map((it) => [it, it.getBoundingClientRect()])
       .filter(([, box]) => box.height < 43.5 || box.width < 43.5)
@@ -104,7 +104,7 @@ pub async fn the_page_fits_its_window(page: &Page) {
             let is_visible = async || page.run(COVERED, vec![json!(selector)]).await == json!([]);
             page.wait_until(&format!("{selector} is in sight, {at}"), is_visible).await;
         };
-        wait_until_visible(".verb").await;
+        wait_until_visible(".suggestion").await;
         page.type_keys(&format!("/{}", Key::Up)).await;
         page.named("Found").appears().await;
         wait_until_visible(".palette input, .palette [aria-selected]").await;
@@ -128,7 +128,7 @@ pub async fn the_page_fits_its_window(page: &Page) {
 pub async fn a_tablet_reaches_the_workspace(page: &Page) {
     page.set_viewport(768, 1024).await;
     page.button("More").click().await;
-    page.region("Story").named("Workspace").click().await;
+    page.region("Sidebar").named("Workspace").click().await;
     page.region("Workspace").shows("Ledger").await;
 
     // The menu also opens on a screen that has no sidebar.

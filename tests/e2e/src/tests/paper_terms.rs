@@ -57,8 +57,8 @@ pub async fn a_message_shows_the_papers_terms(page: &Page) {
     for words in ["AppendEntries RPC", "prevLogIndex", "if nothing intervenes", "success"] {
         paper.shows(words).await;
     }
-    let forecast = text_of(page, ".gates").await;
-    let deciding = text_of(page, ".gates [aria-current]").await;
+    let forecast = text_of(page, ".check-list").await;
+    let deciding = text_of(page, ".check-list [aria-current]").await;
     assert!(deciding.as_str().is_some_and(|it| it.contains("So I accept")), "{deciding}");
     for scheme in ["light", "dark"] {
         page.set_color_scheme(scheme).await;
@@ -67,7 +67,7 @@ pub async fn a_message_shows_the_papers_terms(page: &Page) {
 
     page.run("return raftbank.run(200).then(() => null)", vec![]).await;
     paper.button("Follow the reply").appears().await;
-    assert_eq!(text_of(page, ".gates").await, forecast);
+    assert_eq!(text_of(page, ".check-list").await, forecast);
     paper.button("Follow the reply").click().await;
     paper.shows("AppendEntries result").await;
 }
@@ -123,7 +123,7 @@ pub async fn a_lesson_shows_the_papers_terms(page: &Page) {
     page.enable_touch().await;
     page.pause().await;
     page.drop_file(LESSON).await;
-    let (sidebar, inspector) = (page.region("Story"), page.region("Inspector"));
+    let (sidebar, inspector) = (page.region("Sidebar"), page.region("Inspector"));
     sidebar.named("Step 1 of").appears().await;
     page.tap("[data-server=S1]").await;
     page.tap(".facts-card summary").await;
@@ -135,7 +135,7 @@ pub async fn a_lesson_shows_the_papers_terms(page: &Page) {
     tap_message(page, "#picture path.m-blk").await;
     sidebar.find("region", "In the paper").appears().await;
     page.assert_accessible("html", "a message in a lesson").await;
-    page.tap(".story .foot .button:last-child").await;
+    page.tap(".sidebar .footer .button:last-child").await;
     sidebar.shows("It is nearly there.").await;
 }
 
@@ -145,14 +145,14 @@ pub async fn the_papers_terms_are_found(page: &Page) {
     page.leader().await;
     page.type_keys("/next index").await;
     page.dialog().named("nextIndex For each follower").click().await;
-    page.region("Story").shows("log entry · here: block").await;
+    page.region("Sidebar").shows("log entry · here: block").await;
     page.assert_accessible("html", "the glossary").await;
 
     page.button("Learn").click().await;
     let search = page.region("Learn").find("searchbox", "Find a lesson");
     search.fill("prevLogTerm").await;
     search.press(&Key::Enter).await;
-    page.region("Story").named("Step 1 of").appears().await;
+    page.region("Sidebar").named("Step 1 of").appears().await;
 }
 
 /// On a phone the legend opens with one tap, and the first screen still has at most twelve
@@ -164,7 +164,7 @@ pub async fn a_phone_has_a_legend(page: &Page) {
     let controls = page.run(super::layout::CONTROLS, vec![]).await;
     assert!(controls.as_array().is_some_and(|all| all.len() <= 12), "{controls}");
     page.tap(".key-button").await;
-    let sidebar = page.region("Story");
+    let sidebar = page.region("Sidebar");
     sidebar.shows("a block’s index").await;
     page.assert_accessible("html", "the legend").await;
     sidebar.named("Glossary").click().await;

@@ -110,16 +110,16 @@ pub async fn the_space_time_diagram_zooms_pans_and_selects(page: &Page) {
 
 /// Script that returns the position and width of the timeline's shaded range.
 const SHADED_RANGE: &str = "
-    const shade = document.querySelector('.film .window');
+    const shade = document.querySelector('.track .window');
     return shade && shade.getAttribute('x') + ' ' + shade.getAttribute('width')";
 
 const VOTES: &str = "
-    const votes = [...document.querySelectorAll('.sift button')].find((it) => it.textContent == 'Votes');
+    const votes = [...document.querySelectorAll('.view-filter button')].find((it) => it.textContent == 'Votes');
     return votes.getAttribute('aria-pressed')";
 
 /// Script that drags the diagram to the right, or zooms it with the wheel.
 const POINTER: &str = "
-    const drawing = document.querySelector('.picture > svg'), place = drawing.getBoundingClientRect();
+    const drawing = document.querySelector('.diagram > svg'), place = drawing.getBoundingClientRect();
     const send = (kind, type, x, more) => drawing.dispatchEvent(new kind(type, {
         bubbles: true, cancelable: true, clientX: place.left + x, clientY: place.top + 90,
         pointerId: 1, pointerType: 'mouse', button: 0, ...more }));
@@ -145,7 +145,7 @@ pub async fn the_clients_history_shows_the_first_error(page: &Page) {
     let search = page.find("searchbox", "Find a lesson");
     search.fill("ask before you answer").await;
     search.press(&enter).await;
-    page.region("Story").button("Leave").appears().await;
+    page.region("Sidebar").button("Leave").appears().await;
     page.open_tab("History").await;
     page.wait_until("linearizability is violated", async || {
         page.run(ADVANCE_LESSON, vec![]).await == true
@@ -161,7 +161,7 @@ pub async fn the_clients_history_shows_the_first_error(page: &Page) {
 /// Script that advances the lesson by one step, skipping quizzes, and returns whether the history
 /// is no longer linearizable.
 const ADVANCE_LESSON: &str = "
-    const next = [...document.querySelectorAll('.story .foot button')]
+    const next = [...document.querySelectorAll('.sidebar .footer button')]
         .find((button) => ['Next', 'Skip'].includes(button.textContent.trim()));
     next?.click();
     return /Not linearizable/.test(document.querySelector('#workspace').textContent);

@@ -16,7 +16,13 @@ pub enum ServerFact<'a> {
     /// A server has been paused since this time and event.
     Paused { server: ServerId, since: Option<(Time, Option<EventId>)> },
     /// A server regards `leader` as the leader of its term.
-    Follows { server: ServerId, seat: MemberStatus, leader: ServerId, term: Term, contact: Contact<'a> },
+    Follows {
+        server: ServerId,
+        seat: MemberStatus,
+        leader: ServerId,
+        term: Term,
+        contact: Contact<'a>,
+    },
     /// The latest append or snapshot that a server received from a leader, and the time left until
     /// its election timeout.
     LastHeard { server: ServerId, leader: ServerId, heard: &'a Event, timeout_in: Option<Span> },
@@ -58,7 +64,7 @@ pub enum Contact<'a> {
 /// The origin of a crash or stop, with the event of the action that caused it.
 #[derive(Clone, Copy, Debug)]
 pub enum CrashCause<'a> {
-    Somebody(&'a Event),
+    User(&'a Event),
     Chaos(&'a Event),
     Repair(&'a Event),
     /// An action other than a crash.
@@ -191,7 +197,7 @@ fn went_down(ended: &Event, culprit: CrashCause<'_>) -> Reason {
         _ => ("went down", String::new()),
     };
     let (text, action) = match culprit {
-        CrashCause::Somebody(event) => (format!("You crashed it at {at}."), Some(event)),
+        CrashCause::User(event) => (format!("You crashed it at {at}."), Some(event)),
         CrashCause::Chaos(event) => (format!("Chaos crashed it at {at}."), Some(event)),
         CrashCause::Repair(event) => (format!("Its repair took it down at {at}."), Some(event)),
         CrashCause::Action(event, action) => {

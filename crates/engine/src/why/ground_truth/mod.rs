@@ -14,8 +14,8 @@ mod replication;
 mod request;
 mod server;
 
+use super::context::ExplainContext;
 use super::facts::AnyFact;
-use super::scene::ExplainContext;
 use super::{Question, explain};
 use crate::base::random::{Rng, stream};
 use crate::base::{Index, Map, Rule, Rules, ServerId};

@@ -11,7 +11,7 @@ use crate::why::facts::{Contact, CrashCause, DiskFact, MemberStatus, ServerFact}
 
 pub const KINDS: &[&str] = &[
     "down",
-    "crashed by somebody",
+    "crashed by the user",
     "down after an action",
     "paused",
     "hears its leader",
@@ -168,8 +168,8 @@ impl GroundTruth<'_> {
         let origin = |event: &Event| event.cause.and_then(|id| action(self.recording.event(id)));
         let was_up = ended.what.server().is_some_and(|id| self.recording.before(id, ended).is_up());
         match culprit {
-            CrashCause::Somebody(event) => {
-                ("crashed by somebody", was_up && is_cause(event) && by_hand(event))
+            CrashCause::User(event) => {
+                ("crashed by the user", was_up && is_cause(event) && by_hand(event))
             }
             CrashCause::Chaos(event) => (
                 "crashed by chaos",

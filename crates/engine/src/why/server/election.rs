@@ -5,9 +5,9 @@ use crate::raft::Message;
 use crate::server::Fact;
 use crate::sim::ActionKind;
 use crate::trace::{Event, EventId, EventKind, Trace};
+use crate::why::context::ExplainContext;
 use crate::why::facts::Trigger;
 use crate::why::reply::raft_message;
-use crate::why::scene::ExplainContext;
 
 /// The election in which a leader won its term.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -10,7 +10,7 @@ use crate::raft::Role;
 use crate::sim::{Down, RepairStage, World};
 use crate::trace::{StopReason, Trace};
 use crate::view::{ClusterView, Obstacle, ServerView, Status, Tally};
-use crate::why::scene::ExplainContext;
+use crate::why::context::ExplainContext;
 
 /// The state of one server at one moment.
 #[derive(Clone, Debug, PartialEq, Eq)]

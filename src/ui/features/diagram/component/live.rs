@@ -7,7 +7,7 @@ use crate::sim::{Action, Simulation, World};
 use crate::ui::features::diagram::controls::{Ask, Controls, Sign, signs};
 use crate::ui::features::diagram::geometry::Point;
 use crate::ui::features::diagram::regroup::Destination;
-use crate::ui::features::diagram::{Emphasis, Motion, ClusterDiagram, Placement};
+use crate::ui::features::diagram::{ClusterDiagram, Emphasis, Motion, Placement};
 use crate::ui::model::selection::{Selection, ViewState};
 use crate::ui::platform::browser;
 use std::rc::Rc;
@@ -64,7 +64,9 @@ impl LiveDiagram {
         let before = before.map(|before| (before.layout.needs.pane, before.placements()));
         let is_same_pane = before.as_ref().is_some_and(|(pane, _)| *pane == view_state.pane);
         if is_same_pane && self.placements.len() == goal.len() {
-            if before.is_some_and(|(_, before)| before != goal) && !browser::prefers_reduced_motion() {
+            if before.is_some_and(|(_, before)| before != goal)
+                && !browser::prefers_reduced_motion()
+            {
                 self.animation = Some((self.placements.clone(), browser::clock_ms()));
             }
         } else {

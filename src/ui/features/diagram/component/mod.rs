@@ -1,7 +1,7 @@
 //! The Yew component of the diagram pane: the SVG element, the legend, the payment form, and
 //! pointer and keyboard handling. [`LiveDiagram`] paints the contents of the SVG.
 
-pub mod key;
+pub mod legend;
 mod live;
 mod paint;
 mod pay;
@@ -137,7 +137,7 @@ pub fn DiagramPane(props: &Props) -> Html {
             if let Some(form) = &props.controls.form {
                 <PayCard key={form.client.number()} form={form.clone()} send={props.send.clone()} />
             }
-            { key::view(&props.controls, &props.send) }
+            { legend::view(&props.controls, &props.send) }
         </>
     }
 }

@@ -10,7 +10,7 @@ use crate::trace::MessageId;
 use crate::ui::features::diagram::geometry::Point;
 use crate::ui::features::diagram::motion::Dial;
 use crate::ui::features::diagram::shapes::{Digits, Shapes, class};
-use crate::ui::features::diagram::{Motion, ClusterDiagram, Sizes, Placement, draw};
+use crate::ui::features::diagram::{ClusterDiagram, Motion, Placement, Sizes, draw};
 use crate::ui::model::selection::Pane;
 use crate::ui::text::decimal::tenths;
 use web_sys::{Document, Element};
@@ -170,7 +170,7 @@ impl Layers {
     fn new(document: &Document, name: &str) -> Option<Self> {
         let svg = document.get_element_by_id(name)?;
         svg.set_inner_html(
-            "<g/><g/><path class=\"look\"/><text class=\"m-blk-n\"/><text class=\"m-blk-n above\"/>\
+            "<g/><g/><path class=\"focus-ring\"/><text class=\"m-blk-n\"/><text class=\"m-blk-n above\"/>\
              <g role=\"group\" aria-label=\"Servers\"/><g role=\"region\" aria-label=\"Clients\"/>",
         );
         let layer = |position: u32| svg.children().item(position);

@@ -3,7 +3,7 @@
 use super::super::controls::{Controls, Sign, signs};
 use super::super::motion::{Dial, MarkKind, endpoints};
 use super::super::regroup::Destination;
-use super::super::{BlockState, Caption, Tone, LinkState};
+use super::super::{BlockState, Caption, LinkState, Tone};
 use super::*;
 use crate::bank::{Operation, RequestId};
 use crate::base::{AccountId, ClientId, Endpoint, Rule, Rules};

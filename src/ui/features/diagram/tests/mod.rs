@@ -5,7 +5,7 @@ mod figure;
 mod lies;
 mod overlap;
 
-use super::{Emphasis, Motion, ClusterDiagram};
+use super::{ClusterDiagram, Emphasis, Motion};
 use crate::base::ServerId;
 use crate::sim::{Action, Config, Disks, Simulation};
 use crate::ui::model::selection::{Pane, Selection, ViewState};

@@ -5,7 +5,7 @@ use super::super::backdrop::outline;
 use super::super::captions::{baseline, blocks_box};
 use super::super::geometry::{Rect, distance};
 use super::super::layout::{CANDIDATE, LayoutInput, width};
-use super::super::{Layout, ClusterDiagram};
+use super::super::{ClusterDiagram, Layout};
 use super::*;
 use crate::bank::Operation;
 use crate::base::{AccountId, ClientId, Endpoint};

@@ -133,7 +133,7 @@ pub fn TricksView(props: &TricksProps) -> Html {
         Callback::from(move |_: MouseEvent| is_open.set(!*is_open))
     };
     html! {
-        <div class="tricks">
+        <div class="lie-options">
             <button type="button" aria-expanded={is_open.to_string()} onclick={turn}>{ format!("Let {name} lie") }</button>
             if *is_open {
                 <ul aria-label="Lies">

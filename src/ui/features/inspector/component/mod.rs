@@ -40,7 +40,7 @@ pub fn InspectorView(props: &Props) -> Html {
     html! {
         <section {class} aria-label="Inspector">
             { title(inspector, send) }
-            <h1 class="say">
+            <h1 class="headline">
                 { &inspector.say }
                 if let Some(onclick) = ask {
                     { " " }<button type="button" class="why" {onclick}>{ "Why?" }</button>
@@ -72,7 +72,7 @@ pub fn InspectorView(props: &Props) -> Html {
             { sections::requests(inspector, send) }
             if let Some((server, files)) = &inspector.disk {
                 { sections::disk(*server, files, send) }
-                <p class="foot narrow">
+                <p class="footer narrow">
                     if !all {
                         <button type="button" class="why" onclick={want((true, names, disk))}>{ "More you can do" }</button>
                     }
@@ -90,7 +90,7 @@ pub fn InspectorView(props: &Props) -> Html {
 
 fn title(inspector: &Inspector, send: &Callback<Command>) -> Html {
     let close = close_button(press(send, Command::Select(None)));
-    html! { <p class="who"><b>{ inspector.kind }</b>{ &inspector.name }{ close }</p> }
+    html! { <p class="overline"><b>{ inspector.kind }</b>{ &inspector.name }{ close }</p> }
 }
 
 /// Renders a message during a lesson: its explanation and its fields as the Raft paper names them.
@@ -98,7 +98,7 @@ pub fn in_lesson(inspector: &Inspector, send: &Callback<Command>) -> Html {
     html! {
         <section class="inspect brief" aria-label="Inspector">
             { title(inspector, send) }
-            <h1 class="say">{ &inspector.say }</h1>
+            <h1 class="headline">{ &inspector.say }</h1>
             if let Some(it) = &inspector.paper {
                 { paper::section(it, true, send) }
             }
@@ -108,7 +108,7 @@ pub fn in_lesson(inspector: &Inspector, send: &Callback<Command>) -> Html {
 
 /// Renders the small card used during a lesson: the name and the facts, without an explanation.
 pub fn facts_card(inspector: &Inspector, send: &Callback<Command>) -> Html {
-    if inspector.needs_column() {
+    if inspector.needs_sidebar() {
         return Html::default();
     }
     html! {

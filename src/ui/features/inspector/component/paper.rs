@@ -61,7 +61,7 @@ fn receiver(receiver: &Receiver, send: &Callback<Command>) -> Html {
             <h2>{ &receiver.title }{ if receiver.checks.is_empty() { "" } else { ", in order" } }</h2>
             { note(&receiver.note) }
             if !receiver.checks.is_empty() {
-                <ol class="gates">{ for receiver.checks.iter().map(check) }</ol>
+                <ol class="check-list">{ for receiver.checks.iter().map(check) }</ol>
             }
             if let Some(reply) = &receiver.reply {
                 <h2>

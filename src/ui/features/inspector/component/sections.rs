@@ -101,11 +101,11 @@ pub fn buttons(inspector: &Inspector, send: &Callback<Command>) -> Html {
         return Html::default();
     }
     let class = if !inspector.directions.is_empty() {
-        "deeds foot"
+        "actions footer"
     } else if inspector.deeds.len() > 3 {
         "acts"
     } else {
-        "deeds"
+        "actions"
     };
     html! {
         <ul {class}>
@@ -168,7 +168,7 @@ pub fn latency(inspector: &Inspector) -> Html {
     html! {
         <>
             <h2>{ format!("Where the {} went", took(Span(whole))) }</h2>
-            <dl class="way">{ for legs().map(view) }</dl>
+            <dl class="request-path">{ for legs().map(view) }</dl>
         </>
     }
 }

@@ -7,7 +7,7 @@ use crate::sim::{Simulation, World};
 use crate::trace::Trace;
 use crate::ui::features::inspector::{Cause, Inspector};
 use crate::ui::model::queries::{leader, members, voters_up};
-use crate::ui::text::prose::{quorum_size, number};
+use crate::ui::text::prose::{number, quorum_size};
 use crate::view::Tally;
 use crate::why::{self, Claim, Question, Reason};
 use raftbank_text::{list_or_nobody, plural};

@@ -15,7 +15,7 @@ use crate::ui::model::queries::logs::{Held, Log};
 use crate::ui::model::queries::{block_copies, can_talk, leader};
 use crate::ui::model::selection::UiState;
 use crate::ui::model::tamper::TamperCommand;
-use crate::ui::model::workspace::{WorkspaceCommand, Tab};
+use crate::ui::model::workspace::{Tab, WorkspaceCommand};
 use crate::ui::text::prose::more_copies;
 use crate::why::{self, Claim, Question, will_or_may};
 

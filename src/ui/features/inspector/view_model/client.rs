@@ -8,7 +8,7 @@ use crate::client::{RequestState, Status};
 use crate::sim::{Action, World};
 use crate::ui::features::inspector::{ActionButton, Inspector, Item};
 use crate::ui::model::command::Command;
-use crate::ui::model::queries::{pending_balance, most_advanced};
+use crate::ui::model::queries::{most_advanced, pending_balance};
 use crate::ui::text::prose::number;
 use raftbank_text::capitalize;
 

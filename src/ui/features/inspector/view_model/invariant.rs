@@ -9,7 +9,7 @@ use crate::ui::features::inspector::{ActionButton, Inspector};
 use crate::ui::features::sidebar::violation::describe;
 use crate::ui::model::command::Command;
 use crate::ui::model::queries::invariants::sentence;
-use crate::ui::model::queries::rules::{label, demo_lesson};
+use crate::ui::model::queries::rules::{demo_lesson, label};
 use raftbank_text::thousands;
 
 pub fn of(simulation: &Simulation, property: Property) -> Inspector {

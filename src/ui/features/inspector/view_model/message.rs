@@ -11,7 +11,7 @@ use crate::server::Packet;
 use crate::sim::{Action, Flight, Simulation, World};
 use crate::trace::{Envelope, Event, EventKind, MessageId};
 use crate::ui::features::inspector::{ActionButton, Fact, Inspector};
-use crate::ui::model::queries::messages::{blocks, visible_delay, drop_reason, name, request_name};
+use crate::ui::model::queries::messages::{blocks, drop_reason, name, request_name, visible_delay};
 use crate::why::{delivery, took};
 
 pub fn of(simulation: &Simulation, id: MessageId) -> Inspector {

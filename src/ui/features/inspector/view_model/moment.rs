@@ -10,7 +10,7 @@ use crate::ui::features::workspace::faults::{FaultKind, Faults};
 use crate::ui::model::command::{Command, Travel};
 use crate::ui::model::selection::UiState;
 use crate::ui::model::workspace::axis::Window;
-use crate::ui::text::time::{format_seconds, format_exact};
+use crate::ui::text::time::{format_exact, format_seconds};
 use raftbank_text::{list_or_nobody, sentence};
 
 const CAUSES_MAX: usize = 4;
@@ -43,7 +43,7 @@ impl Inspector {
 }
 
 fn explain(charts: &Charts, faults: &Faults, time: Time) -> String {
-    let leaders: Vec<&str> = faults.reigns.iter().map(|reign| &*reign.leader).collect();
+    let leaders: Vec<&str> = faults.reigns.iter().map(|span| &*span.leader).collect();
     if leaders.is_empty() {
         return "Nothing could be committed, because nobody led.".to_owned();
     }

@@ -11,7 +11,7 @@ use crate::ui::features::inspector::{ActionButton, Copies, Inspector};
 use crate::ui::model::command::{Command, Download};
 use crate::ui::model::queries::{block_copies, leader};
 use crate::ui::model::selection::Selection;
-use crate::ui::model::workspace::{WorkspaceCommand, Tab};
+use crate::ui::model::workspace::{Tab, WorkspaceCommand};
 use crate::ui::text::prose::more_copies;
 use crate::why::server_state::reach_phrase;
 use crate::why::{self, Answer, Claim, Question, Stage};
@@ -51,7 +51,10 @@ pub fn of(simulation: &Simulation, id: RequestId) -> Inspector {
 
 fn follow(id: RequestId) -> ActionButton {
     let select = Command::Select(Some(Selection::Request(id)));
-    ActionButton::show("Follow it", vec![select, Command::Dock(WorkspaceCommand::Open(Tab::Follow))])
+    ActionButton::show(
+        "Follow it",
+        vec![select, Command::Dock(WorkspaceCommand::Open(Tab::Follow))],
+    )
 }
 
 /// Returns a button that downloads a payment's signed receipt, if its client has one.

@@ -10,7 +10,7 @@ use crate::sim::Simulation;
 use crate::trace::{DiskRecord, Event, EventKind};
 use crate::ui::features::inspector::Cause;
 use crate::ui::model::queries::{can_talk, members};
-use crate::ui::text::prose::{quorum_size, number};
+use crate::ui::text::prose::{number, quorum_size};
 use crate::{client, why};
 use raftbank_text::list_or_nobody;
 

@@ -26,8 +26,8 @@ pub fn view(page: &LabPage, context: &Context<LabPage>) -> Html {
     let play = lab.playable().map(|(logs, candidate)| Command::PlayLogs(Box::new(logs), candidate));
     html! {
         <>
-            <p class="who"><b>{ "Log lab" }</b><button class="out" onclick={press(send, Command::Learn)}>{ "Leave" }</button></p>
-            <h1 id="lab-question" class="say" tabindex="-1">{ lab.question.text() }</h1>
+            <p class="overline"><b>{ "Log lab" }</b><button class="out" onclick={press(send, Command::Learn)}>{ "Leave" }</button></p>
+            <h1 id="lab-question" class="headline" tabindex="-1">{ lab.question.text() }</h1>
             if let Ok(quiz) = &lab.quiz {
                 { question(lab, quiz, link) }
             } else {
@@ -35,7 +35,7 @@ pub fn view(page: &LabPage, context: &Context<LabPage>) -> Html {
             }
             <h2>{ "Other questions" }</h2>
             <ul class="lab-others">{ for Question::ALL.into_iter().filter(|it| *it != lab.question).map(other) }</ul>
-            <div class="foot">
+            <div class="footer">
                 if lab.explained.is_some() {
                     <button class="button" onclick={change(link, || Change::TryAgain)}>{ "Try again" }</button>
                 } else if can_check && lab.question.is_multi_select() {
@@ -166,9 +166,9 @@ fn share(page: &LabPage, link: &Scope<LabPage>, send: &Callback<Command>) -> Htm
     };
     html! {
         <>
-            <p class="who"><b>{ "Share" }</b><button class="out" onclick={press(send, Command::Show(None))}>{ "Close" }</button></p>
+            <p class="overline"><b>{ "Share" }</b><button class="out" onclick={press(send, Command::Show(None))}>{ "Close" }</button></p>
             if page.lab.logs().is_some() {
-                <h1 class="say">{ "This link opens your logs and the question, without an answer." }</h1>
+                <h1 class="headline">{ "This link opens your logs and the question, without an answer." }</h1>
                 <div class="lab-share">
                     <input aria-label="Link" readonly=true value={page.link()} />
                     <button class="button go" onclick={link.callback(|_| Message::Copy)}>{ "Copy link" }</button>
@@ -177,7 +177,7 @@ fn share(page: &LabPage, link: &Scope<LabPage>, send: &Callback<Command>) -> Htm
                     <p role="status">{ copied }</p>
                 </div>
             } else {
-                <h1 class="say">{ "Correct the logs first. Then you can share them." }</h1>
+                <h1 class="headline">{ "Correct the logs first. Then you can share them." }</h1>
             }
         </>
     }

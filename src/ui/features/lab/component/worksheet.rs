@@ -18,7 +18,7 @@ pub struct Props {
 #[component]
 pub fn Worksheet(&Props { ref logs, pair, with_answers }: &Props) -> Html {
     let Some(logs) = logs else {
-        return html! { <article class="paper"><h1>{ "Correct the logs first. Then you can print them." }</h1></article> };
+        return html! { <article class="printout"><h1>{ "Correct the logs first. Then you can print them." }</h1></article> };
     };
     let ask = |question: Question| {
         let quiz = Quiz::new(logs.clone(), question, pair);
@@ -33,7 +33,7 @@ pub fn Worksheet(&Props { ref logs, pair, with_answers }: &Props) -> Html {
         }
     };
     html! {
-        <article class="paper lab-paper">
+        <article class="printout lab-printout">
             <p>{ "Raftbank" }<span>{ if with_answers { "Log lab, with answers" } else { "Log lab" } }</span></p>
             <h1>{ words::assumption(logs) }</h1>
             { table::read_only(logs, None, &[]) }

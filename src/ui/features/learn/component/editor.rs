@@ -25,7 +25,8 @@ pub struct Props {
 #[component]
 pub fn Editor(props: &Props) -> Html {
     let Props { learn, send, on_back } = props;
-    let draft = use_state(|| browser::storage_get(DRAFT_KEY).unwrap_or_else(|| TEMPLATE.to_owned()));
+    let draft =
+        use_state(|| browser::storage_get(DRAFT_KEY).unwrap_or_else(|| TEMPLATE.to_owned()));
     let (area, margin) = (use_node_ref(), use_node_ref());
     // An error from playing the lesson is shown until the text changes.
     let is_changed = use_state_eq(|| true);

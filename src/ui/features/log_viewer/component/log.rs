@@ -1,13 +1,13 @@
 //! Renders an open log: the cluster diagram, the tabbed views below it, and the timeline.
 
 use super::player::Player;
-use super::{Message, LogViewer};
+use super::{LogViewer, Message};
 use crate::logs::{Format, Outcome};
 use crate::ui::features::log_viewer::{LoadedLog, Row, SHOWN_MAX, Search};
 use crate::ui::features::timeline::Seek;
-use crate::ui::features::timeline::component::{FilmView, speeds};
+use crate::ui::features::timeline::component::{TrackView, speeds};
 use crate::ui::features::workspace::axis::component::view;
-use crate::ui::features::workspace::axis::drawing::{Picture, Size};
+use crate::ui::features::workspace::axis::drawing::{Size, TimeView};
 use crate::ui::features::workspace::axis::svg::svg;
 use crate::ui::features::workspace::component::legend;
 use crate::ui::features::workspace::ledger::Ledger;
@@ -30,7 +30,7 @@ const HATCH: &str = r#"<pattern id="hatch" width="6" height="6" patternUnits="us
 const UNKNOWN: &str = r#"<svg viewBox="0 0 14 14"><rect class="hatched" width="14" height="14" rx="3"/></svg>the logs don’t say"#;
 
 const LEDGER_LEGEND: &str = concat!(
-    r#"<em><svg class="t2" viewBox="0 0 14 14"><rect class="blk" width="14" height="10" rx="3"/><path class="upto" d="M1 13h12"/></svg>committed</em>"#,
+    r#"<em><svg class="t2" viewBox="0 0 14 14"><rect class="blk" width="14" height="10" rx="3"/><path class="commit-line" d="M1 13h12"/></svg>committed</em>"#,
     r#"<em><svg class="t2" viewBox="0 0 14 14"><rect class="blk p" x="1" y="1" width="12" height="12" rx="3"/></svg>not known to be committed</em>"#,
     r#"<em><svg viewBox="0 0 14 14"><path class="ne" d="M2 5h10M2 9h10M9.5 2l-5 10"/></svg>not the leader’s</em>"#,
 );
@@ -109,7 +109,7 @@ pub fn timeline(
                 { icon_button("", Icon::Step, "Next line", seek(Seek::Step)) }
             </span>
             <output class="clock" aria-label="Time in the log">{ now }{ " " }<small>{ unit }</small></output>
-            <FilmView film={log.timeline()} labels={log.timeline_labels.clone()} {window} {send} />
+            <TrackView film={log.timeline()} labels={log.timeline_labels.clone()} {window} {send} />
             <select class="speed" aria-label="Speed" onchange={speed}>{ for speeds(player.speed) }</select>
         </section>
     }
@@ -139,7 +139,7 @@ struct DiagramPaneProps {
 fn DiagramPane(DiagramPaneProps { resized, children }: &DiagramPaneProps) -> Html {
     let resized = resized.clone();
     let frame = use_size(move |width, height| resized.emit(Pane::new(width as u32, height as u32)));
-    html! { <section ref={frame} id="cluster" class="stage" aria-label="Cluster of the logs">{ children }</section> }
+    html! { <section ref={frame} id="cluster" class="diagram-pane" aria-label="Cluster of the logs">{ children }</section> }
 }
 
 /// Renders the tab bar and the open view. `unread` is the Unread lines view, if that tab applies.
@@ -183,7 +183,7 @@ pub fn views(
         html! { <div key={tabs[position].1} class={classes!("pane", class)} role="tabpanel" aria-label={tabs[position].1}>{ inside }</div> }
     });
     html! {
-        <section class={classes!("dock", pane.is_some().then_some("open"))} aria-label="Views">
+        <section class={classes!("workspace", pane.is_some().then_some("open"))} aria-label="Views">
             <div class="tabs">
                 <div role="tablist" aria-label="Views" {onkeydown}>{ for tabs.iter().enumerate().map(tab) }</div>
                 if pane.is_some() {
@@ -221,9 +221,9 @@ fn Entries(EntriesProps { view }: &EntriesProps) -> Html {
     let has_long_names = view.servers.iter().any(|it| it.name.chars().count() > 3);
     html! {
         <>
-            <div class="sift">
+            <div class="view-filter">
                 if ledger.heights.iter().next().is_some() {
-                    <div class="signs-of" aria-hidden="true">
+                    <div class="view-legend" aria-hidden="true">
                         { Html::from_html_unchecked(format!("{LEDGER_LEGEND}<em class=\"always\">{UNKNOWN}</em>").into()) }
                     </div>
                 } else {
@@ -264,7 +264,7 @@ fn text(log: &LoadedLog, link: &Scope<LogViewer>) -> Html {
     let stop = rows.iter().position(|row| row.is_current).unwrap_or_default();
     html! {
         <>
-            <div class="sift">
+            <div class="view-filter">
                 <label class="find">
                     { Icon::Search.view() }
                     <input id="own-find" type="search" value={log.search.text.clone()} {oninput} {onkeydown} aria-label="Find in the log"

@@ -1,6 +1,6 @@
 //! Playback state of the log viewer: the speed and the animation-frame loop.
 
-use super::{Message, LogViewer};
+use super::{LogViewer, Message};
 use crate::base::Span;
 use crate::ui::features::timeline::{SPEED_DEFAULT, SPEEDS};
 use gloo_render::{AnimationFrame, request_animation_frame};

@@ -29,7 +29,7 @@ pub fn Report(Props { sidebar, send }: &Props) -> Html {
     let next = send.reform(|_| Message::Log(Box::new(LoadedLog::next_finding)));
     html! {
         <>
-            <p class="who">
+            <p class="overline">
                 <b>{ "Log viewer" }</b><span>{ &sidebar.about }</span>
                 { icon_button("out", Icon::Close, format!("Close {}", sidebar.about), send.reform(|_| Message::Close)) }
             </p>
@@ -38,9 +38,9 @@ pub fn Report(Props { sidebar, send }: &Props) -> Html {
             if let Some((outcome, label)) = &sidebar.outcome {
                 <p class={classes!("outcome", (*outcome == Outcome::Broken).then_some("bad"))}>{ label }</p>
             }
-            <h1 class="say" aria-live="polite">{ typeset(&sidebar.headline) }</h1>
+            <h1 class="headline" aria-live="polite">{ typeset(&sidebar.headline) }</h1>
             if sidebar.has_other_finding {
-                <div class="deeds"><button class="button" onclick={next}>{ "Next violation" }</button></div>
+                <div class="actions"><button class="button" onclick={next}>{ "Next violation" }</button></div>
             }
             { for sidebar.sections.iter().map(|it| section(it, send)) }
             if !sidebar.notices.is_empty() {
@@ -60,7 +60,7 @@ pub fn Report(Props { sidebar, send }: &Props) -> Html {
                 }
                 <p class="prose">{ &sidebar.coverage }</p>
             </div>
-            <p class="foot">
+            <p class="footer">
                 <span>{ "Your logs stay in this browser." }</span>
                 <button class="button" onclick={send.reform(|_| Message::Pick { adds: true })}>{ "Add a file" }</button>
             </p>

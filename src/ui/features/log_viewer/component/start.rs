@@ -1,6 +1,6 @@
 //! The log viewer's start screen: a paste field, a guide to the log format, and the progress bar.
 
-use super::{Message, LogViewer, Reading, file};
+use super::{LogViewer, Message, Reading, file};
 use crate::ui::features::log_viewer::{EXAMPLE, PRINT_SNIPPETS, SAMPLE_LINES};
 use crate::ui::model::command::Command;
 use crate::ui::platform::address::Display;
@@ -26,7 +26,7 @@ pub fn paste_area(link: &Scope<LogViewer>) -> Html {
         file::of_text(&text, "typed log").filter(|_| !text.trim().is_empty()).map(Message::Open)
     });
     html! {
-        <section id="cluster" class="desk" aria-label="Log">
+        <section id="cluster" class="log-input" aria-label="Log">
             <textarea id="own-log" aria-label="Your log" aria-describedby="own-lines" spellcheck="false" placeholder=" " {onpaste} {onchange} />
             <div id="own-lines">
                 <h2>{ "Paste a log, or drop files here" }</h2>
@@ -46,9 +46,9 @@ pub fn welcome(page: &LogViewer, context: &Context<LogViewer>) -> Html {
     let print = link.callback(move |_| Message::Snippet(snippet));
     html! {
         <>
-            <p class="who"><b>{ "Log viewer" }</b>{ close_button(press(&context.props().send, Command::Display(Display::Page))) }</p>
-            <h1 class="say">{ "Open logs from a Raft cluster to see its leaders, its outages and any violated invariant." }</h1>
-            <ul class="verbs">
+            <p class="overline"><b>{ "Log viewer" }</b>{ close_button(press(&context.props().send, Command::Display(Display::Page))) }</p>
+            <h1 class="headline">{ "Open logs from a Raft cluster to see its leaders, its outages and any violated invariant." }</h1>
+            <ul class="suggestions">
                 { suggestion_button(Icon::Run, "Try the example", "a Raft that forgets its votes", None, example) }
                 { suggestion_button(Icon::File, "Open files", "or drop them on the page", None, choose) }
                 { suggestion_button(Icon::Code, "Print these lines", "from Go, Rust, Java or Python", None, print) }
@@ -56,7 +56,7 @@ pub fn welcome(page: &LogViewer, context: &Context<LogViewer>) -> Html {
             if let Some((position, is_copied)) = page.snippet {
                 { snippet_view(position, is_copied, link) }
             }
-            <p class="foot"><span>{ "Your logs stay in this browser." }</span></p>
+            <p class="footer"><span>{ "Your logs stay in this browser." }</span></p>
         </>
     }
 }
@@ -88,10 +88,10 @@ pub fn progress(reading: &Reading, link: &Scope<LogViewer>) -> Html {
     };
     html! {
         <>
-            <p class="who"><b>{ "Log viewer" }</b></p>
-            <h1 class="say">{ format!("Reading {what} …") }</h1>
+            <p class="overline"><b>{ "Log viewer" }</b></p>
+            <h1 class="headline">{ format!("Reading {what} …") }</h1>
             <progress aria-label="Progress" max="100" value={percent}></progress>
-            <div class="deeds"><button class="button" onclick={link.callback(|_| Message::Cancel)}>{ "Cancel" }</button></div>
+            <div class="actions"><button class="button" onclick={link.callback(|_| Message::Cancel)}>{ "Cancel" }</button></div>
         </>
     }
 }

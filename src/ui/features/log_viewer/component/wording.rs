@@ -74,7 +74,7 @@ pub fn view(log: &Log, wording: &Wording, rejection: &Rejection, send: &Callback
                 <code>{ "{peer} {index} {value} {last} {lastterm} {time}" }</code>{ ", and " }
                 <code>{ "{_}" }</code>{ " for anything." }
             </p>
-            <div class="own-words">{ for known.chain(unknown) }</div>
+            <div class="own-wording">{ for known.chain(unknown) }</div>
             <div>{ for patterns.chain(shapes) }</div>
         </div>
     }

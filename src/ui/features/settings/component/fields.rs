@@ -58,13 +58,13 @@ pub fn view(
     html! {
         <>
             { head(name, send) }
-            <h1 class="say">{ headline }</h1>
+            <h1 class="headline">{ headline }</h1>
             <form class="settings" {onsubmit} novalidate=true>
                 <dl>{ for fields.iter().map(|field| line(*field, form, error_of(*field), &edit)) }</dl>
                 if panel == Panel::Members {
                     { history(form, error_of(Field::History), &edit) }
                 }
-                <div class="deeds">
+                <div class="actions">
                     <button type="submit" class="button go">{ if applies_at_once { "Apply" } else { "Start again with these" } }</button>
                     if panel == Panel::Timing {
                         <button type="button" class="button" onclick={preset(Config::original())}>{ "As in the original" }</button>

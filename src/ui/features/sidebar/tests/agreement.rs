@@ -13,12 +13,12 @@ use crate::sim::World;
 use crate::sim::history::{Branches, History};
 use crate::sim::swarm;
 use crate::ui::features::diagram::motion::Dial;
-use crate::ui::features::diagram::{BlockState, Emphasis, ClusterDiagram, Tone, draw};
+use crate::ui::features::diagram::{BlockState, ClusterDiagram, Emphasis, Tone, draw};
 use crate::ui::features::inspector::Inspector;
 use crate::ui::features::workspace::chain::chain;
 use crate::ui::features::workspace::heights::BlocksPane;
 use crate::ui::features::workspace::ledger::{Ledger, ledger};
-use crate::ui::model::selection::{Selection, ViewState, UiState};
+use crate::ui::model::selection::{Selection, UiState, ViewState};
 use crate::ui::testing::{act, fresh, run_ms};
 use crate::ui::text::typeset::typeset;
 use crate::why::{self, Question};
@@ -198,7 +198,8 @@ fn a_parsed_log_is_drawn_without_inventing_what_it_omits() {
     let mut view = report.view_at(30_000);
     view.servers[0].name = "<b>".to_owned();
 
-    let diagram = ClusterDiagram::draw(&view, None, &ViewState::default(), &Emphasis::default(), None);
+    let diagram =
+        ClusterDiagram::draw(&view, None, &ViewState::default(), &Emphasis::default(), None);
     let notes: Vec<_> =
         diagram.servers.iter().map(|it| (it.condition.word(), it.note.as_deref())).collect();
     assert_eq!(notes, [("leader", Some("term 4")), ("role unknown", None)]);
@@ -223,7 +224,8 @@ fn a_server_that_was_shut_down_is_not_said_to_have_crashed() {
     assert_eq!(sentence, format!("{id} was shut down. Its chain is safe on its disk."));
     let answer = why::answer(simulation.world(), simulation.trace(), &Question::Server(id));
     assert_eq!(answer.headline, sentence);
-    let diagram = ClusterDiagram::of(&simulation, &ViewState::default(), &Emphasis::default(), None);
+    let diagram =
+        ClusterDiagram::of(&simulation, &ViewState::default(), &Emphasis::default(), None);
     assert_eq!(diagram.servers[usize::from(id.number() - 1)].note.as_deref(), Some("stopped"));
 }
 

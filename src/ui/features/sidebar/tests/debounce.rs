@@ -69,8 +69,12 @@ fn seeking_while_paused_shows_the_top_claim() {
     let mut debouncer = Debouncer::default();
     for step in 0..200 {
         let first = claims(&simulation, PlaybackSpeed::STILL).remove(0);
-        let chosen =
-            debouncer.choose(claims(&simulation, PlaybackSpeed::STILL), simulation.world(), 0.0, false);
+        let chosen = debouncer.choose(
+            claims(&simulation, PlaybackSpeed::STILL),
+            simulation.world(),
+            0.0,
+            false,
+        );
         assert_eq!(chosen, first, "step {step}");
         run_ms(&mut simulation, 7);
     }

@@ -5,8 +5,8 @@ use crate::scenario::{
     Difference, Grading, Moment, Scenario, Submission, library, parse_action, prepare_lesson,
 };
 use crate::sim::{Simulation, Stamped};
-use crate::ui::features::sidebar::reader::{PlaybackRequest, Phase, LessonPlayer, Source};
-use crate::ui::features::sidebar::{AnswerState, Tone, Narration, lesson};
+use crate::ui::features::sidebar::lesson_player::{LessonPlayer, Phase, PlaybackRequest, Source};
+use crate::ui::features::sidebar::{AnswerState, Narration, Tone, lesson};
 use crate::ui::features::timeline::{SPEED_DEFAULT, SPEEDS};
 use crate::ui::model::workspace::Tab;
 use std::rc::Rc;
@@ -70,7 +70,10 @@ fn a_lesson_is_read_step_by_step() {
     assert_eq!(player.on_stop_reached(), PlaybackRequest::Stay, "the next sentence is read");
 
     let (_, options) = narration(&player).ask.expect("it asks");
-    assert!(options.iter().all(|option| option.state == AnswerState::Open), "nothing is given away");
+    assert!(
+        options.iter().all(|option| option.state == AnswerState::Open),
+        "nothing is given away"
+    );
     assert_eq!(buttons(&narration(&player)), ["Back", "Skip"]);
     assert_eq!(player.answer(0), PlaybackRequest::Play, "an answer lets time pass");
     assert_eq!(player.answer(1), PlaybackRequest::Stay);
@@ -87,7 +90,11 @@ fn a_lesson_is_read_step_by_step() {
     let end = narration(&player);
     assert_eq!((end.tone, end.says.as_str()), (Tone::Done, "Others take over."));
     assert_eq!(buttons(&end), ["Back", "Try it yourself"]);
-    assert_eq!((player.stop(), player.proceed()), (None, PlaybackRequest::Stay), "there is no more");
+    assert_eq!(
+        (player.stop(), player.proceed()),
+        (None, PlaybackRequest::Stay),
+        "there is no more"
+    );
 }
 
 #[test]
@@ -102,7 +109,11 @@ fn back_goes_to_the_beginning_of_the_step_and_then_to_the_one_before() {
     assert_eq!(player.back(&simulation), PlaybackRequest::From(steps[1].from));
     assert_eq!((player.chosen(), player.phase()), (None, Phase::Reading), "it asks again");
     assert_eq!(player.back(&simulation), PlaybackRequest::From(steps[0].from));
-    assert_eq!(player.back(&simulation), PlaybackRequest::From(steps[0].from), "there is no earlier step");
+    assert_eq!(
+        player.back(&simulation),
+        PlaybackRequest::From(steps[0].from),
+        "there is no earlier step"
+    );
 }
 
 #[test]
@@ -116,7 +127,10 @@ fn next_and_back_cross_from_one_run_into_the_other() {
         (narration(it).foot.steps, it.playback().run.config.rules.all_on(), it.view())
     };
     assert_eq!(state(&player), (Some((0, 2)), false, Some(Tab::Chain)));
-    assert_eq!((player.proceed(), player.on_stop_reached()), (PlaybackRequest::Play, PlaybackRequest::Rush));
+    assert_eq!(
+        (player.proceed(), player.on_stop_reached()),
+        (PlaybackRequest::Play, PlaybackRequest::Rush)
+    );
     assert_eq!(player.on_stop_reached(), PlaybackRequest::From(runs[1].steps[0].from));
     assert_eq!(state(&player), (Some((1, 2)), true, None));
     let simulation = world_at(&player, player.from());
@@ -129,8 +143,11 @@ fn the_end_offers_only_a_rule_that_the_lesson_never_showed() {
     let offer = |clusters: &[&str]| {
         let run = |off: &&str| format!("cluster servers=3 {off}\nstep \"A.\"\n");
         let text = format!("# A claim.\n{}", clusters.iter().map(run).collect::<String>());
-        let end =
-            LessonPlayer::new(reader(&text).prepared().clone(), Source::Text(String::new()), usize::MAX);
+        let end = LessonPlayer::new(
+            reader(&text).prepared().clone(),
+            Source::Text(String::new()),
+            usize::MAX,
+        );
         narration(&end).rule.map(|(rule, _)| rule)
     };
     assert_eq!(offer(&["off=pre-vote"]), Some(Rule::PreVote));
@@ -186,17 +203,17 @@ fn challenged() -> (LessonPlayer, Simulation) {
 #[test]
 fn a_challenge_rejects_forbidden_actions() {
     let (mut player, mut simulation) = challenged();
-    let trial = player.trial().expect("it is a challenge");
-    assert!(!trial.allows(&parse_action("crash S1").unwrap()));
-    assert!(trial.allows(&parse_action("crash S2").unwrap()));
+    let progress = player.progress().expect("it is a challenge");
+    assert!(!progress.allows(&parse_action("crash S1").unwrap()));
+    assert!(progress.allows(&parse_action("crash S2").unwrap()));
     for cut in ["cut S1 -> S2", "cut S1 -> S3"] {
-        assert!(player.trial().unwrap().allows(&parse_action(cut).unwrap()));
+        assert!(player.progress().unwrap().allows(&parse_action(cut).unwrap()));
         simulation.act(parse_action(cut).unwrap()).unwrap();
         player.act();
         player.observe(&simulation);
     }
     assert!(!player.is_away(), "a challenge expects actions");
-    assert!(!player.trial().unwrap().allows(&parse_action("cut S2 -> S1").unwrap()));
+    assert!(!player.progress().unwrap().allows(&parse_action("cut S2 -> S1").unwrap()));
     let narrate = lesson::narration(&player, &simulation).unwrap().note;
     assert_eq!(narrate, "You have no cuts left.");
 }
@@ -205,8 +222,9 @@ fn a_challenge_rejects_forbidden_actions() {
 fn failed_attempts_are_listed_and_success_is_explained() {
     let (mut player, mut simulation) = challenged();
     assert!(run(&mut player, &mut simulation, Span::secs(6)), "its time is up");
-    let narrate =
-        |player: &LessonPlayer, simulation: &Simulation| lesson::narration(player, simulation).unwrap();
+    let narrate = |player: &LessonPlayer, simulation: &Simulation| {
+        lesson::narration(player, simulation).unwrap()
+    };
     assert_eq!(narrate(&player, &simulation).tries, ["Time’s up. S1 still leads."]);
     assert_eq!(player.restart(&simulation), PlaybackRequest::From(player.from()));
 
@@ -277,7 +295,10 @@ fn a_solution_can_be_watched() {
     assert_eq!(player.solve(&simulation), PlaybackRequest::From(from));
     assert_eq!((player.stop(), player.script(from).len()), (Some(player.playback().end), 1));
     assert_eq!(player.proceed(), PlaybackRequest::Rush);
-    assert_eq!((player.on_stop_reached(), player.proceed()), (PlaybackRequest::Stay, PlaybackRequest::Stay));
+    assert_eq!(
+        (player.on_stop_reached(), player.proceed()),
+        (PlaybackRequest::Stay, PlaybackRequest::Stay)
+    );
     assert_eq!(player.restart(&simulation), PlaybackRequest::From(from));
     assert_eq!(player.stop(), None, "the visitor is in control again");
 }

@@ -1,7 +1,7 @@
 //! Tests the sidebar's narration of proved lies and of receipts.
 
 use super::super::narrator::Narrator;
-use super::super::{Check, NarrationInput, PlaybackSpeed, Narration, lie, receipt};
+use super::super::{Check, Narration, NarrationInput, PlaybackSpeed, lie, receipt};
 use super::violations::play_to_end;
 use crate::base::ClientId;
 use crate::scenario::{Scenario, play_exactly};
@@ -31,8 +31,8 @@ fn check(narration: &Narration, expected: &Expect) {
 #[test]
 fn a_proved_lie_is_shown_with_what_its_liar_signed() {
     let simulation = two_chains();
-    let trial = simulation.checkers().accountability().expect("servers sign");
-    let (event, found) = trial.convictions().next().expect("S3 is convicted");
+    let accountability = simulation.checkers().accountability().expect("servers sign");
+    let (event, found) = accountability.convictions().next().expect("S3 is convicted");
     let narration = lie::narration(&simulation, event, found);
     assert_eq!(narration.signed.len(), 2);
     check(
@@ -52,8 +52,8 @@ fn a_proved_lie_is_shown_with_what_its_liar_signed() {
 #[test]
 fn each_signature_is_checked_in_its_turn() {
     let simulation = two_chains();
-    let trial = simulation.checkers().accountability().expect("servers sign");
-    let (_, found) = trial.convictions().next().expect("S3 is convicted");
+    let accountability = simulation.checkers().accountability().expect("servers sign");
+    let (_, found) = accountability.convictions().next().expect("S3 is convicted");
     let mut text = Vec::new();
     let mut checks = Vec::new();
     for step in 0..4 {
@@ -73,8 +73,8 @@ fn each_signature_is_checked_in_its_turn() {
 #[test]
 fn a_bad_signature_fails_its_check() {
     let simulation = two_chains();
-    let trial = simulation.checkers().accountability().expect("servers sign");
-    let mut found = *trial.convictions().next().expect("S3 is convicted").1;
+    let accountability = simulation.checkers().accountability().expect("servers sign");
+    let mut found = *accountability.convictions().next().expect("S3 is convicted").1;
     found.signatures[1].0[9] ^= 1;
     let step = |step| lie::checked(simulation.world(), &found, step).expect("servers sign");
     assert_eq!(step(1).says, "The first signature is genuine.");
@@ -173,8 +173,8 @@ fn a_server_with_a_rule_switched_off_is_not_called_a_liar() {
     );
     for (text, who) in [(forgets, "An invariant is violated"), (TWO_CHAINS, "A lie is proved")] {
         let simulation = play_to_end(text);
-        let trial = simulation.checkers().accountability().expect("servers sign");
-        assert!(trial.lies().next().is_some(), "its signatures contradict each other");
+        let accountability = simulation.checkers().accountability().expect("servers sign");
+        assert!(accountability.lies().next().is_some(), "its signatures contradict each other");
         assert_eq!(narrate(&simulation).who, who);
     }
 }

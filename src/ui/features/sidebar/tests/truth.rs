@@ -23,7 +23,8 @@ fn claims_are_true_at_random_moments() {
     for seed in 0..24 {
         sample_random_run(seed, 37, |simulation| {
             moments += 1;
-            let speed = PlaybackSpeed { us_per_ms: SPEEDS_US_PER_MS[moments % SPEEDS_US_PER_MS.len()] };
+            let speed =
+                PlaybackSpeed { us_per_ms: SPEEDS_US_PER_MS[moments % SPEEDS_US_PER_MS.len()] };
             for claim in claims(simulation, speed) {
                 let oracle = Oracle { simulation, world: simulation.world() };
                 if let Err(why) = oracle.check(&claim) {

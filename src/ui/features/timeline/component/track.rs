@@ -1,7 +1,7 @@
 //! The timeline's track: an SVG drawn at its real pixel width, below an invisible slider that makes
 //! it usable with a pointer, a keyboard or a screen reader.
 
-use crate::ui::features::timeline::{Track, Label, LeaderSpan, Pin, Seek, TrackMarker};
+use crate::ui::features::timeline::{Label, LeaderSpan, Pin, Seek, Track, TrackMarker};
 use crate::ui::model::queries::term_tint;
 use crate::ui::model::workspace::axis::Window;
 use crate::ui::text::decimal::tenths;
@@ -35,7 +35,7 @@ pub struct Props {
 }
 
 #[component]
-pub fn FilmView(props: &Props) -> Html {
+pub fn TrackView(props: &Props) -> Html {
     let (track, send) = (&props.film, &props.send);
     let width = use_state_eq(|| 1000.0_f64);
     let node = use_size({
@@ -70,7 +70,7 @@ pub fn FilmView(props: &Props) -> Html {
     let x = |part: f64| tenths(at(part)).to_string();
     let pins = track.pin_labels(*width);
     html! {
-        <div ref={node} class="film">
+        <div ref={node} class="track">
             <input type="range" aria-label="Moment" min="0" max={SLIDER_STEPS.to_string()} step="1"
                 value={((track.head * SLIDER_STEPS) as u32).to_string()} aria-valuetext={track.says.clone()} {oninput} {onkeydown} />
             <svg aria-hidden="true">
@@ -106,9 +106,9 @@ fn view_leader(span: &LeaderSpan, pins: &[Pin], at: &dyn Fn(f64) -> f64) -> Html
     let px = |length: f64| tenths(length).to_string();
     html! {
         <g class={term_tint(span.term)}>
-            <rect class="reign" x={px(from)} y={px(y)} width={px(span_width)} height={px(row_height)} rx={if span_width > 8.0 { "4" } else { "1" }} />
+            <rect class="leader-span" x={px(from)} y={px(y)} width={px(span_width)} height={px(row_height)} rx={if span_width > 8.0 { "4" } else { "1" }} />
             if let Some(name) = span.name.as_ref().filter(has_room) {
-                <text class="reign-name" x={px(from + 9.0)} y="23.5">{ name }</text>
+                <text class="leader-span-name" x={px(from + 9.0)} y="23.5">{ name }</text>
             }
         </g>
     }
@@ -119,7 +119,7 @@ fn view_label(label: &Label, at: &dyn Fn(f64) -> f64) -> Option<Html> {
     match label {
         Label::Time { at: part, text } => (at(1.0) > TIMES_WIDTH_MIN).then(|| {
             html! {
-                <g class="film-time">
+                <g class="playhead">
                     <path d={format!("M{} 46v12", px(at(*part)))} />
                     <text x={px(at(*part) + 5.0)} y="57">{ text }</text>
                 </g>

@@ -1,7 +1,7 @@
 //! The component for views with a time axis. Handles zooming, panning and selection by mouse, touch
 //! and keyboard.
 
-use super::drawing::{Drawing, Picture, Size, Target};
+use super::drawing::{Drawing, Size, Target, TimeView};
 use super::svg::inline_svg;
 use super::{Axis, AxisCommand, View};
 use crate::ui::platform::browser::window;
@@ -27,7 +27,7 @@ const PINCH_DISTANCE_MIN: f64 = 16.0;
 /// that shows everything, and `extra` holds further buttons.
 pub fn view(
     legend: Html,
-    picture: Rc<dyn Picture>,
+    picture: Rc<dyn TimeView>,
     show_all: &'static str,
     extra: Html,
     send: Callback<AxisCommand>,
@@ -36,7 +36,7 @@ pub fn view(
     let axis = picture.axis();
     html! {
         <>
-            <div class="sift" role="toolbar" aria-label="Legend">
+            <div class="view-filter" role="toolbar" aria-label="Legend">
                 { legend }
                 <span class="zoom">
                     <button aria-label="Zoom out" title="Zoom out" onclick={show(axis.zoomed(1.0 / ZOOM_STEP))}>{ "−" }</button>
@@ -59,7 +59,7 @@ pub fn sign(class: impl Into<Classes>, d: &'static str, name: impl Into<AttrValu
 
 #[derive(Properties)]
 struct Props {
-    picture: Rc<dyn Picture>,
+    picture: Rc<dyn TimeView>,
     send: Callback<AxisCommand>,
 }
 
@@ -96,7 +96,7 @@ fn PictureView(props: &Props) -> Html {
     let handler = Rc::new(InputHandler { picture, drawing, scale, gesture, focus, send });
     let on_pointer = handler.on(InputHandler::pointer);
     html! {
-        <div ref={frame} class="picture" tabindex="0" role="application" aria-roledescription="diagram"
+        <div ref={frame} class="diagram" tabindex="0" role="application" aria-roledescription="diagram"
             aria-label={title} title={name.clone()} onkeydown={handler.on(InputHandler::key)} onwheel={handler.on(InputHandler::wheel)}>
             <svg viewBox={view_box} aria-hidden="true"
                 onpointerdown={&on_pointer} onpointermove={&on_pointer} onpointerup={&on_pointer}
@@ -117,7 +117,7 @@ fn text_scale() -> f64 {
 
 /// The state that the event handlers of one render share.
 struct InputHandler {
-    picture: Rc<dyn Picture>,
+    picture: Rc<dyn TimeView>,
     drawing: Drawing,
     scale: f64,
     gesture: Rc<RefCell<Gesture>>,

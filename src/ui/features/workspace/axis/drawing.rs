@@ -11,7 +11,7 @@ use crate::base::{Time, shared_sort};
 use crate::ui::text::decimal::tenths;
 
 /// A view with a time axis that can draw itself at any size.
-pub trait Picture {
+pub trait TimeView {
     fn axis(&self) -> &Axis;
     fn title(&self) -> &'static str;
     fn draw(&self, size: Size, focus: Option<Target>) -> Drawing;

@@ -4,7 +4,7 @@
 use super::drawing::{Drawing, Label};
 use super::style::{Colour, Style};
 use crate::ui::text::decimal::tenths;
-use crate::ui::text::words::escaped;
+use crate::ui::text::markup::escaped;
 use std::fmt::{Result, Write};
 
 /// Picks either the CSS variable or the literal value of a colour.

@@ -7,7 +7,7 @@ use super::dropped::Branch;
 use super::{Chain, Row};
 use crate::ui::features::workspace::component::heights;
 use crate::ui::features::workspace::heights::{block_at, block_id};
-use crate::ui::features::workspace::{WorkspaceCommand, Tab};
+use crate::ui::features::workspace::{Tab, WorkspaceCommand};
 use crate::ui::model::command::Command;
 use crate::ui::platform::browser;
 use crate::ui::widgets::Icon;
@@ -28,7 +28,7 @@ pub fn chain_view(chain: &Rc<Chain>, pane: NodeRef, send: &Callback<Command>) ->
     });
     html! {
         <>
-            <div class="sift">
+            <div class="view-filter">
                 { search(chain, send) }
                 { heights(Tab::Chain, &chain.heights, send) }
             </div>

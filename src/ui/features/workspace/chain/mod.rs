@@ -167,7 +167,12 @@ fn differing_row(
 }
 
 /// Builds a row for the disk that the user is editing.
-fn edited_row(logs: &Logs, edit: &Tampering, heights: &IndexRange, selected: Selected) -> Option<Row> {
+fn edited_row(
+    logs: &Logs,
+    edit: &Tampering,
+    heights: &IndexRange,
+    selected: Selected,
+) -> Option<Row> {
     let (server, log) = (edit.server, logs.get(edit.server)?);
     let links = edit.links(logs);
     let before = heights.iter().take_while(|index| *index < edit.height().0);

@@ -3,7 +3,7 @@
 use super::{Chain, ChainBlock, Search, chain, search};
 use crate::base::Index;
 use crate::ui::features::workspace::testing::{Bank, act, advance, with_diverged_leader};
-use crate::ui::model::selection::{Selection, ViewState, UiState};
+use crate::ui::model::selection::{Selection, UiState, ViewState};
 use crate::ui::model::tamper::Tampering;
 use expect_test::expect;
 use std::rc::Rc;

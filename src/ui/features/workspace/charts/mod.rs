@@ -8,7 +8,7 @@ use crate::base::{Span, Time};
 use crate::sim::history::Branches;
 use crate::sim::metrics::{Bucket, Metrics};
 use crate::ui::features::workspace::axis::drawing::{
-    Align, Drawing, Label, Picture, Plot, Size, Target,
+    Align, Drawing, Label, Plot, Size, Target, TimeView,
 };
 use crate::ui::features::workspace::axis::style::{Colour, Style};
 use crate::ui::features::workspace::axis::{Axis, TimeBounds, Window};
@@ -174,7 +174,7 @@ const PLOT_HEIGHT_MIN: f64 = 62.0;
 /// Width in pixels of the y-axis labels.
 const Y_AXIS_WIDTH: f64 = 40.0;
 
-impl Picture for Charts {
+impl TimeView for Charts {
     fn axis(&self) -> &Axis {
         &self.axis
     }

@@ -2,8 +2,8 @@
 
 use super::*;
 use crate::ui::features::workspace::axis::View;
-use crate::ui::features::workspace::axis::drawing::{Picture, Size, Target};
-use crate::ui::features::workspace::testing::{act, bank, advance};
+use crate::ui::features::workspace::axis::drawing::{Size, Target, TimeView};
+use crate::ui::features::workspace::testing::{act, advance, bank};
 use crate::ui::model::selection::UiState;
 use expect_test::expect;
 

@@ -73,7 +73,7 @@ pub fn faults(faults: &Faults) -> Html {
     let fault_names: Vec<&str> = faults.kinds().map(FaultKind::name).collect();
     let older = faults.reigns.len().saturating_sub(LEADERS_MAX);
     let leader_entry = |LeaderSpan { leader, spell: span }: &LeaderSpan| {
-        let class = classes!("reign", term_tint(span.term));
+        let class = classes!("leader-span", term_tint(span.term));
         let label = format!("{leader} leads term {}", span.term);
         html! { <em key={label.clone()}>{ sign(class, "M0 5h14v4h-14z", label) }</em> }
     };

@@ -32,7 +32,7 @@ pub fn follow_view(model: &Follow, send: &Callback<Command>) -> Html {
     };
     html! {
         <div class={classes!("follow", term_tint(chart.term))}>
-            <div class="sift" role="toolbar" aria-label="Follow">
+            <div class="view-filter" role="toolbar" aria-label="Follow">
                 if let Some(index) = chart.index {
                     <em>{ entry(index, chart.term, state_of_block) }{ "its block" }</em>
                 }

@@ -2,7 +2,7 @@
 
 use super::view_model::view;
 use super::{Follow, FollowState};
-use crate::ui::features::workspace::testing::{Bank, act, bank_of, advance};
+use crate::ui::features::workspace::testing::{Bank, act, advance, bank_of};
 use crate::ui::model::queries::leader_id;
 use expect_test::{Expect, expect};
 

@@ -3,7 +3,7 @@
 use super::{Client, History, Kind, Operation};
 use crate::ui::features::workspace::axis::Axis;
 use crate::ui::features::workspace::axis::drawing::{
-    DIAMOND, Drawing, Label, Picture, Plot, Size, Target,
+    DIAMOND, Drawing, Label, Plot, Size, Target, TimeView,
 };
 use crate::ui::features::workspace::axis::style::{Colour, Style};
 use crate::ui::model::selection::Selection;
@@ -16,7 +16,7 @@ const BOTTOM: f64 = 8.0;
 /// Maximum and minimum height of a row in pixels.
 const ROW: (f64, f64) = (27.0, 23.0);
 
-impl Picture for History {
+impl TimeView for History {
     fn axis(&self) -> &Axis {
         &self.axis
     }

@@ -2,8 +2,8 @@
 
 use super::*;
 use crate::ui::features::workspace::axis::View;
-use crate::ui::features::workspace::axis::drawing::{Picture, Target};
-use crate::ui::features::workspace::testing::{Bank, act, bank, from_scenario, advance};
+use crate::ui::features::workspace::axis::drawing::{Target, TimeView};
+use crate::ui::features::workspace::testing::{Bank, act, advance, bank, from_scenario};
 use expect_test::expect;
 
 /// Builds the view model for the whole run.

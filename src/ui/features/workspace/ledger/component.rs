@@ -14,10 +14,10 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 const LEGEND: &str = concat!(
-    r#"<em><svg class="t2" viewBox="0 0 14 14"><rect class="blk" width="14" height="10" rx="3"/><path class="upto" d="M1 13h12"/></svg>committed</em>"#,
+    r#"<em><svg class="t2" viewBox="0 0 14 14"><rect class="blk" width="14" height="10" rx="3"/><path class="commit-line" d="M1 13h12"/></svg>committed</em>"#,
     r#"<em><svg class="t2" viewBox="0 0 14 14"><rect class="blk p" x="1" y="1" width="12" height="12" rx="3"/></svg>not known to be committed</em>"#,
     r#"<em><svg viewBox="0 0 14 14"><path class="ne" d="M2 5h10M2 9h10M9.5 2l-5 10"/></svg>not the leader’s</em>"#,
-    r#"<em><svg viewBox="0 0 14 14"><path class="gem" d="M7 2l5 5-5 5-5-5z"/></svg>a payment</em>"#,
+    r#"<em><svg viewBox="0 0 14 14"><path class="payment-mark" d="M7 2l5 5-5 5-5-5z"/></svg>a payment</em>"#,
     r#"<em class="always" title="The leader knows that the logs agree up to here"><svg viewBox="0 0 14 14"><circle class="matched" cx="7" cy="7" r="4.5"/></svg>matchIndex</em>"#,
     r#"<em class="always" title="The leader sends from here next"><svg viewBox="0 0 14 14"><path class="pointer" d="M1 7h12m-4.5-4.5 4.5 4.5-4.5 4.5"/></svg>nextIndex</em>"#,
 );
@@ -41,8 +41,8 @@ pub fn ledger_view(ledger: &Rc<Ledger>, pane: NodeRef, send: &Callback<Command>)
     let selected = ledger.selected.map(|(row, height)| block_id("log", row, height));
     html! {
         <>
-            <div class="sift">
-                <div class="signs-of" aria-hidden="true">{ Html::from_html_unchecked(LEGEND.into()) }</div>
+            <div class="view-filter">
+                <div class="view-legend" aria-hidden="true">{ Html::from_html_unchecked(LEGEND.into()) }</div>
                 { heights(Tab::Ledger, &ledger.heights, send) }
             </div>
             <div ref={pane} class="blocks">

@@ -18,7 +18,7 @@ use crate::sim::{Simulation, World};
 use crate::trace::MessageId;
 use crate::ui::model::queries::{Condition, term_tint};
 use crate::ui::model::selection::{Emphasis, Selection};
-use crate::ui::text::words::escaped;
+use crate::ui::text::markup::escaped;
 use crate::ui::widgets::entry::{index_text, term_text};
 use crate::view::{ClusterView, ServerView, Slot, Status};
 use raftbank_text::count;
@@ -263,7 +263,7 @@ impl<'a> Painter<'a> {
             return String::new();
         }
         let (y, right) = (below + (row - height) / 6, self.x_in(committed) + width);
-        format!("<path class=\"upto\" d=\"M{left} {y}H{right}\"/>")
+        format!("<path class=\"commit-line\" d=\"M{left} {y}H{right}\"/>")
     }
 
     /// Returns the leader's matchIndex and nextIndex for a server.
@@ -405,7 +405,7 @@ pub fn draw_payments(svg: &mut String, x: u64, y: u64, count: usize, max: usize)
     let shown = if count > max { 1 } else { count as u64 };
     let diamonds =
         (0..shown).map(|row_index| format!("M{} {}l4 4-4 4-4-4z", x + row_index * 10, y - 4));
-    *svg += &format!("<path class=\"gem\" d=\"{}\"/>", diamonds.collect::<String>());
+    *svg += &format!("<path class=\"payment-mark\" d=\"{}\"/>", diamonds.collect::<String>());
     if count > max {
         *svg += &format!("<text x=\"{}\" y=\"{}\">{count}</text>", x + 7, y + 4);
     }

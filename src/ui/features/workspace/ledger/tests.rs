@@ -2,7 +2,7 @@
 
 use super::{BlocksPane, Layout, Ledger, ledger};
 use crate::base::{Index, ServerId};
-use crate::ui::features::workspace::testing::{Bank, act, bank, advance, with_diverged_leader};
+use crate::ui::features::workspace::testing::{Bank, act, advance, bank, with_diverged_leader};
 use crate::ui::model::selection::Selection;
 use expect_test::{Expect, expect};
 

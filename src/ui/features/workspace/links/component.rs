@@ -4,7 +4,7 @@ use super::{Cell, InFlightMessage, Links, Matrix};
 use crate::channel::DropReason;
 use crate::sim::Action;
 use crate::trace::MessageId;
-use crate::ui::features::diagram::component::key::drawing;
+use crate::ui::features::diagram::component::legend::drawing;
 use crate::ui::model::command::Command;
 use crate::ui::model::queries::term_tint;
 use crate::ui::model::selection::Selection;
@@ -104,7 +104,7 @@ fn messages(links: &Links, send: &Callback<Command>) -> Html {
         more => format!("And {more} more. "),
     };
     html! {
-        <div class="on-their-way">
+        <div class="in-flight">
             <h2>{ "Messages in flight" }</h2>
             <ul class={term_tint(links.term)} {onclick}>{ for links.messages.iter().map(message) }</ul>
             <p class="same">{ more }{ "Delays are in milliseconds. Press a cell to select its link, and again to cut it." }</p>

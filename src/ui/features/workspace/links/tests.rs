@@ -2,7 +2,7 @@
 
 use super::links;
 use crate::base::{Endpoint, ServerId};
-use crate::ui::features::workspace::testing::{Bank, act, bank_of, advance};
+use crate::ui::features::workspace::testing::{Bank, act, advance, bank_of};
 use crate::ui::model::selection::Selection;
 use expect_test::expect;
 

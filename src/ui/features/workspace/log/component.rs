@@ -26,7 +26,7 @@ pub fn log_view(log: &Log, lines: Html, send: &Callback<Command>) -> Html {
     });
     html! {
         <>
-            <div class="sift" role="toolbar" aria-label="Log">
+            <div class="view-filter" role="toolbar" aria-label="Log">
                 <label class="find">
                     { Icon::Search.view() }
                     <input type="search" value={query.text.clone()} {oninput} aria-label="Find in the log" autocomplete="off" spellcheck="false"

@@ -2,7 +2,7 @@
 
 use super::{Before, Log, PAGE_LINES, Query, log};
 use crate::base::ServerId;
-use crate::ui::features::workspace::testing::{Bank, act, bank, advance};
+use crate::ui::features::workspace::testing::{Bank, act, advance, bank};
 use crate::ui::model::queries::leader_id;
 use crate::ui::model::selection::{Selection, UiState};
 use expect_test::expect;

@@ -19,7 +19,7 @@ pub fn safety_view(safety: &Safety, send: &Callback<Command>) -> Html {
     let invariants = |number: usize| plural(number, "invariant", "invariants");
     html! {
         <>
-            <div class="sift">
+            <div class="view-filter">
                 if violated > 0 {
                     <strong class="broken">{ Icon::Warning.view() }{ format!("{violated} {} violated", invariants(violated)) }</strong>
                 }
@@ -27,7 +27,7 @@ pub fn safety_view(safety: &Safety, send: &Callback<Command>) -> Html {
                 <em>{ untested }</em>
                 <em class="last">{ format!("checked after each of {} events", thousands(safety.events)) }</em>
             </div>
-            <div class="promises">
+            <div class="invariants">
                 { for safety.groups.iter().map(|(name, all)| html! {
                     <section key={*name}>
                         <h2>{ *name }</h2>

@@ -3,7 +3,7 @@
 use super::{Diagram, Kind, Lane, Mark, MarkKind, Message, Role, RoleSpan};
 use crate::ui::features::workspace::axis::Axis;
 use crate::ui::features::workspace::axis::drawing::{
-    Align, Drawing, Label, Picture, Plot, Size, Target,
+    Align, Drawing, Label, Plot, Size, Target, TimeView,
 };
 use crate::ui::features::workspace::axis::drawing::{CROSS, DIAMOND, SQUARE, TRIANGLE};
 use crate::ui::features::workspace::axis::style::{Colour, Style};
@@ -36,7 +36,7 @@ struct Rows {
     bottom: f64,
 }
 
-impl Picture for Diagram {
+impl TimeView for Diagram {
     fn axis(&self) -> &Axis {
         &self.axis
     }

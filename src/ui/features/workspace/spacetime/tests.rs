@@ -2,11 +2,11 @@
 
 use super::view_model::{diagram, selection_of};
 use super::*;
-use crate::ui::features::workspace::axis::drawing::{Picture, Size, Target};
+use crate::ui::features::workspace::axis::drawing::{Size, Target, TimeView};
 use crate::ui::features::workspace::axis::source;
 use crate::ui::features::workspace::axis::svg::svg;
 use crate::ui::features::workspace::axis::{View, Window};
-use crate::ui::features::workspace::testing::{Bank, act, bank, advance};
+use crate::ui::features::workspace::testing::{Bank, act, advance, bank};
 use crate::ui::model::selection::{Selection, UiState};
 use expect_test::expect;
 

@@ -63,7 +63,9 @@ pub async fn acquire() {
         TimeoutFuture::new(PROPAGATION_MS).await;
     }
     let deadline = browser::clock_ms() + HANDOVER_TIMEOUT_MS;
-    while previous.is_some() && browser::storage_get(STOPPED) != previous && browser::clock_ms() < deadline
+    while previous.is_some()
+        && browser::storage_get(STOPPED) != previous
+        && browser::clock_ms() < deadline
     {
         TimeoutFuture::new(POLL_INTERVAL_MS).await;
     }

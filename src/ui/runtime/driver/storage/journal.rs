@@ -278,7 +278,8 @@ fn with<T>(operation: impl FnOnce(&mut Writer) -> T) -> Option<T> {
 
 /// Returns whether the storage holds a bank. During a replacement its settings may be in transit.
 fn bank_exists() -> bool {
-    browser::storage_get(&Key::Cluster.to_string()).is_some() || browser::storage_get(STEP_KEY).is_some()
+    browser::storage_get(&Key::Cluster.to_string()).is_some()
+        || browser::storage_get(STEP_KEY).is_some()
 }
 
 fn set_mark(batch: u64, keys: Option<u32>) {

@@ -17,7 +17,7 @@ const ROUNDS: usize = 5;
 /// Each milestone's label, the selector that shows that it was reached, and its limit in
 /// milliseconds.
 const MILESTONES: [(&str, &str, f64); 2] = [
-    ("first useful paint", ".stage .server", 500.0),
+    ("first useful paint", ".diagram-pane .server", 500.0),
     ("the bank moves", "[aria-label=Cluster] [data-server]", 2000.0),
 ];
 

@@ -48,12 +48,12 @@ const PROBE: &str = "
       const [start, search] = [performance.now(), window.search = { request: message.request }];
       const observer = new MutationObserver(() => {
         if (document.querySelector('.search progress')) return;
-        search.says = document.querySelector('.search .say')?.textContent;
+        search.says = document.querySelector('.search .headline')?.textContent;
         search.seconds = (performance.now() - start) / 1000;
         search.actions = raftbank.export().actions.length;
         observer.disconnect();
       });
-      observer.observe(document.querySelector('.story'), { childList: true, subtree: true });
+      observer.observe(document.querySelector('.sidebar'), { childList: true, subtree: true });
       post.call(this, message);
     };";
 

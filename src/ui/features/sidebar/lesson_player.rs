@@ -7,8 +7,8 @@
 //! The player never changes the world. Each command returns a [`PlaybackRequest`], which the
 //! runtime carries out.
 
+use super::challenge_progress::ChallengeProgress;
 use super::moves::{Move, moves};
-use super::trial::ChallengeProgress;
 use crate::base::Span;
 use crate::scenario::library::{Entry, LIBRARY};
 use crate::scenario::{
@@ -83,7 +83,7 @@ pub struct LessonPlayer {
     step_index: usize,
     phase: Phase,
     chosen: Vec<Option<usize>>,
-    trial: ChallengeProgress,
+    progress: ChallengeProgress,
     /// Whether the visitor has acted, so that the run has left the lesson's script.
     is_away: bool,
 }
@@ -97,7 +97,7 @@ impl LessonPlayer {
             step_index: step_index.min(prepared.step_count()),
             phase: Phase::Reading,
             chosen: vec![None; prepared.step_count()],
-            trial: ChallengeProgress::default(),
+            progress: ChallengeProgress::default(),
             is_away: false,
             prepared,
         }
@@ -106,7 +106,7 @@ impl LessonPlayer {
     /// Switches to reviewing a graded solution, at its end.
     pub fn reviewing(mut self, submission: Submission, grade: Grade) -> Self {
         (self.step_index, self.phase) = (self.prepared.step_count(), Phase::Explained);
-        self.trial.shows_solution = true;
+        self.progress.shows_solution = true;
         Self { review: Some(Rc::new((submission, grade))), ..self }
     }
 
@@ -121,7 +121,7 @@ impl LessonPlayer {
 
     /// Returns the solution under review, or the visitor's own once the challenge is won.
     pub fn submission(&self) -> Option<Submission> {
-        let own = || self.trial.is_won().then(|| Submission::new(self.trial.actions.clone()));
+        let own = || self.progress.is_won().then(|| Submission::new(self.progress.actions.clone()));
         self.review.as_deref().map(|(submission, _)| submission.clone()).or_else(own)
     }
 
@@ -138,7 +138,7 @@ impl LessonPlayer {
 
     /// Records whether a branch other than the graded one is shown.
     pub fn see_branch(&mut self, is_other: bool) {
-        self.trial.is_on_other_branch = is_other;
+        self.progress.is_on_other_branch = is_other;
     }
 
     /// Returns the whole lesson.
@@ -199,8 +199,8 @@ impl LessonPlayer {
     }
 
     /// Returns the visitor's attempts, if the challenge has been reached.
-    pub fn trial(&self) -> Option<&ChallengeProgress> {
-        self.is_challenged().then_some(&self.trial)
+    pub fn progress(&self) -> Option<&ChallengeProgress> {
+        self.is_challenged().then_some(&self.progress)
     }
 
     fn is_challenged(&self) -> bool {
@@ -209,8 +209,8 @@ impl LessonPlayer {
 
     /// Whether the lesson is finished, or its challenge won.
     pub fn is_done(&self) -> bool {
-        match self.trial() {
-            Some(trial) => trial.is_won(),
+        match self.progress() {
+            Some(progress) => progress.is_won(),
             None => self.step().is_none(),
         }
     }
@@ -230,7 +230,7 @@ impl LessonPlayer {
             _ if self.is_away => None,
             Some(step) if self.phase == Phase::Preparing => Some(step.to),
             Some(step) => Some(step.stop),
-            None => (self.trial.shows_solution && self.phase == Phase::Watching)
+            None => (self.progress.shows_solution && self.phase == Phase::Watching)
                 .then_some(self.playback().end),
         }
     }
@@ -239,7 +239,7 @@ impl LessonPlayer {
     pub fn script(&self, from: Moment) -> &[Stamped] {
         let actions = &self.playback().run.actions;
         let end = match &self.playback().challenge {
-            Some(challenge) if !self.trial.shows_solution => challenge.from.actions,
+            Some(challenge) if !self.progress.shows_solution => challenge.from.actions,
             _ => actions.len(),
         };
         &actions[from.actions.min(end)..end]
@@ -261,7 +261,7 @@ impl LessonPlayer {
     /// Continues: plays the step, skips the rest of it, or moves to the next step.
     pub fn proceed(&mut self) -> PlaybackRequest {
         match self.phase {
-            _ if self.is_away || (self.step().is_none() && !self.trial.shows_solution) => {
+            _ if self.is_away || (self.step().is_none() && !self.progress.shows_solution) => {
                 PlaybackRequest::Stay
             }
             Phase::Reading => {
@@ -316,18 +316,18 @@ impl LessonPlayer {
         if let Some(chosen) = self.chosen.get_mut(self.step_index) {
             *chosen = None;
         }
-        self.trial.end(simulation);
+        self.progress.end(simulation);
         PlaybackRequest::From(self.from())
     }
 
     pub fn solve(&mut self, simulation: &Simulation) -> PlaybackRequest {
         let request = self.restart(simulation);
-        (self.trial.shows_solution, self.phase) = (true, Phase::Watching);
+        (self.progress.shows_solution, self.phase) = (true, Phase::Watching);
         request
     }
 
     pub fn hint(&mut self) -> PlaybackRequest {
-        self.trial.has_hint = true;
+        self.progress.has_hint = true;
         PlaybackRequest::Stay
     }
 
@@ -343,19 +343,19 @@ impl LessonPlayer {
     /// Begins an attempt. The simulation must be at the challenge's starting point.
     pub fn begin_attempt(&mut self, simulation: &Simulation) {
         if let (true, Some(challenge)) = (self.is_challenged(), self.prepared.challenge()) {
-            self.trial.begin(challenge, simulation);
+            self.progress.begin(challenge, simulation);
         }
     }
 
     /// Grades the attempt after the simulation has advanced. Returns true if that decides the
     /// challenge.
     pub fn observe(&mut self, simulation: &Simulation) -> bool {
-        !self.trial.shows_solution && self.trial.observe(simulation)
+        !self.progress.shows_solution && self.progress.observe(simulation)
     }
 
     /// Records that the visitor acted. A challenge expects that; a lesson is suspended until the
     /// visitor returns to it.
     pub fn act(&mut self) {
-        self.is_away = !self.is_challenged() || self.trial.shows_solution;
+        self.is_away = !self.is_challenged() || self.progress.shows_solution;
     }
 }

@@ -1,8 +1,8 @@
 //! Tracks a sent message through the trace: did it arrive, was it dropped, or is it in flight?
 
 use super::Reason;
+use super::context::ExplainContext;
 use super::facts::{Label, NetworkFact, Whereabouts};
-use super::scene::ExplainContext;
 use crate::base::{Endpoint, ServerId, Time};
 use crate::channel::DropReason;
 use crate::sim::{Action, ActionKind, Stamped};

@@ -2,10 +2,10 @@
 
 #[doc(hidden)]
 #[deprecated(since = "0.3.0", note = "renamed to `BlockCopy`")]
-pub use super::BlockCopy as Copy;
+pub use crate::why::BlockCopy as Copy;
 #[doc(hidden)]
 #[deprecated(since = "0.3.0", note = "renamed to `LostAppend`")]
-pub use super::LostAppend as Lost;
+pub use crate::why::LostAppend as Lost;
 #[doc(hidden)]
 #[deprecated(since = "0.3.0", note = "renamed to `RequestPath`")]
-pub use super::RequestPath as Followed;
+pub use crate::why::RequestPath as Followed;

@@ -5,7 +5,7 @@
 
 use super::{SHAPES, Shape, ShareOptions};
 use crate::ui::platform::browser::window;
-use crate::ui::text::words::escaped;
+use crate::ui::text::markup::escaped;
 use js_sys::{Array, Function, Object, Promise, Reflect};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;

@@ -23,7 +23,7 @@ pub fn view(controls: &Controls, send: &Callback<Command>) -> Html {
 
 /// Renders every symbol with its meaning.
 pub fn all() -> Html {
-    html! { <ul class={classes!("signs", term_tint(1))}>{ entry_line() }{ for Sign::ALL.iter().map(line) }</ul> }
+    html! { <ul class={classes!("legend-list", term_tint(1))}>{ entry_line() }{ for Sign::ALL.iter().map(line) }</ul> }
 }
 
 fn entry_line() -> Html {
