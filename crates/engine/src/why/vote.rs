@@ -10,7 +10,7 @@ use super::{Answer, Claim, Reason, removal};
 use crate::base::{Endpoint, Map, Rule, ServerId, Term, shared_sort};
 use crate::raft::{Message, RequestVote, RequestVoteReply, Role};
 use crate::server::{Fact, Packet, Server};
-use crate::trace::{Envelope, Event, EventKind};
+use crate::trace::{Envelope, Event, EventKind, Trace};
 use std::sync::Arc;
 
 /// The state of one voter's vote for a candidate, with its explanation.
@@ -287,7 +287,7 @@ fn reply(envelope: &Envelope) -> Option<&RequestVoteReply> {
 pub fn won(context: &ExplainContext<'_>, leader: ServerId, term: Term) -> Option<Reason> {
     let won = context
         .newest_fact(leader, |fact| matches!(fact, Fact::BecameLeader(it) if *it == term))?;
-    let votes = received_votes(context, leader, term, won);
+    let votes = received_votes(context.trace, leader, term, won);
     let uncounted = votes.as_deref().map_or(Vec::new(), |counted| {
         let candidacy = counted.iter().map(|(_, event)| event.id).min();
         let campaign = context.before(won.id).take_while(|event| Some(event.id) > candidacy);
@@ -304,17 +304,17 @@ pub fn won(context: &ExplainContext<'_>, leader: ServerId, term: Term) -> Option
 }
 
 /// Returns the votes that had reached a candidate when it won; `None` if the trace cannot tell.
-fn received_votes<'a>(
-    context: &ExplainContext<'a>,
+pub(super) fn received_votes<'a>(
+    trace: &'a Trace,
     candidate: ServerId,
     term: Term,
     won: &Event,
 ) -> Option<Vec<(ServerId, &'a Event)>> {
-    let candidacy = context.before(won.id).find(|event| {
+    let candidacy = trace.iter().rev().skip_while(|event| event.id >= won.id).find(|event| {
         matches!(event.what, EventKind::Server(who, Fact::BecameCandidate(it)) if (who, it) == (candidate, term))
     })?;
     let mut answers = Map::from([(candidate, (true, candidacy))]);
-    for event in context.trace.after(candidacy.id).take_while(|event| event.id < won.id) {
+    for event in trace.after(candidacy.id).take_while(|event| event.id < won.id) {
         if let EventKind::Arrived(envelope) = &event.what
             && let Endpoint::Server(voter) = envelope.from
             && between(envelope, voter, candidate)

@@ -8,6 +8,7 @@ use crate::trace::{Event, EventId, EventKind, Trace};
 use crate::why::context::ExplainContext;
 use crate::why::facts::Trigger;
 use crate::why::reply::raft_message;
+use crate::why::vote::received_votes;
 
 /// The election in which a leader won its term.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -15,7 +16,7 @@ use crate::why::reply::raft_message;
 pub struct ElectionWin {
     /// The event in which it became leader.
     pub event: EventId,
-    /// The other servers that had voted for it by then.
+    /// The other servers whose votes had reached it by then.
     pub voters: Set<ServerId>,
     /// Whether its membership is unchanged since then.
     pub has_same_members: bool,
@@ -35,22 +36,17 @@ pub enum ElectionCause {
 impl ElectionWin {
     /// Finds the election of `term` that `leader` won, if the trace still holds it.
     pub fn find(trace: &Trace, leader: ServerId, term: Term) -> Option<Self> {
-        let (mut won, mut voters, mut has_same_members) = (None, Set::new(), true);
-        for event in trace.iter().rev() {
-            let EventKind::Server(server, fact) = &event.what else { continue };
-            match (fact, *server == leader) {
-                (Fact::BecameLeader(it), true) if *it == term => won = Some(event.id),
-                (Fact::MembershipChanged(_), true) if won.is_none() => has_same_members = false,
-                (Fact::Voted(it, candidate), false)
-                    if won.is_some() && (*it, *candidate) == (term, leader) =>
-                {
-                    voters.insert(*server);
-                }
-                (Fact::BecameCandidate(it), true) if *it == term => break,
-                _ => {}
+        let mut has_same_members = true;
+        let won = trace.iter().rev().find(|event| match &event.what {
+            EventKind::Server(server, fact) if *server == leader => {
+                has_same_members &= !matches!(fact, Fact::MembershipChanged(_));
+                matches!(fact, Fact::BecameLeader(it) if *it == term)
             }
-        }
-        Some(Self { event: won?, voters, has_same_members })
+            _ => false,
+        })?;
+        let voters = received_votes(trace, leader, term, won)?.into_iter().map(|(voter, _)| voter);
+        let voters = voters.filter(|voter| *voter != leader).collect();
+        Some(Self { event: won.id, voters, has_same_members })
     }
 }
 

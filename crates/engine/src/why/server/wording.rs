@@ -207,9 +207,6 @@ fn elected(id: ServerId, win: &ElectionWin, supporters: Option<&Tally>) -> Strin
     let votes = win.voters.len() + 1;
     let shares = supporters.filter(|_| win.has_same_members).map(Tally::shares);
     let result = match shares.as_deref() {
-        Some([share]) if votes > 2 && votes == share.voters => {
-            return format!("{id} leads because all {} servers voted for it.", in_words(votes));
-        }
         Some([share]) => format!("made {} of {}", in_words(votes), in_words(share.voters)),
         _ => "was a majority".to_owned(),
     };
