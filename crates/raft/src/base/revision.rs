@@ -1,8 +1,8 @@
 //! The revisions of the engine, and what each of them changed.
 //!
 //! A run is a seed and its actions, so any change of behaviour would change every shared link. Each
-//! run therefore names its revision, and the engine behaves as that revision did. A run's seal (its
-//! replay checksum) hashes the text of the events, so that text is behaviour too.
+//! run therefore names its revision, and the engine behaves as that revision did. Up to revision 2, a
+//! run's seal (its replay checksum) hashes the text of the events, so the engine keeps that text too.
 //!
 //! To change behaviour: raise [`Revision::CURRENT`] if it has been released, add a [`Change`], and
 //! call `Rules::has` where the behaviour differs. `tests/released` replays the runs of every
@@ -16,10 +16,10 @@ use std::fmt;
 pub struct Revision(pub u32);
 
 impl Revision {
-    /// Release bef1916. Run files of versions 1 and 2 have this revision.
+    /// Release 0.1.0. Run files of versions 1 and 2 have this revision.
     pub const OLDEST: Self = Self(0);
 
-    /// Release fa2ac1b. Other data that names no revision has this one.
+    /// Release 0.1.1. Other data that names no revision has this one.
     pub const UNSTATED: Self = Self(1);
 
     /// The revision of new runs.
