@@ -141,7 +141,7 @@ fn a_lost_block_counts_although_nobody_knew_that_it_was_committed() {
         bank.act("crash S2, restart S2").run(3_000);
         assert!(bank.abstains(2) && bank.0.world().leader().is_none());
         let why = bank.why(Question::NoLeader);
-        assert!(why.contains("S2 lost blocks, and no candidate"), "{why}");
+        assert!(why.contains("S2 lost blocks, and no reachable candidate"), "{why}");
         let why = bank.why(Question::Vote { voter: id(2), candidate: id(3) });
         assert!(why.contains("it had lost blocks"), "{why}");
         bank.act("restart S1").run(5_000).assert_recovered(131, "in flight");
@@ -165,7 +165,7 @@ fn a_disk_of_the_previous_revision_is_not_trusted_after_a_loss() {
 }
 
 #[test]
-fn with_too_few_sound_copies_the_bank_stays_closed_and_nothing_is_removed() {
+fn with_too_few_intact_copies_the_bank_stays_closed_and_nothing_is_removed() {
     for (damage, first) in
         [("block/3 'garbage'", "block/4 removed"), ("state 'garbage'", "stray removed")]
     {
@@ -177,7 +177,7 @@ fn with_too_few_sound_copies_the_bank_stays_closed_and_nothing_is_removed() {
         assert_eq!(bank.0.world().leader(), None);
         assert_eq!(bank.0.world().repair_stage(id(2)), Some(RepairStage::NeedsLeader));
         let why = bank.why(Question::NoLeader);
-        assert!(why.contains("S2 and S3 have damaged disks, and too few sound copies"), "{why}");
+        assert!(why.contains("S2 and S3 have damaged disks, and too few intact copies"), "{why}");
         let disk = before.servers.get_mut(&id(2)).unwrap();
         disk.insert("repair".into(), "requested".into());
         assert_eq!(bank.0.world().disks().servers[&id(2)], *disk);
@@ -265,8 +265,11 @@ fn refusals_name_their_cause() {
 fn the_invariants_catch_the_repair_of_revision_2() {
     for (name, violation) in [
         ("erases_the_last_copy", "the repair of S4 erases the last copy of block 6"),
-        ("undoes_members", "changes the members to S1-S2-S3 learners S4, which nobody asked for"),
-        ("brings_back_a_removed_server", "which nobody asked for"),
+        (
+            "undoes_members",
+            "changes the membership to S1-S2-S3 learners S4, which nobody requested",
+        ),
+        ("brings_back_a_removed_server", "which nobody requested"),
     ] {
         let path = format!("{}/tests/data/scenarios/repair_{name}.txt", env!("CARGO_MANIFEST_DIR"));
         let text =

@@ -18,8 +18,31 @@ pub const QUICK_STEPS: &[Step] = &[
     Step { name: "native", about: "the fast native tests", needs: &[], run: fast_tests },
 ];
 
-/// Tests that take more than about four seconds.
-const SLOW_TESTS: &[&str] = &[];
+/// Tests that take more than about four seconds. A name also skips longer names that contain it.
+const SLOW_TESTS: &[&str] = &[
+    "a_run_with_contradictory_timestamps_cannot_be_exported",
+    "all_parts_agree_at_random_moments",
+    "all_small_logs_get_the_right_verdict",
+    "checks_and_replies_are_those_of_the_engine",
+    "every_answer_is_true",
+    "every_bank_reported_as_saved_or_kept_opens_again",
+    "every_run_replays_exactly",
+    "every_stated_fact_is_true",
+    "no_forgery_makes_a_server_panic",
+    "no_process_survives",
+    "no_server_panics_without_a_rule",
+    "no_shorter_solution_is_found",
+    "nothing_flickers_at_any_speed",
+    "questions_are_answered_with_any_rule_off",
+    "random_runs_survive_files_and_links",
+    "safe_always_and_live_when_healed",
+    "safe_among_harmless_forgeries",
+    "statements_are_true_and_offered_actions_are_accepted",
+    "the_cause_is_named_all_the_time_while_a_payment_is_stuck",
+    "the_log_reader_and_the_engine_agree_on_violations",
+    "the_safe_index_is_the_one_that_a_search_of_all_futures_finds",
+    "what_is_too_large_or_ambiguous_is_refused_with_its_cause",
+];
 
 fn fast_tests(build_env: &BuildEnv, test_counts: &mut TestCounts) -> Result<()> {
     let mut command = cargo_test(build_env);

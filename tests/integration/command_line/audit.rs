@@ -68,7 +68,7 @@ fn released_evidence_holds_and_proves_its_own_change_of_members() {
     let folder = "tests/released/fa2ac1b";
     assert!(audit(&[format!("{folder}/receipt.json")], 0).contains("Alice paid Bob 2"));
     assert!(audit(&json_files(format!("{folder}/evidence")), 0).contains("the 11 files"));
-    assert!(audit(&[format!("{folder}/evidence/S3.json")], 2).contains("nothing proves that"));
+    assert!(audit(&[format!("{folder}/evidence/S3.json")], 2).contains("claims without proof"));
 }
 
 #[test]

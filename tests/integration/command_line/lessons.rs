@@ -32,7 +32,12 @@ fn homework_is_graded_by_the_courses_rules() {
         (by_name.clone(), &honest, 0, "\nsolved at "),
         (by_text(challenge), &honest, 0, "challenge of the course: "),
         (by_name, &crash, 1, "not solved: 'crash S1' isn't allowed here."),
-        (by_text(&challenge.replace("forbid crash S1", "")), &crash, 1, "it forbids other actions"),
+        (
+            by_text(&challenge.replace("forbid crash S1", "")),
+            &crash,
+            1,
+            "it forbids different actions",
+        ),
     ] {
         let address =
             format!("https://example.org/#{challenge}&solution={}", link::write_text(solution));

@@ -147,7 +147,7 @@ fn why_is_asked_at_the_end_of_a_run() {
     assert!(output.status.success(), "{}", text(&output.stderr));
     let printed = text(&output.stdout);
     for expected in [
-        "\nS3 vote S2?\nS2 has no answer from S3",
+        "\nS3 vote S2?\nS2 has no reply from S3",
         "the link is cut, since `cut S2 -> S3`",
         "\nno leader?\nThere is no leader: no server reaches a majority.",
         "try: Restart S1.",
@@ -160,7 +160,10 @@ fn why_is_asked_at_the_end_of_a_run() {
     let output = raftbank(&["run", file, "--why", "the moon"]);
     assert_eq!(output.status.code(), Some(2));
     let error = text(&output.stderr);
-    assert!(error.contains("'the moon' is no question") && error.contains("'Alice #3'"), "{error}");
+    assert!(
+        error.contains("'the moon' is not a question") && error.contains("'Alice #3'"),
+        "{error}"
+    );
 }
 
 #[test]
@@ -348,7 +351,7 @@ fn an_audit_names_who_lied() {
     let printed = text(&both.stdout);
     assert!(printed.contains("contradict each other"), "{printed}");
     assert!(
-        printed.contains("one run, S3 lied: it made two different blocks 2 in term 1.\n"),
+        printed.contains("one run, S3 lied: it mined two different blocks 2 in term 1.\n"),
         "{printed}"
     );
 

@@ -27,7 +27,7 @@ pub const DIRECTED_TESTS: &[DirectedTest] = &[
     DirectedTest {
         bug: "parent-hash-unchecked",
         target: ENGINE,
-        name: "chain::verify::tests::a_block_must_stand_on_its_parent",
+        name: "chain::verify::tests::a_block_must_link_to_its_parent",
     },
     DirectedTest {
         bug: "signed-reset-in-leaders-term",

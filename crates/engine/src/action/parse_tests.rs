@@ -200,7 +200,7 @@ fn errors_give_the_column_and_the_expected_input() {
             "expected a server or a client, found the end of the line".to_owned(),
         ),
         ("partition S1 | S2 S1", 11, "S1 is named twice: put it into one group only".to_owned()),
-        ("partition 1;;2", 11, "group 2 is empty: take away the ';' before or after it".to_owned()),
+        ("partition 1;;2", 11, "group 2 is empty: remove the ';' before or after it".to_owned()),
         ("cut S1 S2", 8, "expected '->', found 'S2'".to_owned()),
         (
             "network loss=5%",

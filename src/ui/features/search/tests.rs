@@ -49,11 +49,7 @@ fn a_found_failure_is_listed_and_disappears_with_the_rule_on() {
         |it: &Search| Vec::from_iter(it.failure.iter().flat_map(Failure::tabs).map(|it| it.1));
     let view = view_of(&mut search, SearchTab::Failure);
     assert_eq!(tabs(&search), ["Your run", "The failure"]);
-    assert!(
-        view.headline.ends_with("has taken a block that doesn’t check out."),
-        "{}",
-        view.headline
-    );
+    assert!(view.headline.ends_with("has accepted an invalid block."), "{}", view.headline);
     assert!(view.heading.starts_with(&format!("Run {},", seed - 499)), "{}", view.heading);
     assert_eq!(view.steps.len(), run.actions.len());
     assert!(view.steps.iter().any(|step| step.title == "A block is altered"), "{view:?}");

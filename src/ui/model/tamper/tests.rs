@@ -72,16 +72,16 @@ fn an_edit_lists_the_checks_that_it_breaks() {
     let text: String =
         ["5", "much", "50"].map(|typed| inspector_text(&bank, &with_amount(&edit, typed))).concat();
     expect![[r#"
-        Tamper with block 2 on S1: Change an amount in block 2, and see what no longer fits.
+        Tamper with block 2 on S1: Change an amount in block 2, and see which checks fail.
         [Cancel]
-        Tamper with block 2 on S1: Change an amount in block 2, and see what no longer fits.
+        Tamper with block 2 on S1: Change an amount in block 2, and see which checks fail.
         - The amount is not a number: write a whole number, digits only.
         [Cancel]
         Tamper with block 2 on S1: Your edit breaks block 2, and cuts off the two blocks after it.
-        - The payments do not match the block’s own sum.
-        - The hash has no zeros: the work is gone.
+        - The payments do not match the block’s body root.
+        - The hash no longer meets the difficulty.
         - Block 3 names a parent that does not exist.
-        - Mine three blocks again: about 12,288 tries, or 122 ms. S2 and S3 still have the real one, so nobody would believe S1.
+        - Mine three blocks again: about 12,288 hashes, or 122 ms. S2 and S3 still have the real one, so nobody would believe S1.
         [Write it to S1’s disk] [Mine them again] [Undo]
     "#]].assert_eq(&text);
 }
@@ -99,8 +99,8 @@ fn a_server_refuses_an_edited_block_until_it_is_restored() {
     expect![[r#"
         Tamper with block 2 on S1: Your edit is on S1’s disk. S1 reads it when it starts.
         [Restart S1] [Undo]
-        Tamper with block 2 on S1: S1 refuses to start, because its blocks no longer fit.
-        - A server never mends its own disk. Undo puts the real block 2 back.
+        Tamper with block 2 on S1: S1 refuses to start, because its chain is invalid.
+        - A server never repairs its own disk. Undo puts the real block 2 back.
         [Undo] [Repair from the others]
         Tamper with block 2 on S1: S1 has the real block 2 again.
         [Undo]
@@ -120,10 +120,10 @@ fn only_its_own_server_accepts_a_chain_that_was_mined_again() {
     advance(&mut bank, 1_000);
     text += &inspector_text(&bank, &edit);
     expect![[r#"
-        Tamper with block 2 on S1: All blocks fit again. S1 would believe its disk.
-        - You did the work again. S2 and S3 still have the real one, so nobody would believe S1.
+        Tamper with block 2 on S1: All blocks are valid again. S1 would believe its disk.
+        - You mined the blocks again. S2 and S3 still have the real one, so nobody would believe S1.
         [Write it to S1’s disk] [Undo]
-        Tamper with block 2 on S1: S1 believes your block 2, because its work is done.
+        Tamper with block 2 on S1: S1 believes your block 2, because its proof of work is valid.
         - S1 refused block 5 from S2.
         - S1 refuses the leader’s blocks. Its chain differs, so it doesn’t vote.
         [Undo] [Repair from the others]

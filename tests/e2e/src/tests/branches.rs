@@ -59,7 +59,7 @@ pub async fn two_branches_are_compared(page: &Page) {
     sidebar.shows("crashed").await;
     sidebar.shows("leads").await;
     let original = page.region("Your bank");
-    original.button("Go on with this one").appears().await;
+    original.button("Continue this branch").appears().await;
     let marked = "return document.querySelectorAll(arguments[0]).length";
     for diagram in ["#picture .unlike", "#other-picture .unlike"] {
         page.wait_until("both diagrams highlight the differences", async || {
@@ -69,7 +69,7 @@ pub async fn two_branches_are_compared(page: &Page) {
     }
 
     page.named(&format!("{leader} crashes at")).appears().await;
-    original.button("Go on with this one").click().await;
+    original.button("Continue this branch").click().await;
     page.wait_until("one diagram is shown", async || !original.exists().await).await;
     let state = page.state().await;
     assert_eq!((&state["live"], &state["looking_at_ms"]), (&json!(true), &json!(null)), "{state}");

@@ -144,7 +144,7 @@ pub async fn altered_homework_is_not_shown_as_solved(page: &Page) {
         (
             format!("run={easier}&solution={no_actions}"),
             "not the course’s challenge",
-            "other settings",
+            "different settings",
         ),
     ] {
         open(page, &fragment).await;
@@ -168,7 +168,7 @@ pub async fn a_lesson_is_shared_at_a_step_and_printed(page: &Page) {
     assert!(shared_link(page, "&step=").await.ends_with("&step=2"));
 
     page.run("window.print = () => {}", vec![]).await;
-    sidebar.find("radio", "Paper").click().await;
+    sidebar.find("radio", "Print").click().await;
     page.assert_accessible("html", "a lesson is about to be printed").await;
     sidebar.button("Print").click().await;
     let printed = async || page.run(PRINTED, vec![]).await.as_str().unwrap_or_default().to_owned();

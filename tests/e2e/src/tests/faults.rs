@@ -31,7 +31,10 @@ pub async fn the_inspector_explains_a_server(page: &Page) {
         return { why, refused }";
     let result = page.run(script, vec!["no leader".into()]).await;
     assert!(result["why"]["claim"]["is"].is_string(), "{result}");
-    assert!(result["refused"].as_str().is_some_and(|why| why.contains("no question")), "{result}");
+    assert!(
+        result["refused"].as_str().is_some_and(|why| why.contains("not a question")),
+        "{result}"
+    );
     page.assert_no_violations().await;
 }
 
@@ -91,8 +94,8 @@ pub async fn load_and_chaos_survive_a_reload(page: &Page) {
     page.set_real_time_speed().await;
     page.leader().await;
     page.button("More").click().await;
-    page.named("This run").click().await;
-    let rates = page.find("radiogroup", "Payments a second");
+    page.named("Settings").click().await;
+    let rates = page.find("radiogroup", "Payments per second");
     rates.find("radio", "20").click().await;
     page.wait_until("clients pay by themselves", async || {
         page.state().await["clients"][0]["requests"].as_array().is_some_and(|all| all.len() > 3)
@@ -149,7 +152,7 @@ pub async fn signatures_expose_a_byzantine_leader(page: &Page) {
         sidebar.shows(expected).await;
     }
     sidebar.button("Done").click().await;
-    sidebar.named(&format!("Take {liar} out of the bank")).click().await;
+    sidebar.named(&format!("Remove {liar} from the cluster")).click().await;
     let has_new_leader = async || {
         let state = page.state().await;
         let servers = state["servers"].as_array().cloned().unwrap_or_default();

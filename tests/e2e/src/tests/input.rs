@@ -97,7 +97,7 @@ pub async fn the_page_works_by_keyboard(page: &Page) {
 
     // In the palette's text field, keys are text and not shortcuts.
     page.type_keys("/").await;
-    let palette = page.find("dialog", "Find anything");
+    let palette = page.find("dialog", "Search commands");
     page.type_keys("crash s3").await;
     palette.shows("Crash").await;
     assert_eq!(server("S3").await["up"], json!(true), "letters in a field crash nobody");
@@ -106,8 +106,8 @@ pub async fn the_page_works_by_keyboard(page: &Page) {
 
     page.type_keys("?").await;
     let list = page.region("Sidebar");
-    list.shows("Cut the network in two").await;
-    list.find("switch", "Use the keys").click().await;
+    list.shows("Partition the network").await;
+    list.find("switch", "Use keyboard shortcuts").click().await;
     page.type_keys("k").await;
     page.button("Play").appears().await;
     page.assert_no_violations().await;
@@ -136,14 +136,15 @@ pub async fn fast_typing_loses_no_key(page: &Page) {
     let burst =
         format!("return new Promise((done) => setTimeout(() => done((() => {{ {burst} }})())))");
     assert_eq!(page.run(&burst, vec![]).await, json!(["S3"]));
-    page.region("Sidebar").shows("Use the keys").await;
+    page.region("Sidebar").shows("Use keyboard shortcuts").await;
 
     // The palette traps the focus while it is open, and restores it on closing.
     let focused = async || page.run("return document.activeElement.ariaLabel", vec![]).await;
     page.button("More").press("/").await;
-    page.wait_until("the palette has the focus", async || focused().await == "Find anything").await;
+    page.wait_until("the palette has the focus", async || focused().await == "Search commands")
+        .await;
     page.type_keys(&Key::Tab).await;
-    assert_eq!(focused().await, "Find anything");
+    assert_eq!(focused().await, "Search commands");
     page.type_keys(&Key::Escape).await;
     assert_eq!(focused().await, "More");
 }

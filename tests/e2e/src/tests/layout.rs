@@ -133,10 +133,10 @@ pub async fn a_tablet_reaches_the_workspace(page: &Page) {
 
     // The menu also opens on a screen that has no sidebar.
     page.button("More").click().await;
-    page.named("Your own Raft").click().await;
+    page.named("Log viewer").click().await;
     page.region("Log").appears().await;
     page.button("More").click().await;
-    page.named("Find anything").appears().await;
+    page.named("Search commands").appears().await;
 }
 
 /// With nine servers, eight clients and several candidates, no label in the diagram overlaps

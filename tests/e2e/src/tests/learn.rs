@@ -19,7 +19,7 @@ pub async fn the_page_opens_a_lesson(page: &Page) {
 
     page.go(&format!("{}#lesson=penguins", page.address())).await;
     sidebar.shows("There is no such lesson.").await;
-    sidebar.button("Go on").click().await;
+    sidebar.button("Continue").click().await;
 
     // Load the page again, so that it has not fetched the lessons.
     page.go(page.address()).await;
@@ -40,7 +40,7 @@ pub async fn a_lesson_is_answered_resumed_and_shared(page: &Page) {
     page.button("Learn").click().await;
     let search = learn.find("searchbox", "Find a lesson");
     search.fill("double spend penguin").await;
-    learn.shows("Nothing is found").await;
+    learn.shows("No results").await;
     search.fill("split brain").await;
     learn.named("Two leaders at once").click().await;
 
@@ -110,7 +110,7 @@ pub async fn the_tour_fits_a_phone(page: &Page) {
         })
         .await;
     }
-    sidebar.shows("The bank survives crashes, cuts and power failures").await;
+    sidebar.shows("The bank survives crashes, partitions and power failures").await;
     sidebar.button("Try it yourself").click().await;
     sidebar.button("Back to the lesson").appears().await;
     page.assert_no_violations().await;
@@ -131,10 +131,10 @@ pub async fn a_challenge_is_won(page: &Page) {
     cut.appears().await;
     assert!(!inspector.button("Crash S1").exists().await, "that is forbidden");
     assert!(!inspector.button("Let S1 lie").exists().await, "no challenge is won by a lie");
-    sidebar.shows("Your goal: Make S1 lose the lead").await;
+    sidebar.shows("Your goal: Make S1 lose its leadership").await;
     cut.click().await;
     inspector.button("Close").click().await;
-    sidebar.shows("S1 still leads. Press Play to go on.").await;
+    sidebar.shows("S1 still leads. Press Play to continue.").await;
     sidebar.button("Start again").click().await;
     sidebar.shows("S1 still leads.").await;
 
@@ -155,9 +155,9 @@ pub async fn the_bank_is_restored_after_each_of_two_lessons(page: &Page) {
     let sidebar = page.region("Sidebar");
     for _ in 0..2 {
         page.type_keys(&format!("/unseat{}", Key::Enter)).await;
-        sidebar.shows("Make S1 lose the lead").await;
+        sidebar.shows("Make S1 lose its leadership").await;
         page.button("More").click().await;
-        page.named("This run").click().await;
+        page.named("Settings").click().await;
         sidebar.shows("Seed").await;
         assert!(!sidebar.button("Undo").exists().await, "nothing was done in this lesson");
         sidebar.button("Close").click().await;

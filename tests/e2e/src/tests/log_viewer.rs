@@ -11,10 +11,10 @@ use std::{env, fs};
 /// typed log with a custom keyword then shows two violations.
 pub async fn violations_in_a_log_are_shown(page: &Page) {
     page.button("More").click().await;
-    page.named("Your own Raft").click().await;
+    page.named("Log viewer").click().await;
     page.named("Try the example").click().await;
     let sidebar = page.region("Sidebar");
-    sidebar.shows("The first broken promise").await;
+    sidebar.shows("The first violation").await;
     sidebar.shows("S2 forgot its vote").await;
     page.find("application", "Space-time diagram").appears().await;
     let is_wide = "return 2 * document.querySelector('.diagram').clientWidth > innerWidth";
@@ -51,8 +51,8 @@ pub async fn violations_in_a_log_are_shown(page: &Page) {
     page.find("tab", "Unread lines").click().await;
     page.main().choice("Elected").choose("LEAD S1 term=4").await;
     sidebar.shows("S1 and S2 both led term 1").await;
-    page.button("Next broken promise").click().await;
-    sidebar.shows("Broken promise 2 of 2").await;
+    page.button("Next violation").click().await;
+    sidebar.shows("Violation 2 of 2").await;
     page.button("Close typed log").click().await;
     page.button("Close").click().await;
     page.region("Cluster").appears().await;
@@ -214,7 +214,7 @@ pub async fn a_tests_failure_is_drawn(page: &Page) {
 
 async fn open_log_viewer(page: &Page) {
     page.button("More").click().await;
-    page.named("Your own Raft").click().await;
+    page.named("Log viewer").click().await;
     page.text_field("Your log").appears().await;
 }
 

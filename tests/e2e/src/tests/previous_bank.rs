@@ -10,7 +10,7 @@ const RESTORE: &str = "Restore the previous bank";
 
 async fn open_settings(page: &Page) {
     page.button("More").click().await;
-    page.named("This run").click().await;
+    page.named("Settings").click().await;
 }
 
 async fn start_again(page: &Page) {
@@ -97,7 +97,7 @@ pub async fn starting_again_in_a_full_storage_loses_nothing(page: &Page) {
     sidebar.button("Show why").click().await;
     sidebar.shows("Your old bank is still saved").await;
     assert!(!sidebar.named("Delete the old bank").exists().await, "that would not make room");
-    sidebar.button("Go on").click().await;
+    sidebar.button("Continue").click().await;
     pay(page, 5).await;
     sidebar.shows("This bank is not saved").await;
 

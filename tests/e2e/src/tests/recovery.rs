@@ -16,7 +16,7 @@ pub async fn starting_again_and_leaving_a_lesson_can_be_undone(page: &Page) {
         page.named(line).click().await;
     };
 
-    menu("This run").await;
+    menu("Settings").await;
     let sidebar = page.region("Sidebar");
     sidebar.button("Start again").click().await;
     sidebar.shows("Your old bank is kept").await;
@@ -41,7 +41,7 @@ pub async fn starting_again_and_leaving_a_lesson_can_be_undone(page: &Page) {
     sidebar.button("Leave").click().await;
     page.wait_until("the user's bank is back", async || page.balance("Bob").await == Some(130))
         .await;
-    menu("This run").await;
+    menu("Settings").await;
     sidebar.button("Undo").click().await;
     page.wait_until("the lesson is back again", async || page.state().await["seed"] == lesson_seed)
         .await;

@@ -8,7 +8,7 @@ use raftbank_host::{Server, Site};
 use serde_json::{Value, json};
 use std::fs;
 
-const RULE: &str = "Check every block before you take it (an extension).";
+const RULE: &str = "Check every block before you accept it (an extension).";
 
 /// Script that counts the workers that were started and not terminated.
 const COUNT_WORKERS: &str = "
@@ -47,7 +47,7 @@ pub async fn a_search_finds_a_failure_and_leaves_the_bank_unchanged(page: &Page)
     assert_ne!(watched["safety"]["violations"], json!([]));
 
     sidebar.button("Try with the rule on").click().await;
-    sidebar.shows("With the rule on, every promise holds in this run.").await;
+    sidebar.shows("With the rule on, every invariant holds in this run.").await;
     page.assert_no_violations().await;
     assert_eq!(page.state().await["safety"]["rules_off"], json!([]));
 
@@ -157,7 +157,7 @@ pub async fn a_search_is_accessible(page: &Page) {
 
 async fn switch_off_verification(page: &Page) {
     page.button("More").click().await;
-    page.named("This run").click().await;
+    page.named("Settings").click().await;
     page.named("Rules").click().await;
     page.find("switch", RULE).click().await;
     page.region("Sidebar").shows("One rule is off.").await;

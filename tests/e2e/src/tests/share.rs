@@ -19,7 +19,7 @@ pub async fn a_shared_link_shows_the_same_run(page: &Page) {
         .find("slider", "Moment")
         .press(&char::from(Key::PageDown).to_string())
         .await;
-    page.region("Sidebar").shows("where the clock is").await;
+    page.region("Sidebar").shows("the timeline’s current position").await;
     let shared = page.state().await;
     assert!(shared["looking_at_ms"].is_number(), "{shared}");
     page.wait_until("the link follows the clock", async || {
@@ -92,7 +92,7 @@ pub async fn a_broken_link_changes_nothing(page: &Page) {
     let stored = page.run(keys, vec![]).await;
     assert!(stored.as_u64() >= Some(5), "only {stored} blocks are kept");
     // The link stays in the address until the error is dismissed.
-    page.button("Go on").click().await;
+    page.button("Continue").click().await;
     page.wait_until("the link is out of the address", async || {
         page.run("return location.hash", vec![]).await == ""
     })
@@ -137,7 +137,7 @@ pub async fn a_file_is_imported(page: &Page) {
     // A second error replaces the first.
     page.drop_file("{\"version\":99}").await;
     sidebar.shows("version 99").await;
-    page.button("Go on").click().await;
+    page.button("Continue").click().await;
 
     page.drop_file(&exported).await;
     page.button("Leave").appears().await;
@@ -157,9 +157,9 @@ pub async fn the_diagram_is_saved_as_svg_and_png(page: &Page) {
     page.button("Share").click().await;
     let sidebar = page.region("Sidebar");
     sidebar.find("radio", "Picture").click().await;
-    sidebar.find("switch", "Key").click().await;
-    sidebar.find("switch", "The sentence, as a caption").click().await;
-    page.find("switch", "Key").appears().await;
+    sidebar.find("switch", "Legend").click().await;
+    sidebar.find("switch", "The headline, as a caption").click().await;
+    page.find("switch", "Legend").appears().await;
 
     let svg = page.download(&page.button("Save as SVG")).await;
     let name = &svg.name;

@@ -76,7 +76,7 @@ pub async fn slow_settings_take_what_was_typed(page: &Page) {
     let sidebar = page.region("Sidebar");
     let run = async || page.run("return raftbank.export()", vec![]).await;
     page.button("More").click().await;
-    page.named("This run").click().await;
+    page.named("Settings").click().await;
     let seed = sidebar.text_field("Seed");
     seed.appears().await;
     without_rendering(page, async || seed.fill(&format!("1234{}", Key::Enter)).await).await;

@@ -108,7 +108,7 @@ pub async fn deleted_keys_are_reported(page: &Page) {
                   return key";
     let key = page.run(newest, vec![]).await;
     page.reload().await;
-    sidebar.shows(&format!("somebody removed {}", key.as_str().expect("a key"))).await;
+    sidebar.shows(&format!("something removed {}", key.as_str().expect("a key"))).await;
 
     // Everything is deleted just before a reload. The bank is not restored.
     page.run("localStorage.clear()", vec![]).await;
@@ -133,7 +133,7 @@ pub async fn blocked_or_full_storage_is_reported(page: &Page) {
     page.reload().await;
     let sidebar = page.region("Sidebar");
     sidebar.shows("Your bank won’t be saved").await;
-    sidebar.button("Go on").click().await;
+    sidebar.button("Continue").click().await;
     page.set_real_time_speed().await;
     page.leader().await;
     page.pay("Alice", "Bob", 10).await;
@@ -188,7 +188,7 @@ pub async fn a_second_tab_gets_an_unsaved_copy(page: &Page) {
     let sidebar = page.region("Sidebar");
     sidebar.shows("open in another tab").await;
     assert_eq!(page.state().await["live"], false, "a copy is not saved");
-    sidebar.button("Go on").click().await;
+    sidebar.button("Continue").click().await;
     page.wait_until("the copy has the chain", async || page.commit_index().await >= commit_index)
         .await;
     page.set_real_time_speed().await;

@@ -15,7 +15,7 @@ pub async fn the_ledger_shows_all_logs(page: &Page) {
     }
     page.button("Pause").click().await;
     page.open_tab("Ledger").await;
-    let logs = page.region("Workspace").find("grid", "All logs, aligned by height");
+    let logs = page.region("Workspace").find("grid", "All logs, aligned by index");
     logs.named("S1, block 2: ").click().await;
     let inspector = page.region("Inspector");
     inspector.shows("Alice to Bob, 1").await;
@@ -48,7 +48,7 @@ pub async fn a_stored_block_is_tampered_with(page: &Page) {
     let enter = char::from(Key::Enter);
     search.fill("the moon").await;
     search.press(&enter.to_string()).await;
-    workspace.shows("Nothing found").await;
+    workspace.shows("No results").await;
     search.fill("Alice Bob 1").await;
     search.press(&enter.to_string()).await;
 
@@ -178,7 +178,7 @@ pub async fn charts_show_values_and_jump_to_a_moment(page: &Page) {
     let key = |key: Key| char::from(key).to_string();
     charts.press(&key(Key::End)).await;
     charts.press(&key(Key::Left).repeat(5)).await;
-    charts.find("status", "Event").shows("Latency").await;
+    charts.find("status", "Event").shows("Median latency").await;
     charts.press(&key(Key::Enter)).await;
     page.region("Inspector").named("Go to 2").click().await;
     page.wait_until("that moment is shown", async || {

@@ -236,7 +236,7 @@ mod tests {
         rules.revision = Revision(2);
         let config = Config { rules, ..Config::default() };
         for (property, fault) in
-            [(Property::ValidChain, "nobody asked for"), (Property::Durability, "the last copy")]
+            [(Property::ValidChain, "nobody requested"), (Property::Durability, "the last copy")]
         {
             let options = Options { rules, digest: false, sought: Some(property) };
             let mut seeds = (0..5_000).filter(|seed| Damage::draw(*seed, &config).at_once > 1);

@@ -67,7 +67,7 @@ fn each_signature_is_checked_in_its_turn() {
         In this run, only S3 signs as S3. It signs with a secret key. Its public key, z6TzK1lb…, checks what it signed. That key is in the bank’s first block, so everybody has it. The keys are simulated: whoever has this run can compute them.
         The first signature is genuine. Your browser has just checked it with S3’s public key. It is valid for this text alone: changing one letter invalidates it.
         The second signature is genuine. Your browser has just checked it with S3’s public key. It is valid for this text alone: changing one letter invalidates it.
-        So S3 has signed both, and it lied. An honest leader makes one chain in its term. Anybody can check that, without trusting anybody."#]].assert_eq(&text.join("\n").replace('\u{a0}', " "));
+        So S3 has signed both, and it lied. An honest leader mines one chain in its term. Anybody can check that, without trusting anybody."#]].assert_eq(&text.join("\n").replace('\u{a0}', " "));
 }
 
 #[test]

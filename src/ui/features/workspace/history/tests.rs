@@ -86,7 +86,7 @@ fn each_operation_takes_effect_within_its_bar() {
 fn a_stale_read_is_shown_with_its_witness() {
     let bank = from_scenario(include_str!("../../../../../tests/data/rules/read_confirmation.txt"));
     expect![[r#"
-        Broken { what: "Bob #1 was answered from height 1, but was asked when height 3 was known.", event: 233, request: Some(RequestId { client: ClientId(AccountId(2)), seq: 1 }) }
+        Broken { what: "Bob #1 was read at block 1, but was requested when block 3 was already committed.", event: 233, request: Some(RequestId { client: ClientId(AccountId(2)), seq: 1 }) }
         row 0 Witness: Alice: pay Bob 4, asked 0.617 s, took effect 0.693 s, answered 0.720 s
         row 0 Wrong: Bob: balance: 0, asked 0.720 s, answered 0.750 s
         cut  211-750
