@@ -191,7 +191,7 @@ pub async fn logs_are_taken_from_the_command_line(page: &Page) {
 /// leader, and then a live run of the starter implementation.
 pub async fn a_tests_failure_is_drawn(page: &Page) {
     open_log_viewer(page).await;
-    drop_files(page, &[("failure.log", include_str!("../../../tester/stale_read.log"))]).await;
+    drop_files(page, &[("failure.log", include_str!("../../../data/tester/stale_read.log"))]).await;
     let sidebar = page.region("Sidebar");
     sidebar.shows("The test’s failure").await;
     sidebar.shows("although").await;
