@@ -1,7 +1,6 @@
 //! Compatibility tests: files from earlier releases still open, and programs written for them still
 //! work.
 
-#[allow(deprecated, reason = "it was written for the names of that release")]
 #[path = "../released/b2d0f07/api/mod.rs"]
 mod api_b2d0f07;
 #[allow(deprecated, reason = "it was written for the names of that release")]

@@ -17,14 +17,14 @@ pub fn view(page: &PageModel, send: &Callback<Command>) -> Html {
     });
     html! {
         <main class={classes!("projector", quiz.map(|_| "asks"))}>
-            <section aria-label="Sidebar" aria-live="polite">
+            <aside aria-label="Sidebar" aria-live="polite">
                 <h1 class="headline">{ prose::plain(&page.narration.says) }</h1>
                 if let Some((question, answers)) = quiz {
                     // A caption may already end with the question.
                     <p class={if page.narration.says.ends_with(question) { "sr" } else { "question" }} id="question">{ question }</p>
                     <ol class="options" aria-labelledby="question">{ for answers.iter().zip('A'..).map(|it| option(it, is_open)) }</ol>
                 }
-            </section>
+            </aside>
             { cluster_region(page, send) }
             <footer>
                 <section aria-label="Timeline" inert=true><TrackView film={page.timeline.film.clone()} send={send.reform(Command::from)} /></section>

@@ -26,12 +26,12 @@ pub fn view(
 ) -> Html {
     let class = classes!("sidebar", panel(page).map(|_| "inspect"));
     html! {
-        <section {class} aria-label="Sidebar">
+        <aside {class} aria-label="Sidebar">
             { content(page, send, choose) }
             if let Some(notice) = &page.notice {
                 <p class="notice" role="alert">{ &**notice }</p>
             }
-        </section>
+        </aside>
     }
 }
 

@@ -10,7 +10,7 @@ pub use crate::ui::features::inspector::{InspectorView, facts_card};
 
 #[cfg(target_arch = "wasm32")]
 pub mod component {
-    pub use crate::ui::features::inspector::component::{Props, facts_card};
+    pub use crate::ui::features::inspector::component::{InspectorView, Props, facts_card};
 }
 
 pub mod json {

@@ -12,8 +12,8 @@ pub use crate::ui::features::diagram::{
 #[cfg(target_arch = "wasm32")]
 pub mod component {
     pub use crate::ui::features::diagram::component::{
-        DIAGRAM_ID as PICTURE, LiveDiagram as LivePicture, OTHER_DIAGRAM_ID as OTHER_PICTURE,
-        Props, other_diagram as other_picture,
+        DIAGRAM_ID as PICTURE, DiagramPane as Stage, LiveDiagram as LivePicture,
+        OTHER_DIAGRAM_ID as OTHER_PICTURE, Props, other_diagram as other_picture,
     };
 
     use crate::sim::{Action, Simulation, World};
@@ -33,7 +33,7 @@ pub mod component {
     }
 
     pub mod key {
-        pub use crate::ui::features::diagram::component::legend::{all, view};
+        pub use crate::ui::features::diagram::component::legend::{all, drawing, view};
     }
 }
 

@@ -56,7 +56,7 @@ pub mod words {
 
 #[cfg(target_arch = "wasm32")]
 pub mod component {
-    pub use crate::ui::features::sidebar::component::Props;
+    pub use crate::ui::features::sidebar::component::{NarrationView as Speaker, Props};
 }
 
 // Methods that have been renamed since.

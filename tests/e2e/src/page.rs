@@ -106,6 +106,11 @@ impl Page {
         Locator::anywhere(self).named(start)
     }
 
+    /// Locates the sidebar.
+    pub fn sidebar(&self) -> Locator<'_> {
+        self.find("complementary", "Sidebar")
+    }
+
     /// Locates the element with the role `main`.
     pub fn main(&self) -> Locator<'_> {
         Locator::anywhere(self).any("main")

@@ -151,9 +151,9 @@ impl Component for LabPage {
                             { table::view(&self.lab, link) }
                         }
                     </section>
-                    <section class="sidebar" aria-label="Sidebar">
+                    <aside class="sidebar" aria-label="Sidebar">
                         { sidebar.clone().unwrap_or_else(|| sidebar::view(self, context)) }
-                    </section>
+                    </aside>
                 </main>
                 <worksheet::Worksheet logs={self.lab.logs().cloned()} pair={self.lab.pair} with_answers={self.prints_answers} />
             </>

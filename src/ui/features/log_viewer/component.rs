@@ -300,7 +300,7 @@ impl Component for LogViewer {
         let is_slow = |it: &&Reading| it.reason != Reason::Reworded || it.done.is_some();
         html! {
             <div class="log-viewer-parts" {ondrop}>
-                <section class={classes!("sidebar", sidebar.is_some().then_some("report"))} aria-label="Sidebar">
+                <aside class={classes!("sidebar", sidebar.is_some().then_some("report"))} aria-label="Sidebar">
                     if let Some(notice) = &self.notice {
                         <p class="notice" role="alert">{ notice }</p>
                     }
@@ -311,7 +311,7 @@ impl Component for LogViewer {
                     } else {
                         { start::welcome(self, context) }
                     }
-                </section>
+                </aside>
                 { main }
             </div>
         }

@@ -101,7 +101,7 @@ impl Search {
                 (headline, None, text.to_owned(), String::new())
             }
         };
-        View { headline: headline, meter, text, note, foot, ..view }
+        View { headline, meter, text, note, foot, ..view }
     }
 
     fn meter(&self, tried: u64) -> Meter {
@@ -207,7 +207,7 @@ impl Search {
         ];
         let foot = Footer { ways: buttons, ..Footer::default() };
         View {
-            headline: headline,
+            headline,
             heading,
             steps,
             violation: violation.map(violation_step),

@@ -23,7 +23,7 @@ const PHONE_FORMS: [(Form, &str); 3] = [FORMS[0], FORMS[2], FORMS[3]];
 const BESIDE: [(EmbedParts, &str); 3] = [
     (EmbedParts::Nothing, "Nothing"),
     (EmbedParts::Clock, "Timeline"),
-    (EmbedParts::Story, "Timeline, sidebar"),
+    (EmbedParts::Story, "Sidebar too"),
 ];
 const SHAPES: [(usize, &str); 3] = [(0, "Slide"), (1, "Page"), (2, "Post")];
 const FRAME_THEMES: [(Theme, &str); 3] =

@@ -84,7 +84,7 @@ pub fn describe(action: &Action) -> String {
             }
         }
         ActionKind::Partition { groups } => {
-            let names = |group| list_or_nobody(&Vec::from_iter(group));
+            let names = |group| list_or_nobody(Vec::from_iter(group));
             let groups: Vec<String> = groups.iter().map(names).collect();
             format!("The network is partitioned: {}", groups.join(" | "))
         }

@@ -47,7 +47,7 @@ pub async fn axe_finds_no_serious_violation(page: &Page) {
         page.type_keys(&escape).await;
         page.wait_until("it is closed", async || page.dialog().count().await == 0).await;
         page.type_keys("?").await;
-        page.region("Sidebar").shows("Use keyboard shortcuts").await;
+        page.sidebar().shows("Use keyboard shortcuts").await;
         page.assert_accessible("html", &format!("the keys, {at}")).await;
         page.type_keys(&escape).await;
         if width > 1000 {

@@ -14,7 +14,7 @@ pub async fn the_past_can_be_branched(page: &Page) {
     let read_storage = "return JSON.stringify({ ...localStorage })";
     let (stored, now) =
         (page.run(read_storage, vec![]).await, page.state().await["now_ms"].clone());
-    let sidebar = page.region("Sidebar");
+    let sidebar = page.sidebar();
 
     let back = char::from(Key::PageDown).to_string();
     page.find("slider", "Moment").press(&back).await;
@@ -54,7 +54,7 @@ pub async fn two_branches_are_compared(page: &Page) {
     page.run("return raftbank.run(300).then(() => 0)", vec![]).await;
 
     page.button("Side by side").click().await;
-    let sidebar = page.region("Sidebar");
+    let sidebar = page.sidebar();
     sidebar.shows("What differs").await;
     sidebar.shows("crashed").await;
     sidebar.shows("leads").await;

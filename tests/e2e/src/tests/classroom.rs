@@ -65,7 +65,7 @@ pub async fn a_lesson_shows_a_view_and_a_second_run(page: &Page) {
     page.set_viewport(390, 844).await;
     page.enable_touch().await;
     open_lesson(page, "").await;
-    let sidebar = page.region("Sidebar");
+    let sidebar = page.sidebar();
     sidebar.named("Step 1 of 2").appears().await;
     assert!(is_visible(page, ".workspace").await && is_visible(page, NEXT).await);
     page.assert_accessible("html", "a step shows the Ledger").await;
@@ -86,7 +86,7 @@ pub async fn a_lesson_shows_a_view_and_a_second_run(page: &Page) {
 /// again, without adding to the recipient's progress.
 pub async fn a_solution_link_is_graded_again(page: &Page) {
     open(page, "lesson=take_a_block_back").await;
-    let (sidebar, inspector) = (page.region("Sidebar"), page.region("Inspector"));
+    let (sidebar, inspector) = (page.sidebar(), page.region("Inspector"));
     sidebar.button("Give me a hint").appears().await;
     page.server("S1").click().await;
     inspector.button("Cut off S1").click().await;
@@ -123,7 +123,7 @@ pub async fn a_solution_link_is_graded_again(page: &Page) {
 pub async fn altered_homework_is_not_shown_as_solved(page: &Page) {
     const EASIER: &str = "# A claim.\ntitle \"Two leaders\"\ncluster servers=3\n\
                           goal \"Get two leaders.\" reach a leader within 5s\nsolution\nrun 5s\n";
-    let sidebar = page.region("Sidebar");
+    let sidebar = page.sidebar();
     let no_actions = encode(page, r#"{"version":1,"actions":[]}"#).await;
     let forged = encode(page, r#"{"version":1,"actions":[],"solved":true}"#).await;
     let crash = r#"{"version":1,"actions":[{"at":9000000,"after_steps":999,"action":"crash S1"}]}"#;
@@ -156,7 +156,7 @@ pub async fn altered_homework_is_not_shown_as_solved(page: &Page) {
 
 pub async fn a_lesson_is_shared_at_a_step_and_printed(page: &Page) {
     const PRINTED: &str = "return document.querySelector('.printout')?.textContent ?? ''";
-    let sidebar = page.region("Sidebar");
+    let sidebar = page.sidebar();
     open(page, "lesson=terms&step=99").await;
     sidebar.shows("The link asks for step “99”").await;
     sidebar.named("Step 1 of").appears().await;
@@ -193,7 +193,7 @@ pub async fn the_projector_shows_a_quiz(page: &Page) {
         "return document.querySelector('.options .right span')?.textContent ?? null";
     page.set_viewport(1920, 1080).await;
     open_lesson(page, "&view=lecture").await;
-    page.region("Sidebar").shows("It steps down").await;
+    page.sidebar().shows("It steps down").await;
     page.main().shows("leave").await;
     assert_eq!(page.run(RIGHT_ANSWER, vec![]).await, json!(null));
     page.type_keys(&char::from(Key::PageDown).to_string()).await;
@@ -213,7 +213,7 @@ pub async fn the_editor_has_a_reference_and_hides_the_claim(page: &Page) {
     page.assert_accessible("html", "the editor").await;
     learn.text_field("Text of the lesson").fill(&LESSON.replace("title \"Cut off\"\n", "")).await;
     learn.button("Play it").click().await;
-    let sidebar = page.region("Sidebar");
+    let sidebar = page.sidebar();
     sidebar.shows("Untitled lesson").await;
     assert!(!sidebar.text().await.contains("without a majority"));
 }
@@ -222,7 +222,7 @@ pub async fn the_editor_has_a_reference_and_hides_the_claim(page: &Page) {
 pub async fn a_notice_stays_on_a_phone(page: &Page) {
     page.set_viewport(390, 844).await;
     page.go(&format!("{}#lesson=terms&step=99", page.address())).await;
-    page.region("Sidebar").named("Step 1 of").appears().await;
+    page.sidebar().named("Step 1 of").appears().await;
     let frames = "return (async () => { for (let n = 0; n < 10; n++) await new Promise(requestAnimationFrame); })()";
     page.run(frames, vec![]).await;
     page.alert().shows("99").await;

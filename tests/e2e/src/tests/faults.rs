@@ -128,7 +128,7 @@ pub async fn load_and_chaos_survive_a_reload(page: &Page) {
 /// equivocates: its own signatures prove it, and the cluster continues without it.
 pub async fn signatures_expose_a_byzantine_leader(page: &Page) {
     page.set_real_time_speed().await;
-    let (sidebar, inspector) = (page.region("Sidebar"), page.region("Inspector"));
+    let (sidebar, inspector) = (page.sidebar(), page.region("Inspector"));
     let receipt = pay_for_receipt(page).await;
     page.drop_file(&receipt).await;
     sidebar.shows("Alice paid Bob 4").await;
@@ -179,7 +179,7 @@ pub async fn each_new_bank_has_its_own_keys(page: &Page) {
     page.reload().await;
     page.set_real_time_speed().await;
     page.drop_file(&receipt).await;
-    page.region("Sidebar").shows("This bank agrees").await;
+    page.sidebar().shows("This bank agrees").await;
 
     // A different origin has separate storage.
     page.go(&page.plain_http_address()).await;
@@ -187,7 +187,7 @@ pub async fn each_new_bank_has_its_own_keys(page: &Page) {
     page.pay("Alice", "Carol", 9).await;
     assert_eq!(page.state().await["seed"], 42);
     page.drop_file(&receipt).await;
-    page.region("Sidebar").shows("It is from another bank").await;
+    page.sidebar().shows("It is from another bank").await;
 }
 
 /// The timeline warns when the simulation lags. No machine signs 20,000 payments a second.

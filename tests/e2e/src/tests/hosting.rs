@@ -21,7 +21,7 @@ pub async fn the_page_opens_without_a_network(page: &Page) {
 
     set_version(&folder, "second");
     page.reload().await;
-    page.region("Sidebar").shows("new version").await;
+    page.sidebar().shows("new version").await;
     assert_eq!(version(page).await, json!(null), "the new version is not forced");
     page.leader().await;
     page.button("Load it").click().await;
@@ -41,7 +41,7 @@ pub async fn the_page_opens_without_a_network(page: &Page) {
     assert_eq!(page.balance("Carol").await, Some(105));
     page.button("Learn").click().await;
     page.region("Learn").named("Take the tour").click().await;
-    page.region("Sidebar").shows("Five servers run one bank.").await;
+    page.sidebar().shows("Five servers run one bank.").await;
     // Discard the network errors, which are expected.
     page.console_errors().await;
 }
@@ -124,7 +124,7 @@ pub async fn a_half_published_version_is_not_shown(page: &Page) {
 
     fs::rename(&aside, &engine).expect("it can be renamed");
     assert_eq!(newer_version(page).await, json!("there is"), "now it is whole");
-    page.region("Sidebar").shows("new version").await;
+    page.sidebar().shows("new version").await;
     page.button("Load it").click().await;
     page.wait_until("the new version is shown", async || version(page).await == "second").await;
     page.set_real_time_speed().await;

@@ -105,7 +105,7 @@ pub async fn the_page_works_by_keyboard(page: &Page) {
     page.wait_until("S3 is down", async || server("S3").await["up"] == false).await;
 
     page.type_keys("?").await;
-    let list = page.region("Sidebar");
+    let list = page.sidebar();
     list.shows("Partition the network").await;
     list.find("switch", "Use keyboard shortcuts").click().await;
     page.type_keys("k").await;
@@ -136,7 +136,7 @@ pub async fn fast_typing_loses_no_key(page: &Page) {
     let burst =
         format!("return new Promise((done) => setTimeout(() => done((() => {{ {burst} }})())))");
     assert_eq!(page.run(&burst, vec![]).await, json!(["S3"]));
-    page.region("Sidebar").shows("Use keyboard shortcuts").await;
+    page.sidebar().shows("Use keyboard shortcuts").await;
 
     // The palette traps the focus while it is open, and restores it on closing.
     let focused = async || page.run("return document.activeElement.ariaLabel", vec![]).await;

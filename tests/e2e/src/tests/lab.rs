@@ -20,7 +20,7 @@ async fn printed(page: &Page) -> String {
 /// With the mouse: an answer is checked, the exercise is printed, and a possible future is shown.
 /// Playing that future in the simulator elects the predicted leader.
 pub async fn an_exercise_is_answered_and_played(page: &Page) {
-    let (logs, sidebar) = (page.region("Logs"), page.region("Sidebar"));
+    let (logs, sidebar) = (page.region("Logs"), page.sidebar());
     page.button("Learn").click().await;
     page.region("Learn").named("Log lab").click().await;
     sidebar.shows("restarted in term").await;
@@ -69,7 +69,7 @@ pub async fn an_exercise_is_answered_and_played(page: &Page) {
 /// With the keyboard: logs are typed, an invalid term is marked in its cell, and a reload keeps the
 /// exercise.
 pub async fn logs_are_typed(page: &Page) {
-    let (logs, sidebar) = (page.region("Logs"), page.region("Sidebar"));
+    let (logs, sidebar) = (page.region("Logs"), page.sidebar());
     page.go(&format!("{}#lab=1-1-0&ask=occur", page.address())).await;
     logs.text_field("S1, index 1").click().await;
     page.type_keys("1 2 x").await;
@@ -89,7 +89,7 @@ pub async fn logs_are_typed(page: &Page) {
 /// By touch, on a phone: logs are pasted, and a follower's repair is stepped through message by
 /// message.
 pub async fn a_repair_is_followed_on_a_phone(page: &Page) {
-    let (logs, sidebar) = (page.region("Logs"), page.region("Sidebar"));
+    let (logs, sidebar) = (page.region("Logs"), page.sidebar());
     page.set_viewport(390, 844).await;
     page.enable_touch().await;
     page.go(&format!("{}#lab&ask=repair", page.address())).await;
@@ -116,7 +116,7 @@ pub async fn a_repair_is_followed_on_a_phone(page: &Page) {
 
 /// Back and Forward move between the bank, Learn, a lesson and the lab. The lesson keeps its step.
 pub async fn back_and_forward_stay_on_the_site(page: &Page) {
-    let (learn, sidebar) = (page.region("Learn"), page.region("Sidebar"));
+    let (learn, sidebar) = (page.region("Learn"), page.sidebar());
     page.button("Learn").click().await;
     learn.named("Take the tour").click().await;
     sidebar.named("Step 1 of").appears().await;

@@ -128,7 +128,7 @@ pub async fn the_page_fits_its_window(page: &Page) {
 pub async fn a_tablet_reaches_the_workspace(page: &Page) {
     page.set_viewport(768, 1024).await;
     page.button("More").click().await;
-    page.region("Sidebar").named("Workspace").click().await;
+    page.sidebar().named("Workspace").click().await;
     page.region("Workspace").shows("Ledger").await;
 
     // The menu also opens on a screen that has no sidebar.

@@ -10,7 +10,7 @@ const FETCHED: &str =
 /// A lesson opens from its short link. Lesson texts are fetched on demand, and a failed fetch is
 /// reported and can be retried.
 pub async fn the_page_opens_a_lesson(page: &Page) {
-    let sidebar = page.region("Sidebar");
+    let sidebar = page.sidebar();
     sidebar.appears().await;
     assert_eq!(page.run(FETCHED, vec![]).await, false, "nobody wants a lesson yet");
     page.go(&format!("{}#lesson=terms", page.address())).await;
@@ -36,7 +36,7 @@ pub async fn the_page_opens_a_lesson(page: &Page) {
 /// With the mouse: a lesson is found, answered, left and resumed. Its shared link also works in the
 /// embedded view.
 pub async fn a_lesson_is_answered_resumed_and_shared(page: &Page) {
-    let (learn, sidebar) = (page.region("Learn"), page.region("Sidebar"));
+    let (learn, sidebar) = (page.region("Learn"), page.sidebar());
     page.button("Learn").click().await;
     let search = learn.find("searchbox", "Find a lesson");
     search.fill("double spend penguin").await;
@@ -69,7 +69,7 @@ pub async fn a_lesson_is_answered_resumed_and_shared(page: &Page) {
 
 /// On the projector, a presentation clicker's keys move through a lesson's short captions.
 pub async fn a_clicker_steps_through_a_lesson(page: &Page) {
-    let (learn, sidebar) = (page.region("Learn"), page.region("Sidebar"));
+    let (learn, sidebar) = (page.region("Learn"), page.sidebar());
     page.button("Learn").click().await;
     learn.find("searchbox", "Find a lesson").fill("split brain").await;
     learn.named("Two leaders at once").click().await;
@@ -98,7 +98,7 @@ pub async fn the_tour_fits_a_phone(page: &Page) {
         ".answer-option[aria-disabled=false], .sidebar .footer .button:last-child";
     page.set_viewport(390, 844).await;
     page.enable_touch().await;
-    let sidebar = page.region("Sidebar");
+    let sidebar = page.sidebar();
     sidebar.button("Take the tour").appears().await;
     page.tap(".sidebar .footer .button").await;
     for step in 1..=7 {
@@ -118,7 +118,7 @@ pub async fn the_tour_fits_a_phone(page: &Page) {
 
 /// A challenge hides forbidden actions, gives feedback on an attempt, and explains the solution.
 pub async fn a_challenge_is_won(page: &Page) {
-    let (learn, sidebar) = (page.region("Learn"), page.region("Sidebar"));
+    let (learn, sidebar) = (page.region("Learn"), page.sidebar());
     page.set_real_time_speed().await;
     page.button("Learn").click().await;
     learn.find("searchbox", "Find a lesson").fill("unseat the leader\n").await;
@@ -152,7 +152,7 @@ pub async fn the_bank_is_restored_after_each_of_two_lessons(page: &Page) {
     page.set_real_time_speed().await;
     page.leader().await;
     page.pay("Alice", "Bob", 7).await;
-    let sidebar = page.region("Sidebar");
+    let sidebar = page.sidebar();
     for _ in 0..2 {
         page.type_keys(&format!("/unseat{}", Key::Enter)).await;
         sidebar.shows("Make S1 lose its leadership").await;
@@ -188,7 +188,7 @@ pub async fn back_cancels_a_lesson_that_is_loading(page: &Page) {
             .then(() => raftbank.run(100))
             .then((state) => [state.seed, state.live, location.hash])";
         assert_eq!(page.run(back, vec![]).await, serde_json::json!([seed, true, ""]));
-        page.region("Sidebar").shows("Now").await;
+        page.sidebar().shows("Now").await;
     };
 
     // Learn requests the texts once by itself.
@@ -201,7 +201,7 @@ pub async fn back_cancels_a_lesson_that_is_loading(page: &Page) {
     page.client().forward().await.expect("the browser goes forward");
     page.wait_until("Forward opens the lesson", async || {
         page.run("waiting.splice(0).forEach((give) => give())", vec![]).await;
-        page.region("Sidebar").named("Step 1 of").exists().await
+        page.sidebar().named("Step 1 of").exists().await
     })
     .await;
 }

@@ -13,7 +13,7 @@ pub async fn violations_in_a_log_are_shown(page: &Page) {
     page.button("More").click().await;
     page.named("Log viewer").click().await;
     page.named("Try the example").click().await;
-    let sidebar = page.region("Sidebar");
+    let sidebar = page.sidebar();
     sidebar.shows("The first violation").await;
     sidebar.shows("S2 forgot its vote").await;
     page.find("application", "Space-time diagram").appears().await;
@@ -74,7 +74,7 @@ pub async fn several_logs_are_diagnosed_and_stored(page: &Page) {
         two += &line(second, asks);
     }
     drop_files(page, &[("one.log", &one), ("two.log.gz", &two)]).await;
-    let (sidebar, cluster) = (page.region("Sidebar"), page.region("Cluster of the logs"));
+    let (sidebar, cluster) = (page.sidebar(), page.region("Cluster of the logs"));
     sidebar.shows("2 etcd logs").await;
     cluster.shows("Unknown since 09:10:03").await;
     cluster.shows("two.log.gz").await;
@@ -108,7 +108,7 @@ pub async fn a_pattern_parses_unrecognized_lines(page: &Page) {
     open_log_viewer(page).await;
     let log = "<b>crown</b> goes to 1 in round 7\n<b>crown</b> goes to 2 in round 7\n";
     drop_files(page, &[("court.log", log)]).await;
-    let (sidebar, shape) = (page.region("Sidebar"), page.group("Shape 1"));
+    let (sidebar, shape) = (page.sidebar(), page.group("Shape 1"));
     sidebar.shows("Cannot tell").await;
     shape.shows("<b>crown</b>").await;
     page.assert_accessible("main", "unread lines").await;
@@ -161,7 +161,7 @@ pub async fn logs_are_taken_from_the_command_line(page: &Page) {
         page.alert().shows(message).await;
     }
     page.go(&format!("{address}?logs=c0de#own-raft")).await;
-    page.region("Sidebar").shows("both led term 3").await;
+    page.sidebar().shows("both led term 3").await;
     let rest = page.run("return location.search + location.hash", vec![]).await;
     assert_eq!(rest, json!("#own-raft"));
     assert_eq!(
@@ -172,7 +172,7 @@ pub async fn logs_are_taken_from_the_command_line(page: &Page) {
     wait_until_stored(page, 2).await;
     drop(server);
     page.reload().await;
-    page.region("Sidebar").shows("both led term 3").await;
+    page.sidebar().shows("both led term 3").await;
     // Discard the errors about the missing token and the stopped server, which are expected.
     page.console_errors().await;
 
@@ -183,7 +183,7 @@ pub async fn logs_are_taken_from_the_command_line(page: &Page) {
         let arguments = ["check", "--open", &a, &b, "--word", "Elected=LEAD", "--line", pattern];
         let program = Program::start(program, &arguments).expect("it starts");
         page.go(&program.address).await;
-        page.region("Sidebar").shows("both led term 3").await;
+        page.sidebar().shows("both led term 3").await;
     }
 }
 
@@ -192,7 +192,7 @@ pub async fn logs_are_taken_from_the_command_line(page: &Page) {
 pub async fn a_tests_failure_is_drawn(page: &Page) {
     open_log_viewer(page).await;
     drop_files(page, &[("failure.log", include_str!("../../../data/tester/stale_read.log"))]).await;
-    let sidebar = page.region("Sidebar");
+    let sidebar = page.sidebar();
     sidebar.shows("The test’s failure").await;
     sidebar.shows("although").await;
     let diagram = page.find("application", "Space-time diagram");

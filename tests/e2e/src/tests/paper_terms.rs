@@ -123,7 +123,7 @@ pub async fn a_lesson_shows_the_papers_terms(page: &Page) {
     page.enable_touch().await;
     page.pause().await;
     page.drop_file(LESSON).await;
-    let (sidebar, inspector) = (page.region("Sidebar"), page.region("Inspector"));
+    let (sidebar, inspector) = (page.sidebar(), page.region("Inspector"));
     sidebar.named("Step 1 of").appears().await;
     page.tap("[data-server=S1]").await;
     page.tap(".facts-card summary").await;
@@ -145,14 +145,14 @@ pub async fn the_papers_terms_are_found(page: &Page) {
     page.leader().await;
     page.type_keys("/next index").await;
     page.dialog().named("nextIndex For each follower").click().await;
-    page.region("Sidebar").shows("log entry · here: block").await;
+    page.sidebar().shows("log entry · here: block").await;
     page.assert_accessible("html", "the glossary").await;
 
     page.button("Learn").click().await;
     let search = page.region("Learn").find("searchbox", "Find a lesson");
     search.fill("prevLogTerm").await;
     search.press(&Key::Enter).await;
-    page.region("Sidebar").named("Step 1 of").appears().await;
+    page.sidebar().named("Step 1 of").appears().await;
 }
 
 /// On a phone the legend opens with one tap, and the first screen still has at most twelve
@@ -164,7 +164,7 @@ pub async fn a_phone_has_a_legend(page: &Page) {
     let controls = page.run(super::layout::CONTROLS, vec![]).await;
     assert!(controls.as_array().is_some_and(|all| all.len() <= 12), "{controls}");
     page.tap(".key-button").await;
-    let sidebar = page.region("Sidebar");
+    let sidebar = page.sidebar();
     sidebar.shows("a block’s index").await;
     page.assert_accessible("html", "the legend").await;
     sidebar.named("Glossary").click().await;

@@ -15,7 +15,7 @@ async fn open_settings(page: &Page) {
 
 async fn start_again(page: &Page) {
     open_settings(page).await;
-    page.region("Sidebar").button("Start again").click().await;
+    page.sidebar().button("Start again").click().await;
 }
 
 async fn pay(page: &Page, amount: u64) {
@@ -37,7 +37,7 @@ async fn reload_to(page: &Page, balance: u64) {
 }
 
 pub async fn released_banks_are_replaced_and_restored(page: &Page) {
-    let sidebar = page.region("Sidebar");
+    let sidebar = page.sidebar();
     for release in RELEASES {
         install_bank(page, page.address(), release).await;
         page.go(page.address()).await;
@@ -64,7 +64,7 @@ pub async fn released_banks_are_replaced_and_restored(page: &Page) {
 }
 
 pub async fn keeping_a_shared_run_keeps_the_old_bank(page: &Page) {
-    let sidebar = page.region("Sidebar");
+    let sidebar = page.sidebar();
     pay(page, 30).await;
     page.drop_file(super::released::read("fa2ac1b/faults.run.json")).await;
     sidebar.button("Watch").click().await;
@@ -81,7 +81,7 @@ pub async fn keeping_a_shared_run_keeps_the_old_bank(page: &Page) {
 }
 
 pub async fn starting_again_in_a_full_storage_loses_nothing(page: &Page) {
-    let sidebar = page.region("Sidebar");
+    let sidebar = page.sidebar();
     pay(page, 30).await;
     assert_eq!(page.run(FILL_STORAGE, vec![]).await, true);
     page.submit_payment("Bob", "Carol", 1).await;
@@ -112,7 +112,7 @@ pub async fn starting_again_in_a_full_storage_loses_nothing(page: &Page) {
 }
 
 pub async fn a_bank_that_fills_the_storage_can_be_replaced(page: &Page) {
-    let sidebar = page.region("Sidebar");
+    let sidebar = page.sidebar();
     // Unused keys simulate the size of a long chain.
     let grow = "const end = arguments[0] + localStorage.length;
         try {
@@ -154,7 +154,7 @@ pub async fn the_previous_bank_survives_a_killed_browser(page: &Page) {
     reopened.set_real_time_speed().await;
     wait_for_alice_balance(&reopened, 95).await;
     open_settings(&reopened).await;
-    reopened.region("Sidebar").button(RESTORE).click().await;
+    reopened.sidebar().button(RESTORE).click().await;
     wait_for_alice_balance(&reopened, 70).await;
     reopened.close().await;
     std::fs::remove_dir_all(profile).expect("the browser has ended");

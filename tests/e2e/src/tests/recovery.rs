@@ -17,7 +17,7 @@ pub async fn starting_again_and_leaving_a_lesson_can_be_undone(page: &Page) {
     };
 
     menu("Settings").await;
-    let sidebar = page.region("Sidebar");
+    let sidebar = page.sidebar();
     sidebar.button("Start again").click().await;
     sidebar.shows("Your old bank is kept").await;
     page.wait_until("all is new", async || page.balance("Bob").await == Some(100)).await;
@@ -122,7 +122,7 @@ pub async fn a_killed_browser_loses_nothing(page: &Page) {
     reopened.leader().await;
     reopened.pay("Bob", "Carol", 1).await;
     assert_eq!(reopened.balance("Alice").await, Some(80));
-    let text = reopened.region("Sidebar").texts().await.concat();
+    let text = reopened.sidebar().texts().await.concat();
     assert!(!text.contains("missing"), "{text}");
     reopened.assert_no_violations().await;
     reopened.close().await;
@@ -155,7 +155,7 @@ pub async fn an_engine_panic_loses_nothing(page: &Page) {
     assert!(run["actions"].to_string().contains("transfer"), "{}", run["actions"]);
 
     page.alert().button("Go back to before it").click().await;
-    let sidebar = page.region("Sidebar");
+    let sidebar = page.sidebar();
     sidebar.button("Leave").appears().await;
     page.button("Play").appears().await;
     let state = page.state().await;

@@ -41,7 +41,7 @@ pub async fn released_runs_open_by_script_file_and_link(page: &Page) {
         let opens = async |balance| {
             wait_for_alice_balance(page, balance).await;
             page.wait_until("only an older engine is noted", async || {
-                let text = page.region("Sidebar").texts().await.concat();
+                let text = page.sidebar().texts().await.concat();
                 text.contains("An older engine") == (current != revision)
                     && !text.contains("Careful")
             })
@@ -64,14 +64,14 @@ pub async fn released_runs_open_by_script_file_and_link(page: &Page) {
         opens(82).await;
     }
     page.go(&format!("{}#lesson=figure_8", page.address())).await;
-    page.region("Sidebar").shows("Figure 8").await;
+    page.sidebar().shows("Figure 8").await;
     page.drop_file(read("bef1916/figure_7.txt")).await;
-    page.region("Sidebar").shows("Figure 7").await;
-    page.region("Sidebar").shows("plays on an older engine").await;
+    page.sidebar().shows("Figure 7").await;
+    page.sidebar().shows("plays on an older engine").await;
 }
 
 pub async fn released_links_open_a_step_a_solution_and_the_lab(page: &Page) {
-    let sidebar = page.region("Sidebar");
+    let sidebar = page.sidebar();
     let open = async |file: &str| {
         page.go(&format!("{}{}", page.address(), read(&format!("b2d0f07/{file}")))).await;
     };
@@ -86,7 +86,7 @@ pub async fn released_links_open_a_step_a_solution_and_the_lab(page: &Page) {
 
 pub async fn files_open_despite_encoding_and_line_wrapping(page: &Page) {
     page.state().await;
-    let sidebar = page.region("Sidebar");
+    let sidebar = page.sidebar();
     let run = read("fa2ac1b/payments.run.json").replace(r#""speed":20"#, r#""caption":"2*3*4""#);
     let utf16: Vec<u8> =
         format!("\u{feff}{run}").encode_utf16().flat_map(u16::to_be_bytes).collect();
@@ -116,7 +116,7 @@ pub async fn a_newer_bank_is_left_untouched(page: &Page) {
     let stored = async || page.run("return { ...localStorage }", vec![]).await;
     let before = stored().await;
     page.go(page.address()).await;
-    page.region("Sidebar").shows("A newer Raftbank saved your bank").await;
+    page.sidebar().shows("A newer Raftbank saved your bank").await;
     page.set_real_time_speed().await;
     page.pay("Alice", "Bob", 1).await;
     page.go(&format!("{}#lesson=tour", page.address())).await;

@@ -18,7 +18,7 @@ async fn damage(page: &Page, key: &str) -> (&'static str, String) {
     let script = "const [server, key] = arguments; raftbank.act(`crash ${server}`); \
                   localStorage.setItem(key, 'garbage'); raftbank.act(`restart ${server}`)";
     page.run(script, vec![json!(server), json!(key)]).await;
-    page.region("Sidebar").shows("is damaged, so it doesn’t start").await;
+    page.sidebar().shows("is damaged, so it doesn’t start").await;
     (server, key)
 }
 
@@ -32,7 +32,7 @@ async fn wait_until_repaired(page: &Page, server: &str) {
 /// The banner repairs a damaged block. Undo brings the damaged disk back, in the storage too.
 pub async fn a_repair_can_be_undone(page: &Page) {
     let (server, key) = damage(page, "block/2").await;
-    let sidebar = page.region("Sidebar");
+    let sidebar = page.sidebar();
     sidebar.button("Repair from the others").click().await;
     wait_until_repaired(page, server).await;
     let is_refilled = async || {

@@ -26,7 +26,7 @@ pub async fn a_search_finds_a_failure_and_leaves_the_bank_unchanged(page: &Page)
     page.pause().await;
     switch_off_verification(page).await;
     let before = snapshot(page).await;
-    let (sidebar, timeline) = (page.region("Sidebar"), page.region("Timeline"));
+    let (sidebar, timeline) = (page.sidebar(), page.region("Timeline"));
     sidebar.button("Find a failure").click().await;
     sidebar.shows("Found one.").await;
     sidebar.shows("A block is altered").await;
@@ -65,7 +65,7 @@ pub async fn a_search_finds_a_failure_and_leaves_the_bank_unchanged(page: &Page)
 pub async fn a_search_is_cancelled(page: &Page) {
     page.state().await;
     page.run(COUNT_WORKERS, vec![]).await;
-    let sidebar = page.region("Sidebar");
+    let sidebar = page.sidebar();
     for key in [Key::Escape, Key::Enter] {
         page.find_a_failure().await;
         sidebar.shows(" s left").await;
@@ -81,7 +81,7 @@ pub async fn a_search_that_finds_nothing_says_so(page: &Page) {
     // One server is quick to search.
     page.start_with(1, &["pre-vote"]).await;
     page.find_a_failure().await;
-    let sidebar = page.region("Sidebar");
+    let sidebar = page.sidebar();
     sidebar.shows("No failure in 2,000 runs. That doesn’t prove there is none.").await;
     sidebar.shows("not for stalls").await;
     assert!(!page.region("Timeline").any("tab").exists().await);
@@ -101,7 +101,7 @@ pub async fn a_failure_is_found_without_a_network(page: &Page) {
     page.reload().await;
     switch_off_verification(page).await;
     page.button("Find a failure").click().await;
-    page.region("Sidebar").shows("Found one.").await;
+    page.sidebar().shows("Found one.").await;
     // Discard the error of the update check, which is expected offline.
     page.console_errors().await;
 }
@@ -120,7 +120,7 @@ pub async fn a_search_that_cannot_run_says_why(page: &Page) {
     let server = Server::local(Site::folder(copy.path())).expect("some port is free");
     page.go(server.address()).await;
     page.find_a_failure().await;
-    let sidebar = page.region("Sidebar");
+    let sidebar = page.sidebar();
     sidebar.shows("The browser couldn’t run the search.").await;
 
     let damaged = source.replace("searchForFailure(request)", "searchForFailure('{')");
@@ -136,7 +136,7 @@ pub async fn a_search_that_cannot_run_says_why(page: &Page) {
 }
 
 pub async fn a_search_is_accessible(page: &Page) {
-    let sidebar = page.region("Sidebar");
+    let sidebar = page.sidebar();
     for (scheme, width, height) in [("light", 1280, 720), ("dark", 390, 844)] {
         page.set_color_scheme(scheme).await;
         page.set_viewport(width, height).await;
@@ -160,7 +160,7 @@ async fn switch_off_verification(page: &Page) {
     page.named("Settings").click().await;
     page.named("Rules").click().await;
     page.find("switch", RULE).click().await;
-    page.region("Sidebar").shows("One rule is off.").await;
+    page.sidebar().shows("One rule is off.").await;
 }
 
 /// Returns the current run and all of localStorage, except the journal marker, which is updated

@@ -19,7 +19,7 @@ pub async fn a_shared_link_shows_the_same_run(page: &Page) {
         .find("slider", "Moment")
         .press(&char::from(Key::PageDown).to_string())
         .await;
-    page.region("Sidebar").shows("the timeline’s current position").await;
+    page.sidebar().shows("the timeline’s current position").await;
     let shared = page.state().await;
     assert!(shared["looking_at_ms"].is_number(), "{shared}");
     page.wait_until("the link follows the clock", async || {
@@ -40,7 +40,7 @@ pub async fn a_shared_link_shows_the_same_run(page: &Page) {
     let tab = page.client().new_window(true).await.expect("the browser opens a tab");
     page.client().switch_to_window(tab.handle).await.expect("the tab is there");
     page.go(&link).await;
-    page.region("Sidebar").shows("Before it ends").await;
+    page.sidebar().shows("Before it ends").await;
     let state = page.state().await;
     for part in ["now_ms", "servers", "clients", "channel"] {
         assert_eq!(state[part], shared[part], "{part}");
@@ -83,7 +83,7 @@ pub async fn a_broken_link_changes_nothing(page: &Page) {
     for link in ["eyJ2ZXJzaW9uIjo5OX0", "***", bomb.as_str().expect("the bomb is text")] {
         page.go("about:blank").await;
         page.go(&format!("{}#run={link}", page.address())).await;
-        page.region("Sidebar").shows("can’t be opened").await;
+        page.sidebar().shows("can’t be opened").await;
         page.set_real_time_speed().await;
         page.leader().await;
     }
@@ -132,7 +132,7 @@ pub async fn a_file_is_imported(page: &Page) {
     page.button("Pause").click().await;
 
     page.drop_file("no run at all").await;
-    let sidebar = page.region("Sidebar");
+    let sidebar = page.sidebar();
     sidebar.shows("neither a run nor a lesson").await;
     // A second error replaces the first.
     page.drop_file("{\"version\":99}").await;
@@ -155,7 +155,7 @@ pub async fn the_diagram_is_saved_as_svg_and_png(page: &Page) {
     page.set_real_time_speed().await;
     page.leader().await;
     page.button("Share").click().await;
-    let sidebar = page.region("Sidebar");
+    let sidebar = page.sidebar();
     sidebar.find("radio", "Picture").click().await;
     sidebar.find("switch", "Legend").click().await;
     sidebar.find("switch", "The headline, as a caption").click().await;

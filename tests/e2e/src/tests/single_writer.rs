@@ -57,8 +57,7 @@ async fn wait_for_reload(page: &Page, balance: u64) {
 }
 
 pub async fn two_tabs_without_locks_lose_no_payment(page: &Page) {
-    let (address, client, sidebar) =
-        (page.plain_http_address(), page.client(), page.region("Sidebar"));
+    let (address, client, sidebar) = (page.plain_http_address(), page.client(), page.sidebar());
     for release in RELEASES {
         install_bank(page, &address, release).await;
         page.go(&address).await;
@@ -104,7 +103,7 @@ pub async fn a_superseded_tab_writes_nothing(page: &Page) {
          }})"
     );
     let before = page.run(&supersede, vec![]).await;
-    page.region("Sidebar").shows("this tab has stopped").await;
+    page.sidebar().shows("this tab has stopped").await;
     page.run("return raftbank.run(1000)", vec![]).await;
     // Long enough for the journal's next batch.
     tokio::time::sleep(Duration::from_millis(300)).await;

@@ -73,7 +73,7 @@ pub async fn a_slow_pay_form_pays_what_was_typed(page: &Page) {
 }
 
 pub async fn slow_settings_take_what_was_typed(page: &Page) {
-    let sidebar = page.region("Sidebar");
+    let sidebar = page.sidebar();
     let run = async || page.run("return raftbank.export()", vec![]).await;
     page.button("More").click().await;
     page.named("Settings").click().await;
@@ -94,7 +94,7 @@ pub async fn slow_settings_take_what_was_typed(page: &Page) {
 }
 
 pub async fn a_slow_share_form_keeps_every_field(page: &Page) {
-    let sidebar = page.region("Sidebar");
+    let sidebar = page.sidebar();
     page.button("Share").click().await;
     page.text_field("Link").appears().await;
     let (name, caption) = (sidebar.text_field("Name"), sidebar.text_field("What to watch for"));
@@ -152,5 +152,5 @@ pub async fn a_slow_editor_plays_what_was_typed(page: &Page) {
         text.press(&format!("{}{}", Key::Control, Key::Enter)).await;
     })
     .await;
-    page.region("Sidebar").shows("Typed fast").await;
+    page.sidebar().shows("Typed fast").await;
 }

@@ -40,7 +40,7 @@ pub async fn damaged_keys_are_reported(page: &Page) {
     // Damage the cluster's settings. The page reports it, keeps the data, and offers a new bank.
     page.run("localStorage.setItem('raftbank/cluster', '{\"rubbish\":1}')", vec![]).await;
     page.reload().await;
-    page.region("Sidebar").shows("raftbank/cluster").await;
+    page.sidebar().shows("raftbank/cluster").await;
     let stored = async |key: &str| {
         page.run("return localStorage.getItem(arguments[0])", vec![json!(key)]).await
     };
@@ -62,7 +62,7 @@ pub async fn deleted_keys_are_reported(page: &Page) {
 
     // Everything is deleted while the page is open. The bank can be saved again.
     page.run("localStorage.clear()", vec![]).await;
-    let sidebar = page.region("Sidebar");
+    let sidebar = page.sidebar();
     sidebar.shows("Your saved bank was deleted").await;
     sidebar.named("Save it again").click().await;
     page.reload().await;
@@ -121,7 +121,7 @@ pub async fn deleted_keys_are_reported(page: &Page) {
 }
 
 async fn sidebar_text(page: &Page) -> String {
-    page.region("Sidebar").texts().await.concat()
+    page.sidebar().texts().await.concat()
 }
 
 /// With storage blocked, the bank runs in memory and says so. With storage full, servers stop
@@ -131,7 +131,7 @@ pub async fn blocked_or_full_storage_is_reported(page: &Page) {
                    get() { throw new DOMException('denied', 'SecurityError'); } })";
     let blocked = page.add_init_script(block).await;
     page.reload().await;
-    let sidebar = page.region("Sidebar");
+    let sidebar = page.sidebar();
     sidebar.shows("Your bank won’t be saved").await;
     sidebar.button("Continue").click().await;
     page.set_real_time_speed().await;
@@ -185,7 +185,7 @@ pub async fn a_second_tab_gets_an_unsaved_copy(page: &Page) {
     let second = page.client().new_window(true).await.expect("another tab opens").handle;
     page.client().switch_to_window(second).await.expect("a tab can be chosen");
     page.go(page.address()).await;
-    let sidebar = page.region("Sidebar");
+    let sidebar = page.sidebar();
     sidebar.shows("open in another tab").await;
     assert_eq!(page.state().await["live"], false, "a copy is not saved");
     sidebar.button("Continue").click().await;
@@ -225,7 +225,7 @@ pub async fn a_missing_journal_is_reported(page: &Page) {
     )
     .await;
     page.reload().await;
-    page.region("Sidebar").shows("blocks IndexedDB").await;
+    page.sidebar().shows("blocks IndexedDB").await;
     page.set_real_time_speed().await;
     page.pay("Alice", "Bob", 10).await;
     page.reload().await;

@@ -145,7 +145,7 @@ pub async fn the_clients_history_shows_the_first_error(page: &Page) {
     let search = page.find("searchbox", "Find a lesson");
     search.fill("ask before you answer").await;
     search.press(&enter).await;
-    page.region("Sidebar").button("Leave").appears().await;
+    page.sidebar().button("Leave").appears().await;
     page.open_tab("History").await;
     page.wait_until("linearizability is violated", async || {
         page.run(ADVANCE_LESSON, vec![]).await == true
