@@ -125,7 +125,8 @@ fn wrong(
 fn contradicts_itself(inspector: &Inspector) -> Option<String> {
     let mut won = inspector.causes.iter().filter_map(|it| it.text.split_once("with the votes of "));
     let (_, why) = inspector.say.split_once(" leads because ")?;
-    let votes = won.next()?.1.matches('S').count();
+    // A second sentence may name votes that had not arrived.
+    let votes = won.next()?.1.split('.').next()?.matches('S').count();
     let is_true = match why.split_once(" voted for it. With its own vote") {
         Some((others, _)) => others.matches('S').count() + 1 == votes,
         None => why.starts_with("a majority") || why.contains(&number(votes)),

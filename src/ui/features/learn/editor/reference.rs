@@ -141,7 +141,7 @@ mod tests {
     fn every_keyword_in_parser_errors_has_an_example() {
         // Words in the error messages that are not keywords.
         const PROSE: &str = "expected an action client colon such as condition the like what server \
-                             does account s state opening became of request";
+                             does account s state status opening became of request";
         let words = |text: &str| -> Vec<String> {
             let words = text.split(|it: char| !it.is_ascii_alphabetic());
             words.filter(|it| !it.is_empty()).map(str::to_owned).collect()
