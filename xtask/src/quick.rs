@@ -3,18 +3,12 @@
 use crate::build_env::BuildEnv;
 use crate::child::run_counting;
 use crate::error::Result;
-use crate::steps::{Step, cargo_test, clippy, fmt};
+use crate::steps::{CLIPPY, FMT, Step, cargo_test};
 use crate::test_counts::TestCounts;
-use crate::tools::Need;
 
 pub const QUICK_STEPS: &[Step] = &[
-    Step {
-        name: "fmt",
-        about: "the formatting is rustfmt's",
-        needs: &[Need::Components],
-        run: fmt,
-    },
-    Step { name: "clippy", about: "no warning natively", needs: &[Need::Components], run: clippy },
+    FMT,
+    CLIPPY,
     Step { name: "native", about: "the fast native tests", needs: &[], run: fast_tests },
 ];
 

@@ -26,21 +26,25 @@ pub struct Step {
     pub run: fn(&BuildEnv, &mut TestCounts) -> Result<()>,
 }
 
+pub const FMT: Step = Step {
+    name: "fmt",
+    about: "the formatting is rustfmt's",
+    needs: &[Need::Components],
+    run: fmt,
+};
+pub const CLIPPY: Step =
+    Step { name: "clippy", about: "no warning natively", needs: &[Need::Components], run: clippy };
+
 /// All steps, in the order in which they run.
 pub const STEPS: &[Step] = &[
-    Step {
-        name: "fmt",
-        about: "the formatting is rustfmt's",
-        needs: &[Need::Components],
-        run: fmt,
-    },
+    FMT,
     Step {
         name: "scripts",
         about: "the page's JavaScript passes ESLint and TypeScript",
         needs: &[Need::Npm],
         run: |build_env, _| run(build_env.command(NPM).args(["run", "--silent", "check"])),
     },
-    Step { name: "clippy", about: "no warning natively", needs: &[Need::Components], run: clippy },
+    CLIPPY,
     Step {
         name: "clippy-wasm",
         about: "no warning in what the browser runs",
@@ -119,11 +123,11 @@ pub const STEPS: &[Step] = &[
     },
 ];
 
-pub fn fmt(build_env: &BuildEnv, _: &mut TestCounts) -> Result<()> {
+fn fmt(build_env: &BuildEnv, _: &mut TestCounts) -> Result<()> {
     run(build_env.cargo().args(["fmt", "--all", "--check"]))
 }
 
-pub fn clippy(build_env: &BuildEnv, _: &mut TestCounts) -> Result<()> {
+fn clippy(build_env: &BuildEnv, _: &mut TestCounts) -> Result<()> {
     run(build_env
         .cargo()
         .args(["clippy", "--quiet", "--workspace", "--all-targets"])
