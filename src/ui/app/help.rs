@@ -19,7 +19,7 @@ pub fn shortcuts_enabled() -> bool {
     browser::storage_get(KEY).as_deref() != Some("off")
 }
 
-fn head(name: &str, summary: &str, send: &Callback<Command>) -> Html {
+pub(super) fn head(name: &str, summary: &str, send: &Callback<Command>) -> Html {
     html! {
         <>
             <p class="overline"><b>{ name.to_owned() }</b>{ close_button(press(send, Command::Show(None))) }</p>

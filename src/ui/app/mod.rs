@@ -3,6 +3,7 @@
 //!
 //! The layout itself never scrolls; its panes do. Each region is a component of its own feature.
 
+mod about;
 mod events;
 mod help;
 mod menu;
@@ -20,7 +21,7 @@ use crate::ui::features::learn::component::LearnPage;
 use crate::ui::features::log_viewer::component::LogViewer;
 use crate::ui::features::palette::component::use_palette;
 use crate::ui::features::share::component as share;
-use crate::ui::features::timeline::component::{Playback, timeline_bar};
+use crate::ui::features::timeline::component::timeline_bar;
 use crate::ui::features::workspace::ViewModel;
 use crate::ui::features::workspace::component::workspace_view;
 use crate::ui::model::command::Command;
@@ -115,11 +116,6 @@ pub fn App() -> Html {
     let bank = || {
         let headline = page.inspector.as_ref().map_or(&page.narration.says, |it| &it.say);
         let window = page.views.iter().find_map(ViewModel::window);
-        let playback = Playback {
-            playing: page.playing,
-            reached: page.reached,
-            speed: page.auto_speed.is_none().then_some(page.speed),
-        };
         html! {
             <main key="bank" {class}>
                 { top.clone() }
@@ -132,7 +128,7 @@ pub fn App() -> Html {
                 if view_state.workspace {
                     { workspace_view(&page.state, &page.views, headline, &send) }
                 }
-                { timeline_bar(&page.timeline, playback, window, &send) }
+                { timeline_bar(&page.timeline, page.playback, window, &send) }
             </main>
         }
     };

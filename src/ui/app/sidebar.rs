@@ -2,8 +2,7 @@
 //! invariant, a lesson, the selection, and the live narration. Only a selected message displaces a
 //! lesson.
 
-use super::help;
-use super::menu;
+use super::{about, help, menu};
 use crate::ui::features::branches::component as branches;
 use crate::ui::features::inspector::{InspectorView, in_lesson};
 use crate::ui::features::search;
@@ -53,6 +52,7 @@ fn content(page: &PageModel, send: &Callback<Command>, choose: &Callback<Option<
         },
         Some(Panel::Keys) => help::shortcuts(send),
         Some(Panel::Help) => help::legend(send),
+        Some(Panel::About) => about::panel(send),
         Some(Panel::Glossary) => help::glossary(send),
         Some(panel) => html! {
             <SettingsPanel key={panel as usize} {panel} run={page.settings.clone()} config={page.config.clone()} {send} />

@@ -3,7 +3,7 @@
 //! There is one selection for the whole page. Every view highlights the selected item, and the
 //! inspector describes it.
 
-use super::tamper::Tampering;
+use super::tamper::{TamperedCopy, Tampering};
 use super::workspace;
 use crate::bank::RequestId;
 use crate::base::{ClientId, Endpoint, Index, ServerId, Time};
@@ -66,6 +66,7 @@ pub enum Panel {
     Menu,
     /// The list of lessons, which also covers the diagram.
     Learn,
+    About,
 }
 
 /// The layout size of the diagram, in CSS pixels unless `is_far` is set.
@@ -136,6 +137,11 @@ pub struct Emphasis {
     pub clients_that_differ: Vec<ClientId>,
     /// Whether clients and their balances are hidden.
     pub is_without_clients: bool,
+    /// Whether a lesson is about Raft alone. The boxes beside a server then show each block's term,
+    /// and the blockchain strip is hidden.
+    pub is_about_raft: bool,
+    /// The copy of the chain that the user is tampering with, once it differs from the real one.
+    pub tampered: Option<Rc<TamperedCopy>>,
 }
 
 impl Emphasis {

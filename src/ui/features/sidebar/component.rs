@@ -55,6 +55,11 @@ pub fn NarrationView(props: &Props) -> Html {
                     { words(why) }
                 </p>
             }
+            if !narration.counters.is_empty() {
+                <ul class="counters" aria-label="Score">
+                    { for narration.counters.iter().map(|(number, label)| html! { <li><b>{ number }</b>{ " " }{ *label }</li> }) }
+                </ul>
+            }
             if !narration.deeds.is_empty() {
                 <ul class={classes!("suggestions", narration.acts_in_diagram().then_some("means"))}>{ for narration.deeds.iter().map(|suggestion| suggestion_item(suggestion, send)) }</ul>
             }

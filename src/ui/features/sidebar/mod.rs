@@ -68,6 +68,8 @@ pub struct Narration {
     pub ask: Option<(String, Vec<AnswerOption>)>,
     /// An explanation: a bold lead-in, then the text.
     pub because: Option<(&'static str, String)>,
+    /// The running counts of a challenge, each as a number and its label.
+    pub counters: Vec<(String, &'static str)>,
     /// The suggested actions.
     pub deeds: Vec<Suggestion>,
     /// Extra information in small print.
@@ -83,6 +85,8 @@ pub struct Narration {
     pub goal: Option<(ServerId, bool)>,
     /// Number of switched-off rules that the top bar reports.
     pub rules_off: usize,
+    /// Whether this is a lesson about Raft alone, without the bank's blockchain.
+    pub is_about_raft: bool,
 }
 
 impl Narration {

@@ -10,6 +10,7 @@ pub mod lies;
 pub mod logs;
 pub mod membership;
 pub mod messages;
+pub mod refusals;
 pub mod repair;
 pub mod rules;
 

@@ -10,7 +10,7 @@
 mod tests;
 
 use crate::bank::{Ledger, Transaction};
-use crate::base::{Index, ServerId};
+use crate::base::{ClientId, Index, ServerId};
 use crate::chain::{Block, forge};
 use crate::disk::Disk;
 use crate::disk::layout::ServerKey;
@@ -51,6 +51,16 @@ pub struct Tampering {
     pub mining: Option<usize>,
     /// The actions that restore the disk. Empty until the edit is written.
     pub restore: Vec<Action>,
+}
+
+/// The differences between a tampered copy of the chain and the real one.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct TamperedCopy {
+    pub server: ServerId,
+    /// The blocks that were changed, or no longer fit their parent.
+    pub blocks: Vec<Index>,
+    /// The balances according to the copy, for the clients whose real balance is another.
+    pub balances: Vec<(ClientId, u64)>,
 }
 
 /// The status of a block in the edited chain.

@@ -7,7 +7,6 @@ use crate::sim::{Action, ActionKind, Config, Run};
 use crate::trace::EventId;
 use crate::ui::features::inspector::rejoin;
 use crate::ui::features::sidebar::lesson_player::PlaybackRequest;
-use crate::ui::features::timeline::auto_speed::SpeedUp;
 use crate::ui::features::timeline::branch_name;
 use crate::ui::features::workspace::axis::AxisCommand;
 use crate::ui::features::workspace::{Tab, WorkspaceCommand};
@@ -83,11 +82,8 @@ impl Driver {
             }
             Command::Beat => self.play_to_next_event(),
             Command::Travel(travel) => self.travel(travel),
-            Command::Speed(speed) => {
-                self.session.run.speed = speed;
-                self.session.run.script.has_user_speed = true;
-            }
-            Command::SlowDown(is_on) => self.session.run.auto_speed = is_on.then(SpeedUp::default),
+            Command::Speed(speed) => self.choose_speed(speed),
+            Command::SlowDown(is_on) => self.set_auto_speed(is_on),
             Command::Reset { seed } => self.reset(seed),
             Command::Search(command) => self.search_command(command, runtime),
             Command::Undo => self.undo(),

@@ -70,7 +70,7 @@ impl Driver {
 
     pub(super) fn narration(&mut self) -> Rc<Narration> {
         let banners = self.session.banners();
-        let us_per_ms = if self.session.run.playing { self.chosen_speed() as u64 } else { 0 };
+        let us_per_ms = if self.session.run.playing { self.narration_speed() } else { 0 };
         let input = NarrationInput {
             simulation: self.session.run.branches.shown(),
             looks_back: self.session.run.branches.viewed().looks_back(),
@@ -90,6 +90,7 @@ impl Driver {
         let emphasis = &mut self.screen.state.emphasis;
         emphasis.lit.clone_from(&narration.lit);
         emphasis.goal = narration.goal;
+        emphasis.is_about_raft = narration.is_about_raft;
         Rc::new(narration)
     }
 }

@@ -219,19 +219,6 @@ impl Driver {
         reader.map_or(PlaybackRequest::Stay, |reader| reader.proceed())
     }
 
-    fn apply_lesson_speed(&mut self) {
-        let reader = self
-            .session
-            .run
-            .script
-            .reader
-            .as_ref()
-            .filter(|_| !self.session.run.script.has_user_speed);
-        if let Some(reader) = reader {
-            self.session.run.speed = reader.pace();
-        }
-    }
-
     /// Saves the user's progress in the lesson, except in an embed or while reviewing someone
     /// else's solution.
     fn save_progress(&mut self) {

@@ -4,10 +4,10 @@ use super::{Driver, WORK_MS};
 use crate::base::Time;
 use crate::ui::features::sidebar::lesson_player::PlaybackRequest;
 use crate::ui::features::timeline::SPEEDS;
-use crate::ui::features::timeline::auto_speed::{Activity, speed_label};
+use crate::ui::features::timeline::auto_speed::{Activity, SpeedUp};
+use crate::ui::features::timeline::component::Playback;
 use crate::ui::model::command::LessonCommand;
 use crate::ui::platform::crash_journal;
-use std::rc::Rc;
 
 /// The step limit for skipping straight to the next timeline event.
 const SKIP_STEPS_MAX: u32 = 5_000;
@@ -24,6 +24,40 @@ impl Driver {
     /// Returns the chosen speed, in virtual microseconds per real millisecond.
     pub(super) fn chosen_speed(&self) -> f64 {
         SPEEDS[self.session.run.speed].1 as f64
+    }
+
+    /// Returns the speed at which the narration must be readable, in virtual microseconds per real
+    /// millisecond.
+    pub(super) fn narration_speed(&self) -> u64 {
+        self.chosen_speed() as u64
+    }
+
+    /// Sets a fixed speed, by its index in the list of speeds.
+    pub(super) fn choose_speed(&mut self, speed: usize) {
+        self.session.run.speed = speed;
+        self.session.run.script.has_user_speed = true;
+    }
+
+    pub(super) fn set_auto_speed(&mut self, is_on: bool) {
+        self.session.run.auto_speed = is_on.then(SpeedUp::default);
+    }
+
+    /// Uses the speed that the lesson asks for, unless the user has chosen one.
+    pub(super) fn apply_lesson_speed(&mut self) {
+        let script = &self.session.run.script;
+        if let Some(reader) = script.reader.as_ref().filter(|_| !script.has_user_speed) {
+            self.session.run.speed = reader.pace();
+        }
+    }
+
+    /// Describes playback for the timeline.
+    pub(super) fn playback(&self) -> Playback {
+        let run = &self.session.run;
+        Playback {
+            playing: run.playing,
+            reached: run.lag.shortfall().filter(|_| run.playing),
+            speed: run.auto_speed.is_none().then_some(run.speed),
+        }
     }
 
     /// Updates the automatic speed-up after `ms` of real time, and returns its factor.
@@ -105,12 +139,5 @@ impl Driver {
         self.session.run.remainder = 0.0;
         let now = self.simulation().world().now();
         self.run_until(now, WORK_MS);
-    }
-
-    /// Describes the current speed and its reason, if automatic speed is on.
-    pub(super) fn auto_speed_label(&self) -> Option<Rc<str>> {
-        let speed_up = self.session.run.auto_speed?;
-        let activity = Activity::of(self.simulation().world());
-        Some(speed_label(self.chosen_speed(), speed_up, activity).into())
     }
 }

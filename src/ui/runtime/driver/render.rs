@@ -17,6 +17,7 @@ use crate::ui::features::share::print::Printout;
 use crate::ui::features::share::{self, Share};
 use crate::ui::features::sidebar::Narration;
 use crate::ui::features::timeline::TimelineBar;
+use crate::ui::features::timeline::component::Playback;
 use crate::ui::features::workspace::ViewModel;
 use crate::ui::model::render_schedule::{Part, Refresh};
 use crate::ui::model::selection::{Selection, UiState};
@@ -37,13 +38,7 @@ pub struct PageModel {
     /// The compared branch, and its differences.
     pub comparison: Option<Rc<Comparison>>,
     pub state: UiState,
-    pub playing: bool,
-    /// The index of the chosen speed.
-    pub speed: usize,
-    /// The current speed and its reason, if automatic speed is on.
-    pub auto_speed: Option<Rc<str>>,
-    /// The achieved speed as a multiple of real time, if it is below the chosen one.
-    pub reached: Option<f64>,
+    pub playback: Playback,
     pub settings: Rc<SettingsSummary>,
     /// The settings for the next reset.
     pub config: Rc<Config>,
@@ -201,10 +196,7 @@ impl Driver {
             ),
             comparison: Comparison::of(&self.session.run.branches).map(Rc::new),
             state: self.screen.state.clone(),
-            playing: self.session.run.playing,
-            speed: self.session.run.speed,
-            auto_speed: self.auto_speed_label(),
-            reached: self.session.run.lag.shortfall().filter(|_| self.session.run.playing),
+            playback: self.playback(),
             settings: Rc::new(SettingsSummary {
                 has_previous: self.session.has_previous(),
                 is_unsaved: self.session.save_warning().is_some(),
