@@ -14,6 +14,7 @@ mod sidebar;
 mod top_bar;
 
 use crate::ui::features::branches::component as branches;
+use crate::ui::features::chain_strip::component::WithStrip;
 use crate::ui::features::diagram::component::DiagramPane;
 use crate::ui::features::inspector::facts_card;
 use crate::ui::features::lab::component::LabPage;
@@ -122,7 +123,7 @@ pub fn App() -> Html {
                 if let Some(comparison) = &page.comparison {
                     { branches::diagrams(cluster_region(page, &send), comparison, &send) }
                 } else {
-                    { cluster_region(page, &send) }
+                    { diagram_and_strip(page, &send) }
                 }
                 { sidebar::view(page, &send, &choose) }
                 if view_state.workspace {
@@ -167,6 +168,11 @@ fn skip(event: MouseEvent) {
     browser::focus_selector(
         "main > .top ~ * :is([tabindex='0'], button, input), #cluster [tabindex='0']",
     );
+}
+
+/// Renders the Cluster region with the blockchain strip below it.
+fn diagram_and_strip(page: &PageModel, send: &Callback<Command>) -> Html {
+    html! { <WithStrip strip={page.strip.clone()} {send}>{ cluster_region(page, send) }</WithStrip> }
 }
 
 /// Renders the Cluster region.

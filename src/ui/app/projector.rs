@@ -1,7 +1,7 @@
 //! The projector layout: one sentence, a lesson's question, the diagram and the timeline. It is
 //! controlled with the keyboard or a presentation remote.
 
-use super::cluster_region;
+use super::diagram_and_strip;
 use crate::scenario::prose;
 use crate::ui::features::sidebar::{AnswerOption, AnswerState};
 use crate::ui::features::timeline::component::TrackView;
@@ -25,7 +25,7 @@ pub fn view(page: &PageModel, send: &Callback<Command>) -> Html {
                     <ol class="options" aria-labelledby="question">{ for answers.iter().zip('A'..).map(|it| option(it, is_open)) }</ol>
                 }
             </aside>
-            { cluster_region(page, send) }
+            { diagram_and_strip(page, send) }
             <footer>
                 <section aria-label="Timeline" inert=true><TrackView film={page.timeline.film.clone()} send={send.reform(Command::from)} /></section>
                 <p class="hint">

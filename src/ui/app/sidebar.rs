@@ -1,6 +1,6 @@
 //! Chooses the sidebar's content. In order of priority: a comparison or an open panel, a violated
-//! invariant, a lesson, the selection, and the live narration. Only a selected message displaces a
-//! lesson.
+//! invariant, tampering, a lesson, the selection, and the live narration. Of all selections, only a
+//! message displaces a lesson.
 
 use super::{about, help, menu};
 use crate::ui::features::branches::component as branches;
@@ -8,8 +8,9 @@ use crate::ui::features::inspector::{InspectorView, in_lesson};
 use crate::ui::features::search;
 use crate::ui::features::settings::component::SettingsPanel;
 use crate::ui::features::share::component as share;
-use crate::ui::features::sidebar::Footer;
 use crate::ui::features::sidebar::component::{self, NarrationView};
+use crate::ui::features::sidebar::{Footer, Tone};
+use crate::ui::features::tamper::{self, TamperPanel};
 use crate::ui::model::command::Command;
 use crate::ui::model::selection::Panel;
 use crate::ui::platform::address::Display;
@@ -40,6 +41,13 @@ fn panel(page: &PageModel) -> Option<Panel> {
     page.state.look.panel.filter(|panel| *panel != Panel::Menu || page.is_phone())
 }
 
+/// Returns the Tamper panel, unless a violation or the answer to a "Why?" takes its place.
+fn tamper_panel(page: &PageModel) -> Option<&TamperPanel> {
+    page.tamper
+        .as_deref()
+        .filter(|_| page.narration.tone != Tone::Alarm && page.inspector.is_none())
+}
+
 fn content(page: &PageModel, send: &Callback<Command>, choose: &Callback<Option<Command>>) -> Html {
     if let Some(comparison) = &page.comparison {
         return branches::differences(comparison, send);
@@ -62,6 +70,9 @@ fn content(page: &PageModel, send: &Callback<Command>, choose: &Callback<Option<
 }
 
 fn narration(page: &PageModel, send: &Callback<Command>) -> Html {
+    if let Some(panel) = tamper_panel(page) {
+        return tamper::component::panel(panel, send);
+    }
     if let Some(inspector) = page.inspector.as_ref().filter(|_| !page.narration.comes_first) {
         return html! {
             <>

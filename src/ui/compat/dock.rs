@@ -32,8 +32,26 @@ pub mod axis {
 
 pub mod chain {
     pub use crate::ui::features::workspace::chain::{
-        Chain, ChainBlock, Row, Search, chain, columns, draw,
+        Chain, ChainBlock, Row, Search, chain, columns,
     };
+
+    /// Draws a row as SVG: one box for each block, with its index and the start of its hash.
+    #[deprecated(note = "the page renders block cards as HTML")]
+    pub fn draw(chain: &Chain, _row_index: usize, row: &Row) -> String {
+        let draw = |block: &ChainBlock| {
+            let x = 1 + block.height.saturating_sub(chain.heights.first) * 146;
+            format!(
+                "<g class=\"{}\"><rect class=\"blk {}\" x=\"{x}\" y=\"2\" width=\"130\" height=\"62\" \
+                 rx=\"8\"/><text x=\"{}\" y=\"39\">{} {}</text></g>",
+                crate::ui::model::queries::term_tint(block.term),
+                block.state,
+                x + 12,
+                block.height,
+                block.card.hash,
+            )
+        };
+        row.blocks.iter().map(draw).collect()
+    }
 
     pub mod balances {
         pub use crate::ui::features::workspace::chain::balances::{Balances, Row, after};

@@ -1,6 +1,7 @@
 //! The parts of the page, each with its view models and its components.
 
 pub mod branches;
+pub mod chain_strip;
 pub mod diagram;
 pub mod inspector;
 pub mod lab;
@@ -11,5 +12,6 @@ pub mod search;
 pub mod settings;
 pub mod share;
 pub mod sidebar;
+pub mod tamper;
 pub mod timeline;
 pub mod workspace;

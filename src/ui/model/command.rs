@@ -12,6 +12,7 @@ use crate::sim::history::BranchId;
 use crate::sim::{Action, Config};
 use crate::trace::EventId;
 use crate::ui::model::share_options::ShareEdit;
+use crate::ui::model::strip::StripCommand;
 use crate::ui::model::tamper::TamperCommand;
 use crate::ui::model::workspace::{self, Query};
 use crate::ui::platform::address::Display;
@@ -78,6 +79,8 @@ pub enum Command {
     /// Shows blocks up to this index in the inspector. `None` follows the tip.
     Blocks(Option<u64>),
     Tamper(TamperCommand),
+    /// Changes what the blockchain strip shows.
+    Strip(StripCommand),
     /// Changes the state of the workspace.
     Dock(workspace::WorkspaceCommand),
     /// Handles a click or a drag in the diagram.

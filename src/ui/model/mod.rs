@@ -7,5 +7,6 @@ pub mod script_state;
 pub mod selection;
 pub mod share_options;
 pub mod shortcuts;
+pub mod strip;
 pub mod tamper;
 pub mod workspace;

@@ -3,6 +3,7 @@
 //! There is one selection for the whole page. Every view highlights the selected item, and the
 //! inspector describes it.
 
+use super::strip::StripState;
 use super::tamper::{TamperedCopy, Tampering};
 use super::workspace;
 use crate::bank::RequestId;
@@ -167,6 +168,7 @@ pub struct UiState {
     /// The state of the workspace.
     pub dock: workspace::WorkspaceState,
     pub tampering: Option<Rc<Tampering>>,
+    pub strip: StripState,
 }
 
 impl UiState {
@@ -177,6 +179,7 @@ impl UiState {
             form: self.form,
             look: self.look.for_new_run(),
             dock: self.dock.for_new_run(),
+            strip: self.strip.rewound(),
             ..Self::default()
         }
     }

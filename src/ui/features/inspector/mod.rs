@@ -49,6 +49,7 @@ pub struct Inspector {
     pub facts: Vec<Fact>,
     /// A side-by-side comparison of two conflicting blocks.
     pub contrast: Option<Contrast>,
+    /// Always `None`, and kept for earlier callers: [`tamper`](super::tamper) has the form.
     pub edit: Option<Edit>,
     pub copies: Option<Copies>,
     /// The events that led here, earliest first.
@@ -91,7 +92,7 @@ pub struct Contrast {
     pub rows: Vec<(&'static str, [String; 2])>,
 }
 
-/// The form for tampering with a block.
+/// The form for tampering with a block, as release 0.1.1 described it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Edit {
     pub payments: Vec<EditedPayment>,

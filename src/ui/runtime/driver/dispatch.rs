@@ -12,6 +12,8 @@ use crate::ui::features::workspace::axis::AxisCommand;
 use crate::ui::features::workspace::{Tab, WorkspaceCommand};
 use crate::ui::model::command::Command;
 use crate::ui::model::selection::{Panel, Selection};
+use crate::ui::model::strip::StripCommand;
+use crate::ui::model::tamper::TamperCommand;
 use crate::ui::platform::address::Tool;
 use crate::ui::platform::{browser, crash_journal};
 use crate::ui::runtime::session::{Session, Undo};
@@ -48,7 +50,10 @@ impl Driver {
         // On a phone, showing a notice resizes the diagram, so a resize must not clear it.
         if !matches!(
             command,
-            Command::Pane(_) | Command::Resized | Command::Dock(WorkspaceCommand::Resize(..))
+            Command::Pane(_)
+                | Command::Resized
+                | Command::Strip(StripCommand::Resize(..))
+                | Command::Dock(WorkspaceCommand::Resize(..))
         ) {
             self.screen.notice = None;
         }
@@ -91,6 +96,10 @@ impl Driver {
             Command::CheckLie(step) => self.screen.narrator.checked = step,
             Command::Configure(config) => self.configure(*config),
             Command::Rejoin(server) => self.rejoin(server),
+            // Escape closes the Tamper panel as its own button does.
+            Command::Select(None) if self.screen.state.tampering.is_some() => {
+                self.tamper(TamperCommand::Close);
+            }
             Command::Select(selection) => self.select(selection),
             Command::Show(panel) => {
                 // Pause, so that the link opens at the moment the user sees.
@@ -131,6 +140,7 @@ impl Driver {
             }
             Command::Dock(command) => self.workspace_command(command),
             Command::Tamper(command) => self.tamper(command),
+            Command::Strip(command) => self.strip_command(command),
             Command::Jump(event) => {
                 self.seek_to_event(event);
                 browser::scroll_into_view("cluster");
@@ -192,8 +202,10 @@ impl Driver {
 
     /// Sets the page-wide selection, and closes whatever would hide the inspector.
     pub(super) fn select(&mut self, selection: Option<Selection>) {
+        self.end_tampering();
         if let Some(Selection::Block(_, index)) = selection {
             self.reveal_block(index);
+            self.reveal_in_strip(index);
         }
         let view_state = &mut self.screen.state.look;
         (view_state.selection, view_state.panel) = (selection, None);

@@ -37,6 +37,7 @@ mod search_worker;
 mod share;
 mod shortcuts;
 mod storage;
+mod strip;
 mod switch;
 mod tamper;
 mod time_travel;

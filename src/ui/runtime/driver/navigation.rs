@@ -80,6 +80,7 @@ impl Driver {
             | Command::Leave
             | Command::Resized
             | Command::Pane(_)
+            | Command::Strip(_)
             | Command::Print(_) => true,
             Command::Show(Some(Panel::Share)) => matches!(self.navigation.tool, Some(Tool::Lab(_))),
             _ => false,

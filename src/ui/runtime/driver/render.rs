@@ -8,6 +8,7 @@ use super::Driver;
 use crate::base::Time;
 use crate::sim::Config;
 use crate::ui::features::branches::Comparison;
+use crate::ui::features::chain_strip::Strip;
 use crate::ui::features::diagram::controls::Controls;
 use crate::ui::features::inspector::Inspector;
 use crate::ui::features::learn::Learn;
@@ -16,6 +17,7 @@ use crate::ui::features::settings::SettingsSummary;
 use crate::ui::features::share::print::Printout;
 use crate::ui::features::share::{self, Share};
 use crate::ui::features::sidebar::Narration;
+use crate::ui::features::tamper::TamperPanel;
 use crate::ui::features::timeline::TimelineBar;
 use crate::ui::features::timeline::component::Playback;
 use crate::ui::features::workspace::ViewModel;
@@ -34,6 +36,10 @@ pub struct PageModel {
     pub views: Vec<ViewModel>,
     /// The diagram's legend and payment form.
     pub controls: Rc<Controls>,
+    /// The blockchain strip, unless it is hidden.
+    pub strip: Option<Rc<Strip>>,
+    /// The Tamper panel, while it is open.
+    pub tamper: Option<Rc<TamperPanel>>,
     pub timeline: Rc<TimelineBar>,
     /// The compared branch, and its differences.
     pub comparison: Option<Rc<Comparison>>,
@@ -130,6 +136,7 @@ impl Driver {
         match (&state.why, state.look.selection) {
             // Return early: on a first visit this runs before the inspector's code is loaded.
             (None, None) => return None,
+            (None, _) if state.tampering.is_some() => return None,
             (None, Some(Selection::Moment(time))) => {
                 return Some(Rc::new(Inspector::of_moment(&self.session.run.branches, time)));
             }
@@ -157,6 +164,7 @@ impl Driver {
 
     fn process_events(&mut self) {
         self.sync_reader_branch();
+        self.sync_tampering();
         self.update_announcement();
     }
 
@@ -191,6 +199,8 @@ impl Driver {
             inspector,
             views,
             controls: Rc::new(controls),
+            strip: self.strip().map(Rc::new),
+            tamper: self.tamper_panel().map(Rc::new),
             timeline: Rc::new(
                 self.with_search(TimelineBar::of(&self.session.run.branches, self.seek_target())),
             ),

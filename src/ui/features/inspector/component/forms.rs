@@ -1,10 +1,9 @@
-//! The inspector's forms: the settings of one link direction, the block editor, and the lies that a
-//! server can be made to tell.
+//! The inspector's forms: the settings of one link direction, and the lies that a server can be
+//! made to tell.
 
 use crate::sim::Action;
-use crate::ui::features::inspector::{Direction, Edit, TrickChoice};
+use crate::ui::features::inspector::{Direction, TrickChoice};
 use crate::ui::model::command::Command;
-use crate::ui::model::tamper::TamperCommand;
 use crate::ui::text::link::{loss, ms, parse_settings};
 use crate::ui::widgets::press::{on, press, press_all};
 use web_sys::HtmlInputElement;
@@ -79,41 +78,6 @@ fn wrong(problem: Option<&String>) -> Html {
     problem
         .map(|problem| html! { <p class="wrong" role="alert">{ problem }</p> })
         .unwrap_or_default()
-}
-
-/// Renders the form for tampering with a block's payments.
-pub fn edit(edit: &Edit, send: &Callback<Command>) -> Html {
-    // One listener serves all fields; each field's name is its position.
-    let oninput = send.reform(|event: InputEvent| {
-        let field = event.target_unchecked_into::<HtmlInputElement>();
-        let position = field.name().parse().unwrap_or(usize::MAX);
-        Command::Tamper(TamperCommand::Amount(position, field.value()))
-    });
-    html! {
-        <div class="edit" {oninput}>
-            { for edit.payments.iter().enumerate().map(|(position, payment)| html! {
-                <>
-                    <h2>{ &payment.words }</h2>
-                    <p>
-                        <input class="field" inputmode="numeric" autocomplete="off" name={position.to_string()} value={payment.typed.clone()}
-                            aria-label={format!("Amount: {}", payment.words)} aria-invalid={payment.problem.is_some().to_string()} />
-                        if payment.typed != payment.was.to_string() {
-                            <span>{ format!("was {}", payment.was) }</span>
-                        }
-                    </p>
-                    { wrong(payment.problem.as_ref()) }
-                </>
-            }) }
-            if !edit.broken.is_empty() {
-                <h2>{ "Failed checks" }</h2>
-                <ul class="checks">{ for edit.broken.iter().map(|words| html! { <li>{ words }</li> }) }</ul>
-            }
-            if let Some(hiding) = &edit.hiding {
-                <h2>{ "What it takes to hide it" }</h2>
-                <p class="next">{ hiding }</p>
-            }
-        </div>
-    }
 }
 
 #[derive(Properties, PartialEq)]

@@ -48,9 +48,6 @@ pub fn InspectorView(props: &Props) -> Html {
             </h1>
             { sections::facts(inspector, send) }
             { sections::contrast(inspector) }
-            if let Some(edit) = &inspector.edit {
-                { forms::edit(edit, send) }
-            }
             { sections::copies(inspector) }
             { sections::causes(inspector, send) }
             if let Some(next) = &inspector.next {

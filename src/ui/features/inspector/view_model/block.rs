@@ -4,7 +4,7 @@
 use super::payment::{copies_of, receipt, remedies};
 use super::request_history::mined;
 use super::{Moment, fact, server, since};
-use crate::bank::{Outcome, RequestId};
+use crate::bank::RequestId;
 use crate::base::{Index, Rule, ServerId};
 use crate::chain::Block;
 use crate::server::Server;
@@ -12,7 +12,7 @@ use crate::sim::{Simulation, World};
 use crate::ui::features::inspector::{ActionButton, Contrast, Fact, Inspector};
 use crate::ui::model::command::Command;
 use crate::ui::model::queries::logs::{Held, Log};
-use crate::ui::model::queries::{block_copies, can_talk, leader};
+use crate::ui::model::queries::{block_copies, can_talk, leader, refusals};
 use crate::ui::model::selection::UiState;
 use crate::ui::model::tamper::TamperCommand;
 use crate::ui::model::workspace::{Tab, WorkspaceCommand};
@@ -46,6 +46,10 @@ pub fn of(simulation: &Simulation, id: ServerId, index: Index, watch: &UiState) 
     let own =
         own.map(|(block, log)| buttons(world, block, log, shows(Tab::Chain))).unwrap_or_default();
     let explanation = explain(simulation, id, index, &answer.claim);
+    let is_empty = block.as_ref().is_some_and(|block| block.body().transactions.is_empty());
+    let invitation = is_empty.then(|| {
+        "This block has no payment to tamper with. Make a payment, and press its block.".to_owned()
+    });
 
     Inspector {
         ask: Some(question),
@@ -60,7 +64,8 @@ pub fn of(simulation: &Simulation, id: ServerId, index: Index, watch: &UiState) 
         next: block
             .filter(|_| contrast.is_some())
             .zip(leading)
-            .map(|(block, leader)| next(world, id, &block, leader)),
+            .map(|(block, leader)| next(world, id, &block, leader))
+            .or(invitation),
         contrast,
         deeds: remedies(&answer).chain(own).collect(),
         chain: server::chain(simulation, id, watch.blocks_to, Some(index)).filter(|_| !is_listed),
@@ -74,7 +79,7 @@ fn buttons(world: &World, block: &Block, log: &Log, is_in_chain: bool) -> Vec<Ac
     let open = (!is_in_chain).then(|| ActionButton::show("Open it in Chain", vec![open]));
     let can_change = !block.body().transactions.is_empty() && block.height() > log.base;
     let begin = Command::Tamper(TamperCommand::Begin(log.id, block.height()));
-    let change = can_change.then(|| ActionButton::show("Change a payment…", vec![begin]));
+    let change = can_change.then(|| ActionButton::show("Tamper with it", vec![begin]));
     let receipts = block.body().transactions.iter().filter_map(|it| receipt(world, it.id));
     open.into_iter().chain(change).chain(receipts).collect()
 }
@@ -210,7 +215,8 @@ fn short_hash(hash: &str) -> String {
 
 fn payments(block: &Block) -> Vec<String> {
     let words = block.receipts().map(|(payment, outcome)| {
-        let refused = if outcome == Outcome::Applied { "" } else { " (refused)" };
+        let refused = refusals::of_outcome(outcome).map(|reason| format!(" (refused: {reason})"));
+        let refused = refused.unwrap_or_default();
         format!("{} to {}, {}{refused}", payment.from(), payment.to, payment.amount)
     });
     words.collect()

@@ -10,10 +10,8 @@ mod message;
 mod moment;
 mod paper;
 mod payment;
-mod server;
-
 mod request_history;
-mod tamper;
+mod server;
 
 use super::paper::InPaper;
 use super::{Cause, Fact, Inspector, Moment};
@@ -33,13 +31,6 @@ impl Inspector {
             return Some(answer::of(simulation, question).typeset());
         }
         let selection = watch.look.selection?;
-        let tampering = watch
-            .tampering
-            .as_ref()
-            .filter(|it| selection == Selection::Block(it.server, it.height()));
-        if let Some(tampering) = tampering {
-            return Some(tamper::of(simulation, tampering).typeset());
-        }
         let inspector = match selection {
             Selection::Server(id) => server::of(simulation, id, watch.blocks_to, stored),
             Selection::Link(one, other) => link::of(simulation.world(), one, other),
@@ -58,10 +49,8 @@ impl Inspector {
     fn typeset(mut self) -> Self {
         let causes = self.causes.iter_mut().map(|cause| &mut cause.text);
         let facts = self.facts.iter_mut().map(|fact| &mut fact.value);
-        let edit = self.edit.iter_mut();
-        let edit = edit.flat_map(|edit| edit.broken.iter_mut().chain(&mut edit.hiding));
         let paper = self.paper.iter_mut().flat_map(InPaper::texts);
-        let sentences = causes.chain(facts).chain(edit).chain(paper);
+        let sentences = causes.chain(facts).chain(paper);
         let sentences = sentences.chain(&mut self.next).chain([&mut self.say]);
         sentences.for_each(|sentence| *sentence = typeset(sentence));
         self

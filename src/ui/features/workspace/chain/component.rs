@@ -2,16 +2,15 @@
 //! single tab stop, and the arrow keys select its blocks.
 
 use super::balances::Balances;
-use super::draw;
 use super::dropped::Branch;
 use super::{Chain, Row};
+use crate::ui::features::chain_strip::component::card;
 use crate::ui::features::workspace::component::heights;
 use crate::ui::features::workspace::heights::{block_at, block_id};
 use crate::ui::features::workspace::{Tab, WorkspaceCommand};
 use crate::ui::model::command::Command;
 use crate::ui::platform::browser;
 use crate::ui::widgets::Icon;
-use crate::ui::widgets::entry::{EntryState, entry};
 use crate::ui::widgets::press::{on, press, value_of};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -75,10 +74,19 @@ fn view_row(chain: &Rc<Chain>, row_index: usize, row: &Row, send: &Callback<Comm
     html! {
         <>
             <h3>{ &row.name }{ " " }<span>{ row.note }</span></h3>
-            <svg class={classes!("plot", (row_index == 0).then_some("ruled"))} height="66" role="listbox" tabindex="0" aria-label={row.name.clone()}
+            <div class="chain-row" role="listbox" aria-orientation="horizontal" tabindex="0" aria-label={row.name.clone()}
+                ~style={format!("grid-template-columns:repeat({},minmax(0,1fr))", chain.columns)}
                 aria-activedescendant={selected.map(|block| block_id("chain", row_index, block.height))} {onkeydown}>
-                { Html::from_html_unchecked(draw(chain, row_index, row).into()) }
-            </svg>
+                { for row.blocks.iter().enumerate().map(|(position, block)| html! {
+                    // Blocks with the same index line up across rows.
+                    <div key={block.height} id={block_id("chain", row_index, block.height)} role="option"
+                        class={classes!(card::class(&block.card), (position > 0).then_some("is-linked"))}
+                        ~style={format!("grid-column:{}", block.height + 1 - chain.heights.first)}
+                        aria-selected={block.is_selected.to_string()} aria-label={block.card.name()}>
+                        { card::content(&block.card, send) }
+                    </div>
+                }) }
+            </div>
         </>
     }
 }
@@ -121,15 +129,14 @@ fn dropped(branches: &[Branch], send: &Callback<Command>) -> Html {
             <h3>{ "Forked blocks" }</h3>
             { for branches.iter().map(|branch| html! {
                 <>
-                    <ol class="row">
-                        { for branch.blocks.iter().map(|block| html! {
-                            <li>
-                                <button type="button" aria-label={format!("Block {}, term {}", block.height, block.term)} aria-pressed={block.is_selected.to_string()} onclick={press(send, block.select())}>
-                                    { entry(block.height, block.term, EntryState::Uncommitted) }
-                                </button>
-                            </li>
+                    <div class="chain-fork">
+                        { for branch.blocks.iter().enumerate().map(|(position, block)| html! {
+                            <button type="button" class={classes!(card::class(&block.card), (position > 0).then_some("is-linked"))}
+                                aria-label={block.card.name()} aria-pressed={block.is_selected.to_string()} onclick={press(send, block.select())}>
+                                { card::content(&block.card, send) }
+                            </button>
                         }) }
-                    </ol>
+                    </div>
                     <p>{ &branch.note }</p>
                 </>
             }) }

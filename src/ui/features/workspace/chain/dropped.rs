@@ -5,6 +5,7 @@ use super::{ChainBlock, Selected};
 use crate::base::{Index, ServerId, Set, Term};
 use crate::chain::Block;
 use crate::sim::history::{Branches, Loss};
+use crate::ui::features::chain_strip::card::{BlockCard, CardState};
 use crate::ui::model::queries::logs::{Held, Logs};
 use crate::why::will_or_may;
 use raftbank_text::list_or_nobody;
@@ -108,7 +109,12 @@ fn branch(
         });
         let holder = selected.filter(|_| is_selected).map(|(server, _)| server);
         let holder = holder.or(dropped.holders.first().copied());
-        ChainBlock::new(&dropped.block, "p", holder, is_selected)
+        let state = match holder {
+            None if dropped.by_crash => CardState::Lost,
+            None => CardState::Overwritten,
+            Some(_) => CardState::Pending,
+        };
+        ChainBlock::new(&dropped.block, BlockCard::new(&dropped.block, state), holder, is_selected)
     });
     Branch { blocks: blocks.collect(), note: note(logs, chain, leader_of) }
 }

@@ -6,7 +6,6 @@
 pub mod balances;
 #[cfg(target_arch = "wasm32")]
 pub mod component;
-pub mod damaged;
 pub mod dropped;
 pub mod search;
 #[cfg(all(test, not(target_arch = "wasm32")))]
@@ -16,17 +15,15 @@ pub use search::Search;
 
 use super::heights::IndexRange;
 use crate::base::{Hash, Index, ServerId};
-use crate::chain::{Block, forge};
-use crate::sim::Simulation;
+use crate::chain::Block;
 use crate::sim::history::Branches;
-use crate::ui::features::workspace::heights::block_id;
-use crate::ui::features::workspace::ledger::draw_payments;
+use crate::sim::{Down, Simulation};
+use crate::trace::StopReason;
+use crate::ui::features::chain_strip::card::{BlockCard, CardState};
 use crate::ui::model::command::Command;
 use crate::ui::model::queries::logs::Logs;
-use crate::ui::model::queries::term_tint;
 use crate::ui::model::selection::{Selection, UiState};
-use crate::ui::model::tamper::{BlockStatus, Tampering};
-use crate::ui::widgets::entry::{index_text, term_text};
+use crate::ui::model::tamper::{BlockStatus, Tampering, copy};
 use crate::view::ClusterView;
 use crate::why::Question;
 use balances::Balances;
@@ -44,6 +41,8 @@ pub struct Chain {
     pub dropped: Vec<Branch>,
     /// The result of the last search, such as `1 of 3`.
     pub answer: String,
+    /// The number of cards that fit into a row.
+    pub columns: u64,
 }
 
 /// The visible part of one chain.
@@ -65,12 +64,13 @@ pub struct ChainBlock {
     pub payments: usize,
     /// A server that still stores the block, if any.
     pub holder: Option<ServerId>,
-    /// CSS class: `p` if not known to be committed, `wrong` if an edit invalidated its hash,
-    /// `loose` if it follows such a block, and otherwise empty.
+    /// `p` if not known to be committed, `wrong` if an edit invalidated its hash,
+    /// `loose` if its parent hash does not match, and otherwise empty.
     pub state: &'static str,
     /// A remark on the block, such as `mined again`. Usually empty.
     pub note: String,
     pub is_selected: bool,
+    pub card: BlockCard,
 }
 
 /// The selected block, as a server and an index in its log.
@@ -90,17 +90,17 @@ pub fn chain(branches: &Branches, watch: &UiState) -> Chain {
     let newest = newest.max(held.map_or(0, |(_, index)| index.0));
     let index = selected.map(|(_, index)| index.0).filter(|index| *index <= newest);
     let heights = pane.position.heights((lowest, newest), columns(pane.size.0), index);
-    let view = branches.shown().view(|_| heights.first..=heights.last);
+    let view = branches.shown().view(|_| heights.first.saturating_sub(1)..=heights.last);
     let edit = watch.tampering.as_deref();
-    let edited = edit.and_then(|edit| edited_row(&logs, edit, &heights, selected));
+    let edited = edit.and_then(|edit| edited_row(&view, &logs, edit, &heights, selected));
     let edit = edit.filter(|_| edited.is_some());
     let differs = selected.filter(|_| edit.is_none());
-    let differs = differs.and_then(|selected| differing_row(&logs, &heights, selected));
+    let differs = differs.and_then(|selected| differing_row(&view, &logs, &heights, selected));
     let excluded =
         edit.map(|edit| edit.server).or(selected.filter(|_| differs.is_some()).map(|it| it.0));
     // While a block is being edited, highlight it in the edited row only.
     let agreed = selected.filter(|(server, _)| edit.is_none_or(|edit| edit.server != *server));
-    let on_disk = edited.or_else(|| damaged::row(&logs, &heights));
+    let on_disk = edited.or_else(|| damaged_row(&view, &logs, &heights));
     Chain {
         balances: balances::after(&logs, index.map(Index), view.commit_index(), edit),
         rows: [Some(agreed_row(&view, &logs, &heights, agreed)), on_disk, differs]
@@ -110,6 +110,7 @@ pub fn chain(branches: &Branches, watch: &UiState) -> Chain {
         dropped: dropped::branches(branches, &logs, excluded, selected),
         answer: watch.dock.search.answer.clone(),
         heights,
+        columns: columns(pane.size.0),
     }
 }
 
@@ -137,9 +138,8 @@ fn agreed_row(view: &ClusterView, logs: &Logs, heights: &IndexRange, selected: S
         let block = logs.agreed(Index(index))?;
         let wanted = selected.filter(|(_, at)| at.0 == index).map(|(server, _)| server);
         let holder = holder(logs, &block, wanted);
-        let state = if view.is_committed(block.height(), (&block).into()) { "" } else { "p" };
         let is_selected = wanted.is_some() && holder == wanted;
-        Some(ChainBlock::new(&block, state, holder, is_selected))
+        Some(ChainBlock::new(&block, BlockCard::in_cluster(&block, view), holder, is_selected))
     });
     let blocks: Vec<ChainBlock> = blocks.collect();
     let has_uncommitted = blocks.iter().any(|block| block.state == "p");
@@ -149,59 +149,66 @@ fn agreed_row(view: &ClusterView, logs: &Logs, heights: &IndexRange, selected: S
 
 /// Builds a row for the selected block's server, if that block is not in the agreed chain.
 fn differing_row(
+    view: &ClusterView,
     logs: &Logs,
     heights: &IndexRange,
-    (server, selected): (ServerId, Index),
+    (server, index): (ServerId, Index),
 ) -> Option<Row> {
-    let log = logs.get(server)?;
-    let is_agreed = |block: &Block| logs.agreed(block.height()).as_ref() == Some(block);
-    let own = logs.at(log, selected).block()?;
-    let blocks = heights.iter().filter_map(|index| {
-        let block = logs.at(log, Index(index)).block()?;
-        let state = if is_agreed(&block) { "" } else { "p" };
-        Some(ChainBlock::new(&block, state, Some(server), block.height() == selected))
-    });
-    let name = format!("On {server}’s disk");
-    let note = logs.agreed(selected).map_or("not committed", |_| "differs from the agreed chain");
-    (!is_agreed(&own)).then(|| Row { name, note, blocks: blocks.collect() })
+    let (own, agreed) = (logs.at(logs.get(server)?, index).block()?, logs.agreed(index));
+    let note = if agreed.is_some() { "differs from the agreed chain" } else { "not committed" };
+    let blocks = copy::read(logs, server, None, heights.first..=heights.last);
+    (agreed != Some(own)).then(|| disk_row(view, server, blocks, note, Some((server, index))))
 }
 
-/// Builds a row for the disk that the user is editing.
+/// Builds a row for the disk that the user is tampering with, while it differs from the real one.
 fn edited_row(
+    view: &ClusterView,
     logs: &Logs,
     edit: &Tampering,
     heights: &IndexRange,
     selected: Selected,
 ) -> Option<Row> {
-    let (server, log) = (edit.server, logs.get(edit.server)?);
-    let links = edit.links(logs);
-    let before = heights.iter().take_while(|index| *index < edit.height().0);
-    let before = before.map_while(|at| Some((logs.at(log, Index(at)).block()?, BlockStatus::Fits)));
-    let changed = links.iter().filter(|(block, _)| heights.contains(block.height().0)).cloned();
-    let blocks = before.chain(changed).map(|(block, link)| {
-        let (state, note) = match link {
-            BlockStatus::Fits => ("", String::new()),
-            BlockStatus::MinedAgain => ("", "mined again".to_owned()),
-            BlockStatus::Changed => ("wrong", "hash mismatch".to_owned()),
-            BlockStatus::ParentGone => ("loose", "parent missing".to_owned()),
-            BlockStatus::After(index) => ("loose", format!("after block {index}")),
-        };
-        let is_selected = selected == Some((server, block.height()));
-        let shown = ChainBlock::new(&block, state, Some(server), is_selected);
-        ChainBlock { note, hash: forge::recompute_body_root(&block).hash(), ..shown }
-    });
-    let blocks = blocks.collect();
+    edit.links(logs).first()?;
+    let blocks = copy::read(logs, edit.server, Some(edit), heights.first..=heights.last);
     let note = if edit.is_written() { "edited" } else { "edited, not written yet" };
-    (!links.is_empty()).then(|| Row { name: format!("On {server}’s disk"), note, blocks })
+    Some(disk_row(view, edit.server, blocks, note, selected))
+}
+
+/// Builds a row for the first server that refuses to start because its disk fails verification.
+fn damaged_row(view: &ClusterView, logs: &Logs, heights: &IndexRange) -> Option<Row> {
+    let mut nodes = logs.world.nodes();
+    let (server, _) = nodes
+        .find(|(_, node)| matches!(node.down(), Some(Down::Stopped(StopReason::Unreadable(_)))))?;
+    let blocks = copy::read(logs, server, None, heights.first..=heights.last);
+    Some(disk_row(view, server, blocks, "refused at restart", None))
+}
+
+fn disk_row(
+    view: &ClusterView,
+    server: ServerId,
+    blocks: Vec<(Block, BlockStatus)>,
+    note: &'static str,
+    selected: Selected,
+) -> Row {
+    let blocks = blocks.into_iter().map(|(block, status)| {
+        let is_selected = selected == Some((server, block.height()));
+        ChainBlock::new(&block, BlockCard::in_copy(&block, status, view), Some(server), is_selected)
+    });
+    Row { name: format!("On {server}’s disk"), note, blocks: blocks.collect() }
 }
 
 impl ChainBlock {
-    fn new(
-        block: &Block,
-        state: &'static str,
-        holder: Option<ServerId>,
-        is_selected: bool,
-    ) -> Self {
+    fn new(block: &Block, card: BlockCard, holder: Option<ServerId>, is_selected: bool) -> Self {
+        let (state, note) = match card.state {
+            CardState::Committed => ("", ""),
+            CardState::Mining(_)
+            | CardState::Pending
+            | CardState::Overwritten
+            | CardState::Lost => ("p", ""),
+            CardState::MinedAgain => ("", "mined again"),
+            CardState::Tampered => ("wrong", "tampered"),
+            CardState::Unlinked => ("loose", "parent does not match"),
+        };
         Self {
             height: block.height().0,
             term: block.term().0,
@@ -209,8 +216,9 @@ impl ChainBlock {
             payments: block.body().transactions.len(),
             holder,
             state,
-            note: String::new(),
+            note: note.to_owned(),
             is_selected,
+            card: BlockCard { holder, is_selected, ..card },
         }
     }
 
@@ -240,71 +248,11 @@ impl Row {
     }
 }
 
-/// A block's width and height, and the distance between neighbours' left edges, in CSS pixels.
-const BLOCK: (u64, u64) = (130, 62);
-const STEP: u64 = 146;
+/// The least width of a card, and the gap between cards, in CSS pixels.
+const CARD: u64 = 192;
+const GAP: u64 = 20;
 
 /// Returns how many blocks fit into a pane of this width.
 pub fn columns(width: u32) -> u64 {
-    ((u64::from(width) + STEP - BLOCK.0) / STEP).max(1)
-}
-
-/// Draws a row as SVG. Blocks with the same index line up across rows.
-pub fn draw(chain: &Chain, row_index: usize, row: &Row) -> String {
-    let mut svg = String::new();
-    let left = |index: u64| 1 + (index - chain.heights.first) * STEP;
-    let x = |block: &ChainBlock| left(block.height);
-    // Only the first row gets the index labels.
-    for index in chain.heights.iter().filter(|_| row_index == 0) {
-        let mut blocks = chain.rows.iter().flat_map(|row| &row.blocks);
-        let is_selected = blocks.any(|block| block.is_selected && block.height == index);
-        svg += &index_text(index, (left(index) + BLOCK.0 / 2) as f64, -4.0, 12.0, is_selected);
-    }
-    for pair in row.blocks.windows(2) {
-        link(&mut svg, x(&pair[1]), &pair[0], &pair[1]);
-    }
-    for block in &row.blocks {
-        draw_block(&mut svg, x(block), row_index, block);
-    }
-    svg
-}
-
-fn link(svg: &mut String, x: u64, before: &ChainBlock, block: &ChainBlock) {
-    let holds = !matches!(block.state, "wrong" | "loose");
-    let (from, y) = (x + BLOCK.0 - STEP, 1 + BLOCK.1 / 2);
-    let class = if holds { "join" } else { "join snap" };
-    *svg += &format!("<path class=\"{class}\" d=\"M{from} {y}H{x}\"/>");
-    if before.state != "loose" && block.state == "loose" {
-        *svg += &format!("<path class=\"cross\" d=\"M{} {}l8 8m0-8-8 8\"/>", from + 4, y - 4);
-    }
-}
-
-fn draw_block(svg: &mut String, x: u64, row_index: usize, block: &ChainBlock) {
-    let ChainBlock { height: index, term, payments, note, state: class, is_selected, .. } = block;
-    let wrong = if *class == "wrong" { " bad" } else { "" };
-    let selected = if *is_selected { " sel" } else { "" };
-    let (hash, (width, height_px)) = (block.hash.to_string(), BLOCK);
-    let state = if *class == "p" { ", not known to be committed" } else { "" };
-    let remark = if note.is_empty() { String::new() } else { format!("{note}, ") };
-    let payment_count = raftbank_text::count(*payments, "payment");
-    *svg += &format!(
-        "<g id=\"{}\" role=\"option\" class=\"{}\" aria-selected=\"{is_selected}\" \
-         aria-label=\"Block {index}: term {term}, {remark}{payment_count}{state}\">\
-         <rect class=\"blk {class}{selected}\" x=\"{x}\" y=\"2\" width=\"{width}\" height=\"{height_px}\" rx=\"8\"/>",
-        block_id("chain", row_index, *index),
-        term_tint(*term),
-    );
-    let x = x + 12;
-    let half = 3 * u64::from(term.checked_ilog10().unwrap_or(0)) + 6;
-    *svg += &term_text(*term, (x + half) as f64, 22.0, 12.0);
-    *svg += &format!(
-        "<text class=\"hash{wrong}\" x=\"{x}\" y=\"39\">{}</text>\
-         <text class=\"role{wrong}\" x=\"{x}\" y=\"55\">{note}</text>",
-        &hash[..8],
-    );
-    if *payments > 0 {
-        let shown = if *payments <= 2 { *payments as u64 } else { 2 };
-        draw_payments(svg, x + width - 16 - shown * 10, 17, *payments, 2);
-    }
-    svg.push_str("</g>");
+    ((u64::from(width) + GAP) / (CARD + GAP)).max(1)
 }

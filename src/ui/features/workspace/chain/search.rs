@@ -7,6 +7,7 @@ use crate::bank::Transaction;
 use crate::base::Index;
 use crate::chain::Block;
 use crate::sim::history::Branches;
+use crate::ui::features::chain_strip::card::{BlockCard, CardState};
 use crate::ui::model::queries::logs::Logs;
 
 /// Number of most recent blocks that are searched.
@@ -24,11 +25,14 @@ pub fn find(branches: &Branches, text: &str, last: &Search) -> (Search, Option<C
     }
     let logs = &Logs::with_commits(branches.shown());
     let (lowest, newest) = index_range(branches.shown(), logs);
+    let commit = branches.shown().view(|_| 0..=0).commit_index();
     let indexes = (lowest.max(newest.saturating_sub(BLOCKS_MAX))..=newest).rev();
     let found = indexes.filter_map(|index| {
         let block = logs.agreed(Index(index)).filter(|block| matches_query(block, &text))?;
         let holder = holder(logs, &block, None);
-        Some(ChainBlock::new(&block, "", holder, false))
+        let state =
+            if block.height() <= commit { CardState::Committed } else { CardState::Pending };
+        Some(ChainBlock::new(&block, BlockCard::new(&block, state), holder, false))
     });
     let dropped = dropped::branches(branches, logs, None, None);
     let in_forks = dropped.into_iter().flat_map(|branch| branch.blocks);

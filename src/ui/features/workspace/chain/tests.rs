@@ -2,7 +2,11 @@
 
 use super::{Chain, ChainBlock, Search, chain, search};
 use crate::base::Index;
-use crate::ui::features::workspace::testing::{Bank, act, advance, with_diverged_leader};
+use crate::scenario::{Scenario, library, prepare_exactly};
+use crate::sim::history::History;
+use crate::ui::features::workspace::testing::{
+    Bank, act, advance, from_history, with_diverged_leader,
+};
 use crate::ui::model::selection::{Selection, UiState, ViewState};
 use crate::ui::model::tamper::Tampering;
 use expect_test::expect;
@@ -43,8 +47,8 @@ fn a_fork_is_listed_before_and_after_it_is_dropped() {
     let (mut bank, old) = with_diverged_leader();
     let watch = selected(Some(Selection::Block(old, Index(3))));
     expect![[r#"
-        The agreed chain: 1  term 1, 2  term 1, 3  term 3, 4  term 3, 5  term 3
-        On S2’s disk differs from the agreed chain: 1  term 1, 2  term 1, *3 p term 1, 4 p term 1
+        The agreed chain: 2  term 1, 3  term 3, 4  term 3, 5  term 3
+        On S2’s disk differs from the agreed chain: 2  term 1, *3 p term 1, 4 p term 1
         Agreed after 3: [(95, false), (105, false)] 200
     "#]]
     .assert_eq(&render(&chain(&bank, &watch)));
@@ -56,7 +60,7 @@ fn a_fork_is_listed_before_and_after_it_is_dropped() {
     act(&mut bank, "heal");
     advance(&mut bank, 1_000);
     expect![[r#"
-        The agreed chain: 1  term 1, 2  term 1, 3  term 3, 4  term 3, 5  term 3
+        The agreed chain: 2  term 1, 3  term 3, 4  term 3, 5  term 3
         Agreed after 5: [(80, false), (120, false)] 200
         fork: 3 p term 1, 4 p term 1. Mined by S2 in term 1. S1’s blocks 3 and 4 took their place.
     "#]]
@@ -75,12 +79,38 @@ fn an_edited_disk_gets_its_own_row_and_balances() {
     let watch = selected(Some(Selection::Block(server, Index(4))));
     let watch = UiState { tampering: Some(Rc::new(edit)), ..watch };
     expect![[r#"
-        The agreed chain: 1  term 1, 2  term 1, 3  term 3, 4  term 3, 5  term 3
-        On S3’s disk edited, not written yet: 1  term 1, 2  term 1, 3  term 3, *4 wrong hash mismatch, 5 loose parent missing
+        The agreed chain: 2  term 1, 3  term 3, 4  term 3, 5  term 3
+        On S3’s disk edited, not written yet: 2  term 1, 3  term 3, *4 wrong tampered, 5 loose parent does not match
         Agreed after 4: [(88, false), (112, false)] 200
         On S3’s disk after 4: [(25, true), (175, true)] 200
         fork: 3 p term 1, 4 p term 1. Mined by S2 in term 1. S1’s blocks 3 and 4 took their place.
     "#]].assert_eq(&render(&chain(&bank, &watch)));
+}
+
+#[test]
+fn a_refused_disk_is_shown_with_the_amount_that_it_holds() {
+    let text = library::find("what_a_hash_holds_together").unwrap().text();
+    let lesson = prepare_exactly(&Scenario::parse(text).unwrap()).unwrap();
+    let at = |step: usize| {
+        let mut replay = History::replay(lesson.steps[step].from.part_of(&lesson.run)).unwrap();
+        while !replay.advance(1_000).unwrap() {}
+        let rows = chain(&from_history(replay.into_history()), &UiState::default()).rows;
+        let cards = rows.iter().skip(1).flat_map(|row| &row.blocks);
+        cards.map(|block| block.card.name() + "\n").collect::<String>()
+    };
+    assert_eq!(at(1), "");
+    expect![[r#"
+        Block 1, term 1, committed, 5 of 5 copies, no payments, the leader’s first block, parent da6c86, nonce 1713, hash 000c33
+        Block 2, term 1, tampered, Alice to Bob 90, parent 000c33, nonce 407, hash bf8f58
+        Block 3, term 1, invalid, Bob to Carol 5, parent does not match, parent 000fc0, nonce 5721, hash 00068e
+        Block 4, term 1, committed, 5 of 5 copies, Carol to Alice 20, parent 00068e, nonce 3442, hash 0005e3
+    "#]].assert_eq(&at(2));
+    expect![[r#"
+        Block 1, term 1, committed, 5 of 5 copies, no payments, the leader’s first block, parent da6c86, nonce 1713, hash 000c33
+        Block 2, term 1, mined again, Alice to Bob 90, parent 000c33, nonce 2992, hash 0005fd
+        Block 3, term 1, invalid, Bob to Carol 5, parent does not match, parent 000fc0, nonce 5721, hash 00068e
+        Block 4, term 1, committed, 5 of 5 copies, Carol to Alice 20, parent 00068e, nonce 3442, hash 0005e3
+    "#]].assert_eq(&at(4));
 }
 
 /// Runs the same search twice and formats both results.
@@ -107,6 +137,6 @@ fn search_matches_payments_indexes_and_hashes() {
         2: 1 of 1 Some(2), 1 of 1 Some(2)
         block 2: 1 of 1 Some(2), 1 of 1 Some(2)
         99: No results. Try Alice, Alice Bob 10, an index, or a hash. None, No results. Try Alice, Alice Bob 10, an index, or a hash. None
-        000aabe5d: 1 of 1 Some(1), 1 of 1 Some(1)
+        0003cd8f9: 1 of 1 Some(2), 1 of 1 Some(2)
     "#]].assert_eq(&render);
 }

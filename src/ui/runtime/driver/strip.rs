@@ -1,0 +1,56 @@
+//! Builds the blockchain strip, and executes its commands.
+
+use super::Driver;
+use crate::base::Index;
+use crate::ui::features::chain_strip::Strip;
+use crate::ui::model::selection::Panel;
+use crate::ui::model::strip::StripCommand;
+use crate::ui::model::tamper::{TamperCommand, Tampering};
+use crate::ui::platform::address::Display;
+use crate::ui::platform::browser;
+
+impl Driver {
+    pub(super) fn strip(&self) -> Option<Strip> {
+        let (state, run) = (&self.screen.state, &self.session.run);
+        // Share's preview and a compared branch need the room.
+        let is_covered =
+            state.look.panel == Some(Panel::Share) || run.branches.compared().is_some();
+        if is_covered || (state.emphasis.is_about_raft && state.tampering.is_none()) {
+            return None;
+        }
+        let mut strip = Strip::of(&run.branches, state, self.screen.display == Display::Lecture)?;
+        strip.second = (browser::clock_ms() / 1000.0) as u64;
+        let before = self.screen.shown.as_ref().and_then(|shown| shown.strip.as_deref());
+        if let Some(before) = before.filter(|before| run.playing && before.second == strip.second)
+            && browser::prefers_reduced_motion()
+        {
+            strip.hold_nonces(before);
+        }
+        Some(strip)
+    }
+
+    pub(super) fn strip_command(&mut self, command: StripCommand) {
+        let state = &mut self.screen.state;
+        match command {
+            StripCommand::Resize(width, height) => state.strip.room = (width, height),
+            StripCommand::Show(position) => state.strip.position = position,
+            StripCommand::ShowFork(shows_fork) => state.strip.shows_fork = shows_fork,
+            StripCommand::ShowCopy(server) => {
+                let Some(edit) = &state.tampering else { return };
+                let (world, index) = (self.session.run.branches.shown().world(), edit.height());
+                // Before anything is changed, tampering moves to the other copy.
+                if edit.edited().is_none() && Tampering::begin(world, server, index).is_some() {
+                    return self.tamper(TamperCommand::Begin(server, index));
+                }
+                state.strip.other_copy = Some(server).filter(|server| *server != edit.server);
+            }
+        }
+    }
+
+    /// Pages the strip to a block that is about to be selected, unless it is visible.
+    pub(super) fn reveal_in_strip(&mut self, index: Index) {
+        if let Some(strip) = self.screen.shown.as_ref().and_then(|shown| shown.strip.as_ref()) {
+            self.screen.state.strip.position = strip.indexes.position_for(index.0);
+        }
+    }
+}
