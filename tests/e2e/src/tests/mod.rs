@@ -3,6 +3,7 @@
 
 mod accessibility;
 mod branches;
+mod chain_strip;
 mod classroom;
 mod faults;
 mod finder;
@@ -96,6 +97,8 @@ pub const TESTS: &[Test] = tests![
     branches::two_branches_are_compared,
     workspace::the_ledger_shows_all_logs,
     workspace::a_stored_block_is_tampered_with,
+    chain_strip::a_block_is_tampered_with_in_place,
+    chain_strip::the_strip_forks_and_the_heal_overwrites_the_loser,
     workspace::the_space_time_diagram_zooms_pans_and_selects,
     workspace::the_clients_history_shows_the_first_error,
     workspace::charts_show_values_and_jump_to_a_moment,

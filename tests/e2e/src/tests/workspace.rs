@@ -55,18 +55,19 @@ pub async fn a_stored_block_is_tampered_with(page: &Page) {
     let inspector = page.region("Inspector");
     inspector.shows("Alice to Bob, 1").await;
     workspace.shows("Balances after block 2").await;
-    inspector.button("Change a payment…").click().await;
-    let amount = inspector.text_field("Amount: Alice pays Bob");
+    inspector.button("Tamper with it").click().await;
+    let (tamper, amount) = (page.region("Tamper"), page.region("Blockchain").text_field("Amount"));
     amount.fill("much").await;
-    inspector.any("alert").shows("whole number").await;
+    tamper.any("alert").shows("whole number").await;
     amount.fill("50").await;
-    inspector.shows("do not match").await;
     workspace.shows("edited, not written yet").await;
-    inspector.named("Write it to S").click().await;
-    inspector.named("Restart S").click().await;
-    inspector.shows("refuses to start").await;
-    inspector.button("Undo").click().await;
-    inspector.shows("committed").await;
+    tamper.button("Write to disk").click().await;
+    tamper.named("Restart S").click().await;
+    tamper.shows("refuses to start").await;
+    tamper.button("Undo").click().await;
+    tamper.shows("Change the amount in block 2").await;
+    let is_real = async || !workspace.text().await.contains("’s disk");
+    page.wait_until("the Chain view shows the real disk", is_real).await;
     page.assert_no_violations().await;
 }
 

@@ -1,0 +1,60 @@
+//! Tests of the blockchain strip: tampering in place, and forks.
+
+use e2e::Page;
+use fantoccini::key::Key;
+use serde_json::json;
+
+/// A block is pressed, changed, mined again, written, refused at the restart, and repaired.
+pub async fn a_block_is_tampered_with_in_place(page: &Page) {
+    page.set_real_time_speed().await;
+    page.leader().await;
+    page.pay("Alice", "Bob", 10).await;
+    page.pay("Bob", "Carol", 15).await;
+    let (strip, tamper) = (page.region("Blockchain"), page.region("Tamper"));
+
+    // Escape discards the edit, and the bank runs on.
+    strip.named("Block 2").click().await;
+    page.button("Play").appears().await;
+    strip.text_field("Amount").fill("7").await;
+    strip.shows("tampered").await;
+    page.type_keys(&char::from(Key::Escape).to_string()).await;
+    page.button("Pause").appears().await;
+    strip.named("Block 2, term 1, committed").click().await;
+
+    strip.text_field("Amount").fill("50").await;
+    tamper.shows("All four defences catch the change").await;
+    strip.shows("parent does not match").await;
+    page.region("Clients").shows("copy says 50").await;
+    tamper.button("Mine again").click().await;
+    tamper.shows("Three defences").await;
+    tamper.button("Mine again").click().await;
+    tamper.shows("Two defences").await;
+    tamper.shows("will refuse to start: the leader never signed your block 2").await;
+
+    tamper.button("Write to disk").click().await;
+    tamper.named("Restart S").click().await;
+    tamper.shows("refuses to start: the leader never signed your block 2").await;
+    tamper.button("Repair from the others").click().await;
+    tamper.shows("has the real block 2 again").await;
+    strip.shows("Alice → Bob 10").await;
+    tamper.button("Done").click().await;
+    assert_eq!(page.balance("Bob").await, Some(95));
+    page.assert_no_violations().await;
+}
+
+/// A leader in the minority mines a block, which the majority's block overwrites after the heal.
+pub async fn the_strip_forks_and_the_heal_overwrites_the_loser(page: &Page) {
+    page.set_real_time_speed().await;
+    let leader = page.leader().await;
+    page.pay("Alice", "Bob", 1).await;
+    let actions = [format!("isolate {leader}"), format!("Alice: transfer Bob 10 via {leader}")];
+    page.run("arguments[0].forEach(action => raftbank.act(action))", vec![json!(actions)]).await;
+    let strip = page.region("Blockchain");
+    strip.shows("1 of 5 copies").await;
+    strip.shows(&format!("{leader} minority")).await;
+    strip.shows("will overwrite this one").await;
+    page.named("Heal the partition").click().await;
+    strip.shows("has overwritten this one").await;
+    page.wait_until("Bob is paid once", async || page.balance("Bob").await == Some(111)).await;
+    page.assert_no_violations().await;
+}
