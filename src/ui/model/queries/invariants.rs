@@ -1,4 +1,4 @@
-//! A one-sentence description of each invariant.
+//! A short description of each invariant.
 
 use crate::check::Property;
 
@@ -41,7 +41,7 @@ pub fn sentence(property: Property) -> &'static str {
         }
         Property::TrueSnapshot => "A snapshot shows the same balances as the blocks it replaces.",
         Property::NoPhantoms => {
-            "The bank answers a payment only after the answer is in a committed block."
+            "A valid payment is answered only from a committed block. An impossible one, such as more than the bank holds, is refused at once."
         }
         Property::Durability => {
             "A committed block is on the disks of a majority, and no repair erases its last copy."

@@ -30,7 +30,7 @@ pub fn safety_view(safety: &Safety, send: &Callback<Command>) -> Html {
             <div class="invariants">
                 { for safety.groups.iter().map(|(name, all)| html! {
                     <section key={*name}>
-                        <h2>{ *name }</h2>
+                        <header><h2>{ *name }</h2><p>{ "Times checked" }</p></header>
                         <ul>{ for all.iter().map(|row| view(row, send)) }</ul>
                     </section>
                 }) }
