@@ -80,6 +80,13 @@ impl<'a> RequestHistory<'a> {
         })
     }
 
+    /// Returns the newest final reply, up to the client's answer.
+    fn replied(&self) -> Option<&'a Event> {
+        self.newest(self.answered().map(|event| event.id), |kind| {
+            matches!(kind, EventKind::Server(_, Fact::Replied(reply)) if reply.verdict.is_final())
+        })
+    }
+
     /// Returns the first application of a block that contains the request.
     pub fn applied(&self) -> Option<(&'a Event, &'a Block)> {
         self.events.iter().find_map(|event| match &event.what {
@@ -144,6 +151,12 @@ impl<'a> RequestHistory<'a> {
             Some((who, before)) => self.newest(Some(before), |kind| takes(kind, Some(who))),
             None => self.newest(None, |kind| takes(kind, None)),
         };
+        // A server answers an invalid or already executed request at once, without queueing it.
+        if let (None, None, Some(replied)) = (taken, mined, self.replied()) {
+            self.add_inbound_legs(Some(replied), &mut legs);
+            self.add_reply_leg(replied, &mut legs);
+            return legs;
+        }
         self.add_inbound_legs(taken, &mut legs);
         let Some(taken) = taken else { return legs };
         let Some(who) = taken.what.server() else { return legs };

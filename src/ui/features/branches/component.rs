@@ -3,7 +3,9 @@
 
 use super::{Comparison, short};
 use crate::ui::features::diagram::component::other_diagram;
+use crate::ui::features::workspace::component::request::summary;
 use crate::ui::model::command::{Command, Travel};
+use crate::ui::model::workspace::requests::RequestSummary;
 use crate::ui::widgets::close_button;
 use crate::ui::widgets::press::press;
 use yew::prelude::*;
@@ -27,6 +29,10 @@ pub fn diagrams(diagram: Html, comparison: &Comparison, send: &Callback<Command>
     html! { <div class="pair">{ for sections }</div> }
 }
 
+fn cell((value, request): (&String, &Option<RequestSummary>)) -> Html {
+    html! { <td>{ request.as_ref().map_or_else(|| html! { { value } }, summary) }</td> }
+}
+
 pub fn differences(comparison: &Comparison, send: &Callback<Command>) -> Html {
     let close = close_button(press(send, Command::Travel(Travel::Compare(None))));
     html! {
@@ -38,7 +44,7 @@ pub fn differences(comparison: &Comparison, send: &Callback<Command>) -> Html {
                     <thead><tr><th scope="col">{ "What differs" }</th>{ for comparison.branches.iter().map(|(_, name)| html! { <th scope="col">{ short(name).to_owned() }</th> }) }</tr></thead>
                     <tbody>
                         { for comparison.rows.iter().map(|row| html! {
-                            <tr key={row.what.clone()}><th scope="row">{ &row.what }</th>{ for row.values.iter().map(|value| html! { <td>{ value }</td> }) }</tr>
+                            <tr key={row.what.clone()}><th scope="row">{ &row.what }</th>{ for row.values.iter().zip(&row.requests).map(cell) }</tr>
                         }) }
                     </tbody>
                 </table>

@@ -11,6 +11,7 @@ use crate::sim::history::{Branch, BranchId, Branches};
 use crate::sim::{Simulation, World};
 use crate::ui::features::workspace::ledger::role;
 use crate::ui::model::queries;
+use crate::ui::model::workspace::requests::{RequestSummary, pending, refused_requests};
 use raftbank_text::count;
 
 /// Minimum extra time without a leader that the summary mentions.
@@ -32,6 +33,8 @@ pub struct Comparison {
 pub struct ComparisonRow {
     pub what: String,
     pub values: [String; 2],
+    /// The request that each value describes, if any.
+    pub requests: [Option<RequestSummary>; 2],
 }
 
 impl Comparison {
@@ -107,11 +110,16 @@ fn first_difference(one: &Simulation, other: &Simulation) -> Option<Index> {
     indexes.find(|index| one.block(*index) != other.block(*index))
 }
 
-/// Builds a table row for each difference in term, committed blocks, balances and server states.
+/// Builds a table row for each difference in term, committed blocks, balances, requests and server
+/// states.
 fn rows(pair: [&Simulation; 2]) -> Vec<ComparisonRow> {
     let worlds = pair.map(Simulation::world);
     let committed = pair.map(|it| it.checkers().committed());
-    let row = |what: &str, values: [String; 2]| ComparisonRow { what: what.to_owned(), values };
+    let row = |what: &str, values: [String; 2]| ComparisonRow {
+        what: what.to_owned(),
+        values,
+        requests: [None; 2],
+    };
     let term = |it: &World| it.view().latest_term().map_or("–".to_owned(), |it| it.to_string());
     let mut rows = vec![
         row("Term", worlds.map(term)),
@@ -121,6 +129,16 @@ fn rows(pair: [&Simulation; 2]) -> Vec<ComparisonRow> {
         let holds = committed.map(|it| it.balance_at(client.account(), it.height()));
         let holds = holds.map(|it| it.map_or("–".to_owned(), |it| it.to_string()));
         rows.push(row(&client.to_string(), holds));
+    }
+    rows.push(row("Pending requests", worlds.map(|world| pending(world).to_string())));
+    let refused = worlds.map(refused_requests);
+    for client in queries::client_ids(worlds[0]) {
+        let requests = refused.each_ref().map(|refused| {
+            let newest = refused.iter().rfind(|(_, it)| it.request.id.client == client);
+            newest.map(|(_, it)| RequestSummary::of(it))
+        });
+        let values = requests.map(|it| it.map_or("–".to_owned(), |it| it.text()));
+        rows.push(ComparisonRow { requests, ..row(&format!("{client}’s last refusal"), values) });
     }
     for (id, _) in worlds[0].nodes() {
         rows.push(row(&id.to_string(), worlds.map(|world| role(world, id))));

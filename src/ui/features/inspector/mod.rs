@@ -32,6 +32,7 @@ use crate::base::{Endpoint, ServerId};
 use crate::channel::LinkSettings;
 use crate::sim::Action;
 use crate::ui::model::command::Command;
+use crate::ui::model::workspace::requests::RequestSummary;
 use crate::why::{Leg, Question};
 use std::sync::Arc;
 
@@ -46,6 +47,8 @@ pub struct Inspector {
     pub say: String,
     /// The question behind the "Why?" button.
     pub ask: Option<Question>,
+    /// The request that this is about, with its status.
+    pub request: Option<RequestSummary>,
     pub facts: Vec<Fact>,
     /// A side-by-side comparison of two conflicting blocks.
     pub contrast: Option<Contrast>,

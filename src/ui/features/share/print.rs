@@ -1,6 +1,7 @@
 //! View model for printing: either a moment of the run with the events that led to it, or a lesson
 //! as a worksheet or with its answers.
 
+use crate::base::{Time, shared_sort};
 use crate::scenario::{LessonStep, PreparedLesson};
 use crate::sim::history::{Branches, Mark, MarkKind};
 use crate::ui::features::diagram::Emphasis;
@@ -8,6 +9,7 @@ use crate::ui::features::diagram::figure::Figure;
 use crate::ui::features::inspector::{Cause, Inspector};
 use crate::ui::features::timeline::action_name;
 use crate::ui::model::selection::{Pane, ViewState};
+use crate::ui::model::workspace::requests::{RequestSummary, refused_requests};
 use crate::ui::text::time::{format_exact, format_time};
 use crate::ui::text::typeset::typeset;
 use raftbank_text::sentence;
@@ -143,7 +145,8 @@ fn describe_cause(cause: &Cause) -> (String, String) {
     (when, cause.text.clone())
 }
 
-/// Lists the last timeline events before the displayed moment.
+/// Lists the last timeline events and refusals before the displayed moment. Without the refusals,
+/// every committed block would read as a payment that went through.
 fn marks(branches: &Branches) -> Vec<(String, String)> {
     let turn = branches.shown().world().turn();
     let marks = branches.viewed().history().marks().iter().rev();
@@ -153,9 +156,14 @@ fn marks(branches: &Branches) -> Vec<(String, String)> {
             MarkKind::Network(action) => action_name(action),
             _ => mark.words.to_string(),
         };
-        (format_exact(mark.at), sentence(&words))
+        (mark.at, sentence(&words))
     };
-    let mut led_here: Vec<_> = before.map(describe_event).collect();
-    led_here.reverse();
-    led_here
+    let mut events: Vec<(Time, String)> = before.map(describe_event).collect();
+    events.reverse();
+    events.extend(refused_requests(branches.shown().world()).into_iter().map(|(at, it)| {
+        (at, format!("{}: {}.", it.request.id.client, RequestSummary::of(it).text()))
+    }));
+    shared_sort::sort_by_key(&mut events, |(at, _)| *at);
+    let newest = events.split_off(events.len().saturating_sub(EVENTS_MAX));
+    newest.into_iter().map(|(at, text)| (format_exact(at), text)).collect()
 }

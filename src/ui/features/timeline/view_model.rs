@@ -3,6 +3,7 @@
 use super::{LeaderSpan, Tab, TimelineBar, Track, TrackMarker};
 use crate::base::{Time, shared_sort};
 use crate::sim::history::{self, Branch, Branches, MarkKind, Stretch};
+use crate::ui::model::workspace::requests::refusal_times;
 use crate::ui::text::time::{format_time, format_time_and_unit};
 use std::rc::Rc;
 
@@ -11,6 +12,9 @@ const END_MARGIN: f64 = 0.07;
 
 /// The minimum distance between two commit ticks, as a fraction of the width.
 const TICK_GAP_MIN: f64 = 0.004;
+
+/// The minimum distance between two symbols for refusals, as a fraction of the width.
+const REFUSAL_GAP_MIN: f64 = 0.012;
 
 impl TimelineBar {
     /// Whether the branches have tabs. Two compared branches are named above their diagrams
@@ -78,9 +82,13 @@ impl Track {
             },
             ..Self::default()
         };
+        let refusals = refusal_times(run);
+        track.refusals = refusals.iter().map(|at| part(*at)).collect();
+        track.refusals.dedup_by(|at, last| *at - *last < REFUSAL_GAP_MIN);
         for mark in run.marks().iter() {
             let at = part(mark.at);
             match mark.kind {
+                MarkKind::Committed(..) if refusals.binary_search(&mark.at).is_ok() => {}
                 MarkKind::Committed(..) => {
                     if track.commits.last().is_none_or(|last| at - last >= TICK_GAP_MIN) {
                         track.commits.push(at);

@@ -1,6 +1,7 @@
 //! The workspace component: a resizable panel with a tab bar and the open views.
 
 pub mod legend;
+pub mod request;
 
 use super::chain::component::chain_view;
 use super::follow::component::follow_view;
@@ -103,7 +104,7 @@ fn view_content(view: &ViewModel, send: &Callback<Command>) -> Html {
             (legend::kinds(&kinds, &model.hidden, &toggle), model)
         }
         ViewModel::History(model) => (legend::verdict(&model.verdict, send), model),
-        ViewModel::Charts(model) => (legend::faults(&model.faults), model),
+        ViewModel::Charts(model) => (legend::charts(&model), model),
     };
     let on_axis = send.reform(|command| Command::Dock(WorkspaceCommand::Axis(command)));
     axis::component::view(legend, picture, "Whole run", Html::default(), on_axis)

@@ -19,6 +19,8 @@ pub mod history;
 pub mod ledger;
 pub mod links;
 pub mod log;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod refusal_tests;
 pub mod safety;
 pub mod spacetime;
 #[cfg(all(test, not(target_arch = "wasm32")))]

@@ -1,5 +1,6 @@
 //! User-facing names for network messages, and for the reasons why they are dropped.
 
+use super::refusals;
 use crate::bank::{Operation, Request};
 use crate::base::{Index, Span};
 use crate::chain::Block;
@@ -15,6 +16,7 @@ pub fn name(packet: &Packet) -> String {
         Packet::Request(request) | Packet::Relay { request, .. } => {
             return request_name(request).to_owned();
         }
+        Packet::Reply(..) if refusal(packet).is_some() => return "refusal".to_owned(),
         Packet::Reply(..) => return "answer".to_owned(),
     };
     match message {
@@ -41,6 +43,12 @@ pub fn name(packet: &Packet) -> String {
         Message::ReadIndex(_) => "balance request".to_owned(),
         Message::ReadIndexReply(_) => "answer".to_owned(),
     }
+}
+
+/// Returns the reason if the message is a reply that refuses a request.
+pub fn refusal(packet: &Packet) -> Option<&'static str> {
+    let Packet::Reply(reply, _) = packet else { return None };
+    refusals::of_verdict(reply.verdict)
 }
 
 /// Adds an indefinite article to a name that needs one: `a heartbeat`, but `block 8`.

@@ -4,6 +4,7 @@
 pub mod axis;
 mod filters;
 pub mod heights;
+pub mod requests;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 

@@ -17,6 +17,7 @@ mod monkey;
 mod paper_terms;
 mod previous_bank;
 mod recovery;
+mod refusals;
 mod released;
 mod repair;
 mod search;
@@ -96,6 +97,7 @@ pub const TESTS: &[Test] = tests![
     branches::the_past_can_be_branched,
     branches::two_branches_are_compared,
     workspace::the_ledger_shows_all_logs,
+    refusals::refused_payments_look_refused,
     workspace::a_stored_block_is_tampered_with,
     chain_strip::a_block_is_tampered_with_in_place,
     chain_strip::the_strip_forks_and_the_heal_overwrites_the_loser,

@@ -6,6 +6,7 @@ mod paper;
 mod sections;
 
 use super::Inspector;
+use crate::ui::features::workspace::component::request::summary;
 use crate::ui::model::command::Command;
 use crate::ui::widgets::close_button;
 use crate::ui::widgets::press::press;
@@ -46,6 +47,7 @@ pub fn InspectorView(props: &Props) -> Html {
                     { " " }<button type="button" class="why" {onclick}>{ "Why?" }</button>
                 }
             </h1>
+            { for inspector.request.iter().map(summary) }
             { sections::facts(inspector, send) }
             { sections::contrast(inspector) }
             { sections::copies(inspector) }
@@ -111,6 +113,7 @@ pub fn facts_card(inspector: &Inspector, send: &Callback<Command>) -> Html {
     html! {
         <section class="inspect facts-card" aria-label="Inspector">
             { title(inspector, send) }
+            { for inspector.request.iter().map(summary) }
             { sections::facts(inspector, send) }
             { sections::copies(inspector) }
             if let Some(it) = &inspector.paper {

@@ -11,7 +11,10 @@ use crate::server::Packet;
 use crate::sim::{Action, Flight, Simulation, World};
 use crate::trace::{Envelope, Event, EventKind, MessageId};
 use crate::ui::features::inspector::{ActionButton, Fact, Inspector};
-use crate::ui::model::queries::messages::{blocks, drop_reason, name, request_name, visible_delay};
+use crate::ui::model::queries::messages::{
+    blocks, drop_reason, name, refusal, request_name, visible_delay,
+};
+use crate::ui::model::workspace::requests::{RequestStatus, RequestSummary};
 use crate::why::{delivery, took};
 
 pub fn of(simulation: &Simulation, id: MessageId) -> Inspector {
@@ -42,7 +45,8 @@ fn whereabouts(simulation: &Simulation, id: MessageId) -> Inspector {
     let (explanation, how) = ended(envelope, &end.what);
     let facts = sent.into_iter().chain([since(how, end, "")]);
     let name = format!("{} to {}", envelope.from, envelope.to);
-    Inspector { facts: facts.collect(), ..Inspector::only("Message", name, explanation) }
+    let request = refused_request(world, &envelope.packet);
+    Inspector { request, facts: facts.collect(), ..Inspector::only("Message", name, explanation) }
 }
 
 fn in_flight(world: &World, id: MessageId, flight: &Flight, sent: Option<&Event>) -> Inspector {
@@ -58,10 +62,20 @@ fn in_flight(world: &World, id: MessageId, flight: &Flight, sent: Option<&Event>
     let buttons = buttons(world, id, flight);
     let explanation = describe(from, to, &flight.packet);
     Inspector {
+        request: refused_request(world, &flight.packet),
         facts,
         deeds: buttons,
         ..Inspector::only("Message", format!("{from} to {to}"), explanation)
     }
+}
+
+/// Returns the request that a reply refuses, if its client still remembers it.
+fn refused_request(world: &World, packet: &Packet) -> Option<RequestSummary> {
+    let Packet::Reply(reply, _) = packet else { return None };
+    let status = RequestStatus::Refused(refusal(packet)?);
+    let requests = world.client(reply.id.client)?.requests();
+    let state = requests.into_iter().find(|state| state.request.id == reply.id)?;
+    Some(RequestSummary { operation: state.request.operation, status })
 }
 
 fn buttons(world: &World, message: MessageId, flight: &Flight) -> Vec<ActionButton> {
@@ -103,7 +117,10 @@ fn describe(from: Endpoint, to: Endpoint, packet: &Packet) -> String {
                 format!("tells {to} that the payment is committed in block {index}")
             }
             Verdict::Refused { .. } | Verdict::Invalid { .. } => {
-                format!("tells {to} that the payment is refused")
+                format!(
+                    "tells {to} that the payment is refused: {}",
+                    refusal(packet).unwrap_or_default()
+                )
             }
             Verdict::Balance { committed, .. } => {
                 format!("tells {to} that the balance is {committed}")

@@ -11,7 +11,7 @@ use crate::ui::model::command::{Command, Travel};
 use crate::ui::model::selection::UiState;
 use crate::ui::model::workspace::axis::Window;
 use crate::ui::text::time::{format_exact, format_seconds};
-use raftbank_text::{list_or_nobody, sentence};
+use raftbank_text::{count, list_or_nobody, sentence};
 
 const CAUSES_MAX: usize = 4;
 
@@ -32,8 +32,11 @@ impl Inspector {
         causes.drain(..causes.len().saturating_sub(CAUSES_MAX));
         let go = ActionButton::show(format!("Go to {}", format_exact(time)), go).best();
         let explanation = explain(&charts, &faults, time);
+        let refused = Some(charts.refused_near(time) as usize).filter(|refused| *refused > 0);
+        let refused = refused.map(|it| fact("Refused", count(it, "payment") + " around then"));
+        let values = charts.charts.iter().map(|it| fact(it.title, it.fact_at(time)));
         let inspector = Self {
-            facts: charts.charts.iter().map(|it| fact(it.title, it.fact_at(time))).collect(),
+            facts: values.chain(refused).collect(),
             causes,
             deeds: vec![go],
             ..Self::only("Moment", format!("{} s", format_seconds(time)), explanation)
@@ -54,6 +57,9 @@ fn explain(charts: &Charts, faults: &Faults, time: Time) -> String {
     match (value("Committed"), value("Waiting")) {
         (Some(committed), _) if committed > 0.0 => {
             format!("{leaders} led, and payments were committed.")
+        }
+        _ if charts.refused_near(time) > 0 => {
+            format!("{leaders} led, and around then the bank only refused payments.")
         }
         (_, Some(waiting)) if waiting > 0.0 && is_cut => {
             format!("{leaders} led, but the network was partitioned and nothing was committed.")

@@ -1,7 +1,7 @@
 //! Builds the inspector for a payment or balance check: why it is waiting, or how it completed.
 
 use super::request_history::{RequestHistory, cut_off};
-use crate::bank::{Operation, Refusal, RequestId, Verdict};
+use crate::bank::{Invalid, Operation, Refusal, RequestId, Verdict};
 use crate::base::{Index, ServerId};
 use crate::chain::Block;
 use crate::client::{Client, RequestState, Status};
@@ -11,6 +11,7 @@ use crate::ui::features::inspector::{ActionButton, Copies, Inspector};
 use crate::ui::model::command::{Command, Download};
 use crate::ui::model::queries::{block_copies, leader};
 use crate::ui::model::selection::Selection;
+use crate::ui::model::workspace::requests::RequestSummary;
 use crate::ui::model::workspace::{Tab, WorkspaceCommand};
 use crate::ui::text::prose::more_copies;
 use crate::why::server_state::reach_phrase;
@@ -40,6 +41,7 @@ pub fn of(simulation: &Simulation, id: RequestId) -> Inspector {
     let causes = history.causes(stuck_at.and_then(|server| cut_off(simulation, server)));
     let explanation = explain(simulation, state, &answer);
     Inspector {
+        request: Some(RequestSummary::of(state)),
         copies: block.map(|block| copies_of(simulation, block)),
         causes,
         next: next(world, state, stuck_at),
@@ -118,6 +120,9 @@ fn done(what: &str, state: &RequestState, verdict: &Verdict) -> String {
         }
         (Verdict::Balance { committed, height: index, .. }, _) => {
             format!("{client} had {committed} after block {index}. A majority confirmed who leads.")
+        }
+        (Verdict::Invalid { reason: Invalid::AboveSupply }, _) => {
+            format!("{what} was refused at once, without a block: it is more than the bank holds.")
         }
         (Verdict::Invalid { reason }, _) => format!("{what} was refused because {reason}."),
         (Verdict::Stale { .. }, _) => format!("{what} was answered before, so nothing happened."),

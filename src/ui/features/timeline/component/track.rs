@@ -84,6 +84,7 @@ pub fn TrackView(props: &Props) -> Html {
                 }
                 { for props.labels.iter().filter_map(|label| view_label(label, &at)) }
                 <path class="tick" d={ticks(&track.commits, &at)} />
+                <path class="refused-mark" d={refusals(&track.refusals, &at)} />
                 <path class="cutspan" d={lines(&track.cuts, &at, TOP + HEIGHT + 15.0, 0.0)} />
                 { for track.signs.iter().map(|(part, marker)| view_marker(*marker, at(*part))) }
                 { pins.iter().map(view_pin).collect::<Html>() }
@@ -167,6 +168,14 @@ fn lines(parts: &[(f64, f64)], at: &dyn Fn(f64) -> f64, y: f64, short: f64) -> S
         }
     }
     d
+}
+
+fn refusals(parts: &[f64], at: &dyn Fn(f64) -> f64) -> String {
+    let y = TOP + HEIGHT + 4.0;
+    let circle = |part: &f64| {
+        format!("M{} {y}a4 4 0 1 0 0 8a4 4 0 1 0 0-8m-2.8 6.8 5.6-5.6", tenths(at(*part)))
+    };
+    parts.iter().map(circle).collect()
 }
 
 fn ticks(commits: &[f64], at: &dyn Fn(f64) -> f64) -> String {

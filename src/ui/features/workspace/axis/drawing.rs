@@ -52,6 +52,8 @@ pub struct Label {
     pub size: f64,
     pub is_bold: bool,
     pub has_halo: bool,
+    /// Whether the number that starts the text is struck out.
+    pub is_amount_struck: bool,
     pub align: Align,
 }
 
@@ -68,7 +70,17 @@ fn character_width(character: char) -> f64 {
 impl Label {
     pub fn new(x: f64, y: f64, text: impl Into<String>, ink: Colour) -> Self {
         let (size, align, text) = (12.0, Align::Start, text.into());
-        Self { x, y, text, ink, size, is_bold: false, has_halo: false, align }
+        Self {
+            x,
+            y,
+            text,
+            ink,
+            size,
+            is_bold: false,
+            has_halo: false,
+            is_amount_struck: false,
+            align,
+        }
     }
 
     pub fn bold(self) -> Self {
@@ -77,6 +89,11 @@ impl Label {
 
     pub fn aligned(self, align: Align) -> Self {
         Self { align, ..self }
+    }
+
+    /// Creates the red label of a refused payment, whose text starts with the struck amount.
+    pub fn refusal(x: f64, y: f64, text: impl Into<String>) -> Self {
+        Self { is_amount_struck: true, ..Self::new(x, y, text, Colour::BROKEN).with_halo() }
     }
 
     /// Creates a row heading: bold and right-aligned.
@@ -194,10 +211,22 @@ impl Drawing {
 
     /// Adds a label if it fits between two x coordinates and overlaps no other label.
     pub fn write_if_free(&mut self, label: Label, (from, to): (f64, f64)) {
-        let fits = label.left() >= from && label.left() + label.width() <= to;
-        if fits && !self.words.iter().any(|other| other.covers(&label)) {
-            self.words.push(label);
-        }
+        self.write_first_free([(label, (from, to))]);
+    }
+
+    /// Adds the first of several labels that fits its x range and overlaps no other label.
+    pub fn write_first_free(&mut self, choices: impl IntoIterator<Item = (Label, (f64, f64))>) {
+        let free = choices.into_iter().find(|(label, (from, to))| {
+            let fits = label.left() >= *from && label.left() + label.width() <= *to;
+            fits && !self.words.iter().any(|other| other.covers(label))
+        });
+        self.words.extend(free.map(|(label, _)| label));
+    }
+
+    /// Draws the crossed-out circle of a refused payment.
+    pub fn add_refusal(&mut self, at: (f64, f64)) {
+        let style = Style::fill(Colour::SURFACE).outlined(Colour::BROKEN, 1.5);
+        self.path(style).sign(at, REFUSAL);
     }
 
     /// Adds a plot, with time labels above it and a vertical grid line at each.
@@ -291,6 +320,7 @@ impl Drawing {
 pub const SQUARE: &str = "m-4.5-4.5h9v9h-9z";
 pub const DIAMOND: &str = "m0-6 6 6-6 6-6-6z";
 pub const TRIANGLE: &str = "m0-6 5.7 10.2h-11.4z";
+pub const REFUSAL: &str = "m0-5a5 5 0 1 0 0 10a5 5 0 1 0 0-10m-3.5 8.5 7-7";
 pub const CROSS: &str = "m-3.5-3.5 7 7m0-7-7 7";
 
 /// Appends shapes to one SVG path.

@@ -66,5 +66,12 @@ fn write_label(text: &mut String, label: &Label, colour: ResolveColour) -> Resul
         let background = colour(Colour::SURFACE);
         write!(text, " stroke=\"{background}\" stroke-width=\"4\" paint-order=\"stroke\"")?;
     }
-    writeln!(text, ">{}</text>", escaped(&label.text))
+    let is_struck = |character: char| label.is_amount_struck && character.is_ascii_digit();
+    let rest = label.text.trim_start_matches(is_struck);
+    text.push('>');
+    if let Some(amount) = label.text.strip_suffix(rest).filter(|amount| !amount.is_empty()) {
+        // A halo around the line would hide the digits.
+        write!(text, "<tspan stroke=\"none\" text-decoration=\"line-through\">{amount}</tspan>")?;
+    }
+    writeln!(text, "{}</text>", escaped(rest))
 }

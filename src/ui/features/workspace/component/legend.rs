@@ -2,12 +2,14 @@
 
 use crate::ui::features::workspace::WorkspaceCommand;
 use crate::ui::features::workspace::axis::component::sign;
+use crate::ui::features::workspace::charts::Charts;
 use crate::ui::features::workspace::faults::{FaultKind, Faults, LeaderSpan};
 use crate::ui::features::workspace::history::Verdict;
 use crate::ui::features::workspace::spacetime::Kind;
 use crate::ui::model::command::Command;
 use crate::ui::model::queries::term_tint;
 use crate::ui::model::selection::Selection;
+use crate::ui::widgets::Glyph;
 use yew::prelude::*;
 
 /// Renders a toggle button for each kind of message, which hides or shows that kind.
@@ -39,6 +41,7 @@ pub fn verdict(verdict: &Verdict, send: &Callback<Command>) -> Html {
             { verdict_summary(verdict, send) }
             <em>{ sign("money", "M7 1l6 6-6 6-6-6z", "took effect") }</em>
             <em>{ sign("money hollow", "M7 2l5 5-5 5-5-5z", "was read") }</em>
+            <em>{ Glyph::Refused.view() }{ "refused" }</em>
             <em>{ sign("open hollow dashed", "M1 2h12v10h-12z", "pending") }</em>
         </>
     }
@@ -68,7 +71,19 @@ fn verdict_summary(verdict: &Verdict, send: &Callback<Command>) -> Html {
 /// Number of most recent leaders listed in the legend.
 const LEADERS_MAX: usize = 4;
 
-/// Renders the Charts view's legend: the kinds of fault and the leaders in the visible range.
+/// Renders the Charts view's legend, with the number of refusals in the visible range.
+pub fn charts(charts: &Charts) -> Html {
+    html! {
+        <>
+            { faults(&charts.faults) }
+            if let refused @ 1.. = charts.refused() {
+                <em>{ Glyph::Refused.view() }{ format!("{refused} refused") }</em>
+            }
+        </>
+    }
+}
+
+/// Renders the kinds of fault and the leaders in the visible range.
 pub fn faults(faults: &Faults) -> Html {
     let fault_names: Vec<&str> = faults.kinds().map(FaultKind::name).collect();
     let older = faults.reigns.len().saturating_sub(LEADERS_MAX);

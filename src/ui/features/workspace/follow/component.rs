@@ -1,7 +1,9 @@
 //! Renders the Follow view: the list of requests, and the waterfall chart of the followed one.
 
 use super::{Bar, Follow, FollowState, RequestItem, Row, Waterfall};
+use crate::bank::Operation;
 use crate::ui::features::workspace::WorkspaceCommand;
+use crate::ui::features::workspace::component::request::summary;
 use crate::ui::model::command::Command;
 use crate::ui::model::queries::term_tint;
 use crate::ui::model::selection::Selection;
@@ -31,12 +33,16 @@ pub fn follow_view(model: &Follow, send: &Callback<Command>) -> Html {
         html! { <button type="button" aria-pressed={is_on.to_string()} {onclick}>{ label }</button> }
     };
     html! {
-        <div class={classes!("follow", term_tint(chart.term))}>
+        <div class={classes!("follow", term_tint(chart.term), format!("of-{}", chart.summary.status.word()))}>
             <div class="view-filter" role="toolbar" aria-label="Follow">
+                { summary(&chart.summary) }
+                if chart.is_refused_at_once {
+                    <em>{ "refused at once, without a block" }</em>
+                }
                 if let Some(index) = chart.index {
                     <em>{ entry(index, chart.term, state_of_block) }{ "its block" }</em>
                 }
-                { for LEGEND.iter().map(|(kind, label)| html! { <em><i class={classes!("bar", *kind)}></i>{ *label }</em> }) }
+                { for LEGEND.iter().filter(|_| !chart.is_refused_at_once).map(|(kind, label)| html! { <em><i class={classes!("bar", *kind)}></i>{ *label }</em> }) }
                 <span></span>
                 { toggle("Zoom to replication", state.is_zoomed, FollowState { is_zoomed: !state.is_zoomed, ..state }) }
                 { toggle("Follow the longest wait", state.request.is_none(), FollowState { request: None, ..state }) }
@@ -50,11 +56,23 @@ pub fn follow_view(model: &Follow, send: &Callback<Command>) -> Html {
 fn request(item: &RequestItem, send: &Callback<Command>) -> Html {
     let onclick = press(send, Command::Select(Some(Selection::Request(item.id))));
     let name = format!("{} {} {}", item.id.client, item.what, item.took);
+    let status = item.summary.status;
     html! {
         <li key={item.id.to_string()}>
             <button type="button" class={item.waits.then_some("waits")} aria-pressed={item.is_followed.to_string()}
                 aria-label={name} {onclick}>
-                <i></i><b>{ item.id.client.to_string() }</b><span>{ &item.what }</span><em>{ &item.took }</em>
+                { status.glyph().view() }<b>{ item.id.client.to_string() }</b>
+                <span>
+                    if let (true, Operation::Transfer { to, amount }) = (status.is_refused(), item.summary.operation) {
+                        <s>{ amount }</s>{ format!(" to {to}") }
+                    } else {
+                        { &item.what }
+                    }
+                </span>
+                <em>{ &item.took }</em>
+                if status.is_refused() {
+                    <small>{ status.label() }</small>
+                }
             </button>
         </li>
     }
@@ -67,7 +85,7 @@ fn waterfall(chart: &Waterfall, send: &Callback<Command>) -> Html {
             <div class="axis" aria-hidden="true">
                 { for chart.ticks.iter().map(|(at, label)| html! { <span ~style={left(*at)}>{ label }</span> }) }
                 if let Some((at, by)) = &chart.committed {
-                    <strong class={(*at > 0.7).then_some("end")} ~style={left(*at)}>{ by }</strong>
+                    <strong class={classes!((*at > 0.7).then_some("end"), chart.is_refused_in_block.then_some("refusal"))} ~style={left(*at)}>{ by }</strong>
                 }
                 if let Some(at) = chart.now {
                     <i ~style={left(at)}></i>

@@ -13,6 +13,7 @@ pub mod view_model;
 pub use crate::ui::model::workspace::FollowState;
 
 use crate::bank::RequestId;
+use crate::ui::model::workspace::requests::RequestSummary;
 
 /// View model of the Follow view.
 pub struct Follow {
@@ -26,8 +27,9 @@ pub struct Follow {
 /// An entry in the list of requests.
 pub struct RequestItem {
     pub id: RequestId,
-    /// The operation, such as `pays Bob 4`.
+    /// The operation, such as `pays Bob 4` or `150 to Bob, refused: insufficient funds`.
     pub what: String,
+    pub summary: RequestSummary,
     /// The latency, such as `118 ms` or `46 ms so far`.
     pub took: String,
     /// Whether the request is still pending.
@@ -39,6 +41,11 @@ pub struct RequestItem {
 pub struct Waterfall {
     /// Accessible name, such as `Where the 118 ms of Alice’s payment went`.
     pub title: String,
+    pub summary: RequestSummary,
+    /// Whether the request was refused without a block.
+    pub is_refused_at_once: bool,
+    /// Whether the request's block refuses it, which the client may not know yet.
+    pub is_refused_in_block: bool,
     /// Axis ticks, each labelled with the time since the request was submitted.
     pub ticks: Vec<(f64, String)>,
     pub rows: Vec<Row>,
@@ -68,8 +75,9 @@ pub struct Row {
 
 /// A bar between two positions on the axis.
 pub struct Bar {
-    /// CSS class of the activity. For a request: `asked`, `waiting`, `mining` or `answered`. For a
-    /// block: `sent`, `lost`, `disk` (being written) or `stored` (acknowledgement in flight).
+    /// CSS class of the activity. For a request: `asked`, `waiting`, `mining`, `answered` or `refused`.
+    /// For a block: `sent`, `lost`, `disk` (being written) or `stored` (acknowledgement in
+    /// flight).
     pub kind: &'static str,
     pub from: f64,
     pub to: f64,

@@ -10,7 +10,8 @@ use crate::server::Fact;
 use crate::sim::{Simulation, World};
 use crate::trace::{EventId, EventKind, Trace};
 use crate::ui::features::workspace::axis::{Window, round_step};
-use crate::ui::model::queries::members;
+use crate::ui::model::queries::{members, refusals};
+use crate::ui::model::workspace::requests::{RequestSummary, is_refused_at_once};
 use crate::ui::text::prose::{number, out_of};
 use crate::view::Tally;
 use crate::why::{BlockCopy, Leg, RequestPath, follow, took};
@@ -35,9 +36,12 @@ pub fn view(simulation: &Simulation, state: FollowState) -> Follow {
     let item = |(index, it): (usize, &&RequestState)| {
         let waits = it.status == Status::Pending;
         let time = took(end(it, now).since(it.submitted_at));
+        let summary = RequestSummary::of(it);
         RequestItem {
             id: it.request.id,
+            summary,
             what: match it.request.operation {
+                _ if summary.status.is_refused() => summary.text(),
                 Operation::Transfer { to, amount } => format!("pays {to} {amount}"),
                 Operation::Balance => "checks the balance".to_owned(),
             },
@@ -77,6 +81,7 @@ fn waterfall(
     let followed = &follow(world, trace, id)?;
     let copying = followed.legs.iter().find(|leg| leg.part == "replication");
     let window = Window { from: zero, to: end };
+    let summary = RequestSummary::of(request);
     let builder = WaterfallBuilder { world, trace, id, followed, copying, window };
     let builder = WaterfallBuilder { window: builder.time_range(is_zoomed), ..builder };
     let event_kind = match request.request.operation {
@@ -86,6 +91,9 @@ fn waterfall(
     let committed = builder.committed().filter(|(at, _)| builder.window.holds(*at));
     Some(Waterfall {
         title: format!("Where the {} of {}’s {event_kind} went", took(end.since(zero)), id.client),
+        summary,
+        is_refused_at_once: is_refused_at_once(request),
+        is_refused_in_block: builder.is_refused_in_block(),
         ticks: builder.ticks(zero),
         rows: builder.rows(),
         committed: committed.map(|(at, by)| (builder.position(at), by)),
@@ -187,6 +195,11 @@ impl WaterfallBuilder<'_> {
         }
     }
 
+    fn is_refused_in_block(&self) -> bool {
+        let mut receipts = self.mined().into_iter().flat_map(|(block, _)| block.receipts());
+        receipts.any(|(it, outcome)| it.id == self.id && refusals::of_outcome(outcome).is_some())
+    }
+
     fn phase_row(&self, leg: &Leg) -> Option<Row> {
         let client = self.id.client;
         let (first, last) = (self.event_kind(leg, 0), self.event_kind(leg, 1));
@@ -216,7 +229,16 @@ impl WaterfallBuilder<'_> {
                 ("mining", format!("{} mines{height}", at(first)), hashes)
             }
             ("confirmation", _) => ("sent", "confirms leadership".to_owned(), None),
-            ("reply", _) => ("answered", format!("{} to {client}", at(first)), None),
+            ("reply", _) => {
+                let is_refusal = match first {
+                    Some(EventKind::Server(_, Fact::Replied(reply))) => {
+                        refusals::of_verdict(reply.verdict).is_some()
+                    }
+                    _ => self.is_refused_in_block(),
+                };
+                let kind = if is_refusal { "refused" } else { "answered" };
+                (kind, format!("{} to {client}", at(first)), None)
+            }
             _ => ("waiting", format!("{client} waits"), Some(leg.text.clone())),
         };
         let from = self.time(leg, 0);
@@ -295,7 +317,8 @@ impl WaterfallBuilder<'_> {
         let at = self.time(self.copying.filter(|leg| !leg.under_way)?, 1)?;
         let copies = self.acknowledgements().into_values().filter(|known| *known <= at).count();
         let voters = Tally::of(&members(self.world), |_| true).counted.len();
-        Some((at, format!("committed: {}", out_of(copies, voters))))
+        let what = if self.is_refused_in_block() { "refusal committed" } else { "committed" };
+        Some((at, format!("{what}: {}", out_of(copies, voters))))
     }
 }
 

@@ -3,7 +3,7 @@
 use super::{Client, History, Kind, Operation};
 use crate::ui::features::workspace::axis::Axis;
 use crate::ui::features::workspace::axis::drawing::{
-    DIAMOND, Drawing, Label, Plot, Size, Target, TimeView,
+    Align, DIAMOND, Drawing, Label, Plot, Size, Target, TimeView,
 };
 use crate::ui::features::workspace::axis::style::{Colour, Style};
 use crate::ui::model::selection::Selection;
@@ -31,7 +31,8 @@ impl TimeView for History {
         let (client, description) = (it.found.id.client, it.found.describe("pay"));
         let mut name = format!("{client}: {description}, asked {}", format_exact(it.asked));
         if let Some(effect) = it.found.effect {
-            name += &format!(", took effect {}", format_exact(effect));
+            let what = if it.found.refusal.is_some() { "refusal committed" } else { "took effect" };
+            name += &format!(", {what} {}", format_exact(effect));
         }
         if it.kind != Kind::Unanswered {
             name += &format!(", answered {}", format_exact(it.ends));
@@ -76,8 +77,29 @@ impl History {
             let is_selected = self.selected == Some(Selection::Request(it.found.id));
             let top = top + 5.0 + it.row as f64 * row;
             draw_operation(drawing, plot, it, (top, row - 5.0), is_selected);
+            if it.found.is_refused() {
+                name_refusal(drawing, plot, client, it, top + (row - 5.0) / 2.0 + 4.0);
+            }
         }
     }
+}
+
+/// Labels a refusal beside its bar, which is usually too short to hold the reason.
+fn name_refusal(drawing: &mut Drawing, plot: &Plot, client: &Client, it: &Operation, y: f64) {
+    let Some((from, to)) = plot.stretch(it.asked, it.ends) else { return };
+    let row = || client.operations.iter().filter(|other| other.row == it.row);
+    let before = row().filter(|other| other.asked < it.asked).map(|other| plot.x(other.ends));
+    let after = row().filter(|other| other.asked > it.asked).map(|other| plot.x(other.asked));
+    let (left, right) = (before.fold(plot.left, f64::max), after.fold(plot.right, f64::min));
+    let sign = plot.x(it.found.effect.unwrap_or(it.ends)).min(to);
+    drawing.write_first_free(it.found.refusal_labels().iter().flat_map(|text| {
+        let inside = Label { has_halo: false, ..Label::refusal(from + 8.0, y, text) };
+        [
+            (inside, (from, sign - 7.0)),
+            (Label::refusal(to + 10.0, y, text), (to, right - 4.0)),
+            (Label::refusal(from - 8.0, y, text).aligned(Align::End), (left + 8.0, from)),
+        ]
+    }));
 }
 
 fn draw_operation(
@@ -88,8 +110,9 @@ fn draw_operation(
     is_selected: bool,
 ) {
     let Some((from, to)) = plot.stretch(it.asked, it.ends) else { return };
+    let answered = if it.found.is_refused() { Colour::BROKEN_SOFT } else { Colour::MONEY_SOFT };
     let (style, ink) = match it.kind {
-        Kind::Paid => (Style::fill(Colour::MONEY_SOFT), Colour::SOFT),
+        Kind::Paid | Kind::Refused => (Style::fill(answered), Colour::SOFT),
         Kind::Read => (Style::fill(Colour::GROUND), Colour::SOFT),
         Kind::Unanswered => {
             (Style::fill(Colour::SURFACE).outlined(Colour::OPEN, 1.0).dashed("3 3"), Colour::OPEN)
@@ -97,9 +120,7 @@ fn draw_operation(
         Kind::Wrong => {
             (Style::fill(Colour::BROKEN_SOFT).outlined(Colour::BROKEN, 2.0), Colour::BROKEN)
         }
-        Kind::Witness => {
-            (Style::fill(Colour::MONEY_SOFT).outlined(Colour::BROKEN, 1.0), Colour::SOFT)
-        }
+        Kind::Witness => (Style::fill(answered).outlined(Colour::BROKEN, 1.0), Colour::SOFT),
     };
     let to = to.max(from + 3.0);
     let (start, end, middle) = ((from, top), (to, top + height), top + height / 2.0);
@@ -107,17 +128,23 @@ fn draw_operation(
     if is_selected {
         drawing.path(Style::line(Colour::ACCENT, 2.0)).rectangle(start, end);
     }
-    let effect = it.found.effect.filter(|at| plot.window.holds(*at)).map(|at| plot.x(at));
+    // A refusal without a block has no linearization point, so its answer is marked.
+    let effect = it.found.effect.or(it.found.is_refused().then_some(it.ends));
+    let effect = effect.filter(|at| plot.window.holds(*at)).map(|at| plot.x(at));
     let is_bold = ink != Colour::SOFT;
     let label =
         Label { is_bold, ..Label::new(from + 8.0, middle + 4.0, it.found.describe("pay"), ink) };
-    drawing.write_if_free(label, (from, effect.map_or(to, |x| x - 7.0)));
-    if let Some(x) = effect {
-        let style = match it.kind {
-            Kind::Read => Style::fill(Colour::SURFACE).outlined(Colour::MONEY, 1.5),
-            _ => Style::fill(Colour::MONEY),
-        };
-        drawing.path(style).sign((x, middle), DIAMOND);
+    if !it.found.is_refused() {
+        drawing.write_if_free(label, (from, effect.map_or(to, |x| x - 7.0)));
+    }
+    match (effect, it.kind) {
+        (None, _) => {}
+        (Some(x), _) if it.found.refusal.is_some() => drawing.add_refusal((x, middle)),
+        (Some(x), Kind::Read) => {
+            let hollow = Style::fill(Colour::SURFACE).outlined(Colour::MONEY, 1.5);
+            drawing.path(hollow).sign((x, middle), DIAMOND);
+        }
+        (Some(x), _) => drawing.path(Style::fill(Colour::MONEY)).sign((x, middle), DIAMOND),
     }
     drawing.add_spot(Target::Request(it.found.id), (from, middle), (to, middle));
 }

@@ -72,6 +72,7 @@ pub struct Operation {
 pub enum Kind {
     Paid,
     Read,
+    Refused,
     Unanswered,
     /// The first response that violates linearizability.
     Wrong,
@@ -96,6 +97,7 @@ pub fn history(branches: &Branches, watch: &UiState) -> History {
         _ if witness == Some(found.id) => Kind::Witness,
         None => Kind::Unanswered,
         Some((_, Answer::Balance { .. })) => Kind::Read,
+        Some(_) if found.is_refused() => Kind::Refused,
         Some(_) => Kind::Paid,
     };
     let clients = simulation.world().clients().zip(&found).map(|(client, own)| {

@@ -8,6 +8,8 @@ use crate::server::Fact;
 use crate::sim::Simulation;
 use crate::trace::{Event, EventKind};
 use crate::ui::features::workspace::axis::Window;
+use crate::ui::model::queries::refusals;
+use crate::ui::model::workspace::requests::refused;
 
 /// Number of events before the window that are scanned for operations that overlap it.
 const LOOK_BACK_EVENTS: usize = 4_000;
@@ -25,22 +27,44 @@ pub struct TracedOperation {
     /// The linearization point.
     pub effect: Option<Time>,
     pub answered: Option<(Time, Verdict)>,
+    /// The reason for a refusal, from the answer or else from the committed block.
+    pub refusal: Option<&'static str>,
 }
 
 impl TracedOperation {
     /// Describes the operation and its result. `pay` is the verb for a transfer: `pay` or `pays`.
+    /// A refused transfer has no verb, and starts with its amount.
     pub fn describe(&self, pay: &str) -> String {
         let text = match (self.operation, self.answered) {
+            (Some(Operation::Transfer { to, amount }), _) if self.is_refused() => {
+                format!("{amount} to {to}")
+            }
             (Some(Operation::Transfer { to, amount }), _) => format!("{pay} {to} {amount}"),
             (_, Some((_, Verdict::Balance { committed, .. }))) => format!("balance: {committed}"),
             (Some(Operation::Balance), _) => "balance".to_owned(),
             (None, _) => format!("request {}", self.id.seq),
         };
-        text + match self.answered {
-            None => ", no answer yet",
-            Some((_, Verdict::Refused { .. } | Verdict::Invalid { .. })) => ", refused",
-            Some(_) => "",
+        match (self.answered, self.refusal) {
+            (None, _) => text + ", pending",
+            (Some(_), Some(reason)) => format!("{text}, {}", refused(reason)),
+            (Some(_), None) => text,
         }
+    }
+
+    /// Whether the client was told that the request is refused.
+    pub fn is_refused(&self) -> bool {
+        self.answered.is_some() && self.refusal.is_some()
+    }
+
+    /// Returns the texts for a refusal's label, from the longest to the shortest.
+    pub fn refusal_labels(&self) -> Vec<String> {
+        let mut labels = vec![self.describe("pay")];
+        if let (Some(Operation::Transfer { amount, .. }), Some(reason)) =
+            (self.operation, self.refusal)
+        {
+            labels.extend([format!("{amount} {}", refused(reason)), format!("{amount} refused")]);
+        }
+        labels
     }
 
     /// Returns the log index that the response refers to.
@@ -95,8 +119,11 @@ impl Search {
     fn of(&mut self, id: RequestId) -> &mut TracedOperation {
         let (own, position) = self.locate(id);
         let position = position.unwrap_or_else(|position| {
-            let (operation, asked, effect, answered) = (None, None, None, None);
-            own.insert(position, TracedOperation { id, operation, asked, effect, answered });
+            let (operation, asked, effect, answered, refusal) = (None, None, None, None, None);
+            own.insert(
+                position,
+                TracedOperation { id, operation, asked, effect, answered, refusal },
+            );
             position
         });
         &mut own[position]
@@ -113,7 +140,9 @@ impl Search {
                 self.asked(request.id, request.operation, event.at);
             }
             EventKind::Client(_, ClientEvent::Answered { id, verdict, .. }) => {
-                self.of(*id).answered = Some((event.at, *verdict));
+                let one = self.of(*id);
+                one.answered = Some((event.at, *verdict));
+                one.refusal = refusals::of_verdict(*verdict);
             }
             EventKind::Server(_, Fact::Applied { block, .. }) => self.applied(block, event.at),
             _ => {}
@@ -128,12 +157,12 @@ impl Search {
             return;
         }
         self.commits.push((index, at));
-        for transaction in &block.body().transactions {
+        for (transaction, outcome) in block.receipts() {
             let (own, position) = self.locate(transaction.id);
             let one = position.ok().map(|position| &mut own[position]);
             // If the operation is already answered, this is an old block being applied again.
-            if let Some(one) = one.filter(|one| one.answered.is_none()) {
-                one.effect = one.effect.or(Some(at));
+            if let Some(one) = one.filter(|one| one.answered.is_none() && one.effect.is_none()) {
+                (one.effect, one.refusal) = (Some(at), refusals::of_outcome(outcome));
             }
         }
     }

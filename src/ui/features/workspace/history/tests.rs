@@ -50,9 +50,9 @@ fn history_lists_operations_faults_and_leaders() {
     expect![[r#"
         Linearizable(3)
         row 0 Paid: Alice: pay Bob 30, asked 1.500 s, took effect 1.611 s, answered 1.631 s
-        row 1 Paid: Alice: pay Bob 90, refused, asked 1.520 s, took effect 1.635 s, answered 1.647 s
+        row 1 Refused: Alice: 90 to Bob, refused: insufficient funds, asked 1.520 s, refusal committed 1.635 s, answered 1.647 s
         row 0 Read: Bob: balance: 100, asked 1.500 s, took effect 1.554 s, answered 1.608 s
-        row 0 Unanswered: Bob: balance, no answer yet, asked 2.020 s
+        row 0 Unanswered: Bob: balance, pending, asked 2.020 s
         cut  1970-2020
         slow  1870-2030
         down S1 1820-2020

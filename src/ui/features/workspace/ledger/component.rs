@@ -7,17 +7,22 @@ use crate::ui::features::workspace::Tab;
 use crate::ui::features::workspace::component::heights;
 use crate::ui::features::workspace::heights::{block_at, block_id};
 use crate::ui::model::command::Command;
+use crate::ui::model::queries::term_tint;
 use crate::ui::model::selection::Selection;
 use crate::ui::platform::browser;
+use crate::ui::widgets::Glyph;
 use crate::ui::widgets::press::on;
 use std::rc::Rc;
 use yew::prelude::*;
 
-const LEGEND: &str = concat!(
-    r#"<em><svg class="t2" viewBox="0 0 14 14"><rect class="blk" width="14" height="10" rx="3"/><path class="commit-line" d="M1 13h12"/></svg>committed</em>"#,
-    r#"<em><svg class="t2" viewBox="0 0 14 14"><rect class="blk p" x="1" y="1" width="12" height="12" rx="3"/></svg>not known to be committed</em>"#,
-    r#"<em><svg viewBox="0 0 14 14"><path class="ne" d="M2 5h10M2 9h10M9.5 2l-5 10"/></svg>not the leader’s</em>"#,
-    r#"<em><svg viewBox="0 0 14 14"><path class="payment-mark" d="M7 2l5 5-5 5-5-5z"/></svg>a payment</em>"#,
+const BLOCKS: &str = concat!(
+    r#"<em><svg viewBox="0 0 14 14"><rect class="blk" width="14" height="10" rx="3"/><path class="commit-line" d="M1 13h12"/></svg>committed</em>"#,
+    r#"<em><svg viewBox="0 0 14 14"><rect class="blk p" x="1" y="1" width="12" height="12" rx="3"/></svg>not known to be committed</em>"#,
+);
+
+const CONFLICT: &str = r#"<em><svg viewBox="0 0 14 14"><path class="ne" d="M2 5h10M2 9h10M9.5 2l-5 10"/></svg>not the leader’s</em>"#;
+
+const POINTERS: &str = concat!(
     r#"<em class="always" title="The leader knows that the logs agree up to here"><svg viewBox="0 0 14 14"><circle class="matched" cx="7" cy="7" r="4.5"/></svg>matchIndex</em>"#,
     r#"<em class="always" title="The leader sends from here next"><svg viewBox="0 0 14 14"><path class="pointer" d="M1 7h12m-4.5-4.5 4.5 4.5-4.5 4.5"/></svg>nextIndex</em>"#,
 );
@@ -42,7 +47,7 @@ pub fn ledger_view(ledger: &Rc<Ledger>, pane: NodeRef, send: &Callback<Command>)
     html! {
         <>
             <div class="view-filter">
-                <div class="view-legend" aria-hidden="true">{ Html::from_html_unchecked(LEGEND.into()) }</div>
+                { legend(ledger) }
                 { heights(Tab::Ledger, &ledger.heights, send) }
             </div>
             <div ref={pane} class="blocks">
@@ -52,6 +57,25 @@ pub fn ledger_view(ledger: &Rc<Ledger>, pane: NodeRef, send: &Callback<Command>)
                 </svg>
             </div>
         </>
+    }
+}
+
+/// Renders the legend. Rare symbols are listed only while they are visible, to save room.
+fn legend(ledger: &Ledger) -> Html {
+    let raw = |svg: &'static str| Html::from_html_unchecked(svg.into());
+    html! {
+        <div class={classes!("view-legend", term_tint(ledger.term))} aria-hidden="true">
+            { raw(BLOCKS) }
+            <em>{ Glyph::Paid.view() }{ "paid" }</em>
+            <em>{ Glyph::Pending.view() }{ "pending" }</em>
+            if ledger.shows_refusal() {
+                <em class="always">{ Glyph::Refused.view() }{ "refused" }</em>
+            }
+            { raw(POINTERS) }
+            if ledger.shows_conflict() {
+                { raw(CONFLICT) }
+            }
+        </div>
     }
 }
 

@@ -6,8 +6,12 @@
 
 #[cfg(target_arch = "wasm32")]
 pub mod component;
+mod layout;
+mod payments;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
+
+pub use payments::draw_payments;
 
 use super::heights::{BlocksPane, IndexRange, block_id};
 use crate::base::{Endpoint, Index, ServerId};
@@ -16,12 +20,14 @@ use crate::server::Packet;
 use crate::sim::history::Branches;
 use crate::sim::{Simulation, World};
 use crate::trace::MessageId;
+use crate::ui::model::queries::logs::Logs;
 use crate::ui::model::queries::{Condition, term_tint};
 use crate::ui::model::selection::{Emphasis, Selection};
 use crate::ui::text::markup::escaped;
 use crate::ui::widgets::entry::{index_text, term_text};
 use crate::view::{ClusterView, ServerView, Slot, Status};
-use raftbank_text::count;
+use layout::Layout;
+use payments::Payments;
 
 /// View model of the Ledger view.
 #[derive(Debug, PartialEq)]
@@ -36,6 +42,8 @@ pub struct Ledger {
     pub lines: Vec<Line>,
     /// Height of the SVG in pixels.
     pub high: u64,
+    /// The term whose tint the legend uses: that of the newest visible block.
+    pub term: u64,
 }
 
 /// One row of the grid, as SVG fragments.
@@ -53,54 +61,11 @@ pub struct Line {
     pub is_dimmed: bool,
 }
 
-/// Pane width in pixels below which the status text beside each server is omitted.
-const NARROW_WIDTH: u32 = 560;
-
 /// Width in pixels of the text `matchIndex 123, nextIndex 124`.
 const PROGRESS_WIDTH: u64 = 190;
 
-/// Dimensions of the grid in pixels.
-struct Layout {
-    left: u64,
-    /// Horizontal distance between the left edges of neighbouring blocks.
-    step: u64,
-    /// A block's width and height.
-    block: (u64, u64),
-    top: u64,
-    /// Vertical distance between rows.
-    row: u64,
-    has_status: bool,
-}
-
-/// Minimum row height for drawing the leader's hexagon at full size.
-const FULL_SIZE_ROW_MIN: u64 = 40;
-
-const ROOMY: Layout =
-    Layout { left: 176, step: 59, block: (54, 32), top: 28, row: 65, has_status: true };
-const DENSE: Layout =
-    Layout { left: 140, step: 52, block: (47, 24), top: 22, row: 49, has_status: true };
-const LOW: Layout =
-    Layout { left: 140, step: 52, block: (47, 24), top: 20, row: 36, has_status: true };
-const PHONE: Layout =
-    Layout { left: 54, step: 50, block: (46, 34), top: 24, row: 38, has_status: false };
-
-impl Layout {
-    fn of((width, height): (u32, u32), rows: usize) -> &'static Self {
-        // The last row's bottom padding may be cut off.
-        let has_room = |of: &&Self| u64::from(height) + 12 >= of.top + of.row * rows as u64;
-        match width < NARROW_WIDTH {
-            true => &PHONE,
-            false => [&ROOMY, &DENSE].into_iter().find(has_room).unwrap_or(&LOW),
-        }
-    }
-
-    /// Returns how many blocks fit into a pane of this width.
-    fn columns(&self, width: u32) -> u64 {
-        // Leave space after the newest block for the nextIndex arrow.
-        let next = self.step * 3 / 4;
-        (u64::from(width) + 4).saturating_sub(self.left + next).max(self.step) / self.step
-    }
-}
+/// CSS class of the ≠ on a block that conflicts with the leader's.
+const CONFLICT_CLASS: &str = "ne";
 
 /// Builds the view model for the displayed moment.
 pub fn ledger(branches: &Branches, pane: BlocksPane, selection: Option<Selection>) -> Ledger {
@@ -112,7 +77,8 @@ pub fn ledger(branches: &Branches, pane: BlocksPane, selection: Option<Selection
         let heights = Painter::new(view, pane, selection, checked).heights;
         heights.first..=heights.last
     });
-    Ledger::paint(&Painter::new(&view, pane, selection, checked))
+    let logs = Logs::of(branches.shown().world());
+    Ledger::paint(&Painter { logs: Some(&logs), ..Painter::new(&view, pane, selection, checked) })
 }
 
 /// Returns the prevLogIndex of a message, if it is an AppendEntries.
@@ -127,6 +93,8 @@ fn prev_log_index(simulation: &Simulation, message: MessageId) -> Option<u64> {
 
 struct Painter<'a> {
     view: &'a ClusterView,
+    /// The blocks behind the entries, which hold the payments' outcomes.
+    logs: Option<&'a Logs<'a>>,
     layout: &'static Layout,
     width: u64,
     heights: IndexRange,
@@ -158,6 +126,7 @@ impl<'a> Painter<'a> {
             pane.position.heights((1, view.last_index().0), layout.columns(pane.size.0), column);
         Self {
             view,
+            logs: None,
             layout,
             width: pane.size.0.into(),
             heights,
@@ -203,10 +172,7 @@ impl<'a> Painter<'a> {
             let x = self.x(height) + width / 2;
             (height, index_text(height, x as f64, y as f64, 12.0, selected == Some(height)))
         });
-        let label = format!(
-            "<text x=\"{}\" y=\"{y}\">index</text>",
-            if self.layout.has_status { self.layout.left / 4 + 6 } else { 2 }
-        );
+        let label = format!("<text x=\"2\" y=\"{y}\">index</text>");
         self.line(column.unwrap_or_default() + &label, cells.collect())
     }
 
@@ -215,7 +181,7 @@ impl<'a> Painter<'a> {
         let cells =
             self.heights.iter().filter_map(|at| Some((at, self.cell((row_index, y), server, at)?)));
         let mut fixed = self.header(server, y + self.layout.block.1 / 2);
-        if self.layout.has_status {
+        if self.layout.status.is_some() {
             fixed += &self.committed(server, y + self.layout.block.1);
         }
         Line { pointers: self.pointers(server, y), ..self.line(fixed, cells.collect()) }
@@ -228,11 +194,8 @@ impl<'a> Painter<'a> {
         };
         let leads = server.role == Some(Role::Leader);
         let (is, class) = match leads {
-            true if self.layout.row < FULL_SIZE_ROW_MIN => {
-                ("<path class=\"hex\" d=\"M0-15l13 7.5v15L0 15l-13-7.5v-15z\"/>", "id lead")
-            }
-            true => ("<path class=\"hex\" d=\"M0-18l15.6 9v18L0 18l-15.6-9v-18z\"/>", "id lead"),
-            false => ("", "id"),
+            true => (format!("<path class=\"hex\" d=\"{}\"/>", self.layout.hexagon()), "id lead"),
+            false => (String::new(), "id"),
         };
         let progress =
             self.progress(server).map_or(String::new(), |it| format!(", {}", progress_text(it)));
@@ -240,16 +203,16 @@ impl<'a> Painter<'a> {
             "<g role=\"rowheader\" aria-label=\"{id} {role}{progress}\" transform=\"translate(17 {middle})\">{is}\
              <text class=\"{class}\" y=\"4.5\">{id}</text>"
         );
-        if self.layout.has_status {
+        if let Some([(role_x, role_y), (x, y)]) = self.layout.status {
             let state = match (server.commit, server.log.last) {
                 (Some(commit), _) => format!("committed {commit}"),
                 (None, Some(last)) if self.is_partial => format!("ends at {last}"),
                 (None, Some(last)) => format!("has {last} on disk"),
                 (None, None) => String::new(),
             };
-            let x = self.layout.left / 4 - 11;
             svg += &format!(
-                "<text class=\"role\" x=\"{x}\" y=\"-3\">{role}</text><text x=\"{x}\" y=\"12\">{state}</text>"
+                "<text class=\"role\" x=\"{role_x}\" y=\"{role_y}\">{role}</text>\
+                 <text x=\"{x}\" y=\"{y}\">{state}</text>"
             );
         }
         svg + "</g>"
@@ -262,7 +225,7 @@ impl<'a> Painter<'a> {
         if server.commit.is_none() || committed < self.heights.first {
             return String::new();
         }
-        let (y, right) = (below + (row - height) / 6, self.x_in(committed) + width);
+        let (y, right) = (below + ((row - height) / 6).max(2), self.x_in(committed) + width);
         format!("<path class=\"commit-line\" d=\"M{left} {y}H{right}\"/>")
     }
 
@@ -320,10 +283,12 @@ impl<'a> Painter<'a> {
         };
         let differs = entry.is_some_and(|entry| view.conflicts_with_leader(index, entry));
         let term = shown.map_or(0, |entry| entry.term.0);
-        let payments = entry.and_then(|entry| entry.commands);
+        let payments = entry.and_then(|entry| {
+            Some(Payments::of(self.logs, (server.id, index), entry.commands?, is_committed(entry)))
+        });
         let name = entry.map_or(is.to_owned(), |_| {
             let differs = if differs { ", not the leader's" } else { "" };
-            let payments = payments.map_or(String::new(), |it| count(it, "payment") + ", ");
+            let payments = payments.as_ref().map_or(String::new(), |it| it.name() + ", ");
             format!("term {term}, {payments}{is}{differs}")
         });
         let (x, (width, height)) = (self.x(at), self.layout.block);
@@ -341,12 +306,11 @@ impl<'a> Painter<'a> {
             if is_selected { " sel" } else { "" },
             if is_selected { width } else { width + joint },
         );
-        let has_status = self.layout.has_status;
         let line = y + height / 2 + 5;
         let has_arrow = self.progress(server).is_some_and(|(_, next)| next == at);
-        let payments = payments.filter(|it| *it > 0 && has_status && !has_arrow);
+        let is_left_aligned = self.layout.status.is_some() || payments.is_some() || has_arrow;
         let digits = if term > 9 { 7 } else { 0 };
-        let middle = x + if has_status || has_arrow { 12 + digits / 2 } else { width / 2 };
+        let middle = x + if is_left_aligned { 12 + digits / 2 } else { width / 2 };
         if class == " wrong" {
             svg += &format!("<text class=\"n mid\" x=\"{middle}\" y=\"{line}\">?</text>");
         }
@@ -356,18 +320,15 @@ impl<'a> Painter<'a> {
             svg += &format!("<text class=\"n mid\" x=\"{middle}\" y=\"{line}\">{word}</text>");
         }
         svg += &term_text(term, middle as f64, line as f64, 12.0);
-        if let Some(payments) = payments {
-            draw_payments(
-                &mut svg,
-                x + 26 + digits,
-                y + height / 2,
-                payments,
-                if term > 9 { 1 } else { 2 },
-            );
+        if let Some(payments) = payments.filter(|_| !has_arrow) {
+            let max = if term > 9 { 1 } else { 2 };
+            payments.draw(&mut svg, (x + 26 + digits, y + height / 2), max);
         }
         if differs {
             let (x, y) = (x + width - 10, y - 1);
-            svg += &format!("<path class=\"ne\" d=\"M{x} {y}h10m-10 4h10m-2.5-7-5 10\"/>");
+            svg += &format!(
+                "<path class=\"{CONFLICT_CLASS}\" d=\"M{x} {y}h10m-10 4h10m-2.5-7-5 10\"/>"
+            );
         }
         Some(svg + "</g>")
     }
@@ -400,17 +361,6 @@ fn activity(view: &ClusterView, server: &ServerView) -> String {
     text.to_owned()
 }
 
-/// Draws a diamond per payment, or one diamond and the count if there are more than `max`.
-pub fn draw_payments(svg: &mut String, x: u64, y: u64, count: usize, max: usize) {
-    let shown = if count > max { 1 } else { count as u64 };
-    let diamonds =
-        (0..shown).map(|row_index| format!("M{} {}l4 4-4 4-4-4z", x + row_index * 10, y - 4));
-    *svg += &format!("<path class=\"payment-mark\" d=\"{}\"/>", diamonds.collect::<String>());
-    if count > max {
-        *svg += &format!("<text x=\"{}\" y=\"{}\">{count}</text>", x + 7, y + 4);
-    }
-}
-
 impl Ledger {
     /// Draws the logs of any cluster view.
     pub fn draw(view: &ClusterView, pane: BlocksPane, selection: Option<Selection>) -> Self {
@@ -439,7 +389,25 @@ impl Ledger {
         let lines = std::iter::once(painter.columns(high)).chain(rows).collect();
         let logs =
             view.servers.iter().map(|it| (it.id, it.log.last.unwrap_or_default().0)).collect();
-        Self { lines, logs, heights, selected, high }
+        let newest = heights.iter().filter_map(|at| {
+            view.servers.iter().filter_map(|it| Some(it.log.entry(Index(at))?.term.0)).max()
+        });
+        Self { lines, logs, heights, selected, high, term: newest.last().unwrap_or(1) }
+    }
+
+    /// Whether a visible block has a refused payment.
+    pub fn shows_refusal(&self) -> bool {
+        self.shows(payments::REFUSED.0)
+    }
+
+    /// Whether a visible block conflicts with the leader's log.
+    pub fn shows_conflict(&self) -> bool {
+        self.shows(CONFLICT_CLASS)
+    }
+
+    fn shows(&self, class: &str) -> bool {
+        let attribute = format!("class=\"{class}\"");
+        self.lines.iter().flat_map(|line| &line.cells).any(|(_, cell)| cell.contains(&attribute))
     }
 
     /// Dims the logs outside a lesson's spotlight, unless the spotlight is on clients only.

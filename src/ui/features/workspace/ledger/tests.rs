@@ -144,3 +144,20 @@ fn markers_are_drawn_at_match_index_and_next_index() {
     assert!(number(&lines[2].pointers, "cx=\"") < layout.left, "nothing is known to match");
     assert!(lines[3].cells[4].1.contains("t<tspan>3</tspan>"));
 }
+
+#[test]
+fn nine_logs_fit_a_low_pane_with_their_labels_on_one_line() {
+    let layout = Layout::of((912, 208), 9);
+    assert!(layout.top + 9 * layout.row <= 210);
+    assert!(matches!(layout.status, Some([(_, role), (_, commit)]) if role == commit));
+}
+
+#[test]
+fn the_legend_has_the_tint_of_the_newest_blocks() {
+    let (diverged, _) = with_diverged_leader();
+    let mut calm = bank();
+    advance(&mut calm, 1_000);
+    let legends =
+        [&calm, &diverged].map(|it| of(it, None)).map(|it| (it.term, it.shows_conflict()));
+    assert_eq!(legends, [(1, false), (3, true)]);
+}

@@ -9,6 +9,7 @@ use crate::ui::model::command::Command;
 use crate::ui::model::queries::term_tint;
 use crate::ui::model::selection::Selection;
 use crate::ui::platform::browser;
+use crate::ui::widgets::Glyph;
 use crate::ui::widgets::press::on;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -120,7 +121,8 @@ fn message(message: &InFlightMessage) -> Html {
     html! {
         <li key={id.0} class={message.is_selected.then_some("mine")}>
             <button type="button" value={format!("select {}", id.0)}>
-                { drawing(message.sign) }<b>{ way }</b><span>{ name }</span><span>{ &message.arrives }</span>
+                { if message.is_refusal { Glyph::Refused.view() } else { drawing(message.sign) } }
+                <b>{ way }</b><span>{ name }</span><span>{ &message.arrives }</span>
             </button>
             { action("drop", "Drop") }{ action("delay", "Delay") }{ action("duplicate", "Duplicate") }
         </li>

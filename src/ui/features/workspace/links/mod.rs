@@ -61,6 +61,8 @@ pub struct Cell {
 pub struct InFlightMessage {
     pub id: MessageId,
     pub sign: Sign,
+    /// Whether the message refuses a request. It then has the symbol of a refusal.
+    pub is_refusal: bool,
     /// Sender and receiver, such as `S1 to S2`.
     pub way: String,
     /// The message's content, such as `block 8`.
@@ -133,6 +135,7 @@ fn in_flight_message(
     Some(InFlightMessage {
         id,
         sign,
+        is_refusal: messages::refusal(&flight.packet).is_some(),
         way: format!("{from} to {to}"),
         name: match flight.packet.kind() {
             // This reply acknowledges a heartbeat, not a new block.

@@ -6,8 +6,8 @@ use crate::ui::features::workspace::WorkspaceCommand;
 use crate::ui::model::command::{Command, Download};
 use crate::ui::model::workspace::QueryEdit;
 use crate::ui::platform::browser;
-use crate::ui::widgets::Icon;
 use crate::ui::widgets::press::{on, press, value_of};
+use crate::ui::widgets::{Glyph, Icon};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
@@ -62,6 +62,7 @@ pub fn lines(log: &Log) -> Html {
     let line = |line: &Line| {
         let class = classes!(
             line.is_open.then_some("open"),
+            line.is_refusal.then_some("refusal"),
             line.is_selected.then_some("mine"),
             line.is_here.then_some("here")
         );
@@ -69,11 +70,21 @@ pub fn lines(log: &Log) -> Html {
             <li key={line.event} {class}>
                 <button type="button" value={line.event.to_string()} aria-label={format!("Go to {} s", line.time)}
                     tabindex={if newest == Some(line.event) { "0" } else { "-1" }}>{ &line.time }</button>
-                <b>{ &line.who }</b><span title={line.what.clone()}>{ &line.what }</span>
+                <b>{ &line.who }</b><span title={line.what.clone()}>{ description(line) }</span>
             </li>
         }
     };
     log.lines.iter().map(line).collect()
+}
+
+fn description(line: &Line) -> Html {
+    let text = &line.what;
+    match line.struck.clone() {
+        Some(struck) => {
+            html! { <>{ &text[..struck.start] }<s>{ &text[struck.clone()] }</s>{ &text[struck.end..] }</> }
+        }
+        None => html! { <>{ for line.is_refusal.then(|| Glyph::Refused.view()) }{ text }</> },
+    }
 }
 
 fn move_focus(event: KeyboardEvent) {

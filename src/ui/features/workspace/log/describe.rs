@@ -3,13 +3,15 @@
 //! An event's own `Display` text is hashed into digests and cannot change, so the page words events
 //! here.
 
-use crate::bank::{Operation, Refusal, Reply, Request, Verdict};
+use crate::bank::{Invalid, Operation, Refusal, Reply, Request, Verdict};
 use crate::base::Term;
 use crate::client;
 use crate::server::{Checkpoint, Fact};
 use crate::sim::{Action, ActionKind};
 use crate::trace::{Envelope, Event, EventKind, StopReason};
 use crate::ui::model::queries::messages::{drop_reason, name, with_article};
+use crate::ui::model::queries::refusals;
+use crate::ui::model::workspace::requests::refused;
 use crate::ui::text::time::format_exact;
 use raftbank_text::{count, list_or_nobody, thousands};
 use std::fmt::Display;
@@ -131,7 +133,11 @@ fn describe_fact(fact: &Fact) -> String {
         Fact::Applied { block, balances } => {
             let balances: Vec<_> =
                 balances.iter().map(|(who, has)| format!("{who} {has}")).collect();
-            format!("applied block {}: {}", block.height(), balances.join(", "))
+            let refusals = block.receipts().filter_map(|(transaction, outcome)| {
+                Some(format!("; {} is {}", transaction.id, refused(refusals::of_outcome(outcome)?)))
+            });
+            let refusals: String = refusals.collect();
+            format!("applied block {}: {}{refusals}", block.height(), balances.join(", "))
         }
         Fact::Queued(request) => format!("queued {}", request.id),
         Fact::Relayed(request, leader) => format!("forwarded {request} to {leader}"),
@@ -180,10 +186,11 @@ fn describe_client_event(client_event: &client::Event) -> String {
 
 /// Describes the reply to request `seq`. `payer` names the account if funds were insufficient.
 fn answer(seq: u64, verdict: &Verdict, payer: &str) -> String {
+    let refusal = refusals::of_verdict(*verdict).map(refused).unwrap_or_default();
     match verdict {
         Verdict::Committed { height } => format!("#{seq} is committed in block {height}"),
         Verdict::Refused { height, refusal: Refusal::InsufficientFunds { balance } } => {
-            format!("#{seq} is refused in block {height}, because {payer} had only {balance}")
+            format!("#{seq} is {refusal} ({payer} had {balance} at block {height})")
         }
         Verdict::Balance { committed, pending, .. } if committed == pending => {
             format!("the balance is {committed}")
@@ -191,9 +198,12 @@ fn answer(seq: u64, verdict: &Verdict, payer: &str) -> String {
         Verdict::Balance { committed, pending, .. } => {
             format!("the balance is {committed}, and {pending} once everything is committed")
         }
-        Verdict::Invalid { reason } => format!("#{seq} is refused: {reason}"),
+        Verdict::Invalid { reason: Invalid::AboveSupply } => {
+            format!("#{seq} is {refusal} (more than the bank holds, so it needs no block)")
+        }
+        Verdict::Invalid { reason } => format!("#{seq} is {refusal} ({reason})"),
         Verdict::Stale { lowest_accepted } => {
-            format!("#{seq} was answered before. The next free number is {lowest_accepted}")
+            format!("#{seq} is {refusal} (the next free one is {lowest_accepted})")
         }
         Verdict::Busy => "too busy, please try again".to_owned(),
     }

@@ -8,18 +8,22 @@ mod tests;
 
 pub use crate::ui::model::workspace::Query;
 
-use crate::base::{Endpoint, Hash, ServerId};
+use crate::bank::{Operation, RequestId};
+use crate::base::{Endpoint, Hash, ServerId, Set};
 use crate::chain::Block;
 use crate::client;
 use crate::raft::Message;
 use crate::server::{Fact, Packet};
 use crate::sim::{ActionKind, Simulation};
 use crate::trace::{Event, EventKind, Trace};
+use crate::ui::model::queries::refusals;
 use crate::ui::model::selection::{Selection, UiState};
+use crate::ui::model::workspace::requests::refused_requests;
 use crate::ui::text::time::format_seconds;
 use crate::ui::text::word_search::SearchTerms;
 use crate::why;
 use describe::describe;
+use std::ops::Range;
 
 /// Lines per page, and the maximum number of events scanned to fill a page.
 const PAGE_LINES: usize = 80;
@@ -55,6 +59,10 @@ pub struct Line {
     pub what: String,
     /// Whether the line is highlighted as an election or network change.
     pub is_open: bool,
+    /// Whether the line reports a refusal.
+    pub is_refusal: bool,
+    /// The bytes of `what` that are struck out: the amount of a payment that was refused later.
+    pub struck: Option<Range<usize>>,
     pub is_selected: bool,
     /// Whether the user jumped to this event.
     pub is_here: bool,
@@ -79,6 +87,8 @@ pub fn log(simulation: &Simulation, watch: &UiState) -> Log {
         servers: simulation.world().nodes().map(|(id, _)| id).collect(),
         ..Log::default()
     };
+    let refused = refused_requests(simulation.world());
+    let mut refused: Set<RequestId> = refused.iter().map(|(_, it)| it.request.id).collect();
     let newest_first = trace.iter().rev();
     let shown = newest_first.filter(|it| query.everything || is_notable(trace, it) || is_here(it));
     for (searched, event) in shown.enumerate() {
@@ -88,10 +98,15 @@ pub fn log(simulation: &Simulation, watch: &UiState) -> Log {
             break;
         }
         let (who, what) = describe(event);
+        // Clients remember only their newest requests, but an answer comes before its request here.
+        let refusal = refused_by(&event.what);
+        refused.extend(refusal);
         if is_here(event) || wanted.is_in(&format!("{who} {what}")) {
             log.lines.push(Line {
                 event: event.id.0,
                 time: format_seconds(event.at),
+                is_refusal: refusal.is_some(),
+                struck: refused_amount(&event.what, &what, &refused),
                 who,
                 what,
                 is_open: is_open(&event.what),
@@ -102,6 +117,24 @@ pub fn log(simulation: &Simulation, watch: &UiState) -> Log {
     }
     log.lines.reverse();
     log
+}
+
+/// Returns the request that an event's reply refuses, if any.
+fn refused_by(what: &EventKind) -> Option<RequestId> {
+    let (id, verdict) = match what {
+        EventKind::Client(_, client::Event::Answered { id, verdict, .. }) => (*id, *verdict),
+        EventKind::Server(_, Fact::Replied(reply)) => (reply.id, reply.verdict),
+        _ => return None,
+    };
+    refusals::of_verdict(verdict).map(|_| id)
+}
+
+/// Locates the amount in the description of a submitted payment, if that payment is `refused`.
+fn refused_amount(what: &EventKind, text: &str, refused: &Set<RequestId>) -> Option<Range<usize>> {
+    let EventKind::Client(_, client::Event::Submitted { request, .. }) = what else { return None };
+    let Operation::Transfer { amount, .. } = request.operation else { return None };
+    let start = text.find(&format!(" {amount} "))? + 1;
+    refused.contains(&request.id).then(|| start..start + amount.to_string().len())
 }
 
 /// Whether an event involves the selection. `selected` is the selected block's hash, if any.

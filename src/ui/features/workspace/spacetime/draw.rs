@@ -1,5 +1,6 @@
 //! Draws the space-time diagram: lanes, leader bars, messages and annotations.
 
+use super::rows::{BOTTOM, Rows, TOP};
 use super::{Diagram, Kind, Lane, Mark, MarkKind, Message, Role, RoleSpan};
 use crate::ui::features::workspace::axis::Axis;
 use crate::ui::features::workspace::axis::drawing::{
@@ -8,33 +9,11 @@ use crate::ui::features::workspace::axis::drawing::{
 use crate::ui::features::workspace::axis::drawing::{CROSS, DIAMOND, SQUARE, TRIANGLE};
 use crate::ui::features::workspace::axis::style::{Colour, Style};
 use crate::ui::features::workspace::faults::FaultKind;
+use crate::ui::model::workspace::requests::refused;
 use crate::ui::text::time::format_exact;
-
-/// Half the height in pixels of each kind of row, before scaling to fit the pane.
-const SERVER: f64 = 20.0;
-const CLIENT: f64 = 16.0;
-const FAULT: f64 = 6.0;
 
 /// SVG path of the cross that marks a crash.
 const CRASH: &str = "m-5-5 10 10m0-10-10 10";
-
-/// Margins in pixels above and below the lanes.
-const TOP: f64 = 24.0;
-const BOTTOM: f64 = 8.0;
-
-/// The y coordinates of the lanes and fault rows, with the state needed to draw between them.
-#[derive(Default)]
-struct Rows {
-    lanes: Vec<f64>,
-    cut: Option<f64>,
-    slow: Option<f64>,
-    /// Vertical scale factor of the rows.
-    factor: f64,
-    now: f64,
-    /// Whether the selected messages are evidence of a violation.
-    accuses: bool,
-    bottom: f64,
-}
 
 impl TimeView for Diagram {
     fn axis(&self) -> &Axis {
@@ -58,13 +37,14 @@ impl TimeView for Diagram {
         let lane = |index: u8| self.lanes.get(usize::from(index)).map(|lane| &*lane.name);
         let [question, answer] = message.kind.message_names();
         let what = if message.is_reply { answer } else { question };
+        let what = self.refusals.get(&message.id).map_or(what.to_owned(), |it| refused(it));
         let (from, to, sent) = (lane(message.from)?, lane(message.to)?, format_exact(message.sent));
         let fate = if message.is_lost { ", lost" } else { "" };
         Some(format!("{from} to {to}: {what}, {sent}{fate}"))
     }
 
     fn draw(&self, size: Size, focus: Option<Target>) -> Drawing {
-        let mut rows = self.rows(size.height);
+        let mut rows = Rows::of(self, size.height);
         let mut drawing = Drawing::new(size.width, rows.bottom + BOTTOM);
         let left = if size.width < 520.0 { 50.0 } else { 64.0 };
         let (right, window) = (size.width - 14.0, self.axis.window);
@@ -88,7 +68,7 @@ impl TimeView for Diagram {
         };
         drawing.next_layer();
         for message in messages.iter().filter(|it| !is_emphasized(it)) {
-            rows.draw_message(&mut drawing, &plot, message, 0.5);
+            rows.draw_message(&mut drawing, &plot, message, self.is_refusal(message), 0.5);
         }
         drawing.next_layer();
         for (index, it) in self.leader_bars(&rows) {
@@ -96,13 +76,17 @@ impl TimeView for Diagram {
         }
         drawing.next_layer();
         for message in messages.iter().filter(|it| is_emphasized(it)) {
-            rows.draw_message(&mut drawing, &plot, message, 1.0);
+            rows.draw_message(&mut drawing, &plot, message, self.is_refusal(message), 1.0);
         }
         drawing.next_layer();
         for (index, it) in self.leader_bars(&rows) {
             it.name_bar(&mut drawing, &plot, index);
         }
-        for mark in self.marks.iter().filter(|mark| window.sees(mark.from, mark.to)) {
+        // Where labels compete for room, a refusal's reason wins.
+        let marks = self.marks.iter().filter(|mark| window.sees(mark.from, mark.to));
+        let (refusals, others): (Vec<_>, Vec<_>) =
+            marks.partition(|mark| mark.kind == MarkKind::RefusedRequest);
+        for mark in refusals.into_iter().chain(others) {
             rows.draw_mark(&mut drawing, &plot, mark);
         }
         if self.is_crowded || messages.is_empty() && self.visible().next().is_some() {
@@ -121,32 +105,8 @@ impl TimeView for Diagram {
 }
 
 impl Diagram {
-    /// Lays out the rows to fill `height`, within limits that keep them legible.
-    fn rows(&self, height: f64) -> Rows {
-        let shows = |kind: FaultKind| self.faults.kinds().any(|it| it == kind);
-        let (has_cut, is_slow) = (shows(FaultKind::Cut), shows(FaultKind::Slow));
-        let half = |lane: &Lane| if lane.is_client { CLIENT } else { SERVER };
-        let lanes: f64 = self.lanes.iter().map(|lane| 2.0 * half(lane)).sum();
-        let extra = f64::from(u8::from(has_cut) + u8::from(is_slow)) * 2.0 * FAULT;
-        let factor = ((height - TOP - BOTTOM) / (lanes + extra).max(1.0)).clamp(0.6, 3.4);
-        let mut rows = Rows { factor, accuses: self.accuses, ..Rows::default() };
-        let mut y = TOP;
-        let mut next = |half: f64| {
-            y += 2.0 * half * factor;
-            y - half * factor
-        };
-        let servers = self.lanes.iter().filter(|lane| !lane.is_client).count();
-        for (index, lane) in self.lanes.iter().enumerate() {
-            rows.lanes.push(next(half(lane)));
-            if has_cut && index + 1 == self.above_cut {
-                rows.cut = Some(next(FAULT));
-            }
-            if is_slow && index + 1 == servers {
-                rows.slow = Some(next(FAULT));
-            }
-        }
-        rows.bottom = y;
-        rows
+    fn is_refusal(&self, message: &Message) -> bool {
+        self.refusals.contains_key(&message.id)
     }
 
     /// Returns each leader period with the y coordinate and thickness of its bar.
@@ -211,7 +171,14 @@ impl Rows {
         self.lanes.get(usize::from(index)).copied().unwrap_or(self.bottom)
     }
 
-    fn draw_message(&self, drawing: &mut Drawing, plot: &Plot, it: &Message, opacity: f64) {
+    fn draw_message(
+        &self,
+        drawing: &mut Drawing,
+        plot: &Plot,
+        it: &Message,
+        is_refusal: bool,
+        opacity: f64,
+    ) {
         let start = (plot.x(it.sent), self.lane(it.from));
         let whole = (plot.x(it.ends), self.lane(it.to));
         let end = if it.is_lost { self.lost_at(start, whole) } else { whole };
@@ -221,6 +188,7 @@ impl Rows {
         let term = Colour::of_term(it.term);
         let (ink, width) = match it.kind {
             _ if self.accuses && it.is_selected => (Colour::BROKEN, 3.0),
+            Kind::Payment if is_refusal => (Colour::BROKEN, 2.0),
             Kind::Payment => (Colour::MONEY, 2.0),
             Kind::Block => (term, 1.5),
             Kind::Vote => (Colour::OPEN, 1.5),
@@ -233,6 +201,9 @@ impl Rows {
         }
         if it.is_lost {
             return drawing.path(Style::line(Colour::SOFT, 1.5).pale(opacity)).sign(to, CROSS);
+        }
+        if is_refusal {
+            return drawing.add_refusal(to);
         }
         let style = match it.is_reply {
             true => Style::fill(Colour::SURFACE).outlined(ink, 1.5),
@@ -276,15 +247,31 @@ impl Rows {
             return drawing.add_spot(mark.target, (x, y), (x, y));
         }
         let Some((from, to)) = plot.stretch(mark.from, mark.to) else { return };
-        let ink = if mark.is_selected { Colour::ACCENT } else { Colour::MONEY };
+        let ink = match mark.kind {
+            _ if mark.is_selected => Colour::ACCENT,
+            MarkKind::PendingRequest => Colour::OPEN,
+            MarkKind::RefusedRequest => Colour::BROKEN,
+            _ => Colour::MONEY,
+        };
         // Snap to the dash period, so that the dashes of overlapping requests coincide.
         let start = (from / 7.0).ceil() * 7.0;
         drawing.path(Style::line(ink, 3.0).dashed("3 4")).line((start, y), (to.max(start), y));
         if mark.from >= plot.window.from {
             drawing.path(Style::fill(ink)).disc((from, y), 5.0);
         }
-        let label_text = Label::new(from + 10.0, y - 7.0, &*mark.text, Colour::SOFT);
-        drawing.write_if_free(label_text.with_halo(), (from, plot.right));
+        if mark.kind == MarkKind::RefusedRequest {
+            // A refusal near the right edge keeps its reason by starting further left.
+            let label = Label::refusal(from + 10.0, y - 8.0, &*mark.text);
+            let shifted = Label { x: plot.right - 4.0, ..label.clone() }.aligned(Align::End);
+            let range = (plot.left, plot.right);
+            drawing.write_first_free([(label, range), (shifted, range)]);
+            if mark.to <= plot.window.to {
+                drawing.add_refusal((to, y));
+            }
+        } else {
+            let label = Label::new(from + 10.0, y - 8.0, &*mark.text, Colour::SOFT);
+            drawing.write_if_free(label.with_halo(), (from, plot.right));
+        }
         drawing.add_spot(mark.target, (from, y), (to, y));
     }
 }

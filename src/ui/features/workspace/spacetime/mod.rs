@@ -5,6 +5,7 @@
 //! too. Only the visible time range is searched and drawn, however much the diagram holds.
 
 mod draw;
+mod rows;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 pub mod view_model;
@@ -14,7 +15,7 @@ pub use crate::sim::history::Role;
 
 pub use crate::ui::model::workspace::MessageKind as Kind;
 
-use crate::base::{Span, Time};
+use crate::base::{Map, Span, Time};
 use crate::logs::Analysis;
 use crate::ui::features::workspace::axis::Axis;
 use crate::ui::features::workspace::axis::drawing::Target;
@@ -35,6 +36,8 @@ pub struct Diagram {
     pub messages: Vec<Message>,
     /// The longest latency among the messages.
     pub longest: Span,
+    /// The reason in each reply that refuses a request, by the message's ID.
+    pub refusals: Map<u64, &'static str>,
     pub marks: Vec<Mark>,
     pub faults: Faults,
     /// Number of lanes above the row that shows partitions.
@@ -93,7 +96,11 @@ pub struct Mark {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MarkKind {
+    /// An answered request that was not refused.
     Request,
+    PendingRequest,
+    /// A refused request, whose text starts with the amount.
+    RefusedRequest,
     BrokenPromise,
     Proof,
 }

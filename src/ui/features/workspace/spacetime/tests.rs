@@ -67,7 +67,7 @@ fn lanes_messages_and_requests_match_the_run() {
         Blocks: 8, 2 lost
         Votes: 18, 2 lost
         Heartbeats: 109, 31 lost
-        pays Bob 4, no answer yet 1500-2000
+        pays Bob 4, pending 1500-2000
     "#]].assert_eq(&render(&diagram(&faulty_run(), &watch(View::Whole))));
 }
 
@@ -122,6 +122,22 @@ fn labels_do_not_overlap() {
         for (index, one) in labels.iter().enumerate() {
             assert_eq!(labels[..index].iter().find(|other| other.covers(one)), None, "{one:?}");
         }
+    }
+}
+
+#[test]
+fn a_small_diagram_keeps_request_labels_clear_of_the_fault_rows() {
+    let mut bank = bank();
+    advance(&mut bank, 1000);
+    for action in ["cut S1 -> S3", "network delay=5ms-9ms loss=5%", "Alice: transfer Bob 4"] {
+        act(&mut bank, action);
+    }
+    advance(&mut bank, 500);
+    let labels =
+        diagram(&bank, &UiState::default()).draw(Size { width: 358.0, height: 120.0 }, None).words;
+    let y = |text: &str| labels.iter().find(|it| it.text.starts_with(text)).expect(text).y;
+    for pair in ["S3", "cut", "slow", "pays Bob", "Alice"].windows(2) {
+        assert!(y(pair[1]) - y(pair[0]) >= 12.0, "{pair:?}");
     }
 }
 

@@ -1,7 +1,7 @@
 //! Builds the space-time diagram of a simulated run from its trace and history.
 
 use super::{Diagram, Kind, Lane, Mark, MarkKind, Message};
-use crate::base::{Endpoint, Span, Time, shared_sort};
+use crate::base::{Endpoint, Map, Span, Time, shared_sort};
 use crate::client;
 use crate::raft::Message as RaftMessage;
 use crate::server::{Packet, PacketKind};
@@ -13,6 +13,7 @@ use crate::ui::features::workspace::axis::source;
 use crate::ui::features::workspace::axis::{Axis, TimeBounds, Window};
 use crate::ui::features::workspace::faults::{Faults, role_spans};
 use crate::ui::features::workspace::history::operations::find;
+use crate::ui::model::queries::messages::refusal;
 use crate::ui::model::selection::{Selection, UiState};
 
 /// Time range shown before the user zooms.
@@ -48,6 +49,7 @@ pub fn diagram(branches: &Branches, watch: &UiState) -> Diagram {
         axis,
         lanes: lanes(branches, simulation, &window, selection),
         longest: messages.iter().map(|it| it.ends.since(it.sent)).max().unwrap_or_default(),
+        refusals: refusals(simulation, &messages),
         messages,
         marks: marks(simulation, &window, selection),
         faults: Faults::of(branches, &window),
@@ -56,6 +58,16 @@ pub fn diagram(branches: &Branches, watch: &UiState) -> Diagram {
         is_crowded,
         ..Diagram::default()
     }
+}
+
+/// Finds the replies that refuse a request.
+fn refusals(simulation: &Simulation, messages: &[Message]) -> Map<u64, &'static str> {
+    let payments = messages.iter().filter(|it| it.kind == Kind::Payment);
+    let refusals = payments.filter_map(|it| {
+        let envelope = simulation.trace().get(EventId(it.id))?.what.envelope()?;
+        Some((it.id, refusal(&envelope.packet)?))
+    });
+    refusals.collect()
 }
 
 /// Returns the selection for a click on an event.
@@ -140,7 +152,11 @@ fn marks(simulation: &Simulation, window: &Window, selection: Option<Selection>)
                 lane: lane(simulation, Endpoint::Client(found.id.client)),
                 from,
                 to,
-                kind: MarkKind::Request,
+                kind: match found.answered {
+                    None => MarkKind::PendingRequest,
+                    Some(_) if found.is_refused() => MarkKind::RefusedRequest,
+                    Some(_) => MarkKind::Request,
+                },
                 text: found.describe("pays"),
                 target: Target::Request(found.id),
                 is_selected: selection == Some(Selection::Request(found.id)),

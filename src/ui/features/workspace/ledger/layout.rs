@@ -1,0 +1,67 @@
+//! The dimensions of the Ledger's grid, chosen for the pane's size and the number of servers.
+
+/// Pane width in pixels below which the status text beside each server is omitted.
+const NARROW_WIDTH: u32 = 560;
+
+/// Dimensions of the grid in pixels.
+pub struct Layout {
+    pub left: u64,
+    /// Horizontal distance between the left edges of neighbouring blocks.
+    pub step: u64,
+    /// A block's width and height.
+    pub block: (u64, u64),
+    pub top: u64,
+    /// Vertical distance between rows.
+    pub row: u64,
+    /// Positions of a server's role and commit index relative to its name, if there is room.
+    pub status: Option<[(i64, i64); 2]>,
+}
+
+const ROOMY: Layout = Layout {
+    left: 176,
+    step: 59,
+    block: (54, 32),
+    top: 28,
+    row: 65,
+    status: Some([(33, -3), (33, 12)]),
+};
+const DENSE: Layout = Layout {
+    left: 140,
+    step: 52,
+    block: (47, 24),
+    top: 22,
+    row: 49,
+    status: Some([(24, -3), (24, 12)]),
+};
+const LOW: Layout = Layout { top: 20, row: 36, ..DENSE };
+const ONE_LINE: Layout =
+    Layout { left: 232, block: (47, 16), row: 21, status: Some([(24, 4), (120, 4)]), ..LOW };
+const PHONE: Layout =
+    Layout { left: 54, step: 50, block: (46, 34), top: 24, row: 38, status: None };
+
+impl Layout {
+    pub fn of((width, height): (u32, u32), rows: usize) -> &'static Self {
+        // The last row's bottom padding may be cut off.
+        let has_room = |of: &&Self| u64::from(height) + 12 >= of.top + of.row * rows as u64;
+        match width < NARROW_WIDTH {
+            true => &PHONE,
+            false => [&ROOMY, &DENSE, &LOW].into_iter().find(has_room).unwrap_or(&ONE_LINE),
+        }
+    }
+
+    /// Returns how many blocks fit into a pane of this width.
+    pub fn columns(&self, width: u32) -> u64 {
+        // Leave space after the newest block for the nextIndex arrow.
+        let next = self.step * 3 / 4;
+        (u64::from(width) + 4).saturating_sub(self.left + next).max(self.step) / self.step
+    }
+
+    /// Returns the SVG path of the largest leader's hexagon that fits a row.
+    pub fn hexagon(&self) -> &'static str {
+        match self.row {
+            40.. => "M0-18l15.6 9v18L0 18l-15.6-9v-18z",
+            30.. => "M0-15l13 7.5v15L0 15l-13-7.5v-15z",
+            _ => "M0-12l12 6v12L0 12l-12-6v-12z",
+        }
+    }
+}
