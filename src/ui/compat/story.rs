@@ -19,7 +19,17 @@ pub mod banner {
 }
 
 pub mod deeds {
-    pub use crate::ui::features::sidebar::suggestions::{SUGGESTIONS_MAX as DEEDS_MAX, of};
+    use crate::sim::World;
+    use crate::trace::Trace;
+    use crate::ui::features::sidebar::{Actions, Claim, Slot, Suggestion};
+
+    pub const DEEDS_MAX: usize = 3;
+
+    /// Returns those of the sidebar's three actions that are possible now.
+    pub fn of(world: &World, claim: &Claim, _looks_back: bool) -> Vec<Suggestion> {
+        let actions = Actions::of(world, &Trace::new(1), claim);
+        actions.slots.into_iter().filter_map(Slot::into_suggestion).collect()
+    }
 }
 
 pub mod guest {

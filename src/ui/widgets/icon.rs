@@ -57,6 +57,10 @@ impl Icon {
         Self(OUTLINE, r#"<circle cx="9" cy="9" r="7"/><path d="M9 5v4l2.5 2"/>"#);
     pub const Restart: Self = Self(OUTLINE, r#"<path d="M3 9a6 6 0 1 0 2-4.5M3 2.5v3.2h3.2"/>"#);
     pub const Heal: Self = Self(OUTLINE, r#"<path d="M2.5 9H7M11 9h4.5M7 6v6M11 6v6"/>"#);
+    pub const Drag: Self = Self(
+        r#"<svg viewBox="0 0 18 18" fill="none" stroke="currentColor" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round" aria-hidden="true">"#,
+        r#"<circle cx="9" cy="9" r="2.6"/><path d="M3.6 6.4 1 9l2.6 2.6M14.4 6.4 17 9l-2.6 2.6M6.4 3.6 9 1l2.6 2.6M6.4 14.4 9 17l2.6-2.6"/>"#,
+    );
     pub const Load: Self =
         Self(OUTLINE, r#"<path d="M3 14.5V11M7 14.5v-6M11 14.5V5M15 14.5v-12"/>"#);
     pub const File: Self = Self(OUTLINE, r#"<path d="M4 2h6.5L14 5.5V16H4zM10 2v4h4"/>"#);

@@ -1,6 +1,10 @@
-//! Screen-reader announcements of important events: elections, crashes, restarts and violations.
+//! Screen-reader announcements of important events: answers to the user's requests, elections,
+//! crashes, restarts and violations.
 
-use super::violation;
+use super::claim::Claim;
+use super::recovery::Restart;
+use super::{news, payments, violation};
+use crate::client::{self, RequestState};
 use crate::server::Fact;
 use crate::sim::Simulation;
 use crate::trace::{Event, EventId, EventKind, StopReason};
@@ -10,8 +14,9 @@ const ANNOUNCEMENTS_MAX: usize = 3;
 
 /// Returns an announcement of the events after `last_seen`, or `None` if none of them is important.
 pub fn since(simulation: &Simulation, last_seen: EventId) -> Option<String> {
+    let requests = payments::watched(simulation.world());
     let mut announcements: Vec<String> =
-        simulation.trace().after(last_seen).filter_map(of).collect();
+        simulation.trace().after(last_seen).filter_map(|event| of(event, &requests)).collect();
     let fresh = simulation.checkers().violations().filter(|found| found.event > last_seen).count();
     if fresh > 0 {
         let found = violation::first(simulation).filter(|found| found.event > last_seen);
@@ -27,11 +32,15 @@ pub fn since(simulation: &Simulation, last_seen: EventId) -> Option<String> {
     (!newest.is_empty()).then(|| newest.join(" "))
 }
 
-fn of(event: &Event) -> Option<String> {
+fn of(event: &Event, requests: &[&RequestState]) -> Option<String> {
     Some(match &event.what {
         EventKind::Server(id, Fact::BecameLeader(term)) => format!("{id} leads term {term}."),
-        EventKind::Server(id, Fact::Recovered { .. }) if event.cause.is_some() => {
-            format!("{id} is back.")
+        EventKind::Server(_, Fact::Recovered { .. }) if event.cause.is_some() => {
+            Claim::Restarted(Restart::of(event)?).now()
+        }
+        EventKind::Client(_, client::Event::Answered { id, verdict, .. }) => {
+            let state = requests.iter().find(|state| state.request.id == *id)?;
+            news::outcome(&state.request, *verdict)?.now()
         }
         EventKind::Crashed { server, .. } => format!("{server} has crashed."),
         EventKind::Stopped(server, why) => match why {

@@ -63,11 +63,6 @@ impl<'a> ClusterSummary<'a> {
         self.view.reach(id).map(|reach| reach.others(id)).unwrap_or_default()
     }
 
-    /// Returns the members that are down.
-    pub fn down(&self) -> Vec<ServerId> {
-        self.members.all().filter(|id| self.world.server(*id).is_none()).collect()
-    }
-
     /// Returns the members that are up but cut off from a server.
     pub fn cut_off_from(&self, id: ServerId) -> Vec<ServerId> {
         let up = self.members.all().filter(|other| self.world.server(*other).is_some());

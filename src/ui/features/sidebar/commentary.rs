@@ -1,13 +1,13 @@
 //! Collects all claims that are true of the cluster now, the most important first.
 //!
-//! A missing majority or a missing leader comes first. Otherwise the claims follow the leader's
-//! work step by step, or give the throughput if playback is too fast to follow.
+//! News comes first, then the user's pending payment, then a missing majority or a missing leader.
+//! Otherwise the claims follow the leader's work step by step, or give the throughput if playback
+//! is too fast to follow.
 
 use super::claim::{Claim, DownReason, NoLeaderReason};
 use super::cluster_summary::ClusterSummary;
-use super::leader_work;
-use super::repair;
-use crate::base::{Endpoint, ServerId, Span, Term};
+use super::{leader_work, news, payments, repair};
+use crate::base::{Endpoint, ServerId, Span, Term, Time};
 use crate::raft::{Flow, Role};
 use crate::server::{PacketKind, Server};
 use crate::sim::{Simulation, World};
@@ -48,11 +48,27 @@ impl PlaybackSpeed {
 
 /// Returns all true claims, the most important first. There is always at least one.
 pub fn claims(simulation: &Simulation, speed: PlaybackSpeed) -> Vec<Claim> {
-    let cluster = ClusterSummary::of(simulation.world());
-    match cluster.leader.filter(|leader| cluster.can_commit(leader)) {
-        Some(leader) => with_majority_leader(simulation, &cluster, leader, speed),
-        None => without_majority_leader(&cluster, speed.shows_steps(cluster.world)),
-    }
+    claims_since(simulation, speed, simulation.world().now())
+}
+
+/// Like [`claims`], but also counts every event since `seen` as recent.
+pub(super) fn claims_since(
+    simulation: &Simulation,
+    speed: PlaybackSpeed,
+    seen: Time,
+) -> Vec<Claim> {
+    let world = simulation.world();
+    let cluster = ClusterSummary::of(world);
+    let since = seen.min(Time(world.now().0.saturating_sub(speed.news().0)));
+    let state = match cluster.leader.filter(|leader| cluster.can_commit(leader)) {
+        Some(leader) => with_majority_leader(simulation, &cluster, leader, speed, since),
+        None => without_majority_leader(&cluster, speed.shows_steps(world)),
+    };
+    let requests = payments::watched(world);
+    let mut claims = news::since(simulation, &requests, since);
+    claims.extend(payments::pending(simulation, &cluster, &requests, &state));
+    claims.extend(state);
+    claims
 }
 
 /// Returns the claims for a cluster in which no leader has a majority.
@@ -225,6 +241,7 @@ fn with_majority_leader(
     cluster: &ClusterSummary,
     leader: &Server,
     speed: PlaybackSpeed,
+    since: Time,
 ) -> Vec<Claim> {
     let (id, steps) = (leader.id(), speed.shows_steps(cluster.world));
     let mut claims = Vec::new();
@@ -232,23 +249,16 @@ fn with_majority_leader(
         claims.push(Claim::HandsOver { from: id, to });
     }
     claims.extend(repair::progress(cluster, id));
-    claims.extend(leader_work::elected(simulation, cluster, leader, speed));
-    let is_busy = cluster.world.load().is_on();
-    if steps || !is_busy {
-        claims.extend(leader_work::answered(cluster, Span::ZERO));
-    }
+    claims.extend(leader_work::elected(simulation, cluster, leader, since));
     if cluster.members.is_joint() {
         claims.push(Claim::MembersChange);
     }
     if steps {
         claims.extend(snapshot(cluster, leader));
         claims.extend(leader_work::copying(simulation, cluster, leader));
-        claims.extend(leader_work::mining(leader));
-        claims.extend(leader_work::asked(cluster));
-    }
-    if steps || !is_busy {
-        claims.extend(leader_work::answered(cluster, speed.news()));
-    } else {
+        claims.extend(leader_work::mining(cluster, leader));
+        claims.extend(leader_work::asked(cluster, |_, _| true));
+    } else if cluster.world.load().is_on() {
         claims.extend(leader_work::rate(simulation, cluster, leader, speed));
     }
     claims.extend(old_leader(cluster, leader));

@@ -1,8 +1,8 @@
 //! The Yew component that renders a [`Narration`] in the sidebar.
 
 use super::{
-    AnswerOption, AnswerState, ButtonStyle, Check, Footer, FooterButton, Narration, Signed,
-    Suggestion, Tone,
+    Actions, AnswerOption, AnswerState, ButtonStyle, Check, Footer, FooterButton, Narration,
+    Signed, Slot, Suggestion, Tone,
 };
 use crate::scenario::prose;
 use crate::ui::model::command::{Command, LessonCommand};
@@ -24,8 +24,13 @@ pub fn NarrationView(props: &Props) -> Html {
     html! {
         <>
             { title(narration, send) }
-            <h1 class="headline">
-                { words(&narration.says) }
+            <h1 class={classes!("headline", narration.actions.is_some().then_some("steady"))}>
+                if let Some(short) = &narration.short {
+                    <span class="long-wording">{ words(&narration.says) }</span>
+                    <span class="short-wording">{ words(short) }</span>
+                } else {
+                    { words(&narration.says) }
+                }
                 if let Some(question) = &narration.why {
                     { " " }<button type="button" class="why" onclick={press(send, Command::Why(Some(question.clone())))}>{ "Why?" }</button>
                 }
@@ -59,6 +64,9 @@ pub fn NarrationView(props: &Props) -> Html {
                 <ul class="counters" aria-label="Score">
                     { for narration.counters.iter().map(|(number, label)| html! { <li><b>{ number }</b>{ " " }{ *label }</li> }) }
                 </ul>
+            }
+            if let Some(actions) = &narration.actions {
+                { fixed_actions(actions, send) }
             }
             if !narration.deeds.is_empty() {
                 <ul class={classes!("suggestions", narration.acts_in_diagram().then_some("means"))}>{ for narration.deeds.iter().map(|suggestion| suggestion_item(suggestion, send)) }</ul>
@@ -143,6 +151,41 @@ fn answer_button(position: usize, option: &AnswerOption, send: &Callback<Command
             <button type="button" class={classes!("answer-option", state, chosen)} aria-pressed={option.is_chosen.to_string()}
                 aria-disabled={(option.state != AnswerState::Open).to_string()} onclick={press(send, Command::Story(LessonCommand::Answer(position)))}>
                 <i>{ if option.state == AnswerState::Right { Icon::Tick.view() } else { Html::default() } }</i>{ &option.words }
+            </button>
+        </li>
+    }
+}
+
+fn fixed_actions(actions: &Actions, send: &Callback<Command>) -> Html {
+    html! {
+        <>
+            <ul class="suggestions slots">{ for actions.slots.iter().map(|it| slot(it, send)) }</ul>
+            if let Some(hint) = actions.hint {
+                <p class="drag-hint">{ Icon::Drag.view() }<span>{ hint }</span></p>
+            }
+            if let Some(Suggestion { icon, name, about, command: Some(command), .. }) = &actions.extra {
+                <p class="extra-action">
+                    { icon.view() }
+                    <button type="button" key={name.clone()} class="why" title={(!about.is_empty()).then(|| about.clone())} onclick={press(send, command.clone())}>{ name }</button>
+                </p>
+            }
+        </>
+    }
+}
+
+/// Renders a fixed action. It has no key, so that the focus stays when the action is replaced.
+fn slot(slot: &Slot, send: &Callback<Command>) -> Html {
+    let (start, end) = slot.split_name();
+    let onclick = slot.command.clone().map(|command| press(send, command));
+    html! {
+        <li>
+            <button type="button" class="suggestion" aria-disabled={slot.command.is_none().then_some("true")} {onclick}>
+                { slot.icon.view() }
+                <b>{ start.to_owned() }<i>{ end.to_owned() }</i></b>
+                if let Some(key) = slot.key {
+                    <kbd aria-hidden="true">{ key }</kbd>
+                }
+                <span>{ &slot.about }</span>
             </button>
         </li>
     }

@@ -1,63 +1,49 @@
-//! Claims about the leader's work: its election, incoming payments, mining, replication, replies
-//! and throughput.
+//! Claims about the leader's work: its election, incoming payments, mining, replication and
+//! throughput.
 
-use super::claim::{BlockContents, Claim, Handling, Payment};
+use super::claim::{BlockContents, Claim, Handling, Payment, Quorum};
 use super::cluster_summary::ClusterSummary;
 use super::commentary::PlaybackSpeed;
-use crate::bank::{Operation, Outcome, Refusal, Request, RequestId, Transaction, Verdict};
-use crate::base::{Endpoint, Rule, ServerId, Span, Time};
+use crate::bank::{Operation, Outcome, Request, Transaction};
+use crate::base::{Endpoint, Rule, ServerId, Set, Span, Time};
 use crate::chain::Body;
-use crate::client::Status;
+use crate::raft::Message;
 use crate::server::{Fact, Packet, Server};
 use crate::sim::{Simulation, World};
-use crate::trace::EventKind;
+use crate::trace::{Event, EventKind};
 use crate::ui::model::queries::block_copies;
 
+/// Reports an election that the leader has won since a time, with the votes that decided it.
 pub fn elected(
     simulation: &Simulation,
     cluster: &ClusterSummary,
     leader: &Server,
-    speed: PlaybackSpeed,
+    since: Time,
 ) -> Option<Claim> {
-    let (id, term, of) = (leader.id(), leader.raft().term(), cluster.voters());
-    let since = since(cluster.world, speed.news());
-    let won = |what: &EventKind| matches!(what, EventKind::Server(by, Fact::BecameLeader(in_term)) if *by == id && *in_term == term);
-    if of == 1
-        || cluster.members.is_joint()
-        || !simulation.trace().since(since).any(|it| won(&it.what))
-    {
-        return None;
-    }
-    let chose =
-        |server: &&&Server| server.raft().term() == term && server.raft().vote() == Some(id);
-    let votes = cluster.up.iter().filter(chose).count();
-    (votes >= cluster.needed()).then_some(Claim::Elected { leader: id, votes, of })
+    let (id, term, trace) = (leader.id(), leader.raft().term(), simulation.trace());
+    let Quorum { needed, of } = quorum(cluster)?;
+    let is_win = |it: &&Event| matches!(it.what, EventKind::Server(by, Fact::BecameLeader(won)) if by == id && won == term);
+    let is_start =
+        |it: &Event| matches!(it.what, EventKind::Server(by, Fact::BecameCandidate(_)) if by == id);
+    let win = trace.since(since).find(is_win)?.id;
+    let election = trace.iter().rev().skip_while(|it| it.id > win).take_while(|it| !is_start(it));
+    let voters = election.filter_map(|event| {
+        let EventKind::Arrived(envelope) = &event.what else { return None };
+        let Packet::Raft(Message::RequestVoteReply(reply), _) = &*envelope.packet else {
+            return None;
+        };
+        let is_vote = reply.granted && !reply.pre_vote && reply.term == term;
+        (is_vote && envelope.to == Endpoint::Server(id)).then_some(envelope.from)
+    });
+    let votes = 1 + voters.collect::<Set<_>>().len();
+    // Any other number means that the members have changed, or that a vote did not count.
+    (votes == needed).then_some(Claim::Elected { leader: id, votes, of })
 }
 
-/// Reports the newest reply that a client has received or is about to receive.
-pub fn answered(cluster: &ClusterSummary, news: Span) -> Option<Claim> {
-    let since = since(cluster.world, news);
-    let in_flight = cluster.world.in_flight().filter_map(|(_, flight)| match &*flight.packet {
-        Packet::Reply(reply, _) => Some((flight.sent_at, reply.id, reply.verdict)),
-        _ => None,
-    });
-    let requests = cluster.world.clients().flat_map(|client| client.requests());
-    let arrived = requests.filter_map(|state| match state.status {
-        Status::Done { verdict, at } if at >= since => Some((at, state.request.id, verdict)),
-        _ => None,
-    });
-    let (_, request, verdict) = in_flight.chain(arrived).max_by_key(|(at, id, _)| (*at, *id))?;
-    let payment = payment(cluster.world, request);
-    Some(match verdict {
-        Verdict::Committed { height } => Claim::Paid { payment: payment?, height },
-        Verdict::Refused { refusal: Refusal::InsufficientFunds { balance }, .. } => {
-            Claim::Refused { payment: payment?, balance }
-        }
-        Verdict::Balance { committed: balance, .. } if !cluster.world.load().is_on() => {
-            Claim::Told { request, balance }
-        }
-        _ => return None,
-    })
+/// Returns the majority, unless it takes two majorities or only one server.
+fn quorum(cluster: &ClusterSummary) -> Option<Quorum> {
+    let (needed, of) = (cluster.needed(), cluster.voters());
+    (of > 1 && !cluster.members.is_joint()).then_some(Quorum { needed, of })
 }
 
 /// Reports the block being replicated: the first uncommitted one of the leader's own term.
@@ -78,26 +64,32 @@ pub fn copying(
     let height = block.height();
     let missing = block_copies(simulation, block).missing();
     let missing = (!raft.membership().is_joint()).then_some(missing);
-    Some(Claim::Copying { leader: id, height, cargo: cargo(block.body()), missing })
+    let (cargo, quorum) = (cargo(block.body()), quorum(cluster));
+    Some(Claim::Copying { leader: id, height, cargo, missing, quorum })
 }
 
-pub fn mining(leader: &Server) -> Option<Claim> {
+pub fn mining(cluster: &ClusterSummary, leader: &Server) -> Option<Claim> {
     let mining = leader.mining()?;
-    let cargo = cargo(mining.candidate().body());
-    Some(Claim::Mining { leader: leader.id(), height: mining.height(), cargo })
+    let body = mining.candidate().body();
+    // A block that changes the members is committed by another quorum.
+    let quorum = quorum(cluster).filter(|_| body.membership.is_none());
+    Some(Claim::Mining { leader: leader.id(), height: mining.height(), cargo: cargo(body), quorum })
 }
 
-/// Reports the oldest payment that is in flight to a server.
-pub fn asked(cluster: &ClusterSummary) -> Option<Claim> {
+/// Reports the oldest payment in flight that `is_wanted` accepts, given its target.
+pub fn asked(
+    cluster: &ClusterSummary,
+    is_wanted: impl Fn(Payment, ServerId) -> bool,
+) -> Option<Claim> {
     let asked = cluster.world.in_flight().filter_map(|(_, flight)| {
         let Endpoint::Server(to) = flight.to else { return None };
+        let wanted = |request: &Request| Payment::of(request).filter(|it| is_wanted(*it, to));
         let claim = match (&*flight.packet, flight.from) {
             (Packet::Request(request), _) => {
-                let then = then(cluster.world, to);
-                Claim::Request { payment: Payment::of(request)?, to, then }
+                Claim::Request { payment: wanted(request)?, to, then: then(cluster.world, to) }
             }
             (Packet::Relay { request, .. }, Endpoint::Server(from)) => {
-                Claim::Relay { payment: Payment::of(request)?, from, to }
+                Claim::Relay { payment: wanted(request)?, from, to }
             }
             _ => return None,
         };
@@ -134,18 +126,8 @@ fn then(world: &World, server: ServerId) -> Handling {
     }
 }
 
-/// Looks up a request, if it is a payment that its client still remembers.
-pub fn payment(world: &World, id: RequestId) -> Option<Payment> {
-    let requests = world.client(id.client)?.requests();
-    Payment::of(&requests.iter().find(|state| state.request.id == id)?.request)
-}
-
-fn since(world: &World, span: Span) -> Time {
-    Time(world.now().0.saturating_sub(span.0))
-}
-
 impl Payment {
-    fn of(request: &Request) -> Option<Self> {
+    pub(super) fn of(request: &Request) -> Option<Self> {
         match request.operation {
             Operation::Transfer { to, amount } => Some(Self { id: request.id, to, amount }),
             Operation::Balance => None,

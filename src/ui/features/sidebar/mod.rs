@@ -1,13 +1,15 @@
 //! The sidebar, which narrates the simulation.
 //!
 //! The sidebar shows one [`Narration`] at a time, always in four parts: a title, one or two
-//! sentences, up to three suggested actions, and a footer with buttons. A proved lie takes
-//! precedence, then a violated invariant, then a lesson, then the current state of the cluster.
+//! sentences, up to three actions, and a footer with buttons. A proved lie takes precedence, then a
+//! violated invariant, then a lesson, then the current state of the bank.
 //!
 //! Each statement about the cluster is a [`Claim`] made of names and numbers, so that tests can
 //! check it against the world. The [`Narrator`] picks one, and keeps it on screen long enough to be
-//! read.
+//! read. Each claim has wordings of several lengths, so that it fits its box and the [`Actions`]
+//! below it never move.
 
+mod actions;
 pub mod announce;
 pub mod banner;
 mod challenge;
@@ -23,20 +25,25 @@ pub mod lesson_player;
 mod lie;
 pub mod moves;
 mod narrator;
+mod news;
+mod payments;
 pub mod receipt;
+pub mod recovery;
 mod repair;
 mod review;
 mod rules;
 pub mod start;
 pub mod step_view;
-pub mod suggestions;
+mod suggestions;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 pub mod violation;
+mod wording;
 
 #[cfg(target_arch = "wasm32")]
 pub mod component;
 
+pub use actions::{Actions, Slot};
 pub use claim::Claim;
 pub use commentary::{PlaybackSpeed, claims};
 pub use narrator::{NarrationInput, Narrator};
@@ -59,6 +66,8 @@ pub struct Narration {
     pub leave: Option<(&'static str, Command)>,
     /// The main sentence.
     pub says: String,
+    /// A wording of the main sentence for a phone, if that differs.
+    pub short: Option<String>,
     /// The question behind the "Why?" button.
     pub why: Option<Question>,
     /// A rule that is switched off and allowed a violation, with the command that turns it on.
@@ -70,7 +79,9 @@ pub struct Narration {
     pub because: Option<(&'static str, String)>,
     /// The running counts of a challenge, each as a number and its label.
     pub counters: Vec<(String, &'static str)>,
-    /// The suggested actions.
+    /// The three fixed actions of the live commentary.
+    pub actions: Option<Actions>,
+    /// The actions that an alarm, a banner or a challenge suggests.
     pub deeds: Vec<Suggestion>,
     /// Extra information in small print.
     pub note: String,

@@ -3,34 +3,28 @@
 
 use super::banner::{self, Banner};
 use super::claim::Claim;
-use super::commentary::{PlaybackSpeed, claims};
+use super::commentary::{PlaybackSpeed, claims_since};
 use super::debounce::Debouncer;
 use super::imported_run::{ImportedRun, Origin};
 use super::lesson_player::LessonPlayer;
+use super::recovery::Recovery;
 use super::{
-    ButtonStyle, Footer, FooterButton, Narration, Tone, lesson, lie, rules, suggestions, violation,
+    Actions, ButtonStyle, Footer, FooterButton, Narration, Tone, lesson, lie, rules, suggestions,
+    violation,
 };
 use crate::base::Set;
 use crate::check::Accountability;
 use crate::scenario::library;
-use crate::sim::Simulation;
+use crate::sim::{Simulation, World};
 use crate::trace::EventId;
 use crate::ui::model::command::Command;
 use crate::ui::model::queries::lies::is_accused;
-use crate::ui::model::workspace::{Tab, WorkspaceCommand};
-use crate::ui::text::prose::count_in_words;
-use crate::ui::text::typeset::typeset;
-use raftbank_text::capitalize;
 
-/// The first screen's introduction.
-const INTRODUCTION: &str =
-    "New here? Raft lets several servers act as one, even when some of them fail.";
+/// The footer's introduction to the page.
+const INTRODUCTION: &str = "A bank on a blockchain, replicated by Raft.";
 
-/// Number of pending requests from which the footer mentions them.
-const WAITING_MIN: usize = 4;
-
-/// Number of actions after which the tour is no longer offered.
-const TOUR_OFFER_ACTIONS_MAX: usize = 3;
+/// The name of the challenge that the footer links to.
+const CHALLENGE: &str = "lose_money";
 
 /// Time for which Undo is offered, in milliseconds.
 const UNDO_MS: f64 = 12_000.0;
@@ -55,6 +49,7 @@ pub struct NarrationInput<'a> {
     pub undone: Option<&'static str>,
     /// Whether the page is embedded in another one, and so has no saved bank to return to.
     pub is_frame: bool,
+    /// Whether the sidebar links to the tour and to other lessons.
     pub offers_tour: bool,
 }
 
@@ -87,6 +82,11 @@ impl Narrator {
     pub fn dismiss(&mut self, event: EventId) {
         self.dismissed.insert(event);
         self.checked = None;
+    }
+
+    /// Shows what a bank that has just started has recovered, until it was read or the user acts.
+    pub fn report_recovery(&mut self, recovery: Recovery, world: &World) {
+        self.debouncer = Debouncer::starting_with(Claim::Recovered(recovery), world);
     }
 
     pub fn narration(&mut self, input: &NarrationInput) -> Narration {
@@ -165,19 +165,29 @@ impl Narrator {
 
     fn now(&mut self, input: &NarrationInput) -> Narration {
         let (world, is_playing) = (input.simulation.world(), input.tempo != PlaybackSpeed::STILL);
-        let claims = claims(input.simulation, input.tempo);
+        // Automatic speed can pass a recent event between two renders.
+        let seen = self.debouncer.played_from().filter(|_| is_playing).unwrap_or(world.now());
+        let claims = claims_since(input.simulation, input.tempo, seen);
         let claim = self.debouncer.choose(claims, world, input.at_ms, is_playing);
-        let (who, tone, text) = match input.looks_back {
-            true => ("Looking back", Tone::Plain, claim.at(world.now())),
-            false => ("Now", Tone::Live, claim.now()),
+        let (who, tone, text, short) = match input.looks_back {
+            true => {
+                ("Looking back", Tone::Plain, claim.at(world.now()), claim.short_at(world.now()))
+            }
+            false => ("Now", Tone::Live, claim.now(), claim.short()),
         };
+        let offers_lessons = input.offers_tour && input.guest.is_none() && !input.looks_back;
+        let mut actions = Actions::of(world, input.simulation.trace(), &claim);
+        if actions.extra.is_none() && offers_lessons {
+            actions.extra = suggestions::further_reading(world, &claim);
+        }
         let narration = Narration {
             who: who.to_owned(),
             tone,
+            short: Some(short).filter(|short| *short != text),
             says: text,
             why: Some(claim.question()),
-            deeds: suggestions::of(world, &claim, input.looks_back),
-            foot: foot(input, &claim),
+            actions: Some(actions),
+            foot: foot(input),
             ..Narration::default()
         };
         let narration = match input.guest {
@@ -256,8 +266,7 @@ fn for_imported_run(
     }
 }
 
-fn foot(input: &NarrationInput, claim: &Claim) -> Footer {
-    let world = input.simulation.world();
+fn foot(input: &NarrationInput) -> Footer {
     if input.looks_back {
         return Footer::new(
             "What you do here begins a new branch. This one stays as it is.",
@@ -267,57 +276,11 @@ fn foot(input: &NarrationInput, claim: &Claim) -> Footer {
     if let Some(footer) = banner::footer(input.banners) {
         return footer;
     }
-    if input.offers_tour && world.actions().len() < TOUR_OFFER_ACTIONS_MAX {
-        let button =
-            FooterButton::new("Take the tour", ButtonStyle::Main, Command::Lesson(library::TOUR));
-        return Footer::new(INTRODUCTION, vec![button]);
+    if !input.offers_tour {
+        return Footer::default();
     }
-    let waiting: usize = world.clients().map(|client| client.unanswered()).sum();
-    if waiting >= WAITING_MIN {
-        let text = format!(
-            "{} are waiting for an answer.",
-            capitalize(&count_in_words(waiting, "request"))
-        );
-        let show = Command::Dock(WorkspaceCommand::Open(Tab::History));
-        return Footer::new(text, vec![FooterButton::new("Show them", ButtonStyle::Button, show)]);
-    }
-    lesson_offer(claim).unwrap_or_default()
-}
-
-/// Suggests a lesson that answers a question which the current claim may raise.
-fn lesson_offer(claim: &Claim) -> Option<Footer> {
-    let (question, file) = match claim {
-        Claim::Rivals { .. } => ("What if nobody gets enough votes?", "why_the_timers_are_random"),
-        Claim::SplitVote { .. } | Claim::Timers { .. } | Claim::Candidate { .. } => {
-            ("How do the servers choose a leader?", "nobody_is_in_charge")
-        }
-        Claim::Stranded { .. } | Claim::TwoLeaders { .. } => {
-            ("What becomes of the old leader’s payments?", "two_leaders_at_once")
-        }
-        Claim::FewUp { .. } | Claim::AllDown { .. } => {
-            ("Why does it take a majority?", "the_majority_is_lost")
-        }
-        Claim::NoGroup { .. } | Claim::CutOff { .. } => {
-            ("What if the network breaks into two halves?", "an_even_split")
-        }
-        Claim::LeaderLost { .. } => ("Does a payment get lost in a crash?", "the_leader_crashes"),
-        Claim::Without { .. } | Claim::Behind { .. } => {
-            ("How does a server catch up?", "a_follower_catches_up")
-        }
-        Claim::TooDamaged { .. }
-        | Claim::Abstain { .. }
-        | Claim::Refill { .. }
-        | Claim::Repair { .. } => ("Why can’t a damaged server vote?", "a_damaged_disk"),
-        Claim::Lossy { .. } => ("What if a payment is sent twice?", "paid_twice"),
-        Claim::Copying { .. } | Claim::Mining { .. } | Claim::Paid { .. } => {
-            ("Follow one payment from the click to the end.", "a_payments_journey")
-        }
-        Claim::Refused { .. } => ("Why does a refusal take a block, too?", "receipts_in_log"),
-        Claim::Calm { .. } => ("What if the leader crashes in the middle?", "the_leader_crashes"),
-        _ => return None,
-    };
-    let entry = library::find(file)?;
-    let button =
-        FooterButton::new(typeset(entry.title), ButtonStyle::Button, Command::Lesson(entry.name));
-    Some(Footer::new(question, vec![button]))
+    let link = |name, style, lesson| FooterButton::new(name, style, Command::Lesson(lesson));
+    let challenge = link("Try to make the bank lose money", ButtonStyle::Link, CHALLENGE);
+    let tour = link("Take the tour", ButtonStyle::Main, library::TOUR);
+    Footer::new(INTRODUCTION, vec![challenge, tour])
 }

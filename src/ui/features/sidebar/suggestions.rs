@@ -1,55 +1,84 @@
-//! Chooses the actions that the sidebar suggests. Each one is possible now and changes something.
+//! Chooses the one quiet suggestion below the three fixed actions. It is always possible now.
 
 use super::Suggestion;
-use super::claim::{Claim, DownReason};
+use super::claim::Claim;
 use super::cluster_summary::ClusterSummary;
 use crate::base::{Endpoint, ServerId, Span, shared_sort};
 use crate::raft::Role;
+use crate::scenario::library;
 use crate::server::{PacketKind, Server};
-use crate::sim::{Action, ActionKind, Chaos, LoadRate, World};
+use crate::sim::{Action, Chaos, LoadRate, World};
 use crate::ui::model::command::Command;
-use crate::ui::model::queries::actions::{is_cut, minority_partition, pay};
-use crate::ui::text::prose::number;
+use crate::ui::model::workspace::{Tab, WorkspaceCommand};
+use crate::ui::text::prose::count_in_words;
 use crate::ui::widgets::Icon;
-use raftbank_text::{list_or_nobody, plural};
-use std::cmp::Reverse;
+use raftbank_text::plural;
 
-pub const SUGGESTIONS_MAX: usize = 3;
+/// Number of pending requests from which the sidebar offers to list them.
+const WAITING_MIN: usize = 4;
 
-/// Returns the suggestions that suit the current claim, the best first.
-pub fn of(world: &World, claim: &Claim, looks_back: bool) -> Vec<Suggestion> {
-    let cluster = ClusterSummary::of(world);
-    let cluster = &cluster;
-    let is_closed = matches!(
-        claim,
-        Claim::AllDown { .. }
-            | Claim::FewUp { .. }
-            | Claim::TooDamaged { .. }
-            | Claim::Abstain { .. }
-    );
-    let mut suggestions: Vec<Suggestion> = hold_back(cluster, claim).into_iter().collect();
-    suggestions.extend(super::repair::suggestion(cluster, claim));
-    suggestions.extend(heal(cluster));
-    suggestions.extend(restart(cluster).into_iter().take(if is_closed {
-        SUGGESTIONS_MAX
-    } else {
-        1
-    }));
-    suggestions.extend(resume(cluster));
-    let pay = pay_somebody(cluster, is_closed).filter(|_| !world.load().is_on());
-    let crash = crash(cluster, claim);
-    let cut = cut(world);
-    let basics = match looks_back {
-        true => [crash, cut, pay],
-        false => [pay, crash, cut],
+/// Number of the user's actions from which the sidebar offers lessons.
+const LESSON_ACTIONS_MIN: usize = 3;
+
+/// Returns the action that suits the claim best. `displaced` found no room in the second slot.
+pub fn extra(
+    cluster: &ClusterSummary,
+    claim: &Claim,
+    displaced: Option<Suggestion>,
+) -> Option<Suggestion> {
+    // A first screen offers nothing but the three actions.
+    let has_acted = !cluster.world.actions().is_empty();
+    let claim = match claim {
+        Claim::Pending { during: Some(during), .. } => during,
+        _ => claim,
     };
-    let (first, rest) = basics.split_at(2);
-    suggestions.extend(first.iter().flatten().cloned());
-    suggestions.extend(quiet(world));
-    suggestions.extend(rest.iter().flatten().cloned());
-    suggestions.extend(nudge(cluster, claim));
-    suggestions.truncate(SUGGESTIONS_MAX);
-    suggestions
+    let in_election = hold_back(cluster, claim).or_else(|| nudge(cluster, claim));
+    quiet(cluster.world).or(in_election.filter(|_| has_acted)).or(displaced.filter(|_| has_acted))
+}
+
+/// Suggests the list of many waiting requests, or a lesson on the question that a claim raises.
+pub fn further_reading(world: &World, claim: &Claim) -> Option<Suggestion> {
+    let waiting: usize = world.clients().map(|client| client.unanswered()).sum();
+    if waiting >= WAITING_MIN {
+        let name = format!("Show the {}", count_in_words(waiting, "pending request"));
+        let show = Command::Dock(WorkspaceCommand::Open(Tab::History));
+        return Some(Suggestion::new(Icon::Show, name, "", show));
+    }
+    let has_explored = world.actions().len() >= LESSON_ACTIONS_MIN;
+    let (question, name) = lesson(claim).filter(|_| has_explored)?;
+    Some(Suggestion::new(Icon::Learn, question, "", Command::Lesson(name)))
+}
+
+/// Returns a question about a fault, and the name of the lesson that answers it.
+fn lesson(claim: &Claim) -> Option<(&'static str, &'static str)> {
+    let (question, file) = match claim {
+        Claim::Pending { during: Some(during), .. } => return lesson(during),
+        Claim::Rivals { .. } | Claim::SplitVote { .. } => {
+            ("What if nobody gets enough votes?", "why_the_timers_are_random")
+        }
+        Claim::Stranded { .. }
+        | Claim::TwoLeaders { .. }
+        | Claim::InMinority { .. }
+        | Claim::Overwritten { .. } => ("Can there be two leaders at once?", "two_leaders_at_once"),
+        Claim::FewUp { .. } | Claim::AllDown { .. } => {
+            ("Why does it take a majority?", "the_majority_is_lost")
+        }
+        Claim::NoGroup { .. } | Claim::CutOff { .. } => {
+            ("What if the network splits in half?", "an_even_split")
+        }
+        Claim::LeaderLost { .. } => ("Does a crash lose a payment?", "the_leader_crashes"),
+        Claim::Without { .. } | Claim::Behind { .. } | Claim::Restarted(_) => {
+            ("How does a server catch up?", "a_follower_catches_up")
+        }
+        Claim::TooDamaged { .. }
+        | Claim::Abstain { .. }
+        | Claim::Refill { .. }
+        | Claim::Repair { .. } => ("Why can’t a damaged server vote?", "a_damaged_disk"),
+        Claim::Lossy { .. } => ("What if a payment is sent twice?", "paid_twice"),
+        Claim::Refused { .. } => ("Why does a refusal take a block?", "receipts_in_log"),
+        _ => return None,
+    };
+    Some((question, library::find(file)?.name))
 }
 
 fn suggestion(
@@ -59,104 +88,6 @@ fn suggestion(
     action: Action,
 ) -> Suggestion {
     Suggestion::new(icon, name, about, Command::Act(action))
-}
-
-impl Suggestion {
-    fn on_key(self, key: &'static str) -> Self {
-        Self { key: Some(key), ..self }
-    }
-}
-
-fn pay_somebody(cluster: &ClusterSummary, is_closed: bool) -> Option<Suggestion> {
-    let (name, action) = pay(cluster.world)?;
-    let ActionKind::Submit { client, via, .. } = action.kind() else { return None };
-    cluster.world.client(client)?.may_submit(via).ok()?;
-    let about = match cluster.leader {
-        _ if is_closed => "and see it wait".to_owned(),
-        None => "and see it wait for a leader".to_owned(),
-        Some(leader) if !cluster.can_commit(leader) => "and see it wait".to_owned(),
-        Some(_) => format!("from {client}"),
-    };
-    Some(suggestion(Icon::Pay, name, about, action).on_key("P"))
-}
-
-fn crash(cluster: &ClusterSummary, claim: &Claim) -> Option<Suggestion> {
-    let leader = cluster.leader?;
-    let server = leader.id();
-    let left = cluster.reachable_voters(server).len();
-    let about = match claim {
-        Claim::Copying { height, .. } | Claim::Mining { height, .. } => {
-            format!("before {} is committed", crate::ui::text::prose::block(*height))
-        }
-        _ if cluster.voters() == 1 || !cluster.can_commit(leader) => {
-            "and restart it later".to_owned()
-        }
-        _ if left < cluster.needed() => "and see the bank stop".to_owned(),
-        _ => "and see who takes over".to_owned(),
-    };
-    Some(suggestion(Icon::Crash, "Crash the leader", about, Action::Crash { server }).on_key("C"))
-}
-
-fn cut(world: &World) -> Option<Suggestion> {
-    let groups = minority_partition(world)?;
-    let mut sizes: Vec<usize> = groups.iter().map(|group| group.len()).collect();
-    shared_sort::sort_by_key(&mut sizes, |size| Reverse(*size));
-    let [many, few] = sizes.as_slice() else { return None };
-    let about = format!(
-        "into {} {} and {}",
-        number(*many),
-        plural(*many, "server", "servers"),
-        number(*few)
-    );
-    Some(
-        suggestion(Icon::Cut, "Partition the network", about, Action::Partition { groups })
-            .on_key("X"),
-    )
-}
-
-fn heal(cluster: &ClusterSummary) -> Option<Suggestion> {
-    if !is_cut(cluster.world) {
-        return None;
-    }
-    let cut_off =
-        cluster.leader.map(|leader| cluster.cut_off_from(leader.id())).unwrap_or_default();
-    let can_commit = cluster.leader.is_some_and(|leader| cluster.can_commit(leader));
-    let about = match cut_off.len() {
-        1..=3 if can_commit => {
-            format!("{} {} up", list_or_nobody(&cut_off), plural(cut_off.len(), "catches", "catch"))
-        }
-        _ => "and see them agree again".to_owned(),
-    };
-    Some(suggestion(Icon::Heal, "Heal the network", about, Action::Heal).on_key("H"))
-}
-
-/// Suggests restarting each server that is down and can start.
-fn restart(cluster: &ClusterSummary) -> Vec<Suggestion> {
-    let is_readable = |id: &ServerId| {
-        let reason = cluster.status(*id).as_ref().and_then(super::commentary::down_reason);
-        reason.is_some_and(|reason| reason != DownReason::Unreadable)
-    };
-    let suggestions =
-        cluster.down().into_iter().filter(is_readable).enumerate().map(|(position, server)| {
-            let about = match cluster.leader {
-                Some(leader) if cluster.can_commit(leader) => "it copies what it has missed",
-                _ if cluster.up.is_empty() => "it comes back with what is on its disk",
-                _ => "it can vote, too",
-            };
-            let name = format!("Restart {server}");
-            let restart = suggestion(Icon::Restart, name, about, Action::Restart { server });
-            // The shortcut restarts a server only while there is no leader to crash.
-            if cluster.leader.is_none() && position == 0 { restart.on_key("C") } else { restart }
-        });
-    suggestions.collect()
-}
-
-fn resume(cluster: &ClusterSummary) -> Option<Suggestion> {
-    let paused =
-        cluster.world.nodes().find(|(_, node)| node.is_paused() && node.server().is_some());
-    let (server, _) = paused?;
-    let (name, about) = (format!("Resume {server}"), "it continues where it stopped");
-    Some(suggestion(Icon::Run, name, about, Action::Resume { server }))
 }
 
 /// Suggests switching off the generated load or the random faults.

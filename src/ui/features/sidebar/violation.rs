@@ -5,7 +5,7 @@
 //! before it, and the replies that clients received. Details that cannot be found are left out.
 
 use super::claim::Payment;
-use super::{ButtonStyle, Footer, FooterButton, Narration, Suggestion, Tone, leader_work};
+use super::{ButtonStyle, Footer, FooterButton, Narration, Suggestion, Tone, payments};
 use crate::bank::{RequestId, Verdict};
 use crate::base::{Endpoint, Index, Rule, ServerId, Term};
 use crate::check::{Property, RuleEffect, Violation};
@@ -184,7 +184,7 @@ fn lost(world: &World) -> Option<Lost> {
         leader.block_at(height).is_some_and(|it| it.term() == leader.raft().term())
     };
     let leader = leads.map(|leader| (leader.id(), wrote(leader)));
-    Some(Lost { payment: leader_work::payment(world, id)?, height, leader })
+    Some(Lost { payment: payments::find(world, id)?, height, leader })
 }
 
 fn twice(world: &World) -> Option<String> {

@@ -1,6 +1,6 @@
 //! The default actions behind buttons and shortcuts, worked out for the current world.
 
-use super::{leader_id, most_advanced};
+use super::{client_ids, leader_id, most_advanced};
 use crate::bank::Operation;
 use crate::base::{ClientId, Endpoint, ServerId};
 use crate::channel::Groups;
@@ -9,22 +9,22 @@ use crate::sim::{Action, World};
 /// The amount of the default payment.
 const AMOUNT: u64 = 10;
 
-/// Returns the default payment and its label (`Pay Bob 10`): the first client who can afford it
-/// pays the next client. Returns `None` if nobody can.
+/// Returns the default payment and its label (`Pay Bob 10`): the second client is paid by the first
+/// other client who can afford it. If nobody can, the first one tries. Returns `None` if there is
+/// only one client.
 pub fn pay(world: &World) -> Option<(String, Action)> {
-    let clients: Vec<ClientId> = world.clients().map(|client| client.id()).collect();
-    let ledger = most_advanced(world).map(|server| server.committed_ledger());
-    let affords = |client: &ClientId| {
-        ledger.is_none_or(|ledger| ledger.balance(client.account()).is_some_and(|it| it >= AMOUNT))
-    };
-    let position = clients.iter().position(affords)?;
-    let client = clients[position];
-    let to = clients[(position + 1) % clients.len()];
-    if to == client {
-        return None;
-    }
+    let clients = client_ids(world);
+    let [first, to, ..] = clients[..] else { return None };
+    let mut payers = clients.iter().copied().filter(|client| *client != to);
+    let client = payers.find(|client| can_afford(world, *client)).unwrap_or(first);
     let operation = Operation::Transfer { to: to.account(), amount: AMOUNT };
     Some((format!("Pay {to} {AMOUNT}"), Action::Submit { client, operation, via: None }))
+}
+
+/// Whether a client's committed balance covers the default payment, or is unknown.
+pub fn can_afford(world: &World, client: ClientId) -> bool {
+    let ledger = most_advanced(world).map(|server| server.committed_ledger());
+    ledger.is_none_or(|ledger| ledger.balance(client.account()).is_some_and(|it| it >= AMOUNT))
 }
 
 pub fn is_cut(world: &World) -> bool {
@@ -56,7 +56,7 @@ pub fn minority_partition(world: &World) -> Option<Groups> {
 mod tests {
     use super::*;
     use crate::sim::Config;
-    use crate::ui::testing::{new_simulation, run_ms};
+    use crate::ui::testing::{act, new_simulation, run_ms};
 
     fn world(servers: u8, clients: u8) -> World {
         let mut simulation = new_simulation(Config { servers, clients, ..Config::default() }, 7);
@@ -79,6 +79,18 @@ mod tests {
             );
         }
         assert!(minority_partition(&world(1, 2)).is_none());
+    }
+
+    #[test]
+    fn the_payee_stays_when_the_payer_runs_out_of_money() {
+        let mut simulation = new_simulation(Config::default(), 7);
+        for (spender, payer) in [("Alice", "Carol"), ("Carol", "Alice")] {
+            act(&mut simulation, &format!("{spender}: transfer Bob 95"));
+            run_ms(&mut simulation, 3_000);
+            let (label, action) = pay(simulation.world()).expect("there are three clients");
+            assert_eq!(label, "Pay Bob 10");
+            assert!(matches!(action, Action::Submit { client, .. } if client.to_string() == payer));
+        }
     }
 
     #[test]

@@ -83,8 +83,7 @@ impl Driver {
             guest: self.session.run.imported.as_ref(),
             undone: self.session.undo_message(),
             is_frame: self.screen.display == Display::Embed,
-            offers_tour: self.lessons.progress.latest().is_none()
-                && self.screen.display == Display::Page,
+            offers_tour: self.screen.display == Display::Page,
         };
         let narration = self.screen.narrator.narration(&input);
         let emphasis = &mut self.screen.state.emphasis;

@@ -1,13 +1,21 @@
-//! Restores the imported run or the lesson step that was on screen before a reload.
+//! Carries what was on screen across a reload.
 //!
-//! The state is in `sessionStorage`, and only for the duration of the reload.
+//! An imported run or a lesson step is in `sessionStorage`, and only for the duration of the reload.
+//! The user's own bank restarts from its disks, which do not record crashes and partitions. A note
+//! of those is in `localStorage`, so that it also outlasts a closed tab.
 
 use super::{Driver, Runtime, open_run};
+use crate::ui::features::sidebar::Claim;
 use crate::ui::features::sidebar::imported_run::Origin;
+use crate::ui::features::sidebar::recovery::{Faults, Recovery};
 use crate::ui::platform::browser;
 use serde::{Deserialize, Serialize};
 
 const KEY: &str = "raftbank-on-screen";
+
+/// The key of the [`Faults`] that the saved bank had when the page was left. It is created when
+/// the page opens and never removed, because the journal detects missing keys by their number.
+const FAULTS_KEY: &str = "raftbank-faults";
 
 /// The stored form of the run on screen.
 #[derive(Serialize, Deserialize)]
@@ -24,6 +32,7 @@ enum SavedScreen {
 impl Driver {
     /// Stores the run that is on screen, unless it is the user's own bank.
     pub(super) fn save_for_reload(&self) {
+        self.save_faults();
         let lesson = self.session.run.script.reader.as_ref().zip(self.lessons.text.as_ref());
         let saved = match (lesson, &self.session.run.imported) {
             (Some((reader, text)), _) => SavedScreen::Lesson(text.to_string(), reader.step_index()),
@@ -37,17 +46,52 @@ impl Driver {
             browser::tab_storage_set(KEY, &text);
         }
     }
+
+    fn save_faults(&self) {
+        let faults = Faults::of(self.branches().live().history().tip().world());
+        if self.is_saved()
+            && browser::storage_get(FAULTS_KEY).is_some()
+            && let Ok(text) = serde_json::to_string(&faults)
+        {
+            browser::storage_set(FAULTS_KEY, &text);
+        }
+    }
+
+    /// Empties the note of the saved bank's faults, and returns it. A tab that does not own the bank
+    /// leaves it alone.
+    fn take_faults(&self) -> Option<Faults> {
+        if !self.is_saved() {
+            return None;
+        }
+        let text = browser::storage_get(FAULTS_KEY);
+        browser::storage_set(FAULTS_KEY, "{}");
+        serde_json::from_str(&text?).ok()
+    }
+
+    /// Says what the servers of the user's bank have recovered, unless the bank is new.
+    fn report_recovery(&mut self) {
+        let faults = self.take_faults().unwrap_or_default();
+        let simulation = self.session.run.branches.shown();
+        if let Some(recovery) = Recovery::of(simulation.trace(), &faults) {
+            self.screen.announcement = Claim::Recovered(recovery.clone()).now().into();
+            self.screen.narrator.report_recovery(recovery, simulation.world());
+            self.refresh();
+        }
+    }
 }
 
 pub fn has_saved_screen() -> bool {
     browser::tab_storage_get(KEY).is_some()
 }
 
-/// Opens the run that was on screen before the reload.
+/// Opens the run that was on screen before the reload, or reports the own bank's recovery.
 pub fn restore(runtime: &Runtime) {
     let saved = browser::tab_storage_get(KEY);
     browser::tab_storage_remove(KEY);
-    let Some(saved) = saved.and_then(|text| serde_json::from_str(&text).ok()) else { return };
+    let Some(saved) = saved.and_then(|text| serde_json::from_str(&text).ok()) else {
+        runtime.with(Driver::report_recovery);
+        return;
+    };
     match saved {
         SavedScreen::Run(run) => {
             open_run::open_run(runtime, &run, open_run::OpenMode::Import(Origin::File), |_| {});

@@ -1,9 +1,11 @@
 //! Checks every claim of the sidebar against an independent oracle, at over a thousand random
 //! moments. Predictions are checked by running a copy of the simulation forward.
 
+mod bank;
+
 use super::super::claim::{BlockContents, Claim, DownReason, Handling, NoLeaderReason};
 use super::super::commentary::{PlaybackSpeed, claims};
-use crate::bank::{Outcome, RequestId};
+use super::numbers;
 use crate::base::{Endpoint, Index, ServerId, Set, Span, Term};
 use crate::chain::Block;
 use crate::disk::Disk;
@@ -27,7 +29,7 @@ fn claims_are_true_at_random_moments() {
                 PlaybackSpeed { us_per_ms: SPEEDS_US_PER_MS[moments % SPEEDS_US_PER_MS.len()] };
             for claim in claims(simulation, speed) {
                 let oracle = Oracle { simulation, world: simulation.world() };
-                if let Err(why) = oracle.check(&claim) {
+                if let Err(why) = oracle.check_all(&claim) {
                     let now = simulation.world().now();
                     panic!("seed {seed} at {now}: {:?} is false: {why}", claim.now());
                 }
@@ -37,7 +39,13 @@ fn claims_are_true_at_random_moments() {
         });
     }
     assert!(moments > 1_000 && checked > 1_000, "{checked} claims of {moments} moments");
-    assert!(kinds.len() > 12, "random runs reach too few kinds of claim: {kinds:?}");
+    assert!(kinds.len() > 30, "random runs reach too few kinds of claim: {kinds:?}");
+}
+
+/// Asserts that a claim, and every number in its wordings, is true.
+pub fn assert_true(simulation: &Simulation, claim: &Claim) {
+    let oracle = Oracle { simulation, world: simulation.world() };
+    assert_eq!(oracle.check_all(claim), Ok(()), "{claim:?}");
 }
 
 /// Checks claims directly against the world, without the sidebar's helpers.
@@ -64,6 +72,12 @@ fn ensure(condition: bool, otherwise: &str) -> Checked {
 }
 
 impl Oracle<'_> {
+    fn check_all(&self, claim: &Claim) -> Checked {
+        self.check(claim)?;
+        let unfounded = |text: &String| numbers::unfounded(self.world, claim, text);
+        claim.wordings().iter().find_map(unfounded).map_or(Ok(()), |why| Err(FalseClaim(why)))
+    }
+
     fn check(&self, claim: &Claim) -> Checked {
         match claim {
             Claim::AllDown { servers, needed } => {
@@ -171,25 +185,16 @@ impl Oracle<'_> {
                 self.leads(*from)?;
                 ensure(self.raft(*from)?.transferee() == Some(*to), "to somebody else")
             }
-            Claim::Elected { leader, votes, of } => {
-                self.leads(*leader)?;
-                let term = self.raft(*leader)?.term();
-                let chose = |server: &&&Server| {
-                    (server.raft().term(), server.raft().vote()) == (term, Some(*leader))
-                };
-                ensure(self.up().iter().filter(chose).count() >= *votes, "fewer chose it")?;
-                ensure(2 * votes > *of, "that is no majority")
-            }
-            Claim::Paid { payment, height } => {
-                let receipt = self.receipt(payment.id, *height)?;
-                ensure(receipt.is_none_or(|paid| paid), "it was refused")
-            }
-            Claim::Refused { payment, balance } => {
-                ensure(*balance < payment.amount, "there is enough money")
-            }
-            Claim::Told { request, .. } => {
-                ensure(self.world.client(request.client).is_some(), "there is no such client")
-            }
+            Claim::Elected { leader, votes, .. } => self.elected(*leader, *votes),
+            Claim::Paid { .. }
+            | Claim::Refused { .. }
+            | Claim::Rejected { .. }
+            | Claim::Told { .. }
+            | Claim::Pending { .. }
+            | Claim::InMinority { .. }
+            | Claim::Overwritten { .. }
+            | Claim::Restarted(_)
+            | Claim::Recovered(_) => self.check_bank(claim),
             Claim::Snapshot { from, to } => {
                 self.leads(*from)?;
                 let missing = self.raft(*to)?.last_index();
@@ -200,15 +205,13 @@ impl Oracle<'_> {
                 let leader = self.leaders().last().copied().ok_or("nobody leads")?;
                 ensure(leader.raft().membership().is_joint(), "the membership is not joint")
             }
-            Claim::Copying { leader, height, cargo, missing } => {
+            Claim::Copying { leader, height, cargo, missing, .. } => {
                 self.copying(*leader, *height, *cargo, *missing)
             }
-            Claim::Mining { leader, height, .. } => {
-                let mining = self.server(*leader).and_then(Server::mining);
-                ensure(
-                    mining.is_some_and(|it| it.height() == *height),
-                    "it is not mining that block",
-                )
+            Claim::Mining { leader, height, cargo, .. } => {
+                let mining = self.server(*leader).and_then(Server::mining).ok_or("it is idle")?;
+                ensure(mining.height() == *height, "it is mining another block")?;
+                bank::holds(mining.candidate().body(), *cargo)
             }
             Claim::Request { payment, to, then } => {
                 self.is_in_flight(PacketKind::Request, Endpoint::Client(payment.id.client), *to)?;
@@ -239,8 +242,9 @@ impl Oracle<'_> {
                     "it has them",
                 )
             }
-            Claim::Busy { leader, cut_off, .. } => {
+            Claim::Busy { leader, rate, cut_off } => {
                 ensure(self.world.load().is_on(), "nobody asks")?;
+                self.throughput(*rate)?;
                 self.cut_off(*leader, cut_off)
             }
             Claim::CutOff { leader, servers } => self.cut_off(*leader, servers),
@@ -413,16 +417,33 @@ impl Oracle<'_> {
         }
     }
 
-    /// Returns whether a request was applied in the committed block at an index, if the checkers
-    /// know that block.
-    fn receipt(&self, id: RequestId, height: Index) -> Checked<Option<bool>> {
-        let Some(block) = self.simulation.checkers().committed().block(height) else {
-            return Ok(None);
-        };
-        let mut receipts = block.receipts();
-        let receipt = receipts.find(|(transaction, _)| transaction.id == id);
-        let (_, outcome) = receipt.ok_or("the block does not hold it")?;
-        Ok(Some(outcome == Outcome::Applied))
+    /// Checks that this many servers had voted for the leader when it won.
+    fn elected(&self, leader: ServerId, votes: usize) -> Checked {
+        self.leads(leader)?;
+        let term = self.raft(leader)?.term();
+        let facts = self.simulation.trace().iter().filter_map(|event| match &event.what {
+            EventKind::Server(id, fact) => Some((*id, fact)),
+            _ => None,
+        });
+        let before =
+            facts.take_while(|(_, it)| !matches!(it, Fact::BecameLeader(of) if *of == term));
+        let voted = before
+            .filter(|(_, it)| matches!(it, Fact::Voted(of, to) if (*of, *to) == (term, leader)));
+        let voters: Set<ServerId> = voted.map(|(id, _)| id).chain([leader]).collect();
+        ensure(voters.len() >= votes, "fewer chose it")?;
+        let majority = self.raft(leader)?.membership().voters().len() / 2 + 1;
+        ensure(votes == majority, "it did not wait for that many")
+    }
+
+    /// Checks that the rate is the average of some recent period.
+    fn throughput(&self, rate: u64) -> Checked {
+        let metrics = self.simulation.metrics();
+        let counts: Vec<f64> = metrics.buckets().map(|it| f64::from(it.committed)).collect();
+        let (complete, seconds) = (&counts[..counts.len() - 1], metrics.width().0 as f64 / 1e6);
+        let mut averages = (0..complete.len()).map(|from| {
+            complete[from..].iter().sum::<f64>() / ((complete.len() - from) as f64 * seconds)
+        });
+        ensure(averages.any(|it| (it - rate as f64).abs() <= 1.0), "no period has that rate")
     }
 
     fn copying(
@@ -439,12 +460,7 @@ impl Oracle<'_> {
             height > raft.commit() && block.term() == raft.term(),
             "it is committed, or of another term",
         )?;
-        let payments = match cargo {
-            BlockContents::Nothing | BlockContents::Members => 0,
-            BlockContents::Payment(_) | BlockContents::Refusal(_) => 1,
-            BlockContents::Payments(number) => number,
-        };
-        ensure(block.body().transactions.len() == payments, "it holds something else")?;
+        bank::holds(block.body(), cargo)?;
         let Some(missing) = missing else {
             return ensure(raft.membership().is_joint(), "the number of missing copies is omitted");
         };
@@ -515,8 +531,11 @@ fn the_oracle_rejects_false_claims() {
         Claim::CutOff { leader, servers: vec![other] },
         Claim::Without { leader, servers: vec![other], why: DownReason::Crashed, left: Some(4) },
         Claim::Stranded { leader, company: vec![other], of: 5 },
+        Claim::Elected { leader, votes: 5, of: 5 },
+        Claim::Elected { leader, votes: 3, of: 4 },
+        Claim::Overwritten { server: other, height: Index(1), paid: None },
     ] {
-        assert!(oracle.check(&wrong).is_err(), "{wrong:?}");
+        assert!(oracle.check_all(&wrong).is_err(), "{wrong:?}");
     }
     assert_eq!(oracle.check(&Claim::Calm { leader }), Ok(()));
 }
