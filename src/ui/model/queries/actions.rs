@@ -41,13 +41,16 @@ pub fn minority_partition(world: &World) -> Option<Groups> {
     let minority = ((servers.len() - 1) / 2).max(1);
     let leader = leader_id(world).unwrap_or(servers[0]);
     let position = servers.iter().position(|id| *id == leader).unwrap_or_default();
-    // The leader's neighbours in the ring join it, so that each group is contiguous in the diagram.
-    let first = (position + servers.len() - (minority - 1)) % servers.len();
-    let is_with_leader = |at: usize| (at + servers.len() - first) % servers.len() < minority;
-    let group = |with_leader: bool| {
-        let members =
-            servers.iter().enumerate().filter(|(at, _)| is_with_leader(*at) == with_leader);
-        members.map(|(_, id)| Endpoint::Server(*id)).collect::<Vec<_>>()
+    // Servers that are down join the leader first, so that the others can elect a new one. Then its
+    // neighbours in the ring do, so that each group is contiguous in the diagram.
+    let ring =
+        (0..servers.len()).map(|back| servers[(position + servers.len() - back) % servers.len()]);
+    let (first, rest): (Vec<_>, Vec<_>) =
+        ring.partition(|id| *id == leader || world.server(*id).is_none());
+    let with_leader: Vec<ServerId> = first.into_iter().chain(rest).take(minority).collect();
+    let group = |is_minority: bool| {
+        let members = servers.iter().filter(|id| with_leader.contains(id) == is_minority);
+        members.map(|id| Endpoint::Server(*id)).collect::<Vec<_>>()
     };
     Groups::new(vec![group(true), group(false)]).ok()
 }
@@ -79,6 +82,20 @@ mod tests {
             );
         }
         assert!(minority_partition(&world(1, 2)).is_none());
+    }
+
+    #[test]
+    fn the_other_side_elects_a_leader_although_a_server_is_down() {
+        for down in ServerId::first(5) {
+            let mut simulation = new_simulation(Config::default(), 7);
+            act(&mut simulation, &format!("crash {down}"));
+            run_ms(&mut simulation, 2_000);
+            let old = leader_id(simulation.world()).expect("there is a leader by now");
+            let groups = minority_partition(simulation.world()).expect("nothing is cut");
+            simulation.act(Action::Partition { groups }).expect("the action is accepted");
+            run_ms(&mut simulation, 3_000);
+            assert!(leader_id(simulation.world()).is_some_and(|new| new != old), "{down}");
+        }
     }
 
     #[test]
