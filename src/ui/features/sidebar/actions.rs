@@ -83,9 +83,10 @@ impl Slot {
         Self { icon, name, about, key: Some(key), command: action.map(Command::Act) }
     }
 
-    /// Splits the name into the part that a phone shows, and the rest.
+    /// Splits the name into the part that a phone shows, and the rest. A disabled action needs
+    /// the room for its reason.
     pub fn split_name(&self) -> (&str, &str) {
-        let end = self.name.find(' ').filter(|_| self.name == PARTITION);
+        let end = self.name.find(' ').filter(|_| self.name == PARTITION || self.command.is_none());
         self.name.split_at(end.unwrap_or(self.name.len()))
     }
 

@@ -24,6 +24,9 @@ pub struct PlaybackSpeed {
 /// Real time, in milliseconds, that a message must take for single steps to be followed.
 const STEP_MS: u64 = 600;
 
+/// The same under load, when the steps of many payments overlap.
+const STEP_UNDER_LOAD_MS: u64 = 1_500;
+
 /// Real time, in milliseconds, for which an event counts as recent.
 const RECENT_MS: u64 = 3_000;
 
@@ -33,11 +36,11 @@ const RECENT_WHILE_PAUSED: Span = Span::ms(20);
 impl PlaybackSpeed {
     pub const STILL: Self = Self { us_per_ms: 0 };
 
-    /// Whether messages are in flight long enough to be seen.
-    fn shows_steps(self, world: &World) -> bool {
+    /// Whether an average message is in flight for at least this many real milliseconds.
+    fn shows_messages_for(self, ms: u64, world: &World) -> bool {
         let network = world.channel().settings();
         let delay = (network.delay_min.0 + network.delay_max.0) / 2;
-        self.us_per_ms * STEP_MS <= delay
+        self.us_per_ms * ms <= delay
     }
 
     /// Returns the virtual time for which an event counts as recent.
@@ -62,7 +65,7 @@ pub(super) fn claims_since(
     let since = seen.min(Time(world.now().0.saturating_sub(speed.news().0)));
     let state = match cluster.leader.filter(|leader| cluster.can_commit(leader)) {
         Some(leader) => with_majority_leader(simulation, &cluster, leader, speed, since),
-        None => without_majority_leader(&cluster, speed.shows_steps(world)),
+        None => without_majority_leader(&cluster, speed.shows_messages_for(STEP_MS, world)),
     };
     let requests = payments::watched(world);
     let mut claims = news::since(simulation, &requests, since);
@@ -243,7 +246,8 @@ fn with_majority_leader(
     speed: PlaybackSpeed,
     since: Time,
 ) -> Vec<Claim> {
-    let (id, steps) = (leader.id(), speed.shows_steps(cluster.world));
+    let (id, is_busy) = (leader.id(), cluster.world.load().is_on());
+    let step_ms = if is_busy { STEP_UNDER_LOAD_MS } else { STEP_MS };
     let mut claims = Vec::new();
     if let Some(to) = leader.raft().transferee() {
         claims.push(Claim::HandsOver { from: id, to });
@@ -253,12 +257,12 @@ fn with_majority_leader(
     if cluster.members.is_joint() {
         claims.push(Claim::MembersChange);
     }
-    if steps {
+    if speed.shows_messages_for(step_ms, cluster.world) {
         claims.extend(snapshot(cluster, leader));
         claims.extend(leader_work::copying(simulation, cluster, leader));
         claims.extend(leader_work::mining(cluster, leader));
         claims.extend(leader_work::asked(cluster, |_, _| true));
-    } else if cluster.world.load().is_on() {
+    } else if is_busy {
         claims.extend(leader_work::rate(simulation, cluster, leader, speed));
     }
     claims.extend(old_leader(cluster, leader));

@@ -102,7 +102,10 @@ pub struct Narration {
 
 impl Narration {
     pub fn is_lesson(&self) -> bool {
-        self.tone == Tone::Done || self.foot.steps.is_some() || self.acts_in_diagram()
+        self.tone == Tone::Done
+            || self.foot.steps.is_some()
+            || self.acts_in_diagram()
+            || !self.counters.is_empty()
     }
 
     /// Whether the suggestions are instructions for the diagram rather than buttons.

@@ -40,6 +40,13 @@ impl Driver {
                 Command::Select(Some(Selection::Server(server)))
             }
             Shortcut::Power => {
+                let actions =
+                    self.screen.shown.as_ref().and_then(|it| it.narration.actions.as_ref());
+                let is_selected =
+                    matches!(self.screen.state.look.selection, Some(Selection::Server(_)));
+                if let Some(actions) = actions.filter(|_| !is_selected) {
+                    return actions.command_for_key("C");
+                }
                 let server = self.target_server()?;
                 Command::Act(match world.server(server) {
                     Some(_) => Action::Crash { server },

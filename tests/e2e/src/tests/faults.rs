@@ -166,8 +166,7 @@ async fn pay_for_receipt(page: &Page) -> String {
     page.leader().await;
     page.pay("Alice", "Bob", 4).await;
     page.open_card("Alice").await;
-    page.button("Payments").click().await;
-    inspector.named("Pay Bob 4").click().await;
+    page.button("to Bob").click().await;
     page.download(&inspector.button("Save Alice’s receipt")).await.text
 }
 

@@ -22,6 +22,7 @@ mod released;
 mod repair;
 mod search;
 mod share;
+mod sidebar;
 mod single_writer;
 mod slow_machine;
 mod storage;
@@ -83,6 +84,8 @@ pub const TESTS: &[Test] = tests![
     accessibility::axe_finds_no_serious_violation,
     accessibility::motion_can_be_reduced,
     accessibility::the_projector_is_legible_and_follows_a_clicker,
+    sidebar::the_actions_keep_their_places,
+    sidebar::a_reload_says_what_was_recovered,
     faults::the_inspector_explains_a_server,
     faults::a_stuck_payment_is_explained_and_unblocked,
     faults::load_and_chaos_survive_a_reload,

@@ -127,6 +127,15 @@ fn an_outcome_gives_way_to_the_next_press() {
 }
 
 #[test]
+fn load_is_told_as_a_rate() {
+    let mut page = Page::with_leader();
+    act(&mut page.simulation, "load 20/s");
+    run_ms(&mut page.simulation, 3_000);
+    let seen = page.play(SLOW, 10_000);
+    assert!(seen.iter().all(|(text, _)| text.ends_with("payments a second.")), "{seen:#?}");
+}
+
+#[test]
 fn generated_payments_are_not_announced() {
     let mut page = Page::with_leader();
     let start = page.simulation.trace().last_id();

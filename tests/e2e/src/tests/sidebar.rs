@@ -1,0 +1,65 @@
+//! Tests of the sidebar's three actions, and of its sentences about payments and recovery.
+
+use e2e::Page;
+use serde_json::Value;
+
+/// Script that returns the position and height of each action.
+const PLACES: &str = "
+    return [...document.querySelectorAll('.slots button')]
+      .map((it) => it.getBoundingClientRect())
+      .map((box) => [box.x, box.y, box.height].map(Math.round))";
+
+async fn run_ms(page: &Page, ms: u32) {
+    page.run("return raftbank.run(arguments[0]).then(() => null)", vec![ms.into()]).await;
+}
+
+/// On a laptop and on a phone, each key does what its slot shows, and no sentence moves a slot.
+pub async fn the_actions_keep_their_places(page: &Page) {
+    page.state().await;
+    page.pause().await;
+    let sidebar = page.sidebar();
+    for (width, height) in [(1280, 720), (360, 740)] {
+        page.set_viewport(width, height).await;
+        run_ms(page, 1_500).await;
+        let restart = format!("Restart {}", page.leader().await);
+        let places: Value = page.run(PLACES, vec![]).await;
+        assert_eq!(places.as_array().map(Vec::len), Some(3));
+        for (key, sentence, action) in [
+            ("p", "pending", "Pay Bob 10"),
+            ("c", "has crashed", restart.as_str()),
+            ("c", "recovered", "Crash the leader"),
+            ("x", "commit blocks", "Heal the partition"),
+            ("h", "leads", "Partition the network"),
+        ] {
+            page.type_keys(key).await;
+            sidebar.shows(sentence).await;
+            sidebar.named(action).appears().await;
+            assert_eq!(page.run(PLACES, vec![]).await, places, "after {key}, at {width}");
+            run_ms(page, 1_500).await;
+            assert_eq!(page.run(PLACES, vec![]).await, places, "later, at {width}");
+        }
+    }
+}
+
+/// A reload reports the recovered blocks and the faults that it ended. A first visit reports none,
+/// and the next reload no faults.
+pub async fn a_reload_says_what_was_recovered(page: &Page) {
+    let sidebar = page.sidebar();
+    sidebar.named("Pay Bob 10").appears().await;
+    page.pause().await;
+    assert!(!sidebar.text().await.contains("recovered"));
+    run_ms(page, 1_500).await;
+    page.type_keys("p").await;
+    run_ms(page, 1_500).await;
+    page.type_keys("cx").await;
+    sidebar.named("Heal the partition").appears().await;
+
+    page.reload().await;
+    sidebar.shows("All five servers restarted and recovered 2").await;
+    sidebar.shows("The crash and partition have ended.").await;
+    page.reload().await;
+    sidebar.shows("from this browser’s storage").await;
+    sidebar.named("Pay Bob 10").click().await;
+    page.wait_until("the press replaces it", async || !sidebar.text().await.contains("recovered"))
+        .await;
+}
