@@ -3,6 +3,7 @@
 mod fields;
 
 use super::form::{Errors, Form};
+use super::preset::Preset;
 use super::{NOT_SAVED, SettingsSummary};
 use crate::base::{Rule, Rules};
 use crate::sim::{Action, Chaos, Config, LoadRate};
@@ -43,9 +44,9 @@ pub fn SettingsPanel(props: &Props) -> Html {
     match panel {
         Panel::Rules => rules_view(run.rules, send),
         Panel::Members | Panel::Network | Panel::Timing => {
-            fields::view(*panel, run.seed, &form, &errors, send)
+            fields::view(*panel, &form, &errors, send)
         }
-        _ => overview(run, &seed, send),
+        _ => overview(run, config, &seed, send),
     }
 }
 
@@ -63,6 +64,7 @@ fn head(name: &'static str, send: &Callback<Command>) -> Html {
 
 fn overview(
     run: &SettingsSummary,
+    config: &Config,
     typed: &UseStateHandle<Option<String>>,
     send: &Callback<Command>,
 ) -> Html {
@@ -99,17 +101,21 @@ fn overview(
                 }
                 <button class="button" onclick={start.reform(|_: MouseEvent| ())}>{ "Start again" }</button>
             </div>
-            if run.is_unsaved {
-                <div class="set">
-                    <div>{ NOT_SAVED }<button class="why" onclick={press(send, Command::ExplainUnsaved)}>{ "Show why" }</button></div>
-                </div>
-            }
-            if run.has_previous {
-                <div class="set restore">
-                    <button class="button" aria-describedby="restore-says" onclick={press(send, Command::RestorePrevious)}>{ RESTORE }</button>
-                    <div id="restore-says">{ "Only the last bank that you replaced is kept." }</div>
-                </div>
-            }
+            <div class="presets">{ for Preset::offered(config).into_iter().enumerate().map(|it| preset(it, send)) }</div>
+            // One node in any case: otherwise Yew rebuilds the buttons above, which lose the focus.
+            <div>
+                if run.is_unsaved {
+                    <div class="set">
+                        <div>{ NOT_SAVED }<button class="why" onclick={press(send, Command::ExplainUnsaved)}>{ "Show why" }</button></div>
+                    </div>
+                }
+                if run.has_previous {
+                    <div class="set restore">
+                        <button class="button" aria-describedby="restore-says" onclick={press(send, Command::RestorePrevious)}>{ RESTORE }</button>
+                        <div id="restore-says">{ "Only the last bank that you replaced is kept." }</div>
+                    </div>
+                }
+            </div>
             <form class="set" {onsubmit}>
                 <h3>{ "Seed" }</h3>
                 <div>
@@ -129,6 +135,17 @@ fn overview(
                 { line(Panel::Rules, "Rules", run.rules_summary()) }
             </ul>
         </>
+    }
+}
+
+/// Renders a preset. It has no key, so the focus stays on its button when another takes its place.
+fn preset((position, preset): (usize, Preset), send: &Callback<Command>) -> Html {
+    let id = format!("preset-{position}-says");
+    html! {
+        <div>
+            <button class="button" aria-describedby={id.clone()} onclick={press(send, preset.command)}>{ preset.name }</button>
+            <p {id}>{ preset.about }</p>
+        </div>
     }
 }
 

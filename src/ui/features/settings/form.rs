@@ -224,6 +224,22 @@ impl Form {
         self.texts[field as usize] = text;
     }
 
+    /// Restores the defaults of these fields, and of no setting that another panel shows.
+    pub fn use_defaults(&mut self, fields: &[Field]) {
+        let defaults = Self::of(&Config::default());
+        for field in fields {
+            self.set(*field, defaults.text(*field).to_owned());
+        }
+        // Settings that are not in a panel's list follow the field that they belong with.
+        if fields.contains(&Field::ElectionMax) {
+            self.base.client_timeout = defaults.base.client_timeout;
+        }
+        if fields.contains(&Field::Opening) {
+            self.base.opening_exceptions.clear();
+            self.set(Field::History, String::new());
+        }
+    }
+
     /// Parses and validates all fields. Settings are compared with each other only once each is valid
     /// by itself.
     pub fn check(&self) -> Result<Config, Errors> {
@@ -259,7 +275,7 @@ impl Form {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::Span;
+    use crate::base::{Rule, Rules, Span};
 
     #[test]
     fn a_config_survives_a_round_trip_through_the_form() {
@@ -272,6 +288,23 @@ mod tests {
         let config = form.check().expect("both are in bounds");
         assert_eq!((config.network.loss, config.network.delay_max), (2500, Span(30_500)));
         assert_eq!(Form::of(&config), Form { base: config.clone(), ..form });
+    }
+
+    #[test]
+    fn the_defaults_of_one_panel_leave_the_others_alone() {
+        let rules = Rules::ALL_ON.with(Rule::Signatures);
+        let default = Config::default();
+        let mut custom = Config { rules, network: default.network, ..Config::original() };
+        custom.network.loss = 2500;
+        for (fields, expected) in [
+            (&Field::NETWORK[..], Config { network: default.network, ..custom.clone() }),
+            (&Field::MEMBERS, Config { servers: 5, ..custom.clone() }),
+            (&Field::TIMING, Config { servers: 3, network: custom.network, rules, ..default }),
+        ] {
+            let mut form = Form::of(&custom);
+            form.use_defaults(fields);
+            assert_eq!(form.check(), Ok(expected), "{fields:?}");
+        }
     }
 
     #[test]

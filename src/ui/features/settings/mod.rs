@@ -1,12 +1,13 @@
 //! The Settings panel: the seed, load, random faults, cluster settings and protocol rules.
 //!
-//! Network settings apply at once. Members, mining and timers apply from the next restart.
+//! Network settings apply at once. Members, mining and timers start a new bank, as presets do.
 //! Switching a rule replays the run from its start with the same actions, so the user immediately
 //! sees the effect on this very run.
 
 #[cfg(target_arch = "wasm32")]
 pub mod component;
 pub mod form;
+pub mod preset;
 
 use crate::base::{Rule, Rules, ServerId};
 use crate::sim::{Chaos, Config, LoadRate, World};
@@ -39,13 +40,12 @@ pub struct SettingsSummary {
 impl SettingsSummary {
     pub fn of(world: &World, undo: Option<&'static str>) -> Self {
         let (config, network) = (world.config(), world.channel().settings());
-        let ms = |span: crate::base::Span| span.0 / 1000;
         Self {
             seed: world.seed(),
             load: world.load(),
             chaos: world.chaos(),
             members: format!("{} and {}", config.servers, config.clients),
-            network: format!("{}–{} ms", ms(network.delay_min), ms(network.delay_max)),
+            network: preset::range(network.delay_min, network.delay_max),
             timing: timing(config),
             rules: config.rules,
             liars: world.nodes().filter(|it| !it.1.tricks().is_empty()).map(|it| it.0).collect(),
@@ -93,7 +93,7 @@ mod tests {
     #[test]
     fn settings_are_summarised() {
         let plain = summary(Config::default());
-        assert_eq!((plain.members.as_str(), plain.network.as_str()), ("5 and 3", "10–30 ms"));
+        assert_eq!((plain.members.as_str(), plain.network.as_str()), ("5 and 3", "10–30\u{a0}ms"));
         assert_eq!((plain.timing, plain.rules_summary().as_str()), ("realistic", "all 15 on"));
         assert_eq!(summary(Config::original()).timing, "as in the original");
         let rules = Rules::ALL_ON.without(Rule::PreVote);

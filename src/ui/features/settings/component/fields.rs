@@ -1,7 +1,6 @@
 //! Renders the settings forms, with each error beside its field.
 
 use super::head;
-use crate::sim::Config;
 use crate::ui::features::settings::form::{Errors, Field, Form};
 use crate::ui::model::command::Command;
 use crate::ui::model::selection::Panel;
@@ -12,7 +11,6 @@ type Edit = Callback<(Field, String)>;
 
 pub fn view(
     panel: Panel,
-    seed: u64,
     form: &UseStateHandle<Form>,
     errors: &UseStateHandle<Errors>,
     send: &Callback<Command>,
@@ -43,17 +41,16 @@ pub fn view(
             let checked = form.check();
             errors.set(checked.as_ref().err().cloned().unwrap_or_default());
             if let Ok(config) = checked {
-                send.emit(Command::Configure(Box::new(config)));
-                if !applies_at_once {
-                    send.emit(Command::Reset { seed });
-                }
+                let apply = if applies_at_once { Command::Configure } else { Command::ResetWith };
+                send.emit(apply(Box::new(config)));
             }
         },
     );
-    let preset = |config: Config| {
-        let form = form.clone();
-        Callback::from(move |_: MouseEvent| form.set(Form::of(&config)))
-    };
+    let use_defaults = on(form.clone(), move |form, _: MouseEvent| {
+        let mut edited = Form::clone(form);
+        edited.use_defaults(fields);
+        form.set(edited);
+    });
     let error_of = |field: Field| errors.iter().find(|(at, _)| *at == field).map(|(_, why)| why);
     html! {
         <>
@@ -66,10 +63,7 @@ pub fn view(
                 }
                 <div class="actions">
                     <button type="submit" class="button go">{ if applies_at_once { "Apply" } else { "Start again with these" } }</button>
-                    if panel == Panel::Timing {
-                        <button type="button" class="button" onclick={preset(Config::original())}>{ "As in the original" }</button>
-                    }
-                    <button type="button" class="button" onclick={preset(Config::default())}>{ "Use the default" }</button>
+                    <button type="button" class="button" onclick={use_defaults}>{ "Use the default" }</button>
                 </div>
             </form>
         </>
