@@ -5,8 +5,9 @@ use crate::base::ServerId;
 use crate::disk::Disk;
 use crate::disk::layout::server_prefix;
 use crate::scenario::to_text;
-use crate::sim::{Simulation, disk_file};
+use crate::sim::Simulation;
 use crate::trace::Event;
+use crate::ui::features::inspector::saved_state;
 use crate::ui::features::share::image;
 use crate::ui::features::workspace::axis::drawing::{Size, TimeView};
 use crate::ui::features::workspace::axis::svg::svg;
@@ -129,10 +130,8 @@ impl Driver {
             let keys = world.node(id).into_iter().flat_map(|node| node.disk().image().keys());
             keys.map(|key| format!("{prefix}{key}")).collect()
         };
-        disk_file(
-            world,
-            keys.into_iter().filter_map(|key| self.read_key(&key).map(|text| (key, text))),
-        )
+        let disk = keys.into_iter().filter_map(|key| self.read_key(&key).map(|text| (key, text)));
+        saved_state::file(world, id, disk.collect())
     }
 }
 

@@ -2,18 +2,23 @@
 
 use crate::base::{Index, ServerId, Span};
 use crate::sim::ActionKind;
+use crate::ui::features::inspector::saved_state::SavedState;
 use crate::ui::features::inspector::{
     ActionButton, Cell, CellState, File, Inspector, Moment, json,
 };
 use crate::ui::model::command::{Command, Download};
 use crate::ui::model::queries::term_tint;
 use crate::ui::model::selection::Selection;
+use crate::ui::platform::browser;
 use crate::ui::text::decimal::hundredths;
 use crate::ui::widgets::Icon;
 use crate::ui::widgets::entry::{EntryState, entry};
 use crate::ui::widgets::press::{press, press_all};
 use crate::why::{Leg, took};
 use yew::prelude::*;
+
+/// The DOM id of a server's disk.
+const SAVED_STATE: &str = "saved-state";
 
 fn moment(at: &Moment, send: &Callback<Command>) -> Html {
     let onclick = press(send, Command::Jump(at.event));
@@ -39,6 +44,29 @@ pub fn facts(inspector: &Inspector, send: &Callback<Command>) -> Html {
             }) }
         </dl>
     }
+}
+
+/// Renders the links to the logs and, for a server, to its saved state further down.
+pub fn logs(inspector: &Inspector, send: &Callback<Command>) -> Html {
+    let link = |log: &ActionButton| {
+        html! { <button type="button" class="why" onclick={press_all(send, &log.does)}>{ &log.words }</button> }
+    };
+    html! {
+        if !inspector.logs.is_empty() {
+            <p class="log-links">
+                if inspector.saved.is_some() {
+                    <button type="button" class="why to-saved" onclick={|_| show_saved_state()}>{ "Saved state" }</button>
+                }
+                { for inspector.logs.iter().map(link) }
+            </p>
+        }
+    }
+}
+
+/// Scrolls to a server's disk, and gives it the focus.
+pub fn show_saved_state() {
+    browser::scroll_into_view(SAVED_STATE);
+    browser::focus(SAVED_STATE);
 }
 
 pub fn contrast(inspector: &Inspector) -> Html {
@@ -246,18 +274,29 @@ pub fn requests(inspector: &Inspector, send: &Callback<Command>) -> Html {
     }
 }
 
-/// Renders the records on a server's disk.
-pub fn disk(server: ServerId, files: &[File], send: &Callback<Command>) -> Html {
+/// Renders a server's disk: the summary of its saved state, and then each record.
+pub fn disk(
+    server: ServerId,
+    saved: Option<&SavedState>,
+    files: &[File],
+    send: &Callback<Command>,
+) -> Html {
     let raw = |text: &str| Html::from_html_unchecked(json::html(text).into());
     let download = press(send, Command::Download(Download::Persisted(server)));
     html! {
-        <div class="disk">
+        <div class="disk" id={SAVED_STATE} tabindex="-1" role="group" aria-label="Saved state">
             <h2>
                 { "On its disk" }
                 <span>
                     <button type="button" class="why" aria-label={format!("Download what is on the disk of {server}")} onclick={download}>{ "Download" }</button>
                 </span>
             </h2>
+            if let Some(saved) = saved {
+                <pre>{ raw(&saved.json) }</pre>
+                if saved.has_more {
+                    <p class="note">{ "These are its newest transactions. The download has the rest." }</p>
+                }
+            }
             <ul class="files">
                 { for files.iter().enumerate().map(|(position, file)| html! {
                     <li key={position}>

@@ -10,6 +10,7 @@ use crate::ui::model::queries::isolation::{is_cut_off, rejoin};
 use crate::ui::model::queries::membership::with_member;
 use crate::ui::model::queries::repair::{REPAIR, needs_repair};
 use crate::ui::model::queries::{can_talk, leader};
+use crate::ui::model::workspace::Query;
 
 /// The sync time of a slow disk, unless all disks take more than half of that.
 const SLOW_SYNC: Span = Span::ms(800);
@@ -58,6 +59,14 @@ pub fn is_possible(world: &World, button: &ActionButton) -> bool {
         Some(Command::Act(action)) => world.check(action).is_ok(),
         first => first.is_some(),
     }
+}
+
+pub fn server_log(id: ServerId) -> ActionButton {
+    ActionButton::show(format!("{id}’s log"), vec![Command::SearchLog(Query::server(id))])
+}
+
+pub fn channel_log() -> ActionButton {
+    ActionButton::show("Channel log", vec![Command::SearchLog(Query::channel())])
 }
 
 fn cut_off(world: &World, id: ServerId) -> ActionButton {

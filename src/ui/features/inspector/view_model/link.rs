@@ -1,6 +1,6 @@
 //! Builds the inspector for a network link, with a form for each direction.
 
-use super::actions::is_possible;
+use super::actions::{channel_log, is_possible};
 use crate::base::Endpoint;
 use crate::base::random::{CERTAIN, Ppm};
 use crate::channel::{DropReason, LinkSettings};
@@ -26,6 +26,7 @@ pub fn of(world: &World, one: Endpoint, other: Endpoint) -> Inspector {
     Inspector {
         deeds: buttons(world, directions),
         directions: directions.to_vec(),
+        logs: vec![channel_log()],
         ..Inspector::only("Link", name, explanation)
     }
 }

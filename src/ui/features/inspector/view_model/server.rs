@@ -5,13 +5,14 @@ use super::{ReadStorage, actions, fact, paper, since};
 use crate::action::Trick;
 use crate::base::{Endpoint, Index, Rule, ServerId, shared_sort};
 use crate::disk::Image;
-use crate::disk::layout::{ServerKey, server_prefix};
+use crate::disk::layout::{Key, ServerKey, server_prefix};
 use raftbank_text::{count, thousands};
 
 use crate::raft::Role;
 use crate::server::Server;
 use crate::sim::{Action, Simulation, World};
 use crate::trace::{Event, EventKind, Trace};
+use crate::ui::features::inspector::saved_state::SavedState;
 use crate::ui::features::inspector::{Cell, CellState, Chain, Fact, File, Inspector, TrickChoice};
 use crate::ui::model::command::Command;
 use crate::ui::model::queries::{block_copies, leader};
@@ -51,6 +52,8 @@ pub fn of(
         chain: chain(simulation, id, newest, None),
         paper: Some(paper::of_server(world, id, node)),
         disk: Some((id, disk)),
+        saved: Some(saved_state(id, node.disk().image(), stored)),
+        logs: vec![actions::server_log(id), actions::channel_log()],
         ..Inspector::only("Server", id.to_string(), explanation)
     }
 }
@@ -185,6 +188,14 @@ pub fn chain(
         earlier: is_older.then(|| first - 1),
         is_newest: last == end,
     })
+}
+
+fn saved_state(id: ServerId, image: &Image, stored: ReadStorage) -> SavedState {
+    let read = |key: ServerKey| {
+        let simulated = || image.get(key.to_string().as_str()).map(ToString::to_string);
+        stored(&Key::Server(id, key).to_string()).or_else(simulated).unwrap_or_default()
+    };
+    SavedState::of(image.keys().filter_map(|key| key.parse().ok()).collect(), read)
 }
 
 /// Number of older blocks that can be read here. A download has all of them.
