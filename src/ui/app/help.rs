@@ -4,7 +4,7 @@ use crate::ui::features::diagram::component::legend;
 use crate::ui::model::command::Command;
 use crate::ui::model::queries::glossary::{KEYWORDS, KEYWORDS_TITLE, SECTIONS, Term};
 use crate::ui::model::selection::Panel;
-use crate::ui::model::shortcuts::{GROUPS, KeyBinding, label};
+use crate::ui::model::shortcuts::{FOCUS_KEYS, GROUPS, KeyBinding, label};
 use crate::ui::platform::browser;
 use crate::ui::text::typeset::typeset;
 use crate::ui::widgets::close_button;
@@ -34,12 +34,13 @@ pub fn shortcuts(send: &Callback<Command>) -> Html {
         browser::storage_set(KEY, if are_on { "off" } else { "on" });
         Command::Show(Some(Panel::Keys))
     });
-    let row = |row: &KeyBinding| {
-        let keys = row.keys.iter().filter(|key| **key != "=");
+    let line = |about: &'static str, keys: &[&'static str]| {
+        let keys = keys.iter().filter(|key| **key != "=");
         html! {
-            <div><dt>{ row.about }</dt><dd>{ for keys.map(|key| html! { <kbd>{ label(key) }</kbd> }) }</dd></div>
+            <div><dt>{ about }</dt><dd>{ for keys.map(|key| html! { <kbd>{ label(key) }</kbd> }) }</dd></div>
         }
     };
+    let row = |row: &KeyBinding| line(row.about, row.keys);
     html! {
         <>
             { head("Keyboard shortcuts", "These keys work everywhere, except while you type.", send) }
@@ -49,18 +50,31 @@ pub fn shortcuts(send: &Callback<Command>) -> Html {
             { for GROUPS.iter().map(|group| html! {
                 <section class="keys"><h2>{ group.name }</h2><dl>{ for group.rows.iter().map(row) }</dl></section>
             }) }
+            <section class="keys">
+                <h2>{ "Servers and blocks" }</h2>
+                <p class="note">{ "Tab to one first. Moving a server does the same as dragging it." }</p>
+                <dl>{ for FOCUS_KEYS.iter().map(|(keys, about)| line(about, keys)) }</dl>
+            </section>
         </>
     }
 }
 
 pub fn legend(send: &Callback<Command>) -> Html {
+    let link = |panel, label: &'static str| {
+        html! { <p class="note"><button type="button" class="why" onclick={press(send, Command::Show(Some(panel)))}>{ label }</button></p> }
+    };
     html! {
         <>
             { head("Help", "Select anything in the diagram, and this sidebar explains it.", send) }
-            <p class="note">{ "A disc is a server. The black hexagon is the leader. The boxes beside a server are its newest blocks." }</p>
+            <p class="note">{ "A disc is a server, and the hexagon is the leader. The boxes beside a server are its newest blocks." }</p>
+            <p class="note"><b>{ "Drag a server" }</b>{ " away from the others to partition the network, and back to heal it. By keyboard, hold Shift and press the arrows." }</p>
+            <p class="note"><b>{ "The blockchain" }</b>{ " runs along the bottom. Each block shows its payments, its nonce, its hash and its parent’s hash." }</p>
+            <p class="note"><b>{ "Press a block" }</b>{ " to tamper with it, and see which defences catch the change." }</p>
+            <p class="note"><b>{ "Press a client" }</b>{ " to pay, to check its balance or to read its statement." }</p>
             { legend::all() }
             <p class="note">{ "Your bank is saved in this browser. If the browser crashes, the payments of its last instant can be lost." }</p>
-            <p class="note"><button type="button" class="why" onclick={press(send, Command::Show(Some(Panel::Glossary)))}>{ "Glossary: our words and the Raft paper’s" }</button></p>
+            { link(Panel::Glossary, "Glossary: our words and the Raft paper’s") }
+            { link(Panel::About, "About Raftbank") }
         </>
     }
 }

@@ -2,6 +2,7 @@
 
 use crate::ui::model::command::Command;
 use crate::ui::model::selection::Panel;
+use crate::ui::model::workspace::Query;
 use crate::ui::platform::address::Display;
 use crate::ui::platform::browser::{self, set_root_attribute};
 use crate::ui::widgets::choices;
@@ -17,20 +18,22 @@ const THEMES: [(&str, &str); 3] = [("", "System"), ("light", "Light"), ("dark", 
 /// palette".
 type Item = (&'static str, &'static str, Option<&'static str>, Option<Command>);
 
-fn all_items() -> [Item; 10] {
+fn all_items() -> [Item; 12] {
     let show = |panel| Some(Command::Show(Some(panel)));
     let project = Command::Display(Display::Lecture);
     [
         ("Workspace", "every log and message", None, Some(Command::Work(true))),
         ("Share", "link, file, picture", None, show(Panel::Share)),
         ("Settings", "seed, load, rules", None, show(Panel::ThisRun)),
-        ("Search commands", "actions, lessons, views", Some("/"), None),
+        ("Search commands", "by name", Some("/"), None),
+        ("Channel log", "every message", None, Some(Command::SearchLog(Query::channel()))),
         ("Log lab", "exam questions on logs", None, Some(Command::Lab(None))),
         ("Log viewer", "logs of your own Raft", None, Some(Command::OwnRaft)),
         ("Projector", "for a room full of people", None, Some(project)),
         ("Print", "this lesson or moment", None, Some(Command::Print(true))),
         ("Keyboard shortcuts", "", Some("?"), show(Panel::Keys)),
         ("Help", "what the symbols mean", None, show(Panel::Help)),
+        ("About", "credits, version, licence", None, show(Panel::About)),
     ]
 }
 

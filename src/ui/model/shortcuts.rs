@@ -121,6 +121,14 @@ pub const GROUPS: [Group; 4] = [
     },
 ];
 
+/// The keys that the focused server or block handles itself, for the list of shortcuts.
+pub const FOCUS_KEYS: [(&[&str], &str); 4] = [
+    (&["ArrowLeft", "ArrowRight"], "Go to another server"),
+    (&["Shift+↑"], "Move the server apart from the others"),
+    (&["Shift+←", "Shift+→"], "Move it to another side of the partition"),
+    (&["Enter"], "Tamper with a block of the blockchain strip"),
+];
+
 /// The kind of element that has the focus.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Focus {

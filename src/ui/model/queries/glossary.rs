@@ -33,15 +33,15 @@ pub const LAB_KEYWORDS: &str =
 const STATE: usize = 1;
 
 #[rustfmt::skip]
-pub const SECTIONS: [(&str, &[Term]); 5] = [
+pub const SECTIONS: [(&str, &[Term]); 6] = [
     ("Our words", &[
         term("log entry", "block", "entry, entries", "a_payments_journey",
             "One item of the log. Here it holds payments, and is mined."),
         term("log", "chain", "replicated log", "a_payments_journey repairing_a_chain",
             "The entries in their order. Every server has its own."),
         term("index", "block 7", "log index, height, block number", "repairing_a_chain",
-            "An entry's position in the log, starting at 1. It is shown above the box."),
-        term("term", "t3 in a box", "", "terms",
+            "An entry's position in the log, starting at 1."),
+        term("term", "a block's tint, or t3", "", "terms",
             "A numbered period with at most one leader. An entry keeps the term in which it was made."),
         term("committed", "", "commit, commitment, final", "when_is_a_payment_final old_blocks_do_not_count",
             "A leader copied it, or a later entry, to a majority during that entry's own term."),
@@ -115,6 +115,28 @@ pub const SECTIONS: [(&str, &[Term]); 5] = [
             "A leader tells its successor to start an election at once (dissertation §3.10)."),
         term("ReadIndex", "balance check", "read confirmation", "reading_is_harder_than_it_looks",
             "A leader confirms with a majority that it still leads before a read is answered (dissertation §6.4)."),
+    ]),
+    ("The blockchain and the bank", &[
+        term("hash", "", "", "what_a_hash_holds_together",
+            "A block's SHA-256 fingerprint. Any change to the block gives it another."),
+        term("parent", "", "parent hash, previous hash", "what_a_hash_holds_together",
+            "The hash of the block before. It links the blocks into a chain."),
+        term("nonce", "", "", "what_the_work_is_for",
+            "The number in a block that is varied until the block's hash meets the difficulty."),
+        term("difficulty", "", "target", "what_the_work_is_for",
+            "The number of zero bits that a hash must start with. Four bits are one zero digit."),
+        term("mining", "", "proof of work", "what_the_work_is_for",
+            "Trying nonces until one meets the difficulty. Only a leader mines."),
+        term("fork", "", "", "repairing_a_chain",
+            "Different blocks at one index, as in a partition. At most one of them is ever committed."),
+        term("tamper", "", "tampering", "tampering",
+            "To change a block in one server's copy of the chain."),
+        term("pending", "", "", "when_is_a_payment_final",
+            "Sent, but not yet answered. The payment may still be committed or refused."),
+        term("statement", "", "", "",
+            "A client's incoming and outgoing payments, read from the chain."),
+        term("Auto speed", "", "", "",
+            "The default speed: slow while a message matters, and fast through waiting."),
     ]),
 ];
 
@@ -215,7 +237,8 @@ mod tests {
     fn every_term_is_found_and_has_a_lesson() {
         for term in SECTIONS.iter().flat_map(|(_, terms)| *terms) {
             assert!(look_up(&term.paper.to_uppercase()).contains(&term), "{}", term.paper);
-            assert!(term.lessons().next().is_some(), "{}", term.paper);
+            let is_about_the_page = ["statement", "Auto speed"].contains(&term.paper);
+            assert_eq!(term.lessons().next().is_none(), is_about_the_page, "{}", term.paper);
         }
     }
 
