@@ -12,7 +12,8 @@ const SYNONYMS: &str = "\
     store added, copy added, persist saved, sync saved, drop lost, lose lost, \
     duplicate doubled, tamper changed, timeout timer, retry again, resend again, reset again, \
     promise invariant, promises invariant, mend restore, film timeline, judge check, \
-    doubled duplicated, candidate election, timer timeout, timeout times out";
+    doubled duplicated, candidate election, timer timeout, timeout times out, tutorial tour, \
+    intro tour";
 
 /// Stop words, ignored beside other words: `became leader` searches for `leader`.
 const STOP_WORDS: [&str; 9] = ["a", "an", "the", "is", "was", "has", "became", "become", "becomes"];
@@ -49,7 +50,12 @@ impl Word {
         let others = SYNONYMS.split(", ").filter_map(|pair| pair.split_once(' '));
         let others = others.filter(|(word, _)| *word == typed || *word == stem);
         let others = others.map(|(_, other)| other.to_owned());
-        Self([stem.to_owned()].into_iter().chain(others).collect())
+        // Keyboards have neither the sign in `10×` nor the apostrophe in `Alice’s`.
+        let typeset = match typed.strip_suffix('x').filter(|it| it.parse::<u32>().is_ok()) {
+            Some(factor) => Some(format!("{factor}×")),
+            None => typed.contains('\'').then(|| typed.replace('\'', "’")),
+        };
+        Self([stem.to_owned()].into_iter().chain(others).chain(typeset).collect())
     }
 
     pub fn find(&self, text: &str) -> Option<Range<usize>> {

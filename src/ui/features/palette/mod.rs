@@ -1,13 +1,17 @@
 //! The command palette: searches actions, lessons and views by keywords in any order.
 //!
-//! Text that parses as a scenario action, such as `crash S1` or `S1 S2; S3`, is offered first. The
-//! Raft paper's terms lead to their lessons and to the glossary.
+//! Text that parses as a scenario action, such as `crash S1` or `S1 S2; S3`, is offered first, as are
+//! a payment and a cluster's size in plain words. The Raft paper's terms lead to their lessons and to
+//! the glossary.
 
 #[cfg(target_arch = "wasm32")]
 pub mod component;
+mod controls;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
+mod typed;
 mod view_model;
+mod views;
 
 use crate::base::shared_sort;
 use crate::sim::World;
@@ -37,7 +41,8 @@ impl Search {
     /// Replaces the query, and highlights the best match.
     pub fn set_text(&mut self, typed: String) {
         self.found = search(&entries(&self.world, self.has_previous, &typed), &typed);
-        (self.typed, self.chosen) = (typed, 0);
+        self.chosen = best_match(&self.found, &typed);
+        self.typed = typed;
     }
 
     /// Moves the highlight down or up. It wraps around at the ends.
@@ -77,7 +82,7 @@ pub struct Entry {
     /// Further search keywords.
     pub also: &'static str,
     pub key: Option<&'static str>,
-    /// Whether the entry is about a glossary term that was typed. Such entries rank first.
+    /// Whether the entry was made for this query, such as a typed glossary term. These rank first.
     pub is_on_term: bool,
     pub command: Command,
 }
@@ -111,6 +116,27 @@ fn search(entries: &[Entry], text: &str) -> Vec<Found> {
         }));
     }
     found
+}
+
+/// Returns the position of the entry with exactly the typed name, or else of the first. A lesson
+/// that only mentions the words gives way to a view that matches them as well.
+fn best_match(found: &[Found], typed: &str) -> usize {
+    let entries = || found.iter().map(|found| &found.entry);
+    let is_named =
+        |entry: &Entry| !entry.is_on_term && entry.name.eq_ignore_ascii_case(typed.trim());
+    if let Some(position) = entries().position(is_named) {
+        return position;
+    }
+    if !entries().next().is_some_and(|first| first.group == Group::Learn && !first.is_on_term) {
+        return 0;
+    }
+    let terms = SearchTerms::new(typed);
+    let ranks = entries().enumerate().filter(|(_, entry)| entry.group != Group::Log);
+    let ranks = ranks.filter_map(|(position, entry)| {
+        let rank = rank([&entry.name, &entry.about, entry.also], &terms)?;
+        Some((rank, entry.group == Group::Learn, position))
+    });
+    ranks.min().map_or(0, |(.., position)| position)
 }
 
 /// Ranks an item by where the query's words occur in its name, description and keywords. 0 is best;

@@ -1,17 +1,15 @@
 //! Lists the palette's entries for the current world: actions, lessons, glossary terms and views.
 
-use super::{Entry, Group};
+use super::{Entry, Group, controls, typed, views};
 use crate::base::{Endpoint, ServerId, shared_sort};
 use crate::channel::Groups;
 use crate::scenario::library::LIBRARY;
 use crate::sim::{Action, LoadRate, World};
-use crate::ui::model::command::{Command, Download, RESTORE, SearchCommand};
+use crate::ui::model::command::{Command, RESTORE, SearchCommand};
 use crate::ui::model::queries::isolation::is_cut_off;
-use crate::ui::model::queries::{actions, glossary, leader_id};
+use crate::ui::model::queries::{actions, client_ids, glossary, leader_id};
 use crate::ui::model::selection::{Panel, Selection};
 use crate::ui::model::workspace::Query;
-use crate::ui::model::workspace::{Tab, WorkspaceCommand};
-use crate::ui::platform::address::Display;
 use crate::ui::text::input;
 use crate::ui::widgets::Icon;
 
@@ -22,12 +20,19 @@ pub fn entries(world: &World, has_previous: bool, typed: &str) -> Vec<Entry> {
     let typed = typed.trim();
     let mut entries = Vec::new();
     entries.extend(typed_action(world, typed));
-    entries.extend(common(world));
+    entries.extend(typed::entries(world, typed));
+    let is_new = |common: &Entry| entries.iter().all(|typed| typed.command != common.command);
+    let common: Vec<Entry> = common(world).into_iter().filter(is_new).collect();
+    entries.extend(common);
     entries.extend(has_previous.then(restore));
     for (id, node) in world.nodes() {
         entries.extend(of_server(world, id, node.server().is_some()));
     }
     entries.extend(links(world, typed));
+    entries.extend(controls::tamper(world));
+    entries.extend(controls::playback());
+    entries.extend(controls::presets(world));
+    entries.extend(client_ids(world).into_iter().flat_map(controls::of_client));
     let mut lessons: Vec<_> = LIBRARY.iter().collect();
     let on_term = glossary::lessons_on(typed);
     let position = |name: &str| on_term.iter().position(|it| it.name == name);
@@ -38,7 +43,8 @@ pub fn entries(world: &World, has_previous: bool, typed: &str) -> Vec<Entry> {
         Entry { also: lesson.words, is_on_term: position(lesson.name).is_some(), ..entry }
     }));
     entries.extend(terms(world, typed));
-    entries.extend(views());
+    entries.extend(views::entries());
+    entries.extend(world.nodes().flat_map(|(id, _)| controls::records(id)));
     if !typed.is_empty() {
         let (name, find) = (format!("Find “{typed}” in the log"), Query::find(typed));
         let about = "every event so far";
@@ -48,12 +54,12 @@ pub fn entries(world: &World, has_previous: bool, typed: &str) -> Vec<Entry> {
     entries
 }
 
-fn entry(group: Group, icon: Icon, name: &str, about: &str, command: Command) -> Entry {
+pub fn entry(group: Group, icon: Icon, name: &str, about: &str, command: Command) -> Entry {
     let (name, about) = (name.to_owned(), about.to_owned());
     Entry { group, icon, name, about, also: "", key: None, is_on_term: false, command }
 }
 
-fn act(icon: Icon, name: &str, about: &str, action: Action) -> Entry {
+pub fn act(icon: Icon, name: &str, about: &str, action: Action) -> Entry {
     entry(Group::Do, icon, name, about, Command::Act(action))
 }
 
@@ -182,39 +188,4 @@ fn terms(world: &World, typed: &str) -> Vec<Entry> {
         .iter()
         .map(|term| show(term.paper, term.meaning, Command::Show(Some(Panel::Glossary))));
     meanings.chain(live).collect()
-}
-
-fn views() -> Vec<Entry> {
-    let show = |name, about, also, command| Entry {
-        also,
-        ..entry(Group::Show, Icon::Show, name, about, command)
-    };
-    let panel = |panel| Command::Show(Some(panel));
-    let (diagram, projector) =
-        (Command::Download(Download::Diagram), Command::Display(Display::Lecture));
-    let views = Tab::ENTRIES.map(|(tab, label, _, about)| {
-        let open = Command::Dock(WorkspaceCommand::Open(tab));
-        show(label, about, "", open)
-    });
-    let others = [
-        show("Settings", "seed, load, rules", "this run", panel(Panel::ThisRun)),
-        show("Rules", "switch one off and see what breaks", "", panel(Panel::Rules)),
-        show("Glossary", "our words and the Raft paper’s", "terms help", panel(Panel::Glossary)),
-        show(
-            "Log lab",
-            "exam questions on your own logs",
-            glossary::LAB_KEYWORDS,
-            Command::Lab(None),
-        ),
-        show("Share", "a link, a file, a picture", "", panel(Panel::Share)),
-        show("Save the space-time diagram", "as it is now", "svg download picture", diagram),
-        show(
-            "Log viewer",
-            "check the logs of your own Raft",
-            "paste foreign etcd 6.5840 debug",
-            Command::OwnRaft,
-        ),
-        show("Projector", "large, for a room full of people", "", projector),
-    ];
-    views.into_iter().chain(others).collect()
 }
