@@ -25,6 +25,7 @@
 //! The cost per event is small and does not grow with the log. Each server's log is compared with
 //! the committed entries once, and again only from where it changed.
 
+mod advice;
 mod agreement;
 mod coverage;
 mod elections;

@@ -17,6 +17,9 @@ const TESTER_LINES_MAX: usize = 4;
 const FAULTS_MAX: usize = 3;
 const NOTICES_MAX: usize = 20;
 
+/// The title of the first advice. Advice on a violation precedes that of the diagnosis.
+const NEXT_STEP: &str = "What to look at next";
+
 /// The sidebar's content for one run and violation.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct Sidebar {
@@ -137,6 +140,8 @@ impl Sidebar {
             };
             sidebar.outcome = Some((Outcome::Broken, label));
             sidebar.headline.clone_from(&findings[position].text);
+            let advice = findings[position].next_step(log).to_owned();
+            sidebar.add(NEXT_STEP, Some(advice), Vec::new());
             sidebar.add("Proof", None, proof(log, &findings[position].proof));
         } else if let Some(failure) = focus.failure {
             sidebar.outcome = Some((Outcome::Broken, "The test’s failure".to_owned()));
@@ -177,12 +182,14 @@ impl Sidebar {
             });
             evidence.collect()
         };
+        let has_advice = self.sections.iter().any(|section| section.title == NEXT_STEP);
+        let advice_title = if has_advice { "What else to look at" } else { NEXT_STEP };
         for (position, cause) in diagnosis.causes.iter().enumerate() {
             let title = if position == 0 { "The logs show" } else { "They also show" };
             self.add(title, None, evidence(&cause.shown));
             self.add("That suggests", cause.suggests.clone(), Vec::new());
             let next_step = (!is_injected).then(|| cause.next_step.clone());
-            self.add("What to look at next", next_step, Vec::new());
+            self.add(advice_title, next_step, Vec::new());
         }
         let is_new = diagnosis.health != Health::Unknown && diagnosis.headline != self.headline;
         let headline = is_new.then(|| diagnosis.headline.clone());

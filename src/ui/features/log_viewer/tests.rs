@@ -23,9 +23,10 @@ fn open(text: &str) -> LoadedLog {
     LoadedLog::new(analyze(&[("raft.log", text)])).expect("the log has events")
 }
 
-/// Returns the label above the headline, and the line numbers cited in the first section.
+/// Returns the label above the headline, and the line numbers cited as proof.
 fn label_and_proof(log: &LoadedLog) -> (&str, Vec<u32>) {
-    let sources = log.sidebar.sections[0].evidence.iter().filter_map(|it| it.source.as_ref());
+    let proof = log.sidebar.sections.iter().filter(|it| it.title == "Proof");
+    let sources = proof.flat_map(|it| &it.evidence).filter_map(|it| it.source.as_ref());
     let label = log.sidebar.outcome.as_ref().map_or("", |(_, label)| label);
     (label, sources.map(|it| log.log().events[it.event].line).collect())
 }
@@ -174,6 +175,16 @@ fn the_first_violation_is_selected_and_visible() {
         assert!(log.axis().window.holds(log.time_of(*line)), "line {line} is visible");
     }
     assert!(log.diagram().messages.iter().any(|message| message.is_selected));
+}
+
+#[test]
+fn the_first_advice_follows_from_the_violation() {
+    let log = open(EXAMPLE);
+    let advice = log.sidebar.sections.iter().filter(|it| it.title.contains("to look at"));
+    let advice: Vec<_> = advice.map(|it| (it.title, it.text.as_deref().unwrap_or(""))).collect();
+    assert_eq!(advice[0].0, "What to look at next");
+    assert!(advice[0].1.starts_with("Persist votedFor"), "{advice:?}");
+    assert!(advice[1..].iter().all(|it| it.0 == "What else to look at"), "{advice:?}");
 }
 
 #[test]

@@ -16,6 +16,7 @@ pub async fn violations_in_a_log_are_shown(page: &Page) {
     let sidebar = page.sidebar();
     sidebar.shows("The first violation").await;
     sidebar.shows("S2 forgot its vote").await;
+    sidebar.shows("Persist votedFor").await;
     page.find("application", "Space-time diagram").appears().await;
     let is_wide = "return 2 * document.querySelector('.diagram').clientWidth > innerWidth";
     assert_eq!(page.run(is_wide, vec![]).await, json!(true), "the diagram has the bank's place");
