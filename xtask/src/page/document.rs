@@ -33,22 +33,24 @@ pub struct Code {
 
 impl Code {
     /// Returns the tags that load and start the module. They fire the same event as Trunk's loader.
+    ///
+    /// Chromium ignores `integrity` on a preloaded fetch, so the script fetches the module itself,
+    /// before it imports the glue. The digest is on a link, where `worker.js` looks for it too.
     fn tags(&self) -> String {
         let Self { script, wasm } = self;
         format!(
-            "<link rel=\"modulepreload\" href=\"./{}\" crossorigin=\"anonymous\" integrity=\"{}\">\n\
-             <link rel=\"preload\" href=\"./{}\" crossorigin=\"anonymous\" integrity=\"{}\" as=\"fetch\" type=\"application/wasm\">\n\
+            "<link rel=\"modulepreload\" href=\"./{glue}\" crossorigin=\"anonymous\" integrity=\"{}\">\n\
+             <link rel=\"enclosure\" href=\"./{}\" integrity=\"{}\" type=\"application/wasm\">\n\
              <script type=\"module\">\n\
-             import init from \"./{}\";\n\
-             const wasm = await init({{ module_or_path: \"./{}\" }});\n\
+             const {{ href, integrity }} = document.querySelector(\"link[rel=enclosure]\");\n\
+             const [response, glue] = await Promise.all([fetch(href, {{ integrity }}), import(\"./{glue}\")]);\n\
+             const wasm = await glue.default({{ module_or_path: response }});\n\
              dispatchEvent(new CustomEvent(\"TrunkApplicationStarted\", {{ detail: {{ wasm }} }}));\n\
              </script>",
-            script.name,
             integrity(&script.content),
             wasm.name,
             integrity(&wasm.content),
-            script.name,
-            wasm.name,
+            glue = script.name,
         )
     }
 }
@@ -115,11 +117,7 @@ mod tests {
         let page = assembled(source).expect("it is well formed");
         assert_eq!(page.copies, ["www/icons/icon.svg"]);
         assert!(page.html.contains("<style>.a { }.b { }</style>"), "{}", page.html);
-        assert!(
-            page.html.contains("import init from \"./page-4bf5122f344554c5.js\""),
-            "{}",
-            page.html
-        );
+        assert!(page.html.contains("import(\"./page-4bf5122f344554c5.js\")"), "{}", page.html);
         assert!(page.html.contains("<body>.c { }</body>"), "{}", page.html);
         assert!(!page.html.contains("data-"), "{}", page.html);
     }

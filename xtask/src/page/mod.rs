@@ -6,6 +6,7 @@
 
 mod document;
 pub mod lessons;
+pub mod link_preview;
 pub mod log_worker;
 mod policy;
 

@@ -179,3 +179,49 @@ pub async fn an_injected_script_does_not_run(page: &Page) {
     assert!(policy.contains("'wasm-unsafe-eval'"), "{policy}");
     assert!(!policy.contains("'unsafe-"), "{policy}");
 }
+
+/// A first visit loads every file except those that `xtask/weigh.mjs` leaves out.
+/// The link preview's image is published with its stated size.
+pub async fn a_first_visit_loads_only_what_is_weighed(page: &Page) {
+    let folder = crate::built_page();
+    let server = Server::local(Site::folder(&folder)).expect("some port is free");
+    page.go(server.address()).await;
+    wait_until_cached(page, 1).await;
+    let loaded = "return (async () => {
+          const kept = await Promise.all((await caches.keys()).map(async (it) => (await caches.open(it)).keys()));
+          const fetched = performance.getEntriesByType('resource').map((it) => it.name);
+          return [...kept.flat().map((it) => it.url), ...fetched].map((it) => it.split('/').pop());
+        })()";
+    let loaded = page.run(loaded, vec![]).await;
+    let loaded = loaded.as_array().expect("it is a list");
+    for file in fs::read_dir(&folder).expect("it can be listed").flatten() {
+        let name = file.file_name().to_string_lossy().into_owned();
+        let is_loaded =
+            loaded.contains(&json!(name)) || ["index.html", "worker.js"].contains(&&*name);
+        let is_on_demand = name.starts_with("log-worker-") || name == "preview.png";
+        assert_eq!(is_loaded, !is_on_demand, "{name}");
+    }
+
+    let preview = "return (async () => {
+          const tag = (name) => document.querySelector(`meta[property='og:${name}']`).content;
+          const image = Object.assign(new Image(), { src: tag('image') });
+          await image.decode();
+          return [image.width, image.height, +tag('image:width'), +tag('image:height')];
+        })()";
+    assert_eq!(page.run(preview, vec![]).await, json!([1200, 630, 1200, 630]));
+}
+
+/// The page refuses a valid WebAssembly module whose digest is not the one that it was built with.
+pub async fn an_altered_engine_does_not_start(page: &Page) {
+    let copy = copy_built_page();
+    let engine = engine_path(copy.path());
+    let mut module = fs::read(&engine).expect("the page has an engine");
+    // A custom section named `x`, which changes nothing but the digest.
+    module.extend([0, 2, 1, b'x']);
+    fs::write(&engine, module).expect("the file is writable");
+    let server = Server::local(Site::folder(copy.path())).expect("some port is free");
+    page.client().goto(server.address()).await.expect("the document loads");
+    page.alert().shows("The bank could not open").await;
+    let errors = page.console_errors().await;
+    assert!(errors.iter().any(|error| error.contains("integrity")), "{errors:?}");
+}

@@ -1,0 +1,60 @@
+//! Tests of what the menu and a server's panel lead to: presets, About, saved state and logs.
+
+use e2e::Page;
+use serde_json::{Value, json};
+
+async fn choose_in_menu(page: &Page, item: &str) {
+    page.button("More").click().await;
+    page.named(item).click().await;
+}
+
+/// Returns the number of servers, the longest delay and the number of actions of the shown run.
+async fn set_up(page: &Page) -> Value {
+    let script = "const { config, actions } = raftbank.export();
+                  return [config.servers, config.network.delay_max, actions.length]";
+    page.run(script, vec![]).await
+}
+
+/// Undo restores the old bank with its own settings, which *Start again* then uses.
+pub async fn the_originals_set_up_is_one_press_and_can_be_undone(page: &Page) {
+    let (sidebar, before) = (page.sidebar(), set_up(page).await);
+    choose_in_menu(page, "Settings").await;
+    sidebar.shows("Starts again with 3 servers").await;
+    sidebar.button("The original’s set-up").click().await;
+    sidebar.button("The default set-up").appears().await;
+    assert_eq!(set_up(page).await, json!([3, 5_000_000, 0]));
+
+    sidebar.button("Undo").click().await;
+    sidebar.button("The original’s set-up").appears().await;
+    assert_eq!(set_up(page).await, before);
+    sidebar.button("Start again").click().await;
+    sidebar.button("Undo").appears().await;
+    assert_eq!(set_up(page).await, before);
+}
+
+pub async fn saved_state_and_logs_are_two_presses_away(page: &Page) {
+    page.run("return raftbank.run(1500)", vec![]).await;
+    page.run("raftbank.act('Alice: transfer Bob 7'); return raftbank.run(1000)", vec![]).await;
+    page.pause().await;
+    let (inspector, workspace) = (page.region("Inspector"), page.region("Workspace"));
+    page.server("S3").click().await;
+    inspector.button("Saved state").click().await;
+    inspector.group("Saved state").shows("\"amount\": 7").await;
+    let file = page.download(&inspector.button("Download what is on the disk of S3")).await;
+    assert!(file.text.starts_with("{\n  \"term\": 1,\n  \"vote\": "), "{}", file.text);
+
+    inspector.button("S3’s log").click().await;
+    workspace.list("Events").shows("started with an empty disk").await;
+    choose_in_menu(page, "Channel log").await;
+    workspace.list("Events").shows("heartbeat").await;
+    let lines = workspace.list("Events").text().await;
+    assert!(!lines.contains("timer fired"), "only messages are listed: {lines}");
+}
+
+pub async fn about_gives_the_credits(page: &Page) {
+    choose_in_menu(page, "About").await;
+    for text in ["Zexi Huang", "Mert Kosan", "Ongaro", "MIT licence"] {
+        page.sidebar().shows(text).await;
+    }
+    page.assert_accessible("html", "About").await;
+}
