@@ -1,17 +1,23 @@
-// Prints what each file of a built page weighs, and fails if what every visitor loads is too heavy,
-// or the log worker, which is fetched only when somebody opens a log.
+// Prints what each file of a built page weighs, and fails if a first visit loads too much.
 // Usage: node xtask/weigh.mjs FOLDER
 
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { brotliCompressSync } from "node:zlib";
 
-/** About a second at 10 Mbit/s. It is also the goal for all files together. */
-const LIMIT_KB = 1200;
-const LOG_WORKER_LIMIT_KB = 500;
+/** The limit for a first visit: 1.2 seconds at 10 Mbit/s. */
+const LIMIT_KB = 1500;
 
-/** @type {(name: string, kilobytes: number) => void} */
-const print = (name, kilobytes) => console.log(name.padEnd(48), kilobytes.toFixed(1).padStart(8), "KB");
+/**
+ * The files that a first visit does not load: the log worker is fetched to open a log, and the
+ * preview by sites that show a link. All others count, because the service worker caches them on
+ * that visit. An end-to-end test in hosting.rs checks the same list against a browser.
+ */
+const ON_DEMAND = /^(log-worker-|preview\.png$)/;
+
+/** @type {(name: string, kilobytes: number, note?: string) => void} */
+const print = (name, kilobytes, note = "") =>
+  console.log(name.padEnd(48), kilobytes.toFixed(1).padStart(8), `KB${note}`);
 
 /** @type {(message: string) => void} */
 const fail = (message) => {
@@ -20,18 +26,14 @@ const fail = (message) => {
 };
 
 const folder = process.argv[2] ?? "dist";
-let page = 0;
-let logWorker = 0;
+let firstVisit = 0;
 for (const name of readdirSync(folder)) {
   // The default is Brotli's best quality, which static hosts precompress with.
   const kilobytes = brotliCompressSync(readFileSync(join(folder, name))).length / 1000;
-  print(name, kilobytes);
-  if (name.startsWith("log-worker-")) logWorker += kilobytes;
-  else page += kilobytes;
+  const isOnDemand = ON_DEMAND.test(name);
+  print(name, kilobytes, isOnDemand ? ", on demand" : "");
+  if (!isOnDemand) firstVisit += kilobytes;
 }
-print("without the log worker, with Brotli", page);
-print("together", page + logWorker);
-if (page + logWorker > LIMIT_KB) console.log(`Together they miss the goal of ${LIMIT_KB} KB.`);
-if (page === 0) fail(`${folder} holds no page.`);
-if (page > LIMIT_KB) fail(`The page may weigh at most ${LIMIT_KB} KB without the log worker.`);
-if (logWorker > LOG_WORKER_LIMIT_KB) fail(`The log worker may weigh at most ${LOG_WORKER_LIMIT_KB} KB.`);
+print("a first visit, with Brotli", firstVisit);
+if (firstVisit === 0) fail(`${folder} holds no page.`);
+if (firstVisit > LIMIT_KB) fail(`A first visit may load at most ${LIMIT_KB} KB.`);

@@ -77,7 +77,7 @@ pub const STEPS: &[Step] = &[
     },
     Step {
         name: "weight",
-        about: "the page's download stays within its limit",
+        about: "a first visit's download stays within its limit",
         needs: &[Need::Npm],
         run: check_weight,
     },
