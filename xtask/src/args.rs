@@ -1,5 +1,6 @@
 //! Command-line arguments of `cargo xtask`.
 
+use crate::page::link_preview::SiteUrl;
 use crate::steps::STEPS;
 use crate::{planted, semver};
 use clap::builder::{PossibleValue, PossibleValuesParser};
@@ -26,6 +27,9 @@ pub enum Task {
         /// Builds without optimisation.
         #[arg(long)]
         debug: bool,
+        /// The address at which the folder will be published. Link previews need it for their image.
+        #[arg(long, value_name = "URL")]
+        site_url: Option<SiteUrl>,
     },
     /// Builds an archive with the program and the static site, in target/dist.
     Dist,
@@ -121,6 +125,8 @@ mod tests {
         for (line, is_valid) in [
             ("xtask serve --port 9000 --debug --release --no-open", true),
             ("xtask build --debug out", true),
+            ("xtask build --site-url https://example.org/raftbank/", true),
+            ("xtask build --site-url example.org", false),
             ("xtask measure --hours 2 --built", true),
             ("xtask test --only fmt --only e2e", true),
             ("xtask planted --seeds 10 --only none --only read-before-apply", true),

@@ -28,12 +28,18 @@ use crate::error::{Result, TaskError};
 use args::Task;
 use build_env::BuildEnv;
 use clap::Parser;
+use page::link_preview::SiteUrl;
 use std::error::Error;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
 /// `cargo xtask build`: builds the page for publishing.
-fn build(mut build_env: BuildEnv, dist: Option<PathBuf>, debug: bool) -> Result<()> {
+fn build(
+    mut build_env: BuildEnv,
+    dist: Option<PathBuf>,
+    debug: bool,
+    site_url: Option<SiteUrl>,
+) -> Result<()> {
     let dist = dist.unwrap_or_else(|| build_env.root.join("dist"));
     let is_in_use = dist.read_dir().is_ok_and(|mut files| files.next().is_some());
     if is_in_use && !["index.html", "worker.js"].iter().all(|file| dist.join(file).is_file()) {
@@ -41,6 +47,9 @@ fn build(mut build_env: BuildEnv, dist: Option<PathBuf>, debug: bool) -> Result<
     }
     let profile = if debug { "dev" } else { page::PUBLISHED };
     page::build_first(&mut build_env, profile, &dist)?;
+    if let Some(url) = site_url {
+        url.write_into(&dist)?;
+    }
     println!("The page is in {}: any web server can publish that folder.", dist.display());
     Ok(())
 }
@@ -48,7 +57,7 @@ fn build(mut build_env: BuildEnv, dist: Option<PathBuf>, debug: bool) -> Result<
 fn run(task: Task) -> Result<(), Box<dyn Error>> {
     let build_env = BuildEnv::open();
     match task {
-        Task::Build { folder, debug } => build(build_env, folder, debug)?,
+        Task::Build { folder, debug, site_url } => build(build_env, folder, debug, site_url)?,
         Task::Dist => dist::dist(build_env)?,
         Task::Lessons => page::lessons::for_trunk(&build_env)?,
         Task::LogWorker => page::log_worker::for_trunk(build_env)?,

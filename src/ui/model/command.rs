@@ -44,6 +44,8 @@ pub enum Command {
     Reset {
         seed: u64,
     },
+    /// Starts a new bank with these settings and the same seed. Undo brings back the old settings.
+    ResetWith(Box<Config>),
     /// Replays the current run with other rules.
     Rules(Rules),
     Search(SearchCommand),

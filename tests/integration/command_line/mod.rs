@@ -256,6 +256,8 @@ fn the_first_violation_in_a_log_is_named() {
     let sentence =
         "S1 and S3 both led term 4. S2 forgot its vote when it restarted, and voted twice.";
     assert!(printed.starts_with(sentence), "{printed}");
+    let advice = printed.lines().find_map(|line| line.strip_prefix("Look next: "));
+    assert!(advice.is_some_and(|it| it.starts_with("Persist votedFor")), "{printed}");
     assert!(
         printed.contains(" GRANT S2 -> S3 term=4\n>     307  001116 LEAD S3 term=4\n"),
         "{printed}"
@@ -266,6 +268,7 @@ fn the_first_violation_in_a_log_is_named() {
     let [line] = lines(&output).try_into().expect("it is one line");
     assert_eq!((&line["ok"], &line["findings"][0]["text"]), (&false.into(), &sentence.into()));
     assert_eq!(line["findings"][0]["proof"][3]["line"], 307);
+    assert_eq!(line["findings"][0]["next"].as_str(), advice);
 
     // The example log is the output of the core with one rule off.
     let output = raftbank(&["run", "docs/log-samples/example.txt", "--lines"]);

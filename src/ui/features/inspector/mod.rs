@@ -15,6 +15,7 @@ pub mod json;
 pub mod paper;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod paper_tests;
+pub mod saved_state;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod stuck_tests;
 #[cfg(all(test, not(target_arch = "wasm32")))]
@@ -69,6 +70,9 @@ pub struct Inspector {
     pub chain: Option<Chain>,
     pub paper: Option<paper::InPaper>,
     pub disk: Option<(ServerId, Vec<File>)>,
+    pub saved: Option<saved_state::SavedState>,
+    /// The links that open a log in the workspace.
+    pub logs: Vec<ActionButton>,
     /// A client's requests, the newest first.
     pub requests: Vec<Item>,
 }

@@ -102,20 +102,17 @@ fn overview(
                 <button class="button" onclick={start.reform(|_: MouseEvent| ())}>{ "Start again" }</button>
             </div>
             <div class="presets">{ for Preset::offered(config).into_iter().enumerate().map(|it| preset(it, send)) }</div>
-            // One node in any case: otherwise Yew rebuilds the buttons above, which lose the focus.
-            <div>
-                if run.is_unsaved {
-                    <div class="set">
-                        <div>{ NOT_SAVED }<button class="why" onclick={press(send, Command::ExplainUnsaved)}>{ "Show why" }</button></div>
-                    </div>
-                }
-                if run.has_previous {
-                    <div class="set restore">
-                        <button class="button" aria-describedby="restore-says" onclick={press(send, Command::RestorePrevious)}>{ RESTORE }</button>
-                        <div id="restore-says">{ "Only the last bank that you replaced is kept." }</div>
-                    </div>
-                }
-            </div>
+            if run.is_unsaved {
+                <div class="set">
+                    <div>{ NOT_SAVED }<button class="why" onclick={press(send, Command::ExplainUnsaved)}>{ "Show why" }</button></div>
+                </div>
+            }
+            if run.has_previous {
+                <div class="set restore">
+                    <button class="button" aria-describedby="restore-says" onclick={press(send, Command::RestorePrevious)}>{ RESTORE }</button>
+                    <div id="restore-says">{ "Only the last bank that you replaced is kept." }</div>
+                </div>
+            }
             <form class="set" {onsubmit}>
                 <h3>{ "Seed" }</h3>
                 <div>

@@ -1,6 +1,7 @@
 //! The search and filter state of individual workspace views.
 
 use crate::bank::RequestId;
+use crate::base::ServerId;
 
 /// The state of the block search in the Chain view.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -47,6 +48,19 @@ pub enum QueryEdit {
 }
 
 impl Query {
+    /// The word that matches every event of a message.
+    pub const CHANNEL: &str = "channel";
+
+    /// Returns the query for the channel's log: each message that was sent, delivered or lost.
+    pub fn channel() -> Self {
+        Self::find(Self::CHANNEL)
+    }
+
+    /// Returns the query for a server's log, without routine events.
+    pub fn server(id: ServerId) -> Self {
+        Self { text: id.to_string(), ..Self::default() }
+    }
+
     pub fn edit(&mut self, edit: QueryEdit) {
         match edit {
             QueryEdit::Text(text) => (self.text, self.pages) = (text, 1),

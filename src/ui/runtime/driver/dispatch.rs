@@ -90,6 +90,7 @@ impl Driver {
             Command::Speed(speed) => self.choose_speed(speed),
             Command::SlowDown(is_on) => self.set_auto_speed(is_on),
             Command::Reset { seed } => self.reset(seed),
+            Command::ResetWith(config) => self.reset_with(*config),
             Command::Search(command) => self.search_command(command, runtime),
             Command::Undo => self.undo(),
             Command::HearPromise(event) => self.screen.narrator.dismiss(event),

@@ -3,6 +3,7 @@
 
 use super::{Driver, WORK_MS};
 use crate::base::{Identity, Time};
+use crate::sim::Config;
 use crate::sim::history::History;
 use crate::ui::features::sidebar::banner::Banner;
 use crate::ui::features::sidebar::imported_run::ImportedRun;
@@ -38,6 +39,12 @@ impl Driver {
 
     pub(super) fn reset(&mut self, seed: u64) {
         let started = self.switch(|session| session.start_again(seed, new_identity()));
+        self.play_from_start(started);
+    }
+
+    pub(super) fn reset_with(&mut self, config: Config) {
+        let seed = self.simulation().world().seed();
+        let started = self.switch(|session| session.start_with(config, seed, new_identity()));
         self.play_from_start(started);
     }
 

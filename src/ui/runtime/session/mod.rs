@@ -36,7 +36,7 @@ pub use undo::Undo;
 use crate::base::Identity;
 use crate::disk::{DiskError, MemoryDisk};
 use crate::sim::history::{BranchError, BranchId, History, MakeLiveError, NAME_MAX};
-use crate::sim::{Mirror, WorldError};
+use crate::sim::{Config, Mirror, WorldError};
 use crate::ui::features::sidebar::banner::Banner;
 use crate::ui::features::sidebar::imported_run::ImportedRun;
 use navigation::Navigation;
@@ -115,7 +115,17 @@ impl Session {
 
     /// Replaces the shown run with a new bank that has the same settings.
     pub fn start_again(&mut self, seed: u64, identity: Identity) -> Result<(), WorldError> {
-        self.replace(bank::create(self.run.config.clone(), seed, identity)?);
+        self.start_with(self.run.config.clone(), seed, identity)
+    }
+
+    /// Replaces the shown run by a new one with other settings. The old run keeps its own.
+    pub fn start_with(
+        &mut self,
+        config: Config,
+        seed: u64,
+        identity: Identity,
+    ) -> Result<(), WorldError> {
+        self.replace(bank::create(config, seed, identity)?);
         Ok(())
     }
 

@@ -21,6 +21,7 @@ mod refusals;
 mod released;
 mod repair;
 mod search;
+mod settings;
 mod share;
 mod sidebar;
 mod single_writer;
@@ -180,5 +181,10 @@ pub const TESTS: &[Test] = tests![
     layout::themes_work_without_css_light_dark,
     hosting::the_page_opens_without_a_network,
     hosting::a_half_published_version_is_not_shown,
+    settings::the_originals_set_up_is_one_press_and_can_be_undone,
+    settings::saved_state_and_logs_are_two_presses_away,
+    settings::about_gives_the_credits,
+    hosting::a_first_visit_loads_only_what_is_weighed,
+    hosting::an_altered_engine_does_not_start,
     hosting::an_injected_script_does_not_run,
 ];

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 
 async fn choose_in_menu(page: &Page, item: &str) {
     page.button("More").click().await;
-    page.named(item).click().await;
+    page.find("menu", "More").named(item).click().await;
 }
 
 /// Returns the number of servers, the longest delay and the number of actions of the shown run.
@@ -17,6 +17,7 @@ async fn set_up(page: &Page) -> Value {
 
 /// Undo restores the old bank with its own settings, which *Start again* then uses.
 pub async fn the_originals_set_up_is_one_press_and_can_be_undone(page: &Page) {
+    page.region("Cluster").appears().await;
     let (sidebar, before) = (page.sidebar(), set_up(page).await);
     choose_in_menu(page, "Settings").await;
     sidebar.shows("Starts again with 3 servers").await;
@@ -33,6 +34,7 @@ pub async fn the_originals_set_up_is_one_press_and_can_be_undone(page: &Page) {
 }
 
 pub async fn saved_state_and_logs_are_two_presses_away(page: &Page) {
+    page.region("Cluster").appears().await;
     page.run("return raftbank.run(1500)", vec![]).await;
     page.run("raftbank.act('Alice: transfer Bob 7'); return raftbank.run(1000)", vec![]).await;
     page.pause().await;

@@ -61,7 +61,7 @@ fn finding(log: &Log, finding: &Finding) -> Value {
     let place = place(log, finding.line);
     json!({
         "promise": finding.promise.name(), "text": finding.text, "at_us": finding.at_us,
-        "file": place["file"], "line": place["line"],
+        "file": place["file"], "line": place["line"], "next": finding.next_step(log),
         "proof": list(&finding.proof, |line| citation(log, *line, log.event_of_line(*line))),
     })
 }

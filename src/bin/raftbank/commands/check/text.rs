@@ -69,7 +69,8 @@ fn verdict(analysis: &Analysis) -> String {
         }
         .to_owned();
     };
-    let mut text = format!("{}\n\n{}", first.text, proof(log, first));
+    let (proof, next_step) = (proof(log, first), first.next_step(log));
+    let mut text = format!("{}\n\n{proof}\nLook next: {next_step}\n", first.text);
     // Show only the first violation of each other invariant.
     let mut seen = vec![first.promise];
     let mut shown = String::new();
@@ -111,10 +112,12 @@ fn diagnosis(analysis: &Analysis, run: usize) -> Vec<String> {
         });
         paragraphs.push(format!("What happened\n{}", steps.collect::<String>()));
     }
+    // The advice on a violation comes first, with the verdict.
+    let label = if analysis.report.findings.is_empty() { "Look next" } else { "Also look at" };
     for cause in causes {
         let mut text: String = cause.shown.iter().map(|it| evidence(log, it)).collect();
         text.extend(cause.suggests.iter().map(|it| format!("This suggests: {it}\n")));
-        paragraphs.push(format!("The log shows:\n{text}Look next: {}\n", cause.next_step));
+        paragraphs.push(format!("The log shows:\n{text}{label}: {}\n", cause.next_step));
     }
     paragraphs
 }

@@ -31,6 +31,11 @@ pub fn InspectorView(props: &Props) -> Html {
         Callback::from(move |_: MouseEvent| wants.set(next))
     };
     let (all, names, disk) = *wants;
+    use_effect_with(disk, |is_wanted| {
+        if *is_wanted {
+            sections::show_saved_state();
+        }
+    });
     let ask = inspector.ask.clone().map(|question| press(send, Command::Why(Some(question))));
     let class = classes!(
         "inspect",
@@ -49,6 +54,7 @@ pub fn InspectorView(props: &Props) -> Html {
             </h1>
             { for inspector.request.iter().map(summary) }
             { sections::facts(inspector, send) }
+            { sections::logs(inspector, send) }
             { sections::contrast(inspector) }
             { sections::copies(inspector) }
             { sections::causes(inspector, send) }
@@ -70,7 +76,7 @@ pub fn InspectorView(props: &Props) -> Html {
             }
             { sections::requests(inspector, send) }
             if let Some((server, files)) = &inspector.disk {
-                { sections::disk(*server, files, send) }
+                { sections::disk(*server, inspector.saved.as_ref(), files, send) }
                 <p class="footer narrow">
                     if !all {
                         <button type="button" class="why" onclick={want((true, names, disk))}>{ "More you can do" }</button>

@@ -101,7 +101,8 @@ pub fn log(simulation: &Simulation, watch: &UiState) -> Log {
         // Clients remember only their newest requests, but an answer comes before its request here.
         let refusal = refused_by(&event.what);
         refused.extend(refusal);
-        if is_here(event) || wanted.is_in(&format!("{who} {what}")) {
+        let channel = event.what.envelope().map_or("", |_| Query::CHANNEL);
+        if is_here(event) || wanted.is_in(&format!("{who} {what} {channel}")) {
             log.lines.push(Line {
                 event: event.id.0,
                 time: format_seconds(event.at),
