@@ -12,8 +12,8 @@
   if (/[#&](run|lesson|view)=/.test(location.hash)) return show("");
   try {
     const picture = localStorage.getItem(KEY);
-    // Releases up to 0.2.0 used other class names, so their picture would be drawn without styles.
-    if (picture !== null && !picture.includes('class="look"')) show(picture);
+    // Releases up to 0.3.0 used other class names, so their picture would be drawn with wrong styles.
+    if (picture === "" || picture?.includes('class="clients')) show(picture);
   } catch {
     // A browser that keeps nothing shows a new bank.
   }

@@ -1,4 +1,4 @@
-//! Draws a log entry the same way everywhere: its term in a box (`t3`), and its index above.
+//! Draws a log entry wherever its term matters: the term in a box (`t3`), and the index above.
 //!
 //! Diagrams use the SVG version and the rest of the page uses the HTML one. They share their
 //! styles.

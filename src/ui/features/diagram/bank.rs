@@ -3,10 +3,11 @@
 //! A cluster from a parsed log is drawn without this layer.
 
 use super::captions::CaptionText;
-use super::{ClientMark, Emphasis, ServerMark, Tone};
+use super::{BlockState, ClientMark, Emphasis, ServerMark, Tone};
 use crate::base::{ClientId, Endpoint, Index, ServerId, Set};
 use crate::chain::Block;
 use crate::sim::Simulation;
+use crate::ui::features::clients::Account;
 use crate::ui::model::queries::logs::Log;
 use crate::ui::model::queries::{self, Condition, lies};
 use crate::ui::model::selection::{Selection, ViewState};
@@ -35,6 +36,12 @@ impl<'a> BankLayer<'a> {
     pub fn clients(&self, view_state: &ViewState, emphasis: &Emphasis) -> Vec<ClientMark> {
         let clients = self.simulation.world().clients().filter(|_| !emphasis.is_without_clients);
         clients.map(|it| client(self.simulation, it.id(), view_state, emphasis)).collect()
+    }
+
+    /// Returns the index of the block that a server is mining.
+    pub fn mining(&self, id: ServerId) -> Option<Index> {
+        let node = self.simulation.world().node(id).filter(|node| !node.is_paused())?;
+        Some(node.server()?.mining()?.height())
     }
 
     /// Marks the blocks that are disputed or hold the selected payment.
@@ -73,35 +80,31 @@ impl<'a> BankLayer<'a> {
     }
 }
 
-/// Builds a client's mark from the committed chain. If the servers report a different committed
-/// chain, which violates an invariant, the mark shows their balance beside the original one.
+/// Marks the blocks of a tampered copy, and returns its caption if this server holds that copy.
+pub fn mark_tampered(server: &mut ServerMark, emphasis: &Emphasis) -> Option<CaptionText> {
+    let copy = emphasis.tampered.as_deref().filter(|copy| copy.server == server.id)?;
+    for block in server.blocks.iter_mut().filter(|it| copy.blocks.contains(&Index(it.height))) {
+        block.state = BlockState::Tampered;
+    }
+    Some(CaptionText::new(Tone::Broken, ["tampered copy", "tampered"].map(str::to_owned)))
+}
+
+/// Marks the block that a server is mining.
+pub fn mark_mining(server: &mut ServerMark, index: Index) {
+    if let Some(block) = server.blocks.iter_mut().find(|block| block.height == index.0) {
+        (block.state, block.term) = (BlockState::Mining, server.term);
+    }
+}
+
 fn client(
     simulation: &Simulation,
     id: ClientId,
     view_state: &ViewState,
     emphasis: &Emphasis,
 ) -> ClientMark {
-    let world = simulation.world();
-    let account = id.account();
-    let committed = simulation.checkers().committed();
-    let ahead = queries::most_advanced(world);
-    let reported = ahead.and_then(|server| {
-        let reported = server.committed_ledger().balance(account)?;
-        Some((
-            reported,
-            committed.balance_at(account, server.applied()).filter(|was| *was != reported),
-        ))
-    });
-    let (balance, was) = match reported {
-        Some((reported, Some(was))) if !simulation.checkers().is_clean() => {
-            (Some(reported), Some(was))
-        }
-        Some((reported, _)) => {
-            (committed.balance_at(account, committed.height()).or(Some(reported)), None)
-        }
-        None => (committed.balance_at(account, committed.height()), None),
-    };
-    let soon = queries::pending_balance(world, id);
+    let account = Account::of(simulation, id);
+    let (balance, was) = (account.balance, account.was);
+    let soon = queries::pending_balance(simulation.world(), id);
     let selected = match view_state.selection {
         Some(Selection::Client(client)) => Some(client),
         Some(Selection::Request(request)) => Some(request.client),
@@ -112,6 +115,7 @@ fn client(
         balance,
         soon: soon.filter(|soon| Some(*soon) != balance && was.is_none()),
         was,
+        lines: account.lines(emphasis.tampered.as_deref()),
         is_selected: selected == Some(id),
         is_dimmed: emphasis.dims(Endpoint::Client(id)),
         differs: emphasis.clients_that_differ.contains(&id),

@@ -7,11 +7,24 @@ use crate::ui::model::selection::{Selection, ViewState};
 use crate::view::{ClusterView, Entry, ServerView, Slot, Status};
 use std::ops::RangeInclusive;
 
+/// The blocks that decide which indexes are shown, besides those in the logs.
+#[derive(Clone, Copy, Default)]
+pub struct Focus {
+    /// The highest block that is being mined.
+    pub mining: Option<Index>,
+    /// A block that must be among those shown.
+    pub pinned: Option<Index>,
+}
+
 /// Returns the last `count` indexes. If a log has many uncommitted blocks, as an isolated leader's
 /// does, the window ends before them, so that the shared prefix stays in view.
-pub fn window(view: &ClusterView, count: usize) -> RangeInclusive<u64> {
+pub fn window(view: &ClusterView, count: usize, focus: Focus) -> RangeInclusive<u64> {
     let (count, committed) = (count as u64, view.commit_index().0);
-    let top = view.last_index().0.clamp(committed, committed + (count / 2).max(1));
+    let last = view.last_index().max(focus.mining.unwrap_or_default()).0;
+    let mut top = last.clamp(committed, committed + (count / 2).max(1));
+    if let Some(Index(pinned)) = focus.pinned.filter(|it| count > 0 && (1..=last).contains(&it.0)) {
+        top = top.clamp(pinned, pinned + count - 1);
+    }
     (top + 1).saturating_sub(count).max(1)..=top
 }
 

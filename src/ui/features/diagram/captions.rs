@@ -4,7 +4,9 @@
 //! the caption is left out: the server's shape and colour carry the same information.
 
 use super::geometry::Rect;
-use super::layout::{CANDIDATE, Layout, Spot, width};
+use super::layout::{Layout, Spot, reserved};
+use super::sizes::CANDIDATE;
+use super::text_width::width;
 use super::{Caption, Sizes, Tone};
 
 /// The alternative texts of one caption, longest first.
@@ -79,6 +81,14 @@ pub fn beside_servers(
         }
     }
     captions
+}
+
+/// Whether a box is clear of all servers, and of the room for their blocks and captions.
+pub fn is_clear_of_servers(at: &Rect, layout: &Layout) -> bool {
+    let sizes = &layout.sizes;
+    layout.servers.iter().all(|spot| {
+        at.distance(spot.at) > sizes.radius * CANDIDATE && !at.is_near(&reserved(*spot, sizes), 2.0)
+    })
 }
 
 /// Returns the horizontal shift that brings a box fully into view.

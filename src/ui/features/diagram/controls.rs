@@ -1,35 +1,59 @@
-//! View models for the controls beside the diagram: the legend and the payment form.
+//! View models for the controls beside the diagram: the legend, the hint to drag, and the open
+//! client card.
 
 pub use crate::ui::model::command::DiagramCommand as Ask;
 
+use super::captions::is_clear_of_servers;
 use super::geometry::Rect;
 use super::motion::{Dial, MarkKind, kind};
 
-use super::{BlockState, ClusterDiagram, LinkState, Motion};
+use super::{BlockState, ClusterDiagram, Layout, LinkState, Motion};
 use crate::base::{AccountId, ClientId, ServerId, majority};
-use crate::sim::{Flight, World};
+use crate::sim::{Flight, LoadRate, Simulation, World};
+use crate::ui::features::clients::{Account, Line, Statement};
 use crate::ui::model::queries;
 use crate::ui::text::prose::number;
+use std::rc::Rc;
 
 /// Height of a legend row.
 const LINE: f64 = 22.0;
 
+/// Height of the legend's sample log entry.
+const SAMPLE_ENTRY: f64 = 44.0;
+
 /// Maximum number of legend rows.
 const LINES_MAX: usize = 6;
 
-/// The legend and the payment form.
+/// Width and height of the hint to drag.
+const HINT: (f64, f64) = (104.0, 32.0);
+
+/// The legend, the hint to drag, and the open client card.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Controls {
     pub signs: Vec<Sign>,
     /// The term whose colour the legend's symbols use.
     pub term: u64,
+    /// Whether blocks show their terms, which the legend then explains.
+    pub shows_terms: bool,
     pub form: Option<PayForm>,
+    /// The statement of the client whose form is open.
+    pub statement: Option<Rc<Statement>>,
+    /// A free corner for the hint to drag servers apart, while they are together.
+    pub drag_hint: Option<Rect>,
+    /// The height that the cards take below the servers, or 0 if they are beside them.
+    pub cards_height: f64,
 }
 
 /// The payment form of one client.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PayForm {
     pub client: ClientId,
+    /// Its committed balance.
+    pub balance: Option<u64>,
+    /// The first line of its card.
+    pub latest: Option<Line>,
+    /// Whether screen readers should announce each new line. Under load there are too many.
+    pub is_announced: bool,
     /// The possible payees.
     pub others: Vec<AccountId>,
     /// Its balance once all pending payments commit.
@@ -37,7 +61,7 @@ pub struct PayForm {
     /// The servers that it can send the request to first. Empty if the choice makes no difference.
     pub servers: Vec<ServerId>,
     pub place: Rect,
-    /// Whether the form is beside its card rather than below it.
+    /// Whether the cards are below the servers, as on a phone.
     pub is_beside: bool,
 }
 
@@ -59,6 +83,8 @@ pub enum Sign {
     Compacted,
     Payment,
     Heartbeat,
+    /// The line between two groups of servers. The help lists it as a cut link.
+    Partition,
     Cut,
     Slow,
     Lost,
@@ -103,6 +129,7 @@ impl Sign {
             Self::Compacted => "replaced by a snapshot",
             Self::Payment => "payment",
             Self::Heartbeat => "heartbeat",
+            Self::Partition => "partition",
             Self::Cut => "cut link",
             Self::Slow => "slow or lossy link",
             Self::Lost => "lost message",
@@ -133,7 +160,7 @@ impl Sign {
             }
             Self::Payment => r#"<path class="m-pay" d="M7 0l7 7-7 7-7-7z"/>"#,
             Self::Heartbeat => r#"<circle class="m-beat" cx="7" cy="7" r="3"/>"#,
-            Self::Cut => r#"<path class="gap" d="M1 7h13"/>"#,
+            Self::Partition | Self::Cut => r#"<path class="gap" d="M1 7h13"/>"#,
             Self::Slow => r#"<path class="wire own" d="M0 7h14"/>"#,
             Self::Lost => r#"<path class="lost" d="M3 3l8 8m0-8l-8 8"/>"#,
         }
@@ -143,10 +170,29 @@ impl Sign {
 impl Controls {
     /// Builds the controls of a diagram. `signs` are the recently visible symbols.
     pub fn of(world: &World, diagram: &ClusterDiagram, mut signs: Vec<Sign>) -> Self {
-        let room = (diagram.layout.cards.key / LINE).max(0.0) as usize;
-        signs.truncate(LINES_MAX.min(room));
-        let term = queries::most_advanced(world).map_or(0, |server| server.raft().term().0);
-        Self { signs, term, form: PayForm::of(world, diagram) }
+        let Layout { cards, sizes, needs, .. } = &diagram.layout;
+        // Where the leader has a box for the block that it mines, its caption says so too.
+        signs.retain(|sign| sizes.shows_terms || *sign != Sign::Mining);
+        let sample = if sizes.shows_terms { SAMPLE_ENTRY } else { 0.0 };
+        signs.truncate(LINES_MAX.min(((cards.key - sample) / LINE).max(0.0) as usize));
+        let corner = Rect::new(cards.area.x + 12.0, 2.0, HINT.0, HINT.1);
+        let can_drag = diagram.servers.len() > 1 && diagram.groups.len() == 1;
+        Self {
+            signs,
+            term: queries::most_advanced(world).map_or(0, |server| server.raft().term().0),
+            shows_terms: sizes.shows_terms,
+            form: PayForm::of(world, diagram),
+            statement: None,
+            drag_hint: (can_drag && is_clear_of_servers(&corner, &diagram.layout))
+                .then_some(corner),
+            cards_height: f64::from(needs.pane.height) - cards.area.height,
+        }
+    }
+
+    /// Adds the statement of the client whose form is open.
+    pub fn with_statement(self, simulation: &Simulation) -> Self {
+        let account = self.form.as_ref().map(|form| Account::of(simulation, form.client));
+        Self { statement: account.and_then(|it| it.statement()).map(Rc::new), ..self }
     }
 }
 
@@ -158,6 +204,9 @@ impl PayForm {
         let accounts = AccountId::first(world.config().clients);
         let mut form = Self {
             client: client.id,
+            balance: client.balance,
+            latest: client.lines.first().copied(),
+            is_announced: world.load() == LoadRate::OFF,
             servers: Vec::new(),
             others: accounts.filter(|other| *other != account).collect(),
             holds: client.soon.or(client.balance),
@@ -217,6 +266,7 @@ pub fn signs(world: &World, diagram: &ClusterDiagram, motion: &Motion) -> Vec<Si
     add(Sign::Payment, has(|kind| *kind == MarkKind::Payment));
     add(Sign::Heartbeat, has(|kind| *kind == MarkKind::Heartbeat));
     let ways = || diagram.links.iter().flat_map(|link| link.ways);
+    add(Sign::Partition, diagram.groups.len() > 1);
     add(Sign::Cut, ways().any(|way| way == LinkState::Cut));
     add(Sign::Slow, ways().any(|way| way == LinkState::Own));
     add(Sign::Lost, has(|kind| *kind == MarkKind::Lost));

@@ -4,14 +4,17 @@
 //! Servers and clients are drawn relative to their own origin, so their markup stays the same when
 //! they move.
 
+pub use super::client_card::{client, client_class};
+
 use super::backdrop::{Cut, cuts, outline};
 use super::captions::{baseline, blocks_box};
-use super::geometry::{Point, Rect};
-use super::layout::{DISC, LEADER, Spot, width};
+use super::geometry::Point;
+use super::layout::Spot;
 use super::motion::{ASIDE, Dial};
+use super::sizes::{DISC, LEADER};
 use super::{
-    BlockMark, BlockState, Caption, ClientMark, ClusterDiagram, LinkMark, LinkState, Placement,
-    ServerMark, Sizes, Tone,
+    BlockMark, BlockState, Caption, ClusterDiagram, LinkMark, LinkState, Placement, ServerMark,
+    Sizes, Tone,
 };
 use crate::ui::model::queries::{Condition, term_tint};
 use crate::ui::text::decimal::{hundredths, tenths};
@@ -156,13 +159,19 @@ pub fn server_class(mark: &ServerMark) -> String {
     )
 }
 
-fn faint(is_dimmed: bool) -> &'static str {
+pub(super) fn faint(is_dimmed: bool) -> &'static str {
     if is_dimmed { " faint" } else { "" }
+}
+
+/// Returns the CSS classes of the layer that holds the client cards.
+pub fn clients_class(diagram: &ClusterDiagram) -> &'static str {
+    if diagram.layout.cards.is_narrow { "clients below" } else { "clients" }
 }
 
 /// Returns the offset from a server's centre to the line below its name.
 pub fn second_line(sizes: &Sizes) -> f64 {
-    sizes.name * 0.1 + sizes.term * 1.3
+    // A small shape has its two lines higher and closer, where it is wider.
+    if sizes.radius < 31.0 { sizes.term * 1.02 } else { sizes.name * 0.1 + sizes.term * 1.25 }
 }
 
 /// Draws a server around the origin.
@@ -201,8 +210,8 @@ pub fn server(mark: &ServerMark, up: bool, dial: Dial, sizes: &Sizes) -> String 
         svg += &hexagon_of("candidate-ring got", 1.42, 0.13, &got);
     }
     let (name, term) = (sizes.name, sizes.term);
-    let y = if mark.note.is_some() { 0.1 } else { 0.36 };
-    svg += &text("name", 0.0, name * y, name, &mark.label);
+    let y = if mark.note.is_some() { second_line(sizes) - 1.22 * term } else { 0.36 * name };
+    svg += &text("name", 0.0, y, name, &mark.label);
     if let Some(note) = &mark.note {
         svg += &text("term", 0.0, second_line(sizes), term, note);
     }
@@ -231,11 +240,17 @@ fn block(mark: &BlockMark, x: f64, y: f64, sizes: &Sizes) -> String {
         BlockState::Compacted => " kept",
         BlockState::Open => " p",
         BlockState::Missing => " e",
+        BlockState::Mining => " m",
+        BlockState::Tampered => " tampered",
+    };
+    let stored = match mark.state {
+        BlockState::Missing | BlockState::Mining => String::new(),
+        _ => format!(" data-block=\"{}\"", mark.height),
     };
     let selected = if mark.is_selected { " sel" } else { "" };
     let broken = if mark.is_broken { " x" } else { "" };
     let mut svg = format!(
-        "<g class=\"{}\"><rect class=\"blk{state}{selected}{broken}\" x=\"{}\" y=\"{}\" \
+        "<g class=\"{}\"{stored}><rect class=\"blk{state}{selected}{broken}\" x=\"{}\" y=\"{}\" \
          width=\"{}\" height=\"{}\" rx=\"{}\"/>",
         term_tint(mark.term),
         tenths(x),
@@ -245,71 +260,23 @@ fn block(mark: &BlockMark, x: f64, y: f64, sizes: &Sizes) -> String {
         tenths(height * 0.2),
     );
     let (middle, size) = (x + width / 2.0, sizes.number);
-    svg += &index_text(mark.height, middle, y - 0.3 * size, size, mark.is_selected);
-    if matches!(mark.state, BlockState::Final | BlockState::Open) {
-        svg += &term_text(mark.term, middle, y + height / 2.0 + size * 0.36, size);
+    let inside = y + height / 2.0 + size * 0.36;
+    if sizes.shows_terms {
+        svg += &index_text(mark.height, middle, y - 0.3 * size, size, mark.is_selected);
+        if matches!(mark.state, BlockState::Final | BlockState::Open | BlockState::Tampered) {
+            svg += &term_text(mark.term, middle, inside, size);
+        }
+    } else if mark.state != BlockState::Missing {
+        svg += &text("blk-n", middle, inside, size, &mark.height.to_string());
     }
     svg + "</g>"
 }
 
 /// Draws the "≠" badge that marks a difference from the compared branch.
-fn difference_badge(at: Point) -> String {
+pub(super) fn difference_badge(at: Point) -> String {
     let (x, y) = (tenths(at.x), tenths(at.y));
     format!(
         "<g class=\"unlike\" transform=\"translate({x} {y})\"><circle r=\"11\"/>\
          <path d=\"M-4.5-2.2h9m-9 4.4h9M2.6-5.5l-5.2 11\"/></g>"
     )
-}
-
-/// Returns the CSS classes of a client's element.
-pub fn client_class(mark: &ClientMark) -> String {
-    let on = if mark.is_selected { " on" } else { "" };
-    let was = match (mark.balance, mark.was) {
-        (Some(balance), Some(was)) if balance < was => " lost-money",
-        (_, Some(_)) => " was",
-        _ => "",
-    };
-    format!("client{on}{was}{}", faint(mark.is_dimmed && !mark.is_selected))
-}
-
-/// Draws a client's card from its top-left corner: one line, or two with the pending balance.
-pub fn client(mark: &ClientMark, card: &Rect, is_line: bool) -> String {
-    let Rect { width: wide, height, .. } = *card;
-    let mut svg = format!(
-        "<rect width=\"{}\" height=\"{}\" rx=\"{}\"/>",
-        tenths(wide),
-        tenths(height),
-        if height < 40.0 { 10 } else { 12 }
-    );
-    let name = mark.id.to_string();
-    let balance = mark.balance.map_or("–".to_owned(), |balance| balance.to_string());
-    // Shrink the font so that a long balance fits the card.
-    let fit = |size: f64, room: f64| size.min(room / (balance.len() as f64 * 0.6)).max(7.0);
-    if is_line {
-        let (small, pad) =
-            (if wide < 100.0 { 12.0 } else { 13.0 }, if wide < 100.0 { 8.0 } else { 12.0 });
-        let size =
-            fit(if wide < 100.0 { 14.0 } else { 17.0 }, wide - 2.0 * pad - width(&name, small));
-        svg += &text("client-name", pad, height / 2.0 + small * 0.36, small, &name);
-        svg += &text("bal end", wide - pad, height / 2.0 + size * 0.36, size, &balance);
-    } else {
-        let is_small = height < 55.0;
-        let (small, size) =
-            if is_small { (12.0, 18.0) } else { (13.0, if height < 62.0 { 22.0 } else { 24.0 }) };
-        let (pad, top) = if is_small { (11.0, 8.0) } else { (14.0, (height - 41.0) / 2.0) };
-        let line = top + small * 0.8 + size * 1.02;
-        let then = mark.was.map(|was| format!("was {was}"));
-        let then = then.or(mark.soon.map(|soon| format!("→ {soon}"))).unwrap_or_default();
-        let room = wide - 2.0 * pad;
-        let size = fit(size, room);
-        svg += &text("client-name", pad, top + small * 0.8, small, &name);
-        svg += &text("bal", pad, line, size, &balance);
-        if balance.len() as f64 * size * 0.58 + width(&then, 12.0) + 4.0 < room {
-            svg += &text("soon end", wide - pad, line, small.min(13.0), &then);
-        }
-    }
-    if mark.differs {
-        svg += &difference_badge(Point::new(wide - 2.0, 2.0));
-    }
-    svg
 }

@@ -5,9 +5,9 @@
 
 use super::controls::{Sign, signs};
 use super::geometry::Point;
-use super::layout::width;
 use super::motion::MarkKind;
 use super::shapes::{Shapes, class};
+use super::text_width::width;
 use super::{ClusterDiagram, Emphasis, Motion, draw};
 use crate::sim::Simulation;
 use crate::ui::model::queries::{most_advanced, term_tint};
@@ -105,7 +105,7 @@ pub fn inside(diagram: &ClusterDiagram, motion: &Motion) -> String {
         put!(svg, "<path class=\"{}\" d=\"{path}\"/>", class(position));
     }
     for (class, digits) in [("m-blk-n", &shapes.terms), ("m-blk-n above", &shapes.numbers)] {
-        let (x, y, size) = (&digits.x, &digits.y, tenths(sizes.message * 1.12));
+        let (x, y, size) = (&digits.x, &digits.y, tenths(sizes.message_font()));
         if !digits.text.is_empty() {
             put!(
                 svg,
@@ -126,13 +126,14 @@ pub fn inside(diagram: &ClusterDiagram, motion: &Motion) -> String {
         svg += &group(draw::server_class(mark), placement.spot.at, server);
     }
     let cards = &diagram.layout.cards;
+    put!(svg, "<g class=\"{}\">", draw::clients_class(diagram));
     for (mark, card) in diagram.clients.iter().zip(&cards.places) {
         if let Some(card) = card {
             let client = draw::client(mark, card, cards.lines);
             svg += &group(draw::client_class(mark), Point::new(card.x, card.y), client);
         }
     }
-    svg
+    svg + "</g>"
 }
 
 fn sign_width(sign: Sign) -> f64 {

@@ -11,17 +11,16 @@
 
 use super::cards::{self, Cards};
 use super::geometry::{Point, Rect, between, direction, hull};
+use super::sizes::{CANDIDATE, CORNER, CROWDED_FROM, DISC, Sizes};
+use super::text_width::width;
 use crate::base::shared_sort;
 use crate::ui::model::selection::Pane;
-
-/// Number of servers from which the diagram is crowded and shows less detail.
-pub const CROWDED_FROM: usize = 7;
 
 /// Smallest server radius at which the name is legible.
 const RADIUS_MIN: f64 = 12.0;
 
 /// Margin at the pane's edges.
-const EDGE: f64 = 5.0;
+const EDGE: f64 = 4.0;
 
 /// The inputs that determine a layout.
 #[derive(Clone, Debug, PartialEq)]
@@ -35,6 +34,10 @@ pub struct LayoutInput {
     pub paying: Option<usize>,
     /// Length of the longest block index or term label, or 0 if there are no blocks.
     pub digits: usize,
+    /// Whether a block shows its term, with its index above, rather than just its index.
+    pub shows_terms: bool,
+    /// Whether the open card covers the sheet below the pane, and so needs no room.
+    pub is_phone: bool,
 }
 
 /// The position and size of everything in the diagram.
@@ -56,116 +59,18 @@ pub struct Spot {
     pub up: bool,
 }
 
-/// The sizes of a server and its labels, in pixels. All of them follow from the radius and the
-/// pane.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Sizes {
-    pub radius: f64,
-    /// A block's width and height, and the gap between two.
-    pub block: (f64, f64),
-    pub gap: f64,
-    /// Number of blocks shown per server.
-    pub blocks: usize,
-    /// Whether there is room for captions beside servers.
-    pub captions: bool,
-    /// Whether links and followers' terms are shown. False in a crowded diagram.
-    pub all: bool,
-    pub name: f64,
-    pub term: f64,
-    pub number: f64,
-    pub caption: f64,
-    /// Half the side length of a block in flight.
-    pub message: f64,
-}
-
-impl Sizes {
-    fn of(radius: f64, blocks: usize, captions: bool, input: &LayoutInput) -> Self {
-        // Interpolate between a phone's radius (28 px) and a desktop's (43 px), extrapolating a
-        // little.
-        let part = (radius - 28.0) / 15.0;
-        let size = |phone: f64, desk: f64| phone + (desk - phone) * part;
-        let number = size(11.5, 13.0).max(10.0);
-        // On a projector, text is never smaller than on a desktop.
-        let at_least =
-            |least: f64, size: f64| if input.pane.is_far { size.max(least) } else { size };
-        let number = at_least(14.0, number);
-        let width = size(21.0, 28.0).max(number * DIGIT * input.digits as f64 + 5.0);
-        Self {
-            radius,
-            block: (width.round(), size(17.0, 23.0).round()),
-            gap: if part < 0.3 { 2.0 } else { 3.0 },
-            blocks,
-            captions,
-            all: input.groups.iter().map(Vec::len).sum::<usize>() < CROWDED_FROM,
-            name: at_least(20.0, size(15.0, 20.0).clamp(12.0, 20.0)),
-            term: at_least(13.0, size(11.0, 13.0).max(10.5)),
-            number,
-            caption: at_least(14.0, size(12.0, 13.0).clamp(11.0, 13.0)),
-            message: at_least(11.6, size(8.5, 12.0).clamp(7.0, 12.0)),
-        }
-    }
-
-    /// Returns the width of a server's row of blocks.
-    pub fn blocks_width(&self) -> f64 {
-        (self.blocks as f64 * (self.block.0 + self.gap) - self.gap).max(0.0)
-    }
-
-    /// Returns the height of the row of blocks, including the indexes above it.
-    pub fn blocks_height(&self) -> f64 {
-        if self.blocks > 0 { self.block.1 + (1.1 * self.number).round() } else { 0.0 }
-    }
-
-    /// Returns the distance from a server's centre to its blocks. `shape` is its extent, in radii.
-    pub fn blocks_offset(&self, shape: f64) -> f64 {
-        self.radius * (shape + 0.26)
-    }
-
-    /// Returns the largest distance from a server's centre to the far edge of its blocks and
-    /// caption.
-    pub fn reach(&self) -> f64 {
-        let caption = if self.captions { 1.5 * self.caption } else { 0.0 };
-        self.blocks_offset(CANDIDATE) + self.blocks_height() + caption
-    }
-
-    /// Returns the padding of a group's backdrop around its outline.
-    pub fn backdrop_padding(&self) -> f64 {
-        self.radius * 1.75
-    }
-
-    /// Returns how far the backdrop extends sideways from a server's centre.
-    fn side(&self) -> f64 {
-        (self.radius * 0.2).max(self.blocks_width() / 2.0 - self.backdrop_padding() * 0.62)
-            + self.backdrop_padding()
-    }
-}
-
-/// Extent of a follower's, a leader's and a candidate's shape, in radii.
-pub const DISC: f64 = 1.07;
-pub const LEADER: f64 = 1.3;
-pub const CANDIDATE: f64 = 1.42;
-
 /// Maximum number of blocks shown per server.
 pub const MAX_BLOCKS: usize = 4;
 
-/// Extent of the backdrop beyond a server's blocks or caption, in radii.
+/// Extent of the backdrop beyond a server's blocks, in radii.
 const PAD: f64 = 0.45;
-
-/// Width of a digit and of an average letter, relative to the font size. Fonts differ, so this is
-/// about a sixth more than most need.
-pub const DIGIT: f64 = 0.62;
-pub const LETTER: f64 = 0.55;
-
-/// Estimates an upper bound for a text's width.
-pub fn width(text: &str, size: f64) -> f64 {
-    text.chars().count() as f64 * size * LETTER
-}
 
 /// Returns the points that one server adds to its group's outline: at its centre, and at its
 /// blocks, `reach` away. The backdrop extends [`Sizes::backdrop_padding`] beyond them.
 pub fn core(spot: Spot, reach: f64, wide: f64, sizes: &Sizes) -> [Point; 4] {
     let backdrop_padding = sizes.backdrop_padding();
     let (narrow, up) = (sizes.radius * 0.2, if spot.up { -1.0 } else { 1.0 });
-    let wide = (wide / 2.0 - backdrop_padding * 0.62).max(narrow);
+    let wide = (wide / 2.0 - backdrop_padding * CORNER).max(narrow);
     let y = spot.at.y + up * (reach + sizes.radius * PAD - backdrop_padding).max(0.0);
     [
         Point::new(spot.at.x - narrow, spot.at.y),
@@ -192,7 +97,7 @@ fn largest(input: &LayoutInput, cards: &Cards) -> (Sizes, Vec<Spot>, bool) {
     let servers: usize = input.groups.iter().map(Vec::len).sum();
     let area = cards.area;
     let crowd = if servers < CROWDED_FROM { 1.0 } else { 0.8 };
-    let high = if input.pane.is_far { 0.09 * area.height } else { 12.0 + 0.042 * area.height };
+    let high = if input.pane.is_far { 0.09 * area.height } else { 14.0 + 0.042 * area.height };
     let most = high.min(area.width / 13.9).clamp(16.0, 43.0) * crowd;
     let usual = match servers {
         CROWDED_FROM.. => 2,
@@ -283,11 +188,11 @@ fn ring(
         (least, units.iter().map(of).fold(f64::MIN, f64::max) - least)
     };
     let ((left, across), (top, down)) = (range(|at| at.x), range(|at| at.y));
-    let reach = sizes.reach() + sizes.radius * PAD + EDGE;
+    let reach = sizes.padded_from(CANDIDATE, sizes.captions) + sizes.radius * PAD + EDGE;
     let flat = down < 0.01;
     let below = if flat { sizes.backdrop_padding() + EDGE } else { reach };
-    let margin = if cards.is_narrow { area.width / 24.0 } else { sizes.radius };
-    let beside = sizes.side() + margin.max(EDGE);
+    let margin = if cards.is_narrow { area.width / 30.0 } else { sizes.radius / 2.0 };
+    let beside = sizes.side() + margin.max(13.0);
     let (width, height) =
         ((area.width - 2.0 * beside).max(1.0), (area.height - reach - below).max(1.0));
     // Limit how flat or tall the ring can get.
@@ -342,10 +247,11 @@ fn fits(spots: &[Spot], input: &LayoutInput, sizes: &Sizes, area: Rect) -> bool 
         }
     }
     let backdrop_padding = sizes.backdrop_padding();
+    let reach = sizes.padded_from(CANDIDATE, sizes.captions);
     let backdrops = input.groups.iter().map(|group| {
         let all = group
             .iter()
-            .flat_map(|server| core(spots[*server], sizes.reach(), sizes.blocks_width(), sizes));
+            .flat_map(|server| core(spots[*server], reach, sizes.blocks_width(), sizes));
         hull(all.collect())
     });
     let backdrops: Vec<Vec<Point>> = backdrops.collect();
@@ -363,7 +269,7 @@ fn fits(spots: &[Spot], input: &LayoutInput, sizes: &Sizes, area: Rect) -> bool 
 }
 
 /// Returns the box reserved for a server's blocks and caption.
-fn reserved(spot: Spot, sizes: &Sizes) -> Rect {
+pub fn reserved(spot: Spot, sizes: &Sizes) -> Rect {
     let (near, far) = (sizes.blocks_offset(DISC), sizes.reach());
     let width = sizes.blocks_width().max(width("leader", sizes.caption));
     let y = if spot.up { spot.at.y - far } else { spot.at.y + near };

@@ -11,12 +11,16 @@
 //! dashed amber hexagon is a candidate, whose outline fills in with each vote. Beside each server
 //! are its last blocks, at the same indexes for all servers, so that gaps stand out. Servers that
 //! can reach each other share a shaded backdrop, and partitioned groups move apart.
+//!
+//! Client cards are part of the SVG, so that exports have them too. Only the open card, with its
+//! form and its statement, is HTML.
 
 mod backdrop;
 mod bank;
 mod blocks;
 mod captions;
 mod cards;
+mod client_card;
 #[cfg(target_arch = "wasm32")]
 pub mod component;
 pub mod controls;
@@ -27,18 +31,22 @@ pub mod motion;
 mod placement;
 mod regroup;
 pub mod shapes;
+mod sizes;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
+mod text_width;
 mod view_model;
 
 pub use crate::ui::model::selection::Emphasis;
 pub use crate::ui::widgets::geometry;
-pub use layout::{Layout, LayoutInput, Sizes};
+pub use layout::{Layout, LayoutInput};
 pub use motion::Motion;
 pub use placement::Placement;
 pub use regroup::Destination;
+pub use sizes::Sizes;
 
-use crate::base::{ClientId, ServerId};
+use crate::base::{ClientId, Index, ServerId};
+use crate::ui::features::clients::Line;
 use crate::ui::model::queries::Condition;
 
 /// The static part of the diagram: everything except messages and timers.
@@ -56,6 +64,15 @@ pub struct ClusterDiagram {
     pub links: Vec<LinkMark>,
     /// Votes that candidates have received, as (voter, candidate).
     pub votes: Vec<(usize, usize)>,
+}
+
+/// The state of the page that affects a live diagram, but not an exported one.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct PageContext {
+    /// Whether the sidebar is a sheet below the diagram.
+    pub is_phone: bool,
+    /// The block that is being tampered with, which stays in view.
+    pub tampering: Option<Index>,
 }
 
 /// A server as it is drawn.
@@ -109,7 +126,7 @@ pub enum Tone {
     Open,
     /// The goal of a challenge.
     Goal,
-    /// A proved lie.
+    /// A proved lie, or a tampered copy.
     Broken,
 }
 
@@ -136,6 +153,10 @@ pub enum BlockState {
     Open,
     /// The server does not have it.
     Missing,
+    /// The server is mining it.
+    Mining,
+    /// The user has changed it or its parent in this server's copy.
+    Tampered,
 }
 
 /// A client as it is drawn.
@@ -148,6 +169,8 @@ pub struct ClientMark {
     pub soon: Option<u64>,
     /// Its balance on the originally committed chain, if the servers have diverged from that chain.
     pub was: Option<u64>,
+    /// The lines below its balance, the most important first.
+    pub lines: Vec<Line>,
     pub is_selected: bool,
     /// Whether the spotlight is on others.
     pub is_dimmed: bool,
@@ -155,12 +178,11 @@ pub struct ClientMark {
 }
 
 impl ClientMark {
-    /// Returns its accessible name: `Alice, 90, soon 80`.
+    /// Returns its accessible name: `Alice, 90, pending: 10 to Bob, paid 10 to Bob`.
     pub fn name(&self) -> String {
         let balance = self.balance.map_or("balance unknown".to_owned(), |it| it.to_string());
-        let soon = self.soon.map_or(String::new(), |soon| format!(", soon {soon}"));
-        let was = self.was.map_or(String::new(), |was| format!(", was {was}"));
-        format!("{}, {balance}{soon}{was}", self.id)
+        let name = format!("{}, {balance}", self.id);
+        self.lines.iter().fold(name, |name, line| format!("{name}, {line}"))
     }
 }
 

@@ -2,7 +2,7 @@
 //! mining.
 
 use super::geometry::Point;
-use super::layout::LEADER;
+use super::sizes::LEADER;
 use super::{ClusterDiagram, Placement};
 use crate::base::{Endpoint, Span, Time};
 use crate::channel::DropReason;

@@ -2,7 +2,8 @@
 //! start, and which link is under the pointer.
 
 use super::geometry::Point;
-use super::layout::{CANDIDATE, DISC, LEADER, Spot};
+use super::layout::Spot;
+use super::sizes::{CANDIDATE, DISC, LEADER};
 use super::{ClusterDiagram, Layout, ServerMark, Sizes};
 use crate::base::ServerId;
 use crate::ui::model::queries::Condition;
@@ -11,7 +12,7 @@ use crate::ui::model::queries::Condition;
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Placement {
     pub spot: Spot,
-    /// Distance from its centre to the far edge of its blocks and caption.
+    /// Distance from its centre that the backdrop is padded from.
     pub reach: f64,
 }
 
@@ -35,10 +36,9 @@ impl ServerMark {
         }
     }
 
-    /// Returns the distance from its centre to the far edge of its blocks and caption.
+    /// Returns the distance from its centre that the backdrop is padded from.
     pub fn reach(&self, sizes: &Sizes) -> f64 {
-        let caption = if self.caption.is_some() { 1.5 * sizes.caption } else { 0.0 };
-        sizes.blocks_offset(self.shape()) + sizes.blocks_height() + caption
+        sizes.padded_from(self.shape(), self.caption.is_some())
     }
 }
 

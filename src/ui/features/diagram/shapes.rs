@@ -23,9 +23,9 @@ pub struct Shapes {
     pub paths: Vec<String>,
     /// The ring around a selected message.
     pub ring: String,
-    /// The term labels inside blocks.
+    /// The labels inside blocks: their indexes, or their terms.
     pub terms: Digits,
-    /// The indexes above blocks, and the terms of dimmed ones, which need dark text.
+    /// The indexes above blocks, and the labels of dimmed ones, which need dark text.
     pub numbers: Digits,
 }
 
@@ -71,10 +71,13 @@ impl Shapes {
             trail(paths, mark.kind, from, at, sizes);
             shape(&mut paths[HEADS + head(mark.kind)], mark, at, sizes);
             if let MarkKind::Block(term) = mark.kind {
-                let above = Point::new(at.x, at.y - 1.65 * sizes.message);
-                self.numbers.add("", mark.number, above, sizes);
-                let terms = if is_dimmed { &mut self.numbers } else { &mut self.terms };
-                terms.add("t", term, at, sizes);
+                if sizes.shows_terms {
+                    let above = Point::new(at.x, at.y - sizes.message - 0.6 * sizes.message_font());
+                    self.numbers.add("", mark.number, above, sizes);
+                }
+                let (prefix, number) = label(term, mark, sizes);
+                let labels = if is_dimmed { &mut self.numbers } else { &mut self.terms };
+                labels.add(prefix, number, at, sizes);
             }
             if selected == Some(mark.message) && mark.kind != MarkKind::Lost {
                 circle(&mut self.ring, at, sizes.message * if mark.number > 0 { 2.5 } else { 1.9 });
@@ -174,16 +177,23 @@ fn trail(paths: &mut [String], kind: MarkKind, from: Point, at: Point, sizes: &S
     }
 }
 
-/// Returns half the width of a block labelled with this term.
-fn half(term: u64, sizes: &Sizes) -> f64 {
-    let digits = term.checked_ilog10().unwrap_or(0) + 2;
-    sizes.message.max(f64::from(digits) * sizes.message * 0.34 + 3.0)
+/// Returns the prefix and the number inside a block in flight.
+fn label(term: u64, mark: &Mark, sizes: &Sizes) -> (&'static str, u64) {
+    if sizes.shows_terms { ("t", term) } else { ("", mark.number) }
+}
+
+/// Returns half the width of a block with this label.
+fn half((prefix, number): (&str, u64), sizes: &Sizes) -> f64 {
+    let length = prefix.len() as f64 + f64::from(number.checked_ilog10().unwrap_or(0) + 1);
+    sizes.message.max(length * sizes.message_font() * 0.3 + 3.0)
 }
 
 fn shape(path: &mut String, mark: &Mark, at: Point, sizes: &Sizes) {
     let m = sizes.message;
     match mark.kind {
-        MarkKind::Block(term) => square(path, at, half(term, sizes), m, m * 0.4),
+        MarkKind::Block(term) => {
+            square(path, at, half(label(term, mark, sizes), sizes), m, m * 0.4)
+        }
         MarkKind::Stored(_) => square(path, at, m * 0.7, m * 0.7, m * 0.3),
         MarkKind::VoteRequest | MarkKind::Vote => {
             put!(
@@ -235,10 +245,10 @@ impl Digits {
         let begin = self.text.len();
         put!(self.text, "{prefix}{number}");
         let count = (self.text.len() - begin) as f64;
-        let wide = sizes.message * 0.66;
+        let wide = sizes.message_font() * 0.59;
         for digit in 0..self.text.len() - begin {
             put!(self.x, "{} ", tenths(at.x + (digit as f64 - (count - 1.0) / 2.0) * wide));
-            put!(self.y, "{} ", tenths(at.y + sizes.message * 0.4));
+            put!(self.y, "{} ", tenths(at.y + sizes.message_font() * 0.36));
         }
     }
 }

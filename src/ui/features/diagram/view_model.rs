@@ -1,11 +1,16 @@
 //! Builds a [`ClusterDiagram`] from a [`ClusterView`], for a simulated bank or a parsed log.
 
-use super::bank::BankLayer;
-use super::blocks;
+use super::bank::{BankLayer, mark_mining, mark_tampered};
+use super::blocks::{self, Focus};
 use super::captions::{CaptionText, beside_servers};
 use super::draw::second_line;
-use super::layout::{MAX_BLOCKS, Sizes, width};
-use super::{ClusterDiagram, Emphasis, Layout, LayoutInput, LinkMark, LinkState, ServerMark, Tone};
+use super::layout::MAX_BLOCKS;
+use super::sizes::Sizes;
+use super::text_width::tight_width;
+use super::{
+    ClusterDiagram, Emphasis, Layout, LayoutInput, LinkMark, LinkState, PageContext, ServerMark,
+    Tone,
+};
 use crate::base::Index;
 use crate::base::{Endpoint, ServerId};
 use crate::raft::Role;
@@ -24,7 +29,21 @@ impl ClusterDiagram {
         emphasis: &Emphasis,
         before: Option<&Self>,
     ) -> Self {
-        let view = simulation.view(|view| blocks::window(view, MAX_BLOCKS));
+        Self::on_page(simulation, view_state, emphasis, PageContext::default(), before)
+    }
+
+    /// Like [`Self::of`], for a diagram that adapts to the rest of the page.
+    pub fn on_page(
+        simulation: &Simulation,
+        view_state: &ViewState,
+        emphasis: &Emphasis,
+        page: PageContext,
+        before: Option<&Self>,
+    ) -> Self {
+        let bank = BankLayer::of(simulation);
+        let view = simulation.view(|view| {
+            blocks::window(view, MAX_BLOCKS, focus(view, Some(&bank), emphasis, page))
+        });
         let flight = match view_state.selection {
             Some(Selection::Message(id)) => simulation.world().flight(id),
             _ => None,
@@ -32,7 +51,7 @@ impl ClusterDiagram {
         // A selected message moves the spotlight to its sender and receiver.
         let on_ends = flight.map(|it| Emphasis { lit: vec![it.from, it.to], ..emphasis.clone() });
         let emphasis = on_ends.as_ref().unwrap_or(emphasis);
-        Self::draw(&view, Some(&BankLayer::of(simulation)), view_state, emphasis, before)
+        Self::build(&view, Some(&bank), view_state, emphasis, page, before)
     }
 
     /// Builds the diagram of any cluster, with or without a bank.
@@ -43,33 +62,65 @@ impl ClusterDiagram {
         emphasis: &Emphasis,
         before: Option<&Self>,
     ) -> Self {
+        Self::build(view, bank, view_state, emphasis, PageContext::default(), before)
+    }
+
+    fn build(
+        view: &ClusterView,
+        bank: Option<&BankLayer>,
+        view_state: &ViewState,
+        emphasis: &Emphasis,
+        page: PageContext,
+        before: Option<&Self>,
+    ) -> Self {
         let ids: Vec<ServerId> = view.servers.iter().map(|server| server.id).collect();
         let position = |id: &ServerId| ids.iter().position(|other| other == id).unwrap_or_default();
         let clients = bank.map(|bank| bank.clients(view_state, emphasis)).unwrap_or_default();
         let groups = view.groups();
-        let top = view.last_index().max(view.commit_index()).0;
+        let focus = focus(view, bank, emphasis, page);
+        let shows_terms = bank.is_none() || emphasis.is_about_raft;
+        let top =
+            view.last_index().max(view.commit_index()).max(focus.mining.unwrap_or_default()).0;
         let term = view.servers.iter().filter_map(|it| it.term).max().unwrap_or_default().0;
         let input = LayoutInput {
             pane: view_state.pane,
             groups: groups.iter().map(|group| group.iter().map(position).collect()).collect(),
             clients: clients.len(),
             paying: clients.iter().position(|client| Some(client.id) == view_state.paying),
-            digits: if top == 0 { 0 } else { digits(top).max(1 + digits(term)) },
+            digits: match top {
+                0 => 0,
+                _ if shows_terms => digits(top).max(1 + digits(term)),
+                _ => digits(top),
+            },
+            shows_terms,
+            is_phone: page.is_phone,
         };
         let layout = match before {
             Some(before) if before.layout.needs == input => before.layout.clone(),
             _ => Layout::new(input),
         };
         let (mut servers, mut requests) = (Vec::new(), Vec::new());
+        let window = blocks::window(view, layout.sizes.blocks, focus);
         for own in &view.servers {
             let status = bank.and_then(|bank| bank.status(view, own.id));
             let status = status.unwrap_or_else(|| ServerStatus::in_view(view, own));
             let mut mark = server(view, own, &status, &layout, view_state, emphasis);
+            let indexes = window.clone().map(Index);
+            mark.blocks = indexes.map(|it| blocks::block(view, own, it, view_state)).collect();
             let mut caption_text = role_caption(&status, mark.goal, groups.len() > 1);
             if let Some(bank) = bank {
                 bank.mark_blocks(&mut mark, view_state);
-                caption_text = bank.caption_text(&mark, caption_text);
+                if let Some(index) = bank.mining(own.id).filter(|_| !shows_terms) {
+                    mark_mining(&mut mark, index);
+                    caption_text = caption_text.map(|usual| while_mining(usual, &layout));
+                }
+                caption_text =
+                    mark_tampered(&mut mark, emphasis).or(bank.caption_text(&mark, caption_text));
             }
+            // A fault that does not fit inside the shape goes beside it.
+            let fault = status.fault_caption().filter(|_| mark.note.is_none());
+            let caption_text =
+                caption_text.or(fault.map(|it| CaptionText::new(Tone::Open, [it.to_owned()])));
             requests.extend(caption_text.map(|caption_text| (vec![servers.len()], caption_text)));
             servers.push(mark);
         }
@@ -93,6 +144,26 @@ impl ClusterDiagram {
             layout,
         }
     }
+}
+
+fn focus(
+    view: &ClusterView,
+    bank: Option<&BankLayer>,
+    emphasis: &Emphasis,
+    page: PageContext,
+) -> Focus {
+    let bank = bank.filter(|_| !emphasis.is_about_raft);
+    let mining = view.servers.iter().filter_map(|server| bank?.mining(server.id)).max();
+    Focus { mining, pinned: page.tampering }
+}
+
+/// Adds "mining" to a leader's caption, unless that has something more important to say.
+fn while_mining(usual: CaptionText, layout: &Layout) -> CaptionText {
+    if usual.tone != Tone::Plain || usual.forms.len() > 1 {
+        return usual;
+    }
+    let forms = ["leader, mining", "mining"].map(str::to_owned);
+    CaptionText::new(Tone::Plain, forms.into_iter().skip(usize::from(layout.cards.is_narrow)))
 }
 
 fn digits(number: u64) -> usize {
@@ -135,7 +206,6 @@ fn server(
     let (id, condition) = (server.id, Condition::from_status(status));
     let shares = status.tally.iter().flat_map(Tally::shares);
     let won = shares.map(|it| it.counted as f64 / it.needed as f64).reduce(f64::min);
-    let window = blocks::window(view, layout.sizes.blocks);
     ServerMark {
         id,
         label: server.name.clone(),
@@ -145,9 +215,7 @@ fn server(
         note: note(view, server, status, &layout.sizes),
         caption: None,
         won: (condition == Condition::Candidate).then(|| won.unwrap_or_default().min(1.0)),
-        blocks: window
-            .map(|height| blocks::block(view, server, Index(height), view_state))
-            .collect(),
+        blocks: Vec::new(),
         is_selected: view_state.selection == Some(Selection::Server(id)),
         is_dimmed: emphasis.dims(Endpoint::Server(id)),
         differs: emphasis.servers_that_differ.contains(&id),
@@ -156,7 +224,8 @@ fn server(
 }
 
 /// Returns the line below a server's name: a fault, its vote, or else its term. In a crowded
-/// diagram, followers in the leader's term omit the term. A line that does not fit is omitted too.
+/// diagram, followers in the leader's term omit the term. A line that does not fit is shortened,
+/// or else omitted.
 fn note(
     view: &ClusterView,
     server: &ServerView,
@@ -168,13 +237,13 @@ fn note(
     let chosen = chosen.filter(|it| it.role == Some(Role::Candidate) && it.term == server.term);
     let is_plain =
         condition != Condition::Leader && view.leader().is_some_and(|it| it.term == server.term);
-    let note = match (status.fault_caption(), chosen) {
-        (Some(fault), _) => fault.to_owned(),
-        (_, Some(candidate)) => format!("voted {}", candidate.name),
-        _ => format!("term {}", server.term.filter(|_| sizes.all || !is_plain)?),
+    let term = server.term.filter(|_| sizes.all || !is_plain);
+    let forms = match (status.fault_caption(), chosen) {
+        (Some(fault), _) => vec![fault.to_owned()],
+        (_, Some(it)) => vec![format!("voted {}", it.name), format!("for {}", it.name)],
+        _ => vec![format!("term {}", term?), format!("t{}", term?)],
     };
-    // Text widths are overestimated by a sixth; inside a shape, that margin may be used.
-    (0.85 * width(&note, sizes.term) < room(condition, sizes)).then_some(note)
+    forms.into_iter().find(|form| tight_width(form, sizes.term) + 4.0 < room(condition, sizes))
 }
 
 /// Returns the width of a server's shape at its second line.

@@ -111,7 +111,7 @@ fn inline_styles(original: &Element, copy: &Element, parent_styles: &CssStyleDec
             let _ = copy.set_attribute(name, &value);
         }
     }
-    for name in ["class", "aria-hidden"] {
+    for name in ["class", "aria-hidden", "data-block"] {
         let _ = copy.remove_attribute(name);
     }
     inline_child_styles(original, copy, &styles);

@@ -1,10 +1,13 @@
 //! Paints the cluster diagram in each frame, and handles clicks and drags in it.
 
 use super::Driver;
-use crate::ui::features::diagram::Emphasis;
 use crate::ui::features::diagram::controls::{Ask, Controls};
+use crate::ui::features::diagram::{Emphasis, PageContext};
+use crate::ui::model::command::Command;
 use crate::ui::model::selection::ViewState;
+use crate::ui::model::tamper::TamperCommand;
 use crate::ui::platform::address::Display;
+use crate::ui::platform::screen_size::ScreenSize;
 
 impl Driver {
     /// Repaints the diagram, and the compared branch's diagram if there is one.
@@ -12,7 +15,15 @@ impl Driver {
         let view_state = &self.diagram_view_state();
         let (screen, branches) = (&mut self.screen, &self.session.run.branches);
         let (shown, other) = (branches.shown(), branches.compared().map(|other| other.shown()));
-        let differences = other.map(|other| Emphasis::on_differences(shown, other));
+        let differences = other.map(|other| Emphasis {
+            is_about_raft: screen.state.emphasis.is_about_raft,
+            ..Emphasis::on_differences(shown, other)
+        });
+        let page = PageContext {
+            is_phone: screen.state.form == ScreenSize::Narrow && screen.display == Display::Page,
+            tampering: screen.state.tampering.as_ref().map(|tampering| tampering.height()),
+        };
+        (screen.diagram.page, screen.other_diagram.page) = (page, page);
         let emphasis = differences.as_ref().unwrap_or(&screen.state.emphasis);
         screen.diagram.update(shown, view_state, emphasis);
         if let Some(other) = other {
@@ -39,10 +50,25 @@ impl Driver {
         view_state
     }
 
-    /// Builds the view model of the diagram's legend and payment form.
+    /// Builds the view model of the diagram's legend and open client card.
     pub(super) fn controls(&mut self) -> Controls {
-        let world = self.session.run.branches.shown().world();
-        self.screen.diagram.controls(world, self.session.run.playing)
+        let shown = self.session.run.branches.shown();
+        self.screen.diagram.controls(shown.world(), self.session.run.playing).with_statement(shown)
+    }
+
+    /// Closes the open client card if it would cover what a command shows in a phone's sheet.
+    pub(super) fn uncover_sheet(&mut self, command: &Command) {
+        let uses_sheet = matches!(
+            command,
+            Command::Select(Some(_))
+                | Command::Show(Some(_))
+                | Command::Why(Some(_))
+                | Command::Work(true)
+                | Command::Tamper(TamperCommand::Begin(..))
+        );
+        if uses_sheet && self.screen.diagram.page.is_phone {
+            self.screen.state.look.paying = None;
+        }
     }
 
     /// Handles a gesture in the diagram. Returns false if only the diagram needs repainting.
@@ -50,7 +76,7 @@ impl Driver {
         if let Ask::Press { at, reach } = gesture {
             let hit = self.screen.diagram.hit(at, reach);
             self.select(hit);
-            if hit.is_none() {
+            if hit.is_none() || self.screen.diagram.page.is_phone {
                 self.screen.state.look.paying = None;
             }
             return true;

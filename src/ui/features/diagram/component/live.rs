@@ -7,7 +7,7 @@ use crate::sim::{Action, Simulation, World};
 use crate::ui::features::diagram::controls::{Ask, Controls, Sign, signs};
 use crate::ui::features::diagram::geometry::Point;
 use crate::ui::features::diagram::regroup::Destination;
-use crate::ui::features::diagram::{ClusterDiagram, Emphasis, Motion, Placement};
+use crate::ui::features::diagram::{ClusterDiagram, Emphasis, Motion, PageContext, Placement};
 use crate::ui::model::selection::{Selection, ViewState};
 use crate::ui::platform::browser;
 use std::rc::Rc;
@@ -23,6 +23,8 @@ const LINK_HIT_RADIUS: f64 = 9.0;
 
 /// A diagram on the page, together with the painter that writes it to the DOM.
 pub struct LiveDiagram {
+    /// The state of the page, which the next update takes into account.
+    pub page: PageContext,
     painter: Painter,
     diagram: Option<Rc<ClusterDiagram>>,
     motion: Motion,
@@ -42,6 +44,7 @@ impl LiveDiagram {
     /// Creates a diagram that paints into the `svg` element with this id.
     pub fn new(name: &'static str) -> Self {
         Self {
+            page: PageContext::default(),
             painter: Painter::new(name),
             diagram: None,
             motion: Motion::default(),
@@ -55,7 +58,8 @@ impl LiveDiagram {
 
     /// Rebuilds the diagram, and starts an animation if any server has moved.
     pub fn update(&mut self, simulation: &Simulation, view_state: &ViewState, emphasis: &Emphasis) {
-        let diagram = ClusterDiagram::of(simulation, view_state, emphasis, self.diagram.as_deref());
+        let before = self.diagram.as_deref();
+        let diagram = ClusterDiagram::on_page(simulation, view_state, emphasis, self.page, before);
         if self.diagram.as_deref() == Some(&diagram) {
             return;
         }

@@ -1,4 +1,4 @@
-//! The Yew component of the diagram pane: the SVG element, the legend, the payment form, and
+//! The Yew component of the diagram pane: the SVG element, the legend, the open client card, and
 //! pointer and keyboard handling. [`LiveDiagram`] paints the contents of the SVG.
 
 pub mod legend;
@@ -10,10 +10,12 @@ pub use live::LiveDiagram;
 
 use super::controls::{Ask, Controls};
 use super::geometry::Point;
-use crate::base::{ClientId, ServerId};
+use crate::base::{ClientId, Index, ServerId};
 use crate::ui::model::command::Command;
 use crate::ui::model::selection::{Pane, Selection};
+use crate::ui::model::tamper::TamperCommand;
 use crate::ui::platform::browser;
+use crate::ui::text::decimal::whole;
 use pay::PayCard;
 use std::rc::Rc;
 use std::str::FromStr;
@@ -28,6 +30,9 @@ pub const OTHER_DIAGRAM_ID: &str = "other-picture";
 /// Hit radius around a message, in pixels, for a mouse and for touch.
 const HIT_RADIUS: f64 = 14.0;
 const TOUCH_HIT_RADIUS: f64 = 24.0;
+
+/// Margin around a server's shape within which a touch is meant for the server, not for a block.
+const TOUCH_MARGIN: f64 = 14.0;
 
 /// Distance that the pointer must move before a press becomes a drag.
 const DRAG_THRESHOLD: f64 = 8.0;
@@ -52,6 +57,11 @@ pub fn DiagramPane(props: &Props) -> Html {
     let pressed_server = use_mut_ref(|| None::<Press>);
     // The browser fires a click after each drag, which must be ignored.
     let dragged = use_mut_ref(|| false);
+    let pressed_block = use_mut_ref(|| None::<Index>);
+    // On a phone, the stylesheet swaps the cards and the blockchain strip by their heights.
+    use_effect_with(props.controls.cards_height as u32, |height| {
+        browser::set_root_property("--cards-height", &format!("{height}px"));
+    });
     use_effect_with(svg.clone(), {
         let send = props.send.clone();
         move |svg| {
@@ -69,8 +79,10 @@ pub fn DiagramPane(props: &Props) -> Html {
     let ask = |ask: Ask| Command::Stage(ask);
     let onpointerdown = {
         let (pressed_server, dragged, svg) = (pressed_server.clone(), dragged.clone(), svg.clone());
+        let pressed_block = pressed_block.clone();
         Callback::from(move |event: PointerEvent| {
             *dragged.borrow_mut() = false;
+            *pressed_block.borrow_mut() = block_at(&event);
             let server = named(&event, "data-server").filter(|_| event.button() == 0);
             *pressed_server.borrow_mut() =
                 server.map(|server| Press { server, from: place(&svg, &event), drags: false });
@@ -106,11 +118,15 @@ pub fn DiagramPane(props: &Props) -> Html {
     let onclick = {
         let (dragged, svg, send) = (dragged.clone(), svg.clone(), props.send.clone());
         Callback::from(move |event: MouseEvent| {
+            let block = pressed_block.take();
             if std::mem::take(&mut *dragged.borrow_mut()) {
                 return;
             }
             send.emit(if let Some(server) = named(&event, "data-server") {
-                Command::Select(Some(Selection::Server(server)))
+                match block {
+                    Some(index) => Command::Tamper(TamperCommand::Begin(server, index)),
+                    None => Command::Select(Some(Selection::Server(server))),
+                }
             } else if let Some(client) = named(&event, "data-client") {
                 Command::Pay(Some(client))
             } else {
@@ -135,7 +151,10 @@ pub fn DiagramPane(props: &Props) -> Html {
             <svg id={DIAGRAM_ID} ref={svg} role="group" aria-label="Diagram of the cluster" {onpointerdown} {onpointermove}
                 onpointerup={release(Ask::Drop)} onpointercancel={release(Ask::Keep)} {onclick} {onkeydown} />
             if let Some(form) = &props.controls.form {
-                <PayCard key={form.client.number()} form={form.clone()} send={props.send.clone()} />
+                <PayCard key={form.client.number()} form={form.clone()} statement={props.controls.statement.clone()} send={props.send.clone()} />
+            }
+            if let Some(corner) = props.controls.drag_hint {
+                <p class="corner-hint" ~style={format!("left:{}px", whole(corner.x))}>{ "Drag servers " }<br />{ "apart to partition." }</p>
             }
             { legend::view(&props.controls, &props.send) }
         </>
@@ -153,6 +172,17 @@ fn named<T: FromStr>(event: &web_sys::Event, name: &str) -> Option<T> {
     let target = event.target()?.dyn_into::<Element>().ok()?;
     let element = target.closest(&format!("[{name}]")).ok()??;
     element.get_attribute(name)?.parse().ok()
+}
+
+/// Returns the block under the pointer, unless a finger is close enough to mean its server.
+fn block_at(event: &PointerEvent) -> Option<Index> {
+    let index = Index(named(event, "data-block")?);
+    let server = event.target_dyn_into::<Element>()?.closest("[data-server]").ok()??;
+    let shape = server.query_selector(".disc, .hex").ok()??.get_bounding_client_rect();
+    let near_shape = shape.top() - TOUCH_MARGIN..shape.bottom() + TOUCH_MARGIN;
+    let is_for_server =
+        event.pointer_type() == "touch" && near_shape.contains(&f64::from(event.client_y()));
+    (!is_for_server).then_some(index)
 }
 
 /// Returns the event's position in diagram coordinates.

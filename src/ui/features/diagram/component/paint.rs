@@ -17,6 +17,10 @@ use web_sys::{Document, Element};
 
 const SVG: &str = "http://www.w3.org/2000/svg";
 
+/// The tooltips of a server without and with a partition.
+const DRAG_AWAY: &str = "<title>Drag away from the others to partition the network</title>";
+const DRAG_BACK: &str = "<title>Drag into another group to join it</title>";
+
 /// Writes a diagram into the DOM.
 pub struct Painter {
     /// The id of the `svg` element. The page may show two diagrams.
@@ -27,6 +31,7 @@ pub struct Painter {
     back: String,
     servers: Vec<CachedElement>,
     clients: Vec<CachedElement>,
+    clients_class: &'static str,
     styles: Vec<PathStyle>,
     shapes: Shapes,
     pane: Pane,
@@ -72,6 +77,7 @@ impl Painter {
             back: String::new(),
             servers: Vec::new(),
             clients: Vec::new(),
+            clients_class: "",
             styles: Vec::new(),
             shapes: Shapes::default(),
             pane: Pane::default(),
@@ -90,6 +96,7 @@ impl Painter {
         self.back.clear();
         self.servers.clear();
         self.clients.clear();
+        self.clients_class = "";
         self.styles.clear();
         self.styles.resize_with(self.shapes.paths.len(), PathStyle::default);
         self.pane = Pane::new(0, 0);
@@ -115,6 +122,11 @@ impl Painter {
             self.back = back;
         }
         let sizes = &diagram.layout.sizes;
+        let tooltip = match (diagram.servers.len(), diagram.layout.needs.groups.len()) {
+            (1, _) => "",
+            (_, 1) => DRAG_AWAY,
+            _ => DRAG_BACK,
+        };
         resize(&mut self.servers, diagram.servers.len());
         for (position, (mark, cached)) in diagram.servers.iter().zip(&mut self.servers).enumerate()
         {
@@ -125,9 +137,13 @@ impl Painter {
             cached.write(
                 class,
                 mark.name(),
-                draw::server(mark, spot.up, Dial::Still, sizes),
+                draw::server(mark, spot.up, Dial::Still, sizes) + tooltip,
                 spot.at,
             );
+        }
+        if self.clients_class != draw::clients_class(diagram) {
+            self.clients_class = draw::clients_class(diagram);
+            set(&layers.clients, "class", self.clients_class);
         }
         resize(&mut self.clients, diagram.clients.len());
         for (position, (mark, cached)) in diagram.clients.iter().zip(&mut self.clients).enumerate()
@@ -284,6 +300,6 @@ fn write_numbers(text: &Element, numbers: &Digits, sizes: &Sizes) {
     }
     set(text, "x", &numbers.x);
     set(text, "y", &numbers.y);
-    set(text, "font-size", &tenths(sizes.message * 1.12).to_string());
+    set(text, "font-size", &tenths(sizes.message_font()).to_string());
     text.set_text_content(Some(&numbers.text));
 }

@@ -143,14 +143,15 @@ fn a_client_shows_its_committed_and_pending_balance() {
     run_ms(&mut simulation, 2000);
     assert_eq!(diagram(&simulation).clients[0].name(), "Alice, 100");
     pay(&mut simulation, 10);
-    step_until(&mut simulation, |it| diagram(it).clients[0].name() == "Alice, 100, soon 90");
-    step_until(&mut simulation, |it| diagram(it).clients[0].name() == "Alice, 90");
+    step_until(&mut simulation, |it| diagram(it).clients[0].soon == Some(90));
+    assert_eq!(diagram(&simulation).clients[0].name(), "Alice, 100, pending: 10 to Bob");
+    step_until(&mut simulation, |it| diagram(it).clients[0].balance == Some(90));
     for server in ServerId::first(5) {
         simulation.act(Action::Crash { server }).expect("it is up");
     }
     assert_eq!(
         diagram(&simulation).clients[0].name(),
-        "Alice, 90",
+        "Alice, 90, paid 10 to Bob",
         "the committed balance stays visible"
     );
 }
@@ -163,8 +164,8 @@ fn a_payment_at_a_deposed_leader_still_counts_as_pending() {
     let pay = Action::Submit { client, operation, via: Some(old) };
     simulation.act(pay).expect("the request is accepted");
     step_until(&mut simulation, |it| leader_of(it) != old);
-    assert_eq!(diagram(&simulation).clients[0].name(), "Alice, 100, soon 90");
-    step_until(&mut simulation, |it| diagram(it).clients[0].name() == "Alice, 90");
+    assert_eq!(diagram(&simulation).clients[0].soon, Some(90));
+    step_until(&mut simulation, |it| diagram(it).clients[0].balance == Some(90));
 }
 
 #[test]
@@ -292,7 +293,7 @@ fn overwritten(seed: u64) -> Option<(Simulation, ServerId, ServerId)> {
     let missing = ServerId::first(3).find(|id| *id != old).expect("there are others");
     simulation.act(Action::Isolate { server: missing }).expect("it exists");
     pay(&mut simulation, 10);
-    step_until(&mut simulation, |it| diagram(it).clients[0].name() == "Alice, 90");
+    step_until(&mut simulation, |it| diagram(it).clients[0].balance == Some(90));
     simulation.act(Action::Crash { server: old }).expect("it is up");
     simulation.act(Action::Heal).expect("it can always be healed");
     run_ms(&mut simulation, 3000);

@@ -7,7 +7,7 @@ use crate::ui::features::diagram::figure::Figure;
 use crate::ui::features::share::{SHAPES, ShareOptions};
 
 /// Extracts every text of an SVG with its font size.
-fn texts(svg: &str) -> Vec<(String, f64)> {
+pub fn texts(svg: &str) -> Vec<(String, f64)> {
     let texts = svg.split("<text").skip(1).map(|text| {
         let size = text.split("font-size=\"").nth(1).and_then(|it| it.split('"').next());
         let words = text.split('>').nth(1).and_then(|it| it.split('<').next());
@@ -86,9 +86,9 @@ fn placeholder_svgs_match_a_new_bank() {
         let view_state = ViewState { pane: Pane::new(width, height), ..ViewState::default() };
         Figure { look: view_state, ..Figure::default() }.svg(&bank) + "\n"
     };
-    expect_test::expect_file!["../../../../../www/icons/still.svg"].assert_eq(&still(944, 664));
+    expect_test::expect_file!["../../../../../www/icons/still.svg"].assert_eq(&still(944, 448));
     expect_test::expect_file!["../../../../../www/icons/still-narrow.svg"]
-        .assert_eq(&still(390, 467));
+        .assert_eq(&still(390, 422));
 }
 
 #[test]
@@ -122,14 +122,20 @@ fn the_spotlight_dims_other_servers_and_clients() {
 }
 
 #[test]
-fn blocks_show_index_and_term_in_logs_and_in_flight() {
+fn blocks_show_their_index_and_in_a_raft_lesson_their_term() {
     let mut simulation = simulation(3, 42);
     run_ms(&mut simulation, 2_000);
     crate::ui::testing::act(&mut simulation, "Alice: transfer Bob 1");
     step_until(&mut simulation, |it| {
         Motion::of(it, &diagram(it)).marks.iter().any(|it| it.number == 2)
     });
-    let svg = Figure::default().svg(&simulation);
+    let labels = texts(&Figure::default().svg(&simulation));
+    assert_eq!(labels[0].0, "22", "two copies are in flight");
+    let count = |label: &str| labels.iter().filter(|(text, _)| text == label).count();
+    assert_eq!((count("1"), count("2"), count("t")), (3, 1, 0), "only the leader has block 2");
+
+    let emphasis = Emphasis { is_about_raft: true, ..Emphasis::default() };
+    let svg = Figure { emphasis, ..Figure::default() }.svg(&simulation);
     // All three have block 1, and the leader block 2.
     assert_eq!(svg.matches("t<tspan>1</tspan>").count(), 4);
     let labels: Vec<String> = texts(&svg).into_iter().map(|(text, _)| text).collect();

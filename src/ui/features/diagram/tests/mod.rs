@@ -1,6 +1,8 @@
 //! Tests the diagram against simulated worlds: it must be legible and accurate.
 
 mod accuracy;
+mod blocks;
+mod cards;
 mod figure;
 mod lies;
 mod overlap;

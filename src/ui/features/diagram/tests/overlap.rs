@@ -4,8 +4,10 @@
 use super::super::backdrop::outline;
 use super::super::captions::{baseline, blocks_box};
 use super::super::geometry::{Rect, distance};
-use super::super::layout::{CANDIDATE, LayoutInput, width};
-use super::super::{ClusterDiagram, Layout};
+use super::super::layout::LayoutInput;
+use super::super::sizes::CANDIDATE;
+use super::super::text_width::width;
+use super::super::{ClusterDiagram, Layout, PageContext};
 use super::*;
 use crate::bank::Operation;
 use crate::base::{AccountId, ClientId, Endpoint};
@@ -17,7 +19,7 @@ const MARGIN: f64 = 12.0;
 /// A bounding box with a name for error messages.
 type Named = (String, Rect);
 
-/// Returns the boxes of all captions, rows of blocks, cards and forms.
+/// Returns the boxes of all captions, rows of blocks and cards.
 fn boxes(diagram: &ClusterDiagram) -> Vec<Named> {
     let (layout, sizes) = (&diagram.layout, &diagram.layout.sizes);
     let words = |text: &str, x: f64, line: f64| {
@@ -39,7 +41,6 @@ fn boxes(diagram: &ClusterDiagram) -> Vec<Named> {
     for (client, card) in diagram.clients.iter().zip(&layout.cards.places) {
         boxes.extend(card.map(|card| (client.id.to_string(), card)));
     }
-    boxes.extend(layout.cards.form.map(|form| ("the form".to_owned(), form)));
     boxes
 }
 
@@ -158,7 +159,10 @@ fn nothing_overlaps_or_leaves_the_pane() {
             let _ = simulation.act(action);
             let paying = ClientId::new(1 + rng.below(clients) as u8).filter(|_| rng.below(4) == 0);
             let view_state = ViewState { pane: pane(&mut rng), paying, ..ViewState::default() };
-            let diagram = ClusterDiagram::of(&simulation, &view_state, &Emphasis::default(), None);
+            let emphasis = Emphasis { is_about_raft: rng.below(4) == 0, ..Emphasis::default() };
+            let is_phone = view_state.pane.width < 600;
+            let page = PageContext { is_phone, ..PageContext::default() };
+            let diagram = ClusterDiagram::on_page(&simulation, &view_state, &emphasis, page, None);
             let overlaps = overlaps(&diagram);
             let input = &diagram.layout.needs;
             assert!(diagram.layout.fits, "no room: {input:?}");
@@ -174,26 +178,37 @@ fn nothing_overlaps_or_leaves_the_pane() {
     assert_eq!(seen, 54 * 60);
 }
 
+fn layout(width: u32, height: u32, groups: Vec<Vec<usize>>, clients: usize) -> Layout {
+    let pane = Pane::new(width, height);
+    let (paying, digits, shows_terms, is_phone) = (None, 1, false, width < 600);
+    Layout::new(LayoutInput { pane, groups, clients, paying, digits, shows_terms, is_phone })
+}
+
 #[test]
-fn servers_keep_the_sizes_of_the_design() {
-    let radius = |width, height, servers: usize| {
-        let groups = vec![(0..servers).collect()];
-        let pane = Pane::new(width, height);
-        let layout = Layout::new(LayoutInput { pane, groups, clients: 3, paying: None, digits: 1 });
-        (layout.sizes.radius.round(), layout.sizes.blocks)
+fn servers_and_cards_keep_the_sizes_of_the_design() {
+    let sizes = |width, height, servers: usize| {
+        let layout = layout(width, height, vec![(0..servers).collect()], 3);
+        let card = layout.cards.places[0].expect("it is shown");
+        (layout.sizes.radius.round(), layout.sizes.blocks, card.width, card.height)
     };
-    assert_eq!(radius(1072, 764, 5), (43.0, 4));
-    assert_eq!(radius(944, 584, 5), (37.0, 4));
-    assert_eq!(radius(390, 492, 5), (28.0, 3));
-    assert_eq!(radius(1072, 764, 9), (34.0, 2));
+    assert_eq!(sizes(1072, 628, 5), (40.0, 4, 204.0, 106.0));
+    assert_eq!(sizes(944, 448, 5), (33.0, 4, 204.0, 106.0));
+    assert_eq!(sizes(390, 422, 5), (28.0, 3, 118.0, 70.0));
+    assert_eq!(sizes(1072, 764, 9), (34.0, 2, 204.0, 106.0));
+}
+
+#[test]
+fn eight_cards_keep_a_row_for_a_request() {
+    for (width, height) in [(944, 448), (944, 288), (944, 152), (448, 400), (390, 422), (360, 318)]
+    {
+        let cards = layout(width, height, vec![(0..5).collect()], 8).cards;
+        assert!(!cards.lines && cards.places.iter().all(Option::is_some), "{width} by {height}");
+    }
 }
 
 #[test]
 fn a_partition_moves_servers_only_a_little() {
-    let layout = |groups: Vec<Vec<usize>>| {
-        let pane = Pane::new(944, 584);
-        Layout::new(LayoutInput { pane, groups, clients: 3, paying: None, digits: 1 })
-    };
+    let layout = |groups| layout(944, 584, groups, 3);
     let whole = layout(vec![vec![0, 1, 2, 3, 4]]);
     for groups in [vec![vec![0, 1], vec![2, 3, 4]], vec![vec![0, 4], vec![1, 2, 3]]] {
         let split = layout(groups.clone());
