@@ -2,6 +2,7 @@
 
 pub mod branches;
 pub mod chain_strip;
+pub mod clients;
 pub mod diagram;
 pub mod inspector;
 pub mod lab;

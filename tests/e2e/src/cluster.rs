@@ -80,7 +80,7 @@ impl Page {
     pub async fn open_card(&self, client: &str) -> Locator<'_> {
         let form = self.find("form", &format!("{client} pays"));
         if !form.exists().await {
-            self.region("Cluster").named(&format!("{client}, ")).click().await;
+            self.client_card(client).click().await;
         }
         form.appears().await;
         form
@@ -115,6 +115,11 @@ impl Page {
     pub async fn assert_no_violations(&self) {
         let violations = self.state().await["safety"]["violations"].clone();
         assert_eq!(violations, serde_json::json!([]), "an invariant is violated");
+    }
+
+    /// Locates a client's card by the start of its name: `Alice` or `Alice, 90, paid 10 to Bob`.
+    pub fn client_card(&self, name: &str) -> Locator<'_> {
+        self.region("Clients").named(name)
     }
 
     /// Locates a server in the diagram.

@@ -58,6 +58,7 @@ impl Driver {
             self.screen.notice = None;
         }
         self.prepare_for(&command);
+        self.uncover_sheet(&command);
         match command {
             // Handled above.
             Command::Stage(_) => {}

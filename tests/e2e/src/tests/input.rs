@@ -39,11 +39,8 @@ pub async fn a_payment_is_made_from_the_diagram(page: &Page) {
     form.text_field("Amount").fill("1000").await;
     form.shows("may be refused").await;
     form.button("Pay Carol 1000").click().await;
-    page.wait_until("it is refused", async || {
-        let requests = page.state().await["clients"][0]["requests"].to_string();
-        requests.contains("refused")
-    })
-    .await;
+    form.shows("refused: insufficient funds").await;
+    assert!(!form.text().await.contains("may be refused"), "the warning outlasts the answer");
     assert_eq!(page.state().await["servers"][0]["balances"]["Alice"], json!(93));
     page.assert_no_violations().await;
 }

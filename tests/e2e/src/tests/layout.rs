@@ -5,10 +5,11 @@ use e2e::Page;
 use fantoccini::key::Key;
 use serde_json::json;
 
-/// Script that lists the visible controls outside the diagram.
+/// Script that lists the visible controls, other than servers, clients and blocks.
 pub const CONTROLS: &str = "
     return [...document.querySelectorAll('button, a, select, input, [tabindex=\"0\"]')]
       .filter((it) => it.checkVisibility() && !it.closest('#picture') && !it.matches('.skip'))
+      .filter((it) => !/^Block \\d/.test(it.ariaLabel ?? it.textContent.trim()))
       .map((it) => it.ariaLabel ?? it.textContent.trim());";
 
 /// Script that reports which of the diagram's buttons lie outside the viewport, and whether the
@@ -28,7 +29,7 @@ const RECORD_PLACEHOLDER: &str = "
     document.addEventListener('readystatechange',
       () => window.still ??= document.getElementById('boot').innerText);";
 
-/// The first screen has the diagram, the sidebar, the timeline and at most twelve controls. The
+/// The first screen has the diagram, the sidebar, the timeline and at most sixteen controls. The
 /// whole diagram is visible at each window size.
 pub async fn the_page_opens(page: &Page) {
     page.set_real_time_speed().await;
@@ -37,7 +38,7 @@ pub async fn the_page_opens(page: &Page) {
         page.named(region).appears().await;
     }
     let controls = page.run(CONTROLS, vec![]).await;
-    assert!(controls.as_array().is_some_and(|all| (6..=12).contains(&all.len())), "{controls}");
+    assert!(controls.as_array().is_some_and(|all| (6..=16).contains(&all.len())), "{controls}");
     for (width, height) in [(1280, 720), (390, 844), (1440, 900), (360, 640), (1920, 1080)] {
         page.set_viewport(width, height).await;
         let expected = json!({ "out": [], "scrolls": false, "parts": 8 });

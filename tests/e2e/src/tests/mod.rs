@@ -5,6 +5,7 @@ mod accessibility;
 mod branches;
 mod chain_strip;
 mod classroom;
+mod clients;
 mod faults;
 mod finder;
 mod hosting;
@@ -76,6 +77,7 @@ pub const TESTS: &[Test] = tests![
     layout::a_tablet_reaches_the_workspace,
     layout::the_theme_survives_a_reload,
     input::a_payment_is_made_from_the_diagram,
+    clients::cards_answer_and_statements_survive_a_reload,
     input::the_page_works_by_keyboard,
     input::the_top_bar_can_be_skipped,
     input::fast_typing_loses_no_key,

@@ -263,7 +263,7 @@ pub fn requests(inspector: &Inspector, send: &Callback<Command>) -> Html {
             <h2>{ "Requests" }</h2>
             <ol class="asked" aria-label="Requests">
                 { for inspector.requests.iter().map(|item| html! {
-                    <li key={item.id.seq}>
+                    <li>
                         <button type="button" class={item.state} onclick={press(send, Command::Select(Some(Selection::Request(item.id))))}>
                             <b>{ &item.what }</b><span>{ &item.stands }</span>
                         </button>

@@ -35,7 +35,7 @@ impl Inspector {
             Selection::Server(id) => server::of(simulation, id, watch.blocks_to, stored),
             Selection::Link(one, other) => link::of(simulation.world(), one, other),
             Selection::Message(id) => message::of(simulation, id),
-            Selection::Client(id) => client::of(simulation.world(), id),
+            Selection::Client(id) => client::of(simulation, id),
             Selection::Request(id) => payment::of(simulation, id),
             Selection::Block(server, index) => block::of(simulation, server, index, watch),
             Selection::Promise(property) => invariant::of(simulation, property),

@@ -23,7 +23,8 @@ pub fn of(simulation: &Simulation, id: RequestId) -> Inspector {
     let Some(state) = requests.into_iter().find(|state| state.request.id == id) else {
         let explanation =
             format!("This request is no longer recorded. {} may have been reset.", id.client);
-        return Inspector::only("Payment", id.to_string(), explanation);
+        return super::client::committed_payment(simulation, id)
+            .unwrap_or_else(|| Inspector::only("Payment", id.to_string(), explanation));
     };
     let answer = why::answer(world, trace, &Question::Request(id));
     let (kind, name) = match state.request.operation {

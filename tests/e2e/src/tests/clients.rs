@@ -1,0 +1,40 @@
+//! Tests of the client cards and their statements.
+
+use e2e::Page;
+
+/// A card shows each answer while another panel is open. Its statement lists incoming payments, also
+/// after a reload, and leads to each payment.
+pub async fn cards_answer_and_statements_survive_a_reload(page: &Page) {
+    page.set_real_time_speed().await;
+    page.wait_until("the first block is committed", async || page.commit_index().await > 0).await;
+    page.pause().await;
+    page.server("S1").click().await;
+    page.submit_payment("Alice", "Bob", 10).await;
+    page.client_card("Alice, 100, pending: 10 to Bob").appears().await;
+    page.button("Play").click().await;
+    page.client_card("Alice, 90, paid 10 to Bob").appears().await;
+
+    page.submit_payment("Carol", "Alice", 500).await;
+    page.client_card("Carol, 100, 500 to Alice refused: insufficient funds").appears().await;
+    let form = page.open_card("Bob").await;
+    form.text_field("Amount").fill("500").await;
+    form.shows("may be refused").await;
+    form.button("Check balance").click().await;
+    form.shows("balance 110 at block").await;
+
+    page.reload().await;
+    page.client_card("Bob, 110, received 10 from Alice").click().await;
+    let statement = page.named("Bob’s statement");
+    statement.shows("opening balance").await;
+    statement.shows("+10").await;
+    statement.button("from Alice").click().await;
+    page.region("Inspector").shows("Alice paid Bob 10").await;
+
+    // On a phone, the open card gives the sheet back to show a block.
+    page.set_viewport(390, 844).await;
+    page.enable_touch().await;
+    let form = page.open_card("Bob").await;
+    page.tap(".statement .block-number").await;
+    page.wait_until("the card is closed", async || !form.exists().await).await;
+    page.assert_no_violations().await;
+}
