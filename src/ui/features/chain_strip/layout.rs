@@ -1,5 +1,9 @@
 //! Decides how many cards fit into the strip, and how much each of them shows.
 
+use crate::ui::model::selection::UiState;
+use crate::ui::platform::address::Display;
+use crate::ui::platform::screen_size::ScreenSize;
+
 /// The widths of a card, of the mining card, and of the chip for older blocks, in CSS pixels.
 const CARD: u32 = 192;
 const MINING_CARD: u32 = 224;
@@ -13,9 +17,10 @@ const GAP: u32 = 16;
 const NARROW: u32 = 560;
 
 /// The least heights, for diagram and strip together, that leave room for the strip, for full
-/// cards, and for a fork's row.
+/// cards, for full cards on a phone, and for a fork's row.
 const HEIGHT_MIN: u32 = 200;
 const HEIGHT_FOR_FULL_CARDS: u32 = 470;
+const HEIGHT_FOR_NARROW_CARDS: u32 = 400;
 const HEIGHT_FOR_FORK: u32 = 570;
 
 /// The width at which a projector lays the strip out, before it is scaled to the screen.
@@ -34,20 +39,23 @@ pub struct Layout {
 impl Layout {
     /// Lays out the strip in the room that it shares with the diagram. Returns `None` if the
     /// diagram needs all of it. While tampering, the strip comes first.
-    pub fn new(room: (u32, u32), is_projector: bool, is_tampering: bool) -> Option<Self> {
-        let (width, height) = match room {
-            (width, height) if is_projector => {
+    pub fn new(state: &UiState, display: Display) -> Option<Self> {
+        let is_tampering = state.tampering.is_some();
+        let (width, height) = match state.strip.room {
+            (width, height) if display == Display::Lecture => {
                 (PROJECTOR_WIDTH, height * PROJECTOR_WIDTH / width.max(1))
             }
             room => room,
         };
-        let is_narrow = width < NARROW;
+        let is_phone = display == Display::Page && state.form == ScreenSize::Narrow;
+        let is_narrow = is_phone || width < NARROW;
+        let full_cards_need =
+            if is_narrow { HEIGHT_FOR_NARROW_CARDS } else { HEIGHT_FOR_FULL_CARDS };
         let spare = width.saturating_sub(PADDING + CHIP + MINING_CARD - CARD);
         (is_tampering || height >= HEIGHT_MIN).then(|| Self {
-            cards: u64::from(spare / (CARD + GAP)).max(2),
+            cards: if is_narrow { 2 } else { u64::from(spare / (CARD + GAP)).max(2) },
             is_narrow,
-            is_low: !is_tampering
-                && height < HEIGHT_FOR_FULL_CARDS - if is_narrow { 70 } else { 0 },
+            is_low: !is_tampering && height < full_cards_need,
             has_room_for_fork: !is_narrow && height >= HEIGHT_FOR_FORK,
         })
     }

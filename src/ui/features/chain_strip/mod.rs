@@ -24,6 +24,7 @@ use crate::ui::model::queries::members;
 use crate::ui::model::selection::{Selection, UiState};
 use crate::ui::model::tamper::{Tampering, copy};
 use crate::ui::model::workspace::heights::{IndexRange, Position};
+use crate::ui::platform::address::Display;
 use crate::view::{ClusterView, Tally};
 use card::{BlockCard, CardState};
 use fork::Fork;
@@ -72,9 +73,9 @@ pub struct Side {
 
 impl Strip {
     /// Builds the strip for the moment that is shown. Returns `None` if there is no room for it.
-    pub fn of(branches: &Branches, state: &UiState, is_projector: bool) -> Option<Self> {
+    pub fn of(branches: &Branches, state: &UiState, display: Display) -> Option<Self> {
         let (shown, edit) = (branches.shown(), state.tampering.as_deref());
-        let layout = Layout::new(state.strip.room, is_projector, edit.is_some())?;
+        let layout = Layout::new(state, display)?;
         let logs = Logs::with_commits(shown);
         let main = MainChain::of(&logs, shown.checkers().committed());
         let copy = edit.map(|edit| state.strip.other_copy.unwrap_or(edit.server));

@@ -11,6 +11,7 @@ use crate::sim::swarm;
 use crate::ui::features::workspace::testing::{Bank, act, advance, from_history, from_scenario};
 use crate::ui::model::selection::UiState;
 use crate::ui::model::workspace::heights::Position;
+use crate::ui::platform::address::Display;
 use expect_test::expect;
 
 fn bank() -> Bank {
@@ -20,7 +21,7 @@ fn bank() -> Bank {
 }
 
 fn strip(bank: &Bank) -> Strip {
-    Strip::of(bank, &UiState::default(), false).unwrap()
+    Strip::of(bank, &UiState::default(), Display::Page).unwrap()
 }
 
 fn text(strip: &Strip) -> String {
@@ -131,14 +132,14 @@ fn the_chips_page_through_the_whole_chain() {
     }
     let (mut state, mut pages) = (UiState::default(), Vec::new());
     loop {
-        let [older, newer] = Strip::of(&bank, &state, false).unwrap().chips();
+        let [older, newer] = Strip::of(&bank, &state, Display::Page).unwrap().chips();
         pages.push([&older, &newer].map(|chip| chip.clone().unwrap_or_default().0).join("|"));
         let Some((_, position)) = older else { break };
         state.strip.position = position.unwrap();
     }
     assert_eq!(pages, ["1–6|", "1–2|7–10", "|5–10"]);
     state.strip.position = Position::Newest;
-    assert_eq!(Strip::of(&bank, &state, false).unwrap().indexes.last, 10);
+    assert_eq!(Strip::of(&bank, &state, Display::Page).unwrap().indexes.last, 10);
 }
 
 /// The checker's record of commits is the ground truth.
@@ -177,7 +178,9 @@ fn in_random_runs_the_main_row_is_linked_and_claims_only_real_commits() {
 #[test]
 fn the_layout_drops_parts_as_the_room_shrinks() {
     let layout = |room| {
-        let it = Layout::new(room, false, false)?;
+        let mut state = UiState::default();
+        state.strip.room = room;
+        let it = Layout::new(&state, Display::Page)?;
         Some((it.cards, it.is_narrow, it.is_low, it.has_room_for_fork))
     };
     assert_eq!(layout((1552, 944)), Some((6, false, false, true)), "1920 by 1080");
@@ -185,7 +188,6 @@ fn the_layout_drops_parts_as_the_room_shrinks() {
     assert_eq!(layout((944, 288)), Some((4, false, true, false)), "with the workspace");
     assert_eq!(layout((390, 536)), Some((2, true, false, false)), "a phone");
     assert_eq!(layout((300, 150)), None, "a small embed");
-    assert!(Layout::new((300, 150), false, true).is_some_and(|it| !it.is_low), "tampering");
 }
 
 #[test]

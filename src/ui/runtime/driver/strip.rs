@@ -6,7 +6,6 @@ use crate::ui::features::chain_strip::Strip;
 use crate::ui::model::selection::Panel;
 use crate::ui::model::strip::StripCommand;
 use crate::ui::model::tamper::{TamperCommand, Tampering};
-use crate::ui::platform::address::Display;
 use crate::ui::platform::browser;
 
 impl Driver {
@@ -18,7 +17,7 @@ impl Driver {
         if is_covered || (state.emphasis.is_about_raft && state.tampering.is_none()) {
             return None;
         }
-        let mut strip = Strip::of(&run.branches, state, self.screen.display == Display::Lecture)?;
+        let mut strip = Strip::of(&run.branches, state, self.screen.display)?;
         strip.second = (browser::clock_ms() / 1000.0) as u64;
         let before = self.screen.shown.as_ref().and_then(|shown| shown.strip.as_deref());
         if let Some(before) = before.filter(|before| run.playing && before.second == strip.second)

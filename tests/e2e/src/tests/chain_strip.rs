@@ -24,7 +24,9 @@ pub async fn a_block_is_tampered_with_in_place(page: &Page) {
     strip.text_field("Amount").fill("50").await;
     tamper.shows("All four defences catch the change").await;
     strip.shows("parent does not match").await;
-    page.region("Clients").shows("copy says 50").await;
+    let alice = page.client_card("Alice");
+    let disagrees = async || alice.name().await.contains("copy says 50");
+    page.wait_until("Alice's card shows the forged balance", disagrees).await;
     tamper.button("Mine again").click().await;
     tamper.shows("Three defences").await;
     tamper.button("Mine again").click().await;

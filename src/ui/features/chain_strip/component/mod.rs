@@ -32,8 +32,14 @@ pub fn WithStrip(props: &RoomProps) -> Html {
             send.emit(Command::Strip(StripCommand::Resize(width as u32, height as u32)));
         }
     });
+    let layout = props.strip.as_ref().map(|strip| strip.layout).filter(|layout| layout.is_narrow);
+    let class = classes!(
+        "with-strip",
+        layout.map(|_| "narrow-strip"),
+        layout.filter(|layout| layout.is_low).map(|_| "low-strip")
+    );
     html! {
-        <div ref={room} class="with-strip">
+        <div ref={room} {class}>
             { props.children.clone() }
             if let Some(strip) = &props.strip {
                 <StripView {strip} send={&props.send} />
