@@ -5,7 +5,7 @@ mod track;
 
 pub use track::TrackView;
 
-use super::{RunTab, SPEEDS, Tab, TimelineBar};
+use super::{RunTab, SPEEDS, Speed, Tab, TimelineBar};
 use crate::ui::model::command::{Command, SearchCommand, Travel};
 use crate::ui::model::workspace::axis::Window;
 use crate::ui::text::decimal::{tenths, whole};
@@ -18,8 +18,7 @@ use yew::prelude::*;
 #[derive(Clone, Copy)]
 pub struct Playback {
     pub playing: bool,
-    /// An index into [`SPEEDS`]; `None` is automatic speed.
-    pub speed: Option<usize>,
+    pub speed: Speed,
     /// The achieved speed as a multiple of real time, if it is too low.
     pub reached: Option<f64>,
 }
@@ -113,26 +112,30 @@ fn view_tab(name: &str, is_shown: bool, is_fork: bool, onclick: Callback<MouseEv
     }
 }
 
-/// Renders the speed selector. Its last option is automatic speed.
-fn speed_choice(speed: Option<usize>, send: &Callback<Command>) -> Html {
-    let is_auto = speed.is_none();
-    let chosen = speed.unwrap_or(SPEEDS.len());
+/// Renders the speed control: an invisible native list over a face that looks like a button.
+fn speed_choice(speed: Speed, send: &Callback<Command>) -> Html {
+    let fixed = if let Speed::Fixed(index) = speed { Some(index) } else { None };
+    let position = fixed.map_or(0, |index| index + 1);
     let onchange = send.reform(|event: Event| {
-        let index = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
-        match usize::try_from(index) {
-            Ok(index) if index < SPEEDS.len() => Command::Speed(index),
-            _ => Command::SlowDown(true),
-        }
+        let position = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
+        usize::try_from(position - 1).map_or(Command::SlowDown(true), Command::Speed)
     });
     // Set `selectedIndex`: once the user has chosen an option, the browser ignores `selected`.
     html! {
-        <select class="speed" aria-label="Speed" ~selectedIndex={chosen as u32} {onchange}>
-            { for speeds(chosen) }
-            <option key="auto" selected={is_auto}>{ "auto speed" }</option>
-        </select>
+        <div class="speed-control">
+            <select aria-label="Speed" ~selectedIndex={position as u32} {onchange}>
+                <option key="auto" selected={fixed.is_none()}>{ Speed::Auto.label() }</option>
+                { for speeds(fixed.unwrap_or(SPEEDS.len())) }
+            </select>
+            <span class="button" aria-hidden="true">
+                <small>{ "Speed" }</small>{ speed.label() }
+                <svg viewBox="0 0 12 12"><path d="m2.5 4.5 3.5 3.5 3.5-3.5" /></svg>
+            </span>
+        </div>
     }
 }
 
+/// Renders the options of the fixed speeds.
 pub fn speeds(chosen: usize) -> impl Iterator<Item = Html> {
     SPEEDS.iter().enumerate().map(move |(index, (label, _))| {
         html! { <option key={index} selected={index == chosen}>{ format!("{label} speed") }</option> }

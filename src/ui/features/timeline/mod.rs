@@ -8,10 +8,12 @@ pub mod auto_speed;
 #[cfg(target_arch = "wasm32")]
 pub mod component;
 pub mod lag;
+mod speed;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 mod view_model;
 
+pub use speed::Speed;
 pub use view_model::{gaps, in_rows};
 
 pub use crate::ui::model::command::Seek;
@@ -19,7 +21,7 @@ pub use crate::ui::model::command::Seek;
 use crate::bank::Operation;
 use crate::base::{Span, Time};
 use crate::sim::history::BranchId;
-use crate::sim::{Action, ActionKind};
+use crate::sim::{Action, ActionKind, World};
 use crate::ui::model::command::SearchTab;
 use crate::ui::model::workspace::axis::Window;
 use crate::ui::text::link::ms;
@@ -41,7 +43,7 @@ pub const SPEEDS: [(&str, u64); 12] = [
     ("100×", 100_000),
 ];
 
-/// The index in [`SPEEDS`] of the default speed, 1/50.
+/// The index in [`SPEEDS`] of 1/50, the fixed speed at which the default network can be followed.
 pub const SPEED_DEFAULT: usize = 4;
 
 /// Returns the index in [`SPEEDS`] that is closest to a speed in virtual microseconds per real
@@ -51,6 +53,15 @@ pub fn nearest_speed(speed: u64) -> usize {
     let indexes = 0..SPEEDS.len();
     let nearest = indexes.min_by(|a, b| ratio(SPEEDS[*a].1).total_cmp(&ratio(SPEEDS[*b].1)));
     nearest.unwrap_or(SPEED_DEFAULT)
+}
+
+/// Returns the time from which a bank that has just started is played: shortly before its first
+/// election timeout.
+pub fn start_time(world: &World) -> Time {
+    let servers = world.nodes().filter_map(|(_, node)| node.server());
+    let timers = servers.filter_map(|server| server.raft().election_timer());
+    let first = timers.map(|timer| timer.deadline).min().unwrap_or(Time::ZERO);
+    Time::ZERO + (first.since(Time::ZERO) - world.config().network.delay_max.times(2))
 }
 
 /// The view model of the timeline bar.
@@ -109,6 +120,8 @@ pub struct Track {
     pub scale: Time,
     /// The current time, described for screen readers.
     pub says: String,
+    /// Whether the run began with servers that restarted from their disks.
+    pub is_restart: bool,
 }
 
 /// A segment of a server's time as leader. Simultaneous leaders get a row each.

@@ -100,7 +100,36 @@ fn an_action_in_the_past_names_its_branch() {
 }
 
 #[test]
-fn the_default_speed_is_a_fiftieth() {
+fn a_leaders_name_avoids_crashes_and_pins() {
+    let span = LeaderSpan::whole(0.1, 0.4, 1, "S4 leads".to_owned());
+    let position = |crashes: &[f64], pins: &[f64]| {
+        let signs = crashes.iter().map(|at| (*at, TrackMarker::Crash)).collect();
+        let pins = pins.iter().map(|at| (*at, 1)).collect();
+        let track = Track { signs, pins, ..Track::default() };
+        track.name_position(&span, 60.0, 1000.0).map(f64::round)
+    };
+    assert_eq!(position(&[], &[]), Some(109.0));
+    assert_eq!(position(&[0.05, 0.3], &[]), Some(109.0));
+    assert_eq!(position(&[0.13], &[]), Some(145.0));
+    assert_eq!(position(&[0.13], &[0.2]), Some(220.0));
+    assert_eq!(position(&[0.15, 0.22, 0.29, 0.36], &[]), None);
+}
+
+#[test]
+fn a_run_that_starts_from_disks_says_restart() {
+    let mut first = branches();
+    run(&mut first, 2000);
+    assert!(!TimelineBar::of(&first, None).film.shows_restart(50.0, 1000.0));
+    let again = Simulation::new(Config::default(), 42, first.shown().world().disks());
+    let mut again = Branches::new(History::new(again.expect("the disks are readable")));
+    run(&mut again, 2000);
+    let track = TimelineBar::of(&again, None).film;
+    assert!(track.shows_restart(50.0, 1000.0));
+    assert!(!track.shows_restart(50.0, 60.0), "the first tick is in the way");
+}
+
+#[test]
+fn a_speed_is_rounded_to_the_nearest_fixed_one() {
     assert_eq!(SPEEDS[SPEED_DEFAULT], ("1/50", 1000 / 50));
     for (index, (label, speed)) in SPEEDS.iter().enumerate() {
         assert_eq!(nearest_speed(*speed), index, "{label}");

@@ -16,6 +16,12 @@ const TICK_GAP_MIN: f64 = 0.004;
 /// The minimum distance between two symbols for refusals, as a fraction of the width.
 const REFUSAL_GAP_MIN: f64 = 0.012;
 
+/// The width of a crash's cross, in pixels.
+const MARKER_WIDTH: f64 = 12.0;
+
+/// The space around a leader's name, in pixels.
+const NAME_MARGIN: f64 = 9.0;
+
 impl TimelineBar {
     /// Whether the branches have tabs. Two compared branches are named above their diagrams
     /// instead.
@@ -80,6 +86,7 @@ impl Track {
                 true => format!("{} of {}", format_time(now), format_time(end)),
                 false => format!("{}, now", format_time(now)),
             },
+            is_restart: !run.tip().initial_disks().is_empty(),
             ..Self::default()
         };
         let refusals = refusal_times(run);
@@ -89,6 +96,8 @@ impl Track {
             let at = part(mark.at);
             match mark.kind {
                 MarkKind::Committed(..) if refusals.binary_search(&mark.at).is_ok() => {}
+                // Blocks recovered from disk were committed before the run began.
+                MarkKind::Committed(..) if mark.at == Time::ZERO => {}
                 MarkKind::Committed(..) => {
                     if track.commits.last().is_none_or(|last| at - last >= TICK_GAP_MIN) {
                         track.commits.push(at);
@@ -103,6 +112,32 @@ impl Track {
         }
         track.signs.extend(forks(branches, viewed).map(|at| (part(at), TrackMarker::Fork)));
         track
+    }
+
+    /// Returns the left edge of a leader's name, which is `length` pixels long, on a track that is
+    /// `width` pixels wide. It takes the first stretch of the bar that no marker or pin covers.
+    pub fn name_position(&self, span: &LeaderSpan, length: f64, width: f64) -> Option<f64> {
+        let (from, until) = (span.from * width, span.until * width);
+        let on_bar = self.signs.iter().filter(|(_, it)| *it != TrackMarker::BrokenPromise);
+        let markers = on_bar.map(|(at, _)| (at * width, MARKER_WIDTH));
+        let pins = self.pin_labels(width).into_iter().map(|pin| (pin.x, pin.width()));
+        let covered = markers.chain(pins).map(|(x, wide)| (x - wide / 2.0, x + wide / 2.0));
+        let covered: Vec<_> =
+            covered.filter(|(left, right)| *right > from && *left < until).collect();
+        let is_free = |x: &f64| {
+            x + length + NAME_MARGIN < until
+                && covered.iter().all(|(left, right)| right < x || *left > x + length)
+        };
+        let edges = covered.iter().map(|(_, right)| *right).chain([from]);
+        edges.map(|edge| edge + NAME_MARGIN).filter(is_free).reduce(f64::min)
+    }
+
+    /// Whether the word "restart", `length` pixels long, is shown below the start of the track. It
+    /// gives way to the playhead, ticks and partitions.
+    pub fn shows_restart(&self, length: f64, width: f64) -> bool {
+        let cuts = self.cuts.iter().map(|(from, _)| from);
+        let mut marks = self.commits.iter().chain(cuts).chain([&self.head]);
+        self.is_restart && marks.all(|at| at * width > length)
     }
 }
 

@@ -48,7 +48,7 @@ pub use render::PageModel;
 pub use storage::prepare;
 
 use super::session::Session;
-use crate::base::{Span, Time};
+use crate::base::Time;
 use crate::sim::history::Branches;
 use crate::sim::{Simulation, World};
 use crate::ui::features::learn::editor::Problem;
@@ -114,6 +114,7 @@ impl Runtime {
         let (access, banner) = storage::open(display);
         let mut session = Session::open(access, switch::new_identity());
         session.run.sticky_banners.extend(banner);
+        session.run.speed = playback::saved_speed(display);
         // An embed starts paused.
         session.run.playing = display != Display::Embed;
         crash_journal::begin(session.run.branches.shown());
@@ -246,8 +247,6 @@ impl Driver {
         self.screen.needs_paint = false;
         let before = self.last_frame.replace(at).unwrap_or(at);
         let passed = (at - before).clamp(0.0, FRAME_MS_MAX);
-        let exact = passed * self.chosen_speed() * self.update_speed_up(passed)
-            + self.session.run.remainder;
         let played = self.session.run.playing;
         if self.lessons.loading.is_some() {
             self.continue_loading(WORK_MS);
@@ -257,11 +256,7 @@ impl Driver {
         } else if self.session.run.script.fast_forward_to.is_some() {
             self.fast_forward(WORK_MS);
         } else if played {
-            self.session.run.remainder = exact.fract();
-            let from = self.simulation().world().now();
-            self.play_to(from + Span::us(exact as u64));
-            let covered = self.simulation().world().now().since(from);
-            self.session.run.lag.record(self.chosen_speed(), at - before, covered);
+            self.play_frame(passed, at - before);
             self.pause_at_event();
         }
         self.continue_mining();

@@ -12,7 +12,7 @@ use crate::sim::run::{Finding, InitialView};
 use crate::sim::{Replay, Run, RunError, Simulation, Stamped};
 use crate::ui::features::sidebar::banner::Banner;
 use crate::ui::features::sidebar::imported_run::{ImportedRun, Origin, warning};
-use crate::ui::features::timeline::{SPEEDS, nearest_speed};
+use crate::ui::features::timeline::Speed;
 use crate::ui::model::selection::Selection;
 use crate::ui::platform::address::{Destination, LinkTarget};
 use crate::ui::platform::{browser, crash_journal};
@@ -288,8 +288,10 @@ impl Driver {
         self.session.run.script = Script::of(pending_actions);
         self.session.run.script.branch = Some(self.session.run.branches.viewed().id());
         self.screen.state.look.selection = initial_view.chosen.map(Selection::Server);
-        if let Some(speed) = initial_view.speed {
-            self.session.run.speed = nearest_speed(speed);
+        // A shared run without a speed was made at Auto. Other runs keep the user's speed.
+        let is_shared = matches!(mode, OpenMode::Import(Origin::Link | Origin::File));
+        if is_shared || initial_view.speed.is_some() {
+            self.session.run.speed = Speed::from_us_per_ms(initial_view.speed);
         }
         self.play(false);
         self.refresh();
@@ -304,7 +306,7 @@ impl Driver {
         let caption =
             self.session.run.imported.as_ref().and_then(|imported| imported.caption.as_ref());
         let caption = caption.map(ToString::to_string);
-        InitialView { from: None, chosen, speed: Some(SPEEDS[self.session.run.speed].1), caption }
+        InitialView { from: None, chosen, speed: self.session.run.speed.us_per_ms(), caption }
     }
 
     /// Returns the current run as it is exported, without a seal.

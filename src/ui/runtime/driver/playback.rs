@@ -1,53 +1,66 @@
-//! Playback speed: advancing time in a frame, automatic speed, and playing to the next event.
+//! Playback speed: advancing time in a frame, the remembered speed, and playing to the next event.
 
-use super::{Driver, WORK_MS};
-use crate::base::Time;
+use super::{Driver, STEPS_PER_CLOCK_CHECK, WORK_MS};
+use crate::base::{Span, Time};
+use crate::sim::World;
 use crate::ui::features::sidebar::lesson_player::PlaybackRequest;
-use crate::ui::features::timeline::SPEEDS;
-use crate::ui::features::timeline::auto_speed::{Activity, SpeedUp};
+use crate::ui::features::timeline::auto_speed::{Advance, Pacer, Playhead, Speeds};
 use crate::ui::features::timeline::component::Playback;
+use crate::ui::features::timeline::lag::LagMeter;
+use crate::ui::features::timeline::{SPEED_DEFAULT, Speed};
 use crate::ui::model::command::LessonCommand;
-use crate::ui::platform::crash_journal;
+use crate::ui::platform::address::Display;
+use crate::ui::platform::{browser, crash_journal};
+
+/// The `localStorage` key of the chosen speed. It is outside the bank's prefix: see
+/// [`crate::disk::layout`].
+const SPEED_KEY: &str = "raftbank-speed";
 
 /// The step limit for skipping straight to the next timeline event.
 const SKIP_STEPS_MAX: u32 = 5_000;
-
-/// The step limit per frame while watching for activity at automatic speed. Idle time never runs
-/// faster than real time, so a frame needs only a few dozen steps.
-const STEPS_MAX: u32 = 1_000;
 
 /// The engine's time budget per frame above real-time speed. Nobody can follow a message at that
 /// speed, so 30 frames a second are enough.
 const FAST_FORWARD_WORK_MS: f64 = 26.0;
 
-impl Driver {
-    /// Returns the chosen speed, in virtual microseconds per real millisecond.
-    pub(super) fn chosen_speed(&self) -> f64 {
-        SPEEDS[self.session.run.speed].1 as f64
-    }
+/// Returns the speed that the user chose last. An embed looks the same to everybody, and ignores it.
+pub(super) fn saved_speed(display: Display) -> Speed {
+    let saved = browser::storage_get(SPEED_KEY).filter(|_| display != Display::Embed);
+    saved.and_then(|label| Speed::parse(&label)).unwrap_or_default()
+}
 
+impl Driver {
     /// Returns the speed at which the narration must be readable, in virtual microseconds per real
-    /// millisecond.
+    /// millisecond. At Auto, that is the speed of the messages that matter.
     pub(super) fn narration_speed(&self) -> u64 {
-        self.chosen_speed() as u64
+        let auto = || (Speeds::of(self.simulation().world()).message as u64).max(1);
+        self.session.run.speed.us_per_ms().unwrap_or_else(auto)
     }
 
     /// Sets a fixed speed, by its index in the list of speeds.
-    pub(super) fn choose_speed(&mut self, speed: usize) {
-        self.session.run.speed = speed;
-        self.session.run.script.has_user_speed = true;
+    pub(super) fn choose_speed(&mut self, index: usize) {
+        self.set_speed(Speed::fixed(index));
     }
 
     pub(super) fn set_auto_speed(&mut self, is_on: bool) {
-        self.session.run.auto_speed = is_on.then(SpeedUp::default);
+        if is_on {
+            self.set_speed(Speed::Auto);
+        } else if self.session.run.speed == Speed::Auto {
+            self.choose_speed(SPEED_DEFAULT);
+        }
     }
 
-    /// Uses the speed that the lesson asks for, unless the user has chosen one.
-    pub(super) fn apply_lesson_speed(&mut self) {
-        let script = &self.session.run.script;
-        if let Some(reader) = script.reader.as_ref().filter(|_| !script.has_user_speed) {
-            self.session.run.speed = reader.pace();
+    /// Applies the user's choice, and remembers it for the next visit.
+    fn set_speed(&mut self, speed: Speed) {
+        self.session.choose_speed(speed);
+        if self.screen.display != Display::Embed {
+            browser::storage_set(SPEED_KEY, speed.label());
         }
+    }
+
+    /// Starts automatic speed afresh, because a lesson's step begins to play.
+    pub(super) fn apply_lesson_speed(&mut self) {
+        self.session.run.pacer = Pacer::default();
     }
 
     /// Describes playback for the timeline.
@@ -56,48 +69,42 @@ impl Driver {
         Playback {
             playing: run.playing,
             reached: run.lag.shortfall().filter(|_| run.playing),
-            speed: run.auto_speed.is_none().then_some(run.speed),
+            speed: run.speed,
         }
     }
 
-    /// Updates the automatic speed-up after `ms` of real time, and returns its factor.
-    pub(super) fn update_speed_up(&mut self, ms: f64) -> f64 {
-        let Some(speed_up) = self.session.run.auto_speed else { return 1.0 };
-        let activity = Activity::of(self.simulation().world());
-        let speed_up = speed_up.after(ms, self.chosen_speed(), activity);
-        self.session.run.auto_speed = Some(speed_up);
-        speed_up.factor()
-    }
-
-    /// Advances to `target`, or to the run's scheduled pause if that comes first.
-    pub(super) fn play_to(&mut self, target: Time) {
-        let (now, branches) = (self.simulation().world().now(), &self.session.run.branches);
+    /// Advances by one frame, which took `real_ms` and counts for `counted_ms`. Pauses at the run's
+    /// scheduled pause.
+    pub(super) fn play_frame(&mut self, counted_ms: f64, real_ms: f64) {
+        let (from, branches) = (self.simulation().world().now(), &self.session.run.branches);
         let is_live = branches.viewed().id() == branches.live().id();
-        let Some(pause) = self.session.run.pauses_at.filter(|at| is_live && now < *at) else {
-            return self.run_to(target);
-        };
-        self.run_to(target.min(pause));
-        if self.simulation().world().now() >= pause {
-            self.end_frame();
+        let pause = self.session.run.pauses_at.filter(|at| is_live && from < *at);
+        let until = pause.unwrap_or(Time(u64::MAX));
+        match self.session.run.speed.us_per_ms() {
+            None => self.play_at_auto_speed(counted_ms, until),
+            Some(speed) => {
+                let exact = counted_ms * speed as f64 + self.session.run.remainder;
+                self.session.run.remainder = exact.fract();
+                let work_ms = if speed > 1_000 { FAST_FORWARD_WORK_MS } else { WORK_MS };
+                self.run_until(until.min(from + Span::us(exact as u64)), work_ms);
+                let covered = self.simulation().world().now().since(from);
+                self.session.run.lag.record(speed as f64, real_ms, covered);
+            }
+        }
+        if self.simulation().world().now() >= until {
             self.play(false);
         }
     }
 
-    /// Advances to `target`. While sped up, it stops as soon as activity begins, so that the next
-    /// frame shows it at the chosen speed.
-    fn run_to(&mut self, target: Time) {
-        let is_sped_up =
-            self.session.run.auto_speed.is_some_and(|speed_up| speed_up.factor() > 1.0);
-        for _ in 0..STEPS_MAX {
-            if !is_sped_up || !self.step_by(target) {
-                break;
-            }
-            if Activity::of(self.simulation().world()).is_some() {
-                return self.end_frame();
-            }
-        }
-        let is_fast_forward = self.chosen_speed() > 1_000.0;
-        self.run_until(target, if is_fast_forward { FAST_FORWARD_WORK_MS } else { WORK_MS });
+    fn play_at_auto_speed(&mut self, ms: f64, until: Time) {
+        let script = &self.session.run.script;
+        let demand = script.demand(self.simulation().world().now(), self.is_in_script());
+        let mut pacer = std::mem::take(&mut self.session.run.pacer);
+        let deadline_ms = browser::clock_ms() + WORK_MS;
+        pacer.play(&mut Frame { driver: self, until, deadline_ms, calls: 0 }, ms, demand);
+        (self.session.run.pacer, self.session.run.lag) = (pacer, LagMeter::default());
+        crash_journal::record(self.tip());
+        self.advance_compared(browser::clock_ms() + WORK_MS);
     }
 
     /// Plays up to the next timeline event, or skips there if already doing so. In a lesson, it
@@ -133,11 +140,35 @@ impl Driver {
         }
         is_over
     }
+}
 
-    /// Ends this frame's playback at the current time.
-    fn end_frame(&mut self) {
-        self.session.run.remainder = 0.0;
-        let now = self.simulation().world().now();
-        self.run_until(now, WORK_MS);
+/// One frame of playback at automatic speed.
+struct Frame<'a> {
+    driver: &'a mut Driver,
+    /// The virtual time at which playback pauses.
+    until: Time,
+    /// The end of the frame's work budget, on the browser's clock.
+    deadline_ms: f64,
+    calls: u32,
+}
+
+impl Playhead for Frame<'_> {
+    fn world(&self) -> &World {
+        self.driver.simulation().world()
+    }
+
+    fn advance(&mut self, limit: Time) -> Advance {
+        self.calls += 1;
+        let is_late = self.calls.is_multiple_of(STEPS_PER_CLOCK_CHECK)
+            && browser::clock_ms() >= self.deadline_ms;
+        if is_late || !self.driver.session.run.playing {
+            return Advance::Stopped;
+        }
+        let limit = limit.min(self.until);
+        if self.driver.step_by(limit) {
+            return Advance::Stepped;
+        }
+        self.driver.idle_until(limit);
+        if limit == self.until { Advance::Stopped } else { Advance::ReachedLimit }
     }
 }

@@ -8,7 +8,7 @@ use crate::sim::Run;
 use crate::sim::history::{History, Moment};
 use crate::ui::features::search::{Message, Replayed, Retry, Search, Status, View, settings};
 use crate::ui::features::sidebar::imported_run::{ImportedRun, Origin};
-use crate::ui::features::timeline::{RunTab, TimelineBar, nearest_speed};
+use crate::ui::features::timeline::{RunTab, Speed, TimelineBar, nearest_speed};
 use crate::ui::model::command::{SearchCommand, SearchTab, Travel};
 use crate::ui::model::selection::Panel;
 use crate::ui::platform::address::Display;
@@ -158,7 +158,7 @@ impl Driver {
             ImportedRun { origin, name, caption: None, warning: None, cover_until: None },
         );
         (self.session.run.speed, self.session.run.pauses_at) =
-            (nearest_speed(end.0 / WATCH_MS), Some(end));
+            (Speed::Fixed(nearest_speed(end.0 / WATCH_MS)), Some(end));
         self.play(false);
         self.screen.state.look.panel.take_if(|panel| *panel != Panel::Learn);
         (self.screen.announced_up_to, self.screen.announcement) =

@@ -3,7 +3,6 @@
 use super::Driver;
 use crate::base::ServerId;
 use crate::sim::Action;
-use crate::ui::features::timeline::SPEEDS;
 use crate::ui::features::workspace::{Tab, WorkspaceCommand};
 use crate::ui::model::command::{Command, LessonCommand, SearchCommand, Travel};
 use crate::ui::model::queries::isolation::is_cut_off;
@@ -28,8 +27,8 @@ impl Driver {
             Shortcut::PreviousMark => Command::Travel(Travel::PreviousMark),
             Shortcut::NextMark => Command::Travel(Travel::NextMark),
             Shortcut::Now => Command::Travel(Travel::Now),
-            Shortcut::Slower => Command::Speed(self.session.run.speed.saturating_sub(1)),
-            Shortcut::Faster => Command::Speed((self.session.run.speed + 1).min(SPEEDS.len() - 1)),
+            Shortcut::Slower => Command::Speed(self.session.run.speed.slower(world)),
+            Shortcut::Faster => Command::Speed(self.session.run.speed.faster(world)),
             Shortcut::Pay => Command::Act(actions::pay(world)?.1),
             Shortcut::Cut => {
                 Command::Act(Action::Partition { groups: actions::minority_partition(world)? })

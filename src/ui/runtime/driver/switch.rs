@@ -2,11 +2,12 @@
 //! updates the screen.
 
 use super::{Driver, WORK_MS};
-use crate::base::{Identity, Time};
+use crate::base::Identity;
 use crate::sim::Config;
 use crate::sim::history::History;
 use crate::ui::features::sidebar::banner::Banner;
 use crate::ui::features::sidebar::imported_run::ImportedRun;
+use crate::ui::features::timeline::start_time;
 use crate::ui::platform::{browser, crash_journal};
 use crate::ui::runtime::session::{Session, SessionError, Undo};
 
@@ -96,12 +97,6 @@ impl Driver {
 
     /// Skips the idle time before the first election timeout.
     pub(super) fn skip_to_first_election(&mut self) {
-        let world = self.simulation().world();
-        let servers = world.nodes().filter_map(|(_, node)| node.server());
-        let timers = servers.filter_map(|server| server.raft().election_timer());
-        if let Some(first) = timers.map(|timer| timer.deadline).min() {
-            let quiet = first.since(Time::ZERO) - world.config().network.delay_max.times(2);
-            self.run_until(Time::ZERO + quiet, WORK_MS);
-        }
+        self.run_until(start_time(self.simulation().world()), WORK_MS);
     }
 }

@@ -38,7 +38,8 @@ use crate::disk::{DiskError, MemoryDisk};
 use crate::sim::history::{BranchError, BranchId, History, MakeLiveError, NAME_MAX};
 use crate::sim::{Config, Mirror, WorldError};
 use crate::ui::features::sidebar::banner::Banner;
-use crate::ui::features::sidebar::imported_run::ImportedRun;
+use crate::ui::features::sidebar::imported_run::{ImportedRun, Origin};
+use crate::ui::features::timeline::Speed;
 use navigation::Navigation;
 use saver::Saver;
 use slots::Plan;
@@ -111,6 +112,13 @@ impl Session {
     /// Returns whether the shown run has been switched since the last call.
     pub fn take_switch(&mut self) -> bool {
         std::mem::take(&mut self.has_switched)
+    }
+
+    /// Sets the speed that the user has chosen, for the shown run and for the own bank.
+    pub fn choose_speed(&mut self, speed: Speed) {
+        self.run.speed = speed;
+        self.run.script.has_user_speed = true;
+        self.own_bank().speed = speed;
     }
 
     /// Replaces the shown run with a new bank that has the same settings.
@@ -210,7 +218,14 @@ impl Session {
 
     /// Shows an imported run, and suspends the own bank.
     pub fn show_imported(&mut self, history: History, imported: ImportedRun) {
-        let mut run = OpenRun { speed: self.run.speed, ..OpenRun::new(history) };
+        // A speed that the user chose outside a lesson does not carry over into it.
+        let is_chosen_in_lesson =
+            self.run.script.has_user_speed && self.run.script.reader.is_some();
+        let speed = match imported.origin {
+            Origin::Lesson if !is_chosen_in_lesson => Speed::Auto,
+            _ => self.own_bank().speed,
+        };
+        let mut run = OpenRun { speed, ..OpenRun::new(history) };
         // Banners about the own bank stay with it.
         run.sticky_banners
             .extend(self.run.sticky_banners.iter().find(|it| **it == Banner::NewVersion).cloned());

@@ -5,14 +5,15 @@ use super::saver::StoredId;
 use super::storage::Storage;
 use crate::base::Time;
 use crate::chain::forge::Forgery;
+use crate::scenario::Outcome;
 use crate::sim::history::{BranchId, Branches, History, Seek};
 use crate::sim::{Config, Mirror, Stamped, World};
 use crate::ui::features::sidebar::banner::Banner;
 use crate::ui::features::sidebar::imported_run::ImportedRun;
 use crate::ui::features::sidebar::lesson_player::LessonPlayer;
-use crate::ui::features::timeline::SPEED_DEFAULT;
-use crate::ui::features::timeline::auto_speed::SpeedUp;
+use crate::ui::features::timeline::auto_speed::{Demand, Pacer};
 use crate::ui::features::timeline::lag::LagMeter;
+use crate::ui::features::timeline::{SPEEDS, Speed};
 use std::collections::VecDeque;
 
 /// A run that is open in the tab: the user's own bank, a lesson, or a run from a link or a file.
@@ -31,14 +32,14 @@ pub struct OpenRun {
     pub forgery: Option<Forgery>,
     pub seeking: Option<Seeking>,
     pub playing: bool,
-    pub speed: usize,
+    pub speed: Speed,
     /// The turn after which the next timeline event pauses playback.
     pub pause_after_turn: Option<u64>,
     /// The time at which playback pauses: the end of a search's result.
     pub pauses_at: Option<Time>,
-    /// The speed-up through idle periods, if automatic speed is on.
-    pub auto_speed: Option<SpeedUp>,
-    /// The fraction of a virtual microsecond that is carried over to the next frame.
+    /// The state of automatic speed.
+    pub pacer: Pacer,
+    /// The fraction of a virtual microsecond that a fixed speed carries over to the next frame.
     pub remainder: f64,
     pub lag: LagMeter,
     /// Banners that stay until they are dismissed.
@@ -59,10 +60,10 @@ impl OpenRun {
             forgery: None,
             seeking: None,
             playing: false,
-            speed: SPEED_DEFAULT,
+            speed: Speed::Auto,
             pause_after_turn: None,
             pauses_at: None,
-            auto_speed: None,
+            pacer: Pacer::default(),
             remainder: 0.0,
             lag: LagMeter::default(),
             sticky_banners: Vec::new(),
@@ -99,6 +100,23 @@ impl Script {
     /// Creates a script without a lesson.
     pub fn of(steps: Vec<Stamped>) -> Self {
         Self { steps: steps.into(), ..Self::default() }
+    }
+
+    /// Returns what the script waits for at `now`. It waits for nothing unless the end of its branch
+    /// `is_shown`.
+    pub fn demand(&self, now: Time, is_shown: bool) -> Demand {
+        let attempt = self.reader.as_ref().and_then(|reader| reader.progress()?.attempt());
+        let attempt = attempt.filter(|attempt| *attempt.outcome() == Outcome::Open);
+        match (&self.reader, attempt) {
+            _ if !is_shown => Demand::Nothing,
+            (Some(reader), _) if reader.stop().is_some() => {
+                Demand::Step(SPEEDS[reader.pace()].1 as f64)
+            }
+            (_, Some(attempt)) if attempt.held(now).is_some() => Demand::Clock,
+            (_, Some(_)) => Demand::Attempt,
+            (None, _) if !self.steps.is_empty() => Demand::Clock,
+            _ => Demand::Nothing,
+        }
     }
 }
 

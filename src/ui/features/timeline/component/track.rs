@@ -20,6 +20,8 @@ const HEIGHT: f64 = 22.0;
 /// The maximum width of a character in a label.
 const CHAR_WIDTH: f64 = 7.5;
 
+const RESTART: &str = "restart";
+
 /// A narrower track has no room for time labels.
 const TIMES_WIDTH_MIN: f64 = 400.0;
 
@@ -78,11 +80,14 @@ pub fn TrackView(props: &Props) -> Html {
                     <rect class="window" x={x(from)} y="0" width={x(to - from)} height="52" rx="6" />
                 }
                 <path class="base" d={lines(&track.leaderless, &at, TOP + HEIGHT / 2.0, 6.0)} />
-                { for track.reigns.iter().map(|span| view_leader(span, &pins, &at)) }
+                { for track.reigns.iter().map(|span| view_leader(span, track, &at)) }
                 if track.head < track.end {
                     <rect class="ahead" x={x(track.head)} y={TOP.to_string()} width={x(track.end - track.head)} height={HEIGHT.to_string()} />
                 }
                 { for props.labels.iter().filter_map(|label| view_label(label, &at)) }
+                if track.shows_restart(CHAR_WIDTH * RESTART.len() as f64, *width) {
+                    <text x="0" y="44">{ RESTART }</text>
+                }
                 <path class="tick" d={ticks(&track.commits, &at)} />
                 <path class="refused-mark" d={refusals(&track.refusals, &at)} />
                 <path class="cutspan" d={lines(&track.cuts, &at, TOP + HEIGHT + 15.0, 0.0)} />
@@ -95,21 +100,22 @@ pub fn TrackView(props: &Props) -> Html {
     }
 }
 
-fn view_leader(span: &LeaderSpan, pins: &[Pin], at: &dyn Fn(f64) -> f64) -> Html {
+fn view_leader(span: &LeaderSpan, track: &Track, at: &dyn Fn(f64) -> f64) -> Html {
     let (from, until) = (at(span.from), at(span.until));
     let span_width = (until - from).max(1.0);
     let row_height = HEIGHT / span.rows as f64 - if span.rows > 1 { 0.5 } else { 0.0 };
     let y = TOP + span.row as f64 * HEIGHT / span.rows as f64;
-    let has_room = |name: &&String| {
-        let needed = CHAR_WIDTH * name.len() as f64 + 18.0;
-        needed < span_width && !pins.iter().any(|pin| (from..from + needed).contains(&pin.x))
-    };
+    let name = span.name.as_ref().and_then(|name| {
+        let length = CHAR_WIDTH * name.len() as f64;
+        let x = (length < span_width).then(|| track.name_position(span, length, at(1.0)))??;
+        Some((name, x))
+    });
     let px = |length: f64| tenths(length).to_string();
     html! {
         <g class={term_tint(span.term)}>
             <rect class="leader-span" x={px(from)} y={px(y)} width={px(span_width)} height={px(row_height)} rx={if span_width > 8.0 { "4" } else { "1" }} />
-            if let Some(name) = span.name.as_ref().filter(has_room) {
-                <text class="leader-span-name" x={px(from + 9.0)} y="23.5">{ name }</text>
+            if let Some((name, x)) = name {
+                <text class="leader-span-name" x={px(x)} y="23.5">{ name }</text>
             }
         </g>
     }

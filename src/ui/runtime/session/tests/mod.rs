@@ -4,3 +4,4 @@ mod browser;
 mod navigation;
 mod random;
 mod saving;
+mod speed;

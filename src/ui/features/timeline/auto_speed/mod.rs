@@ -1,0 +1,261 @@
+//! Automatic speed: slow while a message matters, and fast through timeouts and retries.
+//!
+//! The [`Pacer`] chooses the speed anew after every step of the simulation, so a frame never skips
+//! a slow phase, and the frame rate does not change how long anything takes. The first row that
+//! applies decides. [`Speeds`] derives the named speeds from the run's settings.
+//!
+//! | situation | speed |
+//! |---|---|
+//! | load, and a leader that can commit | steady, because something always matters |
+//! | a block is mined | so that it takes about a second |
+//! | a request, an answer, a new block or a vote that can win is in flight | so that it can be followed |
+//! | no majority can form, or a long wait has achieved nothing | brisk |
+//! | a leader has lost its majority, and nothing is pending | less than brisk, which leaves time to pay it |
+//! | a request is pending, or nobody leads | fast |
+//! | otherwise | idle, or brisk while random faults are on |
+//!
+//! Playback slows down at once, because a phase may last only milliseconds, and speeds up
+//! gradually. An election or a request that takes unusually long is hurried as a whole. A lesson or
+//! a challenge can ask for more with a [`Demand`].
+
+mod haste;
+mod mining;
+mod situation;
+mod speeds;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+
+pub use speeds::Speeds;
+
+use crate::base::{Span, Time};
+use crate::sim::{Chaos, World};
+use haste::{ELECTION_HASTE, LOAD_HASTE, Presses, QUEUE_HASTE, REQUEST_HASTE, WAIT_HASTE};
+use mining::MiningSpeed;
+use situation::{Situation, progress};
+
+/// The longest real time for which one speed is used, so that acceleration is smooth in long frames.
+const SLICE_MS: f64 = 20.0;
+
+/// The time constant of the exponential acceleration.
+const ACCELERATION_MS: f64 = 120.0;
+
+/// The factor by which playback under load is faster than a single message would be.
+const LOAD_FACTOR: f64 = 1.5;
+
+/// The real time after which a wait without progress is taken to be hopeless.
+const PATIENCE_MS: f64 = 10_000.0;
+
+/// The real time for which a leader that has lost every majority is hurried towards stepping down.
+const STEP_DOWN_MS: f64 = 3_000.0;
+
+/// The real time of a lesson's step after which messages stop slowing it down.
+const STEP_SLOW_MS_MAX: f64 = 6_000.0;
+
+/// The highest factor by which a step exceeds its own pace, so that a short step does not flash by.
+const STEP_FACTOR_MAX: f64 = 2.0;
+
+/// The fraction of the brisk speed at which a leader without a majority awaits its successor. The
+/// chain forks only if the user pays before that leader steps down.
+const STRANDED_FACTOR: f64 = 0.6;
+
+/// A simulation that a [`Pacer`] can advance.
+pub trait Playhead {
+    fn world(&self) -> &World;
+
+    /// Runs the next step if it is due by `limit`, or else moves the clock there.
+    fn advance(&mut self, limit: Time) -> Advance;
+}
+
+/// The result of [`Playhead::advance`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Advance {
+    Stepped,
+    ReachedLimit,
+    /// Playback has paused, or the frame's work budget is used up.
+    Stopped,
+}
+
+/// A reason to wait that the world does not show.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Demand {
+    Nothing,
+    /// A challenge is being attempted, so the user awaits the effects of each action.
+    Attempt,
+    /// Only time has to pass: a challenge's goal has to last, or a recorded action is due later.
+    Clock,
+    /// A lesson's step is playing. It ends soon enough at this many virtual microseconds per real
+    /// millisecond.
+    Step(f64),
+}
+
+/// The state of automatic speed. Its times are real milliseconds of playback.
+#[derive(Clone, Debug, Default)]
+pub struct Pacer {
+    /// The latest speed, in virtual microseconds per real millisecond.
+    speed: f64,
+    /// The fraction of a virtual microsecond that has passed beyond the world's clock.
+    remainder: f64,
+    mining: MiningSpeed,
+    presses: Presses,
+    /// The number of actions, and the value of [`progress`], when they were last seen.
+    actions: usize,
+    progress: u64,
+    played_ms: f64,
+    since_action_ms: f64,
+    /// The time without progress during which something was awaited or in flight.
+    stalled_ms: f64,
+    /// The time since the last action during which a request was pending.
+    request_ms: f64,
+    /// The time that votes have taken since there was a leader.
+    voting_ms: f64,
+    /// The length of the current wait.
+    waiting_ms: f64,
+}
+
+/// A choice of speed, with its reasons.
+#[derive(Clone, Copy, Debug)]
+struct Choice {
+    speed: f64,
+    /// Whether something is being shown slowly.
+    is_showing: bool,
+    /// Whether a request, a leader or the clock is awaited.
+    is_waiting: bool,
+    is_voting: bool,
+    has_request: bool,
+}
+
+impl Pacer {
+    /// Advances a simulation by one frame, which lasts `real_ms`.
+    pub fn play(&mut self, playhead: &mut impl Playhead, real_ms: f64, demand: Demand) {
+        let mut left_ms = real_ms;
+        while left_ms > 0.0 {
+            let (from, slice_ms) = (playhead.world().now(), left_ms.min(SLICE_MS));
+            let choice = self.choose(playhead.world(), demand);
+            let exact = slice_ms * choice.speed + self.remainder;
+            let used_ms = match playhead.advance(from + Span::us(exact as u64)) {
+                Advance::Stopped => return,
+                Advance::ReachedLimit => {
+                    self.remainder = exact.fract();
+                    slice_ms
+                }
+                Advance::Stepped => {
+                    let covered = playhead.world().now().since(from).0 as f64;
+                    (covered - std::mem::take(&mut self.remainder)).max(0.0) / choice.speed
+                }
+            };
+            self.record(choice, used_ms);
+            left_ms -= used_ms;
+        }
+    }
+
+    fn choose(&mut self, world: &World, demand: Demand) -> Choice {
+        let (situation, speeds) = (Situation::of(world), Speeds::of(world));
+        self.observe(world, &situation);
+        let is_loaded = world.load().is_on();
+        let haste = self.haste(is_loaded);
+        let shown = self.showing_speed(world, &situation, &speeds);
+        let shown = shown.filter(|_| !(is_loaded && demand == Demand::Clock));
+        let speed = match (shown.filter(|_| self.stalled_ms <= PATIENCE_MS), demand) {
+            (Some(speed), Demand::Step(pace)) if self.played_ms > STEP_SLOW_MS_MAX => {
+                pace.max(speed * haste)
+            }
+            (Some(speed), _) => speed * haste,
+            (None, _) => {
+                let accelerated = self.speed.max(speeds.message.min(speeds.idle));
+                accelerated.min(self.quiet_speed(world, &situation, demand, haste))
+            }
+        };
+        let speed = match demand {
+            Demand::Step(pace) => speed.min(pace * STEP_FACTOR_MAX),
+            _ => speed,
+        };
+        Choice {
+            speed,
+            is_showing: shown.is_some(),
+            is_waiting: situation.is_waiting() || demand == Demand::Clock,
+            is_voting: situation.is_voting(),
+            has_request: situation.has_request,
+        }
+    }
+
+    /// Returns the factor by which an election or a request that takes long is hurried.
+    fn haste(&self, is_loaded: bool) -> f64 {
+        let queue = QUEUE_HASTE.after(self.presses.age_ms(self.played_ms));
+        let request = match is_loaded {
+            true => LOAD_HASTE.after(self.request_ms),
+            false => REQUEST_HASTE.after(self.request_ms).max(queue),
+        };
+        ELECTION_HASTE.after(self.voting_ms).max(request)
+    }
+
+    /// Returns the speed to accelerate to while nothing is worth watching.
+    fn quiet_speed(&self, world: &World, situation: &Situation, demand: Demand, haste: f64) -> f64 {
+        let speeds = Speeds::of(world);
+        let fast = speeds.fast * haste.max(WAIT_HASTE.after(self.waiting_ms));
+        let is_stranded = situation.has_stranded_leader();
+        match demand {
+            // A lesson may be about the very heartbeats or refused votes that do not matter elsewhere.
+            Demand::Step(pace) => pace.max(speeds.message),
+            Demand::Clock => fast,
+            _ if situation.is_hopeless() => {
+                let may_step_down = is_stranded && self.since_action_ms < STEP_DOWN_MS;
+                if may_step_down { speeds.fast } else { speeds.brisk }
+            }
+            _ if is_stranded && !situation.has_request && !world.load().is_on() => {
+                speeds.brisk * STRANDED_FACTOR
+            }
+            _ if situation.is_waiting() && self.stalled_ms > PATIENCE_MS => speeds.brisk,
+            _ if situation.is_waiting() => fast,
+            Demand::Attempt if self.since_action_ms < PATIENCE_MS => speeds.brisk,
+            _ if world.chaos() != Chaos::Off => speeds.brisk,
+            _ => speeds.idle,
+        }
+    }
+
+    /// Returns the speed for whatever is worth watching, or `None` if nothing is.
+    fn showing_speed(
+        &mut self,
+        world: &World,
+        situation: &Situation,
+        speeds: &Speeds,
+    ) -> Option<f64> {
+        if world.load().is_on() {
+            let is_busy = situation.leader.is_some() || situation.is_voting();
+            return is_busy.then_some(speeds.message * LOAD_FACTOR);
+        }
+        let mining = situation.miner().and_then(|miner| miner.mining());
+        let mining = mining.map(|it| self.mining.of(it, world.config().attempts_per_second));
+        mining.into_iter().chain(situation.message_speed(speeds)).reduce(f64::min)
+    }
+
+    /// Restarts the timers whose reason has ended.
+    fn observe(&mut self, world: &World, situation: &Situation) {
+        let (actions, progress) = (world.actions().len(), progress(world));
+        if std::mem::replace(&mut self.actions, actions) != actions {
+            (self.since_action_ms, self.request_ms, self.waiting_ms) = (0.0, 0.0, 0.0);
+        }
+        let is_steady = world.load().is_on() && situation.leader.is_some();
+        let has_progressed = std::mem::replace(&mut self.progress, progress) != progress;
+        if has_progressed || is_steady || situation.miner().is_some() {
+            self.stalled_ms = 0.0;
+        }
+        if situation.leader.is_some() {
+            self.voting_ms = 0.0;
+        }
+        let unanswered = world.clients().map(|client| client.unanswered()).sum();
+        let is_healthy = situation.leader.is_some() && world.leaders().count() == 1;
+        self.presses.observe(unanswered, is_healthy, self.played_ms);
+    }
+
+    /// Accounts for `ms` of playback at the chosen speed.
+    fn record(&mut self, choice: Choice, ms: f64) {
+        let extend = |time: f64, goes_on: bool| if goes_on { time + ms } else { 0.0 };
+        self.speed = choice.speed * (ms / ACCELERATION_MS).exp();
+        self.played_ms += ms;
+        self.since_action_ms += ms;
+        self.request_ms = extend(self.request_ms, choice.has_request);
+        self.waiting_ms = extend(self.waiting_ms, choice.is_waiting && !choice.is_showing);
+        self.stalled_ms += if choice.is_waiting || choice.is_showing { ms } else { 0.0 };
+        self.voting_ms += if choice.is_voting { ms } else { 0.0 };
+    }
+}

@@ -1,0 +1,167 @@
+//! The real seconds of the README's four steps, over many seeds and set-ups.
+
+use super::*;
+use crate::server::{Mining, PacketKind};
+
+/// Returns each set-up with its name, its frames per second and its number of seeds.
+fn setups() -> Vec<(&'static str, Config, u32, u64)> {
+    vec![
+        ("5 servers", Config::default(), 60, 120),
+        ("5 servers, 10 fps", Config::default(), 10, 30),
+        ("1 server", with_servers(1), 60, 30),
+        ("3 servers", with_servers(3), 60, 30),
+        ("9 servers", with_servers(9), 60, 30),
+        ("original", Config::original(), 60, 30),
+    ]
+}
+
+/// Starts a settled visit for each seed.
+fn visits(config: &Config, frames_per_second: u32, seeds: u64) -> impl Iterator<Item = Visit> {
+    (0..seeds).map(move |seed| Visit {
+        frame_ms: 1000.0 / f64::from(frames_per_second),
+        ..Visit::settled(config.clone(), seed)
+    })
+}
+
+fn is_mining(world: &World) -> bool {
+    world.leaders().any(|leader| leader.mining().is_some())
+}
+
+fn has_vote_in_flight(world: &World) -> bool {
+    use PacketKind::{PreVoteReply, PreVoteRequest, VoteReply, VoteRequest};
+    let is_vote = |kind| matches!(kind, PreVoteRequest | PreVoteReply | VoteRequest | VoteReply);
+    world.in_flight().any(|(_, flight)| is_vote(flight.packet.kind()))
+}
+
+/// Whether two servers have different blocks at one index.
+fn is_forked(world: &World) -> bool {
+    let servers = || world.nodes().filter_map(|(_, node)| node.server());
+    servers().any(|one| {
+        let (tip, index) = (one.tip().hash(), one.tip().height());
+        servers().any(|other| other.block_at(index).is_some_and(|block| block.hash() != tip))
+    })
+}
+
+#[test]
+fn a_leader_is_elected_within_five_seconds_of_a_start_or_a_reload() {
+    for (name, config, rate, seeds) in setups() {
+        let (mut first, mut reloaded) = (Vec::new(), Vec::new());
+        for seed in 0..seeds {
+            let mut visit = Visit::of(new_simulation(config.clone(), seed), rate);
+            first.push(visit.until(has_leader));
+            visit.request(PAY);
+            let restarted = Simulation::new(config.clone(), seed, visit.world().disks());
+            reloaded.push(Visit::of(restarted.expect("it restarts"), rate).until(has_leader));
+        }
+        assert_seconds(&format!("first leader, {name}"), first, 0.0, 5.0);
+        assert_seconds(&format!("leader after a reload, {name}"), reloaded, 0.0, 5.0);
+    }
+}
+
+#[test]
+fn a_payment_takes_three_to_six_seconds_and_its_mining_is_seen() {
+    for (name, config, rate, seeds) in setups() {
+        let (mut payments, mut mining) = (Vec::new(), Vec::new());
+        for mut visit in visits(&config, rate, seeds) {
+            // The first may be relayed, the second goes to the leader, and the third is refused.
+            for action in [PAY, PAY, "Alice: transfer Bob 150"] {
+                visit.act(action);
+                let (seconds, mined) = visit.answer(is_mining);
+                payments.push(seconds);
+                mining.push(mined);
+            }
+        }
+        assert_seconds(&format!("payment, {name}"), payments, 3.0, 6.0);
+        assert_seconds(&format!("its mining, {name}"), mining, 0.9, 2.5);
+    }
+}
+
+#[test]
+fn a_payment_behind_another_block_still_takes_at_most_six_seconds() {
+    let (mut early, mut mining, mut second) = (Vec::new(), Vec::new(), Vec::new());
+    for seed in 0..120 {
+        // The leader is still mining or replicating the first block of its term.
+        let mut visit = Visit::of(new_simulation(Config::default(), seed), 60);
+        visit.until(has_leader);
+        visit.watch((seed % 4) as f64 / 2.0);
+        visit.act(PAY);
+        let has_payment = |it: &Mining| !it.candidate().body().transactions.is_empty();
+        let (seconds, mined) =
+            visit.answer(|world| world.leaders().filter_map(|it| it.mining()).any(has_payment));
+        early.push(seconds);
+        mining.push(mined);
+        visit.act(PAY);
+        visit.watch((seed % 5) as f64 / 2.0);
+        second.push(visit.request("Bob: transfer Carol 10"));
+    }
+    assert_seconds("payment right after the election", early, 3.0, 6.0);
+    assert_seconds("its mining", mining, 0.9, 2.5);
+    assert_seconds("payment right after another", second, 3.0, 6.0);
+}
+
+#[test]
+fn answers_without_a_block_are_prompt() {
+    for (name, config, rate, seeds) in setups() {
+        let (mut balances, mut refusals) = (Vec::new(), Vec::new());
+        for mut visit in visits(&config, rate, seeds / 3) {
+            balances.push(visit.request("Alice: balance"));
+            refusals.push(visit.request("Carol: transfer Bob 500"));
+        }
+        assert_seconds(&format!("balance check, {name}"), balances, 1.0, 5.0);
+        assert_seconds(&format!("payment of 500, {name}"), refusals, 1.0, 5.0);
+    }
+}
+
+#[test]
+fn a_payment_after_the_leaders_crash_takes_at_most_fifteen_seconds() {
+    for (name, config, rate, seeds) in setups().into_iter().filter(|it| it.1.servers > 1) {
+        let (mut payments, mut votes) = (Vec::new(), Vec::new());
+        for mut visit in visits(&config, rate, seeds) {
+            // A client that has paid before sends to the crashed leader; a new one, to any server.
+            if visit.world().seed() % 2 == 0 {
+                visit.request(PAY);
+            }
+            visit.act(&format!("crash {}", visit.leader()));
+            visit.act(PAY);
+            let (seconds, voting) = visit.answer(has_vote_in_flight);
+            payments.push(seconds);
+            votes.push(voting);
+        }
+        assert_seconds(&format!("payment after a crash, {name}"), payments, 3.0, 15.0);
+        assert_seconds(&format!("its votes, {name}"), votes, 1.2, 8.0);
+    }
+}
+
+#[test]
+fn a_partition_leaves_time_to_fork_the_chain_and_see_it_healed() {
+    let (mut payments, mut forks, mut heals) = (Vec::new(), Vec::new(), Vec::new());
+    for mut visit in visits(&Config::default(), 60, 60) {
+        visit.request(PAY);
+        visit.partition();
+        visit.watch((visit.world().seed() % 6) as f64);
+        visit.act(PAY);
+        let (seconds, forked) = visit.answer(is_forked);
+        payments.push(seconds);
+        forks.push(forked);
+        visit.watch(2.0);
+        assert!(is_forked(visit.world()), "seed {}: no fork to heal", visit.world().seed());
+        visit.act("heal");
+        heals.push(visit.until(|world| !is_forked(world)));
+    }
+    assert_seconds("payment in a partition", payments, 3.0, 15.0);
+    assert_seconds("fork while it is pending", forks, 1.5, 15.0);
+    assert_seconds("overwritten after the heal", heals, 0.3, 6.0);
+}
+
+#[test]
+fn a_payment_is_answered_under_load_and_chaos() {
+    let config = Config::default();
+    for (setting, most) in [("load 20/s", 8.0), ("load 200/s", 15.0), ("chaos hostile", 25.0)] {
+        let payments = visits(&config, 60, 20).map(|mut visit| {
+            visit.act(setting);
+            visit.watch(5.0);
+            visit.request(PAY)
+        });
+        assert_seconds(&format!("payment, {setting}"), payments.collect(), 1.0, most);
+    }
+}
