@@ -1,4 +1,4 @@
-//! `cargo xtask measure`: measures the page's download size, speed and memory.
+//! `cargo xtask measure`: measures the page's download size, the README's steps, speed and memory.
 
 use crate::args::MeasureOptions;
 use crate::build_env::BuildEnv;

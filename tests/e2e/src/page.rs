@@ -18,6 +18,9 @@ use url::{ParseError, Url};
 /// Timeout for every wait. It is generous, so that tests pass on a busy machine.
 pub const WAIT_TIMEOUT: Duration = Duration::from_secs(20);
 
+/// Timeout for something that plays at the default speed.
+const PLAYBACK_TIMEOUT: Duration = Duration::from_secs(90);
+
 /// Interval between two checks of a condition.
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
@@ -164,14 +167,29 @@ impl Page {
     /// Polls until `poll` returns a value, and returns that value, because the state may have
     /// changed by a second query. Fails after [`WAIT_TIMEOUT`].
     pub async fn wait_for<T>(&self, description: &str, poll: impl AsyncFn() -> Option<T>) -> T {
+        self.wait_at_most(WAIT_TIMEOUT, description, poll).await
+    }
+
+    /// Like [`Page::wait_until`], for something that takes many seconds at the default speed.
+    pub async fn wait_patiently(&self, description: &str, condition: impl AsyncFn() -> bool) {
+        let poll = async || condition().await.then_some(());
+        self.wait_at_most(PLAYBACK_TIMEOUT, description, poll).await;
+    }
+
+    async fn wait_at_most<T>(
+        &self,
+        timeout: Duration,
+        description: &str,
+        poll: impl AsyncFn() -> Option<T>,
+    ) -> T {
         let start = Instant::now();
         loop {
             if let Some(found) = poll().await {
                 return found;
             }
             assert!(
-                start.elapsed() < WAIT_TIMEOUT,
-                "timed out after {WAIT_TIMEOUT:?} waiting until {description}"
+                start.elapsed() < timeout,
+                "timed out after {timeout:?} waiting until {description}"
             );
             self.sleep_between_polls().await;
         }

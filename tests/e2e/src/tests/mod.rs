@@ -8,6 +8,7 @@ mod classroom;
 mod clients;
 mod faults;
 mod finder;
+mod first_minute;
 mod hosting;
 mod input;
 mod lab;
@@ -76,6 +77,8 @@ pub const TESTS: &[Test] = tests![
     layout::labels_do_not_overlap_in_a_large_cluster,
     layout::a_tablet_reaches_the_workspace,
     layout::the_theme_survives_a_reload,
+    first_minute::the_readmes_four_steps_work_at_the_default_speed,
+    first_minute::a_speed_is_remembered_and_links_keep_theirs,
     input::a_payment_is_made_from_the_diagram,
     clients::cards_answer_and_statements_survive_a_reload,
     input::the_page_works_by_keyboard,

@@ -12,6 +12,7 @@ mod memory;
 mod paint;
 mod search;
 mod speed;
+mod steps;
 
 use clap::Parser;
 use e2e::{Browser, Driver, Page};
@@ -78,7 +79,7 @@ struct Arguments {
     /// Number of failure searches for each rule.
     #[arg(long, default_value_t = 5)]
     searches: usize,
-    #[arg(long, value_parser = ["paint", "speed", "frames", "search", "memory"])]
+    #[arg(long, value_parser = ["paint", "steps", "speed", "frames", "search", "memory"])]
     only: Vec<String>,
 }
 
@@ -98,6 +99,7 @@ fn main() -> Result<(), Box<dyn Error>> {
         }
     };
     part("paint", &paint::measure);
+    part("steps", &steps::measure);
     part("speed", &|bench| speed::measure(bench, peer.as_ref()));
     part("frames", &frames::measure);
     part("search", &|bench| search::measure(bench, &native, searches));

@@ -1,0 +1,98 @@
+//! Tests of a first visit at the default speed, and of the speed control.
+
+use e2e::Page;
+use serde_json::{Value, json};
+
+/// Follows the README's "Try this first" by pointer, without changing the speed or skipping time.
+pub async fn the_readmes_four_steps_work_at_the_default_speed(page: &Page) {
+    let sidebar = page.sidebar();
+    assert_eq!(speed(page).await, "Auto");
+    let first = page.leader().await;
+    sidebar.named("Pay Bob 10").click().await;
+    bob_is_paid(page, 1).await;
+
+    sidebar.named("Crash the leader").click().await;
+    sidebar.named("Pay Bob 10").click().await;
+    bob_is_paid(page, 2).await;
+    let second = page.leader().await;
+    assert_ne!(second, first, "another server was elected");
+
+    // The partition's majority is three servers of five, which must all be up.
+    sidebar.named(&format!("Restart {first}")).click().await;
+    page.wait_patiently("every server has both payments", async || all_say(page, 120).await).await;
+    sidebar.named("Partition the network").click().await;
+    sidebar.named("Pay Bob 10").click().await;
+    bob_is_paid(page, 3).await;
+    let minority = servers(page).await.into_iter().find(|server| server["id"] == second);
+    let minority = minority.expect("the former leader is listed");
+    assert_eq!(minority["balances"]["Bob"], 120, "the minority committed nothing");
+    page.assert_no_violations().await;
+
+    page.reload().await;
+    assert_eq!(page.state().await["channel"]["groups"], Value::Null, "the partition has ended");
+    assert_eq!(speed(page).await, "Auto");
+    page.wait_patiently("every server has all payments", async || all_say(page, 130).await).await;
+    assert_eq!(page.balance("Alice").await, Some(70));
+    page.assert_no_violations().await;
+}
+
+/// A chosen speed survives a reload. A link brings its own, and leaves the chosen one alone.
+pub async fn a_speed_is_remembered_and_links_keep_theirs(page: &Page) {
+    let share = async || {
+        page.button("Share").click().await;
+        let link = page.text_field("Link").value().await;
+        page.button("Close").click().await;
+        link
+    };
+    let has_speed = async |label: &str| {
+        page.wait_until(&format!("the speed is {label}"), async || speed(page).await == label).await
+    };
+    let control = page.find("combobox", "Speed");
+    page.state().await;
+    let at_auto = share().await;
+    control.choose("1/100 speed").await;
+    has_speed("1/100 speed").await;
+    let at_a_hundredth = share().await;
+    control.choose("1/5 speed").await;
+    page.resize(360, 740).await;
+    page.reload().await;
+    has_speed("1/5 speed").await;
+
+    for (link, label) in [(at_auto, "Auto"), (at_a_hundredth, "1/100 speed")] {
+        page.go(&link).await;
+        has_speed(label).await;
+    }
+    assert_eq!(page.run(STORED, vec![]).await, "1/5");
+    page.button("Leave").click().await;
+    has_speed("1/5 speed").await;
+
+    control.choose("Auto").await;
+    page.wait_until("Auto is stored", async || page.run(STORED, vec![]).await == "Auto").await;
+    page.run("localStorage.setItem('raftbank-speed', '99')", vec![]).await;
+    page.reload().await;
+    assert_eq!(speed(page).await, "Auto");
+}
+
+const STORED: &str = "return localStorage.getItem('raftbank-speed')";
+
+async fn speed(page: &Page) -> String {
+    page.find("combobox", "Speed").value().await
+}
+
+/// Waits for Alice's answer, and checks that Bob has received each payment once.
+async fn bob_is_paid(page: &Page, payments: usize) {
+    let is_answered = async || page.committed("Alice").await == payments;
+    page.wait_patiently(&format!("payment {payments} is committed"), is_answered).await;
+    let balance = 100 + 10 * payments as u64;
+    assert_eq!(page.balance("Bob").await, Some(balance));
+    page.named(&format!("Bob, {balance}")).appears().await;
+}
+
+async fn servers(page: &Page) -> Vec<Value> {
+    page.state().await["servers"].as_array().cloned().expect("the state lists the servers")
+}
+
+/// Whether every server has committed this balance for Bob.
+async fn all_say(page: &Page, balance: u64) -> bool {
+    servers(page).await.iter().all(|server| server["balances"]["Bob"] == json!(balance))
+}
