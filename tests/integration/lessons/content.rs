@@ -8,6 +8,9 @@ use raftbank::scenario::library::{Chapter, Entry, LIBRARY, find};
 use raftbank::scenario::{Playback, Scenario, Statement, View, prose};
 use raftbank::sim::{Action, Simulation};
 
+/// The number of a hash's digits that a block card shows.
+const HASH_DIGITS: usize = 6;
+
 /// Returns all of a scenario's text for the reader.
 fn sentences(scenario: &Scenario) -> Vec<&str> {
     use Statement::{Answer, Because, Caption, Goal, Hint, Know, Predict, Step, Success, Title};
@@ -215,17 +218,40 @@ fn quoted_hashes_match_the_run_and_the_chain_view_is_open() {
     // The first edit keeps the block's real hash. The second has the forged one.
     let stored: Vec<String> = edits
         .map(|text| serde_json::from_str::<serde_json::Value>(text).unwrap())
-        .map(|block| block["hash"].as_str().unwrap()[..8].to_owned())
+        .map(|block| block["hash"].as_str().unwrap()[..HASH_DIGITS].to_owned())
         .collect();
     let mut quoted: Vec<&str> = Vec::new();
     for shown in lesson.steps() {
         assert_eq!(shown.view, Some(View::Chain), "{}", shown.step.sentence);
-        let is_hash = |word: &&str| word.len() == 8 && word.starts_with("000");
+        let is_hash = |word: &&str| word.len() == HASH_DIGITS && word.starts_with("000");
         for hash in words(&shown.step.sentence).filter(is_hash) {
             quoted.extend((!quoted.contains(&hash)).then_some(hash));
         }
     }
     assert_eq!(quoted, stored);
+}
+
+#[test]
+fn the_tour_pauses_where_a_block_is_mined_linked_and_committed() {
+    let lesson = prepared(&scenario(find("tour").unwrap())).unwrap();
+    let Playback { run, steps, .. } = lesson.last_run();
+    // Returns the leader at the step that introduces a term.
+    let leader_at = |term: &str| {
+        let step = steps.iter().find(|it| it.sentence.contains(&format!("*{term}*"))).expect(term);
+        let playback = Playback { run: step.from.part_of(run), ..lesson.last_run().clone() };
+        replayed(&playback).world().leaders().next().expect("a server leads").clone()
+    };
+    assert!(["mining", "nonce"].into_iter().all(|term| leader_at(term).mining().is_some()));
+    for term in ["hash", "difficulty"] {
+        let leader = leader_at(term);
+        assert!(leader.tip().hash().to_string().starts_with("000"));
+        assert!(leader.raft().commit() < leader.tip().height());
+    }
+    assert_eq!(run.config.difficulty, 12, "three hexadecimal zeros");
+    for term in ["committed", "parent"] {
+        assert_eq!(leader_at(term).raft().commit().0, 2);
+    }
+    assert!(steps.len() >= 7, "released links and saved progress name steps up to 7");
 }
 
 #[test]

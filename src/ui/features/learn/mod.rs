@@ -64,7 +64,7 @@ pub struct Resume {
 /// Suggests a lesson: the unfinished one, else the next one not done. New users get the tour.
 pub fn resume(progress: &Progress) -> Option<Resume> {
     let Some(latest) = progress.latest() else {
-        let subtitle = "An election, a payment, a crash, a partition".to_owned();
+        let subtitle = "An election, a mined block, a crash, a partition".to_owned();
         return Some(Resume {
             why: "New here?",
             entry: library::find(library::TOUR)?,

@@ -1,6 +1,13 @@
 //! The sidebar's contents during a challenge: the goal, the permitted actions, and the outcome of
 //! each attempt.
 
+mod faults;
+mod lose_money;
+mod losses;
+pub(super) mod rounds;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+
 use super::challenge_progress::ChallengeProgress;
 use super::lesson::{lesson_button, next_lesson_button};
 use super::lesson_player::{LessonPlayer, Phase};
@@ -30,6 +37,9 @@ pub(super) fn narration(
     progress: &ChallengeProgress,
     simulation: &Simulation,
 ) -> Narration {
+    if let Some((round, progress)) = player.round() {
+        return lose_money::narration(player, round, progress, simulation);
+    }
     let Some(challenge) = &player.playback().challenge else { return Narration::default() };
     let goal = &challenge.goal;
     if let Some(grade) = player.grade() {

@@ -1,5 +1,7 @@
 //! The sidebar's contents during a lesson: the current step, its question, and the closing summary.
 
+mod topic;
+
 use super::lesson_player::{LessonPlayer, Phase};
 use super::{
     AnswerOption, AnswerState, ButtonStyle, Footer, FooterButton, Narration, Tone, challenge, rules,
@@ -22,7 +24,15 @@ pub fn narration(player: &LessonPlayer, simulation: &Simulation) -> Option<Narra
         (None, Some(progress)) => challenge::narration(player, progress, simulation),
         (None, None) => summary(player),
     };
-    Some(Narration { leave: Some(("Leave", Command::Return)), ..narration })
+    let leave = Some(("Leave", Command::Return));
+    Some(Narration { leave, is_about_raft: player.is_about_raft(), ..narration })
+}
+
+impl LessonPlayer {
+    /// Whether this is a lesson of the course about Raft alone. It is the same at every step.
+    pub fn is_about_raft(&self) -> bool {
+        self.source().course().or_else(|| self.lesson()).is_some_and(topic::is_about_raft)
+    }
 }
 
 /// Builds the projector's version: a short caption and the question, without buttons.
@@ -30,8 +40,9 @@ pub fn caption(player: &LessonPlayer, simulation: &Simulation) -> Option<Narrati
     let caption = player.step().and_then(|step| step.caption.clone());
     let narration = narration(player, simulation)?;
     let text = caption.map_or(narration.says, |caption| typeset(&caption));
-    let Narration { ask, lit, goal, .. } = narration;
-    Some(Narration { comes_first: true, says: text, ask, lit, goal, ..Narration::default() })
+    let Narration { ask, counters, lit, goal, is_about_raft, .. } = narration;
+    let kept = Narration { ask, counters, lit, goal, is_about_raft, ..Narration::default() };
+    Some(Narration { comes_first: true, says: text, ..kept })
 }
 
 fn of_step(player: &LessonPlayer, step: &Step) -> Narration {

@@ -7,10 +7,11 @@
 //! The player never changes the world. Each command returns a [`PlaybackRequest`], which the
 //! runtime carries out.
 
+use super::challenge::rounds::{Round, RoundProgress};
 use super::challenge_progress::ChallengeProgress;
 use super::moves::{Move, moves};
 use crate::base::Span;
-use crate::scenario::library::{Entry, LIBRARY};
+use crate::scenario::library::{Entry, LIBRARY, LOSE_MONEY};
 use crate::scenario::{
     Difference, Grade, LessonStep, Moment, Playback, PreparedLesson, Step, Submission, View,
 };
@@ -84,6 +85,8 @@ pub struct LessonPlayer {
     phase: Phase,
     chosen: Vec<Option<usize>>,
     progress: ChallengeProgress,
+    /// The progress in the current round, if the steps are the rounds of [`LOSE_MONEY`].
+    round: Option<RoundProgress>,
     /// Whether the visitor has acted, so that the run has left the lesson's script.
     is_away: bool,
 }
@@ -91,16 +94,20 @@ pub struct LessonPlayer {
 impl LessonPlayer {
     /// Opens a lesson at a step.
     pub fn new(prepared: Rc<PreparedLesson>, source: Source, step_index: usize) -> Self {
-        Self {
+        let player = Self {
             source,
             review: None,
             step_index: step_index.min(prepared.step_count()),
             phase: Phase::Reading,
             chosen: vec![None; prepared.step_count()],
             progress: ChallengeProgress::default(),
+            round: None,
             is_away: false,
             prepared,
-        }
+        };
+        let has_rounds = player.lesson().is_some_and(|lesson| lesson.name == LOSE_MONEY)
+            && player.prepared.challenge().is_some();
+        Self { round: has_rounds.then(RoundProgress::default), ..player }
     }
 
     /// Switches to reviewing a graded solution, at its end.
@@ -132,8 +139,25 @@ impl LessonPlayer {
 
     /// Returns the moves of the solution under review, or else of the challenge's own solution.
     pub(super) fn solution_moves(&self) -> Vec<Move> {
-        let Playback { run, challenge, .. } = self.playback();
-        self.moves(challenge.as_ref().map_or(&[], |it| &run.actions[it.from.actions..]))
+        let actions = &self.playback().run.actions;
+        self.moves(self.handover().map_or(&[], |from| &actions[from.actions..]))
+    }
+
+    /// Returns the moment at which the visitor takes over this run, if it has a challenge.
+    fn handover(&self) -> Option<Moment> {
+        let challenge = || self.playback().challenge.as_ref().map(|challenge| challenge.from);
+        self.round().map(|(round, _)| round.from).or_else(challenge)
+    }
+
+    /// Returns the current round and the progress in it, unless a solution is under review.
+    pub(super) fn round(&self) -> Option<(Round<'_>, &RoundProgress)> {
+        let progress = self.round.as_ref().filter(|_| self.review.is_none())?;
+        Some((Round::all(&self.prepared).nth(self.step_index)?, progress))
+    }
+
+    /// Whether the steps are rounds of one challenge. A round plays as soon as it opens.
+    pub fn has_rounds(&self) -> bool {
+        self.round().is_some()
     }
 
     /// Records whether a branch other than the graded one is shown.
@@ -152,11 +176,12 @@ impl LessonPlayer {
     }
 
     fn run_index(&self) -> usize {
-        self.lesson_step().map_or(self.prepared.runs().len() - 1, |step| step.run)
+        let step = self.prepared.steps().nth(self.step_index);
+        step.map_or(self.prepared.runs().len() - 1, |step| step.run)
     }
 
     fn lesson_step(&self) -> Option<LessonStep<'_>> {
-        self.prepared.steps().nth(self.step_index)
+        self.prepared.steps().nth(self.step_index).filter(|_| self.round.is_none())
     }
 
     /// Returns the workspace view that this step opens.
@@ -204,24 +229,22 @@ impl LessonPlayer {
     }
 
     fn is_challenged(&self) -> bool {
-        self.step().is_none() && self.playback().challenge.is_some()
+        self.step().is_none() && self.handover().is_some()
     }
 
     /// Whether the lesson is finished, or its challenge won.
     pub fn is_done(&self) -> bool {
-        match self.progress() {
-            Some(progress) => progress.is_won(),
-            None => self.step().is_none(),
+        match (self.round(), self.progress()) {
+            (Some((_, progress)), _) => !progress.losses.is_empty(),
+            (None, Some(progress)) => progress.is_won(),
+            (None, None) => self.step().is_none(),
         }
     }
 
     /// Returns the moment at which the current step or challenge starts.
     pub fn from(&self) -> Moment {
-        match (self.step(), &self.playback().challenge) {
-            (Some(step), _) => step.from,
-            (None, Some(challenge)) => challenge.from,
-            (None, None) => self.playback().end,
-        }
+        let step = self.step().map(|step| step.from);
+        step.or_else(|| self.handover()).unwrap_or(self.playback().end)
     }
 
     /// Returns the moment at which playback must pause, or `None` while the visitor is in control.
@@ -238,8 +261,8 @@ impl LessonPlayer {
     /// Returns the lesson's scripted actions from a moment on, up to where the visitor takes over.
     pub fn script(&self, from: Moment) -> &[Stamped] {
         let actions = &self.playback().run.actions;
-        let end = match &self.playback().challenge {
-            Some(challenge) if !self.progress.shows_solution => challenge.from.actions,
+        let end = match self.handover() {
+            Some(handover) if !self.progress.shows_solution => handover.actions,
             _ => actions.len(),
         };
         &actions[from.actions.min(end)..end]
@@ -305,7 +328,7 @@ impl LessonPlayer {
             self.review = Some(review);
             return request;
         }
-        if self.phase == Phase::Reading && !self.is_away {
+        if self.phase == Phase::Reading && !self.is_away && self.round.is_none() {
             self.step_index = self.step_index.saturating_sub(1);
         }
         self.restart(simulation)
@@ -317,7 +340,23 @@ impl LessonPlayer {
             *chosen = None;
         }
         self.progress.end(simulation);
+        self.round.iter_mut().for_each(|progress| *progress = RoundProgress::default());
         PlaybackRequest::From(self.from())
+    }
+
+    /// Shows or hides the choice of a rule to switch off.
+    pub fn choose_rule(&mut self, is_choosing: bool) -> PlaybackRequest {
+        self.round.iter_mut().for_each(|progress| progress.is_choosing = is_choosing);
+        PlaybackRequest::Stay
+    }
+
+    /// Starts the round with this index, if there is one.
+    pub fn start_round(&mut self, index: usize, simulation: &Simulation) -> PlaybackRequest {
+        if self.round.is_none() || index > self.prepared.step_count() {
+            return PlaybackRequest::Stay;
+        }
+        self.step_index = index;
+        self.restart(simulation)
     }
 
     pub fn solve(&mut self, simulation: &Simulation) -> PlaybackRequest {
@@ -350,7 +389,11 @@ impl LessonPlayer {
     /// Grades the attempt after the simulation has advanced. Returns true if that decides the
     /// challenge.
     pub fn observe(&mut self, simulation: &Simulation) -> bool {
-        !self.progress.shows_solution && self.progress.observe(simulation)
+        match &mut self.round {
+            _ if self.progress.shows_solution => false,
+            Some(round) => round.observe(simulation),
+            None => self.progress.observe(simulation),
+        }
     }
 
     /// Records that the visitor acted. A challenge expects that; a lesson is suspended until the

@@ -13,4 +13,8 @@ pub enum LessonCommand {
     Again,
     Hint,
     Solve,
+    /// Shows or hides the choice of a rule to switch off.
+    ChooseRule(bool),
+    /// Starts the challenge's round with this index.
+    Round(usize),
 }

@@ -44,6 +44,8 @@ impl Driver {
             LessonCommand::Again => reader.restart(simulation),
             LessonCommand::Solve => reader.solve(simulation),
             LessonCommand::Hint => reader.hint(),
+            LessonCommand::ChooseRule(is_choosing) => reader.choose_rule(is_choosing),
+            LessonCommand::Round(index) => reader.start_round(index, simulation),
             LessonCommand::Answer(answer) => reader.answer(answer),
             LessonCommand::Free => {
                 self.abandon_script();
@@ -128,7 +130,7 @@ impl Driver {
         script.branch = Some(self.session.run.branches.viewed().id());
         script.steps = reader.script(moment).to_vec().into();
         script.has_user_speed = has_user_speed;
-        let plays = reader.phase() == Phase::Watching;
+        let plays = reader.phase() == Phase::Watching || reader.has_rounds();
         script.is_waiting = !plays;
         script.reader = Some(reader);
         self.play(false);
@@ -227,11 +229,15 @@ impl Driver {
         let Some(lesson) = reader.lesson().filter(|_| self.screen.display != Display::Embed) else {
             return;
         };
-        let steps = reader.prepared().step_count();
-        if self.lessons.progress.note(lesson, reader.step_index(), steps, reader.is_done()) {
+        // Rounds are not steps to resume at: the challenge always opens with all rules on.
+        let (step, steps) = match reader.has_rounds() {
+            true => (0, 0),
+            false => (reader.step_index(), reader.prepared().step_count()),
+        };
+        if self.lessons.progress.note(lesson, step, steps, reader.is_done()) {
             // Another tab may have saved progress since this one read it.
             let mut saved = saved_progress();
-            saved.note(lesson, reader.step_index(), steps, reader.is_done());
+            saved.note(lesson, step, steps, reader.is_done());
             browser::storage_set(PROGRESS, &saved.to_text());
         }
     }

@@ -100,9 +100,9 @@ pub async fn the_tour_fits_a_phone(page: &Page) {
     page.enable_touch().await;
     let sidebar = page.sidebar();
     sidebar.button("Take the tour").appears().await;
-    page.tap(".sidebar .footer .button").await;
-    for step in 1..=7 {
-        let name = format!("Step {step} of 7");
+    page.tap(".sidebar .footer .button.go").await;
+    for step in 1..=8 {
+        let name = format!("Step {step} of 8");
         sidebar.named(&name).appears().await;
         page.wait_until(&format!("{name} is over"), async || {
             page.tap(ADVANCE).await;
@@ -110,7 +110,7 @@ pub async fn the_tour_fits_a_phone(page: &Page) {
         })
         .await;
     }
-    sidebar.shows("The bank survives crashes, partitions and power failures").await;
+    sidebar.shows("The bank survives crashes and partitions").await;
     sidebar.button("Try it yourself").click().await;
     sidebar.button("Back to the lesson").appears().await;
     page.assert_no_violations().await;

@@ -13,6 +13,9 @@ pub use registry::LIBRARY;
 /// The name of the introductory tour.
 pub const TOUR: &str = "tour";
 
+/// The name of the challenge *Try to make the bank lose money*.
+pub const LOSE_MONEY: &str = "lose_money";
+
 /// A lesson, a challenge or the tour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Entry {
@@ -90,7 +93,7 @@ impl Chapter {
             Self::Failures => "Crashes, partitions and slow disks, one at a time.",
             Self::Chain => "What proof of work adds, and what it doesn't.",
             Self::Rules => "Switch one off and watch what goes wrong.",
-            Self::Challenges => "Elect S3. Stop the bank. Lose a block on purpose.",
+            Self::Challenges => "Make the bank lose money. Elect S3. Stop the bank.",
         }
     }
 

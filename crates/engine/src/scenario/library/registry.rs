@@ -23,8 +23,8 @@ pub(super) use lessons;
 pub const LIBRARY: &[Entry] = lessons! {
     Tour "":
         "tour": "The two-minute tour",
-            "An election, a payment, a crash, a partition, a power failure: Raft keeps five servers in agreement.",
-            "introduction start demo what is raft consensus";
+            "An election, a mined block, a crash, a partition: Raft keeps five servers in agreement on one blockchain.",
+            "introduction start demo what is raft consensus mining nonce hash difficulty parent";
     Idea "idea/":
         "one_bank_five_servers": "One bank, five servers",
             "One computer can fail. Raft keeps copies on several, and keeps them in agreement.",
@@ -185,6 +185,9 @@ pub const LIBRARY: &[Entry] = lessons! {
             "A new leader that writes no block of its own leaves older payments waiting.",
             "no-op";
     Challenges "challenges/":
+        "lose_money": "Try to make the bank lose money",
+            "Crashes and partitions can stop the bank, but it loses money only if a rule or its disks fail.",
+            "break free play sandbox faults tamper steal";
         "wake_the_bank": "Wake the bank",
             "Three of five servers are a majority, whichever three they are.",
             "quorum restart";

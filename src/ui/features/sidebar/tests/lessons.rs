@@ -180,6 +180,24 @@ fn a_projector_shows_a_few_words() {
     );
 }
 
+#[test]
+fn a_lesson_on_raft_alone_says_so_at_every_step_and_on_a_projector() {
+    for (text, is_about_raft) in [
+        (library::find("terms").unwrap().text(), true),
+        (library::find("stop_the_bank").unwrap().text(), true),
+        (library::find(library::TOUR).unwrap().text(), false),
+        (LESSON, false),
+    ] {
+        let first = reader(text);
+        for step in 0..=first.prepared().step_count() {
+            let player = LessonPlayer::new(first.prepared().clone(), first.source().clone(), step);
+            let caption = lesson::caption(&player, &world_at(&player, player.from())).unwrap();
+            let shown = [narration(&player).is_about_raft, caption.is_about_raft];
+            assert_eq!(shown, [is_about_raft; 2], "{}, step {step}", first.prepared().title());
+        }
+    }
+}
+
 fn run(player: &mut LessonPlayer, simulation: &mut Simulation, span: Span) -> bool {
     let limit = simulation.world().now() + span;
     while simulation.step_by(limit) {
