@@ -17,7 +17,8 @@ use raftbank::base::{ServerId, Span};
 use raftbank::raft::Role;
 use raftbank::scenario::library::{Chapter, Entry, find};
 use raftbank::scenario::{
-    Attempt, Outcome, Past, Player, Scenario, Statement, parse_action, prepare_exactly,
+    Attempt, Outcome, Past, Playback, Player, Scenario, Statement, parse_action, prepare_exactly,
+    prepare_lesson,
 };
 use raftbank::sim::{Action, Simulation, World};
 use std::fs;
@@ -39,6 +40,12 @@ fn scenario(entry: &Entry) -> Scenario {
     let library = Path::new(env!("CARGO_MANIFEST_DIR")).join("crates/engine/src/scenario/library");
     let text = fs::read_to_string(library.join(entry.file)).expect("the file is there");
     Scenario::parse(&text).unwrap_or_else(|error| panic!("{}: {error}", entry.name))
+}
+
+/// Returns the run that ends with the goal.
+fn last_run(entry: &Entry) -> Result<Playback, String> {
+    let lesson = prepare_lesson(&scenario(entry)).map_err(|error| error.to_string())?;
+    Ok(lesson.last_run().clone())
 }
 
 fn check_each(check: impl Fn(&'static Entry) -> Result<(), String> + Sync) {
@@ -116,7 +123,7 @@ fn following_a_hint_reaches_the_goal() {
 #[test]
 fn success_messages_do_not_assume_one_solution() {
     check_each(|entry| {
-        let playback = prepare_exactly(&scenario(entry)).map_err(|error| error.to_string())?;
+        let playback = last_run(entry)?;
         let goal = playback.challenge.ok_or("it has no goal")?.goal;
         let success = goal.success.ok_or("it has no 'success'")?;
         let mut servers = (1..=9).map(|number| format!("S{number}"));
@@ -133,7 +140,7 @@ fn no_shorter_solution_is_found() {
     };
     let (most, moments) = (number("ACTIONS", 1), number("MOMENTS", MOMENTS));
     check_each(|entry| {
-        let playback = prepare_exactly(&scenario(entry)).map_err(|error| error.to_string())?;
+        let playback = last_run(entry)?;
         let challenge = playback.challenge.ok_or("it has no goal")?;
         let mut replay = challenge.from.part_of(&playback.run).replay().expect("the run is valid");
         while !replay.advance(1_000).expect("the run replays") {}

@@ -79,6 +79,9 @@ fn narration(page: &PageModel, send: &Callback<Command>) -> Html {
                 if page.narration.acts_in_diagram() {
                     <p class="aim"><b>{ "Your goal: " }</b>{ &page.narration.says }</p>
                 }
+                if !page.narration.counters.is_empty() {
+                    <p class="aim score">{ for page.narration.counters.iter().map(|(number, label)| html! { <span><b>{ number }</b>{ " " }{ *label }</span> }) }</p>
+                }
                 <InspectorView key={inspector.name.clone()} inspector={inspector.clone()} {send} />
             </>
         };

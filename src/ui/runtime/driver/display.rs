@@ -4,6 +4,7 @@ use super::{Driver, Runtime};
 use crate::base::Rules;
 use crate::ui::features::share::window_title;
 use crate::ui::features::sidebar::banner::Banner;
+use crate::ui::features::sidebar::imported_run::Origin;
 use crate::ui::features::sidebar::{Narration, NarrationInput, PlaybackSpeed};
 use crate::ui::platform::address::{Display, EmbedParts, LinkTarget, Tool};
 use crate::ui::platform::{address, browser};
@@ -85,7 +86,10 @@ impl Driver {
             is_frame: self.screen.display == Display::Embed,
             offers_tour: self.screen.display == Display::Page,
         };
-        let narration = self.screen.narrator.narration(&input);
+        let mut narration = self.screen.narrator.narration(&input);
+        // The diagram keeps its layout while an alarm, a banner or loading replaces a lesson's text.
+        narration.is_about_raft = input.lesson.is_some_and(|lesson| lesson.is_about_raft())
+            || input.guest.is_some_and(|imported| imported.origin == Origin::Lab);
         let emphasis = &mut self.screen.state.emphasis;
         emphasis.lit.clone_from(&narration.lit);
         emphasis.goal = narration.goal;

@@ -15,6 +15,7 @@ mod lab;
 mod layout;
 mod learn;
 mod log_viewer;
+mod lose_money;
 mod monkey;
 mod paper_terms;
 mod previous_bank;
@@ -121,6 +122,7 @@ pub const TESTS: &[Test] = tests![
     learn::a_challenge_is_won,
     learn::the_bank_is_restored_after_each_of_two_lessons,
     learn::back_cancels_a_lesson_that_is_loading,
+    lose_money::money_is_lost_only_with_a_rule_off,
     lab::an_exercise_is_answered_and_played,
     lab::logs_are_typed,
     lab::a_repair_is_followed_on_a_phone,

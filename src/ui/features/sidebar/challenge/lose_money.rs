@@ -10,8 +10,8 @@ use crate::sim::{Simulation, Stamped};
 use crate::ui::features::sidebar::lesson::lesson_button;
 use crate::ui::features::sidebar::lesson_player::{LessonPlayer, Phase};
 use crate::ui::features::sidebar::{
-    ButtonStyle, Claim, Footer, FooterButton, Narration, PlaybackSpeed, Suggestion, Tone, claims,
-    suggestions,
+    Actions, ButtonStyle, Claim, Footer, FooterButton, Narration, PlaybackSpeed, Suggestion, Tone,
+    claims,
 };
 use crate::ui::model::command::{Command, LessonCommand, SearchCommand};
 use crate::ui::model::queries::rules;
@@ -30,10 +30,6 @@ pub(super) fn narration(
     progress: &RoundProgress,
     simulation: &Simulation,
 ) -> Narration {
-    let narration = Narration { who: "Challenge".to_owned(), tone: Tone::Name, ..<_>::default() };
-    if progress.is_choosing {
-        return choice(narration, player, round);
-    }
     let world = simulation.world();
     let actions = world.actions().get(round.from.actions..).unwrap_or_default();
     // The past, other branches and the solution are not graded, but they are counted too.
@@ -43,13 +39,18 @@ pub(super) fn narration(
     };
     let faults = faults::count(actions);
     let narration = Narration {
+        who: "Challenge".to_owned(),
+        tone: Tone::Name,
         says: typeset(round.task),
         counters: vec![
             (thousands(faults as u64), plural(faults, "fault", "faults")),
             (thousands(losses::total(&losses)), "money lost"),
         ],
-        ..narration
+        ..Narration::default()
     };
+    if progress.is_choosing {
+        return choice(narration, player, round);
+    }
     let narration = match losses.first() {
         Some(first) => Narration {
             says: describe(first, &losses),
@@ -77,9 +78,10 @@ fn open(narration: Narration, round: Round, faults: usize, simulation: &Simulati
             "The bank has stopped, but that is no loss: every committed payment is still on at \
              least one server."
         }
-        _ if is_offered => "Nothing is lost so far. Would that hold with one rule switched off?",
+        _ if is_offered => "Nothing is lost so far. What if one rule were switched off?",
         Some(hint) => hint,
-        None => "Press a block to tamper with it, or drag the servers apart.",
+        None if round.rule().is_some() => "A message is easier to press while the bank is paused.",
+        None => "Press a block to tamper with it, or drag servers apart.",
     };
     let buttons = match round.rule() {
         None => {
@@ -88,18 +90,14 @@ fn open(narration: Narration, round: Round, faults: usize, simulation: &Simulati
         }
         Some(_) => vec![
             lesson_button("Show me how", ButtonStyle::Button, LessonCommand::Solve),
-            FooterButton::new(
-                "Find a failure",
-                ButtonStyle::Button,
-                Command::Search(SearchCommand::Start),
-            ),
             start_again(ButtonStyle::Bare),
             choose_rule(round, ButtonStyle::Bare),
         ],
     };
-    let suggest = |claim| suggestions::of(simulation.world(), claim, false);
+    let actions = |claim| Actions::of(simulation.world(), simulation.trace(), claim);
     Narration {
-        deeds: claims.first().map(suggest).unwrap_or_default(),
+        // The note has its own hint.
+        actions: claims.first().map(actions).map(|actions| Actions { hint: None, ..actions }),
         note: typeset(note),
         foot: Footer::new("", buttons),
         ..narration
@@ -147,14 +145,19 @@ fn choice(narration: Narration, player: &LessonPlayer, current: Round) -> Narrat
         let about = format!("Without it: {}", rules::risk(rule).to_lowercase());
         Some(Suggestion::new(Icon::Warning, typeset(name), about, command))
     };
-    let back = lesson_button("Back", ButtonStyle::Button, LessonCommand::ChooseRule(false));
-    let all_on = lesson_button("All rules on", ButtonStyle::Button, LessonCommand::Round(0));
+    let mut buttons =
+        vec![lesson_button("Back", ButtonStyle::Button, LessonCommand::ChooseRule(false))];
+    if current.rule().is_some() {
+        let search = Command::Search(SearchCommand::Start);
+        buttons.push(lesson_button("All rules on", ButtonStyle::Bare, LessonCommand::Round(0)));
+        buttons.push(FooterButton::new("Find a failure", ButtonStyle::Bare, search));
+    }
     Narration {
         comes_first: true,
         says: "Switch off one rule, and find the failure that it prevents.".to_owned(),
         deeds: rounds.filter_map(suggestion).collect(),
         note: "The bank starts again without that rule.".to_owned(),
-        foot: Footer::new("", [back].into_iter().chain(current.rule().map(|_| all_on)).collect()),
+        foot: Footer::new("", buttons),
         ..narration
     }
 }
