@@ -71,7 +71,7 @@ fn content(page: &PageModel, send: &Callback<Command>, choose: &Callback<Option<
 
 fn narration(page: &PageModel, send: &Callback<Command>) -> Html {
     if let Some(panel) = tamper_panel(page) {
-        return tamper::component::panel(panel, send);
+        return html! { <>{ score(page) }{ tamper::component::panel(panel, send) }</> };
     }
     if let Some(inspector) = page.inspector.as_ref().filter(|_| !page.narration.comes_first) {
         return html! {
@@ -79,9 +79,7 @@ fn narration(page: &PageModel, send: &Callback<Command>) -> Html {
                 if page.narration.acts_in_diagram() {
                     <p class="aim"><b>{ "Your goal: " }</b>{ &page.narration.says }</p>
                 }
-                if !page.narration.counters.is_empty() {
-                    <p class="aim score">{ for page.narration.counters.iter().map(|(number, label)| html! { <span><b>{ number }</b>{ " " }{ *label }</span> }) }</p>
-                }
+                { score(page) }
                 <InspectorView key={inspector.name.clone()} inspector={inspector.clone()} {send} />
             </>
         };
@@ -107,6 +105,16 @@ fn narration(page: &PageModel, send: &Callback<Command>) -> Html {
                 <a class="button" target="_blank" rel="noopener" href={whole_page()}>{ "Open in Raftbank" }</a>
             }
         </>
+    }
+}
+
+/// Renders a challenge's running counts above a panel that hides the challenge.
+fn score(page: &PageModel) -> Html {
+    let counters = &page.narration.counters;
+    html! {
+        if !counters.is_empty() {
+            <p class="aim score">{ for counters.iter().map(|(number, label)| html! { <span><b>{ number }</b>{ " " }{ *label }</span> }) }</p>
+        }
     }
 }
 

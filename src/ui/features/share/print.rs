@@ -121,7 +121,9 @@ fn step_figure(
     let moment = if has_answers && step.question.is_some() { step.stop } else { step.from };
     let mut replay = moment.part_of(&playback.run).replay().ok()?;
     while !replay.advance(u64::MAX).ok()? {}
-    let emphasis = Emphasis { lit: step.spotlight.clone(), ..Emphasis::default() };
+    // Paper has no blockchain strip, so the boxes must show the terms.
+    let emphasis =
+        Emphasis { lit: step.spotlight.clone(), is_about_raft: true, ..Emphasis::default() };
     let look = ViewState { pane: SMALL_PANE, ..ViewState::default() };
     let figure = Figure { look, emphasis, ..Figure::default() };
     let asks = step.question.as_ref().map(|question| {

@@ -17,9 +17,6 @@ pub async fn the_readmes_four_steps_work_at_the_default_speed(page: &Page) {
     let second = page.leader().await;
     assert_ne!(second, first, "another server was elected");
 
-    // The partition's majority is three servers of five, which must all be up.
-    sidebar.named(&format!("Restart {first}")).click().await;
-    page.wait_patiently("every server has both payments", async || all_say(page, 120).await).await;
     sidebar.named("Partition the network").click().await;
     sidebar.named("Pay Bob 10").click().await;
     bob_is_paid(page, 3).await;

@@ -58,11 +58,9 @@ async fn visit(page: &Page, address: &str) -> [f64; 5] {
         .await;
     let payment = pay(0).await;
 
-    let crashed = page.leader().await;
     press("Crash the leader").await;
     let after_crash = pay(1).await;
 
-    press(&format!("Restart {crashed}")).await;
     press("Partition the network").await;
     let in_partition = pay(2).await;
 
