@@ -36,7 +36,10 @@ fn at_once(playback: &Playback, actions: &[&str]) -> Submission {
 
 #[test]
 fn every_solution_of_the_course_passes_and_no_empty_one_does() {
-    for entry in Chapter::Challenges.lessons() {
+    // That challenge has several rounds, and no solution to submit.
+    let graded =
+        Chapter::Challenges.lessons().filter(|it| it.name != crate::scenario::library::LOSE_MONEY);
+    for entry in graded {
         let playback = playback(entry.text());
         let from = playback.challenge.as_ref().unwrap().from;
         let solution = Submission::new(playback.run.actions[from.actions..].to_vec());

@@ -234,7 +234,7 @@ fn lines(index: Index, body: &Body) -> Vec<Line> {
     }
     match payments {
         [] if index == Index::ZERO => {
-            vec![remark("opening balances"), remark("the start of the chain")]
+            vec![remark("opening balances"), remark("agreed on, not mined")]
         }
         [] => {
             let change = body.membership.as_ref().map(|_| remark("changes the members"));

@@ -237,13 +237,14 @@ fn fork_row(
             label: label.unwrap_or(if is_quorum { "majority" } else { "minority" }),
         }
     };
-    let is_mining = main.block(fork.first).is_none();
+    let rivals = fork.rivals(main);
+    let is_copied = Tally::of(&members, |id| rivals.contains(&id)).is_quorum();
     Some(ForkRow {
         cards,
         column,
         is_attached: column > 0 && visible.start == fork.first.0,
         side: side(&fork.servers, fork.is_overwritten.then_some("had this")),
-        main_side: side(&fork.rivals(main), is_mining.then_some("new leader")),
+        main_side: side(&rivals, (!is_copied).then_some("so far")),
         note,
     })
 }

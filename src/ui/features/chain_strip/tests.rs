@@ -27,7 +27,7 @@ fn strip(bank: &Bank) -> Strip {
 fn text(strip: &Strip) -> String {
     let row = |cards: &[BlockCard]| -> String {
         let name = |card: &BlockCard| card.name().split(", parent").next().unwrap().to_owned();
-        cards.iter().map(|card| format!("  {}\n", name(card))).collect()
+        cards.iter().map(|card| format!("- {}\n", name(card))).collect()
     };
     let Some(fork) = &strip.fork else { return row(&strip.cards) };
     let [side, main] =
@@ -53,10 +53,10 @@ fn a_card_shows_payments_and_refusals_in_two_lines() {
         advance(&mut bank, 1_000);
     }
     expect![[r#"
-          Block 3, term 1, committed, 5 of 5 copies, Bob to Carol 1, and 2 more
-          Block 4, term 1, committed, 5 of 5 copies, Bob to Carol 1, Bob to Carol 1
-          Block 5, term 1, committed, 5 of 5 copies, Alice to Bob 10
-          Block 6, term 1, committed, 5 of 5 copies, Carol to Alice 150, refused: insufficient funds
+        - Block 3, term 1, committed, 5 of 5 copies, Bob to Carol 1, and 2 more
+        - Block 4, term 1, committed, 5 of 5 copies, Bob to Carol 1, Bob to Carol 1
+        - Block 5, term 1, committed, 5 of 5 copies, Alice to Bob 10
+        - Block 6, term 1, committed, 5 of 5 copies, Carol to Alice 150, refused: insufficient funds
     "#]]
     .assert_eq(&text(&strip(&bank)));
 }
@@ -98,25 +98,25 @@ fn a_partition_forks_the_chain_and_the_heal_overwrites_the_loser() {
     advance(&mut bank, 1_000);
     all += &text(&strip(&bank));
     expect![[r#"
-          Block 0, term 0, committed, opening balances, the start of the chain
-          Block 1, term 1, committed, 5 of 5 copies, no payments, the leader’s first block
-          Block 2, term 1, pending, 2 of 5 copies, Alice to Bob 10
+        - Block 0, term 0, committed, opening balances, agreed on, not mined
+        - Block 1, term 1, committed, 5 of 5 copies, no payments, the leader’s first block
+        - Block 2, term 1, pending, 2 of 5 copies, Alice to Bob 10
 
         S1 S2 minority, column 2: Committing takes 3 of 5 copies. After the heal, the other block 2 will overwrite this one.
-          Block 2, term 1, pending, 2 of 5 copies, Alice to Bob 10
+        - Block 2, term 1, pending, 2 of 5 copies, Alice to Bob 10
         S3 S4 S5 majority
-          Block 0, term 0, committed, opening balances, the start of the chain
-          Block 1, term 1, committed, 5 of 5 copies, no payments, the leader’s first block
-          Block 2, term 2, committed, 3 of 5 copies, no payments, the new leader’s first block
-          Block 3, term 2, committed, 3 of 5 copies, Alice to Bob 10
+        - Block 0, term 0, committed, opening balances, agreed on, not mined
+        - Block 1, term 1, committed, 5 of 5 copies, no payments, the leader’s first block
+        - Block 2, term 2, committed, 3 of 5 copies, no payments, the new leader’s first block
+        - Block 3, term 2, committed, 3 of 5 copies, Alice to Bob 10
 
         S1 S2 had this, column 2: Block 2 of term 2 has overwritten this one.
-          Block 2, term 1, overwritten, Alice to Bob 10
+        - Block 2, term 1, overwritten, Alice to Bob 10
         S1 S2 S3 S4 S5 majority
-          Block 0, term 0, committed, opening balances, the start of the chain
-          Block 1, term 1, committed, 5 of 5 copies, no payments, the leader’s first block
-          Block 2, term 2, committed, 5 of 5 copies, no payments, the new leader’s first block
-          Block 3, term 2, committed, 5 of 5 copies, Alice to Bob 10
+        - Block 0, term 0, committed, opening balances, agreed on, not mined
+        - Block 1, term 1, committed, 5 of 5 copies, no payments, the leader’s first block
+        - Block 2, term 2, committed, 5 of 5 copies, no payments, the new leader’s first block
+        - Block 3, term 2, committed, 5 of 5 copies, Alice to Bob 10
     "#]].assert_eq(&all);
     act(&mut bank, "Alice: transfer Bob 1");
     assert_eq!(strip(&bank).fork, None, "the next action clears the overwritten block");

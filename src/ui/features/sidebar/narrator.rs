@@ -23,9 +23,6 @@ use crate::ui::model::queries::lies::is_accused;
 /// The footer's introduction to the page.
 const INTRODUCTION: &str = "A bank on a blockchain, replicated by Raft.";
 
-/// The name of the challenge that the footer links to.
-const CHALLENGE: &str = "lose_money";
-
 /// Time for which Undo is offered, in milliseconds.
 const UNDO_MS: f64 = 12_000.0;
 
@@ -280,7 +277,7 @@ fn foot(input: &NarrationInput) -> Footer {
         return Footer::default();
     }
     let link = |name, style, lesson| FooterButton::new(name, style, Command::Lesson(lesson));
-    let challenge = link("Try to make the bank lose money", ButtonStyle::Link, CHALLENGE);
+    let challenge = link("Try to make the bank lose money", ButtonStyle::Link, library::LOSE_MONEY);
     let tour = link("Take the tour", ButtonStyle::Main, library::TOUR);
     Footer::new(INTRODUCTION, vec![challenge, tour])
 }

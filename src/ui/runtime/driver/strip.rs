@@ -6,6 +6,7 @@ use crate::ui::features::chain_strip::Strip;
 use crate::ui::model::selection::Panel;
 use crate::ui::model::strip::StripCommand;
 use crate::ui::model::tamper::{TamperCommand, Tampering};
+use crate::ui::model::workspace::heights::{IndexRange, Position};
 use crate::ui::platform::browser;
 
 impl Driver {
@@ -44,6 +45,17 @@ impl Driver {
                 state.strip.other_copy = Some(server).filter(|server| *server != edit.server);
             }
         }
+    }
+
+    /// Keeps the cards in place if a tampered block and its successor are both visible. Otherwise
+    /// the strip follows the edit.
+    pub(super) fn follow_edit_in_strip(&mut self, index: Index) {
+        let strip = self.screen.shown.as_ref().and_then(|shown| shown.strip.as_ref());
+        let shows_both =
+            |it: &IndexRange| it.contains(index.0) && it.contains(it.newest.min(index.0 + 1));
+        let indexes = strip.map(|strip| strip.indexes).filter(shows_both);
+        self.screen.state.strip.position =
+            indexes.map_or(Position::NearSelected, |it| Position::UpTo(it.last));
     }
 
     /// Pages the strip to a block that is about to be selected, unless it is visible.

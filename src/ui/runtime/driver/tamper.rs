@@ -63,12 +63,14 @@ impl Driver {
             return;
         }
         let before = state.tampering.take();
+        state.strip.other_copy = None;
         let was_playing = self.session.run.playing || before.is_some_and(|it| it.was_playing);
         self.select(Some(Selection::Block(server, index)));
         let Some(edit) = Tampering::begin(self.simulation().world(), server, index) else {
             return self.resume_after_tampering(was_playing);
         };
         self.play(false);
+        self.follow_edit_in_strip(index);
         let state = &mut self.screen.state;
         state.look.paying = None;
         // On a phone, the workspace would hide the panel.
@@ -85,9 +87,11 @@ impl Driver {
     /// Ends tampering because something else is selected. A written edit stays on the disk.
     pub(super) fn end_tampering(&mut self) {
         let state = &mut self.screen.state;
-        (self.session.run.forgery, state.strip.other_copy) = (None, None);
-        let was_playing = state.tampering.take().is_some_and(|edit| edit.was_playing);
-        self.resume_after_tampering(was_playing);
+        self.session.run.forgery = None;
+        if let Some(edit) = state.tampering.take() {
+            state.strip = state.strip.rewound();
+            self.resume_after_tampering(edit.was_playing);
+        }
     }
 
     fn resume_after_tampering(&mut self, was_playing: bool) {
@@ -107,6 +111,7 @@ impl Driver {
             state.look.selection == Some(Selection::Block(edit.server, edit.height()));
         if !is_selected || !(edit.is_written() || edit.has_original(&logs)) {
             (state.tampering, self.session.run.forgery) = (None, None);
+            state.strip = state.strip.rewound();
             return;
         }
         Rc::make_mut(edit).update_forecast(&logs);
@@ -119,6 +124,7 @@ impl Driver {
     }
 
     fn mine_again(&mut self, edit: &mut Tampering, limit: usize) {
+        self.follow_edit_in_strip(Index(edit.height().0 + edit.mined.len() as u64));
         self.session.run.forgery = edit.start_mining(&Logs::of(self.simulation().world()), limit);
     }
 

@@ -52,7 +52,8 @@ impl Visit {
 
     /// Makes the moves of the round's solution, as the visitor.
     fn follow_solution(&mut self) {
-        for stamped in self.player.playback().run.actions[self.player.from().actions..].to_vec() {
+        let actions = self.player.playback().run.actions[self.player.from().actions..].to_vec();
+        for stamped in actions {
             while self.simulation.world().steps() < stamped.after_steps {
                 self.simulation.step();
                 self.player.observe(&self.simulation);

@@ -31,7 +31,7 @@ pub fn chain_view(chain: &Rc<Chain>, pane: NodeRef, send: &Callback<Command>) ->
                 { search(chain, send) }
                 { heights(Tab::Chain, &chain.heights, send) }
             </div>
-            <div ref={pane} class="chains" {onclick}>
+            <div ref={pane} class={classes!("chains", (chain.rows.len() > 1).then_some("several"))} {onclick}>
                 { for chain.rows.iter().enumerate().map(|(row_index, row)| view_row(chain, row_index, row, send)) }
                 <div class="after">
                     { balances(&chain.balances) }

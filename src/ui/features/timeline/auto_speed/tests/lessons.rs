@@ -1,7 +1,7 @@
 //! The real seconds of every lesson's steps, and of every challenge's solution.
 
 use super::*;
-use crate::scenario::library::LIBRARY;
+use crate::scenario::library::{LIBRARY, LOSE_MONEY};
 use crate::scenario::{Moment, Scenario, prepare_lesson};
 use crate::sim::Stamped;
 use crate::ui::features::sidebar::lesson_player::{LessonPlayer, Source};
@@ -70,7 +70,8 @@ impl Performance {
 fn no_lesson_or_challenge_drags_at_auto_speed() {
     let (mut steps, mut solutions) = (Vec::new(), Vec::new());
     let seconds_at = |span: Span, speed: usize| span.0 as f64 / SPEEDS[speed].1 as f64 / 1000.0;
-    for entry in LIBRARY {
+    // Its rounds are free play, without an end to wait for.
+    for entry in LIBRARY.iter().filter(|entry| entry.name != LOSE_MONEY) {
         let scenario = Scenario::parse(entry.text()).expect("the lesson parses");
         let lesson = Rc::new(prepare_lesson(&scenario).expect("the lesson plays"));
         let reader = |step| LessonPlayer::new(lesson.clone(), Source::Course(entry), step);
