@@ -163,9 +163,11 @@ async fn switch_off_verification(page: &Page) {
     page.sidebar().shows("One rule is off.").await;
 }
 
-/// Returns the current run and all of localStorage, except the journal marker, which is updated
-/// shortly after the last write.
+/// Returns the current run and all of localStorage, except the chosen speed and the journal marker,
+/// which is updated shortly after the last write.
 async fn snapshot(page: &Page) -> Value {
-    let read = "return [raftbank.export(), { ...localStorage, 'raftbank-journal': null }]";
-    page.run(read, vec![]).await
+    const READ: &str = "
+        const notTheBank = { 'raftbank-journal': null, 'raftbank-speed': null };
+        return [raftbank.export(), { ...localStorage, ...notTheBank }];";
+    page.run(READ, vec![]).await
 }
