@@ -14,6 +14,8 @@ pub const QUICK_STEPS: &[Step] = &[
 
 /// Tests that take more than about four seconds. A name also skips longer names that contain it.
 const SLOW_TESTS: &[&str] = &[
+    "a_payment_after_the_leaders_crash_takes_at_most_fifteen_seconds",
+    "a_payment_takes_three_to_six_seconds_and_its_mining_is_seen",
     "a_run_with_contradictory_timestamps_cannot_be_exported",
     "all_parts_agree_at_random_moments",
     "all_small_logs_get_the_right_verdict",
