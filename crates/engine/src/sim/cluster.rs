@@ -2,7 +2,7 @@
 
 use super::{Chaos, Config, Disks, LoadRate, World};
 use crate::audit::Excerpt;
-use crate::base::Map;
+use crate::base::{Map, quote};
 use crate::disk::layout::Key;
 use crate::disk::{Disk, MemoryDisk, format, record};
 use crate::input;
@@ -58,8 +58,12 @@ pub fn chain_of_file(text: &str) -> Result<Excerpt, String> {
         (key.as_str().into(), text.unwrap_or_else(|_| restore_record(value)).into())
     });
     let storage = MemoryDisk::from_image(pairs.collect());
-    if format::is_newer(storage.read(format::KEY).ok().flatten().as_deref()) {
-        return Err("it has a newer format version. Open it with a newer Raftbank".to_owned());
+    let version = storage.read(format::KEY).ok().flatten();
+    if let Some(version) = version.filter(|version| format::is_newer(Some(version))) {
+        return Err(match version.parse::<u32>() {
+            Ok(_) => "it has a newer format version. Open it with a newer Raftbank".to_owned(),
+            Err(_) => format!("its format version {:?} is not a whole number", quote(&version)),
+        });
     }
     let disks = Disks::load(&storage).map_err(|error| error.to_string())?;
     let key = Key::Cluster.to_string();
@@ -83,5 +87,17 @@ fn restore_record(text: &RawValue) -> String {
     match serde_json::from_str(text.get()) {
         Ok(Record { value }) => record::write(&value),
         Err(_) => text.get().to_owned(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_higher_whole_number_is_called_a_newer_format() {
+        let error = |version| chain_of_file(&format!(r#"{{"raftbank/format": {version}}}"#)).err();
+        assert!(error("3").unwrap().contains("newer Raftbank"));
+        assert_eq!(error("2.0").unwrap(), r#"its format version "2.0" is not a whole number"#);
     }
 }
