@@ -5,22 +5,21 @@ use super::notes::{self, LOG_WORDS};
 use super::rows::Row;
 use super::token::{self, Kind, Token};
 use super::{Notation, ReadError};
+use crate::layout::key;
 
 const INDEX_WORDS: [&str; 8] =
     ["index", "indexes", "indices", "idx", "logindex", "slot", "position", "entry"];
 
 /// Removes the headings from the rows, and returns the first index that they give.
 pub fn take(rows: &mut Vec<Row>, choices: &[Notation]) -> Result<Option<u64>, ReadError> {
-    if let Some((columns, indexes)) = transpose(rows) {
-        *rows = columns;
-        return first_index(&indexes);
-    }
+    let has_heading = match transpose(rows) {
+        Some(has_heading) => has_heading,
+        None => !rows.is_empty() && is_first_row_heading(rows, choices)?,
+    };
     let mut firsts = Vec::new();
-    if !rows.is_empty() && is_first_row_heading(rows, choices)? {
+    if has_heading {
         let heading = rows.remove(0);
-        // Otherwise a cell such as `1e0` would pass for the title of a column of notes.
-        let is_bad = |it: &Token| it.text.starts_with(char::is_numeric) && index(it).is_none();
-        if heading.tokens.iter().any(is_bad) {
+        if has_bad_index(&heading, rows) {
             return Err(ReadError::Indexes);
         }
         firsts.push(first_index(&indexes(&heading))?);
@@ -53,6 +52,27 @@ fn indexes(row: &Row) -> Vec<u64> {
     row.tokens.iter().filter_map(index).collect()
 }
 
+/// Whether a column of entries has a malformed index or none, and would pass for a column of notes.
+fn has_bad_index(heading: &Row, rows: &[Row]) -> bool {
+    let is_malformed = |it: &Token| it.text.starts_with(char::is_numeric) && index(it).is_none();
+    let titles = heading.cells();
+    let is_index = |title: &[Token]| title.iter().any(|it| index(it).is_some());
+    let starts_late = indexes(heading).first().is_some_and(|first| *first > 1);
+    let is_unknown = |title: &[Token]| !is_index(title) && !is_variable(title);
+    let is_suspect =
+        |at: &usize| titles[*at].is_empty() || (starts_late && is_unknown(titles[*at]));
+    let has_number = |at: usize| {
+        rows.iter().any(|row| matches!(row.cells().get(at), Some([it]) if it.is_number()))
+    };
+    let last = titles.iter().rposition(|title| is_index(title)).unwrap_or_default();
+    heading.tokens.iter().any(is_malformed) || (1..last).filter(is_suspect).any(has_number)
+}
+
+/// Whether a column's title names one of a server's variables.
+fn is_variable(title: &[Token]) -> bool {
+    notes::is_note_key(&token::join(title)) || matches!(title, [it] if it.is_one_of(&["term"]))
+}
+
 /// Whether a row calls its numbers indexes, as in `log index: 1 2 3` or `1 2 3 <- index`.
 fn names_index(row: &Row) -> bool {
     let at = row.tokens.iter().position(|token| token.is_one_of(&INDEX_WORDS));
@@ -65,9 +85,10 @@ fn names_index(row: &Row) -> bool {
 
 fn is_first_row_heading(rows: &[Row], choices: &[Notation]) -> Result<bool, ReadError> {
     let (first, numbers) = (&rows[0], indexes(&rows[0]));
-    let is_corner = |token: &Token| {
-        token.text == "#" || token.is_one_of(&SERVER_WORDS) || token.is_one_of(&["name", "id"])
-    };
+    let titles = [&SERVER_WORDS[..], &INDEX_WORDS, &["name", "id", "host"]].concat();
+    let is_title = |word: &str| titles.contains(&key(word).as_str());
+    let is_corner =
+        |token: &Token| token.text == "#" || token.text.split(['/', '\\']).all(is_title);
     let has_corner = match first.tokens.as_slice() {
         [corner, next, ..] => is_corner(corner) && (next.is_separator() || corner.text == "#"),
         _ => false,
@@ -105,11 +126,12 @@ fn is_first_row_heading(rows: &[Row], choices: &[Notation]) -> Result<bool, Read
 /// Turns the cells of columns such as `commitIndex` or `role` into notes at the end of a row.
 fn columns_to_notes<'a>(heading: &Row<'a>, row: &mut Row<'a>) {
     let (titles, cells) = (heading.cells(), row.cells());
-    let is_extra = |at: usize| {
-        let title = titles.get(at).copied().unwrap_or_default();
-        let holds_log = |it: &Token| index(it).is_some() || it.is_one_of(&LOG_WORDS);
-        let is_only_column = titles.len() == 2;
-        at > 0 && !title.is_empty() && !title.iter().any(holds_log) && !is_only_column
+    let holds_log = |it: &Token| index(it).is_some() || it.is_one_of(&LOG_WORDS);
+    let has_log_column = titles.iter().skip(1).any(|title| title.iter().any(holds_log));
+    let is_extra = |at: usize| match titles.get(at).filter(|title| at > 0 && !title.is_empty()) {
+        Some(title) if has_log_column => !title.iter().any(holds_log),
+        Some(title) => notes::is_note_key(&token::join(title)),
+        None => false,
     };
     if !(0..cells.len()).any(is_extra) {
         return;
@@ -118,32 +140,31 @@ fn columns_to_notes<'a>(heading: &Row<'a>, row: &mut Row<'a>) {
     for (at, cell) in cells.iter().enumerate() {
         if !is_extra(at) {
             tokens.extend(cell.iter().copied().chain([Token::new(Kind::Cell, "|")]));
-        } else if !cell.is_empty() {
-            notes.extend(
-                titles[at].iter().chain(*cell).copied().chain([Token::new(Kind::Comma, ",")]),
-            );
+        } else if let [first, rest @ ..] = cell {
+            notes.extend(titles[at]);
+            notes.push(Token { is_attached: false, ..*first });
+            notes.extend(rest.iter().copied().chain([Token::new(Kind::Comma, ",")]));
         }
     }
     // The arrow marks the rest of a row as a note.
     row.tokens = [tokens, vec![Token::new(Kind::Mark, "<--")], notes].concat();
 }
 
-/// Turns a table with a column for each server into rows. Also returns the indexes in its first
-/// column, if it has them.
-fn transpose<'a>(rows: &[Row<'a>]) -> Option<(Vec<Row<'a>>, Vec<u64>)> {
-    let (heading, body) = rows.split_first()?;
-    let titles = heading.cells();
+/// Turns the columns of a table into rows, if it has a column for each server. Returns whether the
+/// first of them is a heading.
+fn transpose<'a>(rows: &mut Vec<Row<'a>>) -> Option<bool> {
+    let (number, titles) = rows.first().map(|row| (row.number, row.cells()))?;
     let is_name = |title: &&[Token]| title.len() <= 2 && is_server_name(&token::join(title));
-    let skipped = usize::from(!is_name(titles.first()?));
-    if titles.len() < skipped + 2 || !titles[skipped..].iter().all(is_name) {
+    let has_heading = !is_name(titles.first()?);
+    let names = &titles[usize::from(has_heading)..];
+    if names.len() < 2 || !names.iter().all(is_name) {
         return None;
     }
     let cell = |row: &Row<'a>, at: usize| row.cells().get(at).map_or(Vec::new(), |it| it.to_vec());
     let column = |at: usize| {
         let cells: Vec<_> = rows.iter().map(|row| cell(row, at)).collect();
-        Row::new(heading.number, cells.join(&Token::new(Kind::Cell, "|")))
+        Row::new(number, cells.join(&Token::new(Kind::Cell, "|")))
     };
-    let first_cells = body.iter().filter(|_| skipped == 1).flat_map(|row| cell(row, 0));
-    let indexes = first_cells.filter_map(|token| index(&token)).collect();
-    Some(((skipped..titles.len()).map(column).collect(), indexes))
+    *rows = (0..titles.len()).map(column).collect();
+    Some(has_heading)
 }

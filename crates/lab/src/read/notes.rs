@@ -127,10 +127,32 @@ impl Notes {
             Ok(size) if is_among(&SIZE_KEYS) => self.cluster_size = Some(size.0 as usize),
             _ => self.unused.push(name),
         }
-        let is_value = |it: &&Token| it.is_number() || it.is(Kind::Comma);
-        let is_list = is_among(&LIST_KEYS) && value.is_number();
-        Some(at + 1 + tokens[at + 1..].iter().take_while(|it| is_list && is_value(it)).count())
+        Some(at + if is_among(&LIST_KEYS) { list_length(&tokens[at..]).max(1) } else { 1 })
     }
+}
+
+/// Returns the variable of a row that has a value for each server, such as `commitIndex: 2 1 1`.
+pub fn listed_variable(row: &[Token]) -> Option<String> {
+    let name = row.iter().take_while(|token| token.is_text()).count();
+    let mark = row.get(name).filter(|it| it.text == ":" || it.is_separator());
+    let values = &row[name + usize::from(mark.is_some())..];
+    let (list, rest) = values.split_at(list_length(values));
+    let numbers = list.iter().filter(|token| token.is_number()).count();
+    let is_list = numbers > 1 && rest.iter().all(Token::is_separator);
+    Some(token::join(&row[..name])).filter(|name| is_list && is_note_key(name))
+}
+
+/// Returns the number of tokens in a list of numbers at the start. A list keeps to one separator,
+/// so it ends after the 5 in `5, 1 3 3`.
+fn list_length(tokens: &[Token]) -> usize {
+    let is_separated = tokens.get(1).is_some_and(Token::is_separator);
+    let fits = |(at, it): &(usize, &Token)| match is_separated && at % 2 == 1 {
+        true => it.is_separator(),
+        false => it.is_number(),
+    };
+    let length = tokens.iter().enumerate().take_while(fits).count();
+    let is_cut_short = is_separated && tokens.get(length).is_some_and(Token::is_number);
+    if is_cut_short { length.saturating_sub(2) } else { length }
 }
 
 /// Whether a token is a remark in brackets, rather than an entry or a command's arguments.

@@ -1,7 +1,7 @@
 //! Decides which rows are servers, and collects their names and notes.
 
 use super::label::{self, Label, is_server_name};
-use super::notes::{Notes, ROLES, is_note_key};
+use super::notes::{Notes, ROLES, listed_variable};
 use super::rows::Row;
 use super::token::{self, Kind, Token};
 use super::{Notation, ReadError};
@@ -138,6 +138,10 @@ pub fn givens(servers: &[Server]) -> Givens {
 
 impl<'a> Server<'a> {
     fn of(row: Row<'a>) -> Self {
+        if let Some(variable) = listed_variable(&row.tokens) {
+            let notes = Notes { unused: vec![variable], ..Notes::default() };
+            return Self { name: String::new(), notes, body: Vec::new(), is_marked: false, row };
+        }
         let is_term = |token: &Token| token.is_one_of(&["term"]);
         let (label, rest) = match row.tokens.as_slice() {
             // `term=5` is a note, but `term 1 1 2` is a row of terms.
@@ -161,12 +165,6 @@ impl<'a> Server<'a> {
             body = notes.take(rest, false);
         } else {
             notes = trial;
-        }
-        // `commitIndex: 2 1 1` has a value for each server.
-        let is_variable = |name: &Token, next: &Token| is_note_key(name.text) && next.text != "=";
-        let lists_values = matches!(rest, [name, next, ..] if is_variable(name, next));
-        if !is_labelled && lists_values && body.iter().all(|it| !it.is(Kind::Group)) {
-            body.clear();
         }
         let body = without_remarks(body, &mut notes);
         Self { name, notes, body, is_marked, row }

@@ -78,6 +78,11 @@ fn tables_are_read_as_editors_save_them() {
         "name,log\nS1,\"1,3,3\"\nS2,\"1,3\"\nS3,1",
         "\t1\t2\t3\nS1\t1.0\t3.0\t3.0\nS2\t1.0\t3.0\t\nS3\t1.0\t\t",
         "index,S1,S2,S3\n1,1,1,1\n2,3,3,\n3,3,,",
+        "index,S1,S2,S3\n1,1,1,1\n2,3,3,\n3,3,,\ncommitIndex,2,1,1\nrole,leader,follower,\ntotal,3,2,1",
+        "| | S1 | S2 | S3 |\n|-|-|-|-|\n| log | 1 3 3 | 1 3 | 1 |\n| currentTerm | 5 | 5 | 4 |",
+        ",S1,S2,S3\n,1,1,1\n,3,3,\n,3,,",
+        "Server/Index,1,2,3\nS1,1,3,3\nS2,1,3,\nS3,1,,",
+        "host,port,1,2,3\nS1,81,1,3,3\nS2,82,1,3,\nS3,83,1,,",
         "\t1\t3\t3\n\t1\t3\n\t1",
     ];
     assert_read(&texts.map(|text| (text, "1.3.3-1.3-1")));
@@ -99,6 +104,8 @@ fn no_note_becomes_a_server() {
         "S1: [1,3,3] matchIndex=[3,2,1], votes=[1,2]\nS2: [1,3]\nS3: [1]",
         "S1: 1 3 3\nnextIndex: 4, 3\nS2: 1 3 matchIndex 2 2\nS3: 1",
         "1 3 3\n1 3\n1\ncommitIndex: 2 1 1",
+        "1 3 3\n1 3\n1\ncommit index 2, 1, 1",
+        "currentTerm: 5, 1 3 3\ncurrentTerm: 5, 1 3\ncurrentTerm=4, 1",
         "Term: 3\nS1: 1 3 3\nS2: 1 3\nS3: 1\nTerm: 4\nLeader: S2",
         "S1: 1 r1 3 r2 3 r3\nS2: 1 r1 3 r2\nS3: 1 r1",
     ];
@@ -130,6 +137,7 @@ fn names_and_first_indexes_are_kept() {
         ("(30,1) (31,3) (32,3); (30,1)", "1.3.3-1&first=30"),
         ("index 0 1\nS1: 1 2", "1.2&first=0"),
         ("index 0 1 2\nS1: 0 1 2\nS2: 0", "1.2-0"),
+        ("servers: 5,\nS1,1,1\nS2,1,", "1.1-1&servers=5"),
         ("servers: 5\nS1: 1\nS2: 1", "1-1&servers=5"),
     ]);
 }
@@ -155,6 +163,12 @@ fn notes_give_the_leader_the_terms_and_who_is_down() {
 
     let givens = Table::read("S1: 1\nS2: 1\nTerm: 4\nLeader: S2", &[]).unwrap().givens;
     assert_eq!(givens.to_link(), "&leader=S2&terms=S2-4");
+
+    let givens = Table::read("index,S1,S2\n1,1,1\ncurrentTerm,5,4", &[]).unwrap().givens;
+    assert_eq!(givens.to_link(), "&terms=S1-5.S2-4");
+
+    let table = Table::read("S1: 1\nS2: 1\ncurrentTerm: 5 4", &[]).unwrap();
+    assert_eq!((table.givens, table.unused), (Givens::default(), vec!["currentTerm".to_owned()]));
 }
 
 #[test]
@@ -182,6 +196,9 @@ fn errors_use_the_typed_names_and_indexes() {
         ("(1,1) (2,1); (2,1) (3,1)", "the indexes must count up"),
         ("index 1 2 4\nS1: 1 1 1", "the indexes must count up"),
         ("server,1e0,2\nS1,1,1", "the indexes must count up"),
+        ("server,,2\nS1,1,1", "the indexes must count up"),
+        ("server,NaN,2\nS1,1,1", "the indexes must count up"),
+        ("index,S1,S2\nn/a,1,1\n2,3,3", "the indexes must count up"),
         ("server,１,2\nS1,1,1", "the indexes must count up"),
         ("index 99999999999\nS1: 1", "the first index is at most"),
         (&"(".repeat(30_001), "the text is longer than 30 KB"),
