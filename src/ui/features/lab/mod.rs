@@ -74,14 +74,12 @@ impl Lab {
         let value = |key: &str| Fragment::new(fragment).get(key).filter(|it| !it.is_empty());
         let cells =
             value(address::LAB).map_or_else(|| Cells::of(&Logs::figure_8()), Cells::from_code);
-        let mut lab = Self::new(cells, Layout::from_link(value), Givens::from_link(value));
-        let question = value("ask").and_then(Question::from_key);
-        lab.apply(Change::Ask(question.unwrap_or(Question::Election)));
-        lab
+        let question = value("ask").and_then(Question::from_key).unwrap_or(Question::Election);
+        Self::new(cells, Layout::from_link(value), Givens::from_link(value), question)
     }
 
     pub fn of(logs: &Logs) -> Self {
-        Self::new(Cells::of(logs), logs.layout().clone(), Givens::default())
+        Self::new(Cells::of(logs), logs.layout().clone(), Givens::default(), Question::Election)
     }
 
     /// Reads pasted logs, with the readings that the student has chosen for them.
@@ -90,17 +88,17 @@ impl Lab {
         let cells = Cells::from_words(&table.rows);
         let cells = cells.map_err(|error| ReadError::in_layout(error, &table.layout))?;
         let reading = Some(words::reading(&table));
-        Ok(Self { reading, ..Self::new(cells, table.layout, table.givens) })
+        Ok(Self { reading, ..Self::new(cells, table.layout, table.givens, Question::Election) })
     }
 
-    fn new(cells: Cells, layout: Layout, givens: Givens) -> Self {
+    fn new(cells: Cells, layout: Layout, givens: Givens, question: Question) -> Self {
         let mut lab = Self {
             cells,
             first_index: layout.first_index().to_string(),
             layout,
             givens,
             reading: None,
-            question: Question::Election,
+            question,
             quiz: Err(ReadError::Logs(ParseError::NoLogs)),
             ticked: BTreeSet::new(),
             explained: None,
