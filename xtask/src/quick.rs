@@ -19,6 +19,7 @@ const SLOW_TESTS: &[&str] = &[
     "a_run_with_contradictory_timestamps_cannot_be_exported",
     "all_parts_agree_at_random_moments",
     "all_small_logs_get_the_right_verdict",
+    "an_answer_about_a_part_holds_in_every_cluster_that_contains_it",
     "checks_and_replies_are_those_of_the_engine",
     "counted_attacks_are_within_three_standard_errors_of_the_formula",
     "every_answer_is_true",

@@ -109,7 +109,7 @@ pub fn chapters(progress: &Progress) -> Vec<Row> {
 fn row(chapter: Chapter, progress: &Progress) -> Row {
     let lessons = lessons(chapter.lessons(), progress);
     let noun = if chapter == Chapter::Challenges { "challenges" } else { "lessons" };
-    let is_here = lessons.iter().any(|lesson| lesson.state == State::Here);
+    let is_here = has_suggestion(&lessons);
     Row { chapter, says: subtitle(&lessons, noun, progress), lessons, is_here }
 }
 
@@ -121,8 +121,12 @@ impl CorePath {
 
     /// Whether the suggested lesson is on the path.
     pub fn is_here(&self) -> bool {
-        self.lessons.iter().any(|lesson| lesson.state == State::Here)
+        has_suggestion(&self.lessons)
     }
+}
+
+fn has_suggestion(lessons: &[Lesson]) -> bool {
+    lessons.iter().any(|lesson| lesson.state == State::Here)
 }
 
 fn subtitle(lessons: &[Lesson], noun: &str, progress: &Progress) -> String {

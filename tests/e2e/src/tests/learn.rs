@@ -38,6 +38,11 @@ pub async fn the_page_opens_a_lesson(page: &Page) {
 pub async fn a_lesson_is_answered_resumed_and_shared(page: &Page) {
     let (learn, sidebar) = (page.region("Learn"), page.sidebar());
     page.button("Learn").click().await;
+    learn.shows("Start here: Raft, the bank and its blockchain").await;
+    learn.named("Who may lead").click().await;
+    sidebar.named("Step 1 of").appears().await;
+
+    page.button("Learn").click().await;
     let search = learn.find("searchbox", "Find a lesson");
     search.fill("double spend penguin").await;
     learn.shows("No results").await;
