@@ -3,6 +3,17 @@
 use e2e::Page;
 use fantoccini::key::Key;
 
+/// Script that applies the print styles for a moment, and returns whether each paragraph of the
+/// worksheet is below the one before it.
+const PRINTS_IN_ONE_COLUMN: &str = "
+    const rules = [...document.styleSheets].flatMap((sheet) => [...sheet.cssRules]);
+    const lists = rules.map((rule) => rule.media).filter((it) => /^(print|screen)$/.test(it?.mediaText));
+    const swap = () => lists.forEach((it) => it.mediaText = it.mediaText == 'print' ? 'screen' : 'print');
+    swap();
+    const tops = [...document.querySelectorAll('.printout li > *')].map((it) => it.getBoundingClientRect().top);
+    swap();
+    return tops.length > 6 && tops.every((top, at) => at == 0 || top > tops[at - 1]);";
+
 async fn fragment(page: &Page) -> String {
     page.run("return location.hash", vec![]).await.as_str().unwrap().to_owned()
 }
@@ -51,6 +62,7 @@ pub async fn an_exercise_is_answered_and_played(page: &Page) {
     page.button("Share").click().await;
     sidebar.button("Print with answers").click().await;
     assert!(printed(page).await.contains("The safe entries end at index 1."));
+    assert_eq!(page.run(PRINTS_IN_ONE_COLUMN, vec![]).await, true);
     sidebar.button("Print the questions").click().await;
     assert!(!printed(page).await.contains("can win."));
     assert!(
