@@ -154,10 +154,14 @@ fn columns_to_notes<'a>(heading: &Row<'a>, row: &mut Row<'a>) {
 /// first of them is a heading.
 fn transpose<'a>(rows: &mut Vec<Row<'a>>) -> Option<bool> {
     let (number, titles) = rows.first().map(|row| (row.number, row.cells()))?;
-    let is_name = |title: &&[Token]| title.len() <= 2 && is_server_name(&token::join(title));
+    let is_short = |title: &[Token]| title.len() == 1 || (title.len() == 2 && title[0].is_text());
+    let is_name = |title: &&[Token]| is_short(title) && is_server_name(&token::join(title));
     let has_heading = !is_name(titles.first()?);
-    let names = &titles[usize::from(has_heading)..];
-    if names.len() < 2 || !names.iter().all(is_name) {
+    let start = usize::from(has_heading);
+    let end = start + titles[start..].iter().take_while(|title| is_name(title)).count();
+    let remarks = titles[end..].concat();
+    let has_entry = has_heading && titles[0].iter().any(Token::is_number);
+    if end < start + 2 || has_entry || !remarks.iter().all(Token::is_text) {
         return None;
     }
     let cell = |row: &Row<'a>, at: usize| row.cells().get(at).map_or(Vec::new(), |it| it.to_vec());
@@ -165,6 +169,8 @@ fn transpose<'a>(rows: &mut Vec<Row<'a>>) -> Option<bool> {
         let cells: Vec<_> = rows.iter().map(|row| cell(row, at)).collect();
         Row::new(number, cells.join(&Token::new(Kind::Cell, "|")))
     };
-    *rows = (0..titles.len()).map(column).collect();
+    // Columns after the servers' are not used, and only their titles are reported.
+    let unused = |it: &Token<'a>| Row::new(number, vec![Token::new(Kind::Comment, it.text)]);
+    *rows = (0..end).map(column).chain(remarks.iter().map(unused)).collect();
     Some(has_heading)
 }
