@@ -28,7 +28,7 @@ pub enum TermError {
 pub enum ParseError {
     #[error("there is no log; write the terms of each server’s log on a line, such as 1 1 2")]
     NoLogs,
-    #[error("there are {0} logs; the lab takes at most {MAX_LOGS}")]
+    #[error("there are too many logs; the lab takes at most {MAX_LOGS}")]
     TooManyLogs(usize),
     #[error(
         "the heading begins at index {0}, but the lab counts from 1; remove it to renumber the entries"

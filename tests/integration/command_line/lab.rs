@@ -105,7 +105,7 @@ fn flags_ask_the_further_questions() {
 fn bad_input_is_named() {
     for (logs, flags, error) in [
         (&["1", "1 \u{1b}[2J"][..], &[][..], "S2, index 2: “\\u001b” is not a term"),
-        (&["1"; 10], &[], "there are 10 logs"),
+        (&["1"; 10], &[], "there are too many logs"),
         (&FIGURE_8, &["--leader", "S4"], "S4 cannot win the next election"),
         (&FIGURE_8, &["--servers", "3"], "there are 5 logs, more than"),
         (&FIGURE_8, &["--down", "S6"], "there is no log for S6"),

@@ -40,7 +40,7 @@ fn errors_name_the_cell_and_the_cause() {
         ("11123", "S1, index 1: the highest term here is 999"),
         ("99999999999999999999999", "S1, index 1: the highest term"),
         (&long, "S1, index 31: a log has at most 30 entries"),
-        ("1;1;1;1;1;1;1;1;1;1", "there are 10 logs"),
+        ("1;1;1;1;1;1;1;1;1;1", "there are too many logs"),
         ("    10 11\nS1: 3\nS2: 3 4", "the heading begins at index 10"),
         ("S1\t1\t\t2", "S1, index 2: a log has no gaps"),
         (" \n", "there is no log"),
