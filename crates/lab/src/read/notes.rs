@@ -2,7 +2,7 @@
 
 use super::token::{self, Kind, Token};
 use crate::layout::key;
-use crate::parse::quote;
+use crate::parse::{is_blank, quote};
 use crate::parse_term;
 use raftbank_raft::base::Term;
 
@@ -133,26 +133,30 @@ impl Notes {
 
 /// Returns the variable of a row that has a value for each server, such as `commitIndex: 2 1 1`.
 pub fn listed_variable(row: &[Token]) -> Option<String> {
-    let name = row.iter().take_while(|token| token.is_text()).count();
+    let name = row.iter().take_while(|token| token.is_text() && !is_value(token)).count();
     let mark = row.get(name).filter(|it| it.text == ":" || it.is_separator());
     let values = &row[name + usize::from(mark.is_some())..];
-    let (list, rest) = values.split_at(list_length(values));
-    let numbers = list.iter().filter(|token| token.is_number()).count();
-    let is_list = numbers > 1 && rest.iter().all(Token::is_separator);
+    let is_list = values[..list_length(values)].iter().filter(|token| is_value(token)).count() > 1;
     Some(token::join(&row[..name])).filter(|name| is_list && is_note_key(name))
 }
 
-/// Returns the number of tokens in a list of numbers at the start. A list keeps to one separator,
+/// Returns the number of tokens in a list of values at the start. A list keeps to one separator,
 /// so it ends after the 5 in `5, 1 3 3`.
 fn list_length(tokens: &[Token]) -> usize {
     let is_separated = tokens.get(1).is_some_and(Token::is_separator);
     let fits = |(at, it): &(usize, &Token)| match is_separated && at % 2 == 1 {
         true => it.is_separator(),
-        false => it.is_number(),
+        false => is_value(it),
     };
     let length = tokens.iter().enumerate().take_while(fits).count();
-    let is_cut_short = is_separated && tokens.get(length).is_some_and(Token::is_number);
+    let is_cut_short = is_separated && tokens.get(length).is_some_and(is_value);
     if is_cut_short { length.saturating_sub(2) } else { length }
+}
+
+/// Whether a token can be a variable's value: a number, a name such as `S1`, or a dash.
+fn is_value(token: &Token) -> bool {
+    let has_digit = token.text.contains(char::is_numeric);
+    token.is(Kind::Word) && (has_digit || is_blank(token.text))
 }
 
 /// Whether a token is a remark in brackets, rather than an entry or a command's arguments.
