@@ -2,6 +2,7 @@
 //! timestamp, and the details that a diagnosis needs.
 
 use crate::event::{Event, EventKind, Position, Server};
+pub(crate) use crate::read::error_text::Failure;
 use crate::read::time::Timestamp;
 use serde::{Deserialize, Serialize};
 
@@ -22,6 +23,9 @@ pub struct Context {
     pub(crate) follows_gap: bool,
     /// The byte range of the message in the line, after colour codes are removed. Empty if unknown.
     pub(crate) message: (u16, u16),
+    /// The kind of error, if the event is a [`Detail::Unreachable`] whose line gives one.
+    #[serde(default)]
+    pub(crate) failure: Option<Failure>,
 }
 
 impl Context {
@@ -161,7 +165,7 @@ pub enum Detail {
     NotAVoter,
     /// The server found that entries it should have are gone.
     DataLoss,
-    /// The server reported a slow disk or late heartbeats.
+    /// The server reported late heartbeats or a missed tick.
     Slow,
     /// A requested shutdown. Comes with an `EventKind::Crash`.
     Shutdown,
@@ -193,6 +197,56 @@ pub enum Detail {
     /// The server answers a client.
     Answer {
         client: u32,
+    },
+    /// The first line of a new process. Its Raft starts later, if at all.
+    Launch,
+    /// A line that only shows that the process was running: the first or last of a file, or the
+    /// last before a launch.
+    Alive,
+    /// The server begins to shut down, and its Raft is still running.
+    ShutdownBegan,
+    /// Vault is sealed. Its Raft stops, although the process may go on.
+    Sealed,
+    /// The leader was asked to step down.
+    StepDown,
+    DiskFull,
+    /// etcd's database has reached its quota, so the whole cluster refuses writes.
+    QuotaExceeded,
+    QuotaCleared,
+    /// The server could not write its log, vote or snapshot, or found its data corrupt.
+    StorageFailure,
+    SlowDisk,
+    /// A request took long to apply, which also happens while there is no leader.
+    SlowApply,
+    ClockDrift {
+        peer: Server,
+    },
+    /// A voter or a learner joined a running cluster.
+    MemberAdded {
+        member: Server,
+    },
+    MemberRemoved {
+        member: Server,
+    },
+    /// The server learned that it was removed from the cluster.
+    Removed,
+    /// The server's election or pre-vote timed out without an answer from this voter.
+    Unanswered {
+        peer: Server,
+    },
+    /// The configured election timeout.
+    ElectionTimeout {
+        ms: u32,
+    },
+    /// The server cannot start an election until it has applied a configuration change.
+    CampaignBlocked,
+    /// The server could not send a snapshot to `peer`, or without one, could not install it.
+    SnapshotFailed {
+        peer: Option<Server>,
+    },
+    /// A leader sent the server an entry that differs from the one it has committed at `index`.
+    CommittedConflict {
+        index: u64,
     },
 }
 
@@ -282,12 +336,17 @@ impl Detail {
             | Self::LinkCut { to: peer }
             | Self::LinkDegraded { to: peer }
             | Self::LinkMended { to: peer }
+            | Self::MemberAdded { member: peer }
+            | Self::MemberRemoved { member: peer }
+            | Self::ClockDrift { peer }
+            | Self::Unanswered { peer }
             | Self::Unreachable { peer }
             | Self::Reachable { peer } => Some(peer),
             Self::PreVoteAnswer { to: peer, .. }
             | Self::Refused { candidate: peer, .. }
             | Self::LostLeader { leader: peer }
             | Self::HigherTerm { from: peer, .. }
+            | Self::SnapshotFailed { peer }
             | Self::Transfer { to: peer } => peer.as_mut(),
             _ => None,
         }

@@ -66,7 +66,7 @@ pub use log::{Fault, Log, Run, SourceFile, Test, UnknownWords, Unusable};
 pub use property::{Finding, Need, Property, Verdict};
 pub use read::names::MAX_SERVERS;
 pub use read::time::Timestamp;
-pub use read::{FAULTS_KEPT, FileSet, MAX_BYTES, Options, Reader, Shape};
+pub use read::{FAULTS_KEPT, FileSet, MAX_BYTES, Options, Reader, Shape, TimeZone};
 pub use view::{Moment, Replay, ServerFacts};
 
 pub use crate::legacy::*;

@@ -2,12 +2,16 @@
 
 use crate::context::{Context, Format, Servers};
 use crate::event::{Event, Server};
-use crate::read::{Shape, trim, without_colours};
+use crate::read::{Shape, TimeZone, trim, without_colours};
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 use std::fmt;
 use std::ops::Range;
+
+/// The start of the message for another program's log. [`Unusable`] is released and cannot get a
+/// variant for it.
+pub(crate) const UNSUPPORTED: &str = "Format not supported";
 
 /// The parsed log of a Raft cluster, read from one or more files.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -40,6 +44,14 @@ pub struct Log {
     pub(crate) tests: Vec<Test>,
     pub(crate) shapes: Vec<Shape>,
     pub(crate) notices: Vec<String>,
+    /// The IDs of [`Self::servers`], if they differ from the names.
+    #[serde(default)]
+    pub(crate) ids: Option<Vec<String>>,
+    #[serde(default)]
+    pub(crate) zone: Option<TimeZone>,
+    /// The first line of a program whose format is not supported.
+    #[serde(default)]
+    pub(crate) unsupported: Option<Fault>,
 }
 
 /// One of the files that a log was read from.
@@ -122,6 +134,9 @@ impl fmt::Display for Unusable {
             Self::Empty => f.write_str("The log is empty."),
             Self::Binary => {
                 f.write_str("This is not a text file. If it is compressed, unpack it first.")
+            }
+            Self::NoEvent { nearest: Some(fault), .. } if fault.why.starts_with(UNSUPPORTED) => {
+                f.write_str(&fault.why)
             }
             Self::NoEvent { nearest: Some(fault), .. } => {
                 write!(f, "No line contains a Raft event. The closest is {fault}.")
@@ -222,6 +237,26 @@ impl Log {
         &self.names_in(run)[server.index()]
     }
 
+    /// Returns the ID or address by which Raft's own lines refer to each of [`Self::servers`].
+    pub fn ids(&self) -> &[String] {
+        self.ids.as_deref().unwrap_or(&self.servers)
+    }
+
+    /// Like [`Self::name_in`], but returns the server's ID or address.
+    pub fn id_in<'a>(&'a self, run: &'a Run, server: Server) -> &'a str {
+        &run.names.as_deref().unwrap_or(self.ids())[server.index()]
+    }
+
+    /// Returns the time zone of the events' times, unless none is a time of day.
+    pub fn time_zone(&self) -> Option<TimeZone> {
+        self.zone
+    }
+
+    /// Returns an explanation if the log has no events because its format is not supported.
+    pub fn unsupported(&self) -> Option<&str> {
+        self.unsupported.as_ref().filter(|_| self.events.is_empty()).map(|it| &*it.why)
+    }
+
     /// Returns the number of distinct servers over all runs.
     pub fn server_count(&self) -> usize {
         let names = self.run_details.iter().flat_map(|run| self.names_in(run));
@@ -253,7 +288,7 @@ impl Log {
     pub fn unusable(&self) -> Option<Unusable> {
         self.events.is_empty().then(|| Unusable::NoEvent {
             lines: self.lines.len(),
-            nearest: self.faults.first().cloned(),
+            nearest: self.unsupported.as_ref().or(self.faults.first()).cloned(),
             unknown_words: self.unknown_words.clone(),
         })
     }
@@ -281,6 +316,9 @@ impl Log {
             tests,
             shapes,
             notices,
+            ids: None,
+            zone: None,
+            unsupported: None,
         }
     }
 }

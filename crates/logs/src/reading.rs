@@ -141,7 +141,7 @@ fn of_detail<'a>(detail: Detail, name: &impl Fn(Server) -> &'a str) -> String {
         Detail::ClusterMismatch => "contacts a server of another cluster".to_owned(),
         Detail::NotAVoter => "is not a voter".to_owned(),
         Detail::DataLoss => "finds that entries are missing".to_owned(),
-        Detail::Slow => "reports a slow disk or late heartbeats".to_owned(),
+        Detail::Slow => "reports late heartbeats".to_owned(),
         Detail::Shutdown => "shuts down".to_owned(),
         Detail::Panic => "stops on an error".to_owned(),
         Detail::Boot => "starts".to_owned(),
@@ -152,5 +152,32 @@ fn of_detail<'a>(detail: Detail, name: &impl Fn(Server) -> &'a str) -> String {
         Detail::Request { client } => format!("gets a request from c{client}"),
         Detail::Answer { client } => format!("answers c{client}"),
         Detail::Straggler => "prints a line left over from an earlier test".to_owned(),
+        Detail::Launch => "starts a new process".to_owned(),
+        Detail::Alive => "is running".to_owned(),
+        Detail::ShutdownBegan => "begins to shut down".to_owned(),
+        Detail::Sealed => "is sealed".to_owned(),
+        Detail::StepDown => "steps down on request".to_owned(),
+        Detail::DiskFull => "reports a full disk".to_owned(),
+        Detail::QuotaExceeded => "reports that the database exceeds its quota".to_owned(),
+        Detail::QuotaCleared => "clears the quota alarm".to_owned(),
+        Detail::StorageFailure => "reports a storage failure".to_owned(),
+        Detail::SlowDisk => "reports a slow disk".to_owned(),
+        Detail::SlowApply => "reports a slow request".to_owned(),
+        Detail::ClockDrift { peer } => format!("reports clock drift against {}", name(peer)),
+        Detail::MemberAdded { member } => format!("adds {} to the cluster", name(member)),
+        Detail::MemberRemoved { member } => format!("removes {} from the cluster", name(member)),
+        Detail::Removed => "learns that it was removed from the cluster".to_owned(),
+        Detail::Unanswered { peer } => format!("times out with no answer from {}", name(peer)),
+        Detail::ElectionTimeout { ms } => format!("has an election timeout of {ms} ms"),
+        Detail::CampaignBlocked => {
+            "cannot start an election during a configuration change".to_owned()
+        }
+        Detail::SnapshotFailed { peer: Some(peer) } => {
+            format!("fails to send {} a snapshot", name(peer))
+        }
+        Detail::SnapshotFailed { peer: None } => "fails to install a snapshot".to_owned(),
+        Detail::CommittedConflict { index } => {
+            format!("receives an entry that conflicts with its committed entry {index}")
+        }
     }
 }

@@ -66,7 +66,7 @@ pub(crate) fn log(mut log: Log, mut records: Records) -> Log {
     permute(&mut log, positions);
     log.formats.extend(log.contexts.iter().map(|context| context.format));
     (log.skipped, log.fault_count) = (records.skipped, records.fault_count);
-    log.faults = records.faults;
+    (log.faults, log.zone) = (records.faults, records.zone);
     (log.unknown_words, log.shapes) = records.unread.finish();
     chain_runs(&mut log);
     log

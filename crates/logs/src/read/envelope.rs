@@ -35,6 +35,8 @@ pub(super) struct Envelope<'a> {
     pub source: Option<&'a str>,
     /// The time at which the collector received the line.
     pub time: Option<Timestamp>,
+    /// The offset from UTC with which the line's time, or else the collector's, was printed.
+    pub offset_s: i32,
 }
 
 /// Removes ANSI escape sequences from a line.
@@ -49,11 +51,12 @@ pub(crate) fn without_colours(line: &str) -> Cow<'_, str> {
 /// Strips the envelope from `whole`, and calls `read` with the inner line and the envelope.
 pub(super) fn open(whole: &str, finder: &mut TimeFinder, read: impl FnOnce(&Line, Envelope)) {
     let mut envelope = Envelope::default();
+    finder.offset_s = 0;
     let text = strip_prefixes(whole, finder, &mut envelope);
     let line = parse(whole, text, finder);
     let wrapped = line.json.as_ref().filter(|_| line.message.as_ptr() == text.as_ptr());
     let Some(inner) = wrapped.and_then(|fields| fields.first_string(&WRAPPED)) else {
-        return read(&line, envelope);
+        return read(&line, Envelope { offset_s: finder.offset_s, ..envelope });
     };
     let (host, journal_time) =
         (line.json_field("_HOSTNAME"), line.json_field("__REALTIME_TIMESTAMP"));
@@ -62,7 +65,7 @@ pub(super) fn open(whole: &str, finder: &mut TimeFinder, read: impl FnOnce(&Line
     let inner = without_colours(&inner);
     let inner = inner.trim();
     let text = strip_prefixes(inner, finder, &mut envelope);
-    read(&parse(inner, text, finder), envelope);
+    read(&parse(inner, text, finder), Envelope { offset_s: finder.offset_s, ..envelope });
 }
 
 fn strip_prefixes<'a>(

@@ -2,6 +2,7 @@
 //! file order.
 
 mod envelope;
+pub(crate) mod error_text;
 mod files;
 pub(crate) mod line;
 pub(crate) mod names;
@@ -10,11 +11,13 @@ mod records;
 pub(crate) mod tester;
 pub(crate) mod time;
 mod unread;
+mod zone;
 
 pub(crate) use envelope::without_colours;
 pub use files::{FileSet, Options};
 pub(crate) use records::Records;
 pub use unread::Shape;
+pub use zone::TimeZone;
 
 use crate::assemble;
 use crate::format::{Mappings, Words};

@@ -1,6 +1,5 @@
 //! Collects the events of a log in line order, before `assemble` resolves their speakers and times.
 
-use super::FAULTS_KEPT;
 use super::envelope::{self, Envelope};
 use super::line::Line;
 use super::names::MAX_SERVERS;
@@ -8,7 +7,8 @@ use super::output::{Groups, Output};
 use super::tester::{self, TestMarker};
 use super::time::{TimeFinder, Timestamp};
 use super::unread::Unread;
-use crate::context::{Context, Format};
+use super::{FAULTS_KEPT, TimeZone};
+use crate::context::{Context, Detail, Failure, Format};
 use crate::event::{Event, EventKind, Server};
 use crate::format::{self, Mappings};
 use crate::log::Fault;
@@ -34,6 +34,7 @@ pub(crate) struct Records {
     pub faults: Vec<Fault>,
     pub fault_count: usize,
     pub unread: Unread,
+    pub zone: Option<TimeZone>,
     mappings: Mappings,
     output: Output,
     finder: TimeFinder,
@@ -85,8 +86,15 @@ impl Records {
                 Event { at_us: 0, line, server: Server(0), what: EventKind::Note },
             );
             let (detail, is_guess, follows_gap, message) = Default::default();
-            let context =
-                Context { format, detail, time: Some(time), is_guess, follows_gap, message };
+            let context = Context {
+                format,
+                detail,
+                time: Some(time),
+                is_guess,
+                follows_gap,
+                message,
+                failure: None,
+            };
             self.contexts.insert(position, context);
             self.origins
                 .insert(position, Origin { stream: stream as u32, group: 0, has_speaker: false });
@@ -162,12 +170,24 @@ impl Records {
         self.streams[stream].production =
             Some(format).filter(|it| it.is_production() && group == 0);
         self.streams[stream].end = None;
+        let zone = time.and_then(|time| TimeZone::of(time, envelope.offset_s));
+        self.zone = self.zone.into_iter().chain(zone).reduce(TimeZone::merge);
         let message = span(text, &line.message).unwrap_or_default();
         for (kind, detail) in events.iter().copied() {
             let server = speaker.unwrap_or(Server(0));
             self.events.push(Event { at_us: 0, line: number, server, what: kind });
             let follows_gap = false;
-            self.contexts.push(Context { format, detail, time, is_guess, follows_gap, message });
+            let is_failure = matches!(detail, Some(Detail::Unreachable { .. }));
+            let failure = is_failure.then(|| Failure::of(line)).flatten();
+            self.contexts.push(Context {
+                format,
+                detail,
+                time,
+                is_guess,
+                follows_gap,
+                message,
+                failure,
+            });
             let (stream, group) = (stream as u32, group as u16);
             self.origins.push(Origin { stream, group, has_speaker: speaker.is_some() });
         }

@@ -114,6 +114,8 @@ impl fmt::Display for Timestamp {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct TimeFinder {
     last_dates: [Option<(String, u64, Clock)>; 2],
+    /// The offset from UTC of the last time that stated one.
+    pub offset_s: i32,
 }
 
 impl TimeFinder {
@@ -142,6 +144,7 @@ impl TimeFinder {
         if let Some((offset, zone_length)) = zone(&text[end..]).filter(|_| clock == Clock::Local) {
             timestamp = timestamp.offset(-i64::from(offset.seconds()) * SECOND_US as i64);
             timestamp.clock = Clock::Utc;
+            self.offset_s = offset.seconds();
             end += zone_length;
         }
         Some((timestamp, start - length..end))

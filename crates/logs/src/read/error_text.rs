@@ -1,0 +1,106 @@
+//! Extracts and classifies the error that a production server's line gives.
+
+use super::envelope;
+use super::line::Line;
+use crate::context::Detail;
+use crate::log::Log;
+use serde::{Deserialize, Serialize};
+use std::borrow::Cow;
+
+/// The maximum length of a quoted error, in characters.
+const MAX_CHARS: usize = 200;
+
+/// The words that precede the error in lines without fields: those of etcd up to 3.4, and of
+/// HashiCorp's Raft up to 1.1.1. The error follows the next colon, or is in parentheses.
+const INTRODUCTIONS: [&str; 5] =
+    ["could not connect", "ailed to ", "cannot ", "Error connecting", "is unhealthy"];
+
+/// The kind of error with which a connection to a peer failed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum Failure {
+    /// Nothing listened on the peer's port, or a firewall rejected the connection.
+    Refused,
+    Timeout,
+    /// An open connection ended.
+    Closed,
+    Certificate,
+    /// The peer's name did not resolve, or its network was unreachable.
+    NoRoute,
+    Other,
+}
+
+impl Failure {
+    pub fn of(line: &Line) -> Option<Self> {
+        let kinds: [(Self, &[&str]); 5] = [
+            (Self::Certificate, &["x509", "certificate"]),
+            (Self::NoRoute, &["lookup ", "no route to host", "network is unreachable"]),
+            (Self::Refused, &["connection refused", "actively refused"]),
+            (Self::Timeout, &["timeout", "timed out", "deadline exceeded"]),
+            (Self::Closed, &["EOF", "connection reset", "broken pipe", "closed"]),
+        ];
+        let error = line.error()?;
+        let kind = kinds.iter().find(|(_, signs)| signs.iter().any(|sign| error.contains(sign)));
+        // etcd's prober repeats its last error for up to 30 s after the peer is back.
+        let is_stale = || ["prober ", "health check "].iter().any(|it| line.message.contains(it));
+        Some(match kind {
+            Some((Self::Refused, _)) if is_stale() => Self::Other,
+            Some((kind, _)) => *kind,
+            None => Self::Other,
+        })
+    }
+}
+
+impl Line<'_> {
+    /// Returns the line's error field, or the error that ends its sentence.
+    pub fn error(&self) -> Option<Cow<'_, str>> {
+        let error = match &self.json {
+            Some(fields) => fields.first_string(&["error", "err"]),
+            None => in_field(&self.message).or_else(|| in_sentence(&self.message).map(Cow::from)),
+        };
+        error.filter(|it| !matches!(it.trim(), "" | "<nil>"))
+    }
+}
+
+fn in_field(message: &str) -> Option<Cow<'_, str>> {
+    let (_, value) = [" error=", " err=", "[err="].iter().find_map(|it| message.split_once(it))?;
+    let Some(quoted) = value.strip_prefix('"') else {
+        return value.split([' ', ']']).next().map(Cow::from);
+    };
+    let end = quoted.match_indices('"').find(|(end, _)| !quoted[..*end].ends_with('\\'));
+    let value = end.map_or(quoted, |(end, _)| &quoted[..end]);
+    Some(if value.contains('\\') { value.replace("\\\"", "\"").into() } else { value.into() })
+}
+
+fn in_sentence(message: &str) -> Option<&str> {
+    let (_, rest) = INTRODUCTIONS.iter().find_map(|it| message.split_once(it))?;
+    let rest = rest.split(" (prober ").next()?;
+    let error = match (rest.split_once(": "), rest.split_once(" (")) {
+        (Some((before, error)), _) if !before.contains(" (") => error,
+        (_, enclosed) => enclosed?.1.strip_suffix(')')?,
+    };
+    let first = error.split(' ').next()?;
+    (!first.contains('=') && first != "id:").then_some(error)
+}
+
+impl Log {
+    /// Returns the error that the line of the event at this position gives; for a fatal line, with
+    /// its message. The text is shortened, and has no control characters.
+    pub fn error_text(&self, event: usize) -> Option<String> {
+        let is_fatal = self.contexts[event].detail == Some(Detail::Panic);
+        let mut text = None;
+        let whole = self.plain_line(self.events[event].line)?;
+        envelope::open(&whole, &mut Default::default(), |line, _| {
+            let message = line.message.trim_start_matches("C | ");
+            text = match line.error() {
+                error if !is_fatal => error.map(Cow::into_owned),
+                Some(error) if !message.contains(&*error) => Some(format!("{message}: {error}")),
+                _ => Some(message.to_owned()),
+            };
+        });
+        let mut text = text?.replace(char::is_control, " ");
+        if let Some((end, _)) = text.char_indices().nth(MAX_CHARS) {
+            text.replace_range(text.floor_char_boundary(end - 1).., "…");
+        }
+        Some(text)
+    }
+}
