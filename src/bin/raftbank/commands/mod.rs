@@ -6,6 +6,7 @@ mod compare;
 mod lab;
 #[cfg(all(test, unix))]
 mod manual;
+mod port;
 mod race;
 mod run;
 mod search;

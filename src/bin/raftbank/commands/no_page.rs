@@ -1,5 +1,6 @@
 //! `raftbank serve` in a program that was built without the page.
 
+use super::port::Port;
 use crate::support::terminal::errln;
 use std::process::ExitCode;
 
@@ -19,7 +20,11 @@ pub fn main(_: &Arguments) -> ExitCode {
     ExitCode::from(2)
 }
 
-pub fn open_logs(_: Vec<(String, Vec<u8>)>) -> ExitCode {
+pub fn open_logs(files: Vec<(String, Vec<u8>)>) -> ExitCode {
+    open_logs_on(Port::default(), files)
+}
+
+pub fn open_logs_on(_: Port, _: Vec<(String, Vec<u8>)>) -> ExitCode {
     errln!("{HOW_TO_GET_IT}");
     ExitCode::from(2)
 }

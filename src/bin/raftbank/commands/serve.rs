@@ -2,10 +2,13 @@
 
 pub use raftbank_host::Options as Arguments;
 
+use super::port::Port;
 use crate::support::terminal::{errln, outln};
 use raftbank_host::{HostError, NO_WORKER, Server, Site, open_browser};
 use std::convert::Infallible;
 use std::error::Error;
+use std::io::ErrorKind;
+use std::net::{Ipv4Addr, TcpListener};
 use std::process::ExitCode;
 
 const FILES: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/page.rs"));
@@ -25,19 +28,28 @@ fn serve(arguments: &Arguments) -> Result<Infallible, HostError> {
     wait()
 }
 
-/// Serves the page with the files of `check --open`, on the loopback interface only. Their folder
+/// Serves the page with the files of `--open`, on the loopback interface only. Their folder
 /// has a random name, which keeps them from other users and web sites on this machine.
-pub fn open_logs(files: Vec<(String, Vec<u8>)>) -> ExitCode {
-    let Err(error) = serve_logs(files);
+pub fn open_logs_on(port: Port, files: Vec<(String, Vec<u8>)>) -> ExitCode {
+    let Err(error) = serve_logs(port.number.unwrap_or(0), files);
     errln!("{error}");
     ExitCode::from(2)
 }
 
-fn serve_logs(files: Vec<(String, Vec<u8>)>) -> Result<Infallible, Box<dyn Error>> {
+pub fn open_logs(files: Vec<(String, Vec<u8>)>) -> ExitCode {
+    open_logs_on(Port::default(), files)
+}
+
+fn serve_logs(port: u16, files: Vec<(String, Vec<u8>)>) -> Result<Infallible, Box<dyn Error>> {
     let token = format!("{:016x}{:016x}", getrandom::u64()?, getrandom::u64()?);
     let logs = files.into_iter().map(|(name, content)| (format!("logs/{token}/{name}"), content));
     let page = page().map(|(name, content)| (name.to_owned(), content.to_vec()));
-    let server = Server::local(Site::memory(page.chain(logs)))?;
+    let host = Ipv4Addr::LOCALHOST;
+    let listener = TcpListener::bind((host, port)).map_err(|source| match source.kind() {
+        ErrorKind::AddrInUse => HostError::PortInUse(port),
+        _ => HostError::Listen { host: host.to_string(), port, source },
+    })?;
+    let server = Server::start(Site::memory(page.chain(logs)), listener)?;
     let address = format!("{}?logs={token}#own-raft", server.address());
     outln!("The logs are at {address} (Ctrl-C stops the server).");
     open_browser(&address);

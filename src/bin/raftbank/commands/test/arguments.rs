@@ -2,6 +2,7 @@
 
 use super::Error;
 use super::search::Scope;
+use crate::commands::port::Port;
 use crate::commands::swarm::{Seeds, parse_seeds};
 use clap::{Args, value_parser};
 use raftbank_tester::{FaultKind, STARTERS, Settings, Starter};
@@ -17,12 +18,18 @@ const MAELSTROM: &str = "Maelstrom's flags";
 
 #[derive(Args)]
 pub struct Arguments {
-    /// The command that starts one node, after '--'.
-    #[arg(required_unless_present_any = ["bin", "init"])]
+    /// The command that starts one node, after '--'. With --go-test, flags for 'go test'.
+    #[arg(required_unless_present_any = ["bin", "init", "go_test"])]
     command: Vec<OsString>,
     /// Writes a skeleton of a node into this folder: python, javascript or go.
     #[arg(long, value_name = "LANGUAGE", value_parser = parse_language, exclusive = true)]
     pub init: Option<Starter>,
+    /// Runs the tests of the MIT 6.5840 or 6.824 lab in this folder, and checks their RPCs.
+    #[arg(long, conflicts_with_all = [
+        "lockstep", "seeds", "replay", "node_count", "time_limit", "faults", "election_timeout",
+        "answers_only", "jobs", "workload", "bin", "rate", "concurrency", "latency", "nemesis",
+    ])]
+    pub go_test: bool,
     /// Supplies time, randomness and a disk, so that runs are fast, repeat and shrink.
     #[arg(long)]
     lockstep: bool,
@@ -63,6 +70,8 @@ pub struct Arguments {
     /// Opens a failure in the page, which is served on this machine only.
     #[arg(long, conflicts_with = "json")]
     pub open: bool,
+    #[command(flatten)]
+    pub port: Port,
 
     /// The only workload.
     #[arg(short, long, value_parser = ["lin-kv"], help_heading = MAELSTROM)]

@@ -84,7 +84,10 @@ fn test(arguments: &Arguments) -> Result<ExitCode, Error> {
         let index = serde_json::json!({ "files": [LOG_FILE], "words": [], "patterns": [] });
         let log = ("0".to_owned(), found.failure.log.clone().into_bytes());
         // This returns only if the page cannot be served, after printing the reason.
-        serve::open_logs(vec![("index.json".to_owned(), index.to_string().into_bytes()), log]);
+        serve::open_logs_on(
+            arguments.port,
+            vec![("index.json".to_owned(), index.to_string().into_bytes()), log],
+        );
     }
     Ok(ExitCode::from(match (&summary.found, &summary.doubt) {
         (Some(_), _) => 1,
