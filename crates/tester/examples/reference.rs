@@ -5,8 +5,8 @@
 //! raftbank test --lockstep -- target/release/examples/reference
 //! ```
 //!
-//! It keeps to the paper's Figure 2, so that the tester can infer Raft's invariants: it has no
-//! pre-votes, and reads go through the log. Arguments name rules of `docs/rules.md` to switch off.
+//! It keeps to the paper's Figure 2: it has no pre-votes, and reads go through the log.
+//! Arguments name rules of `docs/rules.md` to switch off.
 
 #![expect(clippy::disallowed_types, reason = "outside lockstep, a node has its own clock")]
 

@@ -21,9 +21,11 @@ const REAL_TIME_PROGRESS_TIMEOUT: u64 = 20;
 /// Timeout for the first successful request. No progress timeout in real time is shorter.
 const FIRST_SUCCESS_MS: u64 = 20_000;
 
-/// Assumed for nodes that serve requests without waiting for an election.
+/// Assumed for nodes in which no election can be forced.
 const DEFAULT_ELECTION_TIMEOUT_MS: u64 = 300;
-const SHORTEST_MEASUREMENT_MS: u64 = 20;
+
+/// In election timeouts: the length of the leader's isolation in a run in real time.
+const ISOLATION: u64 = 3;
 
 /// Requests without an answer make the linearizability check exponential in this.
 const OPERATIONS_PER_KEY: u32 = 16;
@@ -69,6 +71,10 @@ pub struct Settings {
     pub faults: Vec<FaultKind>,
     /// Whether to skip inferring Raft's invariants from messages.
     pub answers_only: bool,
+    /// Whether to infer only the invariants of elections, and not those of logs.
+    pub elections_only: bool,
+    /// The mean length of a fault, and of the pause after it. By default, faults may overlap.
+    pub fault_interval_ms: Option<u64>,
 }
 
 impl Settings {
@@ -78,13 +84,21 @@ impl Settings {
         let mut plan = self.empty_plan(format!("seed {seed}"), seed, node_count);
         plan.heal_at_ms = self.duration_ms.unwrap_or(FAULT_PHASE * plan.election_timeout_ms);
         let mut generator = Generator { rng, plan, requests: 0, last_written: 0 };
-        let can_churn =
-            self.lockstep && self.rate.is_none() && self.faults.contains(&FaultKind::Partition);
-        if can_churn && generator.rng.random_ratio(1, 3) {
+        let can_isolate = self.faults.contains(&FaultKind::Partition);
+        let can_churn = self.lockstep && self.rate.is_none() && can_isolate;
+        if let Some(interval_ms) = self.fault_interval_ms {
+            generator.add_requests(self.rate);
+            generator.add_periodic_faults(&self.faults, interval_ms);
+        } else if can_churn && generator.rng.random_ratio(1, 3) {
             generator.add_leader_churn();
         } else {
             generator.add_requests(self.rate);
             generator.add_faults(&self.faults);
+            // A run in real time is too short to leave a change of leader to chance.
+            if can_isolate && !self.lockstep {
+                let Plan { heal_at_ms, election_timeout_ms, .. } = generator.plan;
+                generator.isolate_leader(heal_at_ms / 8, ISOLATION * election_timeout_ms);
+            }
         }
         generator.plan.items.sort_by_key(|item| item.at_ms);
         generator.plan
@@ -98,6 +112,12 @@ impl Settings {
             None => FIRST_SUCCESS_MS,
         };
         Plan { peace_ms: 0, progress_timeout_ms, ..plan }
+    }
+
+    /// A calm run that ends by cutting all links, to measure how long followers wait before they
+    /// start an election.
+    pub fn probe_plan(&self) -> Plan {
+        Plan { name: "the forced election".to_owned(), probe: true, ..self.calm_plan() }
     }
 
     /// A run in which a second leader is elected. It shows the rest of the nodes' messages, and how they
@@ -115,17 +135,12 @@ impl Settings {
         Plan { heal_at_ms: 11 * timeout, peace_ms: 0, items, ..plan }
     }
 
-    /// Takes the election timeout from a run: how long its candidates waited. Without any, the first
-    /// measurement is how long the calm run's client waited.
+    /// Takes the election timeout from a run of [`Self::probe_plan`]. If the run forced no election
+    /// and no timeout is set, it is the wait for the first success, and at least 300 ms.
     pub fn measure_election_timeout(&mut self, report: &Report) {
-        let mut waits = report.election_waits_ms.clone();
-        waits.retain(|wait| *wait >= SHORTEST_MEASUREMENT_MS);
-        waits.sort_unstable();
-        let first_success = report.first_success_ms.filter(|it| *it >= SHORTEST_MEASUREMENT_MS);
-        let median = waits.get(waits.len() / 2).copied();
-        let measured = median.or(self.election_timeout_ms).or(first_success);
-        self.election_timeout_ms =
-            Some(measured.unwrap_or(DEFAULT_ELECTION_TIMEOUT_MS).min(MAX_DELAY_MS));
+        let assumed = report.first_success_ms.unwrap_or(0).max(DEFAULT_ELECTION_TIMEOUT_MS);
+        let known = report.election_timeout_ms.or(self.election_timeout_ms);
+        self.election_timeout_ms = Some(known.unwrap_or(assumed).min(MAX_DELAY_MS));
     }
 
     fn empty_plan(&self, name: String, seed: u64, node_count: u8) -> Plan {
@@ -150,6 +165,8 @@ impl Settings {
                 false => FIRST_SUCCESS_MS.max(REAL_TIME_PROGRESS_TIMEOUT * timeout),
             },
             infer: !self.answers_only,
+            elections_only: self.elections_only,
+            probe: false,
             items: Vec::new(),
         }
     }
@@ -219,26 +236,55 @@ impl Generator {
         let most = if self.plan.lockstep { timeouts } else { timeouts / 2 };
         for _ in 0..self.rng.random_range(most.div_ceil(4)..=most) {
             let Some(kind) = kinds.choose(&mut self.rng) else { return };
-            let item = self.fault(*kind);
+            let item = self.fault(*kind, None);
             self.plan.items.push(item);
         }
     }
 
-    fn fault(&mut self, kind: FaultKind) -> Item {
+    /// Alternates faults and pauses, as Maelstrom's nemesis does. Every other partition isolates the
+    /// leader.
+    fn add_periodic_faults(&mut self, kinds: &[FaultKind], interval_ms: u64) {
+        let interval_ms = interval_ms.min(self.plan.heal_at_ms).max(1);
+        let lengths = interval_ms.div_ceil(2)..=interval_ms * 3 / 2;
+        let (mut at_ms, mut is_leaders_turn) = (interval_ms.min(self.plan.heal_at_ms / 4), false);
+        while at_ms < self.plan.heal_at_ms
+            && let Some(&kind) = kinds.choose(&mut self.rng)
+        {
+            let for_ms = self.rng.random_range(lengths.clone());
+            is_leaders_turn ^= kind == FaultKind::Partition;
+            if kind == FaultKind::Partition && is_leaders_turn {
+                self.isolate_leader(at_ms, for_ms);
+            } else {
+                let item = Item { at_ms, ..self.fault(kind, Some(for_ms)) };
+                self.plan.items.push(item);
+            }
+            at_ms += for_ms + self.rng.random_range(lengths.clone());
+        }
+    }
+
+    /// Waits for a sign that there is a leader, and separates it from the others.
+    fn isolate_leader(&mut self, at_ms: u64, for_ms: u64) {
+        let after = Some(if self.requests > 0 { Trigger::Answer } else { Trigger::Line });
+        let action = Action::Partition { nodes: vec![Target::Leader], for_ms };
+        self.plan.items.push(Item { at_ms, after, action });
+    }
+
+    /// Draws a fault. One with a given duration waits for no trigger.
+    fn fault(&mut self, kind: FaultKind, for_ms: Option<u64>) -> Item {
         use Trigger::*;
         let triggers =
             [Line, Save, Answer, VoteRequest, Vote, NewLeader, Entries, Acknowledgement, Commit];
         let is_aimed = matches!(kind, FaultKind::Partition | FaultKind::Cut | FaultKind::Crash);
         let after = triggers.choose(&mut self.rng).copied();
         let after = after.filter(|it| self.plan.lockstep || *it != Save);
-        let after = after.filter(|_| is_aimed && self.rng.random_ratio(2, 3));
+        let after = after.filter(|_| is_aimed && for_ms.is_none() && self.rng.random_ratio(2, 3));
         let subject = match after {
             Some(_) => Target::Sender,
             None if self.rng.random() => Target::Leader,
             None => self.node(),
         };
         let (timeout, percent) = (self.plan.election_timeout_ms, self.rng.random_range(10..=60));
-        let for_ms = self.rng.random_range(timeout / 2..=4 * timeout);
+        let for_ms = for_ms.unwrap_or_else(|| self.rng.random_range(timeout / 2..=4 * timeout));
         let up_to_ms = self.rng.random_range(timeout.div_ceil(8)..=2 * timeout).min(MAX_DELAY_MS);
         let action = match kind {
             FaultKind::Partition => {
@@ -298,7 +344,7 @@ mod tests {
         fn a_plan_comes_back_from_its_file(seed: u64, nodes in 1..=9_u8, timeout in 1..=MAX_DELAY_MS) {
             let settings =
                 Settings { node_count: Some(nodes), election_timeout_ms: Some(timeout), ..settings() };
-            for plan in [settings.plan(seed), settings.calm_plan(), settings.failover_plan()] {
+            for plan in [settings.plan(seed), settings.calm_plan(), settings.probe_plan(), settings.failover_plan()] {
                 prop_assert_eq!(Plan::from_json(&plan.to_json())?, plan);
             }
         }
@@ -310,6 +356,24 @@ mod tests {
             let line = which.get(&lines);
             let huge = line.replacen(": ", ": 99999999999", 1);
             prop_assert!(Plan::from_json(&text.replacen(line, &huge, 1)).is_err());
+        }
+    }
+
+    #[test]
+    fn an_interval_sets_the_length_of_faults_and_pauses() {
+        let settings = Settings {
+            faults: vec![FaultKind::Partition],
+            duration_ms: Some(60_000),
+            fault_interval_ms: Some(3_000),
+            rate: Some(0.0),
+            ..Settings::default()
+        };
+        let items = settings.plan(0).items;
+        assert!(items.len() >= 7);
+        for pair in items.windows(2) {
+            let length = pair[0].action.duration_ms();
+            let pause = pair[1].at_ms - pair[0].at_ms - length;
+            assert!([length, pause].iter().all(|it| (1_500..=4_500).contains(it)), "{pair:?}");
         }
     }
 

@@ -14,8 +14,8 @@
 //!
 //! # Caveats
 //!
-//! - Inference assumes the messages of the paper's Figure 2. It stops at any other message that has
-//!   a term, and the run is then checked by its answers alone.
+//! - Inference knows the messages of the paper's Figure 2, pre-votes and snapshots. If another
+//!   message may carry entries, only the invariants of elections are checked.
 //! - A rule that is broken without any consequence in the run goes unnoticed.
 
 mod checker;

@@ -36,6 +36,12 @@ pub struct Plan {
     pub(crate) progress_timeout_ms: u64,
     /// Whether Raft's invariants are inferred from messages.
     pub(crate) infer: bool,
+    /// Whether that is limited to the invariants of elections.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) elections_only: bool,
+    /// Whether the run ends by forcing an election, to measure the election timeout.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) probe: bool,
     pub(crate) items: Vec<Item>,
 }
 

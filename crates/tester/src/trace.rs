@@ -23,8 +23,12 @@ pub(crate) enum Source {
     Inferred,
     /// A line of `docs/log-viewer.md` that a node printed on its standard error.
     Printed,
+    /// Such a line as a note, for a log that is made of other lines.
+    PrintedNote,
     /// Anything else that it printed there.
     Note,
+    /// An inferred line that turned out to be unreliable.
+    Retracted,
 }
 
 #[derive(Debug, Default)]
@@ -69,13 +73,31 @@ impl Trace {
             Some((kind, event)) if !is_torn || matches!(kind, "STORE" | "TRUNCATE") => {
                 self.has_printed |= kind != "START";
                 self.add(Source::Printed, format_args!("{event}"));
+                self.add_text(Source::PrintedNote, node, &line);
             }
-            _ if self.note_bytes > MAX_NOTE_BYTES => {}
-            _ => {
-                self.note_bytes += line.len() + size_of::<Line>();
-                let is_last = self.note_bytes > MAX_NOTE_BYTES;
-                let text = if is_last { "(further notes are left out)" } else { &line };
-                self.add(Source::Note, format_args!("NOTE {node} {text}"));
+            _ => self.add_text(Source::Note, node, &line),
+        }
+    }
+
+    fn add_text(&mut self, source: Source, node: Node, text: &str) {
+        if self.note_bytes > MAX_NOTE_BYTES {
+            return;
+        }
+        self.note_bytes += text.len() + size_of::<Line>();
+        match self.note_bytes > MAX_NOTE_BYTES {
+            true => {
+                self.add(Source::Note, format_args!("NOTE {node} (further notes are left out)"))
+            }
+            false => self.add(source, format_args!("NOTE {node} {text}")),
+        };
+    }
+
+    /// Withdraws the lines of these kinds that have been inferred so far.
+    pub fn retract(&mut self, kinds: &[&str]) {
+        for line in self.lines.iter_mut().filter(|it| it.source == Source::Inferred) {
+            let kind = self.text[line.range.clone()].split(' ').nth(1);
+            if kind.is_some_and(|it| kinds.contains(&it)) {
+                line.source = Source::Retracted;
             }
         }
     }

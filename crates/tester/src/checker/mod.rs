@@ -1,17 +1,18 @@
 //! Checks a finished run, and reports its first violated property with the log lines that prove it.
 
 mod history;
+mod invariants;
+mod stall;
 
+use crate::generate::FaultKind;
 use crate::infer::Inference;
 use crate::plan::Plan;
+use crate::protocol::Node;
 use crate::trace::{LineId, Source, Trace};
 use crate::world::{NodeFailure, Request};
 use history::{Linearizability, TIME_BOUND};
 use raftbank_logs::{self as logs, Span};
-use std::collections::BTreeSet;
-
-/// The number of last requests to show for a cluster that makes no progress.
-const STALLED_REQUESTS_SHOWN: usize = 3;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// A smaller lag is usual, whatever the election timeout.
 const MIN_LAG_MS: u64 = 20;
@@ -26,6 +27,10 @@ pub(crate) struct Record {
     pub steps: u64,
     pub has_saved: bool,
     pub lag_ms: u64,
+    /// The time and the wording of each node's last error.
+    pub last_errors: BTreeMap<Node, (u64, String)>,
+    pub effects: BTreeMap<FaultKind, usize>,
+    pub election_timeout_ms: Option<u64>,
 }
 
 #[derive(Debug)]
@@ -49,15 +54,26 @@ pub struct Report {
     pub successes: usize,
     /// A node has saved something.
     pub has_saved: bool,
-    /// A message showed that inference cannot be relied on for this program.
+    /// A message showed that logs cannot be inferred for this program.
     pub has_unknown_messages: bool,
     /// No node died or hung.
     pub is_complete: bool,
-    pub(crate) election_waits_ms: Vec<u64>,
+    /// The faults that took effect, with the number of crashes or of affected messages.
+    pub effects: BTreeMap<FaultKind, usize>,
+    /// The number of times that another node became leader. `None` if no leader was seen.
+    pub leader_changes: Option<usize>,
+    /// The part of `checked` that the messages exercised. The rest comes from printed lines.
+    pub inferred: BTreeSet<Property>,
+    /// The reason why only elections were inferred from messages, as a clause.
+    pub elections_only: Option<String>,
+    /// A clause that quotes the first message that has a term and is not recognised.
+    pub unknown_message: Option<String>,
+    /// The measurement of a [`Settings::probe_plan`](crate::Settings::probe_plan).
+    pub election_timeout_ms: Option<u64>,
     pub(crate) first_success_ms: Option<u64>,
 }
 
-/// The source of the evidence for Raft's invariants.
+/// The main source of the evidence for Raft's invariants.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Coverage {
@@ -72,7 +88,7 @@ pub enum Coverage {
 #[non_exhaustive]
 pub struct Failure {
     pub property: Property,
-    /// One sentence, and sometimes a second with the cause.
+    /// One sentence, and sometimes more with the cause.
     pub text: String,
     pub at_ms: u64,
     /// Lines of the log, with their numbers.
@@ -131,18 +147,14 @@ pub(crate) struct Finding {
 
 pub(crate) fn check(record: &Record) -> Report {
     let Record { history, inference, trace, .. } = record;
-    let coverage = record.coverage();
+    let (printed, inferred) = (record.examine_printed(), record.examine_inferred());
+    let coverage = record.coverage(&printed, &inferred);
     let source = match coverage {
         Coverage::Inferred => Some(Source::Inferred),
         Coverage::Printed => Some(Source::Printed),
         Coverage::AnswersOnly(_) => None,
     };
-    let (mut findings, mut checked, mut doubt) = (Vec::new(), BTreeSet::new(), None);
-    findings.extend(source.and_then(|source| record.check_invariants(source, &mut checked)));
-    if coverage == Coverage::Inferred {
-        checked.extend(&inference.checked);
-        findings.extend(inference.finding.clone());
-    }
+    let (mut findings, mut doubt) = (Vec::from_iter(printed.finding.or(inferred.finding)), None);
     match history::check(history, TIME_BOUND) {
         Linearizability::Holds => {}
         Linearizability::Broken { text, proof } => {
@@ -170,62 +182,26 @@ pub(crate) fn check(record: &Record) -> Report {
         failure: first.map(|finding| record.failure(finding, source)),
         doubt,
         coverage,
-        checked,
+        checked: &printed.checked | &inferred.checked,
         steps: record.steps,
         requests: history.len(),
         successes: successes.clone().count(),
         has_saved: record.has_saved,
-        has_unknown_messages: inference.stopped.is_some(),
+        has_unknown_messages: inference.log_doubt.is_some(),
         is_complete: !matches!(record.ending, Ending::NodeFailed { .. }),
-        election_waits_ms: inference.election_waits_ms.clone(),
+        effects: record.effects.clone(),
+        leader_changes: inference.leader_changes(),
+        elections_only: inference.log_doubt.clone().filter(|_| !inferred.checked.is_empty()),
+        unknown_message: inference.first_unknown.clone().filter(|_| !inferred.checked.is_empty()),
+        inferred: inferred.checked,
+        election_timeout_ms: record.election_timeout_ms,
         first_success_ms: successes.map(|answered| trace.time_ms(answered.line)).min(),
     }
 }
 
 impl Record {
-    fn coverage(&self) -> Coverage {
-        Coverage::AnswersOnly(match &self.inference.stopped {
-            _ if self.trace.has_printed => return Coverage::Printed,
-            Some(reason) => reason.clone(),
-            None if !self.inference.has_recognised => "no Raft message was recognised".to_owned(),
-            None if !self.plan.infer => "inference is switched off".to_owned(),
-            None => return Coverage::Inferred,
-        })
-    }
-
     fn has_lagged(&self) -> bool {
         self.lag_ms > (self.plan.election_timeout_ms / 4).max(MIN_LAG_MS)
-    }
-
-    fn check_invariants(
-        &self,
-        source: Source,
-        checked: &mut BTreeSet<Property>,
-    ) -> Option<Finding> {
-        let log =
-            self.trace.render(&self.plan.name, &[Source::Tester, Source::Start, source], u64::MAX);
-        let report = raftbank_logs::examine(log.text.as_bytes()).ok()?;
-        let verdicts = report.verdicts.iter().filter(|it| it.checks > 0 && it.is_checked());
-        // Inferred terms and commit indexes rise by construction.
-        let is_observed = |it: &logs::Property| {
-            source == Source::Printed || *it != logs::Property::NothingGoesBack
-        };
-        checked.extend(verdicts.map(|it| it.promise).filter(is_observed).map(Property::Raft));
-        let first = report.findings.into_iter().min_by_key(|it| it.proof.last().copied())?;
-        let proof = first.proof.iter().filter_map(|number| log.id(*number)).collect();
-        Some(Finding { property: Property::Raft(first.promise), text: first.text, proof })
-    }
-
-    fn stall_finding(&self, since_ms: u64) -> Finding {
-        let last = &self.history[self.history.len().saturating_sub(STALLED_REQUESTS_SHOWN)..];
-        let lines =
-            last.iter().flat_map(|it| [Some(it.line), it.answer.map(|answered| answered.line)]);
-        let mut proof: Vec<LineId> = lines.flatten().collect();
-        proof.sort_unstable();
-        let waited = Span((self.trace.now_ms - since_ms) * 1000);
-        let text =
-            format!("No request succeeded for {waited}, although all nodes and links were up.");
-        Finding { property: Property::Progress, text, proof }
     }
 
     fn node_finding(&self, failure: &NodeFailure) -> Finding {
@@ -255,6 +231,7 @@ impl Record {
         let at_ms = proof.last().map_or(self.trace.now_ms, |line| self.trace.time_ms(*line));
         let mut sources = vec![Source::Tester, Source::Note];
         sources.extend(source.map_or(vec![Source::Boot], |source| vec![Source::Start, source]));
+        sources.extend((source != Some(Source::Printed)).then_some(Source::PrintedNote));
         let mut log = self.trace.render(&self.plan.name, &sources, at_ms);
         let cite = |id: &LineId| Some((log.number(*id)?, self.trace.text(*id).to_owned()));
         let evidence: Vec<_> = proof.iter().filter_map(cite).collect();

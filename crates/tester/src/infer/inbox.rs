@@ -1,6 +1,6 @@
 //! Matches a node's replies with the requests that it received.
 
-use super::rpc::{Append, Reply};
+use super::rpc::{Append, Position, Reply};
 use crate::protocol::Node;
 use crate::trace::LineId;
 use std::collections::VecDeque;
@@ -8,17 +8,37 @@ use std::rc::Rc;
 
 const MAX_PENDING: usize = 256;
 
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Request {
+    Vote,
+    Append(Rc<Append>),
+    PreVote,
+    /// A snapshot, or a chunk of one, that ends with this entry.
+    Snapshot(Position),
+    Unknown,
+}
+
 /// A request that a node has received and not answered.
 #[derive(Clone, Debug)]
 pub(super) struct Pending {
     pub from: Node,
     pub msg_id: Option<i64>,
     pub term: u32,
-    /// `None` for a vote request.
-    pub append: Option<Rc<Append>>,
+    pub request: Request,
     /// The receiver's term when it arrived.
     pub receiver_term: u32,
     pub line: LineId,
+}
+
+/// The request that a reply answers.
+pub(super) enum Match {
+    /// A vote request or an append, if one was found.
+    Basic(Option<Pending>),
+    /// A request whose reply proves nothing: a pre-vote binds nobody, and a snapshot may be
+    /// installed later or never.
+    Extension,
+    /// Either of those.
+    Ambiguous,
 }
 
 /// A node's unanswered requests, oldest first.
@@ -33,25 +53,82 @@ impl Inbox {
         self.0.push_back(request);
     }
 
-    /// The request that a reply answers.
-    ///
+    /// Removes the latest request that fits.
+    pub fn remove(&mut self, fits: impl Fn(&Pending) -> bool) -> Option<Pending> {
+        self.0.remove(self.0.iter().rposition(fits)?)
+    }
+
+    pub fn turn_votes_into_pre_votes(&mut self) {
+        for pending in self.0.iter_mut().filter(|it| it.request == Request::Vote) {
+            pending.request = Request::PreVote;
+        }
+    }
+
+    pub fn forget_pre_votes(&mut self) {
+        self.0.retain(|it| it.request != Request::PreVote);
+    }
+
+    /// Finds and removes the request that a reply answers.
+    pub fn take(&mut self, from: Node, in_reply_to: Option<i64>, reply: Reply) -> Match {
+        if in_reply_to.is_some() {
+            let pending = self.remove(|it| it.from == from && it.msg_id == in_reply_to);
+            return match pending.as_ref().map(|it| &it.request) {
+                Some(Request::PreVote | Request::Snapshot(_)) => Match::Extension,
+                Some(Request::Unknown) => Match::Ambiguous,
+                _ => Match::Basic(pending),
+            };
+        }
+        // A vote may be written as `success`, too.
+        let basic = self
+            .take_by_term(from, reply)
+            .or_else(|| self.take_by_term(from, Reply { is_vote: true, ..reply }));
+        let last_index = basic.as_ref().and_then(Pending::last_index);
+        let is_rival = |it: &Pending| {
+            it.from == from
+                && match it.request {
+                    Request::Vote | Request::Append(_) => false,
+                    Request::Snapshot(_) => !reply.is_vote && it.term >= reply.term,
+                    Request::PreVote if last_index.is_some() => false,
+                    // A pre-vote has its sender's term, or the next one.
+                    Request::PreVote | Request::Unknown => it.term >= reply.term.saturating_sub(1),
+                }
+        };
+        let is_confirmed = last_index.is_some() && last_index == reply.matched;
+        if is_confirmed || !self.0.iter().any(is_rival) {
+            return Match::Basic(basic);
+        }
+        // The rival goes last, so that all replies that may be its own are ambiguous.
+        if basic.is_none() {
+            self.remove(is_rival);
+        }
+        Match::Ambiguous
+    }
+
     /// Without `in_reply_to`, and with replies in any order, a success proves only the shortest append that
     /// it can answer. For that to hold of later ones too, a refusal removes the longest.
-    pub fn take(&mut self, from: Node, in_reply_to: Option<i64>, reply: Reply) -> Option<Pending> {
+    fn take_by_term(&mut self, from: Node, reply: Reply) -> Option<Pending> {
         let pending = &mut self.0;
-        if in_reply_to.is_some() {
-            let position =
-                pending.iter().rposition(|it| it.from == from && it.msg_id == in_reply_to);
-            return pending.remove(position?);
-        }
-        let fits = |it: &Pending| it.from == from && it.append.is_none() == reply.is_vote;
+        let fits = |it: &Pending| match it.request {
+            Request::Vote => it.from == from && reply.is_vote,
+            Request::Append(_) => it.from == from && !reply.is_vote,
+            _ => false,
+        };
         pending.retain(|it| !fits(it) || it.term >= reply.term);
         let mut candidates =
             (0..pending.len()).filter(|it| fits(&pending[*it]) && pending[*it].term == reply.term);
-        let length = |it: &usize| pending[*it].append.as_ref().map(|it| it.last_index());
+        let length = |it: &usize| pending[*it].last_index();
         let shortest = pending[candidates.clone().min_by_key(length)?].clone();
         let answered = if reply.is_yes { candidates.next() } else { candidates.max_by_key(length) };
         pending.remove(answered?);
         Some(shortest)
+    }
+}
+
+impl Pending {
+    fn last_index(&self) -> Option<i64> {
+        match &self.request {
+            Request::Append(append) => Some(append.last_index()),
+            _ => None,
+        }
     }
 }

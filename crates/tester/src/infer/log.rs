@@ -38,6 +38,8 @@ pub(super) struct NodeLog {
     entries: BTreeMap<i64, u32>,
     /// Every entry that the node has stored or received, by index and term.
     seen: BTreeSet<(i64, u32)>,
+    /// The end of the longest snapshot that it has received.
+    snapshot_index: i64,
     /// The highest index that it has acknowledged. Only that much must survive a crash.
     acknowledged: i64,
     /// From here on, an append that it has not acknowledged may have replaced the entries.
@@ -49,16 +51,24 @@ pub(super) struct NodeLog {
 impl NodeLog {
     pub fn new(node: Node) -> Self {
         let (entries, seen, may_be_replaced, may_be_removed) = Default::default();
-        Self { node, entries, seen, acknowledged: -1, may_be_replaced, may_be_removed }
+        Self {
+            node,
+            entries,
+            seen,
+            snapshot_index: -1,
+            acknowledged: -1,
+            may_be_replaced,
+            may_be_removed,
+        }
     }
 
     pub fn has(&self, index: i64) -> bool {
         self.entries.contains_key(&index)
     }
 
-    /// False if no append can have brought it this entry.
+    /// False if no append or snapshot can have brought it this entry.
     pub fn has_seen(&self, Position { index, term }: Position) -> bool {
-        term == 0 || self.seen.contains(&(index, term))
+        term == 0 || index <= self.snapshot_index || self.seen.contains(&(index, term))
     }
 
     /// Its last known entry, unless that is in doubt.
@@ -86,6 +96,18 @@ impl NodeLog {
         }
         if self.conflicts(append.previous) {
             lower(&mut self.may_be_removed, append.previous.index);
+        }
+    }
+
+    /// Records that the node received a snapshot, which may replace all entries that differ from it.
+    pub fn receive_snapshot(&mut self, last: Position, catalog: &Catalog) {
+        self.snapshot_index = self.snapshot_index.max(last.index);
+        let chain = std::iter::successors(Some(last), |it| catalog.before(*it));
+        let shared =
+            chain.take(MAX_IMPLIED_ENTRIES).find(|it| self.term_at(it.index) == Some(it.term));
+        let first_other = self.entries.range(shared.map_or(0, |it| it.index + 1)..).next();
+        if let Some((index, _)) = first_other.filter(|_| shared != Some(last)) {
+            lower(&mut self.may_be_replaced, *index);
         }
     }
 

@@ -1,14 +1,17 @@
-//! Recognises the messages of the paper's Figure 2 by their fields, ignoring case and underscores.
+//! Recognises Raft's messages by their fields, ignoring case and underscores.
 
-use crate::protocol::{Body, integer};
+use crate::protocol::{Body, Node, integer};
 use serde_json::value::RawValue;
 use std::rc::Rc;
 
 /// A higher index is garbage, such as an unsigned -1.
 const MAX_INDEX: i64 = 1 << 40;
 
-/// How deep inside an entry its client's request is looked for.
+/// The deepest nesting of a client's request in an entry, or of a position in a snapshot.
 const MAX_DEPTH: u8 = 3;
+
+/// A longer string is data, and does not name a kind of message.
+const MAX_LABEL_BYTES: usize = 64;
 
 /// An entry's index, in the node's own numbering, and its term. Term 0 stands for no entry, or a dummy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -25,10 +28,31 @@ pub(crate) enum Shape {
     },
     Append(Rc<Append>),
     Reply(Reply),
-    /// A message with a term in an unrecognised form. It may change a log or a vote.
-    Unknown,
+    PreVote(PreVote),
+    Snapshot {
+        term: u32,
+        last: Position,
+    },
+    Unknown(Unknown),
     /// A message without a term, such as a forwarded request.
     Other,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum PreVote {
+    /// A request, with its term.
+    Request(Option<u32>),
+    /// A reply, and whether it grants the pre-vote.
+    Reply(Option<bool>),
+}
+
+/// A message with a term in an unrecognised form.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Unknown {
+    pub term: Option<u32>,
+    /// Whether it has room for an entry, or for an entry's index and term.
+    pub may_change_log: bool,
+    pub names_snapshot: bool,
 }
 
 /// A reply. It is taken to answer an append unless it is certain to be about a vote.
@@ -68,16 +92,60 @@ struct Fields<'a> {
     commit: Option<&'a RawValue>,
     is_about_vote: bool,
     is_pre_vote: bool,
+    names_snapshot: bool,
     has_other_flag: bool,
     has_other_structure: bool,
 }
 
 pub(crate) fn recognise(body: &Body) -> Shape {
     let fields = Fields::of(body);
-    match fields.term {
-        None => Shape::Other,
-        Some(term) => fields.shape(term).unwrap_or(Shape::Unknown),
+    let term = fields.term.and_then(parse_term);
+    if fields.is_pre_vote && fields.previous[0].is_none() {
+        let answer = fields.granted.or(fields.success).filter(|_| fields.last[1].is_none());
+        return Shape::PreVote(match answer.or(body.get("in_reply_to")) {
+            Some(answer) => PreVote::Reply(answer.get().parse().ok()),
+            None => PreVote::Request(term),
+        });
     }
+    if fields.term.is_none() {
+        return Shape::Other;
+    }
+    term.and_then(|term| fields.shape(term, body)).unwrap_or_else(|| {
+        let names_snapshot = fields.names_snapshot && !fields.has_other_structure;
+        Shape::Unknown(Unknown { term, may_change_log: may_change_log(body), names_snapshot })
+    })
+}
+
+fn may_change_log(body: &Body) -> bool {
+    let content = body.fields().filter(|(name, value)| {
+        !["type", "msg_id", "in_reply_to"].contains(name)
+            && !["true", "false", "[]", "{}"].contains(&value.get())
+            && Node::parse(value.get().trim_matches('"')).is_none()
+    });
+    let (numbers, data): (Vec<_>, Vec<_>) = content.partition(|(_, it)| integer(it).is_some());
+    // One of the numbers is the message's own term.
+    numbers.len() > 2 || !data.is_empty()
+}
+
+/// Finds a snapshot's last entry in a message, or in an object at this depth inside it.
+fn snapshot_end(object: &Body, depth: u8) -> Option<Position> {
+    let (mut end, mut name) = ([None; 2], String::new());
+    for (written, value) in object.fields() {
+        normalise(written, &mut name);
+        let prefixes = ["last", "snapshot", "snap", "last", "included", "include", "base", "log"];
+        match prefixes.iter().fold(&*name, |rest, it| rest.strip_prefix(it).unwrap_or(rest)) {
+            // A second position might be the end of the sender's log.
+            "index" | "idx" if end[0].is_some() => return None,
+            "index" | "idx" => end[0] = Some(value),
+            "term" if depth > 0 || name != "term" => end[1] = Some(value),
+            "entries" if value.get() != "[]" => return None,
+            _ => {}
+        }
+    }
+    let mut inner =
+        object.fields().filter(|(_, it)| depth < MAX_DEPTH && it.get().starts_with('{'));
+    parse_position(end)
+        .or_else(|| inner.find_map(|(_, it)| snapshot_end(&Body::parse(it).ok()?, depth + 1)))
 }
 
 impl<'a> Fields<'a> {
@@ -100,7 +168,10 @@ impl<'a> Fields<'a> {
                 "commitindex" => &mut fields.commit,
                 _ if name.starts_with("leadercommit") => &mut fields.commit,
                 _ => {
-                    fields.add_other(value.get(), &mut name);
+                    match fields.rare_slot(&name, value) {
+                        Some(slot) => *slot = slot.or(Some(value)),
+                        None => fields.add_other(value.get(), &mut name),
+                    }
                     continue;
                 }
             };
@@ -109,28 +180,56 @@ impl<'a> Fields<'a> {
         fields
     }
 
+    /// Returns the place for a less common name, which counts only where the usual one is absent.
+    fn rare_slot(&mut self, name: &str, value: &RawValue) -> Option<&mut Option<&'a RawValue>> {
+        let is_flag = matches!(value.get(), "true" | "false");
+        Some(match name {
+            "voted" | "votegrant" | "isgranted" | "grant" if is_flag => &mut self.granted,
+            "succeed" | "succeeded" | "issuccess" | "accepted" if is_flag => &mut self.success,
+            "leaderterm" | "candidateterm" | "followerterm" | "replyterm" | "curterm" => {
+                &mut self.term
+            }
+            "prelogindex" | "preindex" => &mut self.previous[0],
+            "prelogterm" | "preterm" => &mut self.previous[1],
+            "committedindex" | "commitidx" | "commit" => &mut self.commit,
+            _ => return None,
+        })
+    }
+
     /// `word` holds the field's name, and is overwritten.
     fn add_other(&mut self, value: &str, word: &mut String) {
+        let names_pre_vote = |word: &str| {
+            matches!(word, "pre" | "ispre") || word.contains("prevote") || word.contains("preelect")
+        };
+        if matches!(value, "false" | "0" | "-1" | "\"\"") {
+            return;
+        }
+        let is_snapshot_field = word.contains("snap") || word.starts_with("lastinclude");
+        self.names_snapshot |= is_snapshot_field;
+        self.is_pre_vote |= matches!(value, "true" | "1") && names_pre_vote(word);
         if value == "true" {
             self.has_other_flag = true;
-            self.is_pre_vote |= word.contains("prevote");
         } else if value.starts_with('"') {
-            normalise(value, word);
+            self.has_other_structure |= is_snapshot_field;
+            normalise(if value.len() <= MAX_LABEL_BYTES { value } else { "" }, word);
             self.is_about_vote |= word.contains("vote");
-            self.is_pre_vote |= word == "pre" || word.contains("prevote");
+            self.is_pre_vote |= names_pre_vote(word);
+            self.names_snapshot |= word.contains("snap");
         } else {
             self.has_other_structure |= value.starts_with(['[', '{']) && value.len() > 2;
         }
     }
 
-    fn shape(&self, term: &RawValue) -> Option<Shape> {
-        let term = parse_term(term).filter(|_| !self.is_pre_vote)?;
+    fn shape(&self, term: u32, body: &Body) -> Option<Shape> {
         if self.granted.or(self.success).is_some() {
             // With both, one structure serves for all messages, and its fields prove nothing.
             let is_yes = self.granted.xor(self.success)?.get().parse().ok()?;
             let is_vote = self.granted.is_some() || self.is_about_vote;
             let matched = self.matched.and_then(integer);
             return Some(Shape::Reply(Reply { term, is_yes, is_vote, matched }));
+        }
+        if self.names_snapshot && !self.is_about_vote && self.previous[0].is_none() {
+            return Some(Shape::Snapshot { term, last: snapshot_end(body, 0)? });
         }
         if term == 0 || self.has_other_structure {
             return None;
@@ -182,7 +281,15 @@ fn parse_entry(index: i64, raw: &RawValue) -> Option<(Position, Option<String>)>
         return None;
     }
     let term = parse_term(field(&entry, "term")?)?;
-    Some((Position { index, term }, find_request(&entry, MAX_DEPTH)))
+    let value = recorded_value(&entry).or_else(|| find_request(&entry, MAX_DEPTH));
+    Some((Position { index, term }, value))
+}
+
+/// Returns the digest that stands for an entry's command in a recording of a Go lab.
+fn recorded_value(entry: &Body) -> Option<String> {
+    let value: String = serde_json::from_str(entry.get("raftbank_value")?.get()).ok()?;
+    let is_plain = value.chars().all(|it| it.is_ascii_alphanumeric() || "-#".contains(it));
+    (is_plain && !value.is_empty()).then_some(value)
 }
 
 fn field<'a>(object: &Body<'a>, name: &str) -> Option<&'a RawValue> {
@@ -202,56 +309,4 @@ fn find_request(object: &Body, depth: u8) -> Option<String> {
     });
     let mut inner = object.fields().filter(|(_, value)| depth > 0 && value.get().starts_with('{'));
     request.or_else(|| inner.find_map(|(_, it)| find_request(&Body::parse(it).ok()?, depth - 1)))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn shape(body: &str) -> Shape {
-        recognise(&Body::parse(serde_json::from_str(body).unwrap()).unwrap())
-    }
-
-    #[test]
-    fn fields_are_recognised_in_any_spelling() {
-        let last = Position { index: -1, term: 0 };
-        let body = r#"{"type":"RV","Term":2,"lastLogIndex":-1,"last-log-term":-1}"#;
-        assert_eq!(shape(body), Shape::VoteRequest { term: 2, last });
-        let body = r#"{"type":"vote_reply","term":2,"success":true}"#;
-        let reply = Reply { term: 2, is_yes: true, is_vote: true, matched: None };
-        assert_eq!(shape(body), Shape::Reply(reply));
-        let body = r#"{"term":2,"success":false,"last_log_index":4,"prev_log_index":9}"#;
-        assert_eq!(shape(body), Shape::Reply(Reply { is_yes: false, is_vote: false, ..reply }));
-    }
-
-    #[test]
-    fn an_entry_is_known_by_its_request() {
-        let body = r#"{"term":2,"previous_log_index":1,"previous_log_term":0,"leaderCommitIndex":1,
-            "entries":[{"Term":2,"op":{"body":{"type":"cas","key":0,"from":1,"to":2}}},[null,2]]}"#;
-        let Shape::Append(append) = shape(body) else { panic!("it is an append") };
-        let at = |index| Position { index, term: 2 };
-        assert_eq!(append.entries, [(at(2), Some("cas(0,1,2)".to_owned())), (at(3), None)]);
-        assert_eq!(append.commit, Some(1));
-    }
-
-    #[test]
-    fn whatever_else_has_a_term_is_unknown() {
-        for body in [
-            r#"{"type":"pre_vote","term":2,"last_log_index":0,"last_log_term":0}"#,
-            r#"{"type":"vote","term":2,"last_log_index":0,"last_log_term":0,"probe":true}"#,
-            r#"{"type":"vote_reply","term":2,"granted":true,"PreVote":true}"#,
-            r#"{"type":"snapshot","term":2,"last_index":9,"last_term":1,"data":{"0":1}}"#,
-            r#"{"type":"heartbeat","term":2}"#,
-            r#"{"term":2,"prev_log_index":0,"prev_log_term":0,"suffix":[{"term":2}]}"#,
-            r#"{"term":2,"prev_log_index":0,"prev_log_term":0,"entries":[[2,1]]}"#,
-            r#"{"term":2,"prev_log_index":2,"prev_log_term":1,"entries":[[3,"x"]]}"#,
-            r#"{"term":2,"prev_log_index":0,"prev_log_term":0,"entries":[{"term":2,"index":7}]}"#,
-            r#"{"term":2,"prev_log_index":18446744073709551615,"prev_log_term":0}"#,
-            r#"{"term":"2","success":true}"#,
-            r#"{"term":2,"success":false,"vote_granted":false,"prev_log_index":0}"#,
-        ] {
-            assert_eq!(shape(body), Shape::Unknown, "{body}");
-        }
-        assert_eq!(shape(r#"{"type":"write","key":0,"value":1}"#), Shape::Other);
-    }
 }

@@ -4,11 +4,15 @@
 //! cannot know what became of a request.
 
 use crate::plan::Plan;
-use crate::protocol::{Answer, Body, Cause, Node, Operation};
+use crate::protocol::{Answer, Body, Cause, Node, Operation, excerpt};
 use crate::trace::{LineId, Source::Tester, Trace};
+use std::collections::BTreeMap;
 
 /// In election timeouts.
 const REQUEST_TIMEOUT: u64 = 2;
+
+/// The longest timeout in real time, where a run may last only a few election timeouts.
+const REAL_TIME_TIMEOUT_MS: u64 = 1_000;
 
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Request {
@@ -29,6 +33,8 @@ pub(crate) struct Answered {
 #[derive(Debug)]
 pub(super) struct Clients {
     pub history: Vec<Request>,
+    /// The time and the wording of each node's last error.
+    pub last_errors: BTreeMap<Node, (u64, String)>,
     /// Each client's requests by their positions in the history, from `c1` on. `c0` sends `init`.
     requests: Vec<Vec<usize>>,
     /// The clients that have not been replaced, by their positions in `requests`.
@@ -39,9 +45,18 @@ pub(super) struct Clients {
 
 impl Clients {
     pub fn new(plan: &Plan) -> Self {
-        let timeout_ms = (REQUEST_TIMEOUT * plan.election_timeout_ms).max(10 * plan.latency_ms);
-        let (history, requests, active) = Default::default();
-        Self { history, requests, active, concurrency: plan.concurrency.into(), timeout_ms }
+        let limit_ms = if plan.lockstep { u64::MAX } else { REAL_TIME_TIMEOUT_MS };
+        let timeout_ms =
+            (REQUEST_TIMEOUT * plan.election_timeout_ms).min(limit_ms).max(10 * plan.latency_ms);
+        let (history, last_errors, requests, active) = Default::default();
+        Self {
+            history,
+            last_errors,
+            requests,
+            active,
+            concurrency: plan.concurrency.into(),
+            timeout_ms,
+        }
     }
 
     /// `None` if all clients are waiting.
@@ -86,6 +101,12 @@ impl Clients {
         let answer = Answer::parse(request.operation, body)?;
         let line = trace.add(Tester, format_args!("ANSWER {by} -> c{client} {answer}"));
         request.answer = Some(Answered { by, answer, line });
+        if !answer.is_success() {
+            let text =
+                body.get("text").and_then(|it| serde_json::from_str::<String>(it.get()).ok());
+            let quote = text.map(|it| format!(", {:?}", excerpt(&it))).unwrap_or_default();
+            self.last_errors.insert(by, (trace.now_ms, format!("{answer}{quote}")));
+        }
         Ok(Some(*request))
     }
 }

@@ -2,6 +2,7 @@
 
 use super::network::Condition;
 use super::{Due, World};
+use crate::generate::FaultKind;
 use crate::plan::{Action, Target, Trigger};
 use crate::protocol::Node;
 use crate::trace::Source::Tester;
@@ -49,7 +50,6 @@ impl World {
         };
         let nodes = Node::first(self.plan.node_count);
         let healthy = Condition::default();
-        let cut = Condition { is_cut: true, ..healthy };
         let (affects, condition): (&dyn Fn(Node, Node) -> bool, _) = match action {
             Action::Request { to, body } => {
                 return nodes.filter(|it| is(to, *it)).for_each(|node| self.request(node, body));
@@ -62,11 +62,15 @@ impl World {
             }
             Action::Partition { ref nodes, .. } => {
                 let is_inside = move |node| nodes.iter().any(|it| is(*it, node));
-                (&move |from, to| is_inside(from) != is_inside(to), cut)
+                (
+                    &move |from, to| is_inside(from) != is_inside(to),
+                    Condition { is_partitioned: true, ..healthy },
+                )
             }
-            Action::Cut { from, to, .. } => {
-                (&move |one, other| is(from, one) && is(to, other), cut)
-            }
+            Action::Cut { from, to, .. } => (
+                &move |one, other| is(from, one) && is(to, other),
+                Condition { is_cut: true, ..healthy },
+            ),
             Action::Loss { percent, .. } => {
                 (&|_, _| true, Condition { loss_percent: percent, ..healthy })
             }
@@ -94,6 +98,7 @@ impl World {
         if self.stepping != Some(node) {
             self.log_crash(node);
         }
+        self.count_effects([FaultKind::Crash]);
         self.schedule(until_ms, Due::Start(node));
     }
 

@@ -7,6 +7,7 @@ mod clients;
 mod error;
 mod faults;
 mod network;
+mod probe;
 mod recovery;
 mod route;
 
@@ -16,12 +17,14 @@ pub(crate) use clients::Request;
 pub use error::{NodeFailure, RunError};
 
 use crate::checker::{self, Ending, Record, Report};
+use crate::generate::FaultKind;
 use crate::infer::Inference;
 use crate::plan::Plan;
 use crate::protocol::{Message, Node, Operation, excerpt};
 use crate::trace::{Source, Trace};
 use clients::Clients;
 use network::Network;
+use probe::Probe;
 use raftbank_engine::base::random::stream;
 use rand::RngExt;
 use recovery::Recovery;
@@ -49,11 +52,15 @@ enum Due {
     FaultEnds,
     Wake(Node),
     Request(Node, Request),
-    Arrival(Rc<Flight>),
+    /// A message, and the fault that delayed or duplicated it.
+    Arrival(Rc<Flight>, Option<FaultKind>),
     Heal,
     /// The next request of the recovery phase.
     Retry,
+    ForceElection,
     End,
+    /// The end of a probe whose nodes have sent each other nothing.
+    EndIfSilent,
 }
 
 #[derive(Debug, Default)]
@@ -100,6 +107,8 @@ pub struct World {
     /// Bytes held in messages and on disks.
     held_bytes: usize,
     has_saved: bool,
+    probe: Option<Probe>,
+    effects: BTreeMap<FaultKind, usize>,
 }
 
 impl World {
@@ -123,6 +132,8 @@ impl World {
             messages: 0,
             held_bytes: 0,
             has_saved: false,
+            probe: plan.probe.then(|| Probe::new(plan.node_count)),
+            effects: BTreeMap::new(),
         };
         for node in Node::first(plan.node_count) {
             world.schedule(0, Due::Start(node));
@@ -203,7 +214,11 @@ impl World {
 
     /// Checks the run. `lag_ms` is the longest time for which the caller fell behind its clock
     /// after healing.
-    pub fn finish(self, lag_ms: u64) -> Report {
+    pub fn finish(mut self, lag_ms: u64) -> Report {
+        if self.plan.elections_only {
+            self.inference.doubt_logs(|| "the plan has elections_only".to_owned());
+        }
+        self.inference.finish(&mut self.trace);
         checker::check(&Record {
             plan: self.plan,
             trace: self.trace,
@@ -213,6 +228,9 @@ impl World {
             steps: self.steps,
             has_saved: self.has_saved,
             lag_ms,
+            last_errors: self.clients.last_errors,
+            effects: self.effects,
+            election_timeout_ms: self.probe.and_then(|it| it.election_timeout_ms()),
         })
     }
 
@@ -228,6 +246,10 @@ impl World {
         self.scheduled += 1;
         self.queue.insert((at_ms, self.scheduled), due);
         (at_ms, self.scheduled)
+    }
+
+    fn count_effects(&mut self, faults: impl IntoIterator<Item = FaultKind>) {
+        faults.into_iter().for_each(|kind| *self.effects.entry(kind).or_default() += 1);
     }
 
     fn count_step(&mut self) -> Result<(), RunError> {
@@ -256,7 +278,7 @@ impl World {
                 let source = format!("\"c{}\"", request.client);
                 return Some((node, self.input_line(&source, node, &body.to_string())));
             }
-            Due::Arrival(flight) => return self.arrive(&flight),
+            Due::Arrival(flight, fault) => return self.arrive(&flight, fault),
             Due::Request(..) => {}
             Due::Item(item) if self.plan.items[item].after.is_some() => self.await_trigger(item),
             Due::TriggerTimeout(item) => self.start_waiting(|it, _| it == item, None),
@@ -269,7 +291,9 @@ impl World {
                 self.retry();
             }
             Due::Retry => self.retry(),
-            Due::End => self.ending = Some(Ending::Completed),
+            Due::ForceElection => self.force_election(),
+            Due::EndIfSilent if self.messages > 0 => {}
+            Due::End | Due::EndIfSilent => self.ending = Some(Ending::Completed),
         }
         None
     }
@@ -315,7 +339,7 @@ impl World {
             self.ending = Some(Ending::Stalled { since_ms: recovery.progress_ms });
             return;
         }
-        let (node, operation) = recovery.next_request();
+        let (node, operation) = recovery.next_request(waited_ms);
         self.request(node, operation);
         // Backing off keeps a stalled leader's log short.
         let timeout_ms = self.plan.election_timeout_ms;

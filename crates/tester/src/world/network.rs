@@ -1,5 +1,6 @@
 //! The links between nodes: the engine's channel, set to the faults that are active.
 
+use crate::generate::FaultKind;
 use crate::plan::Plan;
 use crate::protocol::Node;
 use crate::trace::{Source::Tester, Trace};
@@ -14,6 +15,7 @@ pub(super) type Link = (Node, Node);
 /// The faults of a link. Where faults overlap, the worst applies.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Condition {
+    pub is_partitioned: bool,
     pub is_cut: bool,
     pub loss_percent: u8,
     pub delay_ms: u64,
@@ -34,6 +36,8 @@ pub(super) struct Network {
     /// Each link has its own random stream, so that traffic on one does not shift the others' delays.
     links: BTreeMap<Link, (Condition, Rng)>,
     faults: Vec<Fault>,
+    /// The longest delay of a healthy link.
+    delay_max: Span,
 }
 
 impl Network {
@@ -49,6 +53,7 @@ impl Network {
             channel: Channel::new(Settings { delay_min, delay_max, ..Settings::default() }),
             links: links.filter(|(from, to)| from != to).map(|it| (it, state(it))).collect(),
             faults: Vec::new(),
+            delay_max,
         }
     }
 
@@ -72,7 +77,7 @@ impl Network {
             let faults = self.faults.iter().filter(|fault| fault.links.contains(link));
             let worst = faults.fold(Condition::default(), |worst, it| worst.with(it.condition));
             let (sender, receiver) = (endpoint(*from), endpoint(*to));
-            if worst.is_cut {
+            if worst.is_down() {
                 self.channel.cut(sender, receiver);
             }
             let usual = self.channel.link(sender, receiver);
@@ -85,7 +90,7 @@ impl Network {
             );
 
             let before = std::mem::replace(condition, worst);
-            if before != worst && !(before.is_cut && worst.is_cut) {
+            if before != worst && !(before.is_down() && worst.is_down()) {
                 let (kind, fields) = worst.line();
                 trace.add(Tester, format_args!("{kind} {from} -> {to}{fields}"));
             }
@@ -110,6 +115,22 @@ impl Network {
         ]
     }
 
+    /// Whether only a delay fault explains that a message takes so long.
+    pub fn is_late(&self, (from, to): Link, delay_ms: u64) -> bool {
+        from != to && Span::ms(delay_ms) > self.delay_max
+    }
+
+    /// Returns the faults that explain a message which this link has just dropped.
+    pub fn causes_of_drop(&self, link: Link) -> impl Iterator<Item = FaultKind> + use<> {
+        let condition = self.links.get(&link).map(|(it, _)| *it).unwrap_or_default();
+        let causes = [
+            condition.is_partitioned.then_some(FaultKind::Partition),
+            condition.is_cut.then_some(FaultKind::Cut),
+            (!condition.is_down() && condition.loss_percent > 0).then_some(FaultKind::Loss),
+        ];
+        causes.into_iter().flatten()
+    }
+
     /// False if the link is cut when a message would arrive.
     pub fn arrive(&mut self, (from, to): Link) -> bool {
         from == to || self.channel.arrive(endpoint(from), endpoint(to)).is_ok()
@@ -117,8 +138,13 @@ impl Network {
 }
 
 impl Condition {
+    fn is_down(self) -> bool {
+        self.is_partitioned || self.is_cut
+    }
+
     fn with(self, other: Self) -> Self {
         Self {
+            is_partitioned: self.is_partitioned || other.is_partitioned,
             is_cut: self.is_cut || other.is_cut,
             loss_percent: self.loss_percent.max(other.loss_percent),
             delay_ms: self.delay_ms.max(other.delay_ms),
@@ -137,7 +163,7 @@ impl Condition {
         let amounts = amounts.iter().filter(|(_, amount, _)| *amount > 0);
         let fields: String =
             amounts.map(|(name, it, unit)| format!(" {name}={it}{unit}")).collect();
-        match (self.is_cut, fields.is_empty()) {
+        match (self.is_down(), fields.is_empty()) {
             (true, _) => ("CUT", String::new()),
             (false, true) => ("MEND", fields),
             (false, false) => ("DEGRADE", fields),

@@ -1,5 +1,8 @@
 //! The recovery phase after all faults have healed: a read of every key, then a write. Each request
 //! is retried at one node after another until it succeeds.
+//!
+//! A new leader may refuse reads until it has committed an entry of its own term. So if a read
+//! keeps failing, rounds of writes alternate with rounds of reads.
 
 use crate::plan::{Action, Plan};
 use crate::protocol::{Node, Operation};
@@ -17,6 +20,12 @@ pub(super) struct Recovery {
     pub begins: LineId,
     pub progress_ms: u64,
     attempts: u32,
+    /// The time for which a read must fail before writes are tried.
+    patience_ms: u64,
+    /// The attempts since then.
+    late_attempts: u32,
+    /// A write has succeeded since the last read did.
+    has_written: bool,
     /// The node to ask next.
     next: u8,
     node_count: u8,
@@ -38,16 +47,26 @@ impl Recovery {
             begins,
             progress_ms: now_ms,
             attempts: 0,
+            patience_ms: plan.progress_timeout_ms / 4,
+            late_attempts: 0,
+            has_written: false,
             next: 0,
             node_count,
         }
     }
 
-    pub fn next_request(&mut self) -> (Node, Operation) {
+    pub fn next_request(&mut self, waited_ms: u64) -> (Node, Operation) {
         self.attempts += 1;
         let node = Node(self.next);
         self.next = (self.next + 1) % self.node_count;
         let write = Operation::Write { key: self.spare_key, value: self.attempts };
+        if waited_ms >= self.patience_ms && !self.has_written {
+            let round = self.late_attempts / u32::from(self.node_count);
+            self.late_attempts += 1;
+            if round.is_multiple_of(2) {
+                return (node, write);
+            }
+        }
         (node, self.keys.first().map_or(write, |key| Operation::Read { key: *key }))
     }
 
@@ -55,10 +74,12 @@ impl Recovery {
     pub fn succeed(&mut self, operation: Operation, by: Node, now_ms: u64) -> bool {
         let is_new = match operation {
             Operation::Read { key } => self.keys.remove(&key),
+            _ if !self.keys.is_empty() => !self.has_written,
             _ => !std::mem::replace(&mut self.is_done, true),
         };
         if is_new {
             (self.progress_ms, self.next) = (now_ms, by.0);
+            (self.late_attempts, self.has_written) = (0, operation.written().is_some());
         }
         is_new
     }

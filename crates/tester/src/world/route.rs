@@ -2,6 +2,7 @@
 
 use super::network::Link;
 use super::{Due, World};
+use crate::generate::FaultKind;
 use crate::infer::Tag;
 use crate::plan::Trigger;
 use crate::protocol::{Body, Cause, Destination, Message, Node};
@@ -75,26 +76,43 @@ impl World {
     fn send(&mut self, link: Link, message: &Message) {
         self.messages += 1;
         let tag = self.inference.send(link, self.messages, &message.body, &mut self.trace);
+        self.time_message(link.0, &tag);
         let (source, body) = (json!(message.source).to_string(), message.body.raw.get().to_owned());
         let flight = Rc::new(Flight { link, source, body, tag });
         // A forwarded request that arrives twice would be carried out twice by a correct Raft.
-        let arrivals = self.network.send(link, flight.tag.is_raft(), self.trace.now_ms);
-        if arrivals[0].is_none() {
+        let [first, copy] = self.network.send(link, flight.tag.may_repeat, self.trace.now_ms);
+        if first.is_none() {
+            self.count_effects(self.network.causes_of_drop(link));
             self.log_loss(&flight);
         }
-        for at_ms in arrivals.into_iter().flatten() {
+        let is_late = first.is_some_and(|it| self.network.is_late(link, it - self.trace.now_ms));
+        let first = first.map(|at_ms| (at_ms, is_late.then_some(FaultKind::Delay)));
+        let copy = copy.map(|at_ms| (at_ms, Some(FaultKind::Duplicate)));
+        for (at_ms, fault) in first.into_iter().chain(copy) {
             self.held_bytes += flight.bytes();
-            self.schedule(at_ms, Due::Arrival(flight.clone()));
+            self.schedule(at_ms, Due::Arrival(flight.clone(), fault));
         }
         self.trigger(link.0, &flight.tag.triggers);
     }
 
-    pub(super) fn arrive(&mut self, flight: &Flight) -> Option<(Node, String)> {
+    pub(super) fn arrive(
+        &mut self,
+        flight: &Flight,
+        fault: Option<FaultKind>,
+    ) -> Option<(Node, String)> {
         self.held_bytes -= flight.bytes();
         let to = flight.link.1;
-        if !self.network.arrive(flight.link) || !self.nodes[to.index()].is_up {
+        let is_dropped = !self.network.arrive(flight.link);
+        if is_dropped {
+            self.count_effects(self.network.causes_of_drop(flight.link));
+        }
+        if is_dropped || !self.nodes[to.index()].is_up {
             self.log_loss(flight);
             return None;
+        }
+        self.count_effects(fault);
+        if let Some(probe) = self.probe.as_mut().filter(|_| flight.link.0 != to) {
+            probe.receive(to, self.trace.now_ms);
         }
         self.inference.deliver(flight.link, &flight.tag, &mut self.trace);
         Some((to, self.input_line(&flight.source, to, &flight.body)))
@@ -121,11 +139,12 @@ impl World {
         if let Some(recovery) = recovery
             && recovery.succeed(request.operation, node, now_ms)
         {
+            self.retry.take().and_then(|slot| self.queue.remove(&slot));
             let (at_ms, due) = match recovery.is_done {
+                true if self.plan.probe => (now_ms, Due::ForceElection),
                 true => (now_ms.max(self.plan.heal_at_ms + self.plan.peace_ms), Due::End),
                 false => (now_ms, Due::Retry),
             };
-            self.retry.take().and_then(|slot| self.queue.remove(&slot));
             self.retry = Some(self.schedule(at_ms, due));
         }
         Ok(())

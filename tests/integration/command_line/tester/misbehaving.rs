@@ -50,6 +50,39 @@ fn a_program_that_does_not_start_gets_no_verdict() {
 }
 
 #[test]
+fn the_reason_why_a_file_does_not_start_is_named() {
+    for (content, mode, command, expected) in [
+        ("#!/no/such/ruby -w\n", "+x", "--bin script", "the interpreter /no/such/ruby,"),
+        ("#! /usr/bin/env no-such-ruby\n", "+x", "--bin script", "the interpreter no-such-ruby,"),
+        ("#!/bin/sh\r\n", "+x", "--bin script", "carriage return"),
+        ("#!/usr/bin/env sh\r\n", "+x", "--lockstep -- ./script", "carriage return"),
+        ("#!/usr/bin/env sh\nexit 3\n", "+x", "--bin script", "exit status: 3"),
+        ("#!/bin/sh\n", "-x", "--bin script", "chmod +x"),
+        ("\u{feff}#!/bin/sh\n", "+x", "--bin script", "byte order mark"),
+        ("print(1)\n", "+x", "--bin script", "does not begin with a #! line"),
+        ("", "+x", "-- 'sh ./script'", "without quotes"),
+        ("", "+x", "-- source.txt", "write ./source.txt"),
+    ] {
+        let folder = Folder::new();
+        folder.write("source.txt", content);
+        // A file that this process writes is busy while another thread's child inherits it.
+        let mut copy = std::process::Command::new("sh");
+        copy.args(["-c", &format!("cp source.txt script && chmod a{mode} script")]);
+        assert!(copy.current_dir(&folder.0).status().unwrap().success());
+        assert_contains(&folder.test(command, 2)["reason"], expected);
+    }
+}
+
+#[test]
+fn log_stderr_shows_notes_as_text() {
+    for (flag, is_shown) in [("--log-stderr", true), ("", false)] {
+        let words = format!(r#"test --node-count 1 {flag} -- sh -c 'printf "hi\033[2J" >&2'"#);
+        let printed = super::text(&Folder::new().run(&words).stderr);
+        assert_eq!(printed.contains(r"n0: hi\u001b[2J"), is_shown, "{printed}");
+    }
+}
+
+#[test]
 #[ignore = "needs Python; `cargo xtask test` runs it"]
 fn a_program_that_does_not_flush_gets_a_hint() {
     let folder = with_node("pass");

@@ -1,6 +1,7 @@
 //! Tests `raftbank test` with real programs as nodes. Most tests need Python, Node.js or Go, and so
 //! are ignored unless `cargo xtask test` runs them.
 
+mod evidence;
 mod misbehaving;
 mod planted;
 mod starters;
@@ -82,16 +83,18 @@ fn a_correct_raft_passes_in_lockstep() {
     assert_eq!(result["seeds"], serde_json::json!([100, 130]));
     assert_eq!(result["promises"].as_array().unwrap().len(), 9, "{result}");
     assert_eq!((&result["answers_only"], &result["notices"][0]), (&Value::Null, &Value::Null));
-    assert_contains(&result["faults"], "crash");
+    assert_eq!(result["effects"].as_object().unwrap().len(), 6, "{result}");
+    assert!(result["leader_changes"].as_u64() > Some(30), "{result}");
 }
 
 #[test]
 #[ignore = "needs Node.js; `cargo xtask test` runs it"]
 fn maelstroms_flags_run_a_node_in_real_time() {
     let flags = "-w lin-kv --bin node --node-count 3 --time-limit 2 --rate 20 --concurrency 2n \
-                 --latency 2 --nemesis partition raft.mjs";
+                 --latency 2 --nemesis partition --nemesis-interval 1 --test-count 2 raft.mjs";
     let result = Folder::with_raft().test(flags, 0);
     assert_eq!(result["faults"], serde_json::json!(["partition"]));
+    assert_eq!(result["runs"], 2);
     assert_contains(&result["promises"], "one-leader");
 }
 
@@ -104,6 +107,10 @@ fn other_flags_are_refused_by_name() {
         ("--faults loss,pause", "write one of partition, cut"),
         ("--faults crash", "needs --lockstep"),
         ("--node-count 10", "1..=9"),
+        ("--nemesis-interval 0", "a number from 0.1 to 3600"),
+        ("--test-count 2 --seeds 0..2", "cannot be used with"),
+        ("--go-test --lockstep", "cannot be used with"),
+        ("--port 8123", "--open"),
         ("--rate NaN", "a number from 0 to 1000"),
     ] {
         let output = Folder::new().run(&format!("test {words} -- true"));
@@ -150,12 +157,12 @@ fn the_result_does_not_depend_on_the_jobs() {
 
 #[test]
 #[ignore = "needs Node.js; `cargo xtask test` runs it"]
-fn with_unknown_messages_only_answers_are_checked() {
+fn with_unknown_appends_only_votes_and_answers_are_checked() {
     let folder = Folder::with_raft();
     folder.edit("raft.mjs", "prevLogIndex", "before");
     let result = folder.test("--lockstep --seeds 0..3 -- node raft.mjs", 0);
-    assert_eq!(result["promises"], serde_json::json!([]));
-    assert_contains(&result["answers_only"], "not recognised");
+    assert_eq!(result["promises"], serde_json::json!(["one-vote"]));
+    assert_contains(&result["elections_only"], "not recognised");
     assert!((150..=300).contains(&result["election_timeout_ms"].as_u64().unwrap()), "{result}");
     let result = folder.test("--lockstep -- node raft.mjs reads-locally", 1);
     assert_eq!(result["failure"]["property"], "linearizable");
@@ -163,7 +170,7 @@ fn with_unknown_messages_only_answers_are_checked() {
 
 #[test]
 #[ignore = "needs Node.js; `cargo xtask test` runs it"]
-fn printed_lines_replace_inference() {
+fn printed_lines_are_checked_too() {
     let folder = Folder::with_raft();
     let wins = r#"[this.role, this.leader] = ["leader", this.io.id];"#;
     let lies = "console.error(`LEAD ${this.io.id} term=1\\nI am the leader`);";

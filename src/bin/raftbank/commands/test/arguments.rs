@@ -28,6 +28,7 @@ pub struct Arguments {
     #[arg(long, conflicts_with_all = [
         "lockstep", "seeds", "replay", "node_count", "time_limit", "faults", "election_timeout",
         "answers_only", "jobs", "workload", "bin", "rate", "concurrency", "latency", "nemesis",
+        "nemesis_interval", "test_count", "log_stderr",
     ])]
     pub go_test: bool,
     /// Supplies time, randomness and a disk, so that runs are fast, repeat and shrink.
@@ -39,7 +40,7 @@ pub struct Arguments {
     /// Runs the plan of an earlier failure.
     #[arg(long, value_name = "FILE", conflicts_with_all = [
         "seeds", "node_count", "time_limit", "faults", "election_timeout", "answers_only", "rate",
-        "concurrency", "latency", "nemesis",
+        "concurrency", "latency", "nemesis", "nemesis_interval", "test_count",
     ])]
     pub replay: Option<PathBuf>,
     /// The number of nodes [default: 3 or 5, by seed].
@@ -52,7 +53,7 @@ pub struct Arguments {
     /// but crash only for nodes that save].
     #[arg(long, value_name = "LIST", value_parser = parse_faults)]
     faults: Option<Faults>,
-    /// The unit of time for faults [default: measured in a calm first run].
+    /// The unit of time for faults [default: measured in a forced election].
     #[arg(long, value_name = "MS", value_parser = value_parser!(u64).range(1..=60_000))]
     election_timeout: Option<u64>,
     /// Checks only the clients' answers, and does not infer Raft's invariants from the messages.
@@ -91,6 +92,15 @@ pub struct Arguments {
     /// The same as --faults partition.
     #[arg(long, value_parser = ["partition"], conflicts_with = "faults", help_heading = MAELSTROM)]
     nemesis: Option<String>,
+    /// The mean length of a fault, and of the pause after it [default: by the election timeout].
+    #[arg(long, value_name = "SECONDS", value_parser = parse_interval_ms, help_heading = MAELSTROM)]
+    nemesis_interval: Option<u64>,
+    /// The same as --seeds 0..N.
+    #[arg(long, value_name = "N", value_parser = value_parser!(u64).range(1..), conflicts_with = "seeds", help_heading = MAELSTROM)]
+    test_count: Option<u64>,
+    /// Shows what the nodes print on their standard error.
+    #[arg(long, help_heading = MAELSTROM)]
+    pub log_stderr: bool,
 }
 
 #[derive(Clone)]
@@ -102,6 +112,8 @@ enum Invalid {
     Choice(Vec<&'static str>),
     #[error("write a number from 0 to 1000")]
     Rate,
+    #[error("write a number from 0.1 to 3600")]
+    Interval,
     #[error("write a number from 1 to 100, as in 6 or 2n")]
     Concurrency,
 }
@@ -134,6 +146,7 @@ impl Arguments {
         settings.node_count = self.node_count;
         settings.election_timeout_ms = self.election_timeout;
         settings.latency_ms = self.latency;
+        settings.fault_interval_ms = self.nemesis_interval;
         settings.rate = self.rate;
         settings.concurrency = self.concurrency;
         settings.answers_only = self.answers_only;
@@ -149,10 +162,12 @@ impl Arguments {
         };
         let processors = thread::available_parallelism().map_or(1, usize::from);
         Scope {
-            seeds: self.seeds.map_or(0..end, |seeds| seeds.first..seeds.end),
+            seeds: self
+                .seeds
+                .map_or(0..self.test_count.unwrap_or(end), |seeds| seeds.first..seeds.end),
             time_limit,
             jobs: self.jobs.map_or(if self.lockstep { processors } else { 1 }, usize::from),
-            crashes_if_saved: self.faults.is_none() && self.nemesis.is_none(),
+            has_default_faults: self.faults.is_none() && self.nemesis.is_none(),
         }
     }
 }
@@ -173,6 +188,11 @@ fn parse_faults(text: &str) -> Result<Faults, Invalid> {
 
 fn parse_rate(text: &str) -> Result<f64, Invalid> {
     text.parse().ok().filter(|rate| (0.0..=1000.0).contains(rate)).ok_or(Invalid::Rate)
+}
+
+fn parse_interval_ms(text: &str) -> Result<u64, Invalid> {
+    let seconds = text.parse::<f64>().ok().filter(|it| (0.1..=3600.0).contains(it));
+    Ok((seconds.ok_or(Invalid::Interval)? * 1000.0).round() as u64)
 }
 
 fn parse_concurrency(text: &str) -> Result<(u16, bool), Invalid> {

@@ -3,16 +3,16 @@
 #![expect(clippy::disallowed_types, reason = "a node that hangs does so in real time")]
 
 use super::process::{INIT_TIMEOUT, Process, exchange};
+use super::program::Program;
 use raftbank_tester::lockstep::Nodes;
 use raftbank_tester::{Input, Node, NodeFailure, RunError};
 use std::collections::BTreeMap;
-use std::ffi::OsString;
 use std::time::{Duration, Instant};
 
 const STEP_TIMEOUT: Duration = Duration::from_secs(5);
 
 pub struct Pool<'a> {
-    command: &'a [OsString],
+    program: Program<'a>,
     /// Whether each start of a node gets a new process. Otherwise a second `init` resets the old
     /// one.
     is_fresh: bool,
@@ -22,8 +22,8 @@ pub struct Pool<'a> {
 }
 
 impl<'a> Pool<'a> {
-    pub fn new(command: &'a [OsString], is_fresh: bool) -> Self {
-        Self { command, is_fresh, processes: BTreeMap::new(), step: (Instant::now(), STEP_TIMEOUT) }
+    pub fn new(program: Program<'a>, is_fresh: bool) -> Self {
+        Self { program, is_fresh, processes: BTreeMap::new(), step: (Instant::now(), STEP_TIMEOUT) }
     }
 
     /// Ends the processes, which a failed run may have left in the middle of a step.
@@ -42,7 +42,7 @@ impl Nodes for Pool<'_> {
             self.processes.remove(node);
         }
         if !self.processes.contains_key(node) {
-            self.processes.insert(*node, Process::spawn(*node, self.command)?);
+            self.processes.insert(*node, Process::spawn(*node, self.program)?);
         }
         self.step = (Instant::now(), if *is_init { INIT_TIMEOUT } else { STEP_TIMEOUT });
         self.process(*node).write(line);

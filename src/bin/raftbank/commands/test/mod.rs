@@ -4,8 +4,10 @@ mod arguments;
 mod lockstep;
 mod output;
 mod process;
+mod program;
 mod real_time;
 mod search;
+mod summary;
 
 pub use arguments::Arguments;
 
@@ -13,11 +15,12 @@ use crate::commands::serve;
 use crate::support::source::{self, SourceError};
 use crate::support::terminal::{self, errln, outln};
 use raftbank_tester::{Plan, PlanError, RunError, Starter};
-use search::{Summary, Tester};
+use search::Tester;
 use std::fs::{self, File};
 use std::io::{self, Read, Write};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
+use summary::Summary;
 
 const CANNOT_TELL: u8 = 2;
 
@@ -67,7 +70,7 @@ fn init(starter: Starter) -> Result<ExitCode, Error> {
 
 fn test(arguments: &Arguments) -> Result<ExitCode, Error> {
     let command = arguments.command();
-    let tester = Tester::new(&command);
+    let tester = Tester::new(&command, arguments.log_stderr);
     let mut summary = match &arguments.replay {
         Some(path) => tester.replay(&read_plan(path)?)?,
         None => tester.search(arguments.settings()?, &arguments.scope())?,

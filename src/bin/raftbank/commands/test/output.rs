@@ -1,10 +1,12 @@
 //! Formats the result of `raftbank test` as text or JSON.
 
-use super::search::{Found, Summary};
+use super::summary::{Found, Limit, Summary};
 use super::{Error, Files};
-use raftbank::logs::Outcome;
-use raftbank_text::count;
+use raftbank::logs::{self, Outcome};
+use raftbank_tester::{FaultKind, Property};
+use raftbank_text::{count, count_irregular};
 use serde_json::{Value, json};
+use std::collections::{BTreeMap, BTreeSet};
 use std::ffi::OsString;
 use std::path::Path;
 
@@ -14,9 +16,13 @@ const MAX_ITEMS_SHOWN: usize = 20;
 pub fn text(summary: &Summary, files: Option<&Files>, command: &[OsString]) -> String {
     let mut paragraphs = match (&summary.found, &summary.doubt) {
         (Some(found), _) => vec![failure(found), plan(found)],
-        (None, Some(doubt)) => vec![format!("Cannot tell: {doubt}.\n")],
-        (None, None) => vec![format!("{}\n{}", passed(summary), coverage(summary))],
+        (None, doubt) => vec![
+            doubt.as_ref().map(|it| format!("Cannot tell: {it}.\n")).unwrap_or_default(),
+            limits(summary),
+            passed(summary) + &faults(summary) + &leaders(summary) + &coverage(summary),
+        ],
     };
+    paragraphs.retain(|it| !it.is_empty());
     paragraphs.extend(summary.notices.iter().map(|notice| format!("{notice}\n")));
     if let Some((found, files)) = summary.found.as_ref().zip(files) {
         let repeat = if found.repeats { "Repeat it" } else { "Try the same plan again" };
@@ -59,39 +65,76 @@ fn plan(Found { plan, items_before, .. }: &Found) -> String {
     items.fold(start + ":\n", |text, item| text + &item + "\n")
 }
 
-fn passed(summary: &Summary) -> String {
-    let Summary { requests, successes, election_timeout_ms, .. } = summary;
-    let mode = if summary.is_lockstep { "lockstep" } else { "real time" };
-    let requests = format!("{successes} of {} succeeded", count(*requests, "request"));
-    if summary.seeds.is_none() {
-        return format!("The plan passed in {mode}: {requests}.");
-    }
-    let faults: Vec<_> = summary.faults.iter().map(|kind| kind.name()).collect();
-    let faults = if faults.is_empty() { "none".to_owned() } else { faults.join(", ") };
-    format!(
-        "No failure in {} in {mode}: {requests}.\nFaults: {faults}. Election timeout: about {election_timeout_ms} ms.",
-        count(summary.runs, "run"),
-    )
+/// Says what was not checked, and why.
+fn limits(summary: &Summary) -> String {
+    let limits = [
+        (&summary.answers_only, "Raft's invariants were not checked"),
+        (&summary.elections_only, "Only elections, not logs, were checked from messages"),
+        (&summary.unknown_messages, "Some votes and acknowledgements may have gone unchecked"),
+    ];
+    let describe = |(limit, start): (&Limit, &str)| {
+        let (runs, reason) = limit.get()?;
+        let scope = (runs < summary.runs).then(|| format!(" in {}", count(runs, "run")));
+        Some(format!("{start}{}, because {reason}.\n", scope.unwrap_or_default()))
+    };
+    limits.into_iter().filter_map(describe).collect()
 }
 
-fn coverage(summary: &Summary) -> String {
-    let mut text =
-        "Checked: linearizable answers, progress after healing, no dead node.\n".to_owned();
-    if !summary.checked.is_empty() {
-        let source =
-            if summary.printed > 0 { "the lines that the nodes print" } else { "messages" };
-        let names: Vec<_> = summary.checked.iter().map(|it| it.name()).collect();
-        text += &format!("Checked from {source}: {}.\n", names.join(", "));
+fn passed(summary: &Summary) -> String {
+    let runs = count(summary.runs, "run");
+    let start = match (&summary.doubt, &summary.seeds) {
+        (Some(_), _) => runs,
+        (None, Some(_)) => format!("No failure in {runs}"),
+        (None, None) => "The plan passed".to_owned(),
+    };
+    let mode = if summary.is_lockstep { "lockstep" } else { "real time" };
+    let requests = count(summary.requests, "request");
+    format!("{start} in {mode}: {} of {requests} succeeded.\n", summary.successes)
+}
+
+fn faults(Summary { faults, effects, .. }: &Summary) -> String {
+    let describe = |(kind, number): (&FaultKind, &usize)| match kind {
+        FaultKind::Crash => count_irregular(*number, "crash", "crashes"),
+        _ => format!("{} ({})", kind.name(), count(*number, "message")),
+    };
+    let none = effects.is_empty().then(|| "none".to_owned());
+    let idle = faults.iter().filter(|it| !effects.is_empty() && !effects.contains_key(it));
+    line("Faults that took effect", effects.iter().map(describe).chain(none))
+        + &line("Faults without effect", idle.map(|it| it.name()))
+}
+
+fn leaders(summary: &Summary) -> String {
+    let changes = match summary.leader_changes {
+        None => "No leader was seen in the messages".to_owned(),
+        Some(0) => "The leader never changed, so failover was not tested".to_owned(),
+        Some(changes) => format!("The leader changed {}", count(changes, "time")),
+    };
+    let timeout = match (summary.election_timeout_ms, summary.is_timeout_assumed) {
+        (ms, true) => format!("not measured; {ms} ms is assumed (--election-timeout sets it)"),
+        (ms, false) => format!("about {ms} ms"),
+    };
+    format!("{changes}. Election timeout: {timeout}.\n")
+}
+
+fn coverage(Summary { checked, inferred, doubt, .. }: &Summary) -> String {
+    if doubt.is_some() {
+        return String::new();
     }
-    if let Some((runs, reason)) = summary.answers_only.as_ref().filter(|(runs, _)| *runs > 0) {
-        let scope = if *runs < summary.runs {
-            format!(" in {}", count(*runs, "run"))
-        } else {
-            String::new()
-        };
-        text += &format!("Raft's invariants were not checked{scope}, because {reason}.\n");
-    }
-    text
+    let names = |label, all: &BTreeSet<Property>| line(label, all.iter().map(|it| it.name()));
+    // Messages never show a term or a commit index that goes back.
+    let all = logs::Property::ALL.into_iter().filter(|it| *it != logs::Property::NothingGoesBack);
+    let all = all.map(Property::Raft).chain([Property::MajorityElects, Property::PreviousEntry]);
+    let unchecked = all.filter(|it| !checked.is_empty() && !checked.contains(it)).collect();
+    "Checked: linearizable answers, progress after healing, no dead node.\n".to_owned()
+        + &names("Checked from messages", inferred)
+        + &names("Checked from the lines that the nodes print", &(checked - inferred))
+        + &names("No evidence for", &unchecked)
+}
+
+/// Lists items after a label, or returns nothing if there are none.
+fn line(label: &str, items: impl Iterator<Item = impl Into<String>>) -> String {
+    let items: Vec<String> = items.map(Into::into).collect();
+    if items.is_empty() { String::new() } else { format!("{label}: {}.\n", items.join(", ")) }
 }
 
 pub fn json(summary: &Summary, files: Option<&Files>, command: &[OsString]) -> String {
@@ -100,7 +143,10 @@ pub fn json(summary: &Summary, files: Option<&Files>, command: &[OsString]) -> S
         (None, Some(_)) => Outcome::CannotTell,
         (None, None) => Outcome::Holds,
     };
-    let answers_only = summary.answers_only.as_ref().filter(|(runs, _)| *runs > 0);
+    let limit =
+        |it: &Limit| it.get().map(|(runs, reason)| json!({ "runs": runs, "reason": reason }));
+    let effects: BTreeMap<_, _> =
+        summary.effects.iter().map(|(kind, it)| (kind.name(), it)).collect();
     let result = json!({
         "verdict": outcome.name(),
         "ok": outcome == Outcome::Holds,
@@ -110,8 +156,13 @@ pub fn json(summary: &Summary, files: Option<&Files>, command: &[OsString]) -> S
         "seeds": summary.seeds.as_ref().map(|seeds| [seeds.start, seeds.end]),
         "faults": summary.faults.iter().map(|kind| kind.name()).collect::<Vec<_>>(),
         "election_timeout_ms": summary.election_timeout_ms,
+        "election_timeout_assumed": summary.is_timeout_assumed,
         "promises": summary.checked.iter().map(|it| it.name()).collect::<Vec<_>>(),
-        "answers_only": answers_only.map(|(runs, reason)| json!({ "runs": runs, "reason": reason })),
+        "answers_only": limit(&summary.answers_only),
+        "elections_only": limit(&summary.elections_only),
+        "unknown_messages": limit(&summary.unknown_messages),
+        "effects": effects,
+        "leader_changes": summary.leader_changes,
         "runs": summary.runs,
         "steps": summary.steps,
         "requests": summary.requests,
@@ -155,7 +206,7 @@ fn repeat_command(found: &Found, files: &Files, command: &[OsString]) -> String 
 }
 
 /// Quotes a word for a shell.
-fn quote(word: impl AsRef<Path>) -> String {
+pub fn quote(word: impl AsRef<Path>) -> String {
     let word = word.as_ref().to_string_lossy();
     shlex::try_quote(&word).expect("an argument has no zero byte").into_owned()
 }

@@ -2,12 +2,13 @@
 //!
 //! "Notes" are the lines that a node prints on its standard error.
 
+use super::program::Program;
+use crate::support::terminal::errln;
 use raftbank_tester::{MAX_LINE_BYTES, Node, NodeFailure, RunError, excerpt};
 use rustix::event::{PollFd, PollFlags, Timespec, poll};
 use rustix::io::{Errno, ioctl_fionbio};
 use rustix::process::{Pid, Signal, kill_process_group};
 use std::collections::VecDeque;
-use std::ffi::OsString;
 use std::fs::File;
 use std::io::{self, ErrorKind, Read, Write};
 use std::os::fd::OwnedFd;
@@ -46,11 +47,13 @@ pub struct Process {
     unwritten: VecDeque<u8>,
     stdout: Pipe,
     stderr: Pipe,
+    logs_stderr: bool,
     new_notes: Vec<String>,
     last_notes: VecDeque<String>,
 }
 
-struct Group(Child);
+/// A process group that is killed when this value is dropped, or this program ends.
+pub struct Group(Child);
 
 struct Pipe {
     /// `None` once it has ended.
@@ -93,18 +96,14 @@ pub fn exchange(processes: &mut [Process], timeout: Duration) -> io::Result<()> 
 }
 
 impl Process {
-    pub fn spawn(node: Node, command: &[OsString]) -> Result<Self, RunError> {
+    pub fn spawn(node: Node, Program { command, logs_stderr }: Program) -> Result<Self, RunError> {
         let failed = |command: &str| {
             let command = command.to_owned();
             move |cause| RunError::Spawn { command, cause }
         };
-        let mut guard = Command::new("/bin/sh");
-        guard.args(["-c", GUARD_SCRIPT]).process_group(0);
-        guard.stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::null());
-        let group = Group(guard.spawn().map_err(failed("/bin/sh"))?);
-
+        let group = Group::spawn().map_err(failed("/bin/sh"))?;
         let mut program = Command::new(&command[0]);
-        program.args(&command[1..]).process_group(Pid::from_child(&group.0).as_raw_pid());
+        program.args(&command[1..]).process_group(group.id());
         program.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
         // Otherwise Python's sets have another order in every process.
         program.env("PYTHONHASHSEED", env::var_os("PYTHONHASHSEED").unwrap_or("0".into()));
@@ -115,6 +114,7 @@ impl Process {
             unwritten: VecDeque::new(),
             stdout: Pipe::new(non_blocking(child.stdout.take())?),
             stderr: Pipe::new(non_blocking(child.stderr.take())?),
+            logs_stderr,
             new_notes: Vec::new(),
             last_notes: VecDeque::new(),
             child,
@@ -150,6 +150,9 @@ impl Process {
     pub fn read_notes(&mut self) -> io::Result<()> {
         self.stderr.fill()?;
         while let Some(line) = self.stderr.next_line() {
+            if self.logs_stderr {
+                errln!("{}: {line}", self.node);
+            }
             let note = excerpt(&line);
             if self.new_notes.len() < MAX_NEW_NOTES {
                 self.new_notes.push(note.clone());
@@ -209,6 +212,19 @@ impl Drop for Process {
     fn drop(&mut self) {
         let _ = self.child.kill();
         let _ = self.child.wait();
+    }
+}
+
+impl Group {
+    pub fn spawn() -> io::Result<Self> {
+        let mut guard = Command::new("/bin/sh");
+        guard.args(["-c", GUARD_SCRIPT]).process_group(0);
+        guard.stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::null());
+        guard.spawn().map(Self)
+    }
+
+    pub fn id(&self) -> i32 {
+        Pid::from_child(&self.0).as_raw_pid()
     }
 }
 

@@ -3,16 +3,16 @@
 #![expect(clippy::disallowed_types, reason = "this is where real time enters a run")]
 
 use super::process::{INIT_TIMEOUT, Process, exchange};
+use super::program::Program;
 use raftbank_tester::{Node, Plan, Report, RunError, World};
-use std::ffi::OsString;
 use std::time::{Duration, Instant};
 
 /// The longest wait, so that a stall of this machine shows as a late return.
 const POLL_INTERVAL_MS: u64 = 20;
 
-pub fn run(plan: &Plan, command: &[OsString]) -> Result<Report, RunError> {
+pub fn run(plan: &Plan, program: Program) -> Result<Report, RunError> {
     let nodes = Node::first(plan.node_count());
-    let processes = nodes.clone().map(|node| Process::spawn(node, command));
+    let processes = nodes.clone().map(|node| Process::spawn(node, program));
     let mut cluster =
         Cluster { world: World::new(plan), processes: processes.collect::<Result<_, _>>()? };
 

@@ -3,11 +3,13 @@
 #![expect(clippy::disallowed_types, reason = "time limits and progress use real time")]
 
 use super::lockstep::Pool;
+use super::program::Program;
+use super::summary::{Found, Summary};
 use super::{Error, real_time};
 use crate::support::terminal::{Progress, errln};
 use raftbank_tester::lockstep::{self, Difference, Transcript};
-use raftbank_tester::{Coverage, Failure, FaultKind, Plan, Property, Report, RunError, Settings};
-use std::collections::{BTreeMap, BTreeSet};
+use raftbank_tester::{FaultKind, Plan, Property, Report, RunError, Settings};
+use std::collections::BTreeMap;
 use std::ffi::OsString;
 use std::ops::Range;
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
@@ -22,54 +24,23 @@ pub struct Scope {
     /// No seed begins after this time.
     pub time_limit: Option<Duration>,
     pub jobs: usize,
-    pub crashes_if_saved: bool,
-}
-
-#[derive(Default)]
-pub struct Summary {
-    pub found: Option<Found>,
-    /// The reason why there is no verdict, if no failure was found.
-    pub doubt: Option<String>,
-    pub notices: Vec<String>,
-    pub is_lockstep: bool,
-    pub election_timeout_ms: u64,
-    /// `None` for a replay.
-    pub seeds: Option<Range<u64>>,
-    pub faults: Vec<FaultKind>,
-    pub checked: BTreeSet<Property>,
-    /// The number of runs checked by the nodes' own log lines. `answers_only` counts those checked
-    /// by their answers alone, and holds the first reason.
-    pub printed: usize,
-    pub answers_only: Option<(usize, String)>,
-    pub runs: usize,
-    pub steps: u64,
-    pub requests: usize,
-    pub successes: usize,
-    /// Time spent on the seeds, without calibrating and shrinking.
-    pub elapsed: Duration,
-}
-
-pub struct Found {
-    pub failure: Failure,
-    pub plan: Plan,
-    pub seed: Option<u64>,
-    pub items_before: usize,
-    /// The plan gave the same output twice.
-    pub repeats: bool,
+    /// The user named no faults, so those apply that suit the cluster.
+    pub has_default_faults: bool,
 }
 
 type Run = Result<(Report, Transcript), RunError>;
 
 pub struct Tester<'a> {
-    command: &'a [OsString],
+    program: Program<'a>,
     summary: Summary,
     /// Whether the node keeps state across an `init`, so that each start needs a new process.
     needs_fresh: bool,
 }
 
 impl<'a> Tester<'a> {
-    pub fn new(command: &'a [OsString]) -> Self {
-        Self { command, summary: Summary::default(), needs_fresh: false }
+    pub fn new(command: &'a [OsString], logs_stderr: bool) -> Self {
+        let program = Program { command, logs_stderr };
+        Self { program, summary: Summary::default(), needs_fresh: false }
     }
 
     pub fn replay(mut self, plan: &Plan) -> Result<Summary, Error> {
@@ -100,39 +71,41 @@ impl<'a> Tester<'a> {
             self.conclude(&settings.plan(seed), Some(seed), run, self.needs_fresh)?;
             first = seed + 1;
         }
+        let is_single_node = settings.node_count == Some(1);
+        if !(is_single_node && scope.has_default_faults) {
+            self.summary.require_effect(is_single_node);
+        }
         Ok(self.summary)
     }
 
     /// Measures the election timeout, and detects whether the node saves to disk, is deterministic,
     /// and resets on `init`.
     fn calibrate(&mut self, settings: &mut Settings, scope: &Scope) -> Result<(), Error> {
-        let is_measured = settings.election_timeout_ms.is_none();
-        let mut pool = Pool::new(self.command, false);
+        let mut pool = Pool::new(self.program, false);
         let plans = [Settings::calm_plan, Settings::failover_plan];
         for make_plan in &plans[..if settings.lockstep { 2 } else { 1 }] {
             let plan = make_plan(settings);
             pool.clear();
-            let (report, transcript) = in_run(&plan, execute(&plan, self.command, &mut pool))?;
+            let (report, transcript) = in_run(&plan, execute(&plan, self.program, &mut pool))?;
             if report.failure.is_some() {
                 return self.conclude(&plan, None, Ok((report, transcript)), true);
             }
-            if is_measured {
-                settings.measure_election_timeout(&report);
+            if settings.election_timeout_ms.is_none() {
+                self.measure_election_timeout(settings, &report);
             }
-            if let Coverage::AnswersOnly(reason) = report.coverage
-                && report.has_unknown_messages
-            {
-                settings.answers_only = true;
-                self.summary.answers_only.get_or_insert((0, reason));
+            // Not every run shows that a program's logs cannot be inferred.
+            if report.has_unknown_messages && !settings.elections_only {
+                settings.elections_only = true;
+                self.summary.elections_only.reason = report.elections_only;
             }
             if report.has_saved
-                && scope.crashes_if_saved
+                && scope.has_default_faults
                 && !settings.faults.contains(&FaultKind::Crash)
             {
                 settings.faults.push(FaultKind::Crash);
             }
             if settings.lockstep && !self.needs_fresh {
-                let again = execute(&plan, self.command, &mut pool).ok();
+                let again = execute(&plan, self.program, &mut pool).ok();
                 let difference = again.map(|(_, again)| transcript.difference(&again));
                 if difference.as_ref().is_none_or(Option::is_some) {
                     self.explain_difference(&plan, &transcript, difference.flatten())?;
@@ -140,6 +113,15 @@ impl<'a> Tester<'a> {
             }
         }
         Ok(())
+    }
+
+    /// Forces an election. That run gives no verdict, since its fault may not have been asked for.
+    fn measure_election_timeout(&mut self, settings: &mut Settings, calm: &Report) {
+        let plan = settings.probe_plan();
+        let run = (plan.node_count() > 1).then(|| self.run_fresh(&plan).ok()).flatten();
+        let report = run.as_ref().map_or(calm, |(report, _)| report);
+        self.summary.is_timeout_assumed = report.election_timeout_ms.is_none();
+        settings.measure_election_timeout(report);
     }
 
     /// Handles a run that differed between reused and new processes. Returns whether new processes
@@ -183,7 +165,7 @@ impl<'a> Tester<'a> {
         began: Instant,
     ) -> Option<(u64, Run)> {
         let (next, end) = (AtomicU64::new(first), AtomicU64::new(scope.seeds.end));
-        let (command, is_fresh) = (self.command, self.needs_fresh);
+        let (program, is_fresh) = (self.program, self.needs_fresh);
         let take_seed = || {
             let has_time = scope.time_limit.is_none_or(|limit| began.elapsed() < limit);
             let step = |seed| (has_time && seed < end.load(Relaxed)).then(|| seed + 1);
@@ -191,10 +173,10 @@ impl<'a> Tester<'a> {
         };
         let (sender, results) = mpsc::sync_channel(scope.jobs);
         let work = |sender: mpsc::SyncSender<_>| {
-            let mut pool = Pool::new(command, is_fresh);
+            let mut pool = Pool::new(program, is_fresh);
             while let Some(seed) = take_seed() {
                 let plan = settings.plan(seed);
-                let mut run = execute(&plan, command, &mut pool);
+                let mut run = execute(&plan, program, &mut pool);
                 match &mut run {
                     Ok((report, transcript)) if report.failure.is_none() => {
                         *transcript = Transcript::default()
@@ -280,10 +262,10 @@ impl<'a> Tester<'a> {
     fn shrink(&mut self, found: &mut Found) -> Result<(), Error> {
         errln!("{} fails; shrinking its {} items", found.plan.name(), found.items_before);
         let (property, began) = (found.failure.property, Instant::now());
-        let mut pool = Pool::new(self.command, self.needs_fresh);
+        let mut pool = Pool::new(self.program, self.needs_fresh);
         let plan = raftbank_tester::shrink(&found.plan, found.failure.at_ms, |plan| {
             let run =
-                (began.elapsed() < SHRINK_TIMEOUT).then(|| execute(plan, self.command, &mut pool));
+                (began.elapsed() < SHRINK_TIMEOUT).then(|| execute(plan, self.program, &mut pool));
             run?.ok()?.0.broken_at_ms(property)
         });
         match self.run_fresh(&plan)?.0.failure.filter(|it| it.property == property) {
@@ -297,15 +279,16 @@ impl<'a> Tester<'a> {
     }
 
     fn run_fresh(&self, plan: &Plan) -> Result<(Report, Transcript), Error> {
-        in_run(plan, execute(plan, self.command, &mut Pool::new(self.command, true)))
+        in_run(plan, execute(plan, self.program, &mut Pool::new(self.program, true)))
     }
 }
 
-fn execute(plan: &Plan, command: &[OsString], pool: &mut Pool) -> Run {
+fn execute(plan: &Plan, program: Program, pool: &mut Pool) -> Run {
     if !plan.is_lockstep() {
-        return Ok((real_time::run(plan, command)?, Transcript::default()));
+        let report = real_time::run(plan, program).map_err(|it| program.explain(it))?;
+        return Ok((report, Transcript::default()));
     }
-    let run = lockstep::run(plan, pool);
+    let run = lockstep::run(plan, pool).map_err(|it| program.explain(it));
     if !run.as_ref().is_ok_and(|(report, _)| report.is_complete) {
         pool.clear();
     }
@@ -314,21 +297,4 @@ fn execute(plan: &Plan, command: &[OsString], pool: &mut Pool) -> Run {
 
 fn in_run(plan: &Plan, run: Run) -> Result<(Report, Transcript), Error> {
     run.map_err(|cause| Error::Run { run: plan.name().to_owned(), cause })
-}
-
-impl Summary {
-    fn add(&mut self, plan: &Plan, report: &Report) {
-        self.runs += 1;
-        self.steps += report.steps;
-        self.requests += report.requests;
-        self.successes += report.successes;
-        self.checked.extend(&report.checked);
-        self.printed += usize::from(report.coverage == Coverage::Printed);
-        if let Coverage::AnswersOnly(reason) = &report.coverage {
-            self.answers_only.get_or_insert_with(|| (0, reason.clone())).0 += 1;
-        }
-        if let Some(doubt) = &report.doubt {
-            self.doubt.get_or_insert_with(|| format!("in {}, {doubt}", plan.name()));
-        }
-    }
 }

@@ -1,6 +1,9 @@
 //! Tests of inference on scripted messages. Most scripts are of correct but unusual Raft
 //! implementations.
 
+mod extensions;
+mod shapes;
+
 use super::*;
 use crate::trace::Source;
 use serde_json::{Value, json};
@@ -75,7 +78,11 @@ impl Script {
     }
 
     fn findings(&self) -> Vec<&'static str> {
-        assert_eq!(self.inference.stopped, None);
+        assert_eq!(self.inference.log_doubt, None);
+        self.violations()
+    }
+
+    fn violations(&self) -> Vec<&'static str> {
         let log = self.trace.render("script", &[Source::Tester, Source::Start, Inferred], u64::MAX);
         let report = raftbank_logs::examine(log.text.as_bytes()).unwrap();
         assert_eq!(report.log.fault_count, 0, "{}", log.text);
@@ -171,26 +178,12 @@ fn a_leader_needs_votes_unless_they_may_have_another_form() {
 }
 
 #[test]
-fn inference_stops_at_a_second_kind_of_vote_request() {
-    let mut script = Script::new();
-    for kind in ["probe", "vote"] {
-        assert_eq!(script.inference.stopped, None);
-        script.pass(
-            0,
-            1,
-            json!({ "type": kind, "term": 1, "last_log_index": 0, "last_log_term": 0 }),
-        );
-    }
-    assert!(script.inference.stopped.unwrap().contains("two types"));
-}
-
-#[test]
-fn inference_stops_if_votes_count_entries_and_appends_number_them() {
+fn logs_are_doubted_if_votes_count_entries_and_appends_number_them() {
     let mut script = Script::new();
     script.elect(0, 1, 1, (0, 0));
     script.replicate((0, 1), 1, (-1, 0), &[1], -1);
     script.elect(1, 2, 2, (1, 1));
-    assert!(script.inference.stopped.unwrap().contains("ends its log at 1, its appends at 0"));
+    assert!(script.inference.log_doubt.unwrap().contains("ends its log at 1, its appends at 0"));
 }
 
 /// Without `in_reply_to`, the two replies prove only the shorter append.
@@ -257,12 +250,12 @@ fn a_candidate_may_forget_its_own_vote_unless_it_won() {
 
 /// The count includes a dummy entry, which is not committed at first.
 #[test]
-fn inference_stops_if_a_commit_index_counts_more_entries_than_there_are() {
+fn logs_are_doubted_if_a_commit_index_counts_more_entries_than_there_are() {
     let mut script = Script::new();
     script.elect(0, 1, 1, (0, 0));
     script.replicate((0, 1), 1, (0, 0), &[1], 0);
     script.append((0, 1), 1, (1, 1), &[], 2);
-    assert!(script.inference.stopped.unwrap().contains("one beyond the end"));
+    assert!(script.inference.log_doubt.unwrap().contains("one beyond the end"));
 }
 
 #[test]

@@ -1,0 +1,93 @@
+//! Describes a healed cluster that makes no progress: who led, and what the nodes answered.
+
+use super::{Finding, Property, Record};
+use crate::protocol::{Node, Operation};
+use crate::trace::LineId;
+use raftbank_logs::Span;
+use raftbank_text::list;
+
+/// The number of last requests to show, and of different errors to quote.
+const REQUESTS_SHOWN: usize = 3;
+const ERRORS_QUOTED: usize = 3;
+
+impl Record {
+    pub(super) fn stall_finding(&self, since_ms: u64) -> Finding {
+        let last = &self.history[self.history.len().saturating_sub(REQUESTS_SHOWN)..];
+        let lines =
+            last.iter().flat_map(|it| [Some(it.line), it.answer.map(|answered| answered.line)]);
+        let (leadership, line) = self.leadership(since_ms);
+        let mut proof: Vec<LineId> = lines.chain([line]).flatten().collect();
+        proof.sort_unstable();
+        let has_written = self.history.iter().any(|it| {
+            let success = it.answer.filter(|it| it.answer.is_success());
+            matches!(it.operation, Operation::Write { .. })
+                && success.is_some_and(|it| self.trace.time_ms(it.line) >= since_ms)
+        });
+        let waited = Span((self.trace.now_ms - since_ms) * 1000);
+        let is_reading = last.iter().any(|it| matches!(it.operation, Operation::Read { .. }));
+        let start = match has_written && is_reading {
+            true => format!("No read succeeded for {waited}, although a write did and"),
+            false => format!("No request succeeded for {waited}, although"),
+        };
+        let errors = self.errors(since_ms);
+        let text = format!("{start} all nodes and links were up. {leadership}{errors}");
+        Finding { property: Property::Progress, text, proof }
+    }
+
+    /// Returns a sentence on who led since that time, and the line of the last leader's election.
+    fn leadership(&self, since_ms: u64) -> (String, Option<LineId>) {
+        let inference = &self.inference;
+        let active: Vec<_> =
+            inference.leaders.iter().filter(|(_, it)| it.last_append_ms >= since_ms).collect();
+        if let Some(((term, node), leader)) = active.last() {
+            let mut text = match active.len() {
+                1 => format!("{node} led term {term}"),
+                terms => format!(
+                    "{terms} terms had a leader in that time; {node} led the last, term {term}"
+                ),
+            };
+            let silence_ms = self.trace.now_ms - leader.last_append_ms;
+            if silence_ms > self.plan.election_timeout_ms {
+                text += &format!(", but sent no append in the last {}", Span(silence_ms * 1000));
+            }
+            return (text + ".", Some(leader.line));
+        }
+        let is_recent = |line: &LineId| self.trace.time_ms(*line) >= since_ms;
+        let election = inference.last_election.filter(|(_, line)| is_recent(line));
+        let detail = match election {
+            _ if self.plan.node_count == 1 => {
+                "a single node sends no messages, and must win by its own vote".to_owned()
+            }
+            _ if inference.first_unknown.is_some() => {
+                "some messages were not recognised".to_owned()
+            }
+            Some((term, _)) => format!("elections reached term {term}, but no append followed"),
+            None if inference.last_pre_vote.as_ref().is_some_and(is_recent) => {
+                "nodes asked for pre-votes, but none started an election".to_owned()
+            }
+            None if inference.has_recognised => {
+                "no node sent an append or started an election".to_owned()
+            }
+            None => "no Raft message was recognised".to_owned(),
+        };
+        (format!("Nobody was seen to lead in that time: {detail}."), None)
+    }
+
+    /// Quotes each node's last error since that time, the leader's first.
+    fn errors(&self, since_ms: u64) -> String {
+        let mut groups: Vec<(&String, Vec<Node>)> = Vec::new();
+        for (node, (_, error)) in self.last_errors.iter().filter(|(_, it)| it.0 >= since_ms) {
+            match groups.iter_mut().find(|(it, _)| *it == error) {
+                Some((_, nodes)) => nodes.push(*node),
+                None => groups.push((error, vec![*node])),
+            }
+        }
+        if groups.is_empty() {
+            return " No node answered with an error.".to_owned();
+        }
+        let leader = self.inference.leader();
+        groups.sort_by_key(|(_, nodes)| leader.is_none_or(|it| !nodes.contains(&it)));
+        let quote = |(error, nodes)| format!(" {} answered {error}.", list(nodes));
+        groups.into_iter().take(ERRORS_QUOTED).map(quote).collect()
+    }
+}

@@ -1,0 +1,104 @@
+//! Derives votes and acknowledgements from replies.
+
+use super::inbox::{Match, Pending, Request};
+use super::rpc::{Append, Position, Reply};
+use super::{Inference, Role, Tag};
+use crate::checker::{Finding, Property};
+use crate::plan::Trigger;
+use crate::protocol::Node;
+use crate::trace::{LineId, Source::Inferred, Trace};
+
+impl Inference {
+    /// Returns the fields of the reply's line.
+    pub(super) fn reply(
+        &mut self,
+        (node, asker): (Node, Node),
+        in_reply_to: Option<i64>,
+        reply @ Reply { is_yes, is_vote, matched, .. }: Reply,
+        tag: &mut Tag,
+        trace: &mut Trace,
+    ) -> String {
+        let replica = &mut self.replicas[node.index()];
+        if self.marks_pre_vote_replies && in_reply_to.is_none() {
+            replica.inbox.forget_pre_votes();
+        }
+        let request = match replica.inbox.take(asker, in_reply_to, reply) {
+            Match::Basic(request) => request,
+            other => {
+                tag.may_be_vote = is_yes && matches!(other, Match::Ambiguous);
+                tag.triggers.extend((is_yes && is_vote).then_some(Trigger::Vote));
+                return String::new();
+            }
+        };
+        let is_vote = request.as_ref().map_or(is_vote, |it| it.request == Request::Vote);
+        if let Some(request) = request.as_ref().filter(|_| is_yes) {
+            tag.term = if is_vote { tag.term.max(request.term) } else { request.term };
+        }
+        // A candidate that accepts an append has lost.
+        let has_lost = is_yes && !is_vote && replica.role == Role::Candidate;
+        if tag.term > replica.term || has_lost && tag.term == replica.term {
+            (replica.term, replica.role) = (tag.term, Role::Follower);
+            trace.add(Inferred, format_args!("FOLLOW {node} term={}", tag.term));
+        }
+        tag.kind = Some(match (is_vote, is_yes) {
+            (true, true) => "GRANT",
+            (true, false) => "DENY",
+            (false, true) => "ACK",
+            (false, false) => "REJECT",
+        });
+        if is_vote && is_yes {
+            tag.triggers.push(Trigger::Vote);
+            replica.log.drop_doubtful(trace);
+        }
+        let Some(Pending { request: Request::Append(append), receiver_term, line, .. }) = request
+        else {
+            return String::new();
+        };
+        let has_moved_on = replica.term > append.term.max(receiver_term);
+        let is_partial = matched.is_some_and(|index| index < append.last_index());
+        if !is_yes || has_moved_on || is_partial || !self.has_previous(node, &append, line, trace) {
+            return String::new();
+        }
+        self.acknowledge(node, asker, &append, trace);
+        if !append.entries.is_empty() {
+            tag.triggers.push(Trigger::Acknowledgement);
+        }
+        format!(" index={}", append.last_index())
+    }
+
+    /// Checks an append that a node accepts, which arrived in `line`. Returns false if the node
+    /// cannot have the previous entry.
+    fn has_previous(&mut self, node: Node, append: &Append, line: LineId, trace: &Trace) -> bool {
+        let (replica, Position { index, term }) = (&self.replicas[node.index()], append.previous);
+        // All logs may begin with the same entries.
+        let is_initial = self.first_vote.as_ref().is_none_or(|(_, end)| index <= *end);
+        let has_it = is_initial || replica.log.has_seen(append.previous);
+        if is_initial || replica.may_have_other_entries {
+            return has_it;
+        }
+        self.checked.insert(Property::PreviousEntry);
+        if !has_it {
+            self.finding.get_or_insert_with(|| Finding {
+                property: Property::PreviousEntry,
+                text: format!(
+                    "{node} accepted an append that follows entry {index} of term {term}, which it \
+                     was never sent. A follower must check that entry, for heartbeats too."
+                ),
+                // The reply's own line comes next.
+                proof: vec![line, trace.last() + 1],
+            });
+        }
+        has_it
+    }
+
+    fn acknowledge(&mut self, node: Node, leader: Node, append: &Append, trace: &mut Trace) {
+        self.has_acknowledgement = true;
+        let next = append.last_index() + 1;
+        let leaders_next = self.replicas[leader.index()].log.term_at(next);
+        let log = &mut self.replicas[node.index()].log;
+        log.acknowledge(append, &mut self.catalog, trace);
+        log.compare_with_leader(next, leaders_next);
+        let commit = self.commit_index(append).map(|it| it.min(append.last_index()));
+        self.commit(node, commit, trace);
+    }
+}

@@ -1,0 +1,107 @@
+//! The result of a search or a replay, summed over its runs.
+
+use raftbank_tester::{Coverage, Failure, FaultKind, Plan, Property, Report};
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
+use std::time::Duration;
+
+#[derive(Default)]
+pub struct Summary {
+    pub found: Option<Found>,
+    /// The reason why there is no verdict, if no failure was found.
+    pub doubt: Option<String>,
+    pub notices: Vec<String>,
+    pub is_lockstep: bool,
+    pub election_timeout_ms: u64,
+    /// The election timeout was neither given nor measured.
+    pub is_timeout_assumed: bool,
+    /// `None` for a replay.
+    pub seeds: Option<Range<u64>>,
+    /// The faults that were asked for.
+    pub faults: Vec<FaultKind>,
+    /// The faults that took effect, with the number of crashes or of affected messages.
+    pub effects: BTreeMap<FaultKind, usize>,
+    /// `None` if no leader was seen.
+    pub leader_changes: Option<usize>,
+    /// The invariants that had evidence, and those of them that had it in messages.
+    pub checked: BTreeSet<Property>,
+    pub inferred: BTreeSet<Property>,
+    pub answers_only: Limit,
+    pub elections_only: Limit,
+    /// Runs with an unknown message that cannot have changed a log.
+    pub unknown_messages: Limit,
+    pub runs: usize,
+    pub steps: u64,
+    pub requests: usize,
+    pub successes: usize,
+    /// Time spent on the seeds, without calibrating and shrinking.
+    pub elapsed: Duration,
+}
+
+/// The runs in which less was checked, and the first reason.
+#[derive(Default)]
+pub struct Limit {
+    pub runs: usize,
+    pub reason: Option<String>,
+}
+
+pub struct Found {
+    pub failure: Failure,
+    pub plan: Plan,
+    pub seed: Option<u64>,
+    pub items_before: usize,
+    /// The plan gave the same output twice.
+    pub repeats: bool,
+}
+
+impl Limit {
+    fn add(&mut self, reason: &str) {
+        self.runs += 1;
+        self.reason.get_or_insert_with(|| reason.to_owned());
+    }
+
+    /// Returns the number of runs and the reason, if any run was limited.
+    pub fn get(&self) -> Option<(usize, &str)> {
+        self.reason.as_deref().filter(|_| self.runs > 0).map(|reason| (self.runs, reason))
+    }
+}
+
+impl Summary {
+    /// Withholds the verdict if faults were asked for and none took effect.
+    pub fn require_effect(&mut self, is_single_node: bool) {
+        let hint = match self.faults[..] {
+            [] => return,
+            _ if !self.effects.is_empty() => return,
+            _ if is_single_node => "A single node has no links",
+            [FaultKind::Duplicate] if self.leader_changes.is_none() => {
+                "Only messages that are recognised as Raft's are duplicated"
+            }
+            _ => "No message between nodes met one; try more --seeds or a longer --time-limit",
+        };
+        self.doubt.get_or_insert_with(|| format!("no fault had an effect. {hint}"));
+    }
+
+    pub fn add(&mut self, plan: &Plan, report: &Report) {
+        self.runs += 1;
+        self.steps += report.steps;
+        self.requests += report.requests;
+        self.successes += report.successes;
+        self.checked.extend(&report.checked);
+        self.inferred.extend(&report.inferred);
+        for (kind, number) in &report.effects {
+            *self.effects.entry(*kind).or_default() += number;
+        }
+        if let Some(changes) = report.leader_changes {
+            *self.leader_changes.get_or_insert(0) += changes;
+        }
+        match (&report.coverage, &report.elections_only, &report.unknown_message) {
+            (Coverage::AnswersOnly(reason), ..) => self.answers_only.add(reason),
+            (_, Some(reason), _) => self.elections_only.add(reason),
+            (.., Some(reason)) => self.unknown_messages.add(reason),
+            _ => {}
+        }
+        if let Some(doubt) = &report.doubt {
+            self.doubt.get_or_insert_with(|| format!("in {}, {doubt}", plan.name()));
+        }
+    }
+}
