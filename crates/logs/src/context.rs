@@ -213,7 +213,7 @@ pub enum Detail {
     /// etcd's database has reached its quota, so the whole cluster refuses writes.
     QuotaExceeded,
     QuotaCleared,
-    /// The server could not write its log, vote or snapshot, or found its data corrupt.
+    /// The server could not write its log, vote or snapshot.
     StorageFailure,
     SlowDisk,
     /// A request took long to apply, which also happens while there is no leader.
@@ -248,6 +248,11 @@ pub enum Detail {
     CommittedConflict {
         index: u64,
     },
+    /// The leader found that a majority no longer has all committed entries: a voter lost data, or
+    /// the voters changed.
+    VoterFellBack,
+    /// etcd found that the members' data differs. Every member prints this alarm.
+    CorruptionAlarm,
 }
 
 /// The reason why a server refused its vote.

@@ -152,6 +152,8 @@ fn of_detail<'a>(detail: Detail, name: &impl Fn(Server) -> &'a str) -> String {
         Detail::Request { client } => format!("gets a request from c{client}"),
         Detail::Answer { client } => format!("answers c{client}"),
         Detail::Straggler => "prints a line left over from an earlier test".to_owned(),
+        Detail::VoterFellBack => "suspects that a voter has lost committed entries".to_owned(),
+        Detail::CorruptionAlarm => "reports that a member's data is corrupt".to_owned(),
         Detail::Launch => "starts a new process".to_owned(),
         Detail::Alive => "is running".to_owned(),
         Detail::ShutdownBegan => "begins to shut down".to_owned(),

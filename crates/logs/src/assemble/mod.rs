@@ -6,14 +6,17 @@
 
 mod clocks;
 mod direction;
+mod identity;
+mod lifecycle;
 mod order;
+mod pre_vote;
 mod prose;
 mod restarts;
 mod sections;
 mod speakers;
 
 use crate::context::{Detail, Servers};
-use crate::event::EventKind;
+use crate::event::{EventKind, Server};
 use crate::log::{Log, Run};
 use crate::read::Records;
 use crate::read::time::SECOND_US;
@@ -29,8 +32,14 @@ const HOUR_US: u64 = 3600 * SECOND_US;
 pub(crate) fn log(mut log: Log, mut records: Records) -> Log {
     let mut groups = records.take_groups();
     let marks = direction::restore(&mut records, &mut log);
+    identity::merge_addresses(&mut records, &mut groups);
     speakers::resolve(&mut records, &mut groups, &log.files);
-    let naming = speakers::renumber(&mut records, &groups);
+    for lane in production_lanes(&records).values() {
+        lifecycle::refine(lane, &mut records);
+        pre_vote::refine(lane, &mut records);
+    }
+    let names = identity::display_names(&mut records, &mut groups);
+    let naming = speakers::renumber(&mut records, &groups, &names);
     clocks::choose_unit(&mut records);
     let mut sections = sections::split(&records, &marks, &mut log);
     prose::refine(&mut sections, &mut records);
@@ -60,7 +69,11 @@ pub(crate) fn log(mut log: Log, mut records: Records) -> Log {
     log.notices.extend(clocks::notice(skew_us));
     log.notices.extend(stragglers.notice());
 
-    log.servers = naming.servers;
+    log.notices.extend(unsupported_notice(&records, &log));
+    log.unsupported = records.unsupported.into_iter().next();
+
+    log.servers = naming.servers.iter().map(|id| names.get(id).unwrap_or(id).clone()).collect();
+    log.ids = Some(naming.servers);
     (log.events, log.contexts) = (records.events, records.contexts);
     drop((records.origins, sections));
     permute(&mut log, positions);
@@ -70,6 +83,32 @@ pub(crate) fn log(mut log: Log, mut records: Records) -> Log {
     (log.unknown_words, log.shapes) = records.unread.finish();
     chain_runs(&mut log);
     log
+}
+
+/// Returns the positions of each production server's events in each stream, in the order of the
+/// lines.
+fn production_lanes(records: &Records) -> BTreeMap<(u32, Server), Vec<u32>> {
+    let mut lanes: BTreeMap<_, Vec<u32>> = BTreeMap::new();
+    for (position, origin) in (0..).zip(&records.origins) {
+        let (event, context) = records.at(position);
+        if context.format.is_production() && origin.group == 0 {
+            lanes.entry((origin.stream, event.server)).or_default().push(position);
+        }
+    }
+    lanes
+}
+
+/// Names the files with lines of an unsupported format, if other lines have events.
+fn unsupported_notice(records: &Records, log: &Log) -> Option<String> {
+    let files = records.unsupported.iter().filter_map(|fault| log.locate(fault.line));
+    let names: BTreeSet<_> = files.map(|(file, _)| &*file.name).collect();
+    let first = names.first().filter(|_| !records.events.is_empty())?;
+    let files = match names.len() {
+        1 if first.is_empty() => "The log has".to_owned(),
+        1 => format!("{first} has"),
+        count => format!("{count} files, such as {first}, have"),
+    };
+    Some(format!("{files} lines whose format is not supported. They were skipped."))
 }
 
 /// Moves the event at `positions[n]` to `n`. A copy would raise the peak memory by a third.
@@ -101,12 +140,25 @@ fn clusters<T>(
     };
     let has_several =
         section.events.iter().filter_map(cluster_of).collect::<BTreeSet<_>>().len() > 1;
+    // A new process prints a few lines before it names its cluster.
+    let (mut upcoming, mut early) = (BTreeMap::new(), BTreeMap::new());
+    for position in section.events.iter().rev().filter(|_| has_several) {
+        let (event, context) = records.at(*position);
+        match context.detail {
+            Some(Detail::Cluster(id)) => _ = upcoming.insert(event.server, id),
+            _ if event.what != EventKind::Note => _ = upcoming.remove(&event.server),
+            _ => early.extend(upcoming.get(&event.server).map(|id| (*position, *id))),
+        }
+    }
     let mut current = BTreeMap::new();
     let mut parts: BTreeMap<_, Vec<u32>> = BTreeMap::new();
     for position in &section.events {
         let group = records.origins[*position as usize].group;
         let server = records.events[*position as usize].server;
-        if let Some(id) = cluster_of(position).filter(|_| has_several) {
+        let is_new = !current.contains_key(&server)
+            || records.at(*position).1.detail == Some(Detail::Launch);
+        let early = early.get(position).copied().filter(|_| is_new);
+        if let Some(id) = cluster_of(position).filter(|_| has_several).or(early) {
             current.insert(server, id);
         }
         parts.entry((group, current.get(&server).copied())).or_default().push(*position);

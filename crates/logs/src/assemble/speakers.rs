@@ -3,6 +3,7 @@
 //!
 //! A *stream* is the lines of one file that have the same prefix, such as a container name.
 
+use super::identity::{DisplayNames, only};
 use crate::context::{Detail, Format, Servers};
 use crate::event::{EventKind, Server};
 use crate::log::SourceFile;
@@ -14,7 +15,10 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The speaker state of one stream and Raft group.
 #[derive(Default)]
 struct Stream {
-    speakers: Servers,
+    /// Whether the speaker changed within one process. An etcd member that is added again gets a new
+    /// ID, and goes on printing to its file.
+    is_shared: bool,
+    has_launched: bool,
     current: Option<Server>,
     /// Events that will get the speaker of the next line that names one.
     waiting: Vec<usize>,
@@ -32,13 +36,22 @@ pub(super) fn resolve(records: &mut Records, groups: &mut Groups, files: &[Sourc
         let stream = streams.entry((origin.stream, origin.group)).or_default();
         if origin.has_speaker {
             let speaker = events[position].server;
-            stream.speakers.insert(speaker);
+            let is_new = std::mem::take(&mut stream.has_launched);
+            stream.is_shared |= !is_new && stream.current.is_some_and(|it| it != speaker);
             stream.current = Some(speaker);
             stream.waiting.drain(..).for_each(|waiting| events[waiting].server = speaker);
             continue;
         }
-        let is_start = matches!(events[position].what, EventKind::Start { .. });
+        let is_launch = contexts[position].detail == Some(Detail::Launch);
+        let is_start = is_launch || matches!(events[position].what, EventKind::Start { .. });
+        stream.has_launched |= is_launch;
         match stream.current {
+            // The process ended before it named itself.
+            Some(speaker) if events[position].what == EventKind::Crash => stream
+                .waiting
+                .drain(..)
+                .chain([position])
+                .for_each(|it| events[it].server = speaker),
             Some(speaker) if !is_start && stream.waiting.is_empty() => {
                 events[position].server = speaker
             }
@@ -47,18 +60,27 @@ pub(super) fn resolve(records: &mut Records, groups: &mut Groups, files: &[Sourc
     }
     let file_labels = labels(files);
     let mut unnamed = Vec::new();
+    let label_of = |number: u32| {
+        let origin = &records.streams[number as usize];
+        origin.source.as_deref().unwrap_or(&file_labels[origin.file])
+    };
+    // A rotated file may never name its server, while another file of that name does.
+    let mut by_label: BTreeMap<_, Servers> = BTreeMap::new();
+    for ((number, group), stream) in streams.iter().filter(|(_, it)| !it.is_shared) {
+        by_label.entry((label_of(*number), *group)).or_default().extend(stream.current);
+    }
     for ((number, group), stream) in &streams {
-        let origin = &records.streams[*number as usize];
-        let label = origin.source.as_deref().unwrap_or(&file_labels[origin.file]);
+        let label = label_of(*number);
+        let sibling = by_label.get(&(label, *group)).and_then(|it| only(it.iter()));
         let names = &mut groups.names[usize::from(*group)].1;
-        match stream.current.or_else(|| names.label(label).ok()) {
+        match stream.current.or(sibling).or_else(|| names.label(label).ok()) {
             Some(speaker) => stream.waiting.iter().for_each(|it| events[*it].server = speaker),
             None => unnamed.extend(&stream.waiting),
         }
     }
     for (context, origin) in contexts.iter_mut().zip(&*origins) {
         context.is_guess |=
-            !origin.has_speaker && streams[&(origin.stream, origin.group)].speakers.len() > 1;
+            !origin.has_speaker && streams[&(origin.stream, origin.group)].is_shared;
     }
     records.discard_events(&unnamed.into_iter().collect());
     match_addresses(records, &mut groups.names[0].1);
@@ -85,6 +107,8 @@ fn match_addresses(records: &Records, names: &mut Names) {
             (EventKind::Received(_), _) | (_, Some(Detail::PreVoteAnswerReceived { .. })) => {
                 continue;
             }
+            // These may name the speaker itself.
+            (_, Some(Detail::MemberAdded { .. } | Detail::MemberRemoved { .. })) => continue,
             (_, Some(Detail::Members(members))) => voters = voters.max(members.len()),
             _ => own.extend(named.iter().filter(|it| *it != event.server)),
         }
@@ -151,7 +175,7 @@ impl Naming {
 }
 
 /// Renumbers the servers that occur in events, in the order of their names.
-pub(super) fn renumber(records: &mut Records, groups: &Groups) -> Naming {
+pub(super) fn renumber(records: &mut Records, groups: &Groups, shown: &DisplayNames) -> Naming {
     let resolved: Vec<_> = groups.names.iter().map(|(_, names)| names.resolved()).collect();
     let mut used = vec![Servers::default(); resolved.len()];
     let mut nameless = BTreeSet::new();
@@ -171,7 +195,8 @@ pub(super) fn renumber(records: &mut Records, groups: &Groups) -> Naming {
         let names = &resolved[group];
         used[group].iter().filter_map(move |server| names[server.index()])
     };
-    let all = sorted((0..resolved.len()).flat_map(names_of));
+    let mut all = sorted((0..resolved.len()).flat_map(names_of));
+    all.sort_by(|a, b| compare(shown.get(a).unwrap_or(a), shown.get(b).unwrap_or(b)));
     let naming = if all.len() <= MAX_SERVERS {
         Naming { servers: all, by_group: None }
     } else {

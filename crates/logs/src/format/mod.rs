@@ -9,7 +9,7 @@ mod harness;
 mod kind;
 mod own;
 mod pattern;
-mod production;
+pub(crate) mod production;
 mod prose;
 #[cfg(test)]
 mod tests;

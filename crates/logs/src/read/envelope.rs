@@ -33,6 +33,8 @@ const TIMES: [&str; 5] = ["ts", "@timestamp", "time", "timestamp", "Time"];
 pub(super) struct Envelope<'a> {
     /// The container, pod, host or file.
     pub source: Option<&'a str>,
+    /// The program, in a journal that may hold several.
+    pub unit: Option<&'a str>,
     /// The time at which the collector received the line.
     pub time: Option<Timestamp>,
     /// The offset from UTC with which the line's time, or else the collector's, was printed.
@@ -97,6 +99,7 @@ fn strip_prefixes<'a>(
     if let Some(unit) = UNIT.find(rest).map(|it| it.as_str()) {
         if unit.ends_with("]: ") || is_syslog && unit.ends_with(": ") {
             envelope.source = unit.split_whitespace().nth_back(1).or(envelope.source);
+            envelope.unit = unit.split_whitespace().next_back().and_then(|it| it.split('[').next());
         } else if !unit.starts_with(" std") {
             return text;
         }

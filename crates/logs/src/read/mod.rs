@@ -1,6 +1,7 @@
 //! The first stage of the log reader: decodes bytes into lines, and parses each line into events in
 //! file order.
 
+pub(crate) mod directory;
 mod envelope;
 pub(crate) mod error_text;
 mod files;
@@ -8,9 +9,11 @@ pub(crate) mod line;
 pub(crate) mod names;
 pub(crate) mod output;
 mod records;
+mod stream;
 pub(crate) mod tester;
 pub(crate) mod time;
 mod unread;
+mod unsupported;
 mod zone;
 
 pub(crate) use envelope::without_colours;
@@ -141,8 +144,9 @@ impl Reader {
         }
         if result.is_ok() {
             let first_line = self.files.last().map_or(1, |file| file.lines.end);
-            self.files.push(SourceFile { name, lines: first_line..self.lines.len() as u32 + 1 });
-            self.records.end_file();
+            let lines = first_line..self.lines.len() as u32 + 1;
+            self.records.end_file(lines.clone());
+            self.files.push(SourceFile { name, lines });
         }
         self.decoder = Decoder::default();
         (self.file_start, self.searched) = (self.text.len(), self.text.len());

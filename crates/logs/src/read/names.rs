@@ -105,6 +105,11 @@ impl Names {
         })
     }
 
+    /// Returns every name and ID with its number.
+    pub fn iter(&self) -> impl Iterator<Item = (Server, &str)> {
+        (0..).map(Server).zip(self.0.iter().map(|name| &*name.text))
+    }
+
     pub fn len(&self) -> usize {
         self.0.len()
     }
@@ -149,7 +154,7 @@ fn is_short(name: &str) -> bool {
 
 /// Whether `word` can be a server name, such as `S1`, `0`, `node-a`, `10.0.0.1:7000` or
 /// `[::1]:7000`.
-fn is_name(word: &str) -> bool {
+pub(crate) fn is_name(word: &str) -> bool {
     let is_ipv6 = word.starts_with('[') && word.contains("]:");
     let allowed = |it: char| is_name_character(it) || is_ipv6 && "[]%".contains(it);
     word.len() <= MAX_LENGTH && word.contains(char::is_alphanumeric) && word.chars().all(allowed)

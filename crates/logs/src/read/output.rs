@@ -1,8 +1,9 @@
 //! [`Output`], into which the format parsers write the events of one line.
 
+use super::directory::Directory;
 use super::names::{NameError, Names};
 use super::time::Timestamp;
-use crate::context::Detail;
+use crate::context::{Detail, Format};
 use crate::event::{Content, EventKind, Message, Server};
 use std::collections::BTreeMap;
 
@@ -13,13 +14,31 @@ const MAX_GROUPS: usize = 1 << 16;
 #[derive(Clone, Debug)]
 pub(crate) struct Groups {
     pub names: Vec<(String, Names)>,
+    pub directory: Directory,
     by_name: BTreeMap<String, usize>,
 }
 
 impl Default for Groups {
     fn default() -> Self {
-        Self { names: vec![Default::default()], by_name: BTreeMap::new() }
+        Self {
+            names: vec![Default::default()],
+            directory: Directory::default(),
+            by_name: BTreeMap::new(),
+        }
     }
+}
+
+/// A fact about a line that `assemble` needs to interpret the speaker's other lines.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Cue {
+    /// The speaker's own name.
+    Name(String),
+    /// An etcd member has applied the log that existed at its start, and has this name.
+    Published(String),
+    /// HashiCorp's Raft runs with pre-vote.
+    PreVote,
+    /// The line names a leader by its gossip name.
+    Gossip,
 }
 
 /// Collects the events of one line. Formats keep no state, because lines may come in any order.
@@ -36,12 +55,15 @@ pub(crate) struct Output {
     pub(super) is_guess: bool,
     pub(super) events: Vec<(EventKind, Option<Detail>)>,
     pub(super) fault: Option<String>,
+    pub(super) cue: Option<Cue>,
+    /// The production format that recognized the line, even if it has no event.
+    pub product: Option<Format>,
 }
 
 impl Output {
     /// Assigns the line to a Raft group, such as `region 20`. Call this before naming any server.
     pub fn group(&mut self, name: &str) -> Option<()> {
-        let Groups { names, by_name } = &mut self.groups;
+        let Groups { names, by_name, .. } = &mut self.groups;
         self.group = match by_name.get(name) {
             Some(group) => *group,
             None if names.len() == MAX_GROUPS => return None,
@@ -74,6 +96,10 @@ impl Output {
     /// Records `id` as an alias of `server`. The alias is kept only if the line also yields an
     /// event.
     pub fn alias(&mut self, id: &str, server: Server) {
+        let Groups { names, directory, .. } = &mut self.groups;
+        if let Some((_, address)) = names[self.group].1.iter().nth(server.index()) {
+            directory.addresses.add(id, address);
+        }
         if let Some(id) = self.server_by_id(id) {
             self.names().alias(id, server);
         }
@@ -84,6 +110,15 @@ impl Output {
     pub fn speaker(&mut self, name: &str) -> Option<Server> {
         self.speaker = self.server(name);
         self.speaker
+    }
+
+    pub fn directory(&mut self) -> &mut Directory {
+        &mut self.groups.directory
+    }
+
+    /// Attaches a cue to the line. It is kept only if the line also yields an event.
+    pub fn cue(&mut self, cue: Cue) {
+        self.cue = Some(cue);
     }
 
     /// Overrides the time of the line.
@@ -145,6 +180,7 @@ impl Output {
     pub(super) fn reset(&mut self) {
         (self.group, self.speaker, self.time, self.is_guess) = (0, None, None, false);
         self.known = self.names().len();
+        self.cue = None;
         self.events.clear();
     }
 

@@ -3,16 +3,18 @@
 use super::envelope::{self, Envelope};
 use super::line::Line;
 use super::names::MAX_SERVERS;
-use super::output::{Groups, Output};
+use super::output::{Cue, Groups, Output};
+use super::stream::{Stream, TimedLine};
 use super::tester::{self, TestMarker};
 use super::time::{TimeFinder, Timestamp};
 use super::unread::Unread;
 use super::{FAULTS_KEPT, TimeZone};
 use crate::context::{Context, Detail, Failure, Format};
 use crate::event::{Event, EventKind, Server};
-use crate::format::{self, Mappings};
+use crate::format::{self, Mappings, production};
 use crate::log::Fault;
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 
 /// The largest accepted log index, low enough that arithmetic on it cannot overflow.
 const MAX_INDEX: u64 = u64::MAX / 4;
@@ -30,6 +32,10 @@ pub(crate) struct Records {
     pub streams: Vec<Stream>,
     /// The test markers, with their line numbers.
     pub marks: Vec<(u32, TestMarker)>,
+    /// The cues, by their line numbers.
+    pub cues: BTreeMap<u32, Cue>,
+    /// The first line of each stream whose format is not supported.
+    pub unsupported: Vec<Fault>,
     pub skipped: usize,
     pub faults: Vec<Fault>,
     pub fault_count: usize,
@@ -52,55 +58,76 @@ pub(crate) struct Origin {
     pub has_speaker: bool,
 }
 
-/// The lines of one file that have the same prefix.
-#[derive(Clone, Debug)]
-pub(crate) struct Stream {
-    pub file: usize,
-    pub source: Option<String>,
-    /// The program's last timestamp, and the collector's timestamp for the same line.
-    last: Option<Timestamp>,
-    last_collected: Option<Timestamp>,
-    /// The format of the last event, if that is from a production server with one Raft group.
-    production: Option<Format>,
-    /// The last line with a timestamp, if it came after the last event.
-    end: Option<(u32, Timestamp)>,
-}
-
 impl Records {
     pub fn new(mappings: Mappings) -> Self {
         Self { mappings, ..Self::default() }
     }
 
-    /// Finishes a file. A healthy server prints nothing about Raft for hours, so each stream's last
-    /// line becomes a note that shows how long the server ran.
-    pub fn end_file(&mut self) {
-        for stream in std::mem::take(&mut self.sources).into_values().take(MAX_SERVERS) {
-            let Stream { production: Some(format), end: Some((line, time)), .. } =
-                self.streams[stream]
-            else {
-                continue;
-            };
-            let position = self.events.partition_point(|event| event.line < line);
-            self.events.insert(
-                position,
-                Event { at_us: 0, line, server: Server(0), what: EventKind::Note },
-            );
-            let (detail, is_guess, follows_gap, message) = Default::default();
-            let context = Context {
-                format,
-                detail,
-                time: Some(time),
-                is_guess,
-                follows_gap,
-                message,
-                failure: None,
-            };
-            self.contexts.insert(position, context);
-            self.origins
-                .insert(position, Origin { stream: stream as u32, group: 0, has_speaker: false });
-            self.skipped -= 1;
+    /// Finishes a file: adds each server's last line, and removes the events of other programs.
+    pub fn end_file(&mut self, lines: Range<u32>) {
+        let streams = std::mem::take(&mut self.sources).into_values();
+        let has_tests = self.marks.last().is_some_and(|(line, _)| lines.contains(line));
+        let (mut rejected, mut servers) = (BTreeSet::new(), 0);
+        for number in streams {
+            let stream = &self.streams[number];
+            if let Some(fault) = stream.survey.verdict().filter(|_| !has_tests) {
+                self.unsupported.push(fault);
+                rejected.insert(number as u32);
+            } else if let Some(format) = stream.production {
+                if !stream.has_raft {
+                    rejected.insert(number as u32);
+                } else if servers < MAX_SERVERS {
+                    servers += 1;
+                    for (line, detail) in stream.last_lines().into_iter().flatten() {
+                        self.insert_note(number, format, line, detail);
+                    }
+                }
+            }
+        }
+        if !rejected.is_empty() {
+            self.remove_streams(&rejected, lines.start);
         }
         self.file += 1;
+    }
+
+    /// Turns a skipped line into a note.
+    fn insert_note(
+        &mut self,
+        stream: usize,
+        format: Format,
+        (line, time): TimedLine,
+        detail: Option<Detail>,
+    ) {
+        let position = self.events.partition_point(|event| event.line < line);
+        self.events
+            .insert(position, Event { at_us: 0, line, server: Server(0), what: EventKind::Note });
+        let (is_guess, follows_gap, message, failure) = Default::default();
+        let context =
+            Context { format, detail, time: Some(time), is_guess, follows_gap, message, failure };
+        self.contexts.insert(position, context);
+        self.origins
+            .insert(position, Origin { stream: stream as u32, group: 0, has_speaker: false });
+        self.skipped -= 1;
+    }
+
+    /// Removes the events of these streams of the file that begins at `first_line`.
+    fn remove_streams(&mut self, streams: &BTreeSet<u32>, first_line: u32) {
+        let start = self.events.partition_point(|event| event.line < first_line);
+        let (mut kept, mut last_line) = (start, None);
+        for position in start..self.events.len() {
+            let line = self.events[position].line;
+            if streams.contains(&self.origins[position].stream) {
+                self.skipped += usize::from(last_line.replace(line) != Some(line));
+                continue;
+            }
+            self.events.swap(kept, position);
+            self.contexts.swap(kept, position);
+            self.origins.swap(kept, position);
+            kept += 1;
+        }
+        self.events.truncate(kept);
+        self.contexts.truncate(kept);
+        self.origins.truncate(kept);
     }
 
     pub fn at(&self, position: u32) -> (&Event, &Context) {
@@ -131,26 +158,71 @@ impl Records {
         let text = envelope::without_colours(text.trim_start_matches('\u{feff}'));
         let mut finder = std::mem::take(&mut self.finder);
         envelope::open(text.trim_ascii(), &mut finder, |line, envelope| {
-            self.output.reset();
-            let mark = tester::parse(line);
-            let format =
-                mark.is_none().then(|| format::parse(line, &self.mappings, &mut self.output));
-            match (mark, format.flatten()) {
-                (Some(mark), _) => {
-                    self.skipped += 1;
-                    self.marks.push((number, mark));
-                }
-                (None, Some(format)) => self.add(number, line, envelope, format, text.trim_ascii()),
-                (None, None) => {
-                    self.unread.add(number, line);
-                    match self.output.fault.take() {
-                        Some(why) => self.fault(number, why),
-                        None => self.skip(number, line, envelope),
-                    }
-                }
-            }
+            self.parse_line(number, line, envelope, text.trim_ascii());
         });
         self.finder = finder;
+    }
+
+    fn parse_line(&mut self, number: u32, line: &Line, envelope: Envelope, text: &str) {
+        self.output.reset();
+        self.output.product = None;
+        let stream = self.stream(envelope.source);
+        let server = self.streams[stream].server_format(envelope);
+        // Outside a test, Go's `panic:` line is the server's.
+        let is_fatal = server.is_some() && self.marks.is_empty() && production::is_fatal(line);
+        if let Some(mark) = tester::parse(line).filter(|_| !is_fatal) {
+            self.skipped += 1;
+            return self.marks.push((number, mark));
+        }
+        let mut format = format::parse(line, &self.mappings, &mut self.output);
+        let is_own = server.is_some_and(|server| is_fatal || production::has_style(line, server));
+        if is_own && matches!(format, None | Some(Format::Prose)) {
+            self.output.discard();
+            if is_fatal && !self.streams[stream].has_panicked {
+                production::crash(line, &mut self.output);
+            }
+            format = server.filter(|_| self.output.has_events());
+            self.output.product = server;
+        }
+        let format = self.place_launch(stream, line.time.or(envelope.time), format);
+        self.streams[stream].survey.add(number, line, format, &self.output);
+        if let Some(format) = format {
+            return self.add(number, line, envelope, format, text);
+        }
+        self.unread.add(number, line);
+        if let Some(why) = self.output.fault.take() {
+            return self.fault(number, why);
+        }
+        self.skipped += 1;
+        let (stream, product) = (&mut self.streams[stream], self.output.product);
+        let is_own = product.is_some() && (product == server || stream.production.is_none());
+        stream.skip(number, line.time, envelope, is_own);
+    }
+
+    /// Leaves one launch for each process, on a line with a time. Returns the line's format.
+    fn place_launch(
+        &mut self,
+        stream: usize,
+        time: Option<Timestamp>,
+        format: Option<Format>,
+    ) -> Option<Format> {
+        const LAUNCH: (EventKind, Option<Detail>) = (EventKind::Note, Some(Detail::Launch));
+        let (stream, events) = (&mut self.streams[stream], &mut self.output.events);
+        let Some(time) = time.map(|time| stream.nearest(time)) else {
+            if *events != [LAUNCH] {
+                return format;
+            }
+            stream.banner = format;
+            return None;
+        };
+        let banner = self.output.product.and_then(|_| stream.take_banner(time));
+        if banner.is_some() && events.first() != Some(&LAUNCH) {
+            events.insert(0, LAUNCH);
+        }
+        if events.first() == Some(&LAUNCH) && stream.is_launching(time) {
+            events[0].1 = Some(Detail::Alive);
+        }
+        format.or(banner)
     }
 
     fn add(&mut self, number: u32, line: &Line, envelope: Envelope, format: Format, text: &str) {
@@ -165,41 +237,30 @@ impl Records {
             self.unread.add(number, line);
         }
         let stream = self.stream(envelope.source);
-        let Output { group, speaker, time, is_guess, ref events, .. } = self.output;
+        let Output { group, speaker, time, is_guess, .. } = self.output;
         let time = self.streams[stream].time(time.or(line.time), envelope.time);
-        self.streams[stream].production =
-            Some(format).filter(|it| it.is_production() && group == 0);
-        self.streams[stream].end = None;
         let zone = time.and_then(|time| TimeZone::of(time, envelope.offset_s));
         self.zone = self.zone.into_iter().chain(zone).reduce(TimeZone::merge);
+        self.cues.extend(self.output.cue.take().map(|cue| (number, cue)));
+        let server_format = Some(format).filter(|it| it.is_production() && group == 0);
         let message = span(text, &line.message).unwrap_or_default();
-        for (kind, detail) in events.iter().copied() {
+        for offset in 0..self.output.events.len() {
+            let (kind, detail) = self.output.events[offset];
+            let earlier = self.streams[stream].advance(detail, time);
+            for earlier in earlier.into_iter().flatten().filter(|_| server_format.is_some()) {
+                self.insert_note(stream, format, earlier, Some(Detail::Alive));
+            }
             let server = speaker.unwrap_or(Server(0));
             self.events.push(Event { at_us: 0, line: number, server, what: kind });
             let follows_gap = false;
             let is_failure = matches!(detail, Some(Detail::Unreachable { .. }));
             let failure = is_failure.then(|| Failure::of(line)).flatten();
-            self.contexts.push(Context {
-                format,
-                detail,
-                time,
-                is_guess,
-                follows_gap,
-                message,
-                failure,
-            });
+            let context = Context { format, detail, time, is_guess, follows_gap, message, failure };
+            self.contexts.push(context);
             let (stream, group) = (stream as u32, group as u16);
             self.origins.push(Origin { stream, group, has_speaker: speaker.is_some() });
         }
-    }
-
-    fn skip(&mut self, number: u32, line: &Line, envelope: Envelope) {
-        self.skipped += 1;
-        let Some(stream) = self.sources.get(envelope.source.unwrap_or_default()) else { return };
-        let stream = &mut self.streams[*stream];
-        let time =
-            line.time.filter(|time| stream.last.is_some_and(|last| last.clock == time.clock));
-        stream.end = time.map(|time| (number, time.nearest_to(stream.last))).or(stream.end);
+        self.streams[stream].set_server(server_format, envelope);
     }
 
     fn fault(&mut self, line: u32, why: String) {
@@ -217,26 +278,8 @@ impl Records {
             return *stream;
         }
         self.sources.insert(key.to_owned(), self.streams.len());
-        let (file, source) = (self.file, source.map(str::to_owned));
-        let (last, last_collected, production, end) = Default::default();
-        self.streams.push(Stream { file, source, last, last_collected, production, end });
+        self.streams.push(Stream::new(self.file, source));
         self.streams.len() - 1
-    }
-}
-
-impl Stream {
-    /// Returns a line's time on the program's clock. A line without its own timestamp, such as a
-    /// panic, is placed by the collector's time since the previous line, because the collector may
-    /// be in another zone.
-    fn time(&mut self, own: Option<Timestamp>, collected: Option<Timestamp>) -> Option<Timestamp> {
-        let collected = collected.map(|it| it.nearest_to(self.last_collected));
-        let time = match (own, self.last.zip(self.last_collected)) {
-            (Some(own), _) => own.nearest_to(self.last),
-            (None, Some((last, then))) => last.offset(collected?.us.wrapping_sub(then.us) as i64),
-            (None, None) => collected?,
-        };
-        (self.last, self.last_collected) = (Some(time), collected);
-        Some(time)
     }
 }
 

@@ -194,3 +194,9 @@ pub(super) fn lost_log(out: &mut Output) {
     out.detail(Detail::DataLoss);
     out.event_with(EventKind::Crash, Detail::Panic);
 }
+
+/// Emits the panic of a server whose committed entry a leader tried to overwrite.
+pub(super) fn committed_conflict(index: u64, out: &mut Output) {
+    out.detail(Detail::CommittedConflict { index });
+    out.event_with(EventKind::Crash, Detail::Panic);
+}

@@ -11,6 +11,7 @@
 //!   its group is marked as a guess.
 
 mod etcd;
+mod failures;
 mod hashicorp;
 mod kraft;
 mod messages;
@@ -21,16 +22,20 @@ pub(super) mod testing;
 #[cfg(test)]
 mod tests;
 
+pub(crate) use failures::{crash, is_fatal};
+
 use crate::context::Format;
 use crate::read::line::Line;
 use crate::read::output::Output;
 use std::sync::LazyLock;
 use template::{Rule, Table};
 
-const RULES: [(Format, &[Rule]); 5] = [
+const RULES: [(Format, &[Rule]); 7] = [
     (Format::Etcd, etcd::LIBRARY),
     (Format::Etcd, etcd::SERVER),
     (Format::HashiCorp, hashicorp::RULES),
+    (Format::Etcd, etcd::MEMBERS),
+    (Format::HashiCorp, hashicorp::PRODUCTS),
     (Format::RaftRs, raft_rs::RULES),
     (Format::Kraft, kraft::RULES),
 ];
@@ -47,9 +52,20 @@ pub(super) fn parse(line: &Line, out: &mut Output) -> Option<Format> {
         // Early versions of raft-rs print etcd's messages after a region tag.
         Some(raft_rs::tagged_region(found.before).map_or(format, |_| Format::RaftRs))
     });
-    parsed
+    out.product = parsed
         .or_else(|| etcd::parse_other(line, out))
         .or_else(|| hashicorp::recognize(line))
         .or_else(|| raft_rs::recognize(line))
-        .or_else(|| kraft::recognize(line))
+        .or_else(|| kraft::recognize(line));
+    out.product
+}
+
+/// Whether the line looks like those of a server that is known to print this format. Other
+/// programs use the same loggers, so this alone identifies no format.
+pub(crate) fn has_style(line: &Line, format: Format) -> bool {
+    match format {
+        Format::Etcd => line.json_field("caller").is_some(),
+        Format::HashiCorp => hashicorp::logger(line).is_some(),
+        _ => false,
+    }
 }

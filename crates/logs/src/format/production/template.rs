@@ -85,7 +85,7 @@ pub(super) fn field<'a>(text: &'a str, name: &str) -> Option<&'a str> {
     }
     // A list or an IPv6 address.
     let start = if value.starts_with('[') { value.find(']')? + 1 } else { 0 };
-    let length = value[start..].find([' ', '\t', ']', ',', ')', '}', '"']);
+    let length = value[start..].find([' ', '\t', ']', ',', ')', '}', '"', '\'']);
     Some(&value[..length.map_or(value.len(), |length| start + length)])
 }
 

@@ -39,7 +39,7 @@ fn describe(log: &Log) -> String {
         }
     });
     let mut text = Vec::from_iter(events).join("; ");
-    for (number, name) in log.servers.iter().enumerate() {
+    for (number, name) in log.ids().iter().enumerate() {
         text = text.replace(&format!("Server({number})"), name);
     }
     for noise in ["Message { peer: ", "id: 0, content: ", "Some", "Position", ", value: None"] {
@@ -50,5 +50,5 @@ fn describe(log: &Log) -> String {
         Vec::from_iter(text.split_whitespace()).join(" ").replace("= ", "=").replace(" ;", ";");
     let group = log.run_details()[0].name.as_ref().map_or(String::new(), |it| format!("{it}, "));
     let guess = if log.contexts()[0].is_guess { "?" } else { "" };
-    format!("{group}{}{guess}: {text}", log.name(log.events[0].server))
+    format!("{group}{}{guess}: {text}", log.ids()[log.events[0].server.index()])
 }

@@ -3,11 +3,13 @@
 //! The library's messages are the same with every logger, and begin with the hexadecimal ID of the
 //! server that prints them. [`server`] handles the lines of the surrounding etcd server.
 
+mod members;
 mod origin;
 mod server;
 #[cfg(test)]
 mod tests;
 
+pub(super) use members::RULES as MEMBERS;
 pub(super) use server::{RULES as SERVER, parse_other};
 
 use super::messages::{self, Ballot, Exchange, MessageType, members, note_in_term};
@@ -101,6 +103,17 @@ pub(super) const LIBRARY: &[Rule] = &[
         origin::group(found, out);
         messages::lost_log(out);
         Some(())
+    }),
+    rule("{} state.commit {} is out of range [", |found, out| {
+        speaker(found, out).map(|_| messages::lost_log(out))
+    }),
+    rule("entry {} conflict with committed entry [committed(", |found, out| {
+        origin::group(found, out);
+        found.number(0).map(|index| messages::committed_conflict(index, out))
+    }),
+    rule("{} cannot campaign at term {} since there are still ", |found, out| {
+        speaker(found, out)?;
+        found.number(1).map(|term| note_in_term(term, Detail::CampaignBlocked, out))
     }),
 ];
 

@@ -7,6 +7,7 @@
 use super::origin::peer;
 use crate::context::{Detail, Format};
 use crate::event::EventKind;
+use crate::format::production::failures;
 use crate::format::production::template::{Match, Rule, rule};
 use crate::read::line::Line;
 use crate::read::output::Output;
@@ -31,6 +32,7 @@ pub(in crate::format::production) const RULES: &[Rule] = &[
     rule("the connection to peer {} is unhealthy", unreachable_in_text),
     rule("failed to dial {} on stream ", unreachable_in_text),
     rule("failed to reach the peerURL({*}) of member {}", |found, out| {
+        out.directory().urls.add(found.text(1), found.text(0));
         unreachable(found, found.text(1), out)
     }),
     rule("failed to reach the peer URL", |found, out| {
@@ -42,62 +44,113 @@ pub(in crate::format::production) const RULES: &[Rule] = &[
         is_etcd.then(|| note(found, Detail::ClusterMismatch, out))?
     }),
     rule("failed to send out heartbeat on time", slow),
-    rule("sync duration of {*}, expected less than ", slow),
-    rule("slow fdatasync", slow),
-    rule("the member has been permanently removed from the cluster", |found, out| {
-        note(found, Detail::NotAVoter, out)
+    rule("sync duration of {*}, expected less than ", |found, out| {
+        note(found, Detail::SlowDisk, out)
     }),
+    rule("slow fdatasync", |found, out| note(found, Detail::SlowDisk, out)),
+    rule("apply request took too long", |found, out| note(found, Detail::SlowApply, out)),
+    rule("apply entries took too long [", |found, out| note(found, Detail::SlowApply, out)),
+    rule("took too long ({*}) to execute", |found, out| note(found, Detail::SlowApply, out)),
+    rule("prober found high clock drift", |found, out| {
+        let peer = peer(&found.field("remote-peer-id")?, out)?;
+        note(found, Detail::ClockDrift { peer }, out)
+    }),
+    rule("the clock difference against peer {} is too high", |found, out| {
+        note(found, Detail::ClockDrift { peer: peer(found.text(0), out)? }, out)
+    }),
+    rule("exceeded backend quota", |found, out| note(found, Detail::QuotaExceeded, out)),
+    rule("alarm raised", |found, out| alarm(found, &found.field("alarm")?, out)),
+    rule("alarm {} raised by peer {}", |found, out| alarm(found, found.text(0), out)),
+    rule("alarm disarmed", |found, out| {
+        found.line.text.contains("NOSPACE").then(|| note(found, Detail::QuotaCleared, out))?
+    }),
+    rule("failed to send database snapshot", |found, out| {
+        let peer = Some(peer(&found.field("remote-peer-id")?, out)?);
+        note(found, Detail::SnapshotFailed { peer }, out)
+    }),
+    rule(REMOVED, |found, out| note(found, Detail::Removed, out)),
+    rule("data-dir used by this member must be removed", |found, out| {
+        note(found, Detail::Removed, out)
+    }),
+    rule("closing etcd server", |found, out| note(found, Detail::ShutdownBegan, out)),
     rule("received {} signal, shutting down...", shutdown),
     rule("received signal; shutting down", shutdown),
     rule("closed etcd server", shutdown),
 ];
 
 /// etcd's package names, as they appear before a message or in the `caller` field.
-const PACKAGES: [&str; 9] =
-    ["etcdserver", "etcdmain", "rafthttp", "embed", "mvcc", "wal", "v3rpc", "membership", "osutil"];
+const PACKAGES: [&str; 13] = [
+    "etcdserver",
+    "etcdmain",
+    "rafthttp",
+    "embed",
+    "mvcc",
+    "wal",
+    "v3rpc",
+    "membership",
+    "osutil",
+    "backend",
+    "snap",
+    "fileutil",
+    "traceutil",
+];
+
+const REMOVED: &str = "the member has been permanently removed from the cluster";
 
 const UNITS: [&str; 3] = [" etcd[", " k3s[", " rke2["];
 
 /// Recognizes etcd's remaining lines by their logger. A fatal line becomes a crash.
 pub(in crate::format::production) fn parse_other(line: &Line, out: &mut Output) -> Option<Format> {
-    if !is_fatal(line)? {
-        return Some(Format::Etcd);
+    if !is_etcd(line) {
+        return None;
     }
-    // The cluster knows the member, but its data directory is empty.
-    if line.text.contains("has already been bootstrapped") {
-        out.detail(Detail::DataLoss);
+    if failures::is_fatal(line) {
+        failures::crash(line, out);
+    } else if let Some(error) = line.error() {
+        let detail = match &*error {
+            REMOVED => Some(Detail::Removed),
+            "etcdserver: no space" => Some(Detail::QuotaExceeded),
+            _ => failures::disk_error(line),
+        };
+        detail.into_iter().for_each(|detail| out.detail(detail));
     }
-    out.event_with(EventKind::Crash, Detail::Panic);
     Some(Format::Etcd)
 }
 
-/// Whether the line's level is fatal. Returns `None` if the logger is not etcd's.
-fn is_fatal(line: &Line) -> Option<bool> {
+/// Whether the line's logger is etcd's.
+pub(super) fn is_etcd(line: &Line) -> bool {
     let is_package = |name: &str| {
-        PACKAGES.iter().any(|it| name.strip_prefix(it).is_some_and(|it| it.starts_with(['/', ':'])))
+        // From 3.6 on, the Raft library is a module of its own.
+        name.starts_with("v3@v3.")
+            || PACKAGES
+                .iter()
+                .any(|it| name.strip_prefix(it).is_some_and(|it| it.starts_with(['/', ':'])))
     };
-    let is_fatal_level = |level: &str| matches!(level, "fatal" | "panic");
     if let Some(caller) = line.json_field("caller") {
-        return is_package(&caller)
-            .then(|| line.json_field("level").is_some_and(|it| is_fatal_level(&it)));
+        return is_package(&caller);
     }
     let message = &*line.message;
-    if let [level @ (b'C' | b'E' | b'W' | b'N' | b'I' | b'D'), b' ', b'|', b' ', ..] =
-        message.as_bytes()
-    {
-        let package = message[4..].split(' ').next()?;
-        return package.ends_with(':').then_some(*level == b'C' && is_package(package));
+    if let [b'C' | b'E' | b'W' | b'N' | b'I' | b'D', b' ', b'|', b' ', ..] = message.as_bytes() {
+        // Other programs use this logger too, and their fatal lines are no server's.
+        let package = message[4..].split(' ').next().unwrap_or_default();
+        return package.ends_with(':') && (is_package(package) || !message.starts_with('C'));
     }
     let mut words = message.split_ascii_whitespace();
-    let (first, second) = (words.next()?, words.next().unwrap_or_default());
-    if is_package(second) && second.contains(".go:") {
-        return Some(is_fatal_level(first));
-    }
+    let (first, second) = (words.next().unwrap_or_default(), words.next().unwrap_or_default());
     let prefix = line.whole.strip_suffix(line.text).unwrap_or_default();
-    let is_etcd = is_package(first)
+    is_package(first)
+        || is_package(second) && second.contains(".go:")
         || line.text.starts_with("raft2") && line.time.is_some() && first.ends_with(':')
-        || !prefix.is_empty() && UNITS.iter().any(|unit| prefix.contains(unit));
-    is_etcd.then_some(false)
+        || !prefix.is_empty() && UNITS.iter().any(|unit| prefix.contains(unit))
+}
+
+/// Parses an alarm. Every member prints it, whichever member's data it concerns.
+fn alarm(found: &Match, kind: &str, out: &mut Output) -> Option<()> {
+    match kind {
+        "NOSPACE" => note(found, Detail::QuotaExceeded, out),
+        "CORRUPT" => note(found, Detail::CorruptionAlarm, out),
+        _ => None,
+    }
 }
 
 fn cluster_in_text(found: &Match, out: &mut Output) -> Option<()> {
@@ -142,7 +195,13 @@ fn reachable(found: &Match, id: &str, out: &mut Output) -> Option<()> {
 
 fn unreachable(found: &Match, id: &str, out: &mut Output) -> Option<()> {
     let peer = peer(id, out)?;
-    note(found, Detail::Unreachable { peer }, out)
+    let detail = match found.line.error() {
+        Some(error) if error.contains(REMOVED) => Detail::Removed,
+        // The speaker closed the connection itself.
+        Some(error) if error.contains("context canceled") => Detail::Alive,
+        _ => Detail::Unreachable { peer },
+    };
+    note(found, detail, out)
 }
 
 fn slow(found: &Match, out: &mut Output) -> Option<()> {
@@ -156,7 +215,7 @@ fn shutdown(_: &Match, out: &mut Output) -> Option<()> {
     Some(())
 }
 
-fn note(found: &Match, detail: Detail, out: &mut Output) -> Option<()> {
+pub(super) fn note(found: &Match, detail: Detail, out: &mut Output) -> Option<()> {
     if let Some(id) = found.field("local-member-id") {
         out.speaker(&id)?;
     }

@@ -203,7 +203,7 @@ fn failures_are_parsed() {
         r#"{"msg":"request cluster ID mismatch","local-member-id":"a11ce001"}"#,
         expect!["a11ce001: ClusterMismatch"],
     );
-    check(r#"{"msg":"slow fdatasync","took":"2s"}"#, expect!["server: Slow"]);
+    check(r#"{"msg":"slow fdatasync","took":"2s"}"#, expect!["server: SlowDisk"]);
     check(
         "panic: tocommit(8) is out of range [lastIndex(0)]. Was the raft log corrupted, truncated, or lost?",
         expect!["server: DataLoss; Crash + Panic"],

@@ -5,16 +5,20 @@
 //! by their addresses, and a line that gives both an ID and an address links the two.
 
 mod peers;
+mod products;
 #[cfg(test)]
 mod tests;
+
+pub(super) use products::RULES as PRODUCTS;
 
 use super::messages::note_in_term;
 use super::template::{Match, Rule, rule};
 use crate::context::{Detail, Format, Refusal};
 use crate::event::{Content, EventKind, Message, Position, Server};
 use crate::read::line::Line;
-use crate::read::output::Output;
-use peers::{peer, peer_in_fields, voters};
+use crate::read::output::{Cue, Output};
+use peers::{change, peer, peer_in_fields, voters};
+use std::borrow::Cow;
 
 pub(super) const RULES: &[Rule] = &[
     rule("entering {} state", role),
@@ -23,8 +27,16 @@ pub(super) const RULES: &[Rule] = &[
         found.field("index")?;
         started(&found.field("servers")?, out)
     }),
-    rule("updating configuration with {*}) to {*}", |found, out| members(found.text(1), out)),
-    rule("updating configuration", |found, out| members(&found.field("servers")?, out)),
+    rule("updating configuration with {} ({*}, {*}) to {*}", |found, out| {
+        change(found.text(0), found.text(1), found.text(2), out);
+        members(found.text(3), out)
+    }),
+    rule("updating configuration", |found, out| {
+        let [command, id, address] =
+            ["command", "server-id", "server-addr"].map(|it| found.field(it).unwrap_or_default());
+        let changed = change(&command, &id, &address, out);
+        found.field("servers").and_then(|it| members(&it, out)).or(changed)
+    }),
     rule("Node {*} updated peer set ({}): [{*}]", |found, out| {
         out.speaker(found.text(0))?;
         let voters = found.text(2).split(' ').map(|address| out.server(address));
@@ -51,8 +63,10 @@ pub(super) const RULES: &[Rule] = &[
     }),
     rule("votes: needed={}", |found, out| note(Detail::Quorum(found.number(0)?), out)),
     rule("calculated votes needed", |found, out| quorum(found, "needed", out)),
-    rule("pre-vote successful, starting election", |found, out| quorum(found, "votesNeeded", out)),
-    rule("pre-vote campaign failed", |found, out| quorum(found, "votesNeeded", out)),
+    rule("pre-vote successful, starting election", |found, out| {
+        pre_vote_result(found, out).map(|()| out.event(EventKind::Timeout { term: term(found) }))
+    }),
+    rule("pre-vote campaign failed", pre_vote_result),
     rule("asking for vote", |found, out| {
         let peer = peer_in_fields(found, &["address"], "from", out)?;
         out.sent(peer, Content::Vote { term: found.number_field("term")?, last: None });
@@ -93,6 +107,7 @@ pub(super) const RULES: &[Rule] = &[
     rule("failed to heartbeat", rpc_failed),
     rule("failed to appendEntries", rpc_failed),
     rule("failed to pipeline appendEntries", rpc_failed),
+    rule("failed to start pipeline replication", rpc_failed),
     rule("pipelining replication", |found, out| {
         let peer = match found.after.strip_prefix(" to peer ") {
             Some(text) => peer(text, out),
@@ -123,11 +138,11 @@ pub(super) const RULES: &[Rule] = &[
     rule("no known peers. Aborting election", not_a_voter),
     rule("not part of stable configuration, aborting election", not_a_voter),
     rule("not part of a stable configuration or a non-voter", not_a_voter),
-    rule("removed ourself, ", not_a_voter),
-    rule("shutting down server", |found, out| {
-        stopped(found, &["agent.server", "consul", "nomad"], out)
+    rule("removed ourself, ", |_, out| note(Detail::Removed, out)),
+    rule("failed to get previous log", |found, out| {
+        require(found.field("last-index")? == "0")?;
+        note(Detail::LogEnd(Position::default()), out)
     }),
-    rule("vault is sealed", |found, out| stopped(found, &["core"], out)),
     // These yield no event, but would otherwise be misread as a student's free text.
     rule(", starting replication", ignore),
     rule("aborting pipeline replication", ignore),
@@ -149,8 +164,13 @@ const LOGGERS: [&str; 9] =
 
 /// Recognizes other lines by their logger, as in `[INFO]  agent.server: `.
 pub(super) fn recognize(line: &Line) -> Option<Format> {
-    let logger = after_level(&line.message)?.split(' ').next()?.strip_suffix(':')?;
-    LOGGERS.contains(&logger.split('.').next()?).then_some(Format::HashiCorp)
+    LOGGERS.contains(&logger(line)?.split('.').next()?).then_some(Format::HashiCorp)
+}
+
+/// Returns the name of the hclog logger that printed the line.
+pub(super) fn logger<'a>(line: &'a Line) -> Option<Cow<'a, str>> {
+    let in_text = || after_level(&line.message)?.split(' ').next()?.strip_suffix(':');
+    line.json_field("@module").or_else(|| in_text().map(Cow::from))
 }
 
 fn after_level(text: &str) -> Option<&str> {
@@ -222,6 +242,11 @@ fn won(term: u32, tally: u8, out: &mut Output) -> Option<()> {
 
 fn quorum(found: &Match, name: &str, out: &mut Output) -> Option<()> {
     note(Detail::Quorum(found.number_field(name)?), out)
+}
+
+fn pre_vote_result(found: &Match, out: &mut Output) -> Option<()> {
+    out.cue(Cue::PreVote);
+    quorum(found, "votesNeeded", out)
 }
 
 /// Parses a granted vote or pre-vote. `pre-vote denied` yields no event, because it is also printed
@@ -312,16 +337,6 @@ fn ignore(found: &Match, _: &mut Output) -> Option<()> {
 
 fn not_a_voter(_: &Match, out: &mut Output) -> Option<()> {
     note(Detail::NotAVoter, out)
-}
-
-/// Emits a shutdown if the message comes from one of `loggers`, the only ones that print it when
-/// Raft stops.
-fn stopped(found: &Match, loggers: &[&str], out: &mut Output) -> Option<()> {
-    let in_text = after_level(found.before).and_then(|it| it.strip_suffix(": "));
-    let module = found.field("@module").filter(|_| found.before.is_empty());
-    require(found.after.is_empty() && loggers.contains(&in_text.or(module.as_deref())?))?;
-    out.event_with(EventKind::Crash, Detail::Shutdown);
-    Some(())
 }
 
 fn leader_is(leader: Option<Server>, out: &mut Output) {

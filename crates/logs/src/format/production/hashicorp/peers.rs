@@ -1,6 +1,6 @@
 //! Parses the ways in which HashiCorp's Raft prints a server or a configuration.
 
-use crate::context::Servers;
+use crate::context::{Detail, Servers};
 use crate::event::Server;
 use crate::format::production::template::Match;
 use crate::read::line::Fields;
@@ -57,4 +57,18 @@ fn member(text: &str, out: &mut Output) -> Option<(Server, bool)> {
     let mut words = text.strip_prefix('{')?.split_once('}')?.0.split(' ');
     let mut next = |label| words.next().map(|word| word.strip_prefix(label).unwrap_or(word));
     register(next("Suffrage:")?, next("ID:")?, next("Address:")?)
+}
+
+/// Emits the member that a configuration change adds or removes. JSON may give the command's
+/// number.
+pub(super) fn change(command: &str, id: &str, address: &str, out: &mut Output) -> Option<()> {
+    let detail = match command {
+        "AddVoter" | "AddStaging" | "AddNonvoter" | "0" | "1" => {
+            Detail::MemberAdded { member: out.server(address)? }
+        }
+        "RemoveServer" | "3" => Detail::MemberRemoved { member: out.server_by_id(id)? },
+        _ => return None,
+    };
+    out.detail(detail);
+    Some(())
 }

@@ -92,7 +92,7 @@ fn votes_and_pre_votes_differ() {
     );
     check(
         "[INFO]  raft: pre-vote successful, starting election: term=4 tally=2 refused=0 votesNeeded=2",
-        expect!["server: Quorum 2"],
+        expect!["server: Quorum 2; Timeout term=4"],
     );
 }
 
@@ -181,5 +181,5 @@ fn an_id_and_its_address_are_one_server() {
         "[DEBUG] raft: vote granted: from=y term=4 tally=2",
         r#"[INFO]  raft: pipelining replication: peer="{Voter y b:1}""#,
     ]);
-    assert_eq!(analysis.report.log.servers, ["a:1", "b:1"]);
+    assert_eq!(analysis.report.log.ids(), ["a:1", "b:1"]);
 }

@@ -21,6 +21,24 @@ pub(super) const RULES: &[Rule] = &[
     rule("Attempting durable transition to {*}", attempted),
     rule("Vote request VoteRequestData({*}) with epoch {} is {}", vote_request),
     rule("Insufficient remaining votes to {*}(rejected by [{*}])", rejected),
+    // The next transition repeats the answers, with their epoch.
+    rule("Insufficient remaining votes to ", |found, out| {
+        speaker(found, out).map(|_| out.event(EventKind::Note))
+    }),
+    rule("Election timed out before receiving sufficient vote responses", timed_out),
+    rule("Election has timed out", timed_out),
+    // The key holds the ID of the data directory, which changes when that is formatted.
+    rule(" sent a voter key ({*} doesn't match the local key ({*}", |found, out| {
+        let own = found.text(1).split(',').next()?.trim_matches(|it: char| !it.is_ascii_digit());
+        let is_own = field(found.text(0), "id") == Some(own);
+        note(found, if is_own { Detail::DataLoss } else { Detail::Alive }, out)
+    }),
+    rule("The latest computed high watermark {*} voters has lost committed data", |found, out| {
+        note(found, Detail::VoterFellBack, out)
+    }),
+    rule("Registered kafka:type=kafka.Log4jController MBean", launch),
+    rule("Registered `kafka:type=kafka.Log4jController` MBean", launch),
+    rule("Beginning graceful shutdown", |found, out| note(found, Detail::ShutdownBegan, out)),
     rule("High watermark set to {*} for the first time for epoch {}", |found, out| {
         speaker(found, out)?;
         committed(field(found.text(0), "offset")?.parse().ok(), found.number(1)?, out);
@@ -108,12 +126,20 @@ fn completed(found: &Match, out: &mut Output) -> Option<()> {
 /// Emits the events that the old state reveals: the vote replies received, and the commit index.
 fn left(old: &State, new: &State, own: Server, out: &mut Output) {
     let term = old.epoch;
+    let is_retry = matches!(new.kind, Kind::Candidate | Kind::Prospective);
+    let refusals = old.answers().filter(|(_, answer)| *answer == Some(false)).count();
+    let is_refused = 2 * refusals >= old.answers().count();
     for (id, is_granted) in old.answers() {
         let Some(from) = peer(id, out).filter(|it| *it != own) else { continue };
         match (old.kind, is_granted) {
-            (Kind::Candidate, true) => out.received(from, Content::Grant { term }),
-            (Kind::Candidate, false) => out.received(from, Content::Deny { term }),
-            _ => out.detail(Detail::PreVoteAnswerReceived { from, is_granted }),
+            // Only a timeout, or refusals by a majority, lead from one candidacy to the next.
+            (Kind::Candidate, None) if is_retry && !is_refused => {
+                out.detail(Detail::Unanswered { peer: from })
+            }
+            (_, None) => {}
+            (Kind::Candidate, Some(true)) => out.received(from, Content::Grant { term }),
+            (Kind::Candidate, Some(false)) => out.received(from, Content::Deny { term }),
+            (_, Some(is_granted)) => out.detail(Detail::PreVoteAnswerReceived { from, is_granted }),
         }
     }
     if matches!(old.kind, Kind::Leader | Kind::Follower) {
@@ -196,6 +222,25 @@ fn rejected(found: &Match, out: &mut Output) -> Option<()> {
             false => out.received(from, Content::Deny { term: 0 }),
         }
     }
+    Some(())
+}
+
+/// Parses a round that timed out. From 4.0 on, the line lists the voters of a pre-vote.
+fn timed_out(found: &Match, out: &mut Output) -> Option<()> {
+    speaker(found, out)?;
+    let election = State::of_election(Kind::Prospective, found.after);
+    for (id, _) in election.answers().filter(|(_, answer)| answer.is_none()) {
+        let peer = peer(id, out)?;
+        out.detail(Detail::Unanswered { peer });
+    }
+    if !out.has_events() {
+        out.event(EventKind::Note);
+    }
+    Some(())
+}
+
+fn launch(_: &Match, out: &mut Output) -> Option<()> {
+    out.detail(Detail::Launch);
     Some(())
 }
 

@@ -50,6 +50,11 @@ impl<'a> State<'a> {
         Some((Self { kind, epoch: field(fields, "epoch")?.parse().ok()?, fields }, rest))
     }
 
+    /// Wraps the text of an election, `EpochElection(voterStates={…})`, which has no epoch.
+    pub fn of_election(kind: Kind, fields: &'a str) -> Self {
+        Self { kind, epoch: 0, fields }
+    }
+
     pub fn number(&self, name: &str) -> Option<u64> {
         field(self.fields, name)?.parse().ok()
     }
@@ -79,15 +84,16 @@ impl<'a> State<'a> {
         list.chain(self.voter_states().filter_map(key))
     }
 
-    /// Returns the voters that answered a candidate, and whether each granted its vote:
+    /// Returns a candidate's voters, and whether each granted its vote if it answered:
     /// `1=GRANTED`, or `1=VoterState(replicaKey=ReplicaKey(id=1, …), state=GRANTED)`.
-    pub fn answers(&self) -> impl Iterator<Item = (&'a str, bool)> {
+    pub fn answers(&self) -> impl Iterator<Item = (&'a str, Option<bool>)> {
         let mut voter = None;
         self.voter_states().filter_map(move |piece| {
             voter = key(piece).or(voter);
             match piece.trim_end_matches(')').rsplit_once('=')?.1 {
-                "GRANTED" => Some((voter?, true)),
-                "REJECTED" => Some((voter?, false)),
+                "GRANTED" => Some((voter?, Some(true))),
+                "REJECTED" => Some((voter?, Some(false))),
+                "UNRECORDED" => Some((voter?, None)),
                 _ => None,
             }
         })

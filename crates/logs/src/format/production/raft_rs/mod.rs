@@ -95,6 +95,23 @@ pub(super) const RULES: &[Rule] = &[
     rule("to_commit {} is out of range [last_index ", |found, out| {
         identify(found, out).map(|_| messages::lost_log(out))
     }),
+    rule("hs.commit {} is out of range [", |found, out| {
+        identify(found, out);
+        messages::lost_log(out);
+        Some(())
+    }),
+    rule("entry {} conflict with committed entry {}", |found, out| {
+        let is_panic = ["panicked", "FATAL"].iter().any(|it| found.before.contains(it));
+        (identify(found, out).is_some() || is_panic).then_some(())?;
+        found.number(0).map(|index| messages::committed_conflict(index, out))
+    }),
+    rule("cannot campaign at term {} since there are still ", |found, out| {
+        identify(found, out)?;
+        found.number(0).map(|term| note_in_term(term, Detail::CampaignBlocked, out))
+    }),
+    rule("received MsgTimeoutNow from {} but is not promotable", |found, out| {
+        identify(found, out).map(|_| out.detail(Detail::NotAVoter))
+    }),
 ];
 
 /// The fields that identify a Raft group, each with the word that the program uses for a group.

@@ -1,0 +1,152 @@
+//! Joins the ID, the addresses and the name of a production server, and chooses the name to show.
+//!
+//! A link counts only if it is unambiguous. Two etcd IDs stay two servers even under one name: a
+//! member that is added again has none of its predecessor's votes or entries.
+
+use crate::context::{Detail, Servers};
+use crate::event::{EventKind, Server};
+use crate::read::Records;
+use crate::read::directory::Directory;
+use crate::read::names::{Names, is_name};
+use crate::read::output::{Cue, Groups};
+use std::collections::BTreeMap;
+
+/// The name to show for each ID or address that has one.
+pub(super) type DisplayNames = BTreeMap<String, String>;
+
+/// The number of an etcd ID's digits that tell two members of one name apart.
+const SHORT_ID_DIGITS: usize = 8;
+
+/// Merges the addresses of each ID of HashiCorp's Raft. A pod gets a new address when it restarts,
+/// and Vault uses the ID as its address while it is initialized.
+pub(super) fn merge_addresses(records: &mut Records, groups: &mut Groups) {
+    let (names, links) = (&mut groups.names[0].1, &groups.directory.addresses);
+    let known = names.clone();
+    // Up to protocol version 2, an ID is an address.
+    for (id, text) in known.iter().filter(|(_, text)| !text.contains(':')) {
+        let is_own = |address: &str| address != text && only(links.keys(address)) == Some(text);
+        let mut addresses = known.iter().filter(|(_, it)| is_own(it)).map(|(server, _)| server);
+        let Some(first) = addresses.next() else { continue };
+        for other in addresses.chain([id]) {
+            if [first, other].iter().all(|it| names.target(*it) == Some(*it)) {
+                names.merge(other, first);
+            }
+        }
+    }
+    for (event, origin) in records.events.iter_mut().zip(&records.origins) {
+        if origin.has_speaker && origin.group == 0 {
+            event.server = names.target(event.server).unwrap_or(event.server);
+        }
+    }
+}
+
+/// Returns the servers' names, after merging the servers that lines mention only by such a name.
+pub(super) fn display_names(records: &mut Records, groups: &mut Groups) -> DisplayNames {
+    let names = &mut groups.names[0].1;
+    let mut given = listed_names(names, &groups.directory);
+    let mut identified = Servers::default();
+    for (position, origin) in (0..).zip(&records.origins).filter(|(_, it)| it.group == 0) {
+        let (event, context) = records.at(position);
+        identified.extend(
+            context.named(event).iter().filter(|it| origin.has_speaker || *it != event.server),
+        );
+        if let Some(Cue::Name(name) | Cue::Published(name)) = records.cues.get(&event.line)
+            && !context.is_guess
+            && !name.is_empty()
+        {
+            given.insert(event.server, name.clone());
+        }
+    }
+    // The others are file names and gossip names.
+    let known = names.clone();
+    let is_member = |server: Server| identified.contains(server) && known.target(server).is_some();
+    for (server, text) in known.iter().filter(|(it, _)| !is_member(*it)) {
+        let name = given.get(&server).map_or(text, String::as_str);
+        let is_gossip = known.target(server).is_none();
+        let owners =
+            given.iter().filter(|(it, own)| (is_gossip || is_member(**it)) && *own == name);
+        if let Some(owner) = only(owners.map(|(owner, _)| *owner))
+            && known.target(server).is_none_or(|it| it == server)
+        {
+            names.merge(server, owner);
+            given.remove(&server);
+        }
+    }
+    drop_unmatched_gossip(records, names, &given);
+    distinct(names, &given)
+}
+
+/// Returns the names that the directory has for the servers.
+fn listed_names(names: &Names, directory: &Directory) -> BTreeMap<Server, String> {
+    fn host(address: &str) -> Option<&str> {
+        Some(address.rsplit_once(':')?.0.trim_matches(['[', ']']))
+    }
+    let name_of = |server: Server| {
+        let texts =
+            || names.iter().filter(|(it, _)| names.target(*it) == Some(server)).map(|it| it.1);
+        let keys = texts().flat_map(|text| directory.urls.values(text).chain([text]));
+        let is_alone = |own: &&str| names.iter().filter(|it| host(it.1) == Some(own)).count() == 1;
+        let hosts = texts().filter_map(host).filter(is_alone);
+        let ids = texts().flat_map(|text| directory.addresses.keys(text));
+        let name = only(keys.flat_map(|key| directory.names.values(key)))
+            .or_else(|| only(hosts.flat_map(|host| directory.names.values(host))))
+            .or_else(|| only(ids).filter(|id| is_readable(id)))?;
+        Some((server, name.to_owned()))
+    };
+    names.iter().filter_map(|(server, _)| name_of(server)).collect()
+}
+
+/// Whether an ID was chosen by a person, unlike a UUID, a number or an address.
+fn is_readable(id: &str) -> bool {
+    let is_random = id.len() >= 16 && id.chars().all(|it| it.is_ascii_hexdigit() || it == '-');
+    !is_random && !id.contains(':') && id.contains(char::is_alphabetic) && is_name(id)
+}
+
+/// Ignores a leader that is known only by its gossip name, if it may be a server that the log
+/// knows by its address: one that leads, or a peer other than the leader that was lost.
+fn drop_unmatched_gossip(records: &mut Records, names: &Names, given: &BTreeMap<Server, String>) {
+    if !records.cues.values().any(|cue| *cue == Cue::Gossip) {
+        return;
+    }
+    let (mut possible, mut peers, mut lost) = <(Servers, Servers, Servers)>::default();
+    let mut unmatched = Vec::new();
+    for (position, _) in (0..).zip(&records.origins).filter(|(_, it)| it.group == 0) {
+        let (event, context) = records.at(position);
+        match (event.what, context.detail) {
+            (_, Some(Detail::LeaderIs { leader, .. })) => match names.target(leader) {
+                Some(leader) => possible.insert(leader),
+                None => unmatched.push(position as usize),
+            },
+            (EventKind::Lead { .. }, _) => possible.insert(event.server),
+            (_, Some(Detail::LostLeader { leader })) => lost.extend(leader),
+            _ => peers.extend(context.named(event).iter().filter(|it| *it != event.server)),
+        }
+    }
+    possible.extend(peers.iter().filter(|it| !lost.contains(*it)));
+    if possible.iter().any(|it| !given.contains_key(&names.target(it).unwrap_or(it))) {
+        unmatched.into_iter().for_each(|it| records.contexts[it].detail = Some(Detail::Alive));
+    }
+}
+
+/// Keys the names by ID, and adds the ID to each name that several servers have.
+fn distinct(names: &Names, given: &BTreeMap<Server, String>) -> DisplayNames {
+    let servers = || names.iter().filter(|(server, _)| names.target(*server) == Some(*server));
+    let entry = |(server, id): (Server, &str)| {
+        let name = given.get(&server)?;
+        let has_name =
+            |(other, id): &(Server, &str)| given.get(other).map_or(*id, String::as_str) == name;
+        let is_unique = |short: &&str| servers().filter(|it| it.1.starts_with(short)).count() == 1;
+        let short = id.get(..SHORT_ID_DIGITS).filter(|_| !id.contains(':')).filter(is_unique);
+        let shown = match servers().filter(has_name).count() {
+            1 => name.clone(),
+            _ => format!("{name} ({})", short.unwrap_or(id)),
+        };
+        Some((id.to_owned(), shown))
+    };
+    servers().filter_map(entry).collect()
+}
+
+/// Returns the first item, if all others equal it.
+pub(super) fn only<T: PartialEq>(mut items: impl Iterator<Item = T>) -> Option<T> {
+    items.next().filter(|first| items.all(|it| it == *first))
+}

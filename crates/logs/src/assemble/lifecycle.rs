@@ -1,0 +1,94 @@
+//! Neutralizes the lines that a production server prints only because it starts or stops.
+//!
+//! A starting etcd member replays old membership changes, and a stopping server loses its
+//! connections to healthy peers. Such a line shows only that the server was running. A *lane* is
+//! the list of one server's event positions.
+
+use crate::context::{Context, Detail, Failure, Format, Servers};
+use crate::event::EventKind;
+use crate::read::Records;
+use crate::read::output::Cue;
+use crate::read::time::SECOND_US;
+
+/// The time allowed for etcd's replay, if the log does not show its end.
+const REPLAY_US: u64 = 5 * SECOND_US;
+
+/// The time allowed for a shutdown, in case the log omits the next start.
+const SHUTDOWN_US: u64 = 30 * SECOND_US;
+
+pub(super) fn refine(lane: &[u32], records: &mut Records) {
+    let is_start = |position: u32| {
+        let (event, context) = records.at(position);
+        matches!(event.what, EventKind::Start { .. })
+            || matches!(context.detail, Some(Detail::Launch | Detail::Cluster(_)))
+    };
+    let processes = lane.chunk_by(|_, next| !is_start(*next));
+    let processes: Vec<_> = processes.map(|it| (it, is_start(it[0]))).collect();
+    for (process, has_start) in processes {
+        match records.at(process[0]).1.format {
+            Format::Etcd if has_start => drop_replay(process, records),
+            Format::HashiCorp => drop_promotions(process, records),
+            _ => {}
+        }
+        drop_own_disconnects(process, records);
+    }
+}
+
+fn drop_replay(process: &[u32], records: &mut Records) {
+    let start = *records.at(process[0]).1;
+    let is_published =
+        |it: &u32| matches!(records.cues.get(&records.at(*it).0.line), Some(Cue::Published(_)));
+    let is_late = |it: &u32| elapsed_us(&start, records.at(*it).1) > REPLAY_US;
+    let end = process.iter().position(is_published).or_else(|| process.iter().position(is_late));
+    for position in &process[..end.unwrap_or(process.len())] {
+        let detail = &mut records.contexts[*position as usize].detail;
+        if matches!(detail, Some(Detail::MemberAdded { .. } | Detail::MemberRemoved { .. })) {
+            *detail = Some(Detail::Alive);
+        }
+    }
+}
+
+/// Drops the addition of a server that is already a member, which gives it a vote.
+fn drop_promotions(process: &[u32], records: &mut Records) {
+    let mut added = Servers::default();
+    for position in process {
+        let detail = &mut records.contexts[*position as usize].detail;
+        match *detail {
+            Some(Detail::MemberAdded { member }) if added.contains(member) => {
+                *detail = Some(Detail::Alive)
+            }
+            Some(Detail::MemberAdded { member }) => added.insert(member),
+            // A removal names an ID, which is not resolved to its address yet.
+            Some(Detail::MemberRemoved { .. }) => added = Servers::default(),
+            _ => {}
+        }
+    }
+}
+
+fn drop_own_disconnects(process: &[u32], records: &mut Records) {
+    let mut stop = None;
+    for position in process {
+        let own = records.at(*position).0.server;
+        let context = &mut records.contexts[*position as usize];
+        match context.detail {
+            Some(Detail::MemberRemoved { member }) if member == own => stop = Some(*context),
+            Some(Detail::Shutdown | Detail::ShutdownBegan | Detail::Removed)
+                if !context.is_guess =>
+            {
+                stop = Some(*context)
+            }
+            Some(Detail::Unreachable { .. })
+                if matches!(context.failure, None | Some(Failure::Closed | Failure::Other))
+                    && stop.is_some_and(|stop| elapsed_us(&stop, context) < SHUTDOWN_US) =>
+            {
+                (context.detail, context.failure) = (Some(Detail::Alive), None);
+            }
+            _ => {}
+        }
+    }
+}
+
+/// Returns the time between two lines, or 0 if one has no timestamp.
+fn elapsed_us(from: &Context, to: &Context) -> u64 {
+    from.time.zip(to.time).map_or(0, |(from, to)| from.us.abs_diff(to.us))
+}
