@@ -57,7 +57,10 @@ pub use analysis::{Analysis, Outcome, Suspicion, TestFailure};
 pub use checker::FINDINGS_KEPT;
 pub use checker::replica::Role;
 pub use context::{Context, Detail, Format, Refusal, Servers};
-pub use diagnosis::{Cause, CauseKind, Diagnosis, Health, Period, Statement};
+pub use diagnosis::{
+    Cause, CauseKind, ClusterState, Diagnosis, Health, Interval, Outage, Period, ServerState,
+    ServerTimeline, Statement,
+};
 pub use diagram::{Diagram, LeaderSpan, Message, Point, Stretch};
 pub use duration::Span;
 pub use event::{Content, Event, EventKind, Message as EventMessage, Position, Server, Value};

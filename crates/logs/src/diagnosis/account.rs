@@ -1,11 +1,11 @@
 //! Writes [`Diagnosis::account`](super::Diagnosis::account): a few sentences that describe a run's
 //! leaderships, failed elections and restarts in order.
 
-use super::Statement;
 use super::history::{EndKind, Leadership, Round, WarningKind};
 use super::run_context::{RunContext, election_count, repeatedly, short_list, statement, times};
 use super::timeline::LeaderPeriod;
-use crate::{Server, Servers};
+use super::{Statement, causes, lengths};
+use crate::{Detail, Server, Servers};
 use raftbank_text::{capitalize, plural};
 use std::collections::BTreeMap;
 
@@ -54,7 +54,7 @@ pub(super) fn account(cx: &RunContext) -> Vec<Statement> {
             continue;
         }
         if let Some(leadership) = period.leadership {
-            let statement = beginning(cx, leadership, &cx.leader_periods[number - 1]);
+            let statement = beginning(cx, leadership, period.next);
             add(Priority::Essential, statement, usize::MAX);
         }
         let priority = if number == last { Priority::Essential } else { Priority::Notable };
@@ -72,7 +72,7 @@ pub(super) fn account(cx: &RunContext) -> Vec<Statement> {
     items.into_iter().map(|(_, item)| item.statement).collect()
 }
 
-fn beginning(cx: &RunContext, leadership: &Leadership, before: &LeaderPeriod) -> Statement {
+fn beginning(cx: &RunContext, leadership: &Leadership, next: Option<&Leadership>) -> Statement {
     let Leadership { leader, term, begin, .. } = *leadership;
     let (name, term) = (cx.name(leader), cx.term(term));
     let mut text = match (leadership.has_victory, cx.log.events[begin].server == leader) {
@@ -81,18 +81,14 @@ fn beginning(cx: &RunContext, leadership: &Leadership, before: &LeaderPeriod) ->
         (false, true) => format!("{name} led{term}"),
         (false, false) => format!("{name} led{term}, according to {}", cx.speaker(begin)),
     };
-    // Without a failure, the leaderless time is just the length of the election, and is not
-    // reported.
-    let has_ended = before.leadership.and_then(|it| it.end).is_some_and(|end| {
-        Some(end.event) == before.leaderless_from
-            && !matches!(end.kind, EndKind::SteppedDown(new) if new == leadership.term)
+    // An outage may include leaders that never got to work.
+    let outage = cx.timelines.outage_at(cx.at_us(begin)).filter(|it| {
+        it.least_us > 0
+            && !it.is_ongoing
+            && next.is_none_or(|next| cx.at_us(next.begin) > it.until_us)
     });
-    let has_failed = before.failed.iter().any(|round| round.term != leadership.term);
-    let is_trouble = (has_ended || has_failed) && !before.skips_terms() && !cx.may_miss_victories;
-    if let Some(span) = before.leaderless_from.and_then(|from| cx.span(from, begin))
-        && is_trouble
-    {
-        text += &format!(", after {span} without a leader");
+    if let Some(length) = outage.and_then(|it| lengths::bounds(it.least_us, it.most_us)) {
+        text += &format!(", after {length} without a working leader");
     }
     statement(text + ".", [begin])
 }
@@ -122,7 +118,13 @@ fn ending(cx: &RunContext, period: &LeaderPeriod) -> Option<Statement> {
     let leadership = period.leadership?;
     let name = cx.name(leadership.leader);
     if let Some(transfer) = leadership.transfer {
-        return Some(statement(format!("{name} started a leadership transfer."), [transfer]));
+        let text = match cx.detail(transfer) {
+            Some(Detail::ShutdownBegan) => {
+                format!("{name} began to shut down, and gave up the leadership.")
+            }
+            _ => format!("{name} started a leadership transfer."),
+        };
+        return Some(statement(text, [transfer]));
     }
     let until = period.next.map_or(usize::MAX, |next| next.begin);
     if let Some(end) = leadership.end.filter(|end| end.event < until) {
@@ -140,12 +142,14 @@ fn ending(cx: &RunContext, period: &LeaderPeriod) -> Option<Statement> {
         };
         return Some(statement(text, [end.event]));
     }
-    let from = period.leaderless_from?;
+    let from = period
+        .leaderless_from
+        .filter(|_| period.next.is_some() || cx.current_leader().is_none())?;
     match cx.history.member(leadership.leader).last_event {
         Some(last)
             if (leadership.begin..from).contains(&last) && cx.history.format.is_production() =>
         {
-            Some(statement(format!("{name}'s log ends. It does not say why."), [last]))
+            Some(statement(format!("{name} printed its last line."), [last]))
         }
         _ if period.next.is_none() && cx.run.speakers.contains(cx.log.events[from].server) => {
             let challenger = period.challenge.map(|round| round.candidate)?;
@@ -229,6 +233,9 @@ fn restarts_and_stops(cx: &RunContext) -> Vec<Item> {
         let statement = statement(text, events.iter().copied());
         items.push(Item { priority, position: events[0], statement });
     };
+    for (text, event) in causes::membership_changes(cx) {
+        add(Priority::Notable, text, &[event]);
+    }
     let mut changes = Vec::new();
     let is_brief = history.restarts.len() <= RESTARTS_LISTED;
     for server in cx.run.speakers.iter() {

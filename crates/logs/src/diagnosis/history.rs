@@ -1,5 +1,6 @@
 //! The facts that `scan` collects from a run: leaderships, election rounds, restarts and warnings.
 
+pub(super) use super::scan::Life;
 use crate::{Format, Position, Refusal, Server, Servers};
 use std::collections::VecDeque;
 
@@ -18,6 +19,8 @@ pub(super) struct History {
     /// Indexed by [`Server::index`].
     pub members: Vec<Member>,
     pub size: Option<Size>,
+    /// The voters from each event on.
+    pub configurations: Vec<(usize, Servers)>,
     /// The highest index that any server committed or applied, and the first event that shows it.
     pub commit: Option<(u64, usize)>,
 }
@@ -118,6 +121,8 @@ pub(super) struct Round {
     pub begin: usize,
     /// Whether the candidate's own lines show the round, and not only the voters'.
     pub is_own: bool,
+    /// Whether the candidate's previous round timed out just before.
+    pub is_retry: bool,
     /// False if the candidate's log ends during the round, so that replies may still come.
     pub is_over: bool,
     pub size: Option<Size>,
@@ -181,11 +186,26 @@ pub(super) enum WarningKind {
     DataLoss,
     ClusterMismatch,
     NotAVoter,
+    SlowDisk,
+    DiskFull,
+    QuotaExceeded,
+    QuotaCleared,
+    StorageFailure,
+    Fatal,
+    Added(Server),
+    Removed(Server),
 }
 
 /// The state of a server at the end of the run.
 #[derive(Clone, Default)]
 pub(super) struct Member {
+    pub lives: Vec<Life>,
+    /// The events of other servers that show this one running.
+    pub sightings: Vec<usize>,
+    /// The events of other servers whose connection to this one was closed or refused.
+    pub closed_connections: Vec<usize>,
+    /// The configured election timeout in microseconds, and the event that states it.
+    pub election_timeout: Option<(u64, usize)>,
     pub last_event: Option<usize>,
     /// The last event of another server that shows a message from this one.
     pub last_seen_by_peer: Option<usize>,
@@ -234,6 +254,13 @@ impl History {
     }
 }
 
+impl Member {
+    /// Returns the latest life that had begun by `event`.
+    pub fn life_at(&self, event: usize) -> Option<&Life> {
+        self.lives[..self.lives.partition_point(|it| it.first() <= event)].last()
+    }
+}
+
 impl Leadership {
     pub fn followers(&self, is_wanted: impl Fn(Server, &Link) -> bool) -> Servers {
         let links = (0..).map(Server).zip(&self.links);
@@ -275,6 +302,7 @@ impl Round {
             is_pre_vote,
             begin,
             is_own: false,
+            is_retry: false,
             is_over: false,
             size: None,
             request: None,

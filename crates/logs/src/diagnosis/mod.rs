@@ -3,8 +3,9 @@
 //!
 //! 1. `scan` collects a `history` of leaderships and elections in one pass.
 //! 2. `timeline` divides it into leader periods, one for each leadership.
-//! 3. `account` describes those in sentences, `causes` explains the failures, and `summary` derives
-//!    the health and the headline.
+//! 3. `availability` builds a timeline for each server and one for the cluster.
+//! 4. `account` describes those in sentences, `causes` explains the failures, and `summary` derives
+//!    the health and the headline. `lengths` words the durations for all of them.
 //!
 //! # Caveats
 //!
@@ -13,14 +14,18 @@
 //! - A missing line counts as evidence only if the run shows that such lines are printed.
 
 mod account;
+mod availability;
 mod causes;
 mod history;
+mod lengths;
 mod run_context;
 mod scan;
 mod summary;
 #[cfg(test)]
 mod tests;
 mod timeline;
+
+pub use availability::{ClusterState, Interval, Outage, ServerState, ServerTimeline};
 
 use crate::{EventKind, Log, Report, Run, Server};
 use run_context::RunContext;
@@ -31,7 +36,8 @@ use serde::{Deserialize, Serialize};
 #[non_exhaustive]
 pub struct Diagnosis {
     pub health: Health,
-    /// One or two short sentences: the state at the end, and its main cause.
+    /// A few short sentences: the state at the end, and its main cause. For a production log, the
+    /// time for which the cluster could not commit comes first.
     pub headline: String,
     /// The periods with and without a leader, in order and without overlap. Times for which the
     /// leader is unknown are left out.
@@ -41,6 +47,15 @@ pub struct Diagnosis {
     /// The causes, most important first. Empty if nothing went wrong, or if the log does not show
     /// why.
     pub causes: Vec<Cause>,
+    /// The timeline of each server. A log without timestamps gives no intervals.
+    #[serde(default)]
+    pub servers: Vec<ServerTimeline>,
+    /// The timeline of the cluster, without gaps from the run's first event to its last.
+    #[serde(default)]
+    pub cluster: Vec<Interval<ClusterState>>,
+    /// The outages in order, without a new cluster's first election and a final shutdown.
+    #[serde(default)]
+    pub outages: Vec<Outage>,
 }
 
 /// The state in which a run ends, from best to worst.
@@ -114,6 +129,12 @@ pub enum CauseKind {
     SlowServer,
     ClusterMismatch,
     NotAVoter,
+    FatalError,
+    /// A disk or quota is full, or a write failed.
+    StorageFailure,
+    MembershipChange,
+    /// A follower went down.
+    ServerDown,
 }
 
 impl Health {
@@ -148,6 +169,10 @@ impl CauseKind {
             Self::SlowServer => "slow-server",
             Self::ClusterMismatch => "cluster-mismatch",
             Self::NotAVoter => "not-a-voter",
+            Self::FatalError => "fatal-error",
+            Self::StorageFailure => "storage-failure",
+            Self::MembershipChange => "membership-change",
+            Self::ServerDown => "server-down",
         }
     }
 }
@@ -166,13 +191,16 @@ fn diagnose(log: &Log, run: &Run, has_victories: bool) -> Diagnosis {
     let losses = causes::losses(&cx);
     let causes = causes::explain(&cx, &losses);
     let (health, headline) = summary::summarize(&cx, &losses, &causes);
-    let mut periods = timeline::periods(log, run, &leader_periods);
+    let mut periods = timeline::periods(&cx);
     periods.retain(|period| period.leader.is_some() || !cx.may_miss_victories);
     Diagnosis {
         health,
         headline: run_context::capitalize_anonymous(headline),
         periods,
         account: account::account(&cx),
+        servers: availability::of_servers(&cx),
+        cluster: availability::of_cluster(&cx),
+        outages: cx.timelines.outages.clone(),
         causes: causes.into_iter().filter(|it| !it.is_symptom).map(|it| it.cause).collect(),
     }
 }

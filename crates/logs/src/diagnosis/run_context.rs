@@ -2,10 +2,11 @@
 //! names, terms and durations for its sentences.
 
 use super::Statement;
-use super::history::{History, Leadership};
+use super::availability::{self, TimeRange, Timelines};
+use super::history::{History, Leadership, Size};
 use super::timeline::LeaderPeriod;
 use crate::read::time::SECOND_US;
-use crate::{Detail, Format, Log, Run, Server, Servers, Span};
+use crate::{Detail, EventKind, Format, Log, Run, Server, Servers, Span};
 use raftbank_text::{capitalize, list};
 
 /// A list names at most this many items.
@@ -23,6 +24,7 @@ pub(super) struct RunContext<'a> {
     pub run: &'a Run,
     pub history: &'a History,
     pub leader_periods: &'a [LeaderPeriod<'a>],
+    pub timelines: Timelines,
     /// Whether elections may have been won in lines that were not understood.
     pub may_miss_victories: bool,
     /// The only server that printed lines, if none of them gives its name.
@@ -38,14 +40,22 @@ impl<'a> RunContext<'a> {
         leader_periods: &'a [LeaderPeriod<'a>],
         has_victories: bool,
     ) -> Self {
-        let mut cx =
-            Self { log, run, history, leader_periods, may_miss_victories: false, anonymous: None };
+        let mut cx = Self {
+            log,
+            run,
+            history,
+            leader_periods,
+            timelines: Timelines::default(),
+            may_miss_victories: false,
+            anonymous: None,
+        };
         let answers = &history.answers;
         let is_all_refused = !answers.is_empty() && answers.iter().all(|it| it.refusal.is_some());
         let has_failed = cx.has_passed().map_or(is_all_refused, |has_passed| !has_passed);
         cx.may_miss_victories = cx.is_free_text() && !has_victories && !has_failed;
         let only = run.speakers.iter().next().filter(|_| run.speakers.len() == 1);
         cx.anonymous = only.filter(|server| cx.is_named_after_file(*server));
+        availability::build(&mut cx);
         cx
     }
 
@@ -79,7 +89,80 @@ impl<'a> RunContext<'a> {
 
     /// Returns the leadership that is still in place at the end of the run.
     pub fn current_leader(&self) -> Option<&'a Leadership> {
-        self.last_period().leadership.filter(|_| self.last_period().leaderless_from.is_none())
+        let period = self.last_period();
+        let leadership = period.leadership?;
+        if !self.has_measured_outages() {
+            return period.leaderless_from.is_none().then_some(leadership);
+        }
+        let is_unopposed = period.leaderless_from.is_none()
+            || leadership.end.is_none()
+                && leadership.has_victory
+                && self.has_all_voters(self.last_event());
+        (is_unopposed && self.timelines.ongoing_outage().is_none()).then_some(leadership)
+    }
+
+    /// Whether this is a production log with timestamps, whose diagnosis starts from its outages.
+    pub fn has_measured_outages(&self) -> bool {
+        self.history.format.is_production() && self.history.shows.times
+    }
+
+    /// Returns the period of the latest leadership that had begun by `event`.
+    pub fn period_at(&self, event: usize) -> &'a LeaderPeriod<'a> {
+        let has_begun = |it: &LeaderPeriod| it.leadership.is_none_or(|it| it.begin <= event);
+        &self.leader_periods[self.leader_periods[1..].partition_point(has_begun)]
+    }
+
+    /// Returns the known voters at `event`, and the number of all voters.
+    pub fn voters_at(&self, event: usize) -> (Servers, usize) {
+        let all = &self.history.configurations;
+        match all.get(all.partition_point(|it| it.0 <= event).saturating_sub(1)) {
+            Some((_, voters)) => (*voters, voters.len()),
+            None => {
+                let count = self.history.size.map_or(3, Size::voters);
+                (self.run.servers, count.max(self.run.servers.len()))
+            }
+        }
+    }
+
+    /// Whether the run has lines from every server that was a voter at `event`.
+    pub fn has_all_voters(&self, event: usize) -> bool {
+        let (voters, count) = self.voters_at(event);
+        voters.len() == count && voters.is_subset(self.run.speakers)
+    }
+
+    /// Returns the event at which a new cluster got its first lasting leader.
+    pub fn setup_end(&self) -> Option<usize> {
+        let mut leaderships = self.leaderships();
+        let first = leaderships.next()?;
+        // `vault operator init` elects the only voter, stops Raft, and starts it again.
+        let is_init = self.history.format == Format::HashiCorp
+            && first.term == 2
+            && self.voters_at(first.begin).1 == 1
+            && first.end.is_some()
+            && self
+                .log
+                .line(self.log.events[first.begin].line)
+                .is_some_and(|it| it.contains("storage.raft"));
+        let starts = self.history.members.iter().filter_map(|it| it.lives.first()?.start);
+        let is_empty = |start: usize| matches!(self.log.events[start].what, EventKind::Start { last: Some(last), .. } if last.index == 0);
+        let is_new = (1..=2).contains(&first.term) || starts.min().is_some_and(is_empty);
+        is_new.then(|| leaderships.next().filter(|_| is_init).unwrap_or(first).begin)
+    }
+
+    pub fn detail(&self, event: usize) -> Option<Detail> {
+        self.log.contexts()[event].detail
+    }
+
+    pub fn at_us(&self, event: usize) -> u64 {
+        self.log.events[event].at_us
+    }
+
+    pub fn range(&self, from: usize, until: usize) -> TimeRange {
+        TimeRange { from_us: self.at_us(from), until_us: self.at_us(until), events: [from, until] }
+    }
+
+    pub fn whole_run(&self) -> TimeRange {
+        self.range(self.run.events.start, self.last_event())
     }
 
     /// Returns the servers that are stopped at the end of the run.

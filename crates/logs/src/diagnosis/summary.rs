@@ -2,9 +2,9 @@
 
 use super::causes::{Explanation, LeaderLoss, attempts};
 use super::run_context::{RunContext, times};
-use super::{CauseKind, Health};
+use super::{CauseKind, Health, lengths};
 use crate::read::time::SECOND_US;
-use crate::{Server, Servers};
+use crate::{Server, Span};
 use raftbank_text::plural;
 
 /// A run is unstable after this many unplanned leader changes, each after a short tenure.
@@ -27,6 +27,9 @@ pub(super) fn summarize(
     let health = health(cx, losses, causes);
     let is_relevant = |it: &&Explanation| it.is_current || health != Health::Stuck;
     let cause = causes.iter().find(is_relevant).map(|it| it.summary.as_str());
+    if cx.has_measured_outages() {
+        return (health, for_operator(cx, health, causes));
+    }
     let (state, reason) = match health {
         Health::Stuck => (stuck(cx), cause.or(Some(NO_REASON))),
         Health::Unstable => (unstable(cx), cause.or(Some(NO_REASON))),
@@ -49,6 +52,40 @@ pub(super) fn summarize(
     }
 }
 
+/// Returns the headline of a production log: the outages, their main cause, and the last leader.
+fn for_operator(cx: &RunContext, health: Health, causes: &[Explanation]) -> String {
+    let cause = causes.iter().find(|it| it.is_current || health != Health::Stuck);
+    let outages = &cx.timelines.outages;
+    // Raft works, but its users would not agree that there is no outage.
+    let is_refusing =
+        outages.is_empty() && cause.is_some_and(|it| it.cause.kind == CauseKind::StorageFailure);
+    let length = (!is_refusing).then(|| lengths::of_outages(cx));
+    let is_unexplained = outages.iter().any(|it| it.least_us > 0);
+    let reason =
+        cause.map(|it| it.summary.clone()).or(is_unexplained.then(|| NO_REASON.to_owned()));
+    let has_unnamed_leader =
+        !outages.is_empty() && cx.timelines.ongoing_outage().is_none() && !cx.has_shut_down();
+    let state = match (health, cx.current_leader()) {
+        (Health::Unstable, _) => Some(unstable(cx)),
+        _ if rival(cx).is_some() => Some(ending(cx)),
+        (_, Some(it)) if it.term == 0 && !it.has_victory => {
+            Some(format!("The last leader that the log names is {}.", cx.name(it.leader)))
+        }
+        (_, Some(it)) => {
+            Some(format!("{} leads{} at the end.", cx.name(it.leader), cx.term(it.term)))
+        }
+        (Health::Stuck, _) => None,
+        _ if has_unnamed_leader => {
+            Some("There was a leader afterwards, which the log does not name.".to_owned())
+        }
+        _ if cx.last_period().leadership.is_some() && !cx.has_shut_down() => {
+            Some("The log names no later leader.".to_owned())
+        }
+        _ => Some(ending(cx)),
+    };
+    [length, reason, state].into_iter().flatten().collect::<Vec<_>>().join(" ")
+}
+
 fn health(cx: &RunContext, losses: &[Option<LeaderLoss>], causes: &[Explanation]) -> Health {
     let has_passed_test = cx.is_free_text() && cx.has_passed() == Some(true);
     if !has_passed_test && is_stuck(cx, causes) {
@@ -62,7 +99,10 @@ fn health(cx: &RunContext, losses: &[Option<LeaderLoss>], causes: &[Explanation]
         return Health::Unknown;
     }
     let is_planned = losses.iter().flatten().all(|it| *it == LeaderLoss::Transfer)
-        && causes.iter().all(|it| it.cause.kind == CauseKind::PlannedTransfer);
+        && causes.iter().all(|it| {
+            matches!(it.cause.kind, CauseKind::PlannedTransfer | CauseKind::MembershipChange)
+        })
+        && (!cx.has_measured_outages() || cx.timelines.outages.iter().all(|it| it.is_planned));
     if is_planned { Health::Steady } else { Health::Recovered }
 }
 
@@ -71,6 +111,20 @@ fn is_stuck(cx: &RunContext, causes: &[Explanation]) -> bool {
         return false;
     }
     let has = |kind| causes.iter().any(|it| it.is_current && it.cause.kind == kind);
+    if causes.iter().any(|it| it.blocks_writes) {
+        return true;
+    }
+    if cx.has_measured_outages() {
+        let Some(outage) = cx.timelines.ongoing_outage() else { return false };
+        if outage.least_us > cx.timelines.timing.detection_us {
+            return true;
+        }
+        // A candidate that became a follower again may have found a leader.
+        let is_campaigning = |it| cx.timelines.contact(it).ongoing().is_some();
+        if cx.last_period().challenge.is_some() && !cx.run.speakers.iter().any(is_campaigning) {
+            return false;
+        }
+    }
     if has(CauseKind::MajorityLost) || has(CauseKind::CommitStalled) {
         return true;
     }
@@ -106,25 +160,23 @@ fn is_unstable(cx: &RunContext, losses: &[Option<LeaderLoss>]) -> bool {
 
 fn stuck(cx: &RunContext) -> String {
     let period = cx.last_period();
-    let Some(from) = period.leaderless_from else {
+    if period.leaderless_from.is_none() {
         return match period.leadership {
             Some(it) => {
                 format!("{} leads{}, but cannot commit.", cx.name(it.leader), cx.term(it.term))
             }
             None => "No leader can be elected at the end.".to_owned(),
         };
-    };
-    let span = cx.span(from, cx.last_event());
-    let since = span.map_or("at the end".to_owned(), |span| format!("for the last {span}"));
-    // Servers that the log does not show may have elected a leader among themselves.
-    let mut known: Servers = cx.stopped();
-    known.extend(period.challengers.iter());
-    known.extend(period.leadership.filter(|it| it.end.is_some()).map(|it| it.leader));
-    let is_whole = cx.run.speakers.len() > 1
-        && (cx.is_blocking(known) || cx.run.servers.is_subset(cx.run.speakers));
-    match period.challengers.len() {
-        1 if !is_whole => format!("{} had no leader {since}.", cx.names(period.challengers)),
-        _ => format!("No leader {since}."),
+    }
+    if let Some(outage) = cx.timelines.ongoing_outage().filter(|it| it.least_us > 0) {
+        return format!("No leader for the last {}.", Span(outage.least_us));
+    }
+    let own = period.challengers.iter().find_map(|it| cx.timelines.contact(it).ongoing());
+    match own.filter(|it| cx.history.shows.times && !cx.is_free_text() && it.range.length_us() > 0)
+    {
+        Some(leaderless) => lengths::of_leaderless(cx, leaderless) + ".",
+        None if period.challengers.is_empty() => "The log shows no leader at the end.".to_owned(),
+        None => format!("{} had no leader at the end.", cx.names(period.challengers)),
     }
 }
 
@@ -169,7 +221,14 @@ fn ending(cx: &RunContext) -> String {
         (Some(_), changes) => {
             format!("The leader changed {}, and {name} leads{term} at the end.", times(changes))
         }
-        (None, _) if cx.has_shut_down() => format!("{name} led{term} until the servers stopped."),
+        (None, _) if cx.has_shut_down() => format!(
+            "{name} led{term} until {} stopped.",
+            if cx.run.speakers.len() > 1 {
+                "the servers".to_owned()
+            } else {
+                cx.names(cx.run.speakers)
+            }
+        ),
         (None, _) if cx.may_miss_victories => format!("{name} led{term}."),
         (None, _) => format!("{name} led{term}; the log ends before it shows a successor."),
     }

@@ -2,8 +2,10 @@
 //! stopped being effective.
 
 use super::Period;
+use super::availability::TimeRange;
 use super::history::{EndKind, History, Leadership, Round};
-use crate::{Log, Run, Server, Servers};
+use super::run_context::RunContext;
+use crate::{Run, Server, Servers};
 
 /// One leadership (or the time before the first), with the election rounds up to the next one.
 pub(super) struct LeaderPeriod<'a> {
@@ -147,6 +149,12 @@ impl<'a> LeaderPeriod<'a> {
         self.challenge.filter(is_own).or_else(|| self.failed.iter().copied().find(is_own))
     }
 
+    /// Whether the next leader's term directly follows this one's, so that nobody led in between.
+    pub fn has_consecutive_terms(&self) -> bool {
+        let terms = self.leadership.zip(self.next).map(|(own, next)| (own.term, next.term));
+        terms.is_some_and(|(own, next)| own > 0 && next.checked_sub(own) == Some(1))
+    }
+
     /// Whether the log skips terms before the next leader, so that others may have led in between.
     pub fn skips_terms(&self) -> bool {
         let own = self.leadership.map(|leadership| leadership.term);
@@ -157,7 +165,11 @@ impl<'a> LeaderPeriod<'a> {
 }
 
 /// Converts leader periods to the public, non-overlapping [`Period`]s.
-pub(super) fn periods(log: &Log, run: &Run, leader_periods: &[LeaderPeriod]) -> Vec<Period> {
+pub(super) fn periods(cx: &RunContext) -> Vec<Period> {
+    if cx.has_measured_outages() {
+        return measured_periods(cx);
+    }
+    let RunContext { log, run, leader_periods, .. } = *cx;
     let mut periods: Vec<Period> = Vec::new();
     let mut is_open = false;
     let end_us = log.events[run.events.end - 1].at_us;
@@ -180,5 +192,40 @@ pub(super) fn periods(log: &Log, run: &Run, leader_periods: &[LeaderPeriod]) -> 
         }
     }
     periods.retain(|it| it.leader.is_some() || it.from_us < it.until_us || it.from_us == end_us);
+    periods
+}
+
+/// Returns each leadership up to the first sign of its end, and the times known to have had none.
+fn measured_periods(cx: &RunContext) -> Vec<Period> {
+    let period = |leader, range: TimeRange| {
+        let line = cx.log.events[range.events[0]].line;
+        Period { leader, from_us: range.from_us, until_us: range.until_us, line }
+    };
+    let gaps = cx.timelines.unavailable.iter().filter(|it| it.length_us() > 0);
+    let mut periods: Vec<_> = gaps.map(|it| period(None, it)).collect();
+    for own in cx.leader_periods {
+        let Some(leadership) = own.leadership else { continue };
+        let is_current = own.next.is_none() && cx.current_leader().is_some();
+        let end = own.leaderless_from.filter(|_| !is_current).or(own.next.map(|it| it.begin));
+        let mut rest = cx.range(leadership.begin, end.unwrap_or(cx.last_event()));
+        let leader = Some((leadership.leader, leadership.term));
+        let count = periods.len();
+        for gap in cx.timelines.unavailable.within(rest) {
+            if gap.from_us > rest.from_us {
+                periods.push(period(leader, rest.ending_at(gap.from_us)));
+            }
+            rest.from_us = gap.until_us;
+        }
+        if rest.length_us() > 0 || periods.len() == count {
+            periods.push(period(leader, rest));
+        }
+    }
+    periods.sort_by_key(|it| (it.from_us, it.until_us));
+    let mut reached_us = 0;
+    for period in &mut periods {
+        period.from_us = period.from_us.max(reached_us);
+        period.until_us = period.until_us.max(period.from_us);
+        reached_us = period.until_us;
+    }
     periods
 }

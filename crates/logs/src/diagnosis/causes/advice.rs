@@ -79,7 +79,10 @@ fn for_operator(kind: CauseKind, product: &Product) -> String {
         }
         EmptyDisk => format!("Check that its data directory survives a restart. {rejoin}"),
         CommitStalled | SlowServer => format!("Look at {disk}, and at the CPU load."),
-        LeaderStopped => {
+        FatalError => "Fix what the fatal line reports, and start the server again.".to_owned(),
+        StorageFailure => "Check the free space and the health of that server's disk.".to_owned(),
+        MembershipChange => format!("If that was not intended, check {members}."),
+        LeaderStopped | ServerDown => {
             "If it was not stopped on purpose, read the end of its log, and the system's log for \
              an out-of-memory kill."
                 .to_owned()
@@ -131,10 +134,15 @@ fn for_author(kind: CauseKind) -> &'static str {
             "Print nextIndex and matchIndex after each answer, and check the rule that advances \
              commitIndex (Raft paper, figure 2)."
         }
-        LeaderStopped => "Nothing, if the test stopped it. Otherwise, read its last lines.",
+        FatalError | StorageFailure => "Read the server's last lines.",
+        LeaderStopped | ServerDown => {
+            "Nothing, if the test stopped it. Otherwise, read its last lines."
+        }
         PlannedTransfer => "Nothing, if the transfer was intended.",
         SlowServer => "Look for a lock that is held during a disk write or an RPC.",
-        ClusterMismatch | NotAVoter => "Compare the lists of peers that the servers start with.",
+        ClusterMismatch | NotAVoter | MembershipChange => {
+            "Compare the lists of peers that the servers start with."
+        }
     }
 }
 

@@ -1,6 +1,7 @@
 //! Classifies how each leadership ended, as a [`LeaderLoss`].
 
 use super::silence;
+use crate::diagnosis::availability::{Downtime, TimeRange};
 use crate::diagnosis::history::{EndKind, Leadership, Round, Warning, WarningKind};
 use crate::diagnosis::run_context::RunContext;
 use crate::diagnosis::timeline::LeaderPeriod;
@@ -25,13 +26,17 @@ const REPEATED_CHALLENGES: usize = 3;
 pub(in crate::diagnosis) enum LeaderLoss {
     Transfer,
     Stopped,
+    /// The leader was removed from the cluster.
+    Removed,
+    /// The leader kept its process, but learned of its successor only later, at this event.
+    Absent(usize),
     /// The leader lost its quorum. `silent` holds the followers that stopped answering, and is
     /// empty if only the step-down shows the loss.
     MajorityLost {
         silent: Servers,
     },
     Disrupted(Server),
-    /// The leader refused this server a vote (at this event), and then saw its higher term.
+    /// This server started an election (as this event shows), and the leader saw its higher term.
     NewerTerm(Server, usize),
     /// A follower started an election just after receiving a heartbeat.
     EarlyTimeout,
@@ -93,19 +98,25 @@ fn of_period(cx: &RunContext, period: &LeaderPeriod) -> Option<LeaderLoss> {
     let is_last = period.next.is_none();
     let silent = silence::followers(cx, leadership);
     let kind = leadership.end.map(|end| end.kind);
-    if is_last && cx.has_shut_down() {
+    if is_last && cx.has_shut_down() || cx.setup_end() > Some(leadership.begin) {
         return None;
+    }
+    if let Some(event) = woke_up(cx, period) {
+        return Some(LeaderLoss::Absent(event));
     }
     if kind == Some(EndKind::QuorumLost) || cx.is_blocking(silent) {
         return Some(LeaderLoss::MajorityLost { silent });
     }
-    if is_last && period.leaderless_from.is_none() {
+    if is_last && cx.current_leader().is_some() {
         return None;
     }
     if leadership.transfer.is_some() {
         return Some(LeaderLoss::Transfer);
     }
-    if has_stopped(period, leadership) {
+    if recent_warnings(cx, period).any(|it| it.kind == WarningKind::Removed(leadership.leader)) {
+        return Some(LeaderLoss::Removed);
+    }
+    if has_stopped(period, leadership) || fatal_downtime(cx, period).is_some() {
         return Some(LeaderLoss::Stopped);
     }
     if resigns_unprompted(cx, period, leadership) {
@@ -152,6 +163,38 @@ pub(super) fn recent_warnings<'a>(
     let warnings = cx.history.warnings_in(period.leadership.map_or(0, |it| it.begin), until);
     let recent = warnings.iter().rev().take(RECENT_WARNINGS);
     recent.take_while(move |it| cx.elapsed_us(it.event, leaderless_from) < RECENT_US)
+}
+
+/// Returns the downtime that ended a period's leadership.
+pub(super) fn fatal_downtime<'a>(
+    cx: &'a RunContext,
+    period: &LeaderPeriod,
+) -> Option<&'a Downtime> {
+    let leadership = period.leadership.filter(|_| cx.history.format.is_production())?;
+    let downtime = cx.timelines.presence(leadership.leader).downtime_after(leadership.begin)?;
+    let is_in_time = |known: TimeRange| {
+        period.next.is_none_or(|next| {
+            cx.elapsed_us(next.begin, known.events[0]) < cx.timelines.timing.timeout_us
+        })
+    };
+    match leadership.end.map(|it| it.kind) {
+        Some(EndKind::Restarted) => Some(downtime),
+        None => downtime.known.is_some_and(is_in_time).then_some(downtime),
+        _ => None,
+    }
+}
+
+/// Returns the step-down of a leader that printed nothing while the others replaced it.
+fn woke_up(cx: &RunContext, period: &LeaderPeriod) -> Option<usize> {
+    let (leadership, next) =
+        period.leadership.zip(period.next).filter(|_| cx.has_measured_outages())?;
+    let end = leadership.end.filter(|it| it.event > next.begin)?.event;
+    let events = &cx.history.member(leadership.leader).life_at(end)?.events;
+    let (before, after) = events.split_at(events.partition_point(|it| *it < next.begin));
+    let timeout_us = cx.timelines.timing.timeout_us;
+    let is_silent = cx.elapsed_us(*before.last()?, next.begin) > timeout_us / 2
+        && cx.elapsed_us(next.begin, *after.first()?) > timeout_us / 4;
+    (is_silent && leadership.transfer.is_none()).then_some(end)
 }
 
 fn has_stopped(period: &LeaderPeriod, leadership: &Leadership) -> bool {
@@ -243,12 +286,22 @@ fn newer_term(
         .take(RECENT_WARNINGS)
         .take_while(|it| cx.elapsed_us(it.event, end) < RECENT_US)
         .filter(|it| it.voter == leadership.leader && it.candidate == Some(server))
-        .find(|it| it.refusal == Some(Refusal::HasLeader))?;
+        .find(|it| it.refusal == Some(Refusal::HasLeader) && !it.is_pre_vote);
+    // Without the refusal, the server's own lines must show that it raised the term alone.
+    let is_lone = |round: &&&Round| {
+        round.is_own
+            && !round.is_pre_vote
+            && round.candidate == server
+            && round.begin < end
+            && cx.history.answers_to(round).all(|it| it.refusal.is_some())
+    };
+    let own = period.failed.iter().find(is_lone).filter(|_| cx.history.format.is_production());
+    let election = refusal.map(|it| it.event).or(own.map(|it| it.begin))?;
     let is_alone = period.failed.iter().all(|it| it.candidate == server || it.begin > end);
     let has_other_trouble = recent_warnings(cx, period).any(|it| match it.kind {
         WarningKind::Unreachable(peer) => peer != server && it.event < end,
         kind => kind == WarningKind::Slow && it.server == leadership.leader,
     });
     (is_alone && !has_other_trouble && period.next.is_none_or(|next| end < next.begin))
-        .then_some(LeaderLoss::NewerTerm(server, refusal.event))
+        .then_some(LeaderLoss::NewerTerm(server, election))
 }

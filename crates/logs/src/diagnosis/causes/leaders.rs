@@ -1,11 +1,11 @@
 //! Turns the ways in which leaderships ended ([`LeaderLoss`]) into explanations with evidence.
 
-use super::leader_loss::{LeaderLoss, recent_warnings};
-use super::{Explanation, members, silence};
-use crate::diagnosis::history::{EndKind, Leadership, WarningKind};
+use super::leader_loss::{LeaderLoss, fatal_downtime, recent_warnings};
+use super::{Explanation, downtime, members, silence};
+use crate::diagnosis::history::{EndKind, Leadership, Warning, WarningKind};
 use crate::diagnosis::run_context::{RunContext, repeatedly, statement, times};
 use crate::diagnosis::timeline::LeaderPeriod;
-use crate::{CauseKind, Servers, Span, Statement};
+use crate::{CauseKind, Detail, Servers, Span, Statement};
 use std::mem::discriminant;
 
 /// A non-empty set of leaderships that ended in the same way.
@@ -40,6 +40,7 @@ pub(super) fn explain(cx: &RunContext, losses: &[Option<LeaderLoss>]) -> Vec<Exp
         explain(|it| matches!(it, Disrupted(_)), disrupted)
             .or_else(|| explain(|it| matches!(it, NewerTerm(..)), newer_term)),
         explain(|it| matches!(it, Stopped), stopped),
+        explain(|it| matches!(it, Absent(_)), absent),
         explain(|it| matches!(it, MajorityLost { .. } | Unreachable(_) | Unexplained), slow),
         explain(|it| matches!(it, FollowerSilent(_) | Unreachable(_)), unreachable),
         explain(|it| matches!(it, Transfer), transferred),
@@ -122,6 +123,11 @@ fn majority_lost(cx: &RunContext, group: &Group) -> Option<Explanation> {
     if !failures.is_empty() {
         shown.push(statement(format!("It could not reach {}.", cx.names(unreachable)), failures));
     }
+    let is_slow = |it: &Warning| {
+        matches!(it.kind, WarningKind::Slow | WarningKind::SlowDisk)
+            && it.server == leadership.leader
+    };
+    let has_delays = unreachable.is_empty() && recent_warnings(cx, group.period).any(is_slow);
     let down = members::down_at(cx, until);
     shown.extend(members::stops(cx, down, until));
     shown.extend(group.repetitions(cx));
@@ -130,6 +136,9 @@ fn majority_lost(cx: &RunContext, group: &Group) -> Option<Explanation> {
         count => format!("The leader lost its majority {}.", times(count)),
     };
     let explanation = Explanation::new(cx, CauseKind::MajorityLost, summary, shown);
+    if has_delays && down.is_empty() {
+        return Some(explanation.advising("Rule out the leader's own delays before the network."));
+    }
     Some(if cx.is_blocking(down) { explanation } else { explanation.suggesting(suggestion) })
 }
 
@@ -178,17 +187,20 @@ fn newer_term(cx: &RunContext, group: &Group) -> Option<Explanation> {
 }
 
 fn stopped(cx: &RunContext, group: &Group) -> Option<Explanation> {
-    let (name, end) = (cx.name(group.leadership.leader), group.leadership.end?);
-    let term = cx.term(group.leadership.term);
-    let is_stated = end.kind == EndKind::Stopped;
-    let (summary, text) = if is_stated {
-        let text = format!("{name} {} while it led{term}.", cx.stop_verb(end.event));
-        (text.clone(), text)
-    } else {
-        let text = format!("{name} led{term}, and started again without having stepped down.");
-        (format!("{name} went down while it led{term}."), text)
-    };
-    let mut shown = vec![statement(text, [end.event])];
+    let Leadership { leader, term, end, .. } = *group.leadership;
+    let (name, term) = (cx.name(leader), cx.term(term));
+    let stop = end.filter(|it| it.kind == EndKind::Stopped);
+    let is_stated = stop.is_some();
+    let verb = stop.map_or("went down", |it| cx.stop_verb(it.event));
+    let summary = format!("{name} {verb} while it led{term}.");
+    let mut shown = vec![match (stop, fatal_downtime(cx, group.period)) {
+        (Some(stop), _) => statement(summary.clone(), [stop.event]),
+        (_, Some(downtime)) => downtime::describe(cx, leader, downtime),
+        _ => statement(
+            format!("{name} led{term}, and started again without having stepped down."),
+            [end?.event],
+        ),
+    }];
     shown.extend(group.repetitions(cx));
     let summary = match group.all.len() {
         1 => summary,
@@ -198,17 +210,45 @@ fn stopped(cx: &RunContext, group: &Group) -> Option<Explanation> {
     Some(if is_stated { explanation } else { explanation.suggesting("It crashed or was killed.") })
 }
 
+fn absent(cx: &RunContext, group: &Group) -> Option<Explanation> {
+    let LeaderLoss::Absent(end) = group.loss else { return None };
+    let (name, next) = (cx.name(group.leadership.leader), group.period.next?);
+    let text = format!(
+        "{name} did not restart, and stepped down only {} after {} was elected.",
+        cx.span(next.begin, end)?,
+        cx.name(next.leader)
+    );
+    let mut shown = vec![statement(text, [end, next.begin])];
+    shown.extend(group.repetitions(cx));
+    let summary =
+        format!("{name} stopped responding while it led{}.", cx.term(group.leadership.term));
+    let explanation = Explanation::new(cx, CauseKind::SlowServer, summary, shown);
+    Some(explanation.suggesting("Its process was paused or frozen, or it was cut off.").advising(
+        "Look for a suspended process or virtual machine, swapping, or a disk that hung.",
+    ))
+}
+
 fn slow(cx: &RunContext, group: &Group) -> Option<Explanation> {
     let (leadership, warning) = group.all.iter().rev().find_map(|(period, leadership, _)| {
-        let mut warnings = recent_warnings(cx, period);
-        let own =
-            warnings.find(|it| it.kind == WarningKind::Slow && it.server == leadership.leader);
+        let own = |kind| {
+            recent_warnings(cx, period).find(|it| it.kind == kind && it.server == leadership.leader)
+        };
+        let own = own(WarningKind::SlowDisk).or_else(|| own(WarningKind::Slow));
         Some((leadership, own?))
     })?;
     let (name, in_term) = (cx.name(warning.server), cx.in_terms([leadership.term]));
-    let text = format!("{name} reported delays around the end of its leadership{in_term}.");
+    let is_disk = warning.kind == WarningKind::SlowDisk;
+    let what = if is_disk { "a slow disk" } else { "delays" };
+    let text = format!("{name} reported {what} around the end of its leadership{in_term}.");
     let shown = vec![statement(text.clone(), [warning.event])];
     let explanation = Explanation::new(cx, CauseKind::SlowServer, text, shown);
+    if is_disk {
+        return Some(
+            explanation
+                .suggesting("The disk held up its heartbeats.")
+                .ranked_as(CauseKind::DisruptiveServer),
+        );
+    }
     Some(explanation.suggesting("A slow disk, a lack of CPU or a pause held up its heartbeats."))
 }
 
@@ -247,7 +287,12 @@ fn unreachable(cx: &RunContext, group: &Group) -> Option<Explanation> {
 
 fn transferred(cx: &RunContext, group: &Group) -> Option<Explanation> {
     let (name, term) = (cx.name(group.leadership.leader), cx.term(group.leadership.term));
-    let text = format!("{name} led{term} and started a planned leadership transfer.");
+    let text = match group.leadership.transfer.and_then(|it| cx.detail(it)) {
+        Some(Detail::ShutdownBegan) => {
+            format!("{name} led{term} and stepped down for a planned shutdown.")
+        }
+        _ => format!("{name} led{term} and started a planned leadership transfer."),
+    };
     let mut shown = vec![statement(text.clone(), group.leadership.transfer)];
     shown.extend(group.repetitions(cx));
     Some(Explanation::new(cx, CauseKind::PlannedTransfer, text, shown))

@@ -12,12 +12,11 @@ use std::collections::BTreeMap;
 /// other.
 const GONE_US: u64 = 3 * SECOND_US;
 
-/// Returns the server's last stop before `event`, unless it has restarted since.
+/// Returns the evidence that the server was down at `event`.
 fn stop_before(cx: &RunContext, server: Server, event: usize) -> Option<usize> {
-    let mut stops = cx.history.warnings_of(WarningKind::Stopped);
-    let stop = stops.rfind(|it| it.server == server && it.event <= event)?.event;
-    let mut restarts = cx.history.restarts.iter();
-    (!restarts.any(|it| it.server == server && (stop..event).contains(&it.event))).then_some(stop)
+    let life = cx.history.member(server).life_at(event)?;
+    let unannounced = || Some(cx.timelines.presence(server).down.at(cx.at_us(event))?.events[0]);
+    life.stop.or_else(unannounced).filter(|it| *it <= event)
 }
 
 /// Returns the servers that were down at `event`.
@@ -55,17 +54,19 @@ pub(super) fn unreachable(cx: &RunContext) -> Option<Explanation> {
     let (mut peers, mut speakers, mut events) =
         (Servers::default(), Servers::default(), Vec::new());
     let mut seen = Servers::default();
+    let removed = super::reported::removed(cx);
     for warning in history.warnings.iter().rev() {
         let WarningKind::Unreachable(peer) = warning.kind else { continue };
         let (own, other) = (history.member(warning.server), history.member(peer));
         let is_lasting = own.unreachable.contains(peer) && own.stopped.is_none();
         // A peer that keeps printing may be reachable again without a line that says so.
         let is_gone = other.stopped.is_none()
-            && other.last_seen_by_peer < Some(warning.event)
+            && other.sightings.last() < Some(&warning.event)
             && other.last_event.is_none_or(|last| {
                 cx.elapsed_us(last, cx.last_event()) > GONE_US && last < warning.event
             });
-        if is_lasting && is_gone && !seen.contains(peer) {
+        let is_member = [peer, warning.server].iter().all(|it| !removed.contains(*it));
+        if is_lasting && is_gone && is_member && !seen.contains(peer) {
             peers.insert(peer);
             speakers.insert(warning.server);
             events.insert(0, warning.event);
@@ -75,11 +76,11 @@ pub(super) fn unreachable(cx: &RunContext) -> Option<Explanation> {
     if peers.is_empty() {
         return None;
     }
-    let verb = plural(peers.len(), "is", "are");
+    let verb = plural(peers.len(), "was", "were");
     let text = format!("{} could not reach {}.", cx.names(speakers), cx.names(peers));
     let shown = vec![statement(text.clone(), events)];
     let explanation = Explanation::new(cx, CauseKind::Unreachable, text, shown);
-    Some(explanation.suggesting(format!("{} {verb} down or cut off.", cx.names(peers))))
+    Some(explanation.suggesting(format!("{} {verb} down, paused or cut off.", cx.names(peers))))
 }
 
 /// Reports a candidate that was many terms ahead of a voter but had an older log.
@@ -115,10 +116,10 @@ pub(super) fn empty_disk(cx: &RunContext) -> Option<Explanation> {
     for (restart, (term, before)) in emptied {
         if !servers.contains(restart.server) && shown.len() < 3 {
             let (name, word) = (cx.name(restart.server), cx.term_word());
-            let text = format!(
-                "{name} had reached {word} {term}, and restarted with {word} 0 and no entries."
-            );
-            shown.push(statement(text, [restart.event, before]));
+            shown.push(match term {
+0 => statement(format!("{name} had been a member, and restarted with no entries."), [restart.event]),
+_ => statement(format!("{name} had reached {word} {term}, and restarted with {word} 0 and no entries."), [restart.event, before]),
+});
         }
         servers.insert(restart.server);
         latest = Some(restart.event);

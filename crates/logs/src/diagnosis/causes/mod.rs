@@ -4,14 +4,17 @@
 
 mod advice;
 mod commit;
+mod downtime;
 mod leader_loss;
 mod leaders;
 mod members;
+mod reported;
 mod silence;
 mod tally;
 mod votes;
 
 pub(super) use leader_loss::LeaderLoss;
+pub(super) use reported::membership_changes;
 pub(super) use tally::attempts;
 
 use super::run_context::{RunContext, capitalize_anonymous};
@@ -30,6 +33,10 @@ pub(super) struct Explanation {
     /// Whether this only describes a symptom. It then affects the health and the headline, but is
     /// not listed as a cause.
     pub is_symptom: bool,
+    /// Whether the cluster refuses writes at the end, with or without a leader.
+    pub blocks_writes: bool,
+    /// The sort key, which is that of the kind unless the evidence is unusually strong or weak.
+    rank: u8,
 }
 
 /// Classifies how the leadership of each leader period ended. An element is `None` if the period
@@ -59,6 +66,10 @@ pub(super) fn explain(cx: &RunContext, losses: &[Option<LeaderLoss>]) -> Vec<Exp
     found.extend(members::empty_disk(cx));
     found.extend(members::cluster_mismatch(cx));
     found.extend(members::not_a_voter(cx));
+    if cx.history.format.is_production() {
+        downtime::add(cx, &mut found);
+        reported::add(cx, &mut found);
+    }
     let is_failing = cx.current_leader().is_none()
         || has(&found, CauseKind::MajorityLost)
         || has(&found, CauseKind::CommitStalled);
@@ -66,7 +77,7 @@ pub(super) fn explain(cx: &RunContext, losses: &[Option<LeaderLoss>]) -> Vec<Exp
     let is_handed_over = matches!(losses, [.., Some(LeaderLoss::Transfer), None]);
     found.sort_by_key(|it| {
         let is_expected = is_handed_over && it.cause.kind == CauseKind::Unreachable;
-        (is_failing && !it.is_current, is_expected, rank(it.cause.kind))
+        (is_failing && !it.is_current, is_expected, it.rank)
     });
     found.truncate(MAX_CAUSES);
     let mut steps = BTreeSet::new();
@@ -83,13 +94,13 @@ pub(super) fn explain(cx: &RunContext, losses: &[Option<LeaderLoss>]) -> Vec<Exp
 fn rank(kind: CauseKind) -> u8 {
     use CauseKind::*;
     match kind {
-        ClusterMismatch => 0,
-        EmptyDisk => 1,
+        ClusterMismatch | StorageFailure => 0,
+        EmptyDisk | FatalError => 1,
         DisruptiveServer | TimeoutsDespiteHeartbeats => 2,
         Unanswered | VotesRefused | SplitVotes | VotesUncounted => 3,
         MajorityLost | CommitStalled | NotAVoter => 4,
-        LeaderStopped | SlowServer | Unreachable => 5,
-        PlannedTransfer => 6,
+        LeaderStopped | SlowServer | Unreachable | ServerDown => 5,
+        PlannedTransfer | MembershipChange => 6,
     }
 }
 
@@ -101,6 +112,8 @@ impl Explanation {
             summary,
             is_current: true,
             is_symptom: false,
+            blocks_writes: false,
+            rank: rank(kind),
         }
     }
 
@@ -112,6 +125,10 @@ impl Explanation {
     fn advising(mut self, text: impl Into<String>) -> Self {
         self.cause.next_step = text.into();
         self
+    }
+
+    fn ranked_as(self, kind: CauseKind) -> Self {
+        Self { rank: rank(kind), ..self }
     }
 
     fn current_if(self, is_current: bool) -> Self {

@@ -119,34 +119,30 @@ fn unanswered(cx: &RunContext, tallies: &[Tally]) -> Explanation {
     if !failures.is_empty() {
         shown.push(statement(format!("Messages to {} failed.", cx.names(unreachable)), failures));
     }
-    let down = tallies.iter().flat_map(|it| it.round.down.iter());
+    let down = requests.iter().flat_map(|it| super::members::down_at(cx, *it).iter());
+    let down = down.chain(tallies.iter().flat_map(|it| it.round.down.iter()));
     let down: Servers = down.filter(|it| silent.contains(*it)).collect();
     shown.extend(super::members::stops(cx, down, requests[1]));
 
     let summary = format!("{asked} and {outcome}.");
     let explanation = Explanation::new(cx, CauseKind::Unanswered, summary, shown);
     let others: Servers = silent.iter().filter(|it| !down.contains(*it)).collect();
-    let is_running = |server| history.member(server).last_event > Some(requests[0]);
-    let is_alive = |server| {
-        let member = history.member(server);
-        member.last_event.max(member.last_seen_by_peer) > Some(requests[1])
-    };
-    let gone: Servers = others.iter().filter(|it| !is_alive(*it)).collect();
-    if others.is_empty() {
+    let during = cx.range(requests[0], requests[1]);
+    let is_running = |server| cx.timelines.presence(server).up.covers(during);
+    let is_back = |server| history.member(server).last_seen_by_peer > Some(requests[1]);
+    let unknown: Servers = others.iter().filter(|it| !is_running(*it)).collect();
+    let gone: Servers = unknown.iter().filter(|it| !is_back(*it)).collect();
+    if others.is_empty() || cx.is_free_text() {
         explanation
-    } else if gone.is_empty() && !others.iter().all(is_running) {
+    } else if unknown.is_empty() {
         explanation.suggesting(format!(
-            "{} ran afterwards, so the silence was temporary or only one way.",
-            cx.names(others)
-        ))
-    } else if others.iter().all(is_running) {
-        explanation.suggesting(format!(
-            "{} kept running, so the requests or their answers are lost or ignored.",
+            "{} did not restart, which points to a pause, or to lost or ignored messages.",
             cx.names(others)
         ))
     } else {
-        let verb = plural(gone.len(), "is", "are");
-        explanation.suggesting(format!("{} {verb} down or cut off.", cx.names(gone)))
+        let suspects = if gone.is_empty() { unknown } else { gone };
+        let verb = plural(suspects.len(), "was", "were");
+        explanation.suggesting(format!("{} {verb} down, paused or cut off.", cx.names(suspects)))
     }
 }
 

@@ -67,7 +67,9 @@ impl Scan<'_> {
                 let refusal = (!is_granted).then_some(Refusal::Unstated);
                 self.answer(pre_vote(from, Some(server), refusal));
             }
-            (_, Some(Detail::Unreachable { peer })) if peer != server => {
+            (_, Some(Detail::Unreachable { peer } | Detail::Unanswered { peer }))
+                if peer != server =>
+            {
                 if let Some(round) = self.state(server).round {
                     let round = &mut self.history.rounds[round];
                     round.unreachable.insert(peer);
@@ -90,7 +92,7 @@ impl Scan<'_> {
             let is_same_term = term > 0 && term == round.term;
             let is_same = match (round.is_pre_vote, is_pre_vote) {
                 (true, true) => false,
-                (true, false) => is_same_term && format != Format::HashiCorp,
+                (true, false) => is_same_term,
                 // HashiCorp's candidate announces the term first, and then asks for pre-votes.
                 (false, true) => format == Format::HashiCorp && (is_same_term || is_next_line),
                 (false, false) if format == Format::HashiCorp => false,
@@ -102,8 +104,9 @@ impl Scan<'_> {
                 return;
             }
         }
-        self.close_round(server);
         let mut round = Round::new(server, term, is_pre_vote, at);
+        round.is_retry = self.state(server).round.is_some();
+        self.close_round(server);
         (round.is_own, round.size, round.down) = (true, self.history.size, self.down);
         let member = self.history.member(server);
         // etcd reports a lost peer once, and not with every request.

@@ -3,7 +3,11 @@
 use super::{Scan, State};
 use crate::diagnosis::history::{End, EndKind, Leadership, Link};
 use crate::event::Message;
+use crate::read::time::SECOND_US;
 use crate::{Content, Context, Detail, Event, EventKind, Server};
+
+/// A transfer that has not ended the leadership within this time has failed.
+const TRANSFER_US: u64 = 15 * SECOND_US;
 
 /// The timing of the latest messages that a follower received from its leader.
 #[derive(Clone, Default)]
@@ -53,9 +57,17 @@ impl Scan<'_> {
                 }
                 self.end_leadership(at, server, EndKind::QuorumLost);
             }
-            Some(Detail::Transfer { .. }) => {
+            Some(Detail::StepDown) => {
+                if let Some(leadership) = self.state(server).leading {
+                    self.history.leaderships[leadership].transfer = Some(at);
+                }
+            }
+            Some(Detail::Transfer { to }) => {
                 let latest = self.history.leaderships.len().checked_sub(1);
-                if let Some(leadership) = self.state(server).leading.or(latest) {
+                // A leader may report the transfer only after its successor has won.
+                let State { leading, last_won, .. } = *self.state(server);
+                let own = last_won.filter(|_| to != Some(server));
+                if let Some(leadership) = leading.or(own).or(latest) {
                     self.history.leaderships[leadership].transfer.get_or_insert(at);
                 } else {
                     self.state(server).transfer = Some(at);
@@ -152,7 +164,14 @@ impl Scan<'_> {
 
     pub(super) fn end_leadership(&mut self, at: usize, server: Server, kind: EndKind) {
         if let Some(leadership) = self.state(server).leading.take() {
-            self.history.leaderships[leadership].end = Some(End { event: at, kind });
+            // Vault hands over when it is sealed, without a line that says so.
+            let shutdown =
+                self.state(server).shutdown.filter(|_| matches!(kind, EndKind::SteppedDown(_)));
+            let leadership = &mut self.history.leaderships[leadership];
+            leadership.end = Some(End { event: at, kind });
+            let at_us = |event: usize| self.log.events[event].at_us;
+            let is_recent = |it: &usize| at_us(at).saturating_sub(at_us(*it)) <= TRANSFER_US;
+            leadership.transfer = leadership.transfer.filter(is_recent).or(shutdown);
         }
     }
 

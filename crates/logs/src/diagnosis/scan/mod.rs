@@ -5,15 +5,17 @@
 
 mod elections;
 mod leaders;
+mod lives;
+mod reports;
+
+pub(super) use lives::Life;
+pub(super) use reports::is_closed_connection;
 
 use super::history::{EndKind, History, Member, PrintedKinds, Restart, Size, Warning, WarningKind};
 use crate::{
     Content, Context, Detail, Event, EventKind, Format, Log, Position, Run, Server, Servers,
 };
 use std::collections::BTreeMap;
-
-/// A lead of this many terms is more than a split vote or two can explain.
-const MANY_TERMS: u32 = 4;
 
 /// Scans the run's events and returns its history.
 pub(super) fn history(log: &Log, run: &Run) -> History {
@@ -28,6 +30,7 @@ pub(super) fn history(log: &Log, run: &Run) -> History {
     events().for_each(|(_, event, context)| shows.observe(event, context));
     // A student's excerpt may name fewer servers than the smallest usual cluster has.
     let size = (!format.is_production()).then(|| Size::of(run.servers.len().max(3)));
+    let lives = lives::split(log, run, server_count).into_iter();
     let mut scan = Scan {
         log,
         speakers: run.speakers,
@@ -39,13 +42,15 @@ pub(super) fn history(log: &Log, run: &Run) -> History {
             answers: Vec::new(),
             restarts: Vec::new(),
             warnings: Vec::new(),
-            members: vec![Member::default(); server_count],
+            members: lives.map(|lives| Member { lives, ..Member::default() }).collect(),
+            configurations: Vec::new(),
             size,
             commit: None,
         },
         states: vec![State::default(); server_count],
         leaderships: BTreeMap::new(),
         down: Servers::default(),
+        has_reconfigured: false,
     };
     events().for_each(|(at, event, context)| scan.observe(at, event, context));
     for member in &mut scan.history.members {
@@ -64,6 +69,7 @@ struct Scan<'a> {
     /// The latest leadership by term and leader.
     leaderships: BTreeMap<(u32, Server), usize>,
     down: Servers,
+    has_reconfigured: bool,
 }
 
 /// Per-server state that is needed only during the scan.
@@ -88,6 +94,8 @@ struct State {
     heartbeats: leaders::Heartbeats,
     /// Whether the server has printed more than the lines that may precede its start line.
     has_run: bool,
+    /// The event at which the server began to shut down.
+    shutdown: Option<usize>,
     /// The server's last restart and its term before that, kept until its next term shows whether
     /// the term was persisted.
     unconfirmed: Option<(usize, (u32, usize))>,
@@ -116,6 +124,15 @@ impl PrintedKinds {
 impl Scan<'_> {
     fn observe(&mut self, at: usize, event: &Event, context: &Context) {
         let server = event.server;
+        let life = self.history.member(server).life_at(at).filter(|it| it.is_new);
+        let is_loading = life.is_some_and(|it| it.start > Some(at));
+        if life.is_some_and(|it| it.first() == at) {
+            self.end_leadership(at, server, EndKind::Restarted);
+            self.state(server).shutdown = None;
+        }
+        if is_loading && event.what != EventKind::Note {
+            return;
+        }
         if context.follows_gap {
             let state = self.state(server);
             (state.round, state.log_end) = (None, None);
@@ -142,43 +159,8 @@ impl Scan<'_> {
         self.member(server).last_event = Some(at);
         if let Some(sender) = sender(event, context).filter(|it| *it != server) {
             self.member(sender).last_seen_by_peer = Some(at);
+            self.member(sender).sightings.push(at);
         }
-    }
-
-    fn observe_detail(&mut self, at: usize, server: Server, detail: Detail) {
-        let kind = match detail {
-            Detail::Members(voters) if !voters.is_empty() => {
-                return self.history.size = Some(Size::of(voters.len()));
-            }
-            Detail::Quorum(quorum @ 1..) => {
-                let quorum = usize::from(quorum);
-                let known = self.history.size.filter(|size| size.quorum == quorum);
-                return self.history.size = known.or(Some(Size { quorum, blocking: quorum }));
-            }
-            Detail::Reachable { peer } => {
-                let unreachable = &mut self.member(server).unreachable;
-                return *unreachable = without(*unreachable, peer);
-            }
-            Detail::Unreachable { peer } if peer != server => {
-                self.member(server).unreachable.insert(peer);
-                WarningKind::Unreachable(peer)
-            }
-            Detail::HigherTerm { from: Some(peer), term } => {
-                let former = self.member(server).term;
-                // A server that was just down is behind for that reason alone.
-                let is_current = former > 0 && !self.state(server).is_joining;
-                if !is_current || term.saturating_sub(former) < MANY_TERMS {
-                    return;
-                }
-                WarningKind::FarAhead { peer, term, former }
-            }
-            Detail::Slow => WarningKind::Slow,
-            Detail::DataLoss => WarningKind::DataLoss,
-            Detail::ClusterMismatch => WarningKind::ClusterMismatch,
-            Detail::NotAVoter => WarningKind::NotAVoter,
-            _ => return,
-        };
-        self.history.warnings.push(Warning { kind, server, event: at });
     }
 
     fn observe_log(&mut self, at: usize, event: &Event) {
@@ -220,10 +202,13 @@ impl Scan<'_> {
         let member = self.history.member(server);
         let (former, was_stopped) = ((member.term, member.term_event), member.stopped.is_some());
         // A new production cluster is in term 1 before anything has happened.
-        let had_state = former.0 > u32::from(format.is_production());
+        let had_state =
+            former.0 > u32::from(format.is_production()) || self.had_entries(at, server);
+        let has_lived = format.is_production()
+            && member.lives.first().is_some_and(|it| it.last() < at && it.running_from().is_some());
         let state = &self.states[server.index()];
         let mut unconfirmed = None;
-        if was_stopped || state.has_run {
+        if was_stopped || state.has_run || has_lived {
             // Students often print the start before they read the saved state.
             let is_empty = term == 0 && last.is_some_and(|it| it.index == 0);
             let lost = (had_state && is_empty && format != Format::Prose).then_some(former);
@@ -246,6 +231,14 @@ impl Scan<'_> {
         member.uncommitted.clear();
         self.enter_term(at, server, term);
         self.state(server).unconfirmed = unconfirmed;
+    }
+
+    /// Whether a server that prints no term had received entries before its start at `at`.
+    fn had_entries(&self, at: usize, server: Server) -> bool {
+        let member = self.history.member(server);
+        let born = member.life_at(at).map_or(at, Life::first);
+        self.history.format == Format::HashiCorp
+            && member.sightings.first().is_some_and(|it| *it < born)
     }
 
     fn stop(&mut self, at: usize, server: Server) {

@@ -1,0 +1,95 @@
+//! Sets of time ranges that keep the evidence for their ends.
+
+/// A range of time, including both ends.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::diagnosis) struct TimeRange {
+    pub from_us: u64,
+    pub until_us: u64,
+    /// The events from which the beginning and the end are derived.
+    pub events: [usize; 2],
+}
+
+impl TimeRange {
+    pub fn length_us(self) -> u64 {
+        self.until_us.saturating_sub(self.from_us)
+    }
+
+    pub fn starting_at(self, from_us: u64) -> Self {
+        Self { from_us, ..self }
+    }
+
+    pub fn ending_at(self, until_us: u64) -> Self {
+        Self { until_us, ..self }
+    }
+
+    pub fn evidence(self) -> Vec<usize> {
+        let mut events = self.events.to_vec();
+        events.dedup();
+        events
+    }
+}
+
+/// A union of ranges, sorted and without overlap.
+#[derive(Default)]
+pub(in crate::diagnosis) struct Ranges(Vec<TimeRange>);
+
+/// Collects the union, leaving out ranges that end before they begin.
+impl FromIterator<TimeRange> for Ranges {
+    fn from_iter<T: IntoIterator<Item = TimeRange>>(ranges: T) -> Self {
+        Self::union(ranges.into_iter().collect())
+    }
+}
+
+impl Ranges {
+    fn union(mut ranges: Vec<TimeRange>) -> Self {
+        ranges.retain(|it| it.from_us <= it.until_us);
+        ranges.sort_by_key(|it| it.from_us);
+        ranges.dedup_by(|next, kept| {
+            let overlaps = next.from_us <= kept.until_us;
+            if overlaps && next.until_us > kept.until_us {
+                (kept.until_us, kept.events[1]) = (next.until_us, next.events[1]);
+            }
+            overlaps
+        });
+        Self(ranges)
+    }
+
+    pub fn iter(&self) -> impl DoubleEndedIterator<Item = TimeRange> + Clone {
+        self.0.iter().copied()
+    }
+
+    /// Returns the ranges that end at this time or later.
+    pub fn since(&self, at_us: u64) -> impl Iterator<Item = TimeRange> {
+        self.0[self.0.partition_point(|it| it.until_us < at_us)..].iter().copied()
+    }
+
+    pub fn at(&self, at_us: u64) -> Option<TimeRange> {
+        self.since(at_us).next().filter(|it| it.from_us <= at_us)
+    }
+
+    pub fn covers(&self, range: TimeRange) -> bool {
+        self.at(range.from_us).is_some_and(|it| it.until_us >= range.until_us)
+    }
+
+    /// Returns the parts that lie inside `window`.
+    pub fn within(&self, window: TimeRange) -> impl Iterator<Item = TimeRange> {
+        let TimeRange { from_us, until_us, .. } = window;
+        let overlapping = self.since(from_us).take_while(move |it| it.from_us <= until_us);
+        overlapping.map(move |it| {
+            it.starting_at(it.from_us.max(from_us)).ending_at(it.until_us.min(until_us))
+        })
+    }
+
+    pub fn without(&self, other: &Self) -> Self {
+        let mut parts = Vec::new();
+        for mut rest in self.iter() {
+            for hole in other.within(rest) {
+                parts.push(rest.ending_at(hole.from_us));
+                rest.from_us = hole.until_us;
+            }
+            parts.push(rest);
+        }
+        parts.retain(|it| it.length_us() > 0);
+        Self(parts)
+    }
+}

@@ -1,0 +1,88 @@
+//! Finds when a server was up and when it was down.
+//!
+//! A refused connection alone does not show that a server is down, since a firewall or a proxy
+//! refuses them too. It counts only while the server's own log is broken off.
+
+use super::ranges::{Ranges, TimeRange};
+use crate::diagnosis::history::Life;
+use crate::diagnosis::run_context::RunContext;
+use crate::{Format, Server};
+
+/// The times at which a server is known to have been up or down.
+pub(in crate::diagnosis) struct Presence {
+    pub up: Ranges,
+    pub down: Ranges,
+    /// The times at which the server was down or still starting.
+    pub absent: Ranges,
+    pub downtimes: Vec<Downtime>,
+}
+
+/// One time that a server went down.
+#[derive(Clone, Copy)]
+pub(in crate::diagnosis) struct Downtime {
+    /// The server's last event before it.
+    pub last_sign: usize,
+    /// The server's own announcement of the stop.
+    pub stop: Option<usize>,
+    /// The time for which the server was certainly down.
+    pub known: Option<TimeRange>,
+    /// The first event of the server's next life.
+    pub restart: Option<usize>,
+}
+
+impl Presence {
+    pub(super) fn of(cx: &RunContext, server: Server) -> Self {
+        let lives = &cx.history.member(server).lives;
+        let downtimes = lives.iter().enumerate().filter_map(|(number, life)| {
+            let next = lives.get(number + 1);
+            // Lines are missing before a life that does not begin with a start.
+            if next.is_some_and(|it| !it.is_new) {
+                return None;
+            }
+            let restart = next.map(Life::first);
+            let known = known_down(cx, server, life, restart);
+            let downtime = Downtime { last_sign: life.last(), stop: life.stop, known, restart };
+            (known.is_some() || restart.is_some()).then_some(downtime)
+        });
+        let downtimes: Vec<_> = downtimes.collect();
+        let down: Ranges = downtimes.iter().filter_map(|it| it.known).collect();
+        let up = lives.iter().filter_map(|it| Some(cx.range(it.running_from()?, it.last())));
+        let starting = lives.iter().filter(|it| it.is_new);
+        let starting =
+            starting.filter_map(|it| Some(cx.range(it.first(), it.running_from().or(it.stop)?)));
+        Self { up: up.collect(), absent: down.iter().chain(starting).collect(), down, downtimes }
+    }
+
+    /// Returns the first downtime that began at `event` or later.
+    pub fn downtime_after(&self, event: usize) -> Option<&Downtime> {
+        self.downtimes.get(self.downtimes.partition_point(|it| it.last_sign < event))
+    }
+}
+
+fn known_down(
+    cx: &RunContext,
+    server: Server,
+    life: &Life,
+    restart: Option<usize>,
+) -> Option<TimeRange> {
+    let member = cx.history.member(server);
+    let (last, until) = (life.last(), restart.unwrap_or(cx.run.events.end));
+    let seen = between(&member.sightings, last, until).last().copied();
+    // Messages may still be in flight, but later ones come from a life that the log lacks.
+    let seen = seen.filter(|it| cx.elapsed_us(last, *it) > cx.timelines.timing.timeout_us);
+    if life.stop.is_some() && (restart.is_some() || seen.is_none()) {
+        return Some(cx.range(last, restart.unwrap_or(cx.last_event())));
+    }
+    let reports = between(&member.closed_connections, seen.unwrap_or(last), until);
+    let (first, latest) = (*reports.first()?, *reports.last()?);
+    // etcd reports a lost peer once, and again when it is back.
+    let reporter = cx.history.member(cx.log.events[latest].server).life_at(latest);
+    let watched = reporter.filter(|_| cx.history.format == Format::Etcd).map(Life::last);
+    Some(cx.range(first, restart.or(watched).unwrap_or(latest)))
+}
+
+/// Returns those of the sorted `events` that lie strictly between two others.
+fn between(events: &[usize], after: usize, before: usize) -> &[usize] {
+    let later = &events[events.partition_point(|it| *it <= after)..];
+    &later[..later.partition_point(|it| *it < before)]
+}

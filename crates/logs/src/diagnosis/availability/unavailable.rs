@@ -1,0 +1,131 @@
+//! Finds the times at which no leader can have had a quorum.
+//!
+//! One server without a leader proves nothing, since the others may have one. The log must account
+//! for enough voters, or for all terms.
+
+use super::ranges::{Ranges, TimeRange};
+use crate::diagnosis::history::{EndKind, Leadership, Size};
+use crate::diagnosis::run_context::RunContext;
+use crate::diagnosis::timeline::LeaderPeriod;
+use crate::{Detail, Format, Servers};
+
+pub(super) fn find(cx: &RunContext) -> Ranges {
+    let periods = cx.leader_periods.iter();
+    let mut ranges = if cx.is_free_text() { Vec::new() } else { without_majority(cx) };
+    if cx.history.format.is_production() {
+        ranges.extend(periods.clone().filter_map(|it| between_leaders(cx, it)));
+        ranges.extend(periods.filter_map(|it| expired_lease(cx, it)));
+    } else if cx.run.speakers.len() > 1 && !cx.is_free_text() {
+        ranges.extend(periods.filter_map(|it| abandoned(cx, it)));
+    }
+    ranges.into_iter().collect()
+}
+
+/// Returns the times at which so many voters were down or leaderless that the rest is no majority.
+fn without_majority(cx: &RunContext) -> Vec<TimeRange> {
+    let mut changes = Vec::new();
+    for server in cx.run.speakers.iter() {
+        let leaderless = cx.timelines.contact(server).leaderless.iter().map(|it| it.range);
+        let out: Ranges = cx.timelines.presence(server).absent.iter().chain(leaderless).collect();
+        for range in out.iter().filter(|it| it.length_us() > 0) {
+            changes.push((range.from_us, true, range.events[0], server));
+            changes.push((range.until_us, false, range.events[1], server));
+        }
+    }
+    changes.sort_unstable();
+    let (mut out, mut ranges) = (Servers::default(), Vec::new());
+    for (&(_, is_out, event, server), &(_, _, next, _)) in
+        changes.iter().zip(changes.iter().skip(1))
+    {
+        out.set(server, is_out);
+        // A follower's list of voters may be old, so one server is never taken to be enough.
+        let is_blocking = |event| {
+            let (voters, count) = cx.voters_at(event);
+            out.iter().filter(|it| voters.contains(*it)).count() >= Size::of(count).blocking.max(2)
+        };
+        if is_blocking(event) && is_blocking(next) {
+            ranges.push(cx.range(event, next));
+        }
+    }
+    ranges
+}
+
+/// Returns the first event at which the leader is known to have stepped down or to be down.
+pub(super) fn certain_end(cx: &RunContext, leadership: &Leadership) -> Option<usize> {
+    let absent = &cx.timelines.presence(leadership.leader).absent;
+    let mut absences = absent.since(cx.at_us(leadership.begin)).map(|it| it.events[0]);
+    let down = absences.find(|it| *it > leadership.begin);
+    // A leader keeps working for a while after it announces its shutdown.
+    let own = leadership.end.filter(|it| it.kind != EndKind::Stopped).map(|it| it.event);
+    own.into_iter().chain(down).min()
+}
+
+/// Returns the time after a leader's end for which no other server can have led.
+fn between_leaders(cx: &RunContext, period: &LeaderPeriod) -> Option<TimeRange> {
+    let leadership = period.leadership?;
+    let end = certain_end(cx, leadership)?;
+    let next = period.next.filter(|_| period.has_consecutive_terms());
+    if let Some(election) = next.and_then(|it| earliest_victory(cx, it)) {
+        return Some(cx.range(end, election));
+    }
+    if !cx.has_all_voters(end) || period.next.is_some_and(|it| !it.has_victory) {
+        return None;
+    }
+    // Every voter would have printed its win, as far as its log goes.
+    let mut until = period.next.map_or(cx.last_event(), |it| it.begin);
+    for voter in cx.voters_at(end).0.iter() {
+        let lives = &cx.history.member(voter).lives;
+        let current = lives.partition_point(|it| it.first() <= end).checked_sub(1)?;
+        let restarts = lives[current + 1..].iter().take_while(|it| it.is_new);
+        let mut lives = [&lives[current]].into_iter().chain(restarts);
+        let last = lives.clone().find(|it| it.last() >= until).or_else(|| lives.by_ref().last())?;
+        let downtime = cx.timelines.presence(voter).downtime_after(last.last());
+        let down = downtime.filter(|it| it.last_sign == last.last()).and_then(|it| it.known);
+        until = until.min(down.map_or(last.last(), |it| it.events[1]));
+    }
+    Some(cx.range(end, until))
+}
+
+/// Returns the leader's win, or the vote just before the line that names it.
+fn earliest_victory(cx: &RunContext, leadership: &Leadership) -> Option<usize> {
+    if leadership.has_victory {
+        return Some(leadership.begin);
+    }
+    let answers = &cx.history.answers;
+    let vote = answers[..answers.partition_point(|it| it.event < leadership.begin)].last()?;
+    (vote.refusal.is_none() && vote.term == leadership.term).then_some(vote.event)
+}
+
+/// Returns the time before an unplanned election. Its voters refuse while they hear from a leader,
+/// so a majority had heard from none for that long.
+fn expired_lease(cx: &RunContext, period: &LeaderPeriod) -> Option<TimeRange> {
+    let (leadership, next) = (period.leadership?, period.next.filter(|it| it.has_victory)?);
+    let (won_us, lease_us) = (cx.at_us(next.begin), cx.timelines.timing.lease_us);
+    let campaign = cx.timelines.contact(next.leader).leaderless_since(won_us).first()?.range;
+    let has_timed_out = cx.history.format == Format::Etcd
+        || matches!(cx.detail(campaign.events[0]), Some(Detail::LostLeader { leader: Some(_) }));
+    let range = campaign.starting_at(won_us.checked_sub(lease_us)?).ending_at(won_us);
+    // A deposed leader and a server that has just started vote at once.
+    let may_be_deposed = match cx.run.speakers.contains(leadership.leader) {
+        true => leadership.end.is_some_and(|it| it.event < next.begin),
+        false => campaign.length_us() > lease_us,
+    };
+    let has_start = cx.run.speakers.iter().any(|server| {
+        cx.timelines.presence(server).up.within(range).any(|it| it.from_us > range.from_us)
+    });
+    let is_plain = leadership.transfer.is_none() && !may_be_deposed && !has_start;
+    (lease_us > 0 && has_timed_out && is_plain).then_some(range)
+}
+
+/// Returns the time from the end of a leader's traffic to its successor, in a log that shows the
+/// servers' messages.
+fn abandoned(cx: &RunContext, period: &LeaderPeriod) -> Option<TimeRange> {
+    let from = period.leaderless_from.filter(|_| !period.skips_terms())?;
+    let mut known = cx.stopped();
+    known.extend(period.challengers.iter());
+    known.extend(period.leadership.filter(|it| it.end.is_some()).map(|it| it.leader));
+    // Servers that the log does not show may have elected a leader among themselves.
+    let is_whole = cx.is_blocking(known) || cx.run.servers.is_subset(cx.run.speakers);
+    let until = period.next.map(|it| it.begin).or(is_whole.then(|| cx.last_event()))?;
+    Some(cx.range(from, until))
+}

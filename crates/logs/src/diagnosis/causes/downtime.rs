@@ -1,0 +1,201 @@
+//! Explains failures in a production log by the servers' timelines.
+
+use super::{Explanation, members, reported};
+use crate::diagnosis::availability::Downtime;
+use crate::diagnosis::history::{Size, WarningKind};
+use crate::diagnosis::lengths;
+use crate::diagnosis::run_context::{RunContext, statement, times};
+use crate::{CauseKind, Detail, Format, Server, Servers, Span, Statement};
+use raftbank_text::plural;
+
+/// A cause describes at most this many downtimes.
+const DOWNTIMES_SHOWN: usize = 3;
+
+/// A follower that gives up and finds the same leader this often in quick succession is impatient.
+const FALSE_ALARMS: usize = 3;
+
+/// Adds the explanations that the timelines give, in place of those that only describe symptoms.
+pub(super) fn add(cx: &RunContext, found: &mut Vec<Explanation>) {
+    use CauseKind::*;
+    if !cx.has_measured_outages() {
+        return;
+    }
+    if let Some((explanation, window)) = majority_down(cx) {
+        found.retain(|it| {
+            let is_inside = |event: &usize| window.contains(&cx.at_us(*event));
+            let is_symptom =
+                matches!(it.cause.kind, Unanswered | MajorityLost | LeaderStopped | Unreachable);
+            !(is_symptom && it.cause.shown.iter().all(|it| it.events.iter().any(is_inside)))
+        });
+        found.insert(0, explanation);
+    }
+    if let Some(explanation) = short_timeout(cx) {
+        found.retain(|it| !matches!(it.cause.kind, VotesRefused | Unanswered));
+        found.push(explanation);
+    }
+    found.extend(crashes(cx, found));
+    // A failed message to a server that is known to have been down adds nothing.
+    found.retain(|it| {
+        it.cause.kind != Unreachable
+            || !it.cause.shown[0].events.iter().all(|it| is_to_stopped_peer(cx, *it))
+    });
+    if found.is_empty() {
+        found.extend(lost_contact(cx));
+    }
+}
+
+/// States how long a server was down, and whether it announced that.
+pub(super) fn describe(cx: &RunContext, server: Server, downtime: &Downtime) -> Statement {
+    let length =
+        lengths::of_downtime(cx, downtime).map(|it| format!(" for {it}")).unwrap_or_default();
+    let (name, Downtime { stop, known, restart, .. }) = (cx.name(server), *downtime);
+    let text = match (stop, restart) {
+        (Some(stop), _) => format!("{name} {}, and was down{length}.", cx.stop_verb(stop)),
+        (None, Some(_)) => {
+            format!("{name} was down{length}, and restarted without having logged a shutdown.")
+        }
+        (None, None) => {
+            format!("{name} was down{length}: its log breaks off, and connections to it fail.")
+        }
+    };
+    statement(text, stop.or(known.map(|it| it.events[0])).into_iter().chain(restart))
+}
+
+/// Explains the last or else the longest outage in which too many voters were down, and returns its
+/// window.
+fn majority_down(cx: &RunContext) -> Option<(Explanation, std::ops::RangeInclusive<u64>)> {
+    let downs = cx.run.speakers.iter().flat_map(|it| cx.timelines.presence(it).down.iter());
+    let blocked = downs.filter_map(|range| {
+        let event = range.events[0];
+        let (voters, count) = cx.voters_at(event);
+        let down: Servers =
+            members::down_at(cx, event).iter().filter(|it| voters.contains(*it)).collect();
+        let outage = cx.timelines.outage_at(range.from_us)?;
+        (down.len() >= Size::of(count).blocking.max(2)).then_some((outage, down, event))
+    });
+    let (outage, down, event) =
+        blocked.max_by_key(|(it, down, _)| (it.is_ongoing, it.least_us, down.len()))?;
+    let downtimes = down.iter().filter_map(|server| {
+        let life = cx.history.member(server).life_at(event)?;
+        Some((server, cx.timelines.presence(server).downtime_after(life.last())?))
+    });
+    let downtimes: Vec<_> = downtimes.collect();
+    let shown: Vec<_> = downtimes
+        .iter()
+        .copied()
+        .take(DOWNTIMES_SHOWN)
+        .map(|(server, it)| describe(cx, server, it))
+        .collect();
+    shown.first()?;
+    let summary = format!("{} were down, which left no majority.", cx.names(down));
+    let mut explanation = Explanation::new(cx, CauseKind::MajorityLost, summary, shown)
+        .advising(
+            "If they were not stopped on purpose, read their last lines and their systems' logs.",
+        )
+        .ranked_as(CauseKind::DisruptiveServer)
+        .current_if(outage.is_ongoing);
+    if downtimes.iter().all(|(_, it)| it.stop.is_none()) {
+        explanation = explanation.suggesting("They crashed or were killed.");
+    }
+    Some((explanation, outage.from_us..=outage.until_us))
+}
+
+/// Reports the servers that went down unannounced, unless one of `found` does.
+fn crashes(cx: &RunContext, found: &[Explanation]) -> Option<Explanation> {
+    let (removed, setup_end) = (reported::removed(cx), cx.setup_end());
+    let all = cx.run.speakers.iter().flat_map(|server| {
+        cx.timelines.presence(server).downtimes.iter().map(move |it| (server, it))
+    });
+    let crashes = all.filter(|(server, it)| {
+        it.stop.is_none()
+            && match it.restart {
+                Some(restart) => Some(restart) > setup_end,
+                None => !removed.contains(*server),
+            }
+    });
+    let is_new = |(_, statement): &(Server, Statement)| {
+        found.iter().all(|it| !it.cause.shown.contains(statement))
+    };
+    let (servers, mut shown): (Servers, Vec<_>) =
+        crashes.map(|(server, it)| (server, describe(cx, server, it))).filter(is_new).unzip();
+    shown.first()?;
+    shown.truncate(DOWNTIMES_SHOWN);
+    let summary = format!("{} went down without logging a shutdown.", cx.names(servers));
+    let suggestion =
+        plural(servers.len(), "It crashed or was killed.", "They crashed or were killed.");
+    let is_current = members::down_at(cx, cx.last_event()).iter().any(|it| servers.contains(it));
+    Some(
+        Explanation::new(cx, CauseKind::ServerDown, summary, shown)
+            .suggesting(suggestion)
+            .current_if(is_current),
+    )
+}
+
+/// Whether `event` is a failed message to a server that was down, stopping or starting.
+fn is_to_stopped_peer(cx: &RunContext, event: usize) -> bool {
+    let Some(Detail::Unreachable { peer }) = cx.detail(event) else { return false };
+    let (at_us, margin_us) = (cx.at_us(event), cx.timelines.timing.timeout_us);
+    let absence = cx.timelines.presence(peer).absent.since(at_us.saturating_sub(margin_us)).next();
+    absence.is_some_and(|it| it.from_us <= at_us.saturating_add(margin_us))
+}
+
+/// Reports peers that could not be reached for a while.
+fn lost_contact(cx: &RunContext) -> Option<Explanation> {
+    let (removed, setup_end) = (reported::removed(cx), cx.setup_end());
+    let mut failures = cx.history.warnings.iter().filter_map(|warning| {
+        let WarningKind::Unreachable(peer) = warning.kind else { return None };
+        let is_member = !removed.contains(peer) && !removed.contains(warning.server);
+        let has_joined =
+            cx.history.member(peer).sightings.first().is_some_and(|it| *it < warning.event);
+        let is_news = Some(warning.event) > setup_end && !is_to_stopped_peer(cx, warning.event);
+        (is_member && has_joined && is_news).then_some((warning, peer))
+    });
+    let (first, peer) = failures.next()?;
+    let name = cx.name(peer);
+    let text = format!("{} lost contact with {name} for a time.", cx.name(first.server));
+    let shown = vec![statement(text.clone(), [first.event])];
+    let suggestion = match cx.timelines.presence(peer).up.covers(cx.range(first.event, first.event))
+    {
+        true => format!("{name} did not restart then, so one of them was paused, slow or cut off."),
+        false => format!("{name} was down, or one of them was paused or cut off."),
+    };
+    Some(
+        Explanation::new(cx, CauseKind::Unreachable, text, shown)
+            .suggesting(suggestion)
+            .current_if(false),
+    )
+}
+
+/// Reports a follower that keeps timing out soon after it has heard from its leader.
+fn short_timeout(cx: &RunContext) -> Option<Explanation> {
+    /// Half of etcd's default election timeout.
+    const SOON_US: u64 = 500_000;
+    cx.run.speakers.iter().filter(|_| cx.history.format == Format::Etcd).find_map(|server| {
+        let pairs = cx.timelines.contact(server).led.windows(2);
+        let early = pairs.filter(|pair| {
+            let [before, after] = [0, 1].map(|it| cx.detail(pair[it].events[0]));
+            before.is_some() && before == after && pair[0].length_us() < SOON_US
+        });
+        let early: Vec<_> = early.map(|pair| pair[0]).collect();
+        let longest_us =
+            early.iter().map(|it| it.length_us()).max().filter(|_| early.len() >= FALSE_ALARMS)?;
+        let (name, longest) =
+            (cx.name(server), Span(longest_us + cx.timelines.timing.resolution_us).ceil());
+        let text = format!(
+            "{name} timed out {} within {longest} of hearing from its leader.",
+            times(early.len())
+        );
+        let mut shown = vec![statement(text.clone(), early[0].events)];
+        shown.extend(cx.history.member(server).election_timeout.map(|(us, event)| {
+            statement(format!("Its election timeout is {}.", Span(us)), [event])
+        }));
+        let explanation = Explanation::new(cx, CauseKind::TimeoutsDespiteHeartbeats, text, shown);
+        Some(
+            explanation
+                .suggesting(
+                    "Its election timeout is too short for the leader's heartbeat interval.",
+                )
+                .advising("Give all members the same --heartbeat-interval and --election-timeout."),
+        )
+    })
+}

@@ -1,0 +1,179 @@
+//! Passes on the causes that a production log states itself: errors, disks and membership changes.
+
+use super::Explanation;
+use crate::context::Failure;
+use crate::diagnosis::history::{Warning, WarningKind};
+use crate::diagnosis::run_context::{RunContext, repeatedly, statement};
+use crate::{CauseKind, Detail, Servers, Statement};
+use raftbank_text::plural;
+use std::collections::BTreeMap;
+
+/// A cause lists at most this many membership changes, the latest ones.
+const CHANGES_SHOWN: usize = 3;
+
+/// Adds the stated causes, and the error messages of those already found.
+pub(super) fn add(cx: &RunContext, found: &mut Vec<Explanation>) {
+    found.iter_mut().for_each(|it| quote_error(cx, it));
+    found.extend(certificate(cx));
+    found.extend(quota(cx).into_iter().chain(storage(cx)));
+    if let Some(fatal) = fatal(cx) {
+        let is_same = |it: &Statement| it.events == fatal.cause.shown[0].events;
+        found.retain(|it| {
+            it.cause.kind != CauseKind::LeaderStopped || !it.cause.shown.iter().all(is_same)
+        });
+        found.push(fatal);
+    }
+    if found.iter().all(|it| it.cause.kind != CauseKind::SlowServer) {
+        found.extend(slow_disk(cx));
+    }
+    if cx.run.speakers.is_subset(removed(cx)) {
+        found.retain(|it| it.cause.kind != CauseKind::NotAVoter);
+    }
+    found.extend(membership(cx));
+}
+
+/// Returns a sentence for each change of the members, with the first event that reports it.
+pub(in crate::diagnosis) fn membership_changes(cx: &RunContext) -> Vec<(String, usize)> {
+    let mut latest = BTreeMap::new();
+    let changes = cx.history.warnings.iter().filter_map(|warning| {
+        let (member, change) = match warning.kind {
+            WarningKind::Added(member) => (member, "added to"),
+            WarningKind::Removed(member) => (member, "removed from"),
+            _ => return None,
+        };
+        let is_new = latest.insert(member, change) != Some(change);
+        is_new.then(|| (format!("{} was {change} the cluster.", cx.name(member)), warning.event))
+    });
+    changes.collect()
+}
+
+/// Returns the servers that were removed and not added again.
+pub(super) fn removed(cx: &RunContext) -> Servers {
+    let mut servers = Servers::default();
+    for warning in &cx.history.warnings {
+        if let WarningKind::Added(member) | WarningKind::Removed(member) = warning.kind {
+            servers.set(member, warning.kind == WarningKind::Removed(member));
+        }
+    }
+    servers
+}
+
+fn membership(cx: &RunContext) -> Option<Explanation> {
+    let changes = membership_changes(cx);
+    let (summary, last) = changes.last()?.clone();
+    let latest = changes[changes.len().saturating_sub(CHANGES_SHOWN)..].iter();
+    let mut shown: Vec<_> = latest.map(|(text, event)| statement(text.clone(), [*event])).collect();
+    let is_after =
+        |it: &&(usize, Servers)| cx.elapsed_us(it.0, last) < cx.timelines.timing.timeout_us;
+    shown.extend(cx.history.configurations.last().filter(is_after).map(|(event, voters)| {
+        let subject = plural(voters.len(), "The only voter is", "The voters are");
+        statement(format!("{subject} then {}.", cx.names(*voters)), [*event])
+    }));
+    let is_current = !removed(cx).is_empty() && cx.period_at(last).next.is_none();
+    Some(Explanation::new(cx, CauseKind::MembershipChange, summary, shown).current_if(is_current))
+}
+
+/// Ends `clause` with the error that the event's line gives, if any.
+fn with_error(cx: &RunContext, clause: &str, event: usize) -> Statement {
+    let error = cx.log.error_text(event).map(|it| format!(": \"{it}\""));
+    statement(format!("{clause}{}.", error.unwrap_or_default()), [event])
+}
+
+/// Adds the error of the first failed message that an explanation cites.
+fn quote_error(cx: &RunContext, explanation: &mut Explanation) {
+    let cause = &mut explanation.cause;
+    let cited = cause.shown.iter().flat_map(|it| it.events.iter().copied());
+    let mut failures = cited.filter_map(|it| Some((it, cx.log.contexts()[it].failure?)));
+    match failures.next() {
+        // That gets a cause of its own, and shows that the peer is running.
+        Some((_, Failure::Certificate)) => explanation.is_symptom = true,
+        Some((event, _))
+            if matches!(cause.kind, CauseKind::Unanswered | CauseKind::Unreachable) =>
+        {
+            cause.shown.push(with_error(cx, "The error was", event))
+        }
+        _ => {}
+    }
+}
+
+fn certificate(cx: &RunContext) -> Option<Explanation> {
+    let is_rejected =
+        |it: &&Warning| cx.log.contexts()[it.event].failure == Some(Failure::Certificate);
+    let mut all = cx.history.warnings.iter().filter(is_rejected);
+    let last = all.clone().next_back()?;
+    let peers = all
+        .by_ref()
+        .filter(|it| it.server == last.server)
+        .filter_map(|it| cx.detail(it.event).and_then(Detail::peer));
+    let clause =
+        format!("{} could not connect to {}", cx.name(last.server), cx.names(peers.collect()));
+    let shown = vec![with_error(cx, &clause, last.event)];
+    let explanation = Explanation::new(
+        cx,
+        CauseKind::Unreachable,
+        format!("{clause} because of a certificate error."),
+        shown,
+    );
+    Some(
+        explanation
+            .advising(
+                "Check the peer certificates' dates, names and authority, and the servers' clocks.",
+            )
+            .ranked_as(CauseKind::ClusterMismatch)
+            .current_if(cx.period_at(last.event).next.is_none()),
+    )
+}
+
+fn quota(cx: &RunContext) -> Option<Explanation> {
+    let mut alarms = cx.history.warnings_of(WarningKind::QuotaExceeded).map(|it| it.event);
+    let first = alarms.next()?;
+    let last = alarms.next_back().unwrap_or(first);
+    let cleared = cx.history.warnings_of(WarningKind::QuotaCleared).find(|it| it.event > last);
+    let mut shown = vec![with_error(cx, "The database reached its space quota", first)];
+    shown.extend(cleared.map(|it| statement("The alarm was cleared.".to_owned(), [it.event])));
+    let summary = match cleared {
+        Some(_) => "The cluster refused writes while its database was over its space quota.",
+        None => "The cluster refuses writes: its database has reached its space quota.",
+    };
+    let explanation = Explanation::new(cx, CauseKind::StorageFailure, summary.to_owned(), shown)
+.advising("Compact and defragment, or raise --quota-backend-bytes; then run `etcdctl alarm disarm`.");
+    Some(Explanation {
+        blocks_writes: cleared.is_none(),
+        ..explanation.current_if(cleared.is_none())
+    })
+}
+
+fn storage(cx: &RunContext) -> Option<Explanation> {
+    let report = |warning, what| latest(cx, warning, CauseKind::StorageFailure, what);
+    report(WarningKind::DiskFull, "reported a full disk")
+        .or_else(|| report(WarningKind::StorageFailure, "reported a storage failure"))
+}
+
+fn fatal(cx: &RunContext) -> Option<Explanation> {
+    latest(cx, WarningKind::Fatal, CauseKind::FatalError, "stopped with a fatal error")
+}
+
+fn slow_disk(cx: &RunContext) -> Option<Explanation> {
+    latest(cx, WarningKind::SlowDisk, CauseKind::SlowServer, "reported a slow disk")
+        .map(|it| it.ranked_as(CauseKind::PlannedTransfer))
+}
+
+/// Reports the warnings of one kind, and quotes the latest.
+fn latest(
+    cx: &RunContext,
+    warning: WarningKind,
+    kind: CauseKind,
+    what: &str,
+) -> Option<Explanation> {
+    let all = cx.history.warnings_of(warning);
+    let last = all.clone().next_back()?;
+    let summary = format!("{} {what}.", cx.names(all.clone().map(|it| it.server).collect()));
+    // One crash may print several fatal lines.
+    let count = all.filter(|it| it.server == last.server && warning != WarningKind::Fatal).count();
+    let clause = format!("{} {what}{}", cx.name(last.server), repeatedly(count));
+    let is_current = cx.period_at(last.event).next.is_none() || cx.stopped().contains(last.server);
+    Some(
+        Explanation::new(cx, kind, summary, vec![with_error(cx, &clause, last.event)])
+            .current_if(is_current),
+    )
+}

@@ -1,0 +1,103 @@
+//! Divides each server's events into lives, one for each time that it was started.
+
+use crate::read::time::SECOND_US;
+use crate::{Detail, EventKind, Log, Run};
+
+/// The lines that a server prints while it loads its state come within this time of its start.
+const LOADING_US: u64 = 2 * SECOND_US;
+
+/// The events of a server from one start to the next.
+#[derive(Clone, Default)]
+pub(in crate::diagnosis) struct Life {
+    /// Never empty.
+    pub events: Vec<usize>,
+    /// Whether the log shows the beginning of this life.
+    pub is_new: bool,
+    /// The event at which Raft started.
+    pub start: Option<usize>,
+    /// The first event that announces the end.
+    pub stop: Option<usize>,
+    /// Whether the server has done more than start.
+    has_run: bool,
+}
+
+impl Life {
+    pub fn first(&self) -> usize {
+        self.events[0]
+    }
+
+    pub fn last(&self) -> usize {
+        self.events[self.events.len() - 1]
+    }
+
+    /// Returns the event from which Raft is known to run.
+    pub fn running_from(&self) -> Option<usize> {
+        self.start.or((!self.is_new || self.has_run).then(|| self.first()))
+    }
+}
+
+/// Returns the lives of each server.
+pub(super) fn split(log: &Log, run: &Run, server_count: usize) -> Vec<Vec<Life>> {
+    let mut all = vec![Vec::<Life>::new(); server_count];
+    for at in run.events.clone() {
+        let (event, context) = (&log.events[at], &log.contexts()[at]);
+        let lives = &mut all[event.server.index()];
+        let is_start = matches!(event.what, EventKind::Start { .. });
+        let is_launch = matches!(context.detail, Some(Detail::Launch | Detail::Boot));
+        let is_note = event.what == EventKind::Note && !is_launch;
+        let has_stopped = lives.last().is_some_and(|it| it.stop.is_some());
+        // A bare note may be a supervisor's line, and a sealed Vault prints without running Raft.
+        let is_foreign = context.detail.is_none() && context.format.is_production();
+        if context.detail == Some(Detail::Straggler) || is_note && (is_foreign || has_stopped) {
+            continue;
+        }
+        let current = lives.last_mut();
+        if is_start {
+            let events = current.map(|it| take_loading(log, it, at)).unwrap_or_default();
+            lives.pop_if(|it| it.events.is_empty());
+            lives.push(Life { events, is_new: true, start: Some(at), ..Life::default() });
+        } else if is_launch || context.follows_gap || current.is_none() {
+            lives.push(Life { is_new: is_launch, ..Life::default() });
+        }
+        let Some(life) = lives.last_mut() else { continue };
+        life.events.push(at);
+        match event.what {
+            EventKind::Crash => life.stop = life.stop.or(Some(at)),
+            EventKind::Note | EventKind::Start { .. } | EventKind::Follow { .. } => {
+                life.has_run |= context.detail.is_some_and(|it| it.own_term() > 0);
+            }
+            _ => life.has_run = true,
+        }
+    }
+    all
+}
+
+/// Removes and returns the events at the end of `life` that belong to the start at `start`.
+fn take_loading(log: &Log, life: &mut Life, start: usize) -> Vec<usize> {
+    if life.start.is_none() && life.is_new && !life.has_run && life.stop.is_none() {
+        return std::mem::take(&mut life.events);
+    }
+    let start = &log.events[start];
+    let is_loading = |at: &&usize| {
+        let (event, context) = (&log.events[**at], &log.contexts()[**at]);
+        let is_state = match event.what {
+            EventKind::Follow { term } => term > 0 && term == start.what.term(),
+            EventKind::Start { .. } => true,
+            _ => matches!(
+                context.detail,
+                Some(Detail::Members(_) | Detail::Cluster(_) | Detail::ElectionTimeout { .. })
+            ),
+        };
+        let is_recent = start.at_us.saturating_sub(event.at_us) <= LOADING_US;
+        is_state && is_recent && context.format.is_production()
+    };
+    let mut kept = life.events.len();
+    for at in life.events.iter().rev().take_while(is_loading) {
+        // A new etcd member announces its start twice.
+        if life.start == Some(*at) {
+            return std::mem::take(&mut life.events);
+        }
+        kept -= 1;
+    }
+    life.events.split_off(kept)
+}

@@ -1,0 +1,101 @@
+//! The part of the scan that collects the servers' reports about peers, members and disks.
+
+use super::{Scan, without};
+use crate::context::Failure;
+use crate::diagnosis::history::{Size, Warning, WarningKind};
+use crate::read::time::SECOND_US;
+use crate::{Context, Detail, Server, Servers};
+
+/// A lead of this many terms is more than a split vote or two can explain.
+const MANY_TERMS: u32 = 4;
+
+/// A server that starts prints its former configurations within this time.
+const REPLAY_US: u64 = 2 * SECOND_US;
+
+impl Scan<'_> {
+    pub(super) fn observe_detail(&mut self, at: usize, server: Server, detail: Detail) {
+        let kind = match detail {
+            Detail::Members(voters) if !voters.is_empty() => {
+                return self.configure(at, server, voters);
+            }
+            Detail::Quorum(quorum @ 1..) => {
+                let quorum = usize::from(quorum);
+                let known = self.history.size.filter(|size| size.quorum == quorum);
+                return self.history.size = known.or(Some(Size { quorum, blocking: quorum }));
+            }
+            Detail::Reachable { peer } => {
+                self.member(peer).sightings.push(at);
+                let unreachable = &mut self.member(server).unreachable;
+                return *unreachable = without(*unreachable, peer);
+            }
+            Detail::Unreachable { peer } if peer != server => {
+                // A server that is shutting down closes its connections itself.
+                if self.member(server).stopped.is_some() {
+                    return;
+                }
+                if is_closed_connection(&self.log.contexts()[at]) {
+                    self.member(peer).closed_connections.push(at);
+                }
+                self.member(server).unreachable.insert(peer);
+                WarningKind::Unreachable(peer)
+            }
+            Detail::HigherTerm { from: Some(peer), term } => {
+                let former = self.member(server).term;
+                // A server that was just down is behind for that reason alone.
+                let is_current = former > 0 && !self.state(server).is_joining;
+                if !is_current || term.saturating_sub(former) < MANY_TERMS {
+                    return;
+                }
+                WarningKind::FarAhead { peer, term, former }
+            }
+            Detail::Slow => WarningKind::Slow,
+            Detail::SlowDisk => WarningKind::SlowDisk,
+            Detail::DiskFull => WarningKind::DiskFull,
+            Detail::QuotaExceeded => WarningKind::QuotaExceeded,
+            Detail::QuotaCleared => WarningKind::QuotaCleared,
+            Detail::StorageFailure => WarningKind::StorageFailure,
+            Detail::Panic => WarningKind::Fatal,
+            Detail::MemberAdded { member } => WarningKind::Added(member),
+            Detail::MemberRemoved { member } => WarningKind::Removed(member),
+            Detail::Removed => WarningKind::Removed(server),
+            Detail::ShutdownBegan => return self.state(server).shutdown = Some(at),
+            Detail::ElectionTimeout { ms } => {
+                return self.member(server).election_timeout = Some((u64::from(ms) * 1000, at));
+            }
+            Detail::DataLoss => WarningKind::DataLoss,
+            Detail::ClusterMismatch => WarningKind::ClusterMismatch,
+            Detail::NotAVoter => WarningKind::NotAVoter,
+            _ => return,
+        };
+        self.history.warnings.push(Warning { kind, server, event: at });
+    }
+
+    fn configure(&mut self, at: usize, server: Server, voters: Servers) {
+        let life = self.history.member(server).life_at(at).filter(|it| it.is_new);
+        let start = life.map(|it| it.start.unwrap_or(at));
+        let at_us = |event: usize| self.log.events[event].at_us;
+        let is_replay = start.is_some_and(|it| at_us(at).saturating_sub(at_us(it)) < REPLAY_US);
+        let is_leader = self.state(server).leading.is_some();
+        let known = &mut self.history.configurations;
+        match known.last_mut() {
+            Some((_, current)) if *current == voters => {}
+            // An old list only counts if it shows more voters than are known, before any change.
+            Some((_, current)) if is_replay && !is_leader => {
+                if self.has_reconfigured || !current.is_subset(voters) {
+                    return;
+                }
+                *current = voters;
+            }
+            last => {
+                self.has_reconfigured |= last.is_some();
+                known.push((at, voters));
+            }
+        }
+        self.history.size = Some(Size::of(voters.len()));
+    }
+}
+
+/// Whether the event reports that a peer closed or refused a connection, which a paused one does not.
+pub(in crate::diagnosis) fn is_closed_connection(context: &Context) -> bool {
+    matches!(context.failure, Some(Failure::Closed | Failure::Refused))
+}
