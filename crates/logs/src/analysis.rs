@@ -1,5 +1,6 @@
 //! The full result for a log: the safety outcome, the violations and a diagnosis of each run.
 
+use crate::course::{self, TesterFinding, TesterFindingKind};
 use crate::diagnosis::{self, Diagnosis, Health};
 use crate::property::Finding;
 use crate::read::tester::FAILURE_PREFIX;
@@ -18,6 +19,11 @@ pub struct Analysis {
     pub diagnoses: Vec<Diagnosis>,
     /// Failures that `raftbank test` recorded in the log. They do not affect the outcome.
     pub test_failures: Vec<TestFailure>,
+    /// Failures that `go test` or a course's tester reports, panics first. One of safety makes the
+    /// outcome [`Outcome::Broken`], even if [`Report::findings`] is empty.
+    pub tester_findings: Vec<TesterFinding>,
+    /// Advice to record a failed test of the course with `raftbank test --go-test`.
+    pub recording_advice: Option<String>,
 }
 
 /// A failure that `raftbank test` recorded in the log.
@@ -78,13 +84,22 @@ impl Outcome {
 }
 
 impl Analysis {
-    pub(crate) fn new(report: Report, suspicions: Vec<Suspicion>) -> Self {
+    pub(crate) fn new(mut report: Report, suspicions: Vec<Suspicion>) -> Self {
+        let tester_findings = course::findings(&report.log);
+        let recording_advice = course::recording_advice(&report.log, &tester_findings);
+        for property in tester_findings.iter().filter_map(|it| it.property) {
+            // The checkers may have counted the same violation.
+            let verdict = &mut report.verdicts[property as usize];
+            (verdict.checks, verdict.broken) = (verdict.checks.max(1), verdict.broken.max(1));
+            verdict.missing.clear();
+        }
+        let is_unsafe = tester_findings.iter().any(|it| it.kind == TesterFindingKind::Safety);
         let diagnoses = diagnosis::of_runs(&report);
         let is_checked = report.verdicts.iter().any(|it| it.is_checked() && it.checks > 0);
         // In a cluster that never elects a leader, rising terms are almost all there is to check.
         let terms_rise = report.verdicts[Property::NothingGoesBack as usize].checks > 1;
         let is_stuck = diagnoses.iter().any(|it| it.health == Health::Stuck);
-        let outcome = if !report.findings.is_empty() {
+        let outcome = if is_unsafe || !report.findings.is_empty() {
             Outcome::Broken
         } else if is_checked || is_stuck && terms_rise {
             Outcome::Holds
@@ -94,11 +109,19 @@ impl Analysis {
         let tests = 0..report.log.tests().len();
         let test_failures =
             tests.filter_map(|test| TestFailure::parse(&report.log, test)).collect();
-        Self { report, outcome, suspicions, diagnoses, test_failures }
+        Self {
+            report,
+            outcome,
+            suspicions,
+            diagnoses,
+            test_failures,
+            tester_findings,
+            recording_advice,
+        }
     }
 
-    /// Returns the run to show first: the one with the first violation, else a failed test, else
-    /// the one in the worst health.
+    /// Returns the run to show first: the one with the first violation, else that of the
+    /// tester's first finding, else a failed test, else the one in the worst health.
     pub fn main_run(&self) -> Option<usize> {
         let log = &self.report.log;
         let finding = self.report.findings.first();
@@ -109,7 +132,9 @@ impl Analysis {
             let is_broken = broken.is_some_and(|event| details.events.contains(&event));
             let has_failed =
                 details.test.is_some_and(|test| log.tests()[test].passed == Some(false));
-            (is_broken, has_failed, self.diagnoses[*run].health)
+            let is_first =
+                self.tester_findings.first().is_some_and(|it| details.test == Some(it.test));
+            (is_broken, is_first, has_failed, self.diagnoses[*run].health)
         };
         (0..self.diagnoses.len()).rev().max_by_key(urgency)
     }

@@ -39,6 +39,7 @@ mod analysis;
 mod assemble;
 mod checker;
 mod context;
+mod course;
 mod diagnosis;
 mod diagram;
 mod duration;
@@ -57,6 +58,7 @@ pub use analysis::{Analysis, Outcome, Suspicion, TestFailure};
 pub use checker::FINDINGS_KEPT;
 pub use checker::replica::Role;
 pub use context::{Context, Detail, Format, Refusal, Servers};
+pub use course::{TesterFinding, TesterFindingKind};
 pub use diagnosis::{
     Cause, CauseKind, ClusterState, Diagnosis, Health, Interval, Outage, Period, ServerState,
     ServerTimeline, Statement,

@@ -97,6 +97,7 @@ pub struct Test {
     pub passed: Option<bool>,
     /// The harness's lines that give the verdict and its reasons.
     pub lines: Vec<u32>,
+    pub(crate) facts: crate::course::TestFacts,
 }
 
 /// Unrecognised words found in the position of a line kind, with their counts, most frequent first.
@@ -257,10 +258,11 @@ impl Log {
         self.unsupported.as_ref().filter(|_| self.events.is_empty()).map(|it| &*it.why)
     }
 
-    /// Returns the number of distinct servers over all runs.
+    /// Returns the number of distinct servers over all runs, or more if a tester says so.
     pub fn server_count(&self) -> usize {
         let names = self.run_details.iter().flat_map(|run| self.names_in(run));
-        names.collect::<BTreeSet<_>>().len()
+        let stated = self.tests.iter().filter_map(|test| test.facts.servers);
+        stated.fold(names.collect::<BTreeSet<_>>().len(), usize::max)
     }
 
     /// Returns the formats in which events were found.

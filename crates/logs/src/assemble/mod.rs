@@ -31,6 +31,7 @@ const HOUR_US: u64 = 3600 * SECOND_US;
 /// Fills in the events, runs and server names of a log that so far has only its text and files.
 pub(crate) fn log(mut log: Log, mut records: Records) -> Log {
     let mut groups = records.take_groups();
+    prose::drop_phantoms(&mut records, &groups, &log);
     let marks = direction::restore(&mut records, &mut log);
     identity::merge_addresses(&mut records, &mut groups);
     speakers::resolve(&mut records, &mut groups, &log.files);
@@ -42,7 +43,7 @@ pub(crate) fn log(mut log: Log, mut records: Records) -> Log {
     let naming = speakers::renumber(&mut records, &groups, &names);
     clocks::choose_unit(&mut records);
     let mut sections = sections::split(&records, &marks, &mut log);
-    prose::refine(&mut sections, &mut records);
+    prose::refine(&mut sections, &mut records, &mut log);
 
     let mut positions = Vec::with_capacity(records.events.len());
     let mut stragglers = Stragglers::default();

@@ -117,14 +117,15 @@ pub(super) fn split(
     let (mut start, mut signs) = (0, ReplacementSigns::default());
     for offset in 0..part.len() {
         let (event, context) = at(offset);
-        if is_empty_start(offset)
+        if !section.is_one_cluster
+            && is_empty_start(offset)
             && !signs.with_term.is_empty()
             && replaces_cluster(offset, signs.has_crashes)
         {
             pieces.push((start..offset, signs.ambiguity(section)));
             (start, signs) = (offset, ReplacementSigns::default());
         }
-        signs.observe(event, context);
+        signs.observe(event, context, section);
     }
     pieces.push((start..part.len(), signs.ambiguity(section)));
     pieces
@@ -142,11 +143,14 @@ struct ReplacementSigns {
 }
 
 impl ReplacementSigns {
-    fn observe(&mut self, event: &Event, context: &Context) {
+    fn observe(&mut self, event: &Event, context: &Context, section: &Section) {
         let server = event.server;
         self.has_crashes |= event.what == EventKind::Crash;
         if starts_empty(event, context) && self.with_term.contains(server) {
             self.emptied.insert(server);
+            if section.is_one_cluster {
+                self.terms[server.index()] = 0;
+            }
         }
         self.has_restore |=
             starts_empty(event, context) && event.what.term() > 0 && !self.with_term.is_empty();
@@ -169,7 +173,7 @@ impl ReplacementSigns {
         if self.has_restore {
             return Some(RESTORED);
         }
-        let is_one_test = section.test.is_some() && self.has_crashes;
+        let is_one_test = section.is_one_cluster || section.test.is_some() && self.has_crashes;
         if !self.emptied.is_empty() && self.with_term.is_subset(self.emptied) && !is_one_test {
             return Some(REBUILT);
         }

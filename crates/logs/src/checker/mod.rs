@@ -210,6 +210,14 @@ impl Checkers {
                 Some(Detail::PreCandidate { term }) => {
                     self.became(event, context, Role::Candidate, term)
                 }
+                Some(Detail::CommittedConflict { index }) => {
+                    let text = format!(
+                        "{} was sent an entry {index} that conflicts with one that it had committed.",
+                        self.name(server)
+                    );
+                    self.check(Property::CommittedAgree);
+                    self.report(finding(event, Property::CommittedAgree, text, &[]), Basis::Stated);
+                }
                 Some(Detail::Members(members)) => {
                     self.replica(server).is_sole_voter = members.len() == 1
                 }

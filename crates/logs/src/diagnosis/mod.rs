@@ -190,8 +190,9 @@ fn diagnose(log: &Log, run: &Run, has_victories: bool) -> Diagnosis {
     let cx = RunContext::new(log, run, &history, &leader_periods, has_victories);
     let losses = causes::losses(&cx);
     let causes = causes::explain(&cx, &losses);
-    let (health, headline) = summary::summarize(&cx, &losses, &causes);
     let mut periods = timeline::periods(&cx);
+    let (health, headline) = causes::course::summarize(&cx, &causes)
+        .unwrap_or_else(|| summary::summarize(&cx, &losses, &causes));
     periods.retain(|period| period.leader.is_some() || !cx.may_miss_victories);
     Diagnosis {
         health,

@@ -2,11 +2,27 @@
 //! MIT's 6.824 and 6.5840 courses.
 
 use super::line::Line;
-use super::names;
+use super::time::SECOND_US;
+use super::{envelope, names};
+use crate::Log;
+use crate::course::messages;
+use regex::Regex;
+use std::sync::LazyLock;
 
 /// The prefix of a failure line of `raftbank test`. It is followed by `12,40/57 A sentence.`: the
 /// lines of the proof, this line's own number, and a description.
 pub(crate) const FAILURE_PREFIX: &str = "RAFTBANK FAILED proof=";
+
+/// The first line of a report of Go's race detector.
+pub(crate) const DATA_RACE: &str = "WARNING: DATA RACE";
+
+/// Matches the messages that are the tester's wherever they begin: after a student's logging
+/// prefix, or after debug output that lacks a line feed.
+static UNMISTAKABLE: LazyLock<Regex> = LazyLock::new(|| {
+    let apply = r"apply error: (?:commit [iI]ndex=\d|server \d+ (?:apply out|snapshot doesn))";
+    Regex::new(&format!(r"(?-u){apply}|term \d+ has \d+ \(>1\) leaders"))
+        .expect("the regex is valid")
+});
 
 /// A test-harness line that marks the start, the verdict or a property of a test.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -24,8 +40,10 @@ pub(crate) enum TestMarker {
     Reason,
     /// `=== PAUSE`: tests run at the same time, so their lines are mixed.
     Parallel,
-    /// The summary line of a sharded lab's package.
-    Sharded,
+    /// `ok` or `FAIL`, with a package and the time that all its tests took.
+    Package { is_sharded: bool },
+    /// The first line of a panic or a fatal error. Production servers print these too.
+    Panic,
 }
 
 /// Parts of the names and titles of the sharded labs' tests.
@@ -47,29 +65,12 @@ const SHARDED_TESTS: [&str; 15] = [
     "TestChallenge",
 ];
 
-/// The testers' files, apart from those that end in `_test.go`.
-const TESTER_FILES: [&str; 7] =
-    ["config", "test", "testing", "kvtest", "tester", "annotation", "server"];
+/// Parts of the panics of etcd's Raft, which are events even if no other line is etcd's.
+const ETCD_PANICS: [&str; 2] = [" is out of range [", " conflict with committed entry"];
 
-/// The beginnings of the testers' failure messages, after the file name or date.
-const COMPLAINTS: [&str; 16] = [
-    "apply error",
-    "expected one leader",
-    "expected no leader",
-    "servers disagree on term",
-    "committed values do not match",
-    "test took longer than",
-    "history is not linearizable",
-    "Log size too large",
-    "logs were not trimmed",
-    "too many RPC",
-    "too many or few RPCs",
-    "term changed too often",
-    "leader rejected Start()",
-    "some have committed before Start()",
-    "snapshot decode error",
-    "race detected during execution of test",
-];
+/// The testers' files, apart from those that end in `_test.go`.
+const TESTER_FILES: [&str; 8] =
+    ["config", "test", "testing", "kvtest", "tester", "annotation", "porcupine", "server"];
 
 impl TestMarker {
     /// Whether the test runs several Raft groups, each of which numbers its servers from 0.
@@ -77,7 +78,7 @@ impl TestMarker {
         let name = match self {
             Self::Run(name) | Self::Title { title: name, .. } => name,
             Self::Passed(Some(name)) | Self::Failed(Some(name)) => name,
-            other => return *other == Self::Sharded,
+            other => return *other == Self::Package { is_sharded: true },
         };
         let is_lab_5 = ["5A", "5B", "5C", "5D"].iter().any(|part| name.ends_with(part));
         let is_numbered = ["TestConcurrent", "TestUnreliable"].iter().any(|test| {
@@ -95,14 +96,58 @@ pub(super) fn parse(line: &Line) -> Option<TestMarker> {
     if text.starts_with(FAILURE_PREFIX) {
         return Some(TestMarker::Failed(None));
     }
-    match text.as_bytes().first()? {
+    if is_panic(text) {
+        return (!ETCD_PANICS.iter().any(|it| text.contains(it))).then_some(TestMarker::Panic);
+    }
+    let mark = match text.as_bytes().first()? {
         b'=' | b'-' | b'.' | b'F' | b'o' => go_test(text).or_else(|| course(text, false)),
         b'{' => None,
         // After a date, only `log.Fatalf` lines are the tester's. A student's own line may look
         // like a title, but not at the start of the line.
         _ if line.time.is_some() => fatal(&line.message).or_else(|| course(text, true)),
         _ => course(text, false),
-    }
+    };
+    mark.or_else(|| {
+        // `raftbank test` quotes its nodes' own output in notes.
+        let is_testers = UNMISTAKABLE.is_match(text) && !text.contains("ms NOTE ");
+        is_testers.then_some(TestMarker::Failed(None))
+    })
+}
+
+/// Returns a line as the program printed it, without the envelope of `go test -json` or the like.
+pub(crate) fn printed(log: &Log, number: u32) -> String {
+    extract(log, number, |line| line.text.trim_start().to_owned())
+}
+
+/// Returns the tester's message in a line, without timestamp and source location.
+pub(crate) fn message(log: &Log, number: u32) -> String {
+    extract(log, number, |line| {
+        let text = line.text;
+        let message = (UNMISTAKABLE.find(text).map(|it| &text[it.start()..]))
+            .or_else(|| text.strip_prefix("Fatal: "))
+            .or_else(|| location(text).map(|(_, message)| message));
+        message.unwrap_or_else(|| without_prefix(&line.message)).to_owned()
+    })
+}
+
+fn extract(log: &Log, number: u32, part: impl FnOnce(&Line) -> String) -> String {
+    let (whole, mut text) = (log.plain_line(number).unwrap_or_default(), String::new());
+    envelope::open(&whole, &mut Default::default(), |line, _| text = part(line));
+    text
+}
+
+/// Returns the duration in a verdict or in a package's summary.
+pub(crate) fn duration_us(text: &str) -> Option<u64> {
+    let mut words = text.split_whitespace().map(|it| it.trim_matches(['(', ')', 's']));
+    let seconds = words.find_map(|it| it.parse::<f64>().ok().filter(|_| it.contains('.')))?;
+    Some((seconds * SECOND_US as f64) as u64)
+}
+
+/// Returns the number of servers in a line such as `... Passed --   3.0  3   60`.
+pub(crate) fn servers(log: &Log, number: u32, mark: &TestMarker) -> Option<usize> {
+    let text = (*mark == TestMarker::Passed(None)).then(|| printed(log, number))?;
+    let mut words = text.strip_prefix("... Passed --")?.split_whitespace();
+    words.find_map(|it| it.parse().ok()).filter(|it| (1..=names::MAX_SERVERS).contains(it))
 }
 
 fn go_test(text: &str) -> Option<TestMarker> {
@@ -124,7 +169,10 @@ fn go_test(text: &str) -> Option<TestMarker> {
     }
     let package = text.strip_prefix("ok").or_else(|| text.strip_prefix("FAIL"))?;
     let package = package.strip_prefix([' ', '\t'])?.split_whitespace().next()?;
-    package.contains("shardkv").then_some(TestMarker::Sharded)
+    let is_sharded = package.contains("shardkv");
+    let is_summary = text.ends_with('s') && text.split_whitespace().count() == 3;
+    (is_sharded || is_summary && duration_us(text).is_some())
+        .then_some(TestMarker::Package { is_sharded })
 }
 
 /// Recognises a line of the MIT course's tester. `has_time` tells whether the line has a timestamp.
@@ -136,53 +184,52 @@ fn course(text: &str, has_time: bool) -> Option<TestMarker> {
         let may_share_cluster = text.starts_with("Test:");
         return Some(TestMarker::Title { title: title.to_owned(), may_share_cluster });
     }
-    if text.starts_with("Fatal: ") || text == "WARNING: DATA RACE" {
+    if text.starts_with("Fatal: ") || text == DATA_RACE {
         return Some(TestMarker::Reason);
     }
-    if ends_process(text) {
-        return Some(TestMarker::Failed(None));
-    }
     let is_reason = match location(text) {
+        // In most labs, `server.go` is the student's.
+        Some(("server", _)) => return fatal(text),
         // `t.Logf` has the same prefix, and its lines name a server where the tester's do not.
-        Some(("server", message)) => is_complaint(message),
         Some((_, message)) => is_complaint(message) || !has_time && !is_debug_output(message),
         None => return fatal(text),
     };
     is_reason.then_some(TestMarker::Reason)
 }
 
-fn ends_process(text: &str) -> bool {
-    let is_go_panic = ["test timed out", "runtime error", "sync:", "interface conversion"];
-    let panic = text.strip_prefix("panic: ");
-    panic.is_some_and(|why| is_go_panic.iter().any(|it| why.starts_with(it)))
-        || text.starts_with("*** Test killed")
-        || ["all goroutines are asleep", "concurrent map", "sync:"]
-            .iter()
-            .any(|it| text.strip_prefix("fatal error: ").is_some_and(|why| why.starts_with(it)))
+/// Whether Go ends the process with this line.
+pub(crate) fn is_panic(text: &str) -> bool {
+    let openings = ["panic: ", "fatal error: ", "*** Test killed", "race: limit on "];
+    openings.iter().any(|it| text.starts_with(it))
 }
 
 /// Recognises the messages with which the tester exits without `--- FAIL`, as when servers apply
 /// different commands.
 fn fatal(message: &str) -> Option<TestMarker> {
+    let message = without_prefix(message);
+    let openings =
+        ["apply error", "snapshot decode error", "snapshot Decode() error", "get wrong value, key"];
+    let is_fatal = message == "nil snapshot" || openings.iter().any(|it| message.starts_with(it));
+    is_fatal.then_some(TestMarker::Failed(None))
+}
+
+/// Removes a counter and a source location from the start of a message.
+fn without_prefix(message: &str) -> &str {
     let message = message.trim_start_matches(|it: char| it.is_ascii_digit() || it == ' ');
-    let message = location(message).map_or(message, |(_, message)| message);
-    let is_fatal = ["apply error", "snapshot decode error", "snapshot Decode() error"];
-    is_fatal.iter().any(|it| message.starts_with(it)).then_some(TestMarker::Failed(None))
+    location(message).map_or(message, |(_, message)| message)
 }
 
 /// Splits `config.go:12: message` into file and message, if the file is one of the tester's.
 fn location(text: &str) -> Option<(&str, &str)> {
     let (word, message) = text.split_once(' ')?;
     let (file, line) = word.strip_suffix(':')?.split_once(".go:")?;
+    let file = file.rsplit('/').next()?;
     let is_tester = file.ends_with("_test") || TESTER_FILES.contains(&file);
     (is_tester && line.parse::<u32>().is_ok()).then_some((file, message.trim_start()))
 }
 
 fn is_complaint(message: &str) -> bool {
-    let parts =
-        ["failed to reach agreement", "(>1) leaders", "claims to be leader", "out of order"];
-    COMPLAINTS.iter().any(|it| message.starts_with(it))
-        || parts.iter().any(|it| message.contains(it))
+    messages::rule(message).is_some()
 }
 
 /// Whether a message begins as students' lines do: with a bracket, a counter or a server.
@@ -200,7 +247,6 @@ fn is_debug_output(message: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::super::envelope;
     use super::*;
 
     fn mark(text: &str) -> Option<TestMarker> {
@@ -224,9 +270,6 @@ mod tests {
             "2024/01/02 10:00:00 apply error: commit index=3 server=1 7 != server=2 8",
             "2024/01/02 10:00:00.123456 config.go:180: apply error: server 2 apply out of order 4",
             "apply error: server 2 apply out of order 4",
-            "panic: test timed out after 10m0s",
-            "panic: runtime error: index out of range [3] with length 3",
-            "fatal error: all goroutines are asleep - deadlock!",
         ] {
             assert_eq!(mark(line), Some(TestMarker::Failed(None)), "{line}");
         }

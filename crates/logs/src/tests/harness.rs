@@ -16,13 +16,6 @@ RAFTBANK TEST seed 7
 RAFTBANK FAILED proof=7,8/11 n1 told c2 that key 0 is 9, which nobody had written.
 ";
 
-fn analyze(text: &str) -> Analysis {
-    let mut set = FileSet::new(&Options::default());
-    set.begin_file("failure.log");
-    set.push(text.as_bytes());
-    Examination::new(set.finish().expect("the input is text")).analyze()
-}
-
 #[test]
 fn faults_and_clients_are_read_and_notes_are_not() {
     let log = report(LOG).log;

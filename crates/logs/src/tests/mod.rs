@@ -1,9 +1,18 @@
 //! Tests of the checkers on short logs, and of the handling of unusable or malformed input.
 
 mod assembly;
+mod go_test;
 mod harness;
+mod students;
 
 use super::*;
+
+fn analyze(text: &str) -> Analysis {
+    let mut set = FileSet::new(&Options::default());
+    set.begin_file("failure.log");
+    set.push(text.as_bytes());
+    Examination::new(set.finish().expect("the input is text")).analyze()
+}
 
 fn report(text: &str) -> Report {
     examine(text.as_bytes()).unwrap_or_else(|why| panic!("{why}\n{text}"))

@@ -20,8 +20,7 @@ const SEVERAL_TESTS: &str =
     "the log may hold several tests, without the tester's lines between them";
 const CONSTANT: &str = "the printed term never changes, so it may be something else";
 
-/// Marks a vote as a guess unless its candidate ran in that term, because a voter may print its old
-/// term.
+/// Discards a vote's term unless its candidate ran in it, because a voter may print its old term.
 pub(super) fn check_votes(lines: &mut Lines) {
     let candidacy = |event: &Event| match event.what {
         EventKind::Timeout { term }
@@ -32,10 +31,12 @@ pub(super) fn check_votes(lines: &mut Lines) {
         _ => None,
     };
     let candidates: BTreeSet<_> = lines.iter().filter_map(|(event, _)| candidacy(event)).collect();
-    for (event, context) in prose(lines).filter(|_| !candidates.is_empty()) {
-        if let EventKind::Sent(Message { peer, content: Content::Grant { term }, .. }) = event.what
+    for (event, _) in prose(lines).filter(|_| !candidates.is_empty()) {
+        if let EventKind::Sent(Message { peer, content: Content::Grant { term }, .. }) =
+            &mut event.what
+            && !candidates.contains(&(*term, *peer))
         {
-            context.is_guess |= !candidates.contains(&(term, peer));
+            *term = 0;
         }
     }
 }
@@ -52,8 +53,14 @@ pub(super) fn reason(lines: &Lines, is_one_test: bool) -> Option<&'static str> {
         return Some(SEVERAL_TESTS);
     }
     let terms = lines().map(|(event, context)| context.own_term(event)).filter(|term| *term > 0);
-    let is_constant = terms.collect::<BTreeSet<_>>().len() == 1;
+    let starts_at_zero =
+        lines().any(|(event, context)| is_start(event) && context.detail == Some(Detail::Term(0)));
+    let is_constant = terms.collect::<BTreeSet<_>>().len() == 1 && !starts_at_zero;
     (is_constant && (has_distant_rivals || implies_several_terms(lines()))).then_some(CONSTANT)
+}
+
+fn is_start(event: &Event) -> bool {
+    matches!(event.what, EventKind::Start { .. })
 }
 
 /// Whether two servers won the same term too far apart to have been in one election.
@@ -90,7 +97,7 @@ fn looks_like_new_cluster<'a>(mut lines: impl Iterator<Item = (&'a Event, &'a Co
     let (mut latest_led, mut followed) = (0, [0; MAX_SERVERS]);
     lines.any(|(event, context)| {
         let (own, term) = (event.server.index(), context.own_term(event));
-        let is_stated = term > 0 || context.detail == Some(Detail::Term(0));
+        let is_stated = term > 0 || context.detail == Some(Detail::Term(0)) && !is_start(event);
         let is_back = is_stated && term <= 1 && term < terms[own];
         terms[own] = terms[own].max(term);
         is_back

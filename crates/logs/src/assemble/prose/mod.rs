@@ -5,12 +5,16 @@
 //! that it infers is marked as a guess, so it cannot prove a violation.
 
 mod ambiguity;
+mod plausibility;
 mod terms;
+
+pub(super) use plausibility::drop_phantoms;
 
 use super::sections::Section;
 use crate::context::{Context, Detail, Format};
 use crate::event::{Content, Event, EventKind, Message, Server};
 use crate::format;
+use crate::log::Log;
 use crate::read::Records;
 use crate::read::names::MAX_SERVERS;
 use crate::read::time::Clock;
@@ -19,16 +23,20 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The logging guide of MIT's 6.5840 counts time in ticks of 0.1 ms.
 const TICKS_PER_MS: u64 = 10;
 
+const UNKNOWN_UNIT: &str = "The counters at the start of the lines do not fit the duration that \
+    the tester gives. Their unit is unknown, so they are not used as times.";
+
 /// The events of one Raft group in one section.
 type Lines<'a> = [(&'a mut Event, &'a mut Context)];
 
 /// Runs all refinements on each section and Raft group that has free-text events.
-pub(super) fn refine(sections: &mut [Section], records: &mut Records) {
+pub(super) fn refine(sections: &mut [Section], records: &mut Records, log: &mut Log) {
     if records.contexts.iter().all(|context| context.format != Format::Prose) {
         return;
     }
-    let Records { events, contexts, origins, .. } = records;
-    let mut all: Vec<_> = events.iter_mut().zip(contexts).map(Some).collect();
+    let Records { events, contexts, origins, streams, .. } = records;
+    let mut all: Vec<_> = events.iter_mut().zip(&mut *contexts).map(Some).collect();
+    let mut mistimed_files = BTreeSet::new();
     for section in sections {
         let mut groups: BTreeMap<u16, Vec<_>> = BTreeMap::new();
         for position in section.events.iter().map(|position| *position as usize) {
@@ -40,15 +48,17 @@ pub(super) fn refine(sections: &mut [Section], records: &mut Records) {
                 continue;
             }
             choose_unit(&mut lines);
+            let duration_us = section.test.and_then(|test| log.tests[test].facts.duration_us);
+            if duration_us.is_some_and(|it| plausibility::outlasts(&lines, it)) {
+                mistimed_files
+                    .insert(streams[origins[section.events[0] as usize].stream as usize].file);
+            }
             keep_comparable_values(&mut lines);
             find_leaders(&mut lines);
             terms::complete(&mut lines);
             if !has_victories(&lines) {
                 // More messages have terms now.
                 find_leaders(&mut lines);
-            }
-            if !has_victories(&lines) && section.test.is_some() {
-                count_votes(&mut lines);
             }
             ambiguity::check_votes(&mut lines);
             let ambiguity = ambiguity::reason(&lines, section.test.is_some());
@@ -60,6 +70,11 @@ pub(super) fn refine(sections: &mut [Section], records: &mut Records) {
             }
         }
     }
+    for (context, origin) in contexts.iter_mut().zip(origins) {
+        let is_mistimed = mistimed_files.contains(&streams[origin.stream as usize].file);
+        context.time.take_if(|time| is_mistimed && !time.is_wall_clock());
+    }
+    log.notices.extend((!mistimed_files.is_empty()).then(|| UNKNOWN_UNIT.to_owned()));
 }
 
 fn is_prose(context: &Context) -> bool {
@@ -176,46 +191,6 @@ fn find_leaders(lines: &mut Lines) {
 
 fn has_victories(lines: &Lines) -> bool {
     lines.iter().any(|(event, _)| matches!(event.what, EventKind::Lead { .. }))
-}
-
-/// Infers a leader from the vote that completes its majority. Infers none if some candidate with a
-/// majority immediately starts another election, since votes evidently elect nobody in this log.
-fn count_votes(lines: &mut Lines) {
-    let servers: BTreeSet<_> = lines.iter().map(|(event, _)| event.server).collect();
-    let needed = (servers.len() / 2).max(1);
-    let mut elections: BTreeMap<Server, (u32, BTreeSet<Server>)> = BTreeMap::new();
-    let mut deciding = Vec::new();
-    for (offset, (event, context)) in lines.iter().enumerate() {
-        match event.what {
-            _ if !is_prose(context) => {}
-            EventKind::Timeout { term } => {
-                let last = elections.insert(event.server, (term, BTreeSet::new()));
-                let had_won = |(last, voters): (u32, BTreeSet<_>)| {
-                    voters.len() >= needed && term <= last.saturating_add(1)
-                };
-                if last.is_some_and(had_won) {
-                    return;
-                }
-                elections.retain(|_, (_, voters)| voters.len() < needed);
-            }
-            EventKind::Follow { .. } | EventKind::Start { .. } => {
-                _ = elections.remove(&event.server)
-            }
-            EventKind::Sent(Message { peer, content: Content::Grant { term }, .. }) => {
-                elections.remove(&event.server);
-                if let Some((_, voters)) = elections.get_mut(&peer).filter(|it| it.0 == term)
-                    && voters.insert(event.server)
-                    && voters.len() == needed
-                {
-                    deciding.push((offset, Detail::LeaderIs { leader: peer, term }));
-                }
-            }
-            _ => {}
-        }
-    }
-    for (offset, detail) in deciding {
-        (lines[offset].1.detail, lines[offset].1.is_guess) = (Some(detail), true);
-    }
 }
 
 /// Drops duplicate wins. Many programs announce a win in several lines, or again with each late

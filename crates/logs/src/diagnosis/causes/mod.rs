@@ -4,6 +4,7 @@
 
 mod advice;
 mod commit;
+pub(super) mod course;
 mod downtime;
 mod leader_loss;
 mod leaders;
@@ -70,6 +71,7 @@ pub(super) fn explain(cx: &RunContext, losses: &[Option<LeaderLoss>]) -> Vec<Exp
         downtime::add(cx, &mut found);
         reported::add(cx, &mut found);
     }
+    course::keep_supported(cx, &mut found);
     let is_failing = cx.current_leader().is_none()
         || has(&found, CauseKind::MajorityLost)
         || has(&found, CauseKind::CommitStalled);

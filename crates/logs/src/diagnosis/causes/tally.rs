@@ -1,6 +1,6 @@
 //! Counts the votes and refusals of each failed election round, and classifies why it failed.
 
-use super::silence;
+use super::{course, silence};
 use crate::diagnosis::history::{Answer, Round};
 use crate::diagnosis::run_context::RunContext;
 use crate::diagnosis::timeline::LeaderPeriod;
@@ -57,6 +57,8 @@ pub(super) fn of_period<'a>(
     for round in period.failed.iter().filter(|it| it.term > 0 && !it.is_pre_vote && it.is_own) {
         rivals.entry(round.term).or_default().push(round);
     }
+    // Candidates that a test has disconnected may time out together without being rivals.
+    let is_cut_off = is_cut_off || course::go_test(cx).is_some();
     let is_simultaneous = |round: &Round| match rivals.get(&round.term).map(Vec::as_slice) {
         Some([first, .., last]) if cx.history.shows.times && !is_cut_off => {
             first.candidate != last.candidate

@@ -5,7 +5,8 @@ use crate::{CauseKind, Diagnosis, Examination, FileSet, Health, Options};
 
 const TEST: &str = "Test (3A): a hard time ...\n";
 const PASSED: &str = "  ... Passed --   4.0  3   70    9000    0\n";
-const FAILED: &str = "--- FAIL: TestHardTime3A (4.00s)\n";
+const FAILED: &str =
+    "--- FAIL: TestHardTime3A (4.00s)\nconfig.go:9: expected one leader, got none\n";
 
 fn kinds(diagnosis: &Diagnosis) -> Vec<CauseKind> {
     diagnosis.causes.iter().map(|cause| cause.kind).collect()
@@ -58,18 +59,18 @@ fn refusals_or_a_failed_test_show_that_nobody_won() {
 #[test]
 fn a_passed_test_in_free_text_is_not_stuck() {
     let text = format!("{TEST}server 2 becomes leader in term 1\n{}", campaigns("denies"));
-    assert_eq!(diagnose(&text).health, Health::Stuck);
+    assert_eq!(diagnose(&(text.clone() + FAILED)).health, Health::Stuck);
     assert!(diagnose(&(text + PASSED)).health < Health::Unstable);
 }
 
 #[test]
-fn leader_changes_in_free_text_are_unstable_only_if_the_test_failed() {
+fn leader_changes_that_a_test_may_have_provoked_are_not_unstable() {
     let line = |term| {
         format!("2031/05/06 07:00:0{term} server {} becomes leader in term {term}\n", term % 3)
     };
     let text = TEST.to_owned() + &(1..=6).map(line).collect::<String>();
-    assert_eq!(diagnose(&text).health, Health::Recovered);
-    assert_eq!(diagnose(&(text + FAILED)).health, Health::Unstable);
+    assert_eq!(diagnose(&(text.clone() + PASSED)).health, Health::Recovered);
+    assert_eq!(diagnose(&(text + "--- FAIL: TestA (6.00s)")).health, Health::Unknown);
 }
 
 #[test]

@@ -85,10 +85,24 @@ pub(super) fn parse(line: &Line, out: &mut Output) -> bool {
         sentence.prepend_term(term);
     }
     roles::find_announced_leader(&mut sentence);
-    if !sentence.may_be_raft() || set_speaker(&sentence, out).is_none() {
+    if !sentence.may_be_raft()
+        || sentence.has_doubtful_speaker()
+        || set_speaker(&sentence, out).is_none()
+    {
         return false;
     }
-    let interpretation = roles::change(&sentence, out)
+    let mut change = roles::change(&sentence, out);
+    // As in `votes for S1, becomes follower`.
+    if let Some(Interpretation { kind: kind @ EventKind::Follow { .. }, .. }) = change
+        && sentence.speaker.is_some()
+        && let Some(vote) = votes::read(&sentence, out)
+        && vote.is_certain
+        && matches!(vote.kind, EventKind::Sent(_))
+    {
+        out.event(kind);
+        change = Some(vote);
+    }
+    let interpretation = change
         .or_else(|| votes::read(&sentence, out))
         .or_else(|| entries::read(&sentence, out))
         .or_else(|| state::read(&sentence, out));

@@ -270,6 +270,25 @@ fn steps_down(sentence: &Sentence, verb: usize) -> bool {
     sentence.is_about_raft() && (!is_down || verb > 0 && is_step(sentence.name(verb - 1)))
 }
 
+/// Whether the election or vote after `started` is only part of the server's state, as in `started
+/// with vote -1` and `started: electionDeadline 300`.
+fn describes_state(sentence: &Sentence, verb: usize) -> bool {
+    let is_noun = |word| matches!(word, Word::Election | Word::Vote);
+    let Some(noun) = sentence.find_in(verb..sentence.clause(verb).end, is_noun) else {
+        return false;
+    };
+    let is_attribute = sentence.items[verb..noun]
+        .iter()
+        .any(|it| it.text.eq_ignore_ascii_case("with") || it.word == Word::Role(Role::Follower));
+    let is_variable = sentence.items.get(noun + 1).is_some_and(|next| {
+        let is_compound = next.gap.is_empty() && !sentence.items[noun].gap.is_empty();
+        is_compound
+            && next.text.is_ascii()
+            && matches!(next.word, Word::State | Word::Unknown | Word::Filler | Word::Field)
+    });
+    is_attribute || is_variable
+}
+
 fn begins_election(sentence: &Sentence) -> bool {
     let is_start =
         |it: &usize| sentence.word(*it) == Word::Start || sentence.name(*it).starts_with("attempt");
@@ -290,6 +309,7 @@ fn begins_election(sentence: &Sentence) -> bool {
     let asks_all = has(&[Word::Vote]) && sentence.peer().is_none() && !has(&[Word::Receive]);
     (has(&[Word::Election]) || asks_all && sentence.is_about_raft())
         && !is_timer
+        && !describes_state(sentence, verb)
         && !sentence.is_non_factual(verb)
         && other_subject(sentence, verb).is_none()
 }

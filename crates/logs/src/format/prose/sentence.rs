@@ -130,6 +130,17 @@ impl<'a> Sentence<'a> {
         })
     }
 
+    /// Whether the header is like `S431 1`, where either number may be the server.
+    pub fn has_doubtful_speaker(&self) -> bool {
+        self.speaker.is_some_and(|speaker| {
+            let value = |position| number(self.name(position)).parse::<u64>().ok();
+            let next = self.items.get(speaker + 1).filter(|_| self.is_ambiguous);
+            value(speaker).is_some_and(|it| (BARE_SERVERS..TAGGED_TERMS).contains(&it))
+                && next.is_some_and(|it| it.gap.has_space)
+                && value(speaker + 1).is_some_and(|it| it < BARE_SERVERS)
+        })
+    }
+
     /// Whether the token follows a preposition or an arrow.
     pub fn is_object(&self, position: usize) -> bool {
         use Word::{ArrowLeft, ArrowRight, For, From, To};

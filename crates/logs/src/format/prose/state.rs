@@ -36,7 +36,10 @@ pub(super) fn read(sentence: &Sentence, out: &mut Output) -> Option<Interpretati
         return Some(Interpretation { detail, ..Interpretation::new(EventKind::Crash, false) });
     }
     let term = sentence.own_term().unwrap_or_default();
-    is_start(sentence).then(|| Interpretation::new(EventKind::Start { term, last: None }, false))
+    // The event alone does not tell term 0 from an unknown term.
+    let detail = (sentence.own_term() == Some(0)).then_some(Detail::Term(0));
+    let start = Interpretation::new(EventKind::Start { term, last: None }, false);
+    is_start(sentence).then_some(Interpretation { detail, ..start })
 }
 
 /// Whether the line says that the election timer expired.

@@ -194,12 +194,10 @@ fn times_are_not_mistaken_for_terms() {
 }
 
 #[test]
-fn votes_name_the_leader_if_nothing_else_does() {
-    let election =
-        "Test (3A): x ... ~ S0 starts election for T1 ~ S1 votes for S0 ~ S2 votes for S0";
-    let found = |log: &str| summary(&read(&log.replace(" ~ ", "\n")));
-    assert!(found(election).contains("S1 -> S0 Grant 1 LeaderIs(S0 1)?"));
-    assert!(!found(&format!("{election} ~ S0 starts election for T2")).contains("Lead"));
+fn votes_alone_name_no_leader() {
+    let text = "Test (3A): one ...\nS0 starts election for term 1\nS1 votes for S0 in term 1\n";
+    let log = crate::examine(text.as_bytes()).expect("the log has events").log;
+    assert_eq!((&*log.reading(1), log.contexts()[1].detail), ("S1 votes for S0 in term 1", None));
     check("S1 starts election for T3 ~ S1 sends AppendEntries to S2 => S1 Timeout 3; S1 Lead 3?");
 }
 

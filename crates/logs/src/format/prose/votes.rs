@@ -41,7 +41,7 @@ pub(super) fn read(sentence: &Sentence, out: &mut Output) -> Option<Interpretati
                 |(request, reply)| request < reply && sentence.clause(request).end <= reply,
             );
     let is_reply = is_incoming && (link == Word::By || !is_request) && !is_own_answer(sentence);
-    let is_reply = is_reply || has_result;
+    let is_reply = is_reply || has_result && !casts_vote(sentence, position);
     Some(match answer {
         Some(true) if is_reply => Interpretation::received(peer, Content::Grant { term: received }),
         Some(false) if is_reply => Interpretation::received(peer, Content::Deny { term: received }),
@@ -103,6 +103,20 @@ fn is_own_answer(sentence: &Sentence) -> bool {
     let verb = sentence.find(Word::Deny).or_else(|| sentence.find(Word::Grant));
     let is_active = verb.zip(sentence.find(Word::Vote)).is_some_and(|(verb, vote)| verb < vote);
     is_active && !sentence.has_any(&[Word::Receive, Word::Reply, Word::By])
+}
+
+/// Whether the peer's clause says `votes for S2` or `grants vote to S2`. A request or a reply
+/// elsewhere in the line is then the handler's.
+fn casts_vote(sentence: &Sentence, peer: usize) -> bool {
+    let speaker = sentence.speaker.filter(|it| *it < peer).unwrap_or_default();
+    let words = sentence.clause(peer).start.max(speaker)..peer;
+    let verb = match sentence.word_before(peer) {
+        Word::For => Word::Vote,
+        Word::To => Word::Grant,
+        _ => return false,
+    };
+    sentence.has_in(words.clone(), &[verb, Word::Deny])
+        && !sentence.has_in(words, &[Word::Send, Word::Start, Word::Request])
 }
 
 fn is_plain_grant(sentence: &Sentence, peer: usize) -> bool {

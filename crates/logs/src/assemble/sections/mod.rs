@@ -1,7 +1,10 @@
 //! Splits a log into independent sections: at each new test, and between files that each hold a
 //! whole cluster.
 
+mod test_facts;
+
 use crate::context::Servers;
+use crate::course::TestFacts;
 use crate::event::EventKind;
 use crate::log::{Log, Test};
 use crate::read::Records;
@@ -30,6 +33,8 @@ pub(super) struct Section {
     pub events: Vec<u32>,
     pub name: Option<String>,
     pub test: Option<usize>,
+    /// Whether the test is one of the course's, which never replace their cluster.
+    pub is_one_cluster: bool,
     /// Whether the previous section is an earlier test of the same process.
     pub follows_test: bool,
     /// The position of the first event after the test's title. Earlier events are from its setup.
@@ -43,22 +48,28 @@ pub(super) fn split(
     marks: &[Vec<PositionedMarker>],
     log: &mut Log,
 ) -> Vec<Section> {
-    let mut sections = Vec::new();
+    let (mut sections, mut tests) = (Vec::new(), Vec::new());
     let (mut shared, mut shared_speakers) = (Section::default(), Servers::default());
     let mut shared_has_cluster = false;
     let mut start = 0;
     for (file, marks) in log.files.iter().zip(marks) {
         let end = start + records.events[start..].partition_point(|it| it.line < file.lines.end);
         let range = std::mem::replace(&mut start, end)..end;
-        if !marks.is_empty() {
-            sections.extend(Splitter::new(records, range, &mut log.tests).split(marks));
+        let is_production =
+            records.contexts[range.clone()].iter().any(|it| it.format.is_production());
+        // A panic among the files of separate servers is no sign of a test.
+        let is_test = |it: &PositionedMarker| match it.mark {
+            TestMarker::Panic => !is_production && log.files.len() == 1,
+            _ => true,
+        };
+        if marks.iter().any(is_test) {
+            let splitter = Splitter::new(records, range, &mut tests);
+            sections.extend(splitter.split(marks, log, file.lines.end));
             continue;
         }
         // Files with one server each form one cluster. A file with several servers is a cluster by
         // itself.
         let speakers: Servers = records.events[range.clone()].iter().map(|it| it.server).collect();
-        let is_production =
-            records.contexts[range.clone()].iter().any(|it| it.format.is_production());
         let has_cluster = speakers.len() > 1 && !is_production;
         let repeats = speakers.iter().any(|server| shared_speakers.contains(server));
         if repeats && (has_cluster || shared_has_cluster) {
@@ -70,6 +81,7 @@ pub(super) fn split(
         shared_speakers.extend(speakers.iter());
         shared_has_cluster |= has_cluster;
     }
+    log.tests = tests;
     sections.push(shared);
     sections.retain(|section| !section.events.is_empty());
     sections
@@ -117,7 +129,8 @@ impl<'a> Splitter<'a> {
         }
     }
 
-    fn split(mut self, marks: &[PositionedMarker]) -> Vec<Section> {
+    fn split(mut self, marks: &[PositionedMarker], log: &Log, end_line: u32) -> Vec<Section> {
+        let marks = test_facts::without_false_panics(marks);
         for (offset, PositionedMarker { before, line, mark }) in marks.iter().enumerate() {
             if !matches!(mark, TestMarker::Run(_) | TestMarker::Title { .. }) {
                 self.begin_untitled(*before);
@@ -138,7 +151,12 @@ impl<'a> Splitter<'a> {
                     self.verdict(*before, *line, name.as_deref(), Some(false))
                 }
                 TestMarker::Reason => self.verdict(*before, *line, None, None),
-                TestMarker::Parallel | TestMarker::Sharded => {}
+                TestMarker::Panic => self.panic(*before, *line),
+                TestMarker::Parallel | TestMarker::Package { .. } => {}
+            }
+            let next_line = marks.get(offset + 1).map_or(end_line, |it| it.line).max(line + 1);
+            if let Some(test) = self.tests[self.first_test..].last_mut() {
+                test_facts::observe(test, log, mark, *line..next_line);
             }
         }
         self.begin_untitled(self.range.end);
@@ -149,6 +167,7 @@ impl<'a> Splitter<'a> {
         let complete = |((start, section), end): ((usize, Section), usize)| Section {
             events: (start as u32..end as u32).collect(),
             ambiguity: is_parallel.then_some(PARALLEL).or(is_sharded.then_some(SHARDED)),
+            is_one_cluster: section.test.is_some_and(|it| self.tests[it].facts.parts > 0),
             ..section
         };
         sections.map(complete).collect()
@@ -161,7 +180,8 @@ impl<'a> Splitter<'a> {
     fn begin(&mut self, start: usize, title_at: usize, name: &str) {
         let follows_test = start > self.range.start;
         let (test, name) = (Some(self.tests.len()), name.to_owned());
-        self.tests.push(Test { name: name.clone(), passed: None, lines: Vec::new() });
+        let facts = TestFacts::default();
+        self.tests.push(Test { name: name.clone(), passed: None, lines: Vec::new(), facts });
         let section =
             Section { name: Some(name), test, follows_test, title_at, ..Section::default() };
         self.sections.push((start, section));
@@ -223,6 +243,15 @@ impl<'a> Splitter<'a> {
             _ => false,
         });
         (self.has_runs || prints_starts) && last_term.is_some() && !restarts_terms
+    }
+
+    fn panic(&mut self, before: usize, line: u32) {
+        // The next test starts its servers before it prints its title.
+        let has_passed = self.tests.last().is_some_and(|test| test.passed == Some(true));
+        if let Some(start) = self.verdict_at.filter(|_| has_passed && !self.has_runs) {
+            self.begin(start, start, UNTITLED);
+        }
+        self.verdict(before, line, None, Some(false));
     }
 
     fn verdict(&mut self, before: usize, line: u32, name: Option<&str>, passed: Option<bool>) {

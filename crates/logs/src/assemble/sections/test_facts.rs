@@ -1,0 +1,56 @@
+//! Collects a test's [`TestFacts`](crate::course::TestFacts) from the lines of its harness.
+
+use super::PositionedMarker;
+use crate::log::{Log, Test};
+use crate::read::tester::{self, TestMarker};
+use std::ops::Range;
+
+/// Leaves out the repetition of a panic that Go's test runner caught, and any line that only looks
+/// like a panic, since the test goes on to pass.
+pub(super) fn without_false_panics(marks: &[PositionedMarker]) -> Vec<&PositionedMarker> {
+    let mut kept: Vec<&PositionedMarker> = Vec::new();
+    for next in marks {
+        let is_panic = |it: &PositionedMarker| it.mark == TestMarker::Panic;
+        match next.mark {
+            TestMarker::Passed(_) => while kept.pop_if(|it| is_panic(it)).is_some() {},
+            // The message may end in a line feed.
+            TestMarker::Panic
+                if kept
+                    .last()
+                    .is_some_and(|it| is_panic(it) && next.line.abs_diff(it.line) <= 2) =>
+            {
+                continue;
+            }
+            _ => {}
+        }
+        kept.push(next);
+    }
+    kept
+}
+
+/// Adds the facts of one marker. `lines` reaches from its line to that of the next marker.
+pub(super) fn observe(test: &mut Test, log: &Log, mark: &TestMarker, lines: Range<u32>) {
+    let (text, facts) = (tester::printed(log, lines.start), &mut test.facts);
+    facts.is_go |= !text.starts_with("RAFTBANK ");
+    facts.is_unreliable |= text.contains("unreliable") || text.contains("Unreliable");
+    facts.servers = facts.servers.max(tester::servers(log, lines.start, mark));
+    match mark {
+        TestMarker::Title { .. } => (facts.parts, facts.duration_us) = (facts.parts + 1, None),
+        TestMarker::Passed(None) if facts.parts == 1 => {
+            facts.duration_us = tester::duration_us(&text);
+        }
+        TestMarker::Passed(Some(name)) | TestMarker::Failed(Some(name)) => {
+            if *name == test.name {
+                facts.duration_us = tester::duration_us(&text);
+            }
+        }
+        TestMarker::Package { .. } => {
+            facts.duration_us = facts.duration_us.or_else(|| tester::duration_us(&text));
+        }
+        TestMarker::Failed(None) | TestMarker::Reason | TestMarker::Panic => {
+            facts.is_aborted |= *mark != TestMarker::Reason;
+            facts.reports.push(lines);
+        }
+        TestMarker::Run(_) | TestMarker::Passed(None) | TestMarker::Parallel => {}
+    }
+}

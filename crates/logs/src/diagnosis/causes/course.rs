@@ -1,0 +1,133 @@
+//! Limits the diagnosis of students' logs to what they can show.
+//!
+//! A Go test disconnects and restarts servers without logging it. Lost majorities, failed elections
+//! and leader changes are then the test's doing, and no evidence of a bug.
+
+use super::Explanation;
+use crate::course::TestFacts;
+use crate::course::messages::{NO_AGREEMENT, NO_LEADER};
+use crate::diagnosis::run_context::{RunContext, statement};
+use crate::event::{Content, EventKind, Message};
+use crate::{CauseKind, Format, Health, Server, Servers};
+
+/// The number of majorities without a win that chance cannot explain.
+const UNCOUNTED_ROUNDS: usize = 3;
+
+/// Returns the facts about the Go test that the run belongs to, if any.
+pub(super) fn go_test<'a>(cx: &RunContext<'a>) -> Option<&'a TestFacts> {
+    let facts = &cx.log.tests()[cx.run.test?].facts;
+    let is_production = cx.log.contexts()[cx.run.events.start].format.is_production();
+    (facts.is_go && !is_production).then_some(facts)
+}
+
+/// Removes the causes that cite a guessed interpretation, or that the test may have provoked.
+pub(super) fn keep_supported(cx: &RunContext, found: &mut Vec<Explanation>) {
+    use CauseKind::*;
+    found.retain(|it| {
+        let mut cited = it.cause.shown.iter().flat_map(|statement| &statement.events);
+        !cited.any(|event| is_guess(cx, *event))
+    });
+    let Some(test) = go_test(cx) else { return };
+    // Before the tester gives up, it leaves a majority connected for some seconds.
+    let has_waited = cx.has_passed() == Some(false) && !test.is_aborted && !test.is_unreliable;
+    if cx.is_free_text() {
+        *found = uncounted_votes(cx).filter(|_| has_waited).into_iter().collect();
+        return;
+    }
+    found.retain(|it| match it.cause.kind {
+        EmptyDisk | TimeoutsDespiteHeartbeats => true,
+        VotesUncounted | VotesRefused | SplitVotes | CommitStalled => has_waited && it.is_current,
+        _ => false,
+    });
+}
+
+fn is_guess(cx: &RunContext, event: usize) -> bool {
+    let context = &cx.log.contexts()[event];
+    context.is_guess && context.format == Format::Prose
+}
+
+/// Returns the health and the headline of a Go test in free text. The headline names the last
+/// leader, but not its fate: candidates after it may merely be disconnected.
+pub(in crate::diagnosis) fn summarize(
+    cx: &RunContext,
+    causes: &[Explanation],
+) -> Option<(Health, String)> {
+    go_test(cx).filter(|_| cx.is_free_text())?;
+    if let Some(cause) = causes.first() {
+        return Some((Health::Stuck, cause.summary.clone()));
+    }
+    let health = match (cx.has_passed(), cx.leaderships().count()) {
+        (Some(true), 1) => Health::Steady,
+        (Some(true), 2..) => Health::Recovered,
+        _ if tester_says(cx, NO_LEADER) || tester_says(cx, NO_AGREEMENT) => Health::Stuck,
+        _ => Health::Unknown,
+    };
+    let Some(last) = cx.leaderships().next_back() else {
+        return Some((health, "No line was recognised as an election win.".to_owned()));
+    };
+    let verb = if is_guess(cx, last.begin) { "seems to be" } else { "is" };
+    let (name, in_term) = (cx.name(last.leader), cx.in_terms([last.term]));
+    Some((health, format!("The last leader in the log {verb} {name}{in_term}.")))
+}
+
+/// Consecutive votes for one candidate.
+struct Ballot {
+    candidate: Server,
+    voters: Servers,
+    events: Vec<usize>,
+}
+
+/// Explains a run that ends with one majority after another, and no win. It relies on unambiguous
+/// votes and on the order of the lines, but not on terms, which voters often print too early.
+fn uncounted_votes(cx: &RunContext) -> Option<Explanation> {
+    let events = &cx.log.events;
+    let is_win = |it: &usize| matches!(events[*it].what, EventKind::Lead { .. });
+    // An earlier win shows that wins are printed, and recognised.
+    let win = cx.run.events.clone().rev().find(is_win).filter(|it| !is_guess(cx, *it));
+    let after = win.or_else(|| tester_says(cx, NO_LEADER).then_some(cx.run.events.start))?;
+    let mut ballots: Vec<Ballot> = Vec::new();
+    for (position, event) in (after..).zip(&events[after..cx.run.events.end]) {
+        let candidate = match event.what {
+            EventKind::Sent(Message { peer, content: Content::Grant { .. }, .. }) => peer,
+            // Either implies a leader.
+            EventKind::Lead { .. } | EventKind::Commit { .. } => {
+                ballots.clear();
+                continue;
+            }
+            _ => continue,
+        };
+        // Late votes for the winner decide nothing.
+        let is_late = ballots.is_empty() && win.is_some_and(|it| events[it].server == candidate);
+        if is_guess(cx, position) || is_late && event.what.term() <= events[after].what.term() {
+            continue;
+        }
+        if ballots
+            .last()
+            .is_none_or(|it| it.candidate != candidate || it.voters.contains(event.server))
+        {
+            let voters = [candidate].into_iter().collect();
+            ballots.push(Ballot { candidate, voters, events: Vec::new() });
+        }
+        let ballot = ballots.last_mut()?;
+        ballot.voters.insert(event.server);
+        ballot.events.push(position);
+    }
+    ballots.retain(|it| it.voters.len() > cx.run.servers.len() / 2);
+    // A vote that is printed twice is still one vote.
+    let term = |it: &Ballot| events[it.events[0]].what.term();
+    ballots.dedup_by(|a, b| a.candidate == b.candidate && term(a) == term(b));
+    let first = ballots.first().filter(|_| ballots.len() >= UNCOUNTED_ROUNDS)?;
+    let (names, rounds) =
+        (cx.names(ballots.iter().map(|it| it.candidate).collect()), ballots.len());
+    let text = format!("{names} had the votes of a majority in {rounds} elections, and won none.");
+    let summary = format!("A majority voted for a candidate {rounds} times, but no win follows.");
+    let shown = vec![statement(text, first.events.iter().copied())];
+    let explanation = Explanation::new(cx, CauseKind::VotesUncounted, summary, shown);
+    Some(explanation.suggesting("The votes are not counted, or not before the next timeout."))
+}
+
+fn tester_says(cx: &RunContext, message: &str) -> bool {
+    let reports = go_test(cx).into_iter().flat_map(|test| &test.reports);
+    let mut lines = reports.filter_map(|lines| cx.log.line(lines.start));
+    lines.any(|line| line.contains(message))
+}
