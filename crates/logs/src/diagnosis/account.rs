@@ -4,8 +4,8 @@
 use super::history::{EndKind, Leadership, Round, WarningKind};
 use super::run_context::{RunContext, election_count, repeatedly, short_list, statement, times};
 use super::timeline::LeaderPeriod;
-use super::{Statement, causes, lengths};
-use crate::{Detail, Server, Servers};
+use super::{Outage, Statement, causes, lengths};
+use crate::{Detail, Server, Servers, Span};
 use raftbank_text::{capitalize, plural};
 use std::collections::BTreeMap;
 
@@ -89,6 +89,11 @@ fn beginning(cx: &RunContext, leadership: &Leadership, next: Option<&Leadership>
     });
     if let Some(length) = outage.and_then(|it| lengths::bounds(it.least_us, it.most_us)) {
         text += &format!(", after {length} without a working leader");
+        let timing = cx.timelines.timing;
+        let is_estimate = |it: &Outage| it.most_us > Some(it.least_us + timing.timeout_us);
+        if cx.has_measured_outages() && timing.is_assumed && outage.is_some_and(is_estimate) {
+            text += &format!(" (if the election timeout is at most {})", Span(timing.timeout_us));
+        }
     }
     statement(text + ".", [begin])
 }
@@ -121,6 +126,12 @@ fn ending(cx: &RunContext, period: &LeaderPeriod) -> Option<Statement> {
         let text = match cx.detail(transfer) {
             Some(Detail::ShutdownBegan) => {
                 format!("{name} began to shut down, and gave up the leadership.")
+            }
+            _ if leadership
+                .end
+                .is_some_and(|it| it.event < transfer && it.kind != EndKind::Stopped) =>
+            {
+                format!("{name} reported that it had transferred the leadership.")
             }
             _ => format!("{name} started a leadership transfer."),
         };

@@ -20,11 +20,12 @@ pub(super) fn bounds(least_us: u64, most_us: Option<u64>) -> Option<String> {
 
 /// Formats the length of a downtime that ended with a restart, or the known part of any other.
 pub(super) fn of_downtime(cx: &RunContext, downtime: &Downtime) -> Option<String> {
-    let resolution_us = cx.timelines.timing.resolution_us;
-    let least_us = downtime.known.map_or(0, |it| it.length_us().saturating_sub(resolution_us));
+    let rounding_us = |event| cx.timelines.timing.rounding_us(cx, event);
+    let least_us =
+        downtime.known.map_or(0, |it| it.length_us().saturating_sub(rounding_us(it.events[0])));
     let most_us = downtime
         .restart
-        .map(|it| cx.elapsed_us(downtime.last_sign, it).saturating_add(resolution_us));
+        .map(|it| cx.elapsed_us(downtime.last_sign, it).saturating_add(rounding_us(it)));
     // A quiet server's last line may be from long before.
     let most_us = most_us.filter(|it| least_us == 0 || it / 2 <= least_us);
     bounds(least_us, most_us).filter(|_| cx.has_measured_outages())
@@ -36,10 +37,13 @@ pub(super) fn of_outages(cx: &RunContext) -> String {
     let Some(last) = outages.last() else { return no_outage(cx) };
     let least_us: u64 = outages.iter().map(|it| it.least_us).sum();
     let most_us: Option<u64> = outages.iter().map(|it| it.most_us).sum();
-    let most_us = most_us.filter(|_| unobserved(cx).is_none());
+
     let local = longest_leaderless(cx, outages).filter(|it| it.range.length_us() / 2 > least_us);
     let is_planned = outages.iter().all(|it| it.is_planned);
-    let is_certain = least_us > 0 || is_planned || cx.leaderships().count() > 1;
+    let is_certain = least_us > 0
+        || is_planned
+        || cx.leaderships().count() > 1
+        || cx.leaderships().any(|it| it.end.is_some());
     let length = bounds(least_us, most_us).filter(|_| is_certain);
     let is_vague = least_us < cx.timelines.timing.timeout_us / 2
         && most_us
@@ -49,9 +53,12 @@ pub(super) fn of_outages(cx: &RunContext) -> String {
         let question = if is_certain {
             "how long the cluster could not commit"
         } else {
-            "whether the cluster could always commit"
+            "whether the cluster could commit"
         };
-        let limit = bounds(least_us, most_us).map(|it| format!(" ({it})")).filter(|_| is_certain);
+        let most_us = most_us.filter(|_| unobserved(cx).is_none());
+        let limit = bounds(least_us, most_us)
+            .map(|it| format!(" ({it})"))
+            .filter(|_| is_certain && (most_us.is_some() || !is_vague));
         let local = local.map(|it| format!(": {}", of_leaderless(cx, it)));
         return format!(
             "The log cannot tell {question}{}{}.",
@@ -72,7 +79,10 @@ pub(super) fn of_outages(cx: &RunContext) -> String {
         }
         _ => format!("{count} outages"),
     };
-    format!("The cluster could not commit for {length}, in {what}.")
+    let gap = unobserved(cx)
+        .map(|it| format!("; the log does not cover another {it}"))
+        .unwrap_or_default();
+    format!("The cluster could not commit for {length}, in {what}{gap}.")
 }
 
 fn no_outage(cx: &RunContext) -> String {
@@ -82,13 +92,13 @@ fn no_outage(cx: &RunContext) -> String {
         return "The log cannot tell whether the cluster could commit.".to_owned();
     }
     match unobserved(cx) {
-        Some(span) => format!("The log shows no outage, but has no lines for {span}."),
+        Some(span) => format!("The log shows no outage, but has a gap of {span}."),
         None => "The log shows no outage.".to_owned(),
     }
 }
 
 fn unobserved(cx: &RunContext) -> Option<Span> {
-    let since_us = cx.setup_end().map_or(0, |it| cx.at_us(it));
+    let since_us = cx.setup_end.map_or(0, |it| cx.at_us(it));
     Some(Span(cx.timelines.unobserved_us(since_us))).filter(|it| it.0 > 0)
 }
 

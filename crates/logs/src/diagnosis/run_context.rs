@@ -25,6 +25,8 @@ pub(super) struct RunContext<'a> {
     pub history: &'a History,
     pub leader_periods: &'a [LeaderPeriod<'a>],
     pub timelines: Timelines,
+    /// The event that ends a new cluster's first election.
+    pub setup_end: Option<usize>,
     /// Whether elections may have been won in lines that were not understood.
     pub may_miss_victories: bool,
     /// The only server that printed lines, if none of them gives its name.
@@ -46,6 +48,7 @@ impl<'a> RunContext<'a> {
             history,
             leader_periods,
             timelines: Timelines::default(),
+            setup_end: None,
             may_miss_victories: false,
             anonymous: None,
         };
@@ -55,6 +58,7 @@ impl<'a> RunContext<'a> {
         cx.may_miss_victories = cx.is_free_text() && !has_victories && !has_failed;
         let only = run.speakers.iter().next().filter(|_| run.speakers.len() == 1);
         cx.anonymous = only.filter(|server| cx.is_named_after_file(*server));
+        cx.setup_end = cx.find_setup_end().filter(|_| history.format.is_production());
         availability::build(&mut cx);
         cx
     }
@@ -131,9 +135,21 @@ impl<'a> RunContext<'a> {
     }
 
     /// Returns the event at which a new cluster got its first lasting leader.
-    pub fn setup_end(&self) -> Option<usize> {
+    fn find_setup_end(&self) -> Option<usize> {
         let mut leaderships = self.leaderships();
-        let first = leaderships.next()?;
+        // HashiCorp's followers do not name the first leader, whose term is 2.
+        let of_bootstrap = self.history.rounds.iter().take_while(|it| it.term == 2).last();
+        let first = leaderships.next();
+        if self.history.format == Format::HashiCorp && first.is_none_or(|it| it.term != 2) {
+            let is_first = |it: &&Leadership| {
+                it.has_victory && of_bootstrap.is_some() && self.has_all_voters(it.begin)
+            };
+            return first
+                .filter(is_first)
+                .map(|it| it.begin)
+                .or(of_bootstrap.filter(|it| it.is_over).map(|it| it.begin));
+        }
+        let first = first?;
         // `vault operator init` elects the only voter, stops Raft, and starts it again.
         let is_init = self.history.format == Format::HashiCorp
             && first.term == 2

@@ -79,8 +79,9 @@ fn for_operator(cx: &RunContext, health: Health, causes: &[Explanation]) -> Stri
             Some("There was a leader afterwards, which the log does not name.".to_owned())
         }
         _ if cx.last_period().leadership.is_some() && !cx.has_shut_down() => {
-            Some("The log names no later leader.".to_owned())
+            Some("No line names a later leader.".to_owned())
         }
+        _ if cx.last_period().leadership.is_none() => Some("No line names a leader.".to_owned()),
         _ => Some(ending(cx)),
     };
     [length, reason, state].into_iter().flatten().collect::<Vec<_>>().join(" ")

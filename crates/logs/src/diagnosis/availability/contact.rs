@@ -104,6 +104,12 @@ impl Tracker<'_> {
             Sign::Leads | Sign::HearsLeader => {
                 let is_exact = self.state.quiet.take().is_none() || self.names_leaders();
                 self.end_leaderless(is_exact.then_some(at), false);
+                let is_same = |(_, event)| self.cx.detail(event) == self.cx.detail(at);
+                if !self.state.led.is_some_and(is_same)
+                    || self.state.is_leader != (sign == Sign::Leads)
+                {
+                    self.end_led(at);
+                }
                 self.state.led.get_or_insert((self.cx.at_us(at), at));
                 self.state.is_leader = sign == Sign::Leads;
             }

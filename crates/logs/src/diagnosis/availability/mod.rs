@@ -18,6 +18,7 @@
 //! - Times are compared across servers, so they are only as good as the clocks.
 
 mod contact;
+mod onset;
 mod outages;
 mod ranges;
 mod servers;

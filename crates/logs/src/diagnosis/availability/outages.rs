@@ -1,19 +1,16 @@
 //! Bounds each outage by the evidence of a working leader before and after it.
 
+use super::onset::{self, DELIVERY_US};
 use super::ranges::{Ranges, TimeRange};
 use super::unavailable::certain_end;
 use super::{Leaderless, Outage};
-use crate::diagnosis::history::{EndKind, Leadership};
+use crate::diagnosis::history::Leadership;
 use crate::diagnosis::run_context::RunContext;
-use crate::diagnosis::scan::is_closed_connection;
 use crate::diagnosis::timeline::LeaderPeriod;
-use crate::{Detail, EventKind, Format};
+use crate::{EventKind, Format};
 
 /// The end of a window after which the log shows no working leader.
 const OPEN_US: u64 = u64::MAX;
-
-/// The time allowed for a peer to report a connection that the operating system has closed.
-const CLOSE_US: u64 = 100_000;
 
 /// Returns the outages, and the times at which a leader had a quorum.
 pub(super) fn find(cx: &RunContext) -> (Vec<Outage>, Ranges) {
@@ -27,33 +24,36 @@ pub(super) fn find(cx: &RunContext) -> (Vec<Outage>, Ranges) {
         (around_traffic(cx), working)
     };
     let outages = windows.iter().filter_map(|window| outage(cx, window));
-    (outages.collect(), working.without(&windows))
+    (outages.collect(), working.without(&windows).without(&cx.timelines.unavailable))
 }
 
 fn outage(cx: &RunContext, window: TimeRange) -> Option<Outage> {
     let (run, timing) = (cx.whole_run(), cx.timelines.timing);
     let is_ongoing = window.until_us == OPEN_US;
+    let length_us = window.length_us();
     let window = window.ending_at(window.until_us.min(run.until_us));
     let certain: Vec<_> = cx.timelines.unavailable.within(window).collect();
-    let is_setup = !is_ongoing && cx.setup_end().is_some_and(|it| window.events[1] <= it);
-    if is_setup || is_ongoing && cx.has_shut_down() {
+    let before = cx.period_at(window.events[0]).leadership;
+    // A log that begins with an election does not show a failure.
+    let is_opening = before.is_none()
+        && !is_ongoing
+        && (!cx.history.format.is_production()
+            || window.length_us() <= timing.timeout_us / 2 + timing.resolution_us
+                && window.from_us == run.from_us);
+    if is_opening || is_ongoing && cx.has_shut_down() {
         return None;
     }
-    let before = cx.period_at(window.events[0]).leadership;
     let has_beginning = before.is_some() || window.from_us > run.from_us;
-    let is_brief = !is_ongoing && window.length_us() <= timing.timeout_us;
+    let is_brief =
+        !is_ongoing && window.length_us() <= timing.timeout_us + 2 * timing.resolution_us;
     let mut events: Vec<_> = certain.first().map(|it| it.events[0]).into_iter().collect();
     events.extend(window.events);
     events.dedup();
     Some(Outage {
         from_us: window.from_us,
         until_us: window.until_us,
-        least_us: certain
-            .iter()
-            .map(|it| it.length_us().saturating_sub(timing.resolution_us))
-            .sum(),
-        most_us: (has_beginning && !is_ongoing)
-            .then(|| window.length_us().saturating_add(timing.resolution_us)),
+        least_us: certain.iter().map(|it| it.length_us()).sum(),
+        most_us: (has_beginning && !is_ongoing).then_some(length_us),
         is_ongoing,
         is_planned: is_brief && before.is_some_and(|it| it.transfer.is_some()),
         events,
@@ -114,21 +114,28 @@ impl<'a> Search<'a> {
 
     fn windows(&self) -> Ranges {
         let cx = self.cx;
-        let changes: Ranges = cx.leader_periods.iter().filter_map(|it| self.change(it)).collect();
+        let setup_end = cx.setup_end;
+        let periods =
+            cx.leader_periods.iter().filter(|it| it.leadership.map(|it| it.begin) >= setup_end);
+        let changes: Ranges = periods.filter_map(|it| self.change(it)).collect();
         let leaderless = cx.run.speakers.iter().flat_map(|it| &cx.timelines.contact(it).leaderless);
         let doubts = leaderless.filter(|it| !self.is_local(it)).map(|it| it.range);
         let doubts = doubts.filter(|it| changes.at(it.from_us).is_none());
-        let troubles = cx.timelines.unavailable.iter().chain(doubts).map(|trouble| {
+        let troubles = cx.timelines.unavailable.iter().chain(doubts);
+        let troubles = troubles.filter(|it| Some(it.events[0]) > setup_end).map(|trouble| {
             let window = match changes.within(trouble).last() {
-                Some(it) if trouble.until_us - it.until_us <= CLOSE_US => trouble,
+                Some(it) if trouble.until_us - it.until_us <= DELIVERY_US => trouble,
                 _ => self.until_recovery(trouble),
             };
             match changes.at(trouble.from_us) {
                 Some(_) => window,
-                None => window.starting_at(self.onset_us(trouble.events[0]).min(trouble.from_us)),
+                None => window
+                    .starting_at(onset::earliest_us(cx, trouble.events[0]).min(trouble.from_us)),
             }
         });
-        changes.iter().chain(troubles).collect()
+        let rounding_us = |it: TimeRange| cx.timelines.timing.rounding_us(cx, it.events[1]);
+        let windows = changes.iter().chain(troubles);
+        windows.map(|it| it.ending_at(it.until_us.saturating_add(rounding_us(it)))).collect()
     }
 
     /// Returns the window around the end of a period's leadership.
@@ -144,7 +151,7 @@ impl<'a> Search<'a> {
         let first = campaigns.filter(|it| *it >= leadership.begin).fold(latest, usize::min);
         let from_us = match leadership.transfer {
             Some(transfer) => cx.at_us(transfer.min(first)),
-            None => self.onset_us(first),
+            None => onset::earliest_us(cx, first),
         };
         let window = match period.next {
             Some(next) if period.has_consecutive_terms() && next.has_victory => {
@@ -200,50 +207,5 @@ impl<'a> Search<'a> {
         } else {
             is_awake && cx.elapsed_us(first, end) > timing.detection_us
         }
-    }
-
-    /// Returns the earliest time at which the trouble that `event` first shows can have begun.
-    fn onset_us(&self, event: usize) -> u64 {
-        let (cx, timing) = (self.cx, self.cx.timelines.timing);
-        let (at_us, server) = (cx.at_us(event), cx.log.events[event].server);
-        let leadership = cx.period_at(event.saturating_sub(1)).leadership;
-        let earliest_us = match leadership.filter(|it| it.has_victory || it.term > 0) {
-            Some(leadership) => cx.at_us(leadership.begin).min(at_us),
-            None => cx.whole_run().from_us,
-        };
-        let member = cx.history.member(server);
-        let Some(life) = member.life_at(event) else { return earliest_us };
-        let unnoticed_us = at_us.saturating_sub(timing.detection_us);
-        let old = life.events.partition_point(|it| cx.at_us(*it) < unnoticed_us);
-        let mut near =
-            life.events[old..].iter().take_while(|it| cx.elapsed_us(event, **it) <= CLOSE_US);
-        let closed = near.find(|it| is_closed_connection(&cx.log.contexts()[**it]));
-        let is_deposed = leadership
-            .and_then(|it| it.end)
-            .is_some_and(|end| end.event == event && matches!(end.kind, EndKind::SteppedDown(_)));
-        let onset_us = match (life.stop.filter(|it| *it <= event), closed) {
-            (Some(stop), _) => cx.at_us(stop),
-            // etcd holds a connection to each peer, and sees at once that it is closed.
-            (_, Some(closed)) if cx.history.format == Format::Etcd && *closed == event => {
-                at_us.saturating_sub(CLOSE_US)
-            }
-            // The server has just started, so it saw nothing of the beginning.
-            _ if old == 0 && !(cx.has_all_voters(event) && !life.is_new) => {
-                let led = &cx.timelines.contact(server).led;
-                let before = &led[..led.partition_point(|it| it.from_us < at_us)];
-                let seen_us = |it: &TimeRange| it.until_us.saturating_sub(timing.detection_us);
-                let had_leader =
-                    matches!(cx.detail(event), Some(Detail::LostLeader { leader: Some(_) }));
-                if had_leader || is_deposed {
-                    unnoticed_us
-                } else {
-                    before.last().map_or(0, seen_us)
-                }
-            }
-            _ if closed.is_some() || cx.has_all_voters(event) => unnoticed_us,
-            // The server itself may have been paused since its previous line.
-            _ => life.events[..old].last().map_or(0, |it| cx.at_us(*it)),
-        };
-        onset_us.max(earliest_us)
     }
 }

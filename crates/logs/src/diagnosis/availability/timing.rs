@@ -16,15 +16,23 @@ pub(in crate::diagnosis) struct Timing {
     pub detection_us: u64,
     /// The shortest silence after which a follower gives up its leader; 0 if unknown.
     pub lease_us: u64,
-    /// The possible error of a duration, because timestamps have only whole seconds.
+    /// The time by which a line may be later than its timestamp, if that has only whole seconds.
     pub resolution_us: u64,
 }
 
 impl Timing {
+    /// Returns the time by which `event` may be later than its timestamp.
+    pub fn rounding_us(self, cx: &RunContext, event: usize) -> u64 {
+        let is_whole = cx.log.contexts()[event].time.is_some_and(|it| it.us % SECOND_US == 0);
+        if is_whole { self.resolution_us } else { 0 }
+    }
+
     pub(super) fn of(cx: &RunContext) -> Self {
         let format = cx.history.format;
         let stated = cx.history.members.iter().filter_map(|it| it.election_timeout);
-        let stated = stated.map(|(timeout_us, _)| timeout_us);
+        // Vault prints the threefold timeout that it uses just after a start.
+        let is_tripled = |us: u64| format == Format::HashiCorp && us.is_multiple_of(3 * SECOND_US);
+        let stated = stated.map(|(us, _)| if is_tripled(us) { us / 3 } else { us });
         let first_round = cx.history.rounds.first().filter(|_| format == Format::HashiCorp);
         let line = first_round.and_then(|it| cx.log.line(cx.log.events[it.begin].line));
         let has_logger = |name: &str| line.as_ref().is_some_and(|it| it.contains(name));
@@ -39,14 +47,16 @@ impl Timing {
         // A candidate retries after one to two timeouts, so slower retries refute the expectation.
         let retry_us = shortest_retry_us(cx).filter(|it| *it > expected_us * 22 / 10);
         let timeout_us = retry_us.unwrap_or(expected_us);
-        let shortest_us = match format {
-            Format::Etcd => stated.clone().min().unwrap_or(0),
-            // These products only let users multiply the library's timeout of a second.
-            _ if ["nomad.raft", "storage.raft"].into_iter().any(has_logger) => SECOND_US,
-            _ => 0,
-        };
-        let mut times = cx.log.contexts()[cx.run.events.clone()].iter().filter_map(|it| it.time);
-        let is_coarse = format.is_production() && times.all(|it| it.us % SECOND_US == 0);
+        // Nomad and Vault only let users multiply the library's timeout of a second.
+        let has_floor = ["nomad.raft", "storage.raft"].into_iter().any(has_logger);
+        let shortest_us = stated.clone().min().unwrap_or(if has_floor { SECOND_US } else { 0 });
+        // etcd 3.4 prints whole seconds in Raft's lines only.
+        let of_raft =
+            cx.history.rounds.iter().map(|it| it.begin).chain(cx.leaderships().map(|it| it.begin));
+        let mut times = of_raft.filter_map(|it| cx.log.contexts()[it].time).peekable();
+        let is_coarse = format.is_production()
+            && times.peek().is_some()
+            && times.all(|it| it.us % SECOND_US == 0);
         let resolution_us = if is_coarse { SECOND_US } else { 0 };
         // Timers are drawn from one to two timeouts. HashiCorp's is not reset by a heartbeat, so it
         // may just miss a silence of one timeout. The rest allows for the heartbeat interval.

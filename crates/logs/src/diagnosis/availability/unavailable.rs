@@ -18,7 +18,9 @@ pub(super) fn find(cx: &RunContext) -> Ranges {
     } else if cx.run.speakers.len() > 1 && !cx.is_free_text() {
         ranges.extend(periods.filter_map(|it| abandoned(cx, it)));
     }
-    ranges.into_iter().collect()
+    let rounding_us = |it: TimeRange| cx.timelines.timing.rounding_us(cx, it.events[0]);
+    let ranges: Ranges = ranges.into_iter().collect();
+    ranges.iter().map(|it| it.starting_at(it.from_us.saturating_add(rounding_us(it)))).collect()
 }
 
 /// Returns the times at which so many voters were down or leaderless that the rest is no majority.
@@ -93,7 +95,11 @@ fn earliest_victory(cx: &RunContext, leadership: &Leadership) -> Option<usize> {
     }
     let answers = &cx.history.answers;
     let vote = answers[..answers.partition_point(|it| it.event < leadership.begin)].last()?;
-    (vote.refusal.is_none() && vote.term == leadership.term).then_some(vote.event)
+    // A request may be delivered long after the election, unless its connection is a new one.
+    let member = cx.history.member(leadership.leader);
+    let since = cx.period_at(vote.event).leadership?.begin;
+    let is_fresh = member.closed_connections.last().is_some_and(|it| *it > since);
+    (is_fresh && vote.term == leadership.term).then_some(vote.event)
 }
 
 /// Returns the time before an unplanned election. Its voters refuse while they hear from a leader,

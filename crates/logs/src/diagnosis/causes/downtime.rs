@@ -102,7 +102,7 @@ fn majority_down(cx: &RunContext) -> Option<(Explanation, std::ops::RangeInclusi
 
 /// Reports the servers that went down unannounced, unless one of `found` does.
 fn crashes(cx: &RunContext, found: &[Explanation]) -> Option<Explanation> {
-    let (removed, setup_end) = (reported::removed(cx), cx.setup_end());
+    let (removed, setup_end) = (reported::removed(cx), cx.setup_end);
     let all = cx.run.speakers.iter().flat_map(|server| {
         cx.timelines.presence(server).downtimes.iter().map(move |it| (server, it))
     });
@@ -141,7 +141,7 @@ fn is_to_stopped_peer(cx: &RunContext, event: usize) -> bool {
 
 /// Reports peers that could not be reached for a while.
 fn lost_contact(cx: &RunContext) -> Option<Explanation> {
-    let (removed, setup_end) = (reported::removed(cx), cx.setup_end());
+    let (removed, setup_end) = (reported::removed(cx), cx.setup_end);
     let mut failures = cx.history.warnings.iter().filter_map(|warning| {
         let WarningKind::Unreachable(peer) = warning.kind else { return None };
         let is_member = !removed.contains(peer) && !removed.contains(warning.server);

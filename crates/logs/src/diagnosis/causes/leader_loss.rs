@@ -2,7 +2,7 @@
 
 use super::silence;
 use crate::diagnosis::availability::{Downtime, TimeRange};
-use crate::diagnosis::history::{EndKind, Leadership, Round, Warning, WarningKind};
+use crate::diagnosis::history::{Answer, EndKind, Leadership, Round, Warning, WarningKind};
 use crate::diagnosis::run_context::RunContext;
 use crate::diagnosis::timeline::LeaderPeriod;
 use crate::read::time::SECOND_US;
@@ -20,6 +20,9 @@ const NEXT_EVENTS: usize = 32;
 
 /// A server that alone ends this many leaderships counts as disruptive.
 const REPEATED_CHALLENGES: usize = 3;
+
+/// A server that resumes after a pause works through its waiting messages within this time.
+const BURST_US: u64 = SECOND_US / 4;
 
 /// The way in which a leadership ended.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -98,7 +101,7 @@ fn of_period(cx: &RunContext, period: &LeaderPeriod) -> Option<LeaderLoss> {
     let is_last = period.next.is_none();
     let silent = silence::followers(cx, leadership);
     let kind = leadership.end.map(|end| end.kind);
-    if is_last && cx.has_shut_down() || cx.setup_end() > Some(leadership.begin) {
+    if is_last && cx.has_shut_down() || cx.setup_end > Some(leadership.begin) {
         return None;
     }
     if let Some(event) = woke_up(cx, period) {
@@ -160,7 +163,12 @@ pub(super) fn recent_warnings<'a>(
     // A frozen leader reports the delay only when it wakes up.
     let end = period.leadership.and_then(|it| it.end).filter(|it| it.kind != EndKind::Restarted);
     let until = until.max(end.map_or(0, |end| end.event));
-    let warnings = cx.history.warnings_in(period.leadership.map_or(0, |it| it.begin), until);
+    // In an excerpt, the first leader was elected before the line that shows it.
+    let is_whole = |it: &&Leadership| {
+        it.has_victory || cx.leaderships().next().is_some_and(|first| first.begin < it.begin)
+    };
+    let warnings =
+        cx.history.warnings_in(period.leadership.filter(is_whole).map_or(0, |it| it.begin), until);
     let recent = warnings.iter().rev().take(RECENT_WARNINGS);
     recent.take_while(move |it| cx.elapsed_us(it.event, leaderless_from) < RECENT_US)
 }
@@ -193,7 +201,7 @@ fn woke_up(cx: &RunContext, period: &LeaderPeriod) -> Option<usize> {
     let (before, after) = events.split_at(events.partition_point(|it| *it < next.begin));
     let timeout_us = cx.timelines.timing.timeout_us;
     let is_silent = cx.elapsed_us(*before.last()?, next.begin) > timeout_us / 2
-        && cx.elapsed_us(next.begin, *after.first()?) > timeout_us / 4;
+        && cx.elapsed_us(next.begin, *after.first()?) > BURST_US;
     (is_silent && leadership.transfer.is_none()).then_some(end)
 }
 
@@ -296,7 +304,14 @@ fn newer_term(
             && cx.history.answers_to(round).all(|it| it.refusal.is_some())
     };
     let own = period.failed.iter().find(is_lone).filter(|_| cx.history.format.is_production());
-    let election = refusal.map(|it| it.event).or(own.map(|it| it.begin))?;
+    // A leader that resumes after a pause also refuses a vote and then sees the term.
+    let was_awake = |refusal: &&Answer| {
+        !cx.has_measured_outages()
+            || cx.elapsed_us(refusal.event, end) > BURST_US
+            || recent_warnings(cx, period)
+                .any(|it| it.server == leadership.leader && cx.elapsed_us(it.event, end) > BURST_US)
+    };
+    let election = refusal.filter(was_awake).map(|it| it.event).or(own.map(|it| it.begin))?;
     let is_alone = period.failed.iter().all(|it| it.candidate == server || it.begin > end);
     let has_other_trouble = recent_warnings(cx, period).any(|it| match it.kind {
         WarningKind::Unreachable(peer) => peer != server && it.event < end,

@@ -256,7 +256,11 @@ fn unreachable(cx: &RunContext, group: &Group) -> Option<Explanation> {
     let (leadership, name) = (group.leadership, cx.name(group.leadership.leader));
     let term = cx.term(leadership.term);
     let (text, events, suggestion) = if let LeaderLoss::Unreachable(event) = group.loss {
-        let text = format!("{} could not reach {name}, which led{term}.", cx.speaker(event));
+        let text = format!(
+            "{} could not reach {name}, the leader{}.",
+            cx.speaker(event),
+            cx.in_terms([leadership.term])
+        );
         (text, vec![event], format!("{name} was down, frozen or cut off."))
     } else {
         let LeaderLoss::FollowerSilent(server) = group.loss else { return None };

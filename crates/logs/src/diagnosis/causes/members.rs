@@ -66,7 +66,10 @@ pub(super) fn unreachable(cx: &RunContext) -> Option<Explanation> {
                 cx.elapsed_us(last, cx.last_event()) > GONE_US && last < warning.event
             });
         let is_member = [peer, warning.server].iter().all(|it| !removed.contains(*it));
-        if is_lasting && is_gone && is_member && !seen.contains(peer) {
+        let is_leader = cx
+            .current_leader()
+            .is_some_and(|it| it.leader == peer && it.last_active > warning.event);
+        if is_lasting && is_gone && is_member && !is_leader && !seen.contains(peer) {
             peers.insert(peer);
             speakers.insert(warning.server);
             events.insert(0, warning.event);

@@ -6,6 +6,7 @@ mod advice;
 mod commit;
 pub(super) mod course;
 mod downtime;
+mod hints;
 mod leader_loss;
 mod leaders;
 mod members;
@@ -68,6 +69,9 @@ pub(super) fn explain(cx: &RunContext, losses: &[Option<LeaderLoss>]) -> Vec<Exp
     found.extend(members::cluster_mismatch(cx));
     found.extend(members::not_a_voter(cx));
     if cx.history.format.is_production() {
+        if found.iter().all(|it| it.cause.kind == CauseKind::PlannedTransfer) {
+            found.extend(hints::explain(cx, losses));
+        }
         downtime::add(cx, &mut found);
         reported::add(cx, &mut found);
     }

@@ -21,7 +21,18 @@ pub(super) fn add(cx: &RunContext, found: &mut Vec<Explanation>) {
         found.retain(|it| {
             it.cause.kind != CauseKind::LeaderStopped || !it.cause.shown.iter().all(is_same)
         });
-        found.push(fatal);
+        let line = |it: &Explanation| cx.log.events[it.cause.shown[0].events[0]].line;
+        // A fatal line about the disk is one cause, with the advice for disks.
+        match found
+            .iter_mut()
+            .find(|it| it.cause.kind == CauseKind::StorageFailure && line(it) == line(&fatal))
+        {
+            Some(storage) => {
+                storage.summary = format!("{} {}", storage.summary, fatal.summary);
+                storage.cause.shown = fatal.cause.shown;
+            }
+            None => found.push(fatal),
+        }
     }
     if found.iter().all(|it| it.cause.kind != CauseKind::SlowServer) {
         found.extend(slow_disk(cx));
@@ -29,7 +40,12 @@ pub(super) fn add(cx: &RunContext, found: &mut Vec<Explanation>) {
     if cx.run.speakers.is_subset(removed(cx)) {
         found.retain(|it| it.cause.kind != CauseKind::NotAVoter);
     }
-    found.extend(membership(cx));
+    // New members seldom explain a failure, and the account lists them.
+    let has_removal =
+        cx.history.warnings.iter().any(|it| matches!(it.kind, WarningKind::Removed(_)));
+    if has_removal || found.is_empty() && cx.timelines.outages.is_empty() {
+        found.extend(membership(cx));
+    }
 }
 
 /// Returns a sentence for each change of the members, with the first event that reports it.

@@ -66,6 +66,13 @@ fn is_trouble(cx: &RunContext, period: &LeaderPeriod, failure: Failure, tallies:
     }
     // An operator's excerpt may hold a single round of a long outage.
     let is_open = period.next.is_none() && cx.current_leader().is_none() && !cx.has_shut_down();
+    let is_campaigning = |it: &Tally| match it.round.is_own {
+        true => cx.timelines.contact(it.round.candidate).ongoing().is_some(),
+        false => {
+            period.leadership.is_none_or(|it| it.end.is_none()) && cx.history.restarts.is_empty()
+        }
+    };
+    let is_open = is_open && tallies.iter().any(is_campaigning);
     let is_excerpt = cx.history.format.is_production() && (is_open || period.skips_terms());
     is_excerpt || attempts(tallies.iter().map(|tally| tally.round)) >= REPEATED
 }

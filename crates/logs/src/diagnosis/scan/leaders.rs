@@ -4,7 +4,7 @@ use super::{Scan, State};
 use crate::diagnosis::history::{End, EndKind, Leadership, Link};
 use crate::event::Message;
 use crate::read::time::SECOND_US;
-use crate::{Content, Context, Detail, Event, EventKind, Server};
+use crate::{Content, Context, Detail, Event, EventKind, Format, Server};
 
 /// A transfer that has not ended the leadership within this time has failed.
 const TRANSFER_US: u64 = 15 * SECOND_US;
@@ -49,6 +49,16 @@ impl Scan<'_> {
                 let transfer = self.state(server).transfer;
                 let position = self.leadership(transfer.unwrap_or(begin).min(begin), leader, 0);
                 self.history.leaderships[position].transfer = transfer;
+            }
+            // HashiCorp's followers name a leader only when they lose it.
+            Some(Detail::LostLeader { leader: Some(leader) })
+                if context.format == Format::HashiCorp
+                    && !self.speakers.contains(leader)
+                    && !self.history.is_alias(leader, self.speakers)
+                    && self.speakers.len() == 1
+                    && !self.has_just_led(leader) =>
+            {
+                self.add(at, leader, 0);
             }
             Some(Detail::QuorumLost) => {
                 if self.state(server).leading.is_none() && !self.has_just_led(server) {

@@ -237,8 +237,16 @@ impl Scan<'_> {
     fn had_entries(&self, at: usize, server: Server) -> bool {
         let member = self.history.member(server);
         let born = member.life_at(at).map_or(at, Life::first);
+        let shows_entries = |at: &usize| match self.log.contexts()[*at].detail {
+            Some(Detail::Members(voters)) => !voters.is_empty(),
+            detail => matches!(detail, Some(Detail::LogEnd(_) | Detail::LostLeader { .. })),
+        };
+        let former = born.checked_sub(1).and_then(|it| member.life_at(it));
         self.history.format == Format::HashiCorp
-            && member.sightings.first().is_some_and(|it| *it < born)
+            && former.is_some_and(|life| {
+                member.sightings.iter().any(|it| (life.first()..born).contains(it))
+                    || life.events.iter().any(shows_entries)
+            })
     }
 
     fn stop(&mut self, at: usize, server: Server) {

@@ -53,7 +53,7 @@ impl Scan<'_> {
             Detail::DiskFull => WarningKind::DiskFull,
             Detail::QuotaExceeded => WarningKind::QuotaExceeded,
             Detail::QuotaCleared => WarningKind::QuotaCleared,
-            Detail::StorageFailure => WarningKind::StorageFailure,
+            Detail::StorageFailure | Detail::CorruptionAlarm => WarningKind::StorageFailure,
             Detail::Panic => WarningKind::Fatal,
             Detail::MemberAdded { member } => WarningKind::Added(member),
             Detail::MemberRemoved { member } => WarningKind::Removed(member),

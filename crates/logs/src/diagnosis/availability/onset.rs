@@ -1,0 +1,77 @@
+//! Bounds how long a failure can have gone unnoticed before the first line that shows it.
+//!
+//! A running server notices within a few election timeouts. A paused one notices only when it
+//! resumes, and its own log looks much the same.
+
+use crate::context::Failure;
+use crate::diagnosis::history::EndKind;
+use crate::diagnosis::run_context::RunContext;
+use crate::diagnosis::scan::is_closed_connection;
+use crate::{Detail, Format};
+
+/// The time allowed for a message, or the closing of a connection, to reach a peer's log.
+pub(super) const DELIVERY_US: u64 = 100_000;
+
+/// The number of a server's lines around an event that are searched for failed connections.
+const NEAR_EVENTS: usize = 200;
+
+/// Returns the earliest time at which the trouble that `event` first shows can have begun.
+pub(super) fn earliest_us(cx: &RunContext, event: usize) -> u64 {
+    let leadership = cx.period_at(event.saturating_sub(1)).leadership;
+    let limit_us = match leadership.filter(|it| it.has_victory || it.term > 0) {
+        // The leader's election is a separate outage.
+        Some(it) => {
+            cx.at_us(it.begin).saturating_add(cx.timelines.timing.rounding_us(cx, it.begin) + 1)
+        }
+        None => cx.whole_run().from_us,
+    };
+    unnoticed_since_us(cx, event).unwrap_or(0).max(limit_us).min(cx.at_us(event))
+}
+
+fn unnoticed_since_us(cx: &RunContext, event: usize) -> Option<u64> {
+    let (timing, server) = (cx.timelines.timing, cx.log.events[event].server);
+    let life = cx.history.member(server).life_at(event)?;
+    if let Some(stop) = life.stop.filter(|it| *it <= event) {
+        return Some(cx.at_us(stop));
+    }
+    let awake_us = cx.at_us(event).saturating_sub(timing.detection_us);
+    let (old, recent) =
+        life.events.split_at(life.events.partition_point(|it| cx.at_us(*it) < awake_us));
+    let near = recent
+        .iter()
+        .copied()
+        .take(NEAR_EVENTS)
+        .take_while(|it| cx.elapsed_us(event, *it) <= DELIVERY_US);
+    let has_failure =
+        |failure| near.clone().any(|it| cx.log.contexts()[it].failure == Some(failure));
+    let leadership = cx.period_at(event.saturating_sub(1)).leadership;
+    // etcd holds a connection to each peer, and sees at once that a process is gone.
+    if cx.history.format == Format::Etcd && !has_failure(Failure::Timeout) {
+        let is_cause = |at: &usize| {
+            let peer = cx.detail(*at).and_then(Detail::peer);
+            let is_needed =
+                leadership.is_some_and(|it| it.leader == server || Some(it.leader) == peer);
+            *at == event || is_needed && cx.elapsed_us(*at, event) > timing.timeout_us / 2
+        };
+        let mut closed = near.clone().filter(|it| is_closed_connection(&cx.log.contexts()[*it]));
+        if let Some(closed) = closed.find(is_cause) {
+            return Some(cx.at_us(closed).saturating_sub(DELIVERY_US));
+        }
+    }
+    let is_deposed = leadership.and_then(|it| it.end).is_some_and(|end| {
+        matches!(end.kind, EndKind::SteppedDown(_))
+            && cx.elapsed_us(event, end.event) < timing.timeout_us
+    });
+    let had_leader = matches!(cx.detail(event), Some(Detail::LostLeader { leader: Some(_) }));
+    match old.last() {
+        Some(_) if has_failure(Failure::Refused) || cx.has_all_voters(event) => Some(awake_us),
+        Some(previous) => Some(cx.at_us(*previous)),
+        None if had_leader || is_deposed => Some(awake_us),
+        // The server has just started, so it saw nothing of the beginning.
+        None => {
+            let led = &cx.timelines.contact(server).led;
+            let before = led[..led.partition_point(|it| it.events[0] < event)].last()?;
+            Some(before.until_us.min(cx.at_us(event)).saturating_sub(timing.detection_us))
+        }
+    }
+}
