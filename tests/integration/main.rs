@@ -11,7 +11,6 @@ mod diagnosis;
 mod histories;
 mod lab;
 mod lessons;
-mod live_etcd;
 mod liveness;
 mod log_helpers;
 mod logs;

@@ -39,6 +39,13 @@ pub enum Task {
     Measure(MeasureOptions),
     /// Plants bugs in a copy of the engine, and reports the swarm seed or the test that finds each.
     Planted(PlantedOptions),
+    /// Stages incidents on real etcd, Nomad or Vault clusters, and grades the log reader's reports.
+    #[command(disable_help_flag = true)]
+    Incidents {
+        /// The products and options; `--help` lists them.
+        #[arg(allow_hyphen_values = true)]
+        arguments: Vec<String>,
+    },
     /// Checks that every library crate keeps the public API of the last release.
     Semver {
         /// Checks only this crate. Can be given several times.
@@ -133,6 +140,7 @@ mod tests {
             ("xtask planted --directed --only parent-hash-unchecked", true),
             ("xtask planted --only no-such-bug", false),
             ("xtask semver --only raftbank-raft --only raftbank", true),
+            ("xtask incidents --only pause nomad --help", true),
             ("xtask semver --only xtask", false),
             ("xtask serve --port 65536", false),
             ("xtask measure --hours 0", false),

@@ -12,6 +12,7 @@ mod build_env;
 mod child;
 mod dist;
 mod error;
+mod incidents;
 mod measure;
 mod page;
 mod planted;
@@ -59,6 +60,7 @@ fn run(task: Task) -> Result<(), Box<dyn Error>> {
     match task {
         Task::Build { folder, debug, site_url } => build(build_env, folder, debug, site_url)?,
         Task::Dist => dist::dist(build_env)?,
+        Task::Incidents { arguments } => incidents::incidents(build_env, &arguments)?,
         Task::Lessons => page::lessons::for_trunk(&build_env)?,
         Task::LogWorker => page::log_worker::for_trunk(build_env)?,
         Task::Serve(options) => serve::serve(build_env, &options)?,

@@ -54,8 +54,15 @@ pub const STEPS: &[Step] = &[
     Step {
         name: "native",
         about: "the tests that need no browser",
-        needs: &[Need::Languages, Need::Etcd],
+        needs: &[Need::Languages],
         run: native,
+    },
+    #[cfg(target_os = "linux")]
+    Step {
+        name: "incidents",
+        about: "the log reader is right about incidents on a real etcd cluster",
+        needs: &[Need::Etcd],
+        run: |build_env, _| crate::incidents::stage(build_env, &[]),
     },
     Step {
         name: "docs",

@@ -1,0 +1,226 @@
+//! Runs a product's servers as processes, and records everything that is done to them.
+
+use crate::error::{Error, Result};
+use crate::node::{FOUNDERS, NAMES, Node};
+use crate::probe::Probe;
+use crate::product::{Driver, Product};
+use crate::truth::{Change, Interval, Leader, ProcessState, Truth, now_us};
+use std::fs::{self, File};
+use std::path::{Path, PathBuf};
+use std::process::{Child, Command};
+use std::sync::Arc;
+use std::sync::mpsc::{self, Receiver, Sender};
+use std::time::{Duration, Instant};
+use std::{env, mem, thread};
+use tempfile::TempDir;
+
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
+const WAIT_MAX: Duration = Duration::from_secs(120);
+
+pub struct Cluster {
+    pub driver: Arc<dyn Driver>,
+    pub nodes: Vec<Node>,
+    pub truth: Truth,
+    processes: [Option<Child>; NAMES.len()],
+    probes: [Option<Probe>; NAMES.len()],
+    write_sender: Sender<Interval>,
+    writes: Receiver<Interval>,
+    logs: PathBuf,
+    _data: TempDir,
+}
+
+/// Returns the name of a server's log. It does not give away the server's name.
+pub fn log_name(server: usize) -> String {
+    format!("{server}.log")
+}
+
+impl Cluster {
+    /// Starts three servers that log into this folder, and waits until all are voters.
+    pub fn start(product: Product, logs: &Path) -> Result<Self> {
+        let (data, driver) = (tempfile::tempdir()?, product.driver());
+        let (write_sender, writes) = mpsc::channel();
+        let mut cluster = Self {
+            driver: driver.clone(),
+            nodes: NAMES.iter().map(|name| Node::new(name, data.path())).collect::<Result<_>>()?,
+            truth: Truth::default(),
+            processes: Default::default(),
+            probes: Default::default(),
+            write_sender,
+            writes,
+            logs: logs.to_owned(),
+            _data: data,
+        };
+        (0..FOUNDERS).try_for_each(|server| cluster.spawn(server))?;
+        poll("the cluster is initialized", || driver.initialize(&mut cluster.nodes))?;
+        (0..FOUNDERS).try_for_each(|server| cluster.activate(server))?;
+        cluster.wait_for_voters(FOUNDERS)?;
+        Ok(cluster)
+    }
+
+    /// Kills all servers and returns the record.
+    pub fn finish(mut self) -> Truth {
+        self.kill_all();
+        Truth { writes: self.writes.try_iter().collect(), ..mem::take(&mut self.truth) }
+    }
+
+    /// Starts a server's process, and does not wait for it.
+    pub fn spawn(&mut self, server: usize) -> Result<()> {
+        let (node, members) = (&self.nodes[server], &self.nodes[..FOUNDERS.max(server + 1)]);
+        fs::create_dir_all(&node.folder)?;
+        let is_first_start = self.state(server).is_none();
+        let path = self.logs.join(log_name(server));
+        let log = if is_first_start {
+            File::create(path)
+        } else {
+            File::options().append(true).open(path)
+        }?;
+        let mut command =
+            self.driver.command(node, members, is_first_start && server < FOUNDERS)?;
+        // The user's settings could point the server at a real cluster or its data.
+        for (name, _) in env::vars_os().filter(|(name, _)| name != "PATH") {
+            if command.get_envs().all(|(own, _)| own != name) {
+                command.env_remove(name);
+            }
+        }
+        command.current_dir(&node.folder).env("HOME", &node.folder).env("TZ", "UTC");
+        self.record(server, ProcessState::Changing);
+        let process = command.stdout(log.try_clone()?).stderr(log).spawn();
+        let program = command.get_program().display().to_string();
+        self.processes[server] = Some(process.map_err(|error| Error::Start(program, error))?);
+        Ok(())
+    }
+
+    /// Waits until a spawned server answers or has exited.
+    pub fn activate(&mut self, server: usize) -> Result<()> {
+        let (driver, node) = (self.driver.clone(), self.nodes[server].clone());
+        poll("a server is activated", || driver.activate(&node))?;
+        let state = poll("a server answers", || match self.has_exited(server) {
+            true => Some(ProcessState::Stopped),
+            false => driver.status(&node).map(|_| ProcessState::Running),
+        })?;
+        self.probes[server] = Some(Probe::start(driver, node, self.write_sender.clone()));
+        self.record(server, state);
+        Ok(())
+    }
+
+    pub fn start_server(&mut self, server: usize) -> Result<()> {
+        self.spawn(server)?;
+        self.activate(server)
+    }
+
+    pub fn kill(&mut self, server: usize) {
+        if let Some(mut process) = self.processes[server].take() {
+            // It may have exited already.
+            _ = process.kill();
+            self.record(server, ProcessState::Stopped);
+            _ = process.wait();
+        }
+    }
+
+    /// Asks a server to shut down, and waits until it has.
+    pub fn stop(&mut self, server: usize, signal: &'static str) -> Result<()> {
+        self.signal(server, signal, ProcessState::Changing)?;
+        poll("a server exits", || self.has_exited(server).then_some(()))?;
+        self.record(server, ProcessState::Stopped);
+        Ok(())
+    }
+
+    pub fn signal(&mut self, server: usize, name: &'static str, state: ProcessState) -> Result<()> {
+        let id = self.processes[server].as_ref().ok_or(Error::Signal(name))?.id();
+        // A signal takes effect at an unknown moment while the shell runs.
+        self.record(server, ProcessState::Changing);
+        let status = Command::new("sh").args(["-c", &format!("kill -{name} {id}")]).status()?;
+        self.record(server, state);
+        status.success().then_some(()).ok_or(Error::Signal(name))
+    }
+
+    pub fn record(&mut self, server: usize, state: ProcessState) {
+        if state == ProcessState::Stopped {
+            self.probes[server] = None;
+        }
+        self.truth.changes.push(Change { at_us: now_us(), server, state });
+    }
+
+    /// Waits until every running server has a leader, and that leader commits a write.
+    pub fn wait_for_leader(&mut self) -> Result<usize> {
+        let status = |server: usize| self.driver.status(&self.nodes[server]);
+        let leader = poll("the servers have a leader", || {
+            let informed = |it| Some((it, status(it).filter(|it| it.knows_leader)?));
+            let mut statuses: Vec<_> = self.running().map(informed).collect::<Option<_>>()?;
+            statuses.retain(|(_, status)| status.is_leader);
+            let [(server, before)] = statuses[..] else { return None };
+            let at_us = now_us();
+            // etcd reports the term of its last applied entry, which a write brings up to date.
+            self.driver.write(&self.nodes[server], at_us)?;
+            let after = status(server).filter(|it| it.is_leader && it.term == before.term)?;
+            Some(Leader { at_us, server, term: after.term })
+        })?;
+        self.truth.leaders.push(leader);
+        Ok(leader.server)
+    }
+
+    pub fn wait_for_voters(&mut self, count: usize) -> Result<()> {
+        let leader = self.wait_for_leader()?;
+        let voters = || self.driver.voter_count(&self.nodes[leader]);
+        poll("the membership is complete", || voters().filter(|it| *it == count).map(drop))
+    }
+
+    /// Records an outage from now, when the leader has just failed, until the last moment at which
+    /// no running server's log had grown.
+    pub fn record_election(&mut self) -> Result<()> {
+        let start = now_us();
+        // The old leader's last messages may still be in flight.
+        thread::sleep(2 * POLL_INTERVAL);
+        let highest = || {
+            let status = |it: usize| self.driver.status(&self.nodes[it]).filter(|it| !it.is_leader);
+            self.running().try_fold(0, |index, it| Some(status(it)?.index.max(index)))
+        };
+        let (before, mut end) = (highest(), start);
+        poll("a new leader appends an entry", || {
+            let asked = now_us();
+            if before.is_none() || highest() != before {
+                return Some(());
+            }
+            end = asked;
+            None
+        })?;
+        self.truth.outages.push(start..end);
+        Ok(())
+    }
+
+    fn running(&self) -> impl Iterator<Item = usize> {
+        (0..NAMES.len()).filter(|server| self.state(*server) == Some(ProcessState::Running))
+    }
+
+    fn state(&self, server: usize) -> Option<ProcessState> {
+        self.truth.states(server).pop().map(|(state, _)| state)
+    }
+
+    fn has_exited(&mut self, server: usize) -> bool {
+        self.processes[server].as_mut().is_none_or(|it| !matches!(it.try_wait(), Ok(None)))
+    }
+
+    /// Kills all servers before it waits for any, so that none logs another's end.
+    fn kill_all(&mut self) {
+        self.processes.iter_mut().flatten().for_each(|process| _ = process.kill());
+        (0..NAMES.len()).for_each(|server| self.kill(server));
+    }
+}
+
+impl Drop for Cluster {
+    fn drop(&mut self) {
+        self.kill_all();
+    }
+}
+
+/// Repeats an attempt until it succeeds.
+pub fn poll<T>(goal: &'static str, mut attempt: impl FnMut() -> Option<T>) -> Result<T> {
+    let start = Instant::now();
+    while start.elapsed() < WAIT_MAX {
+        if let Some(result) = attempt() {
+            return Ok(result);
+        }
+        thread::sleep(POLL_INTERVAL);
+    }
+    Err(Error::Timeout(goal))
+}

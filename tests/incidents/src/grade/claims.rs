@@ -1,0 +1,112 @@
+//! Translates an analysis into the truth's clock and server numbers.
+
+use crate::node::NAMES;
+use crate::truth::Interval;
+use raftbank_logs::{Analysis, CauseKind, ClusterState, Health, Log, Server, ServerState};
+use std::collections::BTreeMap;
+
+/// Everything that an analysis asserts.
+#[derive(Clone, Debug, Default)]
+pub struct Claims {
+    pub headline: String,
+    /// All sentences of the account and the causes.
+    pub text: String,
+    pub violations: usize,
+    /// The state at the end, for each cluster found.
+    pub health: Vec<Health>,
+    /// Each server's displayed name, and the real server if there is one.
+    pub servers: Vec<(String, Option<usize>)>,
+    pub server_states: Vec<(usize, ServerState, Interval)>,
+    pub cluster_states: Vec<(ClusterState, Interval)>,
+    pub outages: Vec<Outage>,
+    /// The leaders with their terms, which are 0 if unknown.
+    pub leaders: Vec<(usize, u64, Interval)>,
+    pub causes: Vec<CauseKind>,
+}
+
+#[derive(Clone, Debug)]
+pub struct Outage {
+    pub window: Interval,
+    pub least_us: u64,
+    pub most_us: Option<u64>,
+}
+
+/// The real server behind each name, ID and address.
+pub struct Aliases(BTreeMap<String, usize>);
+
+impl Aliases {
+    /// Collects the IDs under which each server prints its own file.
+    pub fn new(all_files: &Analysis) -> Self {
+        let log = &all_files.report.log;
+        let mut aliases: BTreeMap<_, _> = NAMES.map(str::to_owned).into_iter().zip(0..).collect();
+        for run in log.run_details() {
+            for event in &log.events[run.events.clone()] {
+                let id = log.id_in(run, event.server).to_owned();
+                aliases.extend(author(log, event.line).map(|server| (id, server)));
+            }
+        }
+        Self(aliases)
+    }
+}
+
+impl Claims {
+    pub fn new(analysis: &Analysis, aliases: &Aliases) -> Self {
+        let log = &analysis.report.log;
+        let origin = origin_us(log);
+        let interval = |from: u64, until: u64| origin + from..origin + until;
+        let violations = analysis.report.findings.len() + analysis.suspicions.len();
+        let mut claims = Self { violations, ..Self::default() };
+        for (run, diagnosis) in log.run_details().iter().zip(&analysis.diagnoses) {
+            let real = |server: Server| {
+                let names = [log.name_in(run, server), log.id_in(run, server)];
+                let own_line = || log.events.iter().find(|it| it.server == server);
+                let named = names.iter().find_map(|name| aliases.0.get(*name).copied());
+                named.or_else(|| author(log, own_line()?.line))
+            };
+            claims.headline += &diagnosis.headline;
+            let shown = diagnosis.causes.iter().flat_map(|cause| &cause.shown);
+            claims.text.extend(diagnosis.account.iter().chain(shown).map(|it| &*it.text));
+            claims.health.push(diagnosis.health);
+            claims.causes.extend(diagnosis.causes.iter().map(|cause| cause.kind));
+            for timeline in &diagnosis.servers {
+                let server = real(timeline.server);
+                claims.servers.push((log.name_in(run, timeline.server).to_owned(), server));
+                claims.server_states.extend(
+                    timeline.intervals.iter().filter_map(|it| {
+                        Some((server?, it.state, interval(it.from_us, it.until_us)))
+                    }),
+                );
+            }
+            let states = diagnosis.cluster.iter();
+            claims
+                .cluster_states
+                .extend(states.map(|it| (it.state, interval(it.from_us, it.until_us))));
+            claims.outages.extend(diagnosis.outages.iter().map(|it| Outage {
+                window: interval(it.from_us, it.until_us),
+                least_us: it.least_us,
+                most_us: it.most_us,
+            }));
+            claims.leaders.extend(diagnosis.periods.iter().filter_map(|it| {
+                let (server, term) = it.leader?;
+                Some((real(server)?, term.into(), interval(it.from_us, it.until_us)))
+            }));
+        }
+        claims
+    }
+}
+
+/// Returns the server whose file has this line.
+fn author(log: &Log, line: u32) -> Option<usize> {
+    log.locate(line)?.0.name.strip_suffix(".log")?.parse().ok()
+}
+
+/// Returns the Unix time of the log's time 0. It is a median, because the reader moves some events
+/// to keep them in order.
+fn origin_us(log: &Log) -> u64 {
+    let origins = log.events.iter().zip(log.contexts()).filter_map(|(event, context)| {
+        serde_json::to_value(context.time?).ok()?["us"].as_u64()?.checked_sub(event.at_us)
+    });
+    let mut origins: Vec<_> = origins.collect();
+    origins.sort_unstable();
+    origins.get(origins.len() / 2).copied().unwrap_or(0)
+}

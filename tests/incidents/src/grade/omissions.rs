@@ -1,0 +1,64 @@
+//! Finds what a right report must say and this one does not.
+
+use super::claims::Claims;
+use super::{SECOND_US, overlap_us, show};
+use crate::incident::Incident;
+use crate::node::NAMES;
+use crate::truth::Truth;
+use raftbank_logs::{CauseKind, Health};
+
+/// The length above which an outage outlasts every product's election timeout, so that the logs must
+/// show at least half of it.
+const LONG_OUTAGE_US: u64 = 11 * SECOND_US;
+
+pub fn find(claims: &Claims, incident: Incident, truth: &Truth) -> Vec<String> {
+    let mut missing = Vec::new();
+    let mut require = |is_there: bool, fact: String| missing.extend((!is_there).then_some(fact));
+    for (name, real) in &claims.servers {
+        require(real.is_none_or(|it| NAMES[it] == name), format!("the name of {name}"));
+    }
+    for name in truth.subjects.iter().map(|server| NAMES[*server]) {
+        require(claims.text.contains(name), format!("what happened to {name}"));
+    }
+    for outage in truth.outages.iter().filter(|it| !it.is_empty()) {
+        let length_us = outage.end - outage.start;
+        let least_us = if length_us > LONG_OUTAGE_US { length_us / 2 } else { 0 };
+        let mut reported = claims.outages.iter().filter(|it| overlap_us(&it.window, outage) > 0);
+        require(reported.any(|it| it.least_us >= least_us), format!("the outage {}", show(outage)));
+    }
+    for real in &truth.leaders {
+        let is_reported = claims.leaders.iter().any(|(server, term, _)| {
+            *server == real.server && real.term.is_none_or(|it| it == *term)
+        });
+        require(is_reported, format!("that {} led", NAMES[real.server]));
+    }
+    let causes = right_causes(incident);
+    let has_cause = causes.is_empty() || causes.iter().any(|it| claims.causes.contains(it));
+    require(has_cause, format!("one of the causes {causes:?}"));
+    let ends_right = match incident {
+        Incident::NoRecovery => claims.health == [Health::Stuck],
+        _ => matches!(claims.health[..], [Health::Steady | Health::Recovered]),
+    };
+    require(ends_right, format!("the state at the end, which it calls {:?}", claims.health));
+    missing.dedup();
+    missing
+}
+
+/// Returns the causes of which a right report names one.
+fn right_causes(incident: Incident) -> &'static [CauseKind] {
+    use CauseKind::*;
+    match incident {
+        Incident::Calm => &[],
+        Incident::KillLeader => &[LeaderStopped, ServerDown],
+        Incident::KillFollower => &[ServerDown],
+        // No log can tell a suspended process from one that is slow or cut off.
+        Incident::Pause => &[SlowServer, Unreachable],
+        Incident::TwoDown | Incident::FollowersDown | Incident::NoRecovery => {
+            &[MajorityLost, ServerDown]
+        }
+        Incident::Wipe => &[EmptyDisk],
+        Incident::RollingRestart => &[PlannedTransfer, LeaderStopped],
+        Incident::Membership => &[MembershipChange],
+        Incident::Handover => &[PlannedTransfer],
+    }
+}

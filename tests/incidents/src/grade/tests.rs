@@ -1,0 +1,87 @@
+//! Checks that the grader notices each kind of mistake in an otherwise right report.
+
+use super::claims::{Claims, Outage};
+use super::*;
+use crate::truth::{Change, Leader, ProcessState};
+use raftbank_logs::{CauseKind, ClusterState, Health, ServerState};
+
+fn seconds(from: u64, until: u64) -> Interval {
+    from * SECOND_US..until * SECOND_US
+}
+
+/// Grades an edited report of an incident in which alpha, the leader, is down from second 10 to 22.
+fn grade(edit: fn(&mut Claims)) -> (Vec<String>, Vec<String>) {
+    let changes =
+        [(0, ProcessState::Running), (10, ProcessState::Stopped), (22, ProcessState::Running)];
+    let truth = Truth {
+        changes: changes
+            .map(|(at, state)| Change { at_us: at * SECOND_US, server: 0, state })
+            .into(),
+        leaders: vec![Leader { at_us: 5 * SECOND_US, server: 0, term: Some(2) }],
+        writes: vec![seconds(1, 2), seconds(8, 9), seconds(23, 24), seconds(28, 29)],
+        outages: vec![seconds(10, 22)],
+        subjects: vec![0],
+    };
+    let mut claims = Claims {
+        text: "alpha was down.".to_owned(),
+        health: vec![Health::Recovered],
+        servers: vec![("alpha".to_owned(), Some(0))],
+        server_states: vec![(0, ServerState::Down, seconds(11, 22))],
+        cluster_states: vec![(ClusterState::Unavailable, seconds(11, 23))],
+        outages: vec![Outage { window: seconds(9, 23), least_us: 12 * SECOND_US, most_us: None }],
+        leaders: vec![(0, 2, seconds(1, 10))],
+        causes: vec![CauseKind::MajorityLost],
+        ..Claims::default()
+    };
+    edit(&mut claims);
+    let incident = Incident::TwoDown;
+    (
+        falsehoods::find(&claims, incident, &truth, SLACK_US),
+        omissions::find(&claims, incident, &truth),
+    )
+}
+
+type Case = (&'static str, fn(&mut Claims));
+
+#[test]
+fn a_right_report_passes() {
+    assert_eq!(grade(|_| {}), (vec![], vec![]));
+}
+
+#[test]
+fn each_false_claim_is_found() {
+    let cases: [Case; 12] = [
+        ("violated", |it| it.violations = 1),
+        ("several clusters", |it| it.health.push(Health::Steady)),
+        ("stuck", |it| it.health[0] = Health::Stuck),
+        ("planned-transfer", |it| it.causes.push(CauseKind::PlannedTransfer)),
+        ("one more server", |it| it.servers.push(("3f1c".to_owned(), Some(0)))),
+        ("alpha was up", |it| it.server_states[0].1 = ServerState::Up),
+        ("alpha was down", |it| it.server_states[0].2 = seconds(9, 22)),
+        ("was available", |it| it.cluster_states[0].0 = ClusterState::Available),
+        ("was unavailable", |it| it.cluster_states[0].1 = seconds(11, 25)),
+        ("at most", |it| it.outages[0].most_us = Some(548_000)),
+        ("at least", |it| it.outages[0].least_us = 17 * SECOND_US),
+        ("bravo led", |it| it.leaders[0].0 = 1),
+    ];
+    for (expected, edit) in cases {
+        let (found, _) = grade(edit);
+        assert!(matches!(&found[..], [it] if it.contains(expected)), "{expected}: {found:?}");
+    }
+}
+
+#[test]
+fn each_omission_is_found() {
+    let cases: [Case; 6] = [
+        ("the name", |it| it.servers[0].0 = "3f1c".to_owned()),
+        ("happened to alpha", |it| it.text.clear()),
+        ("the outage", |it| it.outages[0].least_us = SECOND_US),
+        ("alpha led", |it| it.leaders.clear()),
+        ("causes", |it| it.causes.clear()),
+        ("at the end", |it| it.health[0] = Health::Unstable),
+    ];
+    for (expected, edit) in cases {
+        let (_, found) = grade(edit);
+        assert!(matches!(&found[..], [it] if it.contains(expected)), "{expected}: {found:?}");
+    }
+}

@@ -1,0 +1,65 @@
+//! The record of what really happened, made without reading a log. Times are microseconds since the
+//! Unix epoch, and servers are positions in [`NAMES`](crate::node::NAMES).
+
+use serde::{Deserialize, Serialize};
+use std::ops::Range;
+use std::time::{SystemTime, UNIX_EPOCH};
+
+pub type Interval = Range<u64>;
+
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct Truth {
+    /// The changes of the processes' states, in order.
+    pub changes: Vec<Change>,
+    /// The leaders at moments when all running servers had one and a write succeeded.
+    pub leaders: Vec<Leader>,
+    /// The successful writes, from request to response. Each was committed within its interval.
+    pub writes: Vec<Interval>,
+    /// The intervals in which the cluster certainly could not commit.
+    pub outages: Vec<Interval>,
+    /// The servers that a right report names.
+    pub subjects: Vec<usize>,
+}
+
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+pub struct Change {
+    pub at_us: u64,
+    pub server: usize,
+    pub state: ProcessState,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ProcessState {
+    /// The process is starting or stopping, so that both "up" and "down" are true of it.
+    Changing,
+    Running,
+    Paused,
+    Stopped,
+}
+
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+pub struct Leader {
+    pub at_us: u64,
+    pub server: usize,
+    pub term: Option<u64>,
+}
+
+impl Truth {
+    /// Returns the longest intervals that can lie between one commit of a write and the next.
+    pub fn write_gaps(&self) -> impl Iterator<Item = Interval> {
+        let starts = [0].into_iter().chain(self.writes.iter().map(|it| it.start));
+        let ends = self.writes.iter().map(|it| it.end).chain([u64::MAX]);
+        starts.zip(ends).map(|(start, end)| start..end)
+    }
+
+    /// Returns a server's states, in order. The last one has no end.
+    pub fn states(&self, server: usize) -> Vec<(ProcessState, Interval)> {
+        let changes = || self.changes.iter().filter(|it| it.server == server);
+        let ends = changes().skip(1).map(|it| it.at_us).chain([u64::MAX]);
+        changes().zip(ends).map(|(it, end)| (it.state, it.at_us..end)).collect()
+    }
+}
+
+pub fn now_us() -> u64 {
+    SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default().as_micros() as u64
+}
