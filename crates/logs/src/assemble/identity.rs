@@ -109,23 +109,29 @@ fn drop_unmatched_gossip(records: &mut Records, names: &Names, given: &BTreeMap<
         return;
     }
     let (mut possible, mut peers, mut lost) = <(Servers, Servers, Servers)>::default();
-    let mut unmatched = Vec::new();
+    let (mut unmatched, mut ignored) = (Vec::new(), Vec::new());
     for (position, _) in (0..).zip(&records.origins).filter(|(_, it)| it.group == 0) {
         let (event, context) = records.at(position);
         match (event.what, context.detail) {
             (_, Some(Detail::LeaderIs { leader, .. })) => match names.target(leader) {
+                // A server's own lines tell when it leads, and gossip may be old.
+                Some(leader) if leader == event.server && context.is_guess => {
+                    ignored.push(position as usize)
+                }
                 Some(leader) => possible.insert(leader),
                 None => unmatched.push(position as usize),
             },
             (EventKind::Lead { .. }, _) => possible.insert(event.server),
-            (_, Some(Detail::LostLeader { leader })) => lost.extend(leader),
+            (_, Some(Detail::LostLeader { leader })) if unmatched.is_empty() => lost.extend(leader),
+            (_, Some(Detail::LostLeader { leader })) => possible.extend(leader),
             _ => peers.extend(context.named(event).iter().filter(|it| *it != event.server)),
         }
     }
     possible.extend(peers.iter().filter(|it| !lost.contains(*it)));
     if possible.iter().any(|it| !given.contains_key(&names.target(it).unwrap_or(it))) {
-        unmatched.into_iter().for_each(|it| records.contexts[it].detail = Some(Detail::Alive));
+        ignored.append(&mut unmatched);
     }
+    ignored.into_iter().for_each(|it| records.contexts[it].detail = Some(Detail::Alive));
 }
 
 /// Keys the names by ID, and adds the ID to each name that several servers have.

@@ -12,8 +12,8 @@ const MAX_CHARS: usize = 200;
 
 /// The words that precede the error in lines without fields: those of etcd up to 3.4, and of
 /// HashiCorp's Raft up to 1.1.1. The error follows the next colon, or is in parentheses.
-const INTRODUCTIONS: [&str; 5] =
-    ["could not connect", "ailed to ", "cannot ", "Error connecting", "is unhealthy"];
+const INTRODUCTIONS: [&str; 4] =
+    ["could not connect", "ailed to ", "Error connecting", "is unhealthy"];
 
 /// The kind of error with which a connection to a peer failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -36,7 +36,7 @@ impl Failure {
             (Self::NoRoute, &["lookup ", "no route to host", "network is unreachable"]),
             (Self::Refused, &["connection refused", "actively refused"]),
             (Self::Timeout, &["timeout", "timed out", "deadline exceeded"]),
-            (Self::Closed, &["EOF", "connection reset", "broken pipe", "closed"]),
+            (Self::Closed, &["EOF", "connection reset", "broken pipe", "stream closed"]),
         ];
         let error = line.error()?;
         let kind = kinds.iter().find(|(_, signs)| signs.iter().any(|sign| error.contains(sign)));

@@ -144,9 +144,8 @@ impl Reader {
         }
         if result.is_ok() {
             let first_line = self.files.last().map_or(1, |file| file.lines.end);
-            let lines = first_line..self.lines.len() as u32 + 1;
-            self.records.end_file(lines.clone());
-            self.files.push(SourceFile { name, lines });
+            self.files.push(SourceFile { name, lines: first_line..self.lines.len() as u32 + 1 });
+            self.records.end_file();
         }
         self.decoder = Decoder::default();
         (self.file_start, self.searched) = (self.text.len(), self.text.len());
@@ -168,10 +167,11 @@ impl Reader {
     }
 
     /// Assembles the log, even if it has no events.
-    fn into_log(self, notices: Vec<String>) -> Result<Log, Unusable> {
+    fn into_log(mut self, notices: Vec<String>) -> Result<Log, Unusable> {
         if trim(&self.text).is_empty() {
             return Err(Unusable::Empty);
         }
+        self.records.finish();
         let (text, lines, files, is_cut) = (self.text, self.lines, self.files, self.is_cut);
         Ok(assemble::log(Log { text, lines, files, is_cut, notices, ..Log::empty() }, self.records))
     }

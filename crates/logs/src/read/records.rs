@@ -14,7 +14,6 @@ use crate::event::{Event, EventKind, Server};
 use crate::format::{self, Mappings, production};
 use crate::log::Fault;
 use std::collections::{BTreeMap, BTreeSet};
-use std::ops::Range;
 
 /// The largest accepted log index, low enough that arithmetic on it cannot overflow.
 const MAX_INDEX: u64 = u64::MAX / 4;
@@ -63,31 +62,35 @@ impl Records {
         Self { mappings, ..Self::default() }
     }
 
-    /// Finishes a file: adds each server's last line, and removes the events of other programs.
-    pub fn end_file(&mut self, lines: Range<u32>) {
+    /// Finishes a file. Each server's last line becomes a note that shows how long it ran.
+    pub fn end_file(&mut self) {
         let streams = std::mem::take(&mut self.sources).into_values();
-        let has_tests = self.marks.last().is_some_and(|(line, _)| lines.contains(line));
-        let (mut rejected, mut servers) = (BTreeSet::new(), 0);
-        for number in streams {
-            let stream = &self.streams[number];
-            if let Some(fault) = stream.survey.verdict().filter(|_| !has_tests) {
-                self.unsupported.push(fault);
-                rejected.insert(number as u32);
-            } else if let Some(format) = stream.production {
-                if !stream.has_raft {
-                    rejected.insert(number as u32);
-                } else if servers < MAX_SERVERS {
-                    servers += 1;
-                    for (line, detail) in stream.last_lines().into_iter().flatten() {
-                        self.insert_note(number, format, line, detail);
-                    }
-                }
+        let servers = streams.filter_map(|it| Some((it, self.streams[it].production?)));
+        for (stream, format) in Vec::from_iter(servers.take(MAX_SERVERS)) {
+            for (line, detail) in self.streams[stream].last_lines().into_iter().flatten() {
+                self.insert_note(stream, format, line, detail);
             }
         }
-        if !rejected.is_empty() {
-            self.remove_streams(&rejected, lines.start);
-        }
         self.file += 1;
+    }
+
+    /// Finishes reading, and removes the events of unsupported products and of client agents.
+    pub fn finish(&mut self) {
+        let is_free_text =
+            !self.marks.is_empty() || self.streams.iter().any(|it| it.survey.is_free_text());
+        let mut rejected = BTreeSet::new();
+        for (number, stream) in (0..).zip(&self.streams) {
+            let verdict = stream.survey.verdict(is_free_text);
+            if verdict.is_some() || stream.production.is_some() && !stream.has_raft {
+                rejected.insert(number);
+            } else {
+                self.zone = self.zone.into_iter().chain(stream.zone).reduce(TimeZone::merge);
+            }
+            self.unsupported.extend(verdict);
+        }
+        if !rejected.is_empty() {
+            self.remove_streams(&rejected);
+        }
     }
 
     /// Turns a skipped line into a note.
@@ -110,11 +113,9 @@ impl Records {
         self.skipped -= 1;
     }
 
-    /// Removes the events of these streams of the file that begins at `first_line`.
-    fn remove_streams(&mut self, streams: &BTreeSet<u32>, first_line: u32) {
-        let start = self.events.partition_point(|event| event.line < first_line);
-        let (mut kept, mut last_line) = (start, None);
-        for position in start..self.events.len() {
+    fn remove_streams(&mut self, streams: &BTreeSet<u32>) {
+        let (mut kept, mut last_line) = (0, None);
+        for position in 0..self.events.len() {
             let line = self.events[position].line;
             if streams.contains(&self.origins[position].stream) {
                 self.skipped += usize::from(last_line.replace(line) != Some(line));
@@ -172,22 +173,39 @@ impl Records {
         let is_fatal = server.is_some() && self.marks.is_empty() && production::is_fatal(line);
         if let Some(mark) = tester::parse(line).filter(|_| !is_fatal) {
             self.skipped += 1;
+            self.streams[stream].survey.has_format = true;
             return self.marks.push((number, mark));
         }
         let mut format = format::parse(line, &self.mappings, &mut self.output);
         let is_own = server.is_some_and(|server| is_fatal || production::has_style(line, server));
-        if is_own && matches!(format, None | Some(Format::Prose)) {
+        // Go repeats the message that the logger has just printed.
+        let is_echo = is_fatal && line.time.is_none() && self.streams[stream].has_panicked;
+        if is_echo || is_own && matches!(format, None | Some(Format::Prose)) {
             self.output.discard();
-            if is_fatal && !self.streams[stream].has_panicked {
+            if is_fatal && !is_echo {
                 production::crash(line, &mut self.output);
             }
             format = server.filter(|_| self.output.has_events());
             self.output.product = server;
         }
-        let format = self.place_launch(stream, line.time.or(envelope.time), format);
+        // Up to 3.4, etcd leaves the timestamps to the journal.
+        let collected = envelope.time.filter(|_| self.output.product == Some(Format::Etcd));
+        let format = self.place_launch(stream, line.time.or(collected), format);
         self.streams[stream].survey.add(number, line, format, &self.output);
         if let Some(format) = format {
             return self.add(number, line, envelope, format, text);
+        }
+        if !self.streams[stream].groups.is_empty()
+            && self.output.product == Some(Format::RaftRs)
+            && production::is_fatal(line)
+        {
+            // TiKV's process takes its server in every region with it.
+            production::crash(line, &mut self.output);
+            for group in std::mem::take(&mut self.streams[stream].groups) {
+                self.output.group = group;
+                self.add(number, line, envelope, Format::RaftRs, text);
+            }
+            return self.streams[stream].groups.clear();
         }
         self.unread.add(number, line);
         if let Some(why) = self.output.fault.take() {
@@ -196,7 +214,7 @@ impl Records {
         self.skipped += 1;
         let (stream, product) = (&mut self.streams[stream], self.output.product);
         let is_own = product.is_some() && (product == server || stream.production.is_none());
-        stream.skip(number, line.time, envelope, is_own);
+        stream.skip(number, line.time, collected, is_own);
     }
 
     /// Leaves one launch for each process, on a line with a time. Returns the line's format.
@@ -238,9 +256,7 @@ impl Records {
         }
         let stream = self.stream(envelope.source);
         let Output { group, speaker, time, is_guess, .. } = self.output;
-        let time = self.streams[stream].time(time.or(line.time), envelope.time);
-        let zone = time.and_then(|time| TimeZone::of(time, envelope.offset_s));
-        self.zone = self.zone.into_iter().chain(zone).reduce(TimeZone::merge);
+        let time = self.streams[stream].time(time.or(line.time), envelope);
         self.cues.extend(self.output.cue.take().map(|cue| (number, cue)));
         let server_format = Some(format).filter(|it| it.is_production() && group == 0);
         let message = span(text, &line.message).unwrap_or_default();
@@ -260,6 +276,7 @@ impl Records {
             let (stream, group) = (stream as u32, group as u16);
             self.origins.push(Origin { stream, group, has_speaker: speaker.is_some() });
         }
+        self.streams[stream].groups.extend(Some(group).filter(|it| *it > 0));
         self.streams[stream].set_server(server_format, envelope);
     }
 

@@ -3,10 +3,12 @@
 //! A healthy server prints nothing about Raft for hours, so its other lines show when it ran. Only
 //! those that bound a process become events.
 
+use super::TimeZone;
 use super::envelope::Envelope;
 use super::time::{SECOND_US, Timestamp};
 use super::unsupported::Survey;
 use crate::context::{Detail, Format};
+use std::collections::BTreeSet;
 
 /// Lines that follow each other within this time may belong to one launch.
 const LAUNCH_US: u64 = SECOND_US;
@@ -35,6 +37,9 @@ pub(crate) struct Stream {
     launch: Option<Timestamp>,
     quiet: QuietLines,
     pub(super) survey: Survey,
+    pub(super) zone: Option<TimeZone>,
+    /// The named Raft groups that have printed since the last crash.
+    pub(super) groups: BTreeSet<usize>,
 }
 
 /// The timed lines since the last event.
@@ -52,18 +57,17 @@ impl Stream {
     /// Returns a line's time on the program's clock. A line without its own timestamp, such as a
     /// panic, is placed by the collector's time since the previous line, because the collector may
     /// be in another zone.
-    pub(super) fn time(
-        &mut self,
-        own: Option<Timestamp>,
-        collected: Option<Timestamp>,
-    ) -> Option<Timestamp> {
-        let collected = collected.map(|it| it.nearest_to(self.last_collected));
+    pub(super) fn time(&mut self, own: Option<Timestamp>, envelope: Envelope) -> Option<Timestamp> {
+        let collected = envelope.time.map(|it| it.nearest_to(self.last_collected));
         let time = match (own, self.last.zip(self.last_collected)) {
             (Some(own), _) => own.nearest_to(self.last),
             (None, Some((last, then))) => last.offset(collected?.us.wrapping_sub(then.us) as i64),
             (None, None) => collected?,
         };
         (self.last, self.last_collected) = (Some(time), collected);
+        let zone =
+            TimeZone::of(time, envelope.offset_s).filter(|_| own.is_some() || self.zone.is_none());
+        self.zone = self.zone.into_iter().chain(zone).reduce(TimeZone::merge);
         Some(time)
     }
 
@@ -91,12 +95,16 @@ impl Stream {
         &mut self,
         number: u32,
         own: Option<Timestamp>,
-        envelope: Envelope,
+        collected: Option<Timestamp>,
         is_own: bool,
     ) {
-        let time = own.or(envelope.time.filter(|_| is_own && self.last == self.last_collected));
+        let time = own.or(collected.filter(|_| is_own && self.last == self.last_collected));
         let time = time.filter(|time| self.last.is_none_or(|last| last.clock == time.clock));
         let Some(time) = time.map(|time| self.nearest(time)) else { return };
+        // A banner or a stack trace may quote a date.
+        if !is_own && self.last.is_some_and(|last| time.us < last.us) {
+            return;
+        }
         let quiet = &mut self.quiet;
         quiet.end = Some((number, time));
         if is_own {
@@ -129,6 +137,8 @@ impl Stream {
         match detail {
             Some(Detail::Launch) => self.launch = time,
             Some(Detail::Alive | Detail::ElectionTimeout { .. } | Detail::ShutdownBegan) => {}
+            // Consul's clients hear of new leaders too.
+            Some(Detail::LeaderIs { term: 0, .. }) => {}
             _ => (self.launch, self.has_raft) = (None, true),
         }
         self.has_panicked = detail == Some(Detail::Panic);

@@ -4,6 +4,7 @@
 //! to different groups, or to another protocol, so such a log is rejected as a whole.
 
 use super::line::Line;
+use super::names;
 use super::output::Output;
 use super::time::Clock;
 use crate::context::Format;
@@ -16,7 +17,7 @@ use std::sync::LazyLock;
 const SAMPLE_LINES: usize = 200;
 
 /// Products, each with a pattern for its log prefix or its source files.
-const PRODUCTS: [(&str, &str); 20] = [
+const PRODUCTS: &[(&str, &str)] = &[
     ("RabbitMQ or another Erlang program", r"\] <\d+\.\d+\.\d+> "),
     ("ZooKeeper", r"\[myid[:=]|QuorumPeer|FastLeaderElection|apache\.zookeeper"),
     ("NATS", r"^\[\d+\] [\d/]+ [\d:.]+ \[(INF|WRN|DBG|ERR|TRC|FTL)\] |RAFT \[\w+ - "),
@@ -36,28 +37,33 @@ const PRODUCTS: [(&str, &str); 20] = [
     ("Atomix", r"io\.atomix\.|RaftServer\{[\w-]+-partition-"),
     ("Hazelcast", r"com\.hazelcast\.|CPGroupId\{"),
     ("Dragonboat", r"\[\d{5}:\d{5}\]"),
+    ("NuRaft", r"\[handle_\w+\.cxx:\d+"),
+    ("OpenRaft", r" openraft::"),
+    ("ArangoDB", r"\[[0-9a-f]{5}\] \{\w+\} "),
+    ("Tarantool", r"\] main\S* .*[IWE]> "),
+    ("TDengine", r" vgId:\d+, "),
     ("Open vSwitch", r"Z\|\d+\|\w+\|[A-Z]+\|"),
 ];
 
 static SIGNATURES: LazyLock<RegexSet> = LazyLock::new(|| {
-    let patterns = PRODUCTS.map(|(_, pattern)| pattern);
+    let patterns = PRODUCTS.iter().map(|(_, pattern)| pattern);
     RegexSetBuilder::new(patterns).unicode(false).build().expect("the regexes are valid")
 });
 
 /// Counts of a stream's lines that show what kind of program printed them.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Survey {
-    /// Whether a line has a supported format other than free text.
-    has_format: bool,
+    /// Whether a line is a test's, or has a supported format other than free text.
+    pub has_format: bool,
     first_line: Option<u32>,
     lines: usize,
-    /// The lines with a date, which a service prints and a debug statement often does not.
+    /// The lines with a date, and those of an access log. A debug statement often has none.
     dated: usize,
-    /// The dated lines that were searched, and those of them with a product's signature.
+    /// The timed lines that were searched, and those of them with a product's signature.
     sampled: usize,
     signed: usize,
     product: Option<&'static str>,
-    /// Whether a line of free text tells an action of a server that it names, or is unambiguous.
+    /// Whether a line of free text clearly tells an action of a Raft server.
     has_action: bool,
 }
 
@@ -69,10 +75,10 @@ impl Survey {
         }
         self.first_line.get_or_insert(number);
         self.lines += 1;
-        let is_dated = line.time.is_some_and(|it| it.clock >= Clock::Year);
+        let is_dated =
+            line.time.is_some_and(|it| it.clock >= Clock::Year) || line.text.contains(" HTTP/1.");
         self.dated += usize::from(is_dated && out.product.is_none() && !out.has_fault());
-        self.has_action |= (out.speaker.is_some() || !out.is_guess)
-            && out.events.iter().any(|(kind, _)| *kind != EventKind::Note);
+        self.has_action = self.has_action || is_clear_action(line, out);
         if self.sampled < SAMPLE_LINES && (line.time.is_some() || line.json.is_some()) {
             self.sampled += 1;
             if let Some(product) = SIGNATURES.matches(line.text.as_bytes()).iter().next() {
@@ -82,14 +88,21 @@ impl Survey {
         }
     }
 
+    /// Whether the stream is the debug output of a Raft.
+    pub fn is_free_text(&self) -> bool {
+        self.has_action && !self.has_format && self.known_product().is_none()
+    }
+
+    fn known_product(&self) -> Option<&'static str> {
+        self.product.filter(|_| 2 * self.signed >= self.sampled)
+    }
+
     /// Returns the stream's first line and an explanation, if its format is not supported.
-    pub fn verdict(&self) -> Option<Fault> {
+    /// `is_free_text` is for the whole log, because a follower's file may have no clear line.
+    pub fn verdict(&self, is_free_text: bool) -> Option<Fault> {
         let line = self.first_line.filter(|_| !self.has_format)?;
-        let product = match self.product {
-            Some(product) if 2 * self.signed >= self.sampled => product,
-            _ if !self.has_action && 2 * self.dated > self.lines => "an unknown program",
-            _ => return None,
-        };
+        let is_service = !is_free_text && 2 * self.dated > self.lines;
+        let product = self.known_product().or(is_service.then_some("an unknown program"))?;
         let why = format!(
             "{UNSUPPORTED}: this looks like the log of {product}. Raftbank reads etcd, HashiCorp \
              Raft (Consul, Nomad, Vault), raft-rs, KRaft and the debug output of your own Raft. \
@@ -97,4 +110,21 @@ impl Survey {
         );
         Some(Fault { line, why })
     }
+}
+
+/// Whether the line's events rest on more than a number near a word such as `leader`.
+fn is_clear_action(line: &Line, out: &Output) -> bool {
+    // Go's `log` package is what most students print with.
+    let is_go = line.text.as_bytes().get(4) == Some(&b'/');
+    let names_server = || {
+        let words =
+            line.message.split(|it: char| !it.is_alphanumeric()).filter(|it| !it.is_empty());
+        let is_name = |it: &str| it.starts_with(char::is_alphabetic) && names::number(it).is_some();
+        words.clone().zip(words.skip(1)).any(|(a, b)| is_name(a) || is_name(&format!("{a}{b}")))
+    };
+    out.events.iter().any(|(kind, _)| match kind {
+        EventKind::Note => false,
+        EventKind::Timeout { term: 1.. } => true,
+        _ => is_go || !out.is_guess || kind.term() > 0 && out.speaker.is_some() && names_server(),
+    })
 }

@@ -315,6 +315,7 @@ impl State {
                     self.votes.insert(from);
                 }
             }
+            Detail::Unanswered { peer } => self.asked.insert(peer),
             Detail::LeaderIs { leader, term } if leader == own => self.lead(own, term),
             Detail::LeaderIs { leader, .. } => self.follow(leader),
             Detail::LostLeader { .. } if self.role != Some(Role::Leader) => {

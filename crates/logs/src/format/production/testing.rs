@@ -2,7 +2,7 @@
 
 use crate::context::{Detail, Format};
 use crate::event::EventKind;
-use crate::{Analysis, Examination, Log, Reader};
+use crate::{Analysis, Examination, FileSet, Log, Options, Reader};
 use expect_test::Expect;
 
 /// Reads and analyses a log of these lines.
@@ -22,6 +22,27 @@ pub(super) fn read(text: &str) -> Option<Log> {
     let mut reader = Reader::new();
     reader.push(text.as_bytes()).ok()?;
     reader.finish().ok().filter(|log| !log.events.is_empty())
+}
+
+/// Reads files, each given as its name and its text.
+pub(super) fn read_files(files: &[(&str, &str)]) -> Log {
+    let mut set = FileSet::new(&Options::default());
+    for (name, text) in files {
+        set.begin_file(name);
+        set.push(text.as_bytes());
+    }
+    set.finish().unwrap()
+}
+
+/// Asserts how a log is read: each event with its line number and its error.
+#[track_caller]
+pub(super) fn check_readings(text: &str, expected: Expect) {
+    let log = read(text).expect("a line has an event");
+    let readings = log.events.iter().enumerate().map(|(position, event)| {
+        let error = log.error_text(position).map(|it| format!(" <{it}>")).unwrap_or_default();
+        format!("{}: {}{error}\n", event.line, log.reading(position))
+    });
+    expected.assert_eq(&String::from_iter(readings));
 }
 
 /// Describes a one-line log: the group, the speaker (with `?` for a guess), and the events in a

@@ -30,6 +30,9 @@ pub(in crate::format::production) const RULES: &[Rule] = &[
     rule("lost TCP streaming connection with remote peer", unreachable_in_fields),
     rule("health check for peer {} could not connect", unreachable_in_text),
     rule("the connection to peer {} is unhealthy", unreachable_in_text),
+    rule("failed to read {} on stream ", unreachable_in_text),
+    rule("failed to write {} on stream ", unreachable_in_text),
+    rule("failed to write {} on pipeline ", unreachable_in_text),
     rule("failed to dial {} on stream ", unreachable_in_text),
     rule("failed to reach the peerURL({*}) of member {}", |found, out| {
         out.directory().urls.add(found.text(1), found.text(0));
@@ -61,6 +64,9 @@ pub(in crate::format::production) const RULES: &[Rule] = &[
     rule("exceeded backend quota", |found, out| note(found, Detail::QuotaExceeded, out)),
     rule("alarm raised", |found, out| alarm(found, &found.field("alarm")?, out)),
     rule("alarm {} raised by peer {}", |found, out| alarm(found, found.text(0), out)),
+    rule("/health false due to an alarm", |found, out| {
+        alarm(found, found.field("alarm")?.rsplit(':').next()?.trim(), out)
+    }),
     rule("alarm disarmed", |found, out| {
         found.line.text.contains("NOSPACE").then(|| note(found, Detail::QuotaCleared, out))?
     }),
@@ -199,6 +205,8 @@ fn unreachable(found: &Match, id: &str, out: &mut Output) -> Option<()> {
         Some(error) if error.contains(REMOVED) => Detail::Removed,
         // The speaker closed the connection itself.
         Some(error) if error.contains("context canceled") => Detail::Alive,
+        // The prober has no result yet.
+        None if found.field("rtt").is_some() || found.after.contains("<nil>") => Detail::Alive,
         _ => Detail::Unreachable { peer },
     };
     note(found, detail, out)

@@ -203,6 +203,10 @@ fn failures_are_parsed() {
         r#"{"msg":"request cluster ID mismatch","local-member-id":"a11ce001"}"#,
         expect!["a11ce001: ClusterMismatch"],
     );
+    check(
+        "health check for peer b0b0b002 could not connect: <nil>\nslow fdatasync",
+        expect!["server: Alive; SlowDisk"],
+    );
     check(r#"{"msg":"slow fdatasync","took":"2s"}"#, expect!["server: SlowDisk"]);
     check(
         "panic: tocommit(8) is out of range [lastIndex(0)]. Was the raft log corrupted, truncated, or lost?",

@@ -17,6 +17,7 @@ pub(in crate::format::production) const RULES: &[Rule] = &[
         found.field("no_proxy").and_then(|_| launch(found, out))
     }),
     rule("setting up raft bolt store", |found, out| from(found, SERVERS, Detail::Launch, out)),
+    // Vault triples its timeouts at a start, and restores them once it has a leader.
     rule("creating Raft", |found, out| {
         let text = found.line.text;
         let ns: u64 = text.split_once(" ElectionTimeout:")?.1.split(',').next()?.parse().ok()?;
@@ -28,6 +29,8 @@ pub(in crate::format::production) const RULES: &[Rule] = &[
     rule("requesting shutdown", |found, out| from(found, &["agent"], Detail::ShutdownBegan, out)),
     rule("server starting leave", |found, out| from(found, SERVERS, Detail::ShutdownBegan, out)),
     rule("marked as sealed", |found, out| from(found, VAULT, Detail::ShutdownBegan, out)),
+    // Vault stops its Raft at the end of its initialization.
+    rule("root token generated", |found, out| from(found, VAULT, Detail::ShutdownBegan, out)),
     rule("shutting down server", |found, out| stopped(found, SERVERS, out)),
     rule("vault is sealed", |found, out| {
         out.detail(Detail::Sealed);
@@ -37,6 +40,10 @@ pub(in crate::format::production) const RULES: &[Rule] = &[
         from(found, VAULT, Detail::StepDown, out)
     }),
     rule("transferred leadership", transferred),
+    rule("shutting down core", |found, out| {
+        require(found.line.error()?.contains("has been removed from"))?;
+        from(found, VAULT, Detail::Removed, out)
+    }),
     rule("has been removed from the HA cluster", |found, out| {
         require(logger(found.line).is_some())?;
         note(Detail::Removed, out)
@@ -105,12 +112,15 @@ fn stopped(found: &Match, loggers: &[&str], out: &mut Output) -> Option<()> {
 fn transferred(found: &Match, out: &mut Output) -> Option<()> {
     let logger = logger(found.line)?;
     require(SERVERS.iter().any(|it| logger.starts_with(it)))?;
-    let to = found.field("to_addr").and_then(|address| peer(&address, out));
+    let to = found.field("to_peer_addr").and_then(|address| peer(&address, out));
     note(Detail::Transfer { to }, out)
 }
 
-/// Records the name in `a.global (Addr: 10.0.0.1:4647)` or `a (Addr: tcp/10.0.0.1:8300)`.
+/// Records the name in `name=a.global addr=10.0.0.1:4647` or `a (Addr: tcp/10.0.0.1:8300)`.
 fn server_name(found: &Match, out: &mut Output) -> Option<()> {
+    if let Some((name, address)) = found.field("name").zip(found.field("addr")) {
+        return gossip_name(found, &address, &name, out);
+    }
     let field = found.field("server");
     let (name, rest) = field.as_deref().unwrap_or(found.after).trim().split_once(" (Addr: ")?;
     gossip_name(found, rest.split_once(')')?.0.trim_start_matches("tcp/"), name, out)

@@ -1,6 +1,11 @@
 //! Tests that span all production formats: telling their lines from free text, field lookup, and
 //! robustness against arbitrary input.
 
+mod identity;
+mod lifecycle;
+mod reports;
+mod unsupported;
+
 use super::RULES;
 use super::template::field;
 use super::testing::read;
@@ -68,11 +73,21 @@ fn a_field_is_found_by_its_whole_name() {
 fn any_line() -> impl Strategy<Value = String> {
     let templates = RULES.iter().flat_map(|(_, rules)| rules.iter().map(|rule| rule.template));
     let prefix = prop::sample::select(
-        &["", "é", "[INFO] raft: ", "[region 2] ", "[RaftManager id=1] ", "[n1,r2/1:] ", "pre-"][..],
+        &[
+            "",
+            "é",
+            "[INFO] raft: ",
+            "[region 2] ",
+            "[RaftManager id=1] ",
+            "[n1,r2/1:] ",
+            "pre-",
+            "10:00:00 C | etcdmain: ",
+            "10:00:07 [INFO]  nomad: ",
+            "panic: ",
+        ][..],
     );
     let value = "[0-3]|[0-9]{20}|a11ce001|MsgVote|MsgApp|leader|Leader\\(epoch=1[,)]|[é(){}\\[\\] \"=:,]{1,5}";
-    let suffix =
-        "(: | |, )((raft_id|term|tally|from|peer|servers|type)(=|: )[1é\"\\[\\]{}]{0,3},? ){0,4}";
+    let suffix = "(: | |, )((raft_id|term|tally|from|peer|servers|type|error|name|addr|payload)(=|: )[1é\"\\[\\]{}]{0,3},? ){0,4}";
     let values = prop::collection::vec(value, 10);
     (prefix, prop::sample::select(Vec::from_iter(templates)), values, suffix).prop_map(
         |(prefix, template, values, suffix)| {
@@ -92,6 +107,8 @@ proptest! {
     fn arbitrary_lines_are_parsed_and_checked(lines in prop::collection::vec(any_line(), 1..12)) {
         if let Some(log) = read(&lines.join("\n")) {
             prop_assert!(log.events.iter().all(|event| event.server.index() < log.servers.len()));
+            let errors = (0..log.events.len()).filter_map(|event| log.error_text(event));
+            prop_assert!(!String::from_iter(errors).contains(char::is_control));
             let analysis = Examination::new(log).analyze();
             prop_assert_eq!(analysis.diagnoses.len(), analysis.report.log.runs.len());
         }
