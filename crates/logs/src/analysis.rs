@@ -21,6 +21,7 @@ pub struct Analysis {
     pub test_failures: Vec<TestFailure>,
     /// Failures that `go test` or a course's tester reports, panics first. One of safety makes the
     /// outcome [`Outcome::Broken`], even if [`Report::findings`] is empty.
+    #[serde(default)]
     pub tester_findings: Vec<TesterFinding>,
     /// Advice to record a failed test of the course with `raftbank test --go-test`.
     pub recording_advice: Option<String>,

@@ -97,6 +97,7 @@ pub struct Test {
     pub passed: Option<bool>,
     /// The harness's lines that give the verdict and its reasons.
     pub lines: Vec<u32>,
+    #[serde(default)]
     pub(crate) facts: crate::course::TestFacts,
 }
 

@@ -55,10 +55,11 @@ pub(super) fn normalize(part: &[u32], records: &mut Records) {
             continue;
         }
         // etcd's Raft prints its first role before its initial state.
-        let kind = event.what;
+        let (kind, format) = (event.what, context.format);
         if let (EventKind::Start { term, .. }, Some(before)) =
             (kind, previous[own].replace(position))
             && is_production
+            && format != Format::HashiCorp
             && matches!(records.events[before].what, EventKind::Follow { term: same } | EventKind::Start { term: same, .. } if same == term)
         {
             records.events[before].what = EventKind::Note;
