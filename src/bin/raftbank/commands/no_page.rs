@@ -20,10 +20,6 @@ pub fn main(_: &Arguments) -> ExitCode {
     ExitCode::from(2)
 }
 
-pub fn open_logs(files: Vec<(String, Vec<u8>)>) -> ExitCode {
-    open_logs_on(Port::default(), files)
-}
-
 pub fn open_logs_on(_: Port, _: Vec<(String, Vec<u8>)>) -> ExitCode {
     errln!("{HOW_TO_GET_IT}");
     ExitCode::from(2)

@@ -36,10 +36,6 @@ pub fn open_logs_on(port: Port, files: Vec<(String, Vec<u8>)>) -> ExitCode {
     ExitCode::from(2)
 }
 
-pub fn open_logs(files: Vec<(String, Vec<u8>)>) -> ExitCode {
-    open_logs_on(Port::default(), files)
-}
-
 fn serve_logs(port: u16, files: Vec<(String, Vec<u8>)>) -> Result<Infallible, Box<dyn Error>> {
     let token = format!("{:016x}{:016x}", getrandom::u64()?, getrandom::u64()?);
     let logs = files.into_iter().map(|(name, content)| (format!("logs/{token}/{name}"), content));

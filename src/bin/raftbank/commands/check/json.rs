@@ -1,6 +1,9 @@
 //! Formats a log analysis as one line of JSON. Line numbers are relative to each file.
 
-use raftbank::logs::{Analysis, Diagnosis, Finding, Log, Outcome, Run, Statement};
+use raftbank::logs::{
+    Analysis, Diagnosis, Finding, Interval, Log, Outcome, Run, Statement, TesterFinding,
+    TesterFindingKind,
+};
 use serde_json::{Value, json};
 
 pub fn render(analysis: &Analysis) -> String {
@@ -12,10 +15,15 @@ pub fn render(analysis: &Analysis) -> String {
         })
     });
     let runs = log.run_details().iter().zip(&analysis.diagnoses);
+    let safety = analysis.tester_findings.iter().filter(|it| it.kind == TesterFindingKind::Safety);
+    let findings = report.findings.iter().map(|it| finding(log, it));
+    let findings = findings.chain(safety.map(|it| tester_finding(log, it)));
     let output = json!({
         "ok": analysis.outcome == Outcome::Holds,
         "verdict": analysis.outcome.name(),
-        "findings": list(&report.findings, |it| finding(log, it)),
+        "findings": findings.collect::<Value>(),
+        "tester_findings": list(&analysis.tester_findings, |it| tester_finding(log, it)),
+        "recording_advice": analysis.recording_advice,
         "suspicions": list(&analysis.suspicions, |it| with(finding(log, &it.finding), "reason", &*it.reason)),
         "promises": promises.collect::<Value>(),
         "tests": list(log.tests(), |test| {
@@ -24,13 +32,15 @@ pub fn render(analysis: &Analysis) -> String {
         "runs": runs.map(|(details, diagnosis)| run(log, details, diagnosis)).collect::<Value>(),
         "files": list(log.files(), |file| json!({ "name": file.name, "lines": file.lines.len() })),
         "formats": list(log.formats(), |format| format.name().into()),
-        "servers": log.servers, "lines": log.line_count(), "events": log.events.len(),
+        "servers": log.ids(), "names": log.servers,
+        "lines": log.line_count(), "events": log.events.len(),
         "skipped": log.skipped, "fault_count": log.fault_count, "cut": log.is_cut,
         "faults": list(&log.faults, |fault| with(place(log, fault.line), "why", &*fault.why)),
         "unread": list(log.unread_shapes(), |shape| {
             with(with(place(log, shape.line), "shape", &*shape.template), "count", shape.count)
         }),
-        "notices": log.notices(),
+        "notices": log.notices(), "unsupported": log.unsupported(),
+        "time_zone": log.time_zone().map(|zone| zone.to_string()),
     });
     format!("{output}\n")
 }
@@ -66,6 +76,29 @@ fn finding(log: &Log, finding: &Finding) -> Value {
     })
 }
 
+/// Formats a report of the course's tester with all fields of a finding, because safety failures
+/// are listed among those too. Its lines have no time.
+fn tester_finding(log: &Log, finding: &TesterFinding) -> Value {
+    let place = place(log, finding.lines.first().copied().unwrap_or(0));
+    json!({
+        "promise": finding.property.map_or("tester", |it| it.name()), "text": finding.text, "at_us": 0,
+        "file": place["file"], "line": place["line"], "next": finding.next_step,
+        "proof": list(&finding.lines, |line| citation(log, *line, None)),
+        "kind": finding.kind.name(), "test": log.tests()[finding.test].name, "source": finding.source,
+    })
+}
+
+fn places(log: &Log, events: &[usize]) -> Value {
+    list(events, |event| place(log, log.events[*event].line))
+}
+
+fn interval<S>(log: &Log, interval: &Interval<S>, state: &str) -> Value {
+    json!({
+        "state": state, "from_us": interval.from_us, "until_us": interval.until_us,
+        "evidence": places(log, &interval.events),
+    })
+}
+
 fn statement(log: &Log, statement: &Statement) -> Value {
     let evidence =
         list(&statement.events, |event| citation(log, log.events[*event].line, Some(*event)));
@@ -75,9 +108,22 @@ fn statement(log: &Log, statement: &Statement) -> Value {
 fn run(log: &Log, run: &Run, diagnosis: &Diagnosis) -> Value {
     let periods = list(&diagnosis.periods, |period| {
         json!({
-            "leader": period.leader.map(|(server, _)| log.name_in(run, server)),
+            "leader": period.leader.map(|(server, _)| log.id_in(run, server)),
+            "leader_name": period.leader.map(|(server, _)| log.name_in(run, server)),
             "term": period.leader.map(|(_, term)| term).filter(|term| *term > 0),
             "from_us": period.from_us, "until_us": period.until_us,
+        })
+    });
+    let outages = list(&diagnosis.outages, |it| {
+        json!({
+            "from_us": it.from_us, "until_us": it.until_us, "least_us": it.least_us, "most_us": it.most_us,
+            "ongoing": it.is_ongoing, "planned": it.is_planned, "evidence": places(log, &it.events),
+        })
+    });
+    let timelines = list(&diagnosis.servers, |timeline| {
+        json!({
+            "server": log.id_in(run, timeline.server), "name": log.name_in(run, timeline.server),
+            "intervals": list(&timeline.intervals, |it| interval(log, it, it.state.name())),
         })
     });
     let causes = list(&diagnosis.causes, |cause| {
@@ -87,8 +133,10 @@ fn run(log: &Log, run: &Run, diagnosis: &Diagnosis) -> Value {
         })
     });
     json!({
-        "name": run.name, "servers": list(run.servers.iter(), |it| log.name_in(run, it).into()),
+        "name": run.name, "servers": list(run.servers.iter(), |it| log.id_in(run, it).into()),
         "health": diagnosis.health.name(), "headline": diagnosis.headline, "periods": periods,
         "account": list(&diagnosis.account, |it| statement(log, it)), "causes": causes,
+        "outages": outages, "server_timelines": timelines,
+        "cluster_timeline": list(&diagnosis.cluster, |it| interval(log, it, it.state.name())),
     })
 }

@@ -4,6 +4,7 @@ mod input;
 mod json;
 mod text;
 
+use crate::commands::port::Port;
 use crate::commands::serve;
 use crate::support::terminal::{self, errln};
 use clap::Args;
@@ -29,12 +30,18 @@ pub struct Arguments {
     /// A file with such a pattern on each line.
     #[arg(long, value_name = "FILE")]
     patterns: Option<PathBuf>,
+    /// Prints the full report: all evidence, the invariants that could not be checked, and the lines
+    /// that were not understood.
+    #[arg(short, long)]
+    verbose: bool,
     /// Prints the result as one line of JSON.
     #[arg(long)]
     json: bool,
     /// Opens the logs in the page, which is served on this machine only.
     #[arg(long, conflicts_with = "json")]
     open: bool,
+    #[command(flatten)]
+    port: Port,
 }
 
 /// The exit code is 0 if all checkable invariants held, 1 if one was violated, and 2 if nothing
@@ -49,13 +56,21 @@ pub fn main(arguments: &Arguments) -> ExitCode {
 fn run(arguments: &Arguments) -> Result<ExitCode, Error> {
     let (inputs, options) = (Inputs::find(&arguments.files)?, options(arguments)?);
     if arguments.open {
-        return Ok(serve::open_logs(inputs.for_page(&options)?));
+        return Ok(serve::open_logs_on(arguments.port, inputs.for_page(&options)?));
     }
     let analysis = Examination::new(inputs.read(&options)?).analyze();
-    if let Some(why) = analysis.report.log.unusable() {
+    if let Some(why) =
+        analysis.report.log.unusable().filter(|_| analysis.tester_findings.is_empty())
+    {
         errln!("{}", Error::unusable(&arguments.files, why));
     }
-    let output = if arguments.json { json::render(&analysis) } else { text::render(&analysis) };
+    let output = if arguments.json {
+        json::render(&analysis)
+    } else if arguments.verbose {
+        text::full(&analysis)
+    } else {
+        text::brief(&analysis)
+    };
     terminal::try_print(&output);
     Ok(ExitCode::from(match analysis.outcome {
         Outcome::Holds => 0,

@@ -1,0 +1,98 @@
+//! The end of the report: how much of the log was understood and could be checked.
+
+use super::quote::place;
+use raftbank::logs::{Analysis, Format, Log, Property};
+use raftbank_text::count;
+
+/// The most notices in the default report.
+const NOTICES_SHOWN: usize = 2;
+
+/// The most malformed lines, unknown words and shapes of unread lines to show.
+const ITEMS_SHOWN: usize = 10;
+
+pub(super) fn summary(analysis: &Analysis) -> String {
+    let log = &analysis.report.log;
+    let mut text = input(log, NOTICES_SHOWN);
+    if log.fault_count > 0 {
+        text += &format!("Skipped {}. ", count(log.fault_count, "malformed line"));
+    }
+    if log.unsupported().is_none() {
+        text += &checked(analysis);
+        text += " --verbose shows all evidence, and what was not checked or not understood.\n";
+    }
+    text
+}
+
+pub(super) fn details(analysis: &Analysis) -> String {
+    input(&analysis.report.log, usize::MAX) + &unchecked(analysis) + &unread(analysis)
+}
+
+fn input(log: &Log, notices_shown: usize) -> String {
+    let formats = log.formats();
+    let mut text = format!(
+        "{}, {}, {}",
+        count(log.line_count(), "line"),
+        count(log.events.len(), "event"),
+        count(log.server_count(), "server")
+    );
+    if formats.iter().any(|format| *format != Format::Own) {
+        let names: Vec<_> = formats.iter().map(|format| format.name()).collect();
+        text += &format!("; read as {}", names.join(" and "));
+    }
+    text += if log.is_cut { "; the log goes on, but is too long to read." } else { "." };
+    text.extend(log.time_zone().map(|zone| format!(" {zone}")));
+    text.extend(log.notices().iter().take(notices_shown).map(|notice| format!("\n{notice}")));
+    if log.notices().len() > notices_shown {
+        text += &format!(" (And {}.)", count(log.notices().len() - notices_shown, "more notice"));
+    }
+    text + "\n"
+}
+
+fn checked(analysis: &Analysis) -> String {
+    let checked = analysis.report.verdicts.iter().filter(|it| it.is_checked()).count();
+    format!("{checked} of {} invariants could be checked.", Property::ALL.len())
+}
+
+fn unchecked(analysis: &Analysis) -> String {
+    let (log, verdicts) = (&analysis.report.log, &analysis.report.verdicts);
+    if log.events.is_empty() {
+        return String::new();
+    }
+    let mut text = checked(analysis) + "\n";
+    let can_print =
+        log.formats().iter().any(|it| matches!(it, Format::Own | Format::Prose | Format::Pattern));
+    for verdict in verdicts.iter().filter(|it| !it.is_checked()) {
+        text += &format!("  not checked: {}\n", verdict.promise.meaning());
+        let needs = verdict.missing.iter().filter(|_| can_print);
+        text.extend(needs.map(|need| format!("    print {}\n", need.print())));
+    }
+    if !can_print && !verdicts.iter().any(|it| it.is_checked()) {
+        text += "No line names a leader with its term, or a vote. Add the other servers' logs, or more of this one.\n";
+    }
+    text
+}
+
+fn unread(analysis: &Analysis) -> String {
+    let log = &analysis.report.log;
+    let faults = log.faults.iter().take(ITEMS_SHOWN);
+    let mut text: String =
+        faults.map(|it| format!("{}: {}\n", place(log, it.line), it.why)).collect();
+    if log.fault_count > ITEMS_SHOWN {
+        text += &format!("and {} more lines that almost fit\n", log.fault_count - ITEMS_SHOWN);
+    }
+    for (word, lines) in log.unknown_words.iter().take(ITEMS_SHOWN) {
+        text += &format!(
+            "'{word}' is unknown ({lines} lines); --word {word}=LEAD gives it a meaning\n"
+        );
+    }
+    let is_enough = analysis.report.verdicts.iter().all(|it| it.is_checked());
+    let is_production = log.formats().iter().any(|it| it.is_production());
+    if !is_enough && !is_production && !log.unread_shapes().is_empty() {
+        text += "Lines that were not understood; --line 'KIND=PATTERN' gives one a meaning:\n";
+        let shapes = log.unread_shapes().iter().take(ITEMS_SHOWN);
+        text.extend(
+            shapes.map(|it| format!("  {:>7}  {}\n", format!("{}×", it.count), it.template)),
+        );
+    }
+    text
+}

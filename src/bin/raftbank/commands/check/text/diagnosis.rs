@@ -1,0 +1,103 @@
+//! The report's paragraphs on what happened in a run, and why.
+
+use super::quote::{self, place};
+use super::{FULL, Limits};
+use raftbank::logs::{Analysis, Diagnosis, Log, Statement};
+use raftbank_text::{count, list};
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+pub(super) fn paragraphs(analysis: &Analysis, run: usize, limits: Limits) -> Vec<String> {
+    let log = &analysis.report.log;
+    let Diagnosis { headline, account, causes, .. } = &analysis.diagnoses[run];
+    let title =
+        if analysis.diagnoses.len() > 1 { run_name(log, run) + ": " } else { String::new() };
+    let mut paragraphs = vec![format!("{title}{headline}\n"), steps(log, account, limits.steps)];
+    // The advice on a violation or a failed test comes first.
+    let has_advice = !analysis.report.findings.is_empty()
+        || analysis.tester_findings.iter().any(|it| it.next_step.is_some());
+    let label = if has_advice { "Also look at" } else { "Look next" };
+    for cause in causes.iter().take(limits.causes) {
+        let mut text: String = cause.shown.iter().map(|it| evidence(log, it, limits)).collect();
+        text.extend(cause.suggests.iter().map(|it| format!("This suggests: {it}\n")));
+        paragraphs.push(format!("The log shows:\n{text}{label}: {}\n", cause.next_step));
+    }
+    let others = causes.iter().skip(limits.causes).filter_map(|cause| cause.shown.first());
+    paragraphs.push(others.map(|it| format!("Also: {}\n", cited(log, it))).collect());
+    paragraphs.push(other_runs(analysis, run, limits));
+    paragraphs
+}
+
+/// Lists the account's steps. Of too many, it keeps the first and the last ones.
+fn steps(log: &Log, account: &[Statement], most: usize) -> String {
+    if account.is_empty() || most == 0 {
+        return String::new();
+    }
+    let line = |step: &Statement| {
+        let time = step.events.first().and_then(|event| log.contexts()[*event].time);
+        format!("  {}{}\n", time.map(|it| format!("{it}  ")).unwrap_or_default(), cited(log, step))
+    };
+    let mut lines: Vec<_> = account.iter().map(line).collect();
+    if lines.len() > most {
+        let omitted = lines.len() - most + 1;
+        lines.splice(most / 2..most / 2 + omitted, [format!("  … {omitted} more steps\n")]);
+    }
+    format!("What happened\n{}", lines.concat())
+}
+
+fn cited(log: &Log, statement: &Statement) -> String {
+    match statement.events.first() {
+        Some(event) => format!("{} ({})", statement.text, place(log, log.events[*event].line)),
+        None => statement.text.clone(),
+    }
+}
+
+fn evidence(log: &Log, statement: &Statement, limits: Limits) -> String {
+    if limits.quotes == 0 {
+        return format!("  {}\n", cited(log, statement));
+    }
+    let mut text = format!("  {}\n", statement.text);
+    for event in statement.events.iter().copied().take(limits.quotes) {
+        text += &quote::event(log, ' ', event, limits);
+        if limits == FULL || !log.contexts()[event].format.is_production() {
+            text.extend(quote::reading(log, event));
+        }
+    }
+    text
+}
+
+fn run_name(log: &Log, run: usize) -> String {
+    log.run_details()[run].name.clone().unwrap_or_else(|| format!("Run {}", run + 1))
+}
+
+/// Lists the other runs, least healthy first.
+fn other_runs(analysis: &Analysis, main: usize, limits: Limits) -> String {
+    let mut runs: Vec<_> = (0..analysis.diagnoses.len()).filter(|run| *run != main).collect();
+    runs.sort_by_key(|run| Reverse(analysis.diagnoses[*run].health));
+    let line = |run: &usize| {
+        format!("{}: {}\n", run_name(&analysis.report.log, *run), analysis.diagnoses[*run].headline)
+    };
+    let mut text: String = runs.iter().take(limits.items).map(line).collect();
+    if runs.len() > limits.items {
+        text += &totals(&analysis.diagnoses);
+    }
+    text
+}
+
+/// Counts the runs by their health, and names the most common main cause.
+fn totals(diagnoses: &[Diagnosis]) -> String {
+    let healths = frequencies(diagnoses.iter().map(|it| it.health));
+    let healths = healths.into_iter().rev().map(|(it, runs)| format!("{runs} {}", it.name()));
+    let mut text = format!("{} in all: {}.", count(diagnoses.len(), "run"), list(healths));
+    let causes = frequencies(diagnoses.iter().filter_map(|it| Some(it.causes.first()?.kind)));
+    if let Some((cause, runs @ 2..)) = causes.into_iter().max_by_key(|(_, runs)| *runs) {
+        text += &format!(" The main cause in {runs} of them is '{}'.", cause.name());
+    }
+    text + " --json lists them all.\n"
+}
+
+fn frequencies<T: Ord>(items: impl Iterator<Item = T>) -> BTreeMap<T, usize> {
+    let mut counts = BTreeMap::new();
+    items.for_each(|item| *counts.entry(item).or_default() += 1);
+    counts
+}

@@ -1,0 +1,78 @@
+//! Formats a log analysis for the terminal: test results, violated invariants, the diagnosis, and
+//! how much of the log was understood.
+
+mod coverage;
+mod diagnosis;
+mod quote;
+mod verdict;
+
+use raftbank::logs::{Analysis, Outcome};
+
+/// The size of the screen that the default report should fit.
+const ROWS: usize = 30;
+const COLUMNS: usize = 120;
+
+/// The most items of each kind that a report shows. The first violation's proof is never cut.
+#[derive(Clone, Copy, PartialEq, Eq)]
+struct Limits {
+    /// Failed tests, later violations, suspicions and other runs.
+    items: usize,
+    steps: usize,
+    causes: usize,
+    /// Quoted lines for each statement.
+    quotes: usize,
+}
+
+const FULL: Limits =
+    Limits { items: 100, steps: usize::MAX, causes: usize::MAX, quotes: usize::MAX };
+
+/// The limits to try for the default report, from the longest report to the shortest.
+const BRIEF: [Limits; 6] = [
+    Limits { items: 3, steps: 12, causes: 3, quotes: 1 },
+    Limits { items: 3, steps: 8, causes: 2, quotes: 1 },
+    Limits { items: 3, steps: 8, causes: 1, quotes: 1 },
+    Limits { items: 2, steps: 4, causes: 1, quotes: 1 },
+    Limits { items: 1, steps: 0, causes: 1, quotes: 0 },
+    Limits { items: 1, steps: 0, causes: 0, quotes: 0 },
+];
+
+/// Returns the longest report that fits a screen, or else the shortest.
+pub fn brief(analysis: &Analysis) -> String {
+    let (summary, mut text) = (coverage::summary(analysis), String::new());
+    for limits in BRIEF {
+        text = render(analysis, limits, summary.clone());
+        let rows = text.lines().map(|line| line.chars().count().div_ceil(COLUMNS).max(1));
+        if rows.sum::<usize>() <= ROWS {
+            break;
+        }
+    }
+    text
+}
+
+pub fn full(analysis: &Analysis) -> String {
+    render(analysis, FULL, coverage::details(analysis))
+}
+
+fn render(analysis: &Analysis, limits: Limits, coverage: String) -> String {
+    let mut paragraphs =
+        vec![verdict::tests(analysis, limits), verdict::violations(analysis, limits)];
+    if let Some(run) = analysis.main_run() {
+        paragraphs.extend(diagnosis::paragraphs(analysis, run, limits));
+    }
+    paragraphs.extend(verdict::suspicions(analysis, limits));
+    paragraphs.extend(analysis.recording_advice.iter().map(|advice| format!("{advice}\n")));
+    let has_failed = analysis.report.log.tests().iter().any(|test| test.passed == Some(false));
+    let safety = match analysis.outcome {
+        Outcome::Broken => "",
+        Outcome::Holds if has_failed || !analysis.suspicions.is_empty() => {
+            "The log proves no violation.\n"
+        }
+        Outcome::Holds => "No invariant was violated in what the log shows.\n",
+        Outcome::CannotTell => {
+            "Cannot tell whether it was safe: no invariant can be checked with these lines.\n"
+        }
+    };
+    paragraphs.push(format!("{safety}{coverage}"));
+    paragraphs.retain(|paragraph| !paragraph.is_empty());
+    paragraphs.join("\n")
+}
