@@ -42,6 +42,7 @@ const PRODUCTS: &[(&str, &str)] = &[
     ("ArangoDB", r"\[[0-9a-f]{5}\] \{\w+\} "),
     ("Tarantool", r"\] main\S* .*[IWE]> "),
     ("TDengine", r" vgId:\d+, "),
+    ("NebulaGraph", r"Space: \d+, Part: \d+\]"),
     ("Open vSwitch", r"Z\|\d+\|\w+\|[A-Z]+\|"),
 ];
 

@@ -140,8 +140,9 @@ pub(super) const RULES: &[Rule] = &[
     rule("not part of a stable configuration or a non-voter", not_a_voter),
     rule("removed ourself, ", |_, out| note(Detail::Removed, out)),
     rule("failed to get previous log", |found, out| {
-        require(found.field("last-index")? == "0")?;
-        note(Detail::LogEnd(Position::default()), out)
+        // An empty log, or one with only the configuration that Vault writes when it joins.
+        let index = found.number_field("last-index").filter(|index| *index <= 1)?;
+        note(Detail::LogEnd(Position { term: 0, index }), out)
     }),
     // These yield no event, but would otherwise be misread as a student's free text.
     rule(", starting replication", ignore),

@@ -161,6 +161,10 @@ fn failures_are_parsed() {
         "[ERR] raft: peer {Voter y b:1} has newer term, stopping replication",
         expect!["server: HigherTerm from=b:1 term=0"],
     );
+    check(
+        "[WARN]  raft: failed to get previous log: previous-index=9 last-index=1",
+        expect!["server: LogEnd term=0 index=1"],
+    );
     check("[WARN]  raft: no known peers, aborting election", expect!["server: NotAVoter"]);
     check("[INFO]  agent.server: shutting down server", expect!["server: Crash + Shutdown"]);
 }
