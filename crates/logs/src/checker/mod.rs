@@ -76,6 +76,8 @@ struct Run {
     /// The reason, if any, why no finding in this run counts as proven.
     ambiguity: Option<String>,
     is_production: bool,
+    /// Whether the run is the free text of a Go test, whose tester is a better witness than a guess.
+    omits_guesses: bool,
     /// The cluster size, if the log has the lines of all servers.
     size: Option<usize>,
     /// The offset added to the log's indexes so that the first entry has index 1.
@@ -119,6 +121,7 @@ impl Checkers {
             index_shift: run.is_zero_based.into(),
             replicas: vec![Replica::default(); log.servers.len()],
             is_production,
+            omits_guesses: has_prose && run.test.is_some_and(|test| log.tests[test].facts.is_go),
             names,
             prescan,
             ..Run::default()
@@ -302,6 +305,7 @@ impl Checkers {
             Basis::WholeLog | Basis::Stated => ambiguity.as_deref(),
         };
         match reason {
+            Some(GUESS) if self.run.omits_guesses => {}
             Some(_) if self.suspicions.iter().any(|it| it.finding.text == finding.text) => {}
             Some(reason) if self.suspicions.len() < FINDINGS_KEPT => {
                 self.suspicions.push(Suspicion { finding, reason: reason.to_owned() });

@@ -47,6 +47,14 @@ fn a_forgotten_vote_is_reported_with_the_two_leaders_it_elected() {
     assert_eq!(report.verdicts[Property::OneVote as usize].broken, 1);
 }
 
+#[test]
+fn a_conflict_with_a_committed_entry_is_a_violation() {
+    let text = "raft2031/05/06 09:10:01 INFO: a1b2c3d4e5f60718 became follower at term 7\n\
+                panic: entry 9 conflict with committed entry [committed(12)]\n";
+    let [finding] = report(text).findings.try_into().unwrap();
+    assert_eq!((finding.promise, finding.proof), (Property::CommittedAgree, vec![2]));
+}
+
 /// Common implementation bugs, each with the sentence that should identify it.
 #[test]
 fn findings_name_the_underlying_bug() {

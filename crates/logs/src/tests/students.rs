@@ -156,3 +156,10 @@ fn a_leader_that_a_go_test_stops_is_not_a_cause() {
     assert_eq!(causes(text), [CauseKind::LeaderStopped]);
     assert_eq!(causes(&format!("=== RUN TestA\n{text}--- FAIL: TestA (1.00s)\n")), []);
 }
+
+#[test]
+fn a_guess_raises_no_suspicion_in_a_go_test() {
+    let text = "[1][4] became leader\n[2][4] became leader\n";
+    assert_eq!(analyze(text).suspicions.len(), 1);
+    assert_eq!(analyze(&format!("Test (3A): one ...\n{text}")).suspicions, []);
+}
