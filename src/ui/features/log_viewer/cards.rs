@@ -5,7 +5,7 @@ use crate::base::ServerId;
 use crate::logs::{Detail, Log, Moment, Position, ServerFacts};
 use crate::raft::Role;
 use crate::ui::text::prose::number;
-use crate::view::ServerView;
+use crate::view::{ServerView, Status};
 use raftbank_text::list_or_nobody;
 
 /// The lines of text beside one server.
@@ -60,6 +60,9 @@ fn label(moment: &Moment, id: ServerId) -> &str {
 }
 
 fn caption(log: &Log, moment: &Moment, server: &ServerView, facts: &ServerFacts) -> String {
+    if server.status == Some(Status::Down) && facts.stopped.is_none() {
+        return "Down".to_owned();
+    }
     if let Some(event) = facts.silent_since {
         return format!("Unknown since {}", cite::time(log, event));
     }

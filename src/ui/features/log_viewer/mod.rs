@@ -22,11 +22,12 @@ mod timeline;
 pub use lines::{Row, SHOWN_MAX, Search};
 
 use crate::base::{Span, Time, shared_sort};
-use crate::logs::{Analysis, Finding, Log, Moment, Replay, Run, Server, TestFailure};
+use crate::logs::{Analysis, Finding, Log, Moment, Replay, Run, Server, ServerState, TestFailure};
 use crate::ui::features::timeline::{Label, Seek, Track};
 use crate::ui::features::workspace::axis::drawing::Target;
 use crate::ui::features::workspace::axis::{Axis, AxisCommand, TimeBounds, View};
 use crate::ui::features::workspace::spacetime::Kind;
+use crate::view::Status;
 use harness::Harness;
 use sidebar::{Focus, Sidebar};
 use std::rc::Rc;
@@ -165,7 +166,25 @@ impl LoadedLog {
         let mut moment = self.replay.moment(self.log(), self.at + 1, self.now.0);
         let servers = moment.view.servers.iter_mut().zip(&self.labels);
         servers.for_each(|(server, label)| server.name.clone_from(label));
+        // The replay knows only of the stops that a server printed itself.
+        for (server, view) in self.replay.servers().zip(&mut moment.view.servers) {
+            if self.is_down(server) {
+                (view.status, view.role, view.leader) = (Some(Status::Down), None, None);
+            }
+        }
         moment
+    }
+
+    /// Whether the diagnosis has the server down at the current time.
+    fn is_down(&self, server: Server) -> bool {
+        let mut timelines = self.analysis.diagnoses[self.run].servers.iter();
+        let interval = timelines.find(|it| it.server == server).and_then(|it| {
+            it.intervals[..it.intervals.partition_point(|it| it.from_us <= self.now.0)].last()
+        });
+        let is_production = self.log().contexts()[self.at].format.is_production();
+        // Earlier events may have the same time as the stop.
+        is_production
+            && interval.is_some_and(|it| it.state == ServerState::Down && it.from_us < self.now.0)
     }
 
     pub fn finding(&self) -> Option<&Finding> {

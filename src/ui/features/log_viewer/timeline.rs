@@ -132,9 +132,16 @@ impl LoadedLog {
         let outages = periods.iter().filter(|it| it.leader.is_none());
         let outages = outages.map(|it| (self.part(it.from_us), self.part(it.until_us), it));
         let outages: Vec<_> = outages.filter(|(from, until, _)| until - from >= GAP_MIN).collect();
+        // Production logs only bound an outage, and the period is its certain part.
+        let is_bound = self.log().contexts()[self.run().events.start].format.is_production();
+        let bound = if is_bound { "at least " } else { "" };
         let lengths = outages.iter().map(|(from, until, it)| {
             let length = logs::Span(it.until_us.saturating_sub(it.from_us));
-            Label::Outage { from: *from, until: *until, text: format!("no leader for {length}") }
+            Label::Outage {
+                from: *from,
+                until: *until,
+                text: format!("no leader for {bound}{length}"),
+            }
         });
         let times = (0..TIME_LABELS).map(|step| begin + (end - begin) / TIME_LABELS * step);
         let mut times: Vec<_> = times.map(|at| (self.part(at), self.printed(Time(at)))).collect();

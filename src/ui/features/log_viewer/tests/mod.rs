@@ -1,5 +1,7 @@
 //! Tests of the log viewer's view models, from log text to sidebar, diagrams and timeline.
 
+mod reported;
+
 use super::*;
 use crate::logs::{Examination, FileSet, Options, Outcome};
 use crate::ui::features::timeline::{Seek, TrackMarker};
@@ -321,7 +323,7 @@ fn only_the_visible_part_of_a_long_log_is_drawn() {
 /// write.
 #[test]
 fn a_tests_failure_is_shown_with_its_clients_and_faults() {
-    let log = open(include_str!("../../../../tests/data/tester/stale_read.log"));
+    let log = open(include_str!("../../../../../tests/data/tester/stale_read.log"));
     assert_eq!(label_and_proof(&log), ("The test’s failure", vec![41, 52, 120, 133, 134, 143]));
     let diagram = log.diagram();
     let lanes: Vec<_> = diagram.lanes.iter().map(|lane| &*lane.name).collect();

@@ -1,10 +1,12 @@
 //! View model of the log viewer's sidebar: the test verdict, a violation or the diagnosis, the
 //! evidence, and which invariants could be checked.
 
+mod tester;
+
 use super::{cite, names};
 use crate::base::shared_sort;
 use crate::logs::{
-    Analysis, Diagnosis, Health, Log, Outcome, Property, Statement, Test, TestFailure, Verdict,
+    Analysis, Diagnosis, Health, Log, Outcome, Property, Statement, TestFailure, Verdict,
 };
 use raftbank_text::{count, list_or_nobody, thousands};
 
@@ -13,7 +15,6 @@ const RUNS_MAX: usize = 5_000;
 
 /// Limits on the length of the sidebar's other lists.
 const SUSPICIONS_MAX: usize = 3;
-const TESTER_LINES_MAX: usize = 4;
 const FAULTS_MAX: usize = 3;
 const NOTICES_MAX: usize = 20;
 
@@ -94,8 +95,18 @@ pub(super) struct Focus<'a> {
 }
 
 impl Sidebar {
-    /// Builds the parts that do not depend on a run. For a log without events, there are no others.
+    /// Builds the sidebar of a log without events.
     pub fn without_run(analysis: &Analysis) -> Self {
+        let mut sidebar = Self::common(analysis);
+        let unsupported = analysis.report.log.unsupported();
+        sidebar.headline =
+            unsupported.unwrap_or("No line contains a Raft event in a known format.").to_owned();
+        sidebar.add_tester_findings(analysis, &tester::findings(analysis, None), false);
+        sidebar
+    }
+
+    /// Builds the parts that do not depend on a run.
+    fn common(analysis: &Analysis) -> Self {
         let log = &analysis.report.log;
         let is_production = log.formats().iter().any(|format| format.is_production());
         let (checked, unchecked): (Vec<_>, Vec<_>) = (analysis.report.verdicts.iter())
@@ -106,10 +117,9 @@ impl Sidebar {
         let cannot_tell = "Cannot tell whether it is safe".to_owned();
         Self {
             about: about(log),
-            tester: tester(log, None),
+            tester: tester::verdict(log, None),
             outcome: (analysis.outcome == Outcome::CannotTell)
                 .then_some((Outcome::CannotTell, cannot_tell)),
-            headline: "No line contains a Raft event in a known format.".to_owned(),
             notices: notices(log),
             checked: checks(checked),
             unchecked: checks(unchecked),
@@ -124,10 +134,10 @@ impl Sidebar {
         let mut sidebar = Self {
             runs: runs(analysis, focus),
             run: Some(focus.run),
-            tester: tester(log, run.test),
+            tester: tester::verdict(log, run.test),
             headline: diagnosis.headline.clone(),
             has_other_finding: findings.len() > usize::from(focus.finding.is_some()),
-            ..Self::without_run(analysis)
+            ..Self::common(analysis)
         };
         if let Some(tester) = sidebar.tester.as_mut().filter(|_| focus.failure.is_some()) {
             // The headline already states the failure.
@@ -150,9 +160,12 @@ impl Sidebar {
         } else if analysis.outcome == Outcome::Broken {
             sidebar.outcome =
                 Some((Outcome::Broken, "Another run violated an invariant".to_owned()));
-        } else if analysis.outcome == Outcome::CannotTell && diagnosis.health == Health::Unknown {
+        } else if analysis.outcome == Outcome::CannotTell && !has_news(diagnosis) {
             sidebar.headline = "These lines are not enough to check any invariant.".to_owned();
         }
+        let reported = tester::findings(analysis, Some(focus.run));
+        let has_violation = focus.finding.is_some() || focus.failure.is_some();
+        sidebar.add_tester_findings(analysis, &reported, has_violation);
         sidebar.add_diagnosis(log, diagnosis, focus.failure.is_some());
         for suspicion in analysis.suspicions.iter().take(SUSPICIONS_MAX) {
             let text =
@@ -191,7 +204,7 @@ impl Sidebar {
             let next_step = (!is_injected).then(|| cause.next_step.clone());
             self.add(advice_title, next_step, Vec::new());
         }
-        let is_new = diagnosis.health != Health::Unknown && diagnosis.headline != self.headline;
+        let is_new = has_news(diagnosis) && diagnosis.headline != self.headline;
         let headline = is_new.then(|| diagnosis.headline.clone());
         self.add("What happened", headline, evidence(&diagnosis.account));
     }
@@ -211,6 +224,13 @@ impl Sidebar {
             }
         }
     }
+}
+
+/// Whether the diagnosis says more than that the state is unknown.
+fn has_news(diagnosis: &Diagnosis) -> bool {
+    diagnosis.health != Health::Unknown
+        || !diagnosis.causes.is_empty()
+        || !diagnosis.outages.is_empty()
 }
 
 fn source(log: &Log, event: usize) -> Source {
@@ -262,25 +282,6 @@ fn runs(analysis: &Analysis, focus: &Focus) -> Vec<(usize, String)> {
     named.collect()
 }
 
-/// Returns the verdict of the first failed test, preferring the displayed run's own test.
-fn tester(log: &Log, own: Option<usize>) -> Option<Tester> {
-    let has_failed = |test: &&Test| test.passed == Some(false);
-    let failures = log.tests().iter().filter(has_failed).count();
-    let own = own.map(|test| &log.tests()[test]);
-    let failed = own.filter(has_failed).or_else(|| log.tests().iter().find(has_failed));
-    let test = failed.or(own).or(log.tests().last())?;
-    let name = if test.name.is_empty() { "the test".to_owned() } else { cite::excerpt(&test.name) };
-    let verdict = match (test.passed, failures) {
-        (Some(false), 1) => format!("Failed: {name}"),
-        (Some(false), _) => format!("Failed: {name}, and {}", count(failures - 1, "other test")),
-        (Some(true), _) => format!("Passed: {name}"),
-        (None, _) => format!("No verdict: {name}"),
-    };
-    let lines = failed.into_iter().flat_map(|test| test.lines.iter().take(TESTER_LINES_MAX));
-    let lines = lines.map(|line| cite::line(log, *line)).collect();
-    Some(Tester { verdict, has_failed: failed.is_some(), lines })
-}
-
 fn notices(log: &Log) -> Vec<String> {
     let mut notices: Vec<String> = log.notices().iter().take(NOTICES_MAX).cloned().collect();
     if let Some(more @ 1..) = log.notices().len().checked_sub(NOTICES_MAX) {
@@ -302,7 +303,8 @@ fn coverage(log: &Log) -> String {
     let formats: Vec<_> = log.formats().into_iter().map(|format| format.name()).collect();
     let (lines, skipped) = (thousands(log.line_count() as u64), thousands(log.skipped as u64));
     let formats = if formats.is_empty() { "none".to_owned() } else { list_or_nobody(formats) };
-    format!("Lines: {lines}, of which {skipped} were skipped. Format: {formats}.")
+    let zone = log.time_zone().map(|zone| format!(" {zone}")).unwrap_or_default();
+    format!("Lines: {lines}, of which {skipped} were skipped. Format: {formats}.{zone}")
 }
 
 fn check(verdict: &Verdict, is_production: bool) -> Check {
