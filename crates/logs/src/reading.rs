@@ -23,14 +23,21 @@ impl Log {
     pub fn event_of_line(&self, line: u32) -> Option<usize> {
         let first = self.events.iter().position(|event| event.line == line)?;
         let events = self.events[first..].iter().take_while(|event| event.line == line);
-        let weight = |kind: EventKind| match kind {
+        let weight = |position: usize, kind: EventKind| match kind {
+            _ if matches!(
+                self.contexts[position].detail,
+                Some(Detail::CommittedConflict { .. })
+            ) =>
+            {
+                3
+            }
             EventKind::Note => 0,
             EventKind::Received(_) | EventKind::Follow { .. } | EventKind::Commit { .. } => 1,
             _ => 2,
         };
         (first..)
             .zip(events)
-            .max_by_key(|(_, event)| weight(event.what))
+            .max_by_key(|(position, event)| weight(*position, event.what))
             .map(|(position, _)| position)
     }
 }

@@ -31,6 +31,7 @@ pub(super) fn refine(lane: &[u32], records: &mut Records) {
             _ => {}
         }
         drop_own_disconnects(process, records);
+        drop_failed_start(process, records);
     }
 }
 
@@ -84,6 +85,22 @@ fn drop_own_disconnects(process: &[u32], records: &mut Records) {
                 (context.detail, context.failure) = (Some(Detail::Alive), None);
             }
             _ => {}
+        }
+    }
+}
+
+/// Drops the shutdown that etcd prints before the fatal line when it cannot start.
+fn drop_failed_start(process: &[u32], records: &mut Records) {
+    let detail = |position: &u32| records.at(*position).1.detail;
+    if detail(&process[0]) != Some(Detail::Launch)
+        || !process.iter().any(|it| detail(it) == Some(Detail::Panic))
+    {
+        return;
+    }
+    for position in process.iter().map(|it| *it as usize) {
+        let detail = &mut records.contexts[position].detail;
+        if matches!(detail, Some(Detail::Shutdown | Detail::ShutdownBegan)) {
+            (records.events[position].what, *detail) = (EventKind::Note, Some(Detail::Alive));
         }
     }
 }

@@ -71,9 +71,10 @@ pub(crate) fn log(mut log: Log, mut records: Records) -> Log {
     log.notices.extend(stragglers.notice());
 
     log.notices.extend(unsupported_notice(&records, &log));
-    log.unsupported = records.unsupported.into_iter().next();
+    log.unsupported = records.unsupported.first().cloned();
 
     log.servers = naming.servers.iter().map(|id| names.get(id).unwrap_or(id).clone()).collect();
+    log.notices.extend(speakers::notice(&records, &log.servers));
     log.ids = Some(naming.servers);
     (log.events, log.contexts) = (records.events, records.contexts);
     drop((records.origins, sections));

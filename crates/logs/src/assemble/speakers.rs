@@ -227,6 +227,29 @@ pub(super) fn renumber(records: &mut Records, groups: &Groups, shown: &DisplayNa
     naming
 }
 
+/// Warns if a production server is known only by its file, and may be one that others mention.
+pub(super) fn notice(records: &Records, names: &[String]) -> Option<String> {
+    let (mut speakers, mut identified) = (Servers::default(), Servers::default());
+    let mut peers = [Servers::default(); MAX_SERVERS];
+    for (position, origin) in (0..).zip(&records.origins) {
+        let (event, context) = records.at(position);
+        if context.format.is_production() && origin.group == 0 {
+            let named = context.named(event);
+            speakers.insert(event.server);
+            identified.extend(named.iter().filter(|it| origin.has_speaker || *it != event.server));
+            peers[event.server.index()].extend(named.iter());
+        }
+    }
+    let unnamed = speakers.iter().find(|own| {
+        let may_be = |other| !speakers.contains(other) && !peers[own.index()].contains(other);
+        !identified.contains(*own) && identified.iter().any(may_be)
+    })?;
+    let name = names.get(unnamed.index())?;
+    Some(format!(
+        "The lines of {name} do not say which server printed them, so it may be counted twice."
+    ))
+}
+
 fn sorted<'a>(names: impl Iterator<Item = &'a str>) -> Vec<String> {
     let mut names: Vec<_> = names.collect::<BTreeSet<_>>().into_iter().map(str::to_owned).collect();
     names.sort_by(|a, b| compare(a, b));

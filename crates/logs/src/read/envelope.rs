@@ -41,10 +41,15 @@ pub(super) struct Envelope<'a> {
     pub offset_s: i32,
 }
 
-/// Removes ANSI escape sequences from a line.
+/// Removes ANSI escape sequences from a line, and the no-break spaces of text copied from a page.
 pub(crate) fn without_colours(line: &str) -> Cow<'_, str> {
+    let line = if line.contains('\u{a0}') {
+        line.replace('\u{a0}', " ").into()
+    } else {
+        Cow::Borrowed(line)
+    };
     if !line.contains('\u{1b}') {
-        return Cow::Borrowed(line);
+        return line;
     }
     // Tabs are control characters, which would be removed too.
     Cow::Owned(strip_ansi_escapes::strip_str(line.replace('\t', " ")))

@@ -191,7 +191,7 @@ impl Records {
         // Up to 3.4, etcd leaves the timestamps to the journal.
         let collected = envelope.time.filter(|_| self.output.product == Some(Format::Etcd));
         let format = self.place_launch(stream, line.time.or(collected), format);
-        self.streams[stream].survey.add(number, line, format, &self.output);
+        self.streams[stream].survey.add(number, line, envelope, format, &self.output);
         if let Some(format) = format {
             return self.add(number, line, envelope, format, text);
         }

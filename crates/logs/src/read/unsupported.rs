@@ -3,6 +3,7 @@
 //! The free-text parser finds leaders and terms in any text. In another product's log they belong
 //! to different groups, or to another protocol, so such a log is rejected as a whole.
 
+use super::envelope::Envelope;
 use super::line::Line;
 use super::names;
 use super::output::Output;
@@ -69,18 +70,30 @@ pub(super) struct Survey {
 }
 
 impl Survey {
-    pub fn add(&mut self, number: u32, line: &Line, format: Option<Format>, out: &Output) {
+    pub fn add(
+        &mut self,
+        number: u32,
+        line: &Line,
+        envelope: Envelope,
+        format: Option<Format>,
+        out: &Output,
+    ) {
         self.has_format |= format.is_some_and(|it| it != Format::Prose);
         if self.has_format {
             return;
         }
         self.first_line.get_or_insert(number);
         self.lines += 1;
+        // A long timestamp at the start of a line is taken for a collector's.
+        let time = line.time.or(envelope.time);
         let is_dated =
-            line.time.is_some_and(|it| it.clock >= Clock::Year) || line.text.contains(" HTTP/1.");
+            time.is_some_and(|it| it.clock >= Clock::Year) || line.text.contains(" HTTP/1.");
         self.dated += usize::from(is_dated && out.product.is_none() && !out.has_fault());
         self.has_action = self.has_action || is_clear_action(line, out);
-        if self.sampled < SAMPLE_LINES && (line.time.is_some() || line.json.is_some()) {
+        if self.sampled < SAMPLE_LINES
+            && out.product.is_none()
+            && (time.is_some() || line.json.is_some())
+        {
             self.sampled += 1;
             if let Some(product) = SIGNATURES.matches(line.text.as_bytes()).iter().next() {
                 self.signed += 1;

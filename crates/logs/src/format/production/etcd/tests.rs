@@ -11,6 +11,7 @@ fn check(line: &str, expected: Expect) {
 
 #[test]
 fn every_logger_is_read() {
+    check("a11ce001 became\u{a0}leader at term 4", expect!["a11ce001: Lead term=4"]);
     check("a11ce001 became leader at term 4", expect!["a11ce001: Lead term=4"]);
     check(
         "2024-03-01 10:00:00.000001 I | raft: a11ce001 became candidate at term 4",

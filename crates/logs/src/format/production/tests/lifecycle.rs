@@ -133,3 +133,17 @@ fn a_launch_belongs_to_the_cluster_that_it_starts() {
     };
     assert_eq!(read(&(process(1) + &process(2))).unwrap().runs, [0, 3]);
 }
+
+#[test]
+fn a_failed_start_is_no_requested_shutdown() {
+    check_readings(
+        r#"{"ts":1,"msg":"starting an etcd server","name":"m1"}
+        {"ts":1,"msg":"closed etcd server"}
+        {"ts":1,"level":"fatal","msg":"discovery failed"}"#,
+        expect![[r#"
+            1: m1 starts a new process
+            2: m1 is running
+            3: m1 stops on an error <discovery failed>
+        "#]],
+    );
+}

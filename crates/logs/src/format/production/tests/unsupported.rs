@@ -8,6 +8,7 @@ const RABBIT: &str = "2024-03-01 10:00:00+08:00 [info] <0.7.0> node 2 became lea
 fn another_products_log_is_not_supported() {
     for (product, line) in [
         ("RabbitMQ", RABBIT),
+        ("RabbitMQ", "2024-03-01 10:00:00.100000+00:00 [info] <0.7.0> node 2 leads term 4"),
         ("ZooKeeper", "2024-03-01 10:00:00,001 [myid:2] - INFO server 2 is leader in epoch 4"),
         ("NATS", "[7] 2024/03/01 10:00:00.000001 [INF] JetStream cluster new metadata leader: n2"),
         ("MongoDB", r#"{"t":{"$date":"2024-03-01T10:00:00Z"},"msg":"Election won","term":4}"#),
