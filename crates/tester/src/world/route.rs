@@ -90,7 +90,9 @@ impl World {
         let copy = copy.map(|at_ms| (at_ms, Some(FaultKind::Duplicate)));
         for (at_ms, fault) in first.into_iter().chain(copy) {
             self.held_bytes += flight.bytes();
-            self.schedule(at_ms, Due::Arrival(flight.clone(), fault));
+            // In real time, the clock stays at 0 until all nodes have answered `init`. A node with a
+            // thread for each message would otherwise handle one before it knows its own name.
+            self.schedule(at_ms.max(1), Due::Arrival(flight.clone(), fault));
         }
         self.trigger(link.0, &flight.tag.triggers);
     }
@@ -154,5 +156,20 @@ impl World {
 impl Flight {
     fn bytes(&self) -> usize {
         size_of::<Self>() + self.source.len() + self.body.len()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::{Node, Settings, World};
+
+    #[test]
+    fn no_message_arrives_before_the_clock_starts() {
+        let mut world = World::new(&Settings::default().calm_plan());
+        while world.next_input(0).unwrap().is_some() {}
+        world.output(Node(0), r#"{"src":"n0","dest":"n1","body":{"type":"early"}}"#).unwrap();
+        assert!(world.next_input(0).unwrap().is_none());
+        let mut inputs = std::iter::from_fn(|| world.next_input(1).unwrap());
+        assert!(inputs.any(|it| it.line.contains("early")));
     }
 }

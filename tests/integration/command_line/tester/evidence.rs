@@ -110,3 +110,11 @@ fn only_faults_that_took_effect_count() {
     let result = search("--faults duplicate", 2);
     assert_eq!((&result["verdict"], &result["effects"]), (&json!("cannot-tell"), &json!({})));
 }
+
+#[test]
+#[ignore = "needs Node.js; `cargo xtask test` runs it"]
+fn a_death_in_the_forced_election_rules_out_a_pass() {
+    let folder = with_code_before("this.term += 1;", "if (this.leader) process.exit(7);");
+    let result = folder.test("--lockstep --test-count 1 --faults none -- node raft.mjs", 2);
+    assert_contains(&result["notices"], "exit status: 7");
+}

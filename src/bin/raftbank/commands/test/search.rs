@@ -115,11 +115,23 @@ impl<'a> Tester<'a> {
         Ok(())
     }
 
-    /// Forces an election. That run gives no verdict, since its fault may not have been asked for.
+    /// Forces an election. A failure of that run only rules out a pass, since its fault may not have
+    /// been asked for.
     fn measure_election_timeout(&mut self, settings: &mut Settings, calm: &Report) {
         let plan = settings.probe_plan();
-        let run = (plan.node_count() > 1).then(|| self.run_fresh(&plan).ok()).flatten();
-        let report = run.as_ref().map_or(calm, |(report, _)| report);
+        let run = (plan.node_count() > 1).then(|| self.run_fresh(&plan));
+        let (report, obstacle) = match &run {
+            Some(Ok((report, _))) => (report, report.failure.as_ref().map(|it| it.text.clone())),
+            Some(Err(error)) => (calm, Some(error.to_string())),
+            None => (calm, None),
+        };
+        if let Some(obstacle) = obstacle {
+            self.summary.doubt =
+                Some("the run that measures the election timeout failed".to_owned());
+            self.summary
+                .notices
+                .push(format!("In the run that measures the election timeout: {obstacle}"));
+        }
         self.summary.is_timeout_assumed = report.election_timeout_ms.is_none();
         settings.measure_election_timeout(report);
     }
