@@ -4,8 +4,8 @@
 use super::history::{EndKind, Leadership, Round, WarningKind};
 use super::run_context::{RunContext, election_count, repeatedly, short_list, statement, times};
 use super::timeline::LeaderPeriod;
-use super::{Outage, Statement, causes, lengths};
-use crate::{Detail, Server, Servers, Span};
+use super::{Statement, causes, lengths};
+use crate::{Detail, Server, Servers};
 use raftbank_text::{capitalize, plural};
 use std::collections::BTreeMap;
 
@@ -89,11 +89,6 @@ fn beginning(cx: &RunContext, leadership: &Leadership, next: Option<&Leadership>
     });
     if let Some(length) = outage.and_then(|it| lengths::bounds(it.least_us, it.most_us)) {
         text += &format!(", after {length} without a working leader");
-        let timing = cx.timelines.timing;
-        let is_estimate = |it: &Outage| it.most_us > Some(it.least_us + timing.timeout_us);
-        if cx.has_measured_outages() && timing.is_assumed && outage.is_some_and(is_estimate) {
-            text += &format!(" (if the election timeout is at most {})", Span(timing.timeout_us));
-        }
     }
     statement(text + ".", [begin])
 }
@@ -140,6 +135,7 @@ fn ending(cx: &RunContext, period: &LeaderPeriod) -> Option<Statement> {
     let until = period.next.map_or(usize::MAX, |next| next.begin);
     if let Some(end) = leadership.end.filter(|end| end.event < until) {
         let text = match end.kind {
+            _ if cx.detail(end.event) == Some(Detail::Removed) => return None,
             EndKind::Stopped => format!("{name} {} while it led.", cx.stop_verb(end.event)),
             EndKind::QuorumLost => format!("{name} lost its majority and stepped down."),
             EndKind::SteppedDown(term) if term > leadership.term && leadership.term > 0 => {
@@ -255,7 +251,10 @@ fn restarts_and_stops(cx: &RunContext) -> Vec<Item> {
         let (empty, intact): (Vec<_>, Vec<_>) = restarts.partition(|it| it.lost.is_some());
         if let Some(first) = empty.first() {
             let (count, word) = (repeatedly(empty.len()), cx.term_word());
-            let text = format!("{name} restarted{count} with {word} 0 and no entries.");
+            let text = match first.lost {
+                Some((0, _)) => format!("{name} restarted{count} with no entries."),
+                _ => format!("{name} restarted{count} with {word} 0 and no entries."),
+            };
             add(Priority::Essential, text, &[first.event]);
         }
         let events: Vec<_> = intact.iter().map(|restart| restart.event).collect();

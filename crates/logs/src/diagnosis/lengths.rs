@@ -4,9 +4,8 @@ use super::Outage;
 use super::availability::{Downtime, Leaderless};
 use super::run_context::RunContext;
 use crate::Span;
-use raftbank_text::plural;
 
-/// Formats bounds as `3 s`, `3 s to 5 s`, `at least 3 s` or `up to 5 s`.
+/// Formats bounds as `3 s`, `between 3 s and 5 s`, `at least 3 s` or `up to 5 s`.
 pub(super) fn bounds(least_us: u64, most_us: Option<u64>) -> Option<String> {
     let least = Span(least_us).floor();
     Some(match (least.0, most_us.map(|it| Span(it.max(1)).ceil())) {
@@ -14,7 +13,7 @@ pub(super) fn bounds(least_us: u64, most_us: Option<u64>) -> Option<String> {
         (0, Some(most)) => format!("up to {most}"),
         (_, None) => format!("at least {least}"),
         _ if most_us == Some(least_us) => Span(least_us).to_string(),
-        (_, Some(most)) => format!("{least} to {most}"),
+        (_, Some(most)) => format!("between {least} and {most}"),
     })
 }
 
@@ -33,56 +32,75 @@ pub(super) fn of_downtime(cx: &RunContext, downtime: &Downtime) -> Option<String
 
 /// Returns the first sentence of a production log's headline.
 pub(super) fn of_outages(cx: &RunContext) -> String {
-    let outages = &cx.timelines.outages[..];
-    let Some(last) = outages.last() else { return no_outage(cx) };
+    let (outages, timing) = (&cx.timelines.outages[..], cx.timelines.timing);
+    if outages.is_empty() {
+        return no_outage(cx);
+    }
     let least_us: u64 = outages.iter().map(|it| it.least_us).sum();
     let most_us: Option<u64> = outages.iter().map(|it| it.most_us).sum();
-
-    let local = longest_leaderless(cx, outages).filter(|it| it.range.length_us() / 2 > least_us);
     let is_planned = outages.iter().all(|it| it.is_planned);
-    let is_certain = least_us > 0
-        || is_planned
-        || cx.leaderships().count() > 1
-        || cx.leaderships().any(|it| it.end.is_some());
-    let length = bounds(least_us, most_us).filter(|_| is_certain);
-    let is_vague = least_us < cx.timelines.timing.timeout_us / 2
-        && most_us
-            .is_none_or(|it| it / outages.len() as u64 > 2 * cx.timelines.timing.detection_us);
-    let local = local.filter(|it| it.range.length_us() >= cx.timelines.timing.timeout_us / 2);
-    let Some(length) = length.filter(|_| !is_vague && local.is_none()) else {
-        let question = if is_certain {
-            "how long the cluster could not commit"
-        } else {
-            "whether the cluster could commit"
-        };
-        let most_us = most_us.filter(|_| unobserved(cx).is_none());
-        let limit = bounds(least_us, most_us)
-            .map(|it| format!(" ({it})"))
-            .filter(|_| is_certain && (most_us.is_some() || !is_vague));
-        let local = local.map(|it| format!(": {}", of_leaderless(cx, it)));
-        return format!(
-            "The log cannot tell {question}{}{}.",
-            limit.unwrap_or_default(),
-            local.unwrap_or_default()
-        );
+    let has_change = cx.leader_periods.iter().any(|period| {
+        period.leadership.is_some_and(|it| {
+            Some(it.begin) >= cx.setup_end && (it.end.is_some() || period.next.is_some())
+        })
+    });
+    let is_certain = least_us > 0 || has_change;
+
+    // A single server's time without a leader says more than bounds that are far apart.
+    let local = longest_leaderless(cx, outages).filter(|it| {
+        it.range.length_us()
+            > least_us.saturating_mul(2).max(timing.timeout_us + timing.resolution_us)
+    });
+    let is_vague = match most_us {
+        Some(most_us) => {
+            least_us < most_us / 8 && most_us / outages.len() as u64 / 2 > timing.detection_us
+        }
+        None => least_us < timing.timeout_us / 2,
     };
+    let length =
+        bounds(least_us, most_us).filter(|_| is_certain && (most_us.is_some() || !is_vague));
+    let mut caveats = String::new();
+    if most_us.is_some() {
+        if timing.is_assumed
+            && !is_planned
+            && most_us > Some(least_us.saturating_add(timing.timeout_us))
+        {
+            caveats += ", if the election timeout is the default";
+        }
+        caveats.extend(unobserved(cx).map(|it| format!(", not counting a gap of {it} in the log")));
+    }
+    match length {
+        Some(length) if !is_vague && local.is_none() => {
+            format!("The cluster could not commit for {length}{}{caveats}.", occasions(outages))
+        }
+        _ => {
+            let question = if is_certain {
+                "how long the cluster could not commit"
+            } else {
+                "whether the cluster could commit"
+            };
+            let limit = length
+                .filter(|_| caveats.is_empty())
+                .map(|it| format!(" ({it})"))
+                .unwrap_or_default();
+            let local = local.map(|it| format!(": {}", of_leaderless(cx, it))).unwrap_or_default();
+            format!("The log cannot tell {question}{limit}{local}.")
+        }
+    }
+}
+
+/// Formats the number and kind of the outages, to follow their total length.
+fn occasions(outages: &[Outage]) -> String {
     let count = outages.len();
-    let what = match count {
-        _ if is_planned => format!("{count} planned {}", plural(count, "handover", "handovers")),
-        1 if last.is_ongoing => "an outage whose end the log does not show".to_owned(),
-        1 => "1 outage".to_owned(),
-        _ if last.is_ongoing => {
-            format!("{count} outages; the log does not show the last one's end")
-        }
-        _ if outages.iter().any(|it| it.least_us == 0 && !it.is_planned) => {
-            format!("up to {count} outages")
-        }
-        _ => format!("{count} outages"),
+    let what = match outages {
+        [only] if only.is_planned => " in a planned handover".to_owned(),
+        [_] => String::new(),
+        _ if outages.iter().all(|it| it.is_planned) => format!(" in {count} planned handovers"),
+        _ if outages.iter().any(|it| it.least_us == 0) => " in total".to_owned(),
+        _ => format!(" in {count} outages"),
     };
-    let gap = unobserved(cx)
-        .map(|it| format!("; the log does not cover another {it}"))
-        .unwrap_or_default();
-    format!("The cluster could not commit for {length}, in {what}{gap}.")
+    let is_ongoing = outages.last().is_some_and(|it| it.is_ongoing);
+    what + if is_ongoing { ", and the log shows no recovery" } else { "" }
 }
 
 fn no_outage(cx: &RunContext) -> String {
@@ -99,7 +117,8 @@ fn no_outage(cx: &RunContext) -> String {
 
 fn unobserved(cx: &RunContext) -> Option<Span> {
     let since_us = cx.setup_end.map_or(0, |it| cx.at_us(it));
-    Some(Span(cx.timelines.unobserved_us(since_us))).filter(|it| it.0 > 0)
+    Some(Span(cx.timelines.unobserved_us(since_us)))
+        .filter(|it| it.0 >= cx.timelines.timing.timeout_us)
 }
 
 /// Formats a clause such as `S1 had no leader for the last 4 s`.

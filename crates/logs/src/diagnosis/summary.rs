@@ -76,12 +76,14 @@ fn for_operator(cx: &RunContext, health: Health, causes: &[Explanation]) -> Stri
         }
         (Health::Stuck, _) => None,
         _ if has_unnamed_leader => {
-            Some("There was a leader afterwards, which the log does not name.".to_owned())
+            Some("The cluster had a leader again later, which no line names.".to_owned())
         }
-        _ if cx.last_period().leadership.is_some() && !cx.has_shut_down() => {
-            Some("No line names a later leader.".to_owned())
+        _ if cx.last_period().leadership.is_none() => {
+            reason.is_none().then(|| "No line names a leader.".to_owned())
         }
-        _ if cx.last_period().leadership.is_none() => Some("No line names a leader.".to_owned()),
+        _ if cx.timelines.ongoing_outage().is_some() => {
+            reason.is_none().then(|| "No line names a later leader.".to_owned())
+        }
         _ => Some(ending(cx)),
     };
     [length, reason, state].into_iter().flatten().collect::<Vec<_>>().join(" ")

@@ -195,7 +195,7 @@ pub(super) fn periods(cx: &RunContext) -> Vec<Period> {
     periods
 }
 
-/// Returns each leadership up to the first sign of its end, and the times known to have had none.
+/// Returns each leadership up to its last evidence, and the times known to have had none.
 fn measured_periods(cx: &RunContext) -> Vec<Period> {
     let period = |leader, range: TimeRange| {
         let line = cx.log.events[range.events[0]].line;
@@ -208,6 +208,9 @@ fn measured_periods(cx: &RunContext) -> Vec<Period> {
         let is_current = own.next.is_none() && cx.current_leader().is_some();
         let end = own.leaderless_from.filter(|_| !is_current).or(own.next.map(|it| it.begin));
         let mut rest = cx.range(leadership.begin, end.unwrap_or(cx.last_event()));
+        if let Some(outage) = cx.timelines.outage_at(rest.until_us) {
+            rest.until_us = outage.from_us.max(rest.from_us);
+        }
         let leader = Some((leadership.leader, leadership.term));
         let count = periods.len();
         for gap in cx.timelines.unavailable.within(rest) {

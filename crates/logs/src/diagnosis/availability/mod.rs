@@ -22,6 +22,7 @@ mod onset;
 mod outages;
 mod ranges;
 mod servers;
+mod stalls;
 mod timing;
 mod unavailable;
 
@@ -125,6 +126,7 @@ pub(super) struct Timelines {
     pub timing: Timing,
     presences: Vec<Presence>,
     contacts: Vec<Contact>,
+    pub stalls: Vec<stalls::Stall>,
     pub unavailable: Ranges,
     pub available: Ranges,
     pub outages: Vec<Outage>,
@@ -136,6 +138,7 @@ pub(super) fn build(cx: &mut RunContext) {
     cx.timelines.timing = Timing::of(cx);
     cx.timelines.presences = servers.clone().map(|it| Presence::of(cx, it)).collect();
     cx.timelines.contacts = servers.map(|it| Contact::of(cx, it)).collect();
+    cx.timelines.stalls = stalls::find(cx);
     cx.timelines.unavailable = unavailable::find(cx);
     (cx.timelines.outages, cx.timelines.available) = outages::find(cx);
 }

@@ -34,7 +34,14 @@ fn unnoticed_since_us(cx: &RunContext, event: usize) -> Option<u64> {
     if let Some(stop) = life.stop.filter(|it| *it <= event) {
         return Some(cx.at_us(stop));
     }
-    let awake_us = cx.at_us(event).saturating_sub(timing.detection_us);
+    // A HashiCorp leader's lease, which it checks when it ends, is at most one timeout.
+    let is_leader = cx.period_at(event).leadership.is_some_and(|it| it.leader == server);
+    let is_lease = cx.history.format == Format::HashiCorp
+        && is_leader
+        && matches!(cx.detail(event), Some(Detail::Unreachable { .. } | Detail::QuorumLost));
+    let delay_us =
+        if is_lease { timing.timeout_us + timing.resolution_us } else { timing.detection_us };
+    let awake_us = cx.at_us(event).saturating_sub(delay_us);
     let (old, recent) =
         life.events.split_at(life.events.partition_point(|it| cx.at_us(*it) < awake_us));
     let near = recent
@@ -63,10 +70,15 @@ fn unnoticed_since_us(cx: &RunContext, event: usize) -> Option<u64> {
             && cx.elapsed_us(event, end.event) < timing.timeout_us
     });
     let had_leader = matches!(cx.detail(event), Some(Detail::LostLeader { leader: Some(_) }));
+    let has_witness = || {
+        let range = cx.range(event, event).starting_at(awake_us);
+        cx.has_all_voters(event)
+            && cx.voters_at(event).0.iter().any(|it| cx.timelines.presence(it).up.covers(range))
+    };
     match old.last() {
         Some(_) if has_failure(Failure::Refused) || cx.has_all_voters(event) => Some(awake_us),
         Some(previous) => Some(cx.at_us(*previous)),
-        None if had_leader || is_deposed => Some(awake_us),
+        None if had_leader || is_deposed || has_witness() => Some(awake_us),
         // The server has just started, so it saw nothing of the beginning.
         None => {
             let led = &cx.timelines.contact(server).led;

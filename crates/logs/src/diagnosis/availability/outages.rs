@@ -4,7 +4,7 @@ use super::onset::{self, DELIVERY_US};
 use super::ranges::{Ranges, TimeRange};
 use super::unavailable::certain_end;
 use super::{Leaderless, Outage};
-use crate::diagnosis::history::Leadership;
+use crate::diagnosis::history::{Leadership, Size};
 use crate::diagnosis::run_context::RunContext;
 use crate::diagnosis::timeline::LeaderPeriod;
 use crate::{EventKind, Format};
@@ -40,7 +40,12 @@ fn outage(cx: &RunContext, window: TimeRange) -> Option<Outage> {
         && (!cx.history.format.is_production()
             || window.length_us() <= timing.timeout_us / 2 + timing.resolution_us
                 && window.from_us == run.from_us);
-    if is_opening || is_ongoing && cx.has_shut_down() {
+    let first_stop = cx.history.members.iter().filter_map(|it| it.stopped).min();
+    let is_shutdown = is_ongoing
+        && cx.has_shut_down()
+        && cx.run.speakers.len() >= Size::of(cx.voters_at(window.events[0]).1).quorum
+        && certain.first().is_none_or(|it| Some(it.events[0]) >= first_stop);
+    if is_opening || is_shutdown {
         return None;
     }
     let has_beginning = before.is_some() || window.from_us > run.from_us;
@@ -55,7 +60,11 @@ fn outage(cx: &RunContext, window: TimeRange) -> Option<Outage> {
         least_us: certain.iter().map(|it| it.length_us()).sum(),
         most_us: (has_beginning && !is_ongoing).then_some(length_us),
         is_ongoing,
-        is_planned: is_brief && before.is_some_and(|it| it.transfer.is_some()),
+        is_planned: is_brief
+            && cx
+                .period_at(window.events[0].saturating_sub(1))
+                .leadership
+                .is_some_and(|it| it.transfer.is_some()),
         events,
     })
 }
@@ -134,7 +143,9 @@ impl<'a> Search<'a> {
             }
         });
         let rounding_us = |it: TimeRange| cx.timelines.timing.rounding_us(cx, it.events[1]);
-        let windows = changes.iter().chain(troubles);
+        // A paused server is no witness, and the others' logs may be missing.
+        let stalls = cx.timelines.stalls.iter().filter(|it| !cx.has_all_voters(it.answer));
+        let windows = changes.iter().chain(troubles).chain(stalls.map(|it| it.silence));
         windows.map(|it| it.ending_at(it.until_us.saturating_add(rounding_us(it)))).collect()
     }
 

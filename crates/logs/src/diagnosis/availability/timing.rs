@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 pub(in crate::diagnosis) struct Timing {
     /// The longest election timeout of any server, before it is randomised.
     pub timeout_us: u64,
-    /// Whether the log does not state `timeout_us`.
+    /// Whether `timeout_us` is just the product's default.
     pub is_assumed: bool,
     /// The longest time from a failure until a running server reports it.
     pub detection_us: u64,
@@ -43,10 +43,17 @@ impl Timing {
                 Format::Kraft => 2,
                 _ => 1,
             };
-        let expected_us = stated.clone().max().unwrap_or(default_us);
-        // A candidate retries after one to two timeouts, so slower retries refute the expectation.
-        let retry_us = shortest_retry_us(cx).filter(|it| *it > expected_us * 22 / 10);
-        let timeout_us = retry_us.unwrap_or(expected_us);
+        // A candidate waits for at least one timeout before it tries again.
+        let shown_us =
+            stated.clone().max().or_else(|| Some(shortest_retry_us(cx)?.max(default_us)));
+        let timeout_us = shown_us.unwrap_or(default_us);
+        // A server whose log does not state its timeout may have the default.
+        let is_stated = |it| cx.history.member(it).election_timeout.is_some();
+        let timeout_us = if cx.run.speakers.iter().all(is_stated) {
+            timeout_us
+        } else {
+            timeout_us.max(default_us)
+        };
         // Nomad and Vault only let users multiply the library's timeout of a second.
         let has_floor = ["nomad.raft", "storage.raft"].into_iter().any(has_logger);
         let shortest_us = stated.clone().min().unwrap_or(if has_floor { SECOND_US } else { 0 });
@@ -63,7 +70,7 @@ impl Timing {
         let tenths = if format == Format::HashiCorp { 32 } else { 22 };
         Self {
             timeout_us,
-            is_assumed: stated.count() == 0 || retry_us.is_some(),
+            is_assumed: shown_us.is_none(),
             detection_us: timeout_us.saturating_mul(tenths) / 10 + resolution_us,
             lease_us: shortest_us * 7 / 10,
             resolution_us,

@@ -14,6 +14,7 @@ pub(super) fn find(cx: &RunContext) -> Ranges {
     let mut ranges = if cx.is_free_text() { Vec::new() } else { without_majority(cx) };
     if cx.history.format.is_production() {
         ranges.extend(periods.clone().filter_map(|it| between_leaders(cx, it)));
+        ranges.extend(cx.timelines.stalls.iter().filter_map(|it| it.of_leader(cx)));
         ranges.extend(periods.filter_map(|it| expired_lease(cx, it)));
     } else if cx.run.speakers.len() > 1 && !cx.is_free_text() {
         ranges.extend(periods.filter_map(|it| abandoned(cx, it)));

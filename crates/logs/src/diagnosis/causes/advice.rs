@@ -3,6 +3,9 @@
 
 use crate::{CauseKind, Format, Refusal};
 
+pub(super) const AFTER_PAUSE: &str =
+    "Look for a suspended process or virtual machine, swapping, or a disk that hung.";
+
 /// The product-specific commands, settings and metrics that advice refers to.
 struct Product {
     members: &'static str,

@@ -1,12 +1,15 @@
 //! Explains failures in a production log by the servers' timelines.
 
-use super::{Explanation, members, reported};
+use super::leader_loss::fatal_downtime;
+use super::{Explanation, advice, members, reported};
 use crate::diagnosis::availability::Downtime;
 use crate::diagnosis::history::{Size, WarningKind};
 use crate::diagnosis::lengths;
 use crate::diagnosis::run_context::{RunContext, statement, times};
 use crate::{CauseKind, Detail, Format, Server, Servers, Span, Statement};
 use raftbank_text::plural;
+use std::collections::BTreeSet;
+use std::ops::RangeInclusive;
 
 /// A cause describes at most this many downtimes.
 const DOWNTIMES_SHOWN: usize = 3;
@@ -20,17 +23,26 @@ pub(super) fn add(cx: &RunContext, found: &mut Vec<Explanation>) {
     if !cx.has_measured_outages() {
         return;
     }
-    if let Some((explanation, window)) = majority_down(cx) {
+    if let Some((explanation, window)) = majority_down(cx).or_else(|| majority_restarted(cx)) {
         found.retain(|it| {
             let is_inside = |event: &usize| window.contains(&cx.at_us(*event));
-            let is_symptom =
-                matches!(it.cause.kind, Unanswered | MajorityLost | LeaderStopped | Unreachable);
-            !(is_symptom && it.cause.shown.iter().all(|it| it.events.iter().any(is_inside)))
+            let shown = &it.cause.shown;
+            !match it.cause.kind {
+                Unanswered => shown[0].events.iter().all(is_inside),
+                MajorityLost | LeaderStopped | Unreachable => {
+                    shown.iter().all(|it| it.events.iter().any(is_inside))
+                }
+                _ => false,
+            }
         });
         found.insert(0, explanation);
     }
     if let Some(explanation) = short_timeout(cx) {
         found.retain(|it| !matches!(it.cause.kind, VotesRefused | Unanswered));
+        found.push(explanation);
+    }
+    if let Some(explanation) = stalled(cx) {
+        found.retain(|it| !matches!(it.cause.kind, VotesRefused | SlowServer));
         found.push(explanation);
     }
     found.extend(crashes(cx, found));
@@ -63,7 +75,7 @@ pub(super) fn describe(cx: &RunContext, server: Server, downtime: &Downtime) -> 
 
 /// Explains the last or else the longest outage in which too many voters were down, and returns its
 /// window.
-fn majority_down(cx: &RunContext) -> Option<(Explanation, std::ops::RangeInclusive<u64>)> {
+fn majority_down(cx: &RunContext) -> Option<(Explanation, RangeInclusive<u64>)> {
     let downs = cx.run.speakers.iter().flat_map(|it| cx.timelines.presence(it).down.iter());
     let blocked = downs.filter_map(|range| {
         let event = range.events[0];
@@ -100,14 +112,70 @@ fn majority_down(cx: &RunContext) -> Option<(Explanation, std::ops::RangeInclusi
     Some((explanation, outage.from_us..=outage.until_us))
 }
 
+/// Explains an outage that ended with the restart of most voters, when no server saw them go down.
+fn majority_restarted(cx: &RunContext) -> Option<(Explanation, RangeInclusive<u64>)> {
+    let outage = cx.timelines.outages.iter().max_by_key(|it| it.until_us - it.from_us)?;
+    let window = outage.from_us..=outage.until_us;
+    let (voters, count) = cx.voters_at(outage.events[0]);
+    let is_inside = |it: &&Downtime| {
+        it.stop.is_none() && it.restart.is_some_and(|it| window.contains(&cx.at_us(it)))
+    };
+    let restarts = voters.iter().filter_map(|server| {
+        Some((
+            server,
+            describe(cx, server, cx.timelines.presence(server).downtimes.iter().find(is_inside)?),
+        ))
+    });
+    let (servers, shown): (Servers, Vec<_>) = restarts.unzip();
+    let summary = format!("{} went down without logging a shutdown.", cx.names(servers));
+    let explanation = Explanation::new(cx, CauseKind::ServerDown, summary, shown)
+        .suggesting("They crashed or were killed.")
+        .current_if(outage.is_ongoing);
+    (servers.len() >= Size::of(count).blocking.max(2)).then_some((explanation, window))
+}
+
+/// Reports the servers that answered a backlog of vote requests.
+fn stalled(cx: &RunContext) -> Option<Explanation> {
+    let stalls = &cx.timelines.stalls;
+    let shown = stalls.iter().take(DOWNTIMES_SHOWN).map(|it| {
+        statement(
+            format!(
+                "{} answered several of {}'s vote requests at once.",
+                cx.name(it.server),
+                cx.name(it.candidate)
+            ),
+            [it.answer],
+        )
+    });
+    let shown: Vec<_> = shown.collect();
+    shown.first()?;
+    let summary = format!(
+        "{} stopped responding for a time.",
+        cx.names(stalls.iter().map(|it| it.server).collect())
+    );
+    let explanation = Explanation::new(cx, CauseKind::SlowServer, summary, shown)
+        .suggesting("A pause of the process or of the network held the requests up.");
+    Some(
+        explanation
+            .advising(advice::AFTER_PAUSE)
+            .ranked_as(CauseKind::DisruptiveServer)
+            .current_if(false),
+    )
+}
+
 /// Reports the servers that went down unannounced, unless one of `found` does.
 fn crashes(cx: &RunContext, found: &[Explanation]) -> Option<Explanation> {
     let (removed, setup_end) = (reported::removed(cx), cx.setup_end);
     let all = cx.run.speakers.iter().flat_map(|server| {
         cx.timelines.presence(server).downtimes.iter().map(move |it| (server, it))
     });
+    let has_leaders = found.iter().any(|it| it.cause.kind == CauseKind::LeaderStopped);
+    let of_leaders =
+        cx.leader_periods.iter().filter(|_| has_leaders).filter_map(|it| fatal_downtime(cx, it));
+    let of_leaders: BTreeSet<_> = of_leaders.map(|it| it.last_sign).collect();
     let crashes = all.filter(|(server, it)| {
         it.stop.is_none()
+            && !of_leaders.contains(&it.last_sign)
             && match it.restart {
                 Some(restart) => Some(restart) > setup_end,
                 None => !removed.contains(*server),
@@ -148,7 +216,10 @@ fn lost_contact(cx: &RunContext) -> Option<Explanation> {
         let has_joined =
             cx.history.member(peer).sightings.first().is_some_and(|it| *it < warning.event);
         let is_news = Some(warning.event) > setup_end && !is_to_stopped_peer(cx, warning.event);
-        (is_member && has_joined && is_news).then_some((warning, peer))
+        // Otherwise it would read as the cause of an outage at another time.
+        let is_related = cx.timelines.outages.is_empty()
+            || cx.timelines.outage_at(cx.at_us(warning.event)).is_some();
+        (is_member && has_joined && is_news && is_related).then_some((warning, peer))
     });
     let (first, peer) = failures.next()?;
     let name = cx.name(peer);

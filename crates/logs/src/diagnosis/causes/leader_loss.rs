@@ -101,7 +101,9 @@ fn of_period(cx: &RunContext, period: &LeaderPeriod) -> Option<LeaderLoss> {
     let is_last = period.next.is_none();
     let silent = silence::followers(cx, leadership);
     let kind = leadership.end.map(|end| end.kind);
-    if is_last && cx.has_shut_down() || cx.setup_end > Some(leadership.begin) {
+    if is_last && cx.has_shut_down() && cx.timelines.ongoing_outage().is_none()
+        || cx.setup_end > Some(leadership.begin)
+    {
         return None;
     }
     if let Some(event) = woke_up(cx, period) {
@@ -113,11 +115,14 @@ fn of_period(cx: &RunContext, period: &LeaderPeriod) -> Option<LeaderLoss> {
     if is_last && cx.current_leader().is_some() {
         return None;
     }
-    if leadership.transfer.is_some() {
-        return Some(LeaderLoss::Transfer);
-    }
+
     if recent_warnings(cx, period).any(|it| it.kind == WarningKind::Removed(leadership.leader)) {
         return Some(LeaderLoss::Removed);
+    }
+    let outage = leadership.transfer.and_then(|it| cx.timelines.outage_at(cx.at_us(it)));
+    let has_failed = outage.is_some_and(|it| it.least_us > cx.timelines.timing.timeout_us);
+    if leadership.transfer.is_some() && !(has_failed && has_stopped(period, leadership)) {
+        return Some(LeaderLoss::Transfer);
     }
     if has_stopped(period, leadership) || fatal_downtime(cx, period).is_some() {
         return Some(LeaderLoss::Stopped);

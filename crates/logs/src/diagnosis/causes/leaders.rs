@@ -1,7 +1,7 @@
 //! Turns the ways in which leaderships ended ([`LeaderLoss`]) into explanations with evidence.
 
 use super::leader_loss::{LeaderLoss, fatal_downtime, recent_warnings};
-use super::{Explanation, downtime, members, silence};
+use super::{Explanation, advice, downtime, members, silence};
 use crate::diagnosis::history::{EndKind, Leadership, Warning, WarningKind};
 use crate::diagnosis::run_context::{RunContext, repeatedly, statement, times};
 use crate::diagnosis::timeline::LeaderPeriod;
@@ -223,9 +223,11 @@ fn absent(cx: &RunContext, group: &Group) -> Option<Explanation> {
     let summary =
         format!("{name} stopped responding while it led{}.", cx.term(group.leadership.term));
     let explanation = Explanation::new(cx, CauseKind::SlowServer, summary, shown);
-    Some(explanation.suggesting("Its process was paused or frozen, or it was cut off.").advising(
-        "Look for a suspended process or virtual machine, swapping, or a disk that hung.",
-    ))
+    Some(
+        explanation
+            .suggesting("Its process was paused or frozen, or it was cut off.")
+            .advising(advice::AFTER_PAUSE),
+    )
 }
 
 fn slow(cx: &RunContext, group: &Group) -> Option<Explanation> {

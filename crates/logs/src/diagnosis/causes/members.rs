@@ -4,13 +4,16 @@ use super::Explanation;
 use crate::diagnosis::history::WarningKind;
 use crate::diagnosis::run_context::{RunContext, statement};
 use crate::read::time::SECOND_US;
-use crate::{CauseKind, Format, Refusal, Server, Servers, Statement};
+use crate::{CauseKind, Detail, Format, Refusal, Server, Servers, Statement};
 use raftbank_text::plural;
 use std::collections::BTreeMap;
 
 /// Logs that end within this time of each other were merely collected or stopped one after the
 /// other.
 const GONE_US: u64 = 3 * SECOND_US;
+
+/// The number of a waiting server's next events that are searched for a sign that it joined.
+const JOIN_EVENTS: usize = 16;
 
 /// Returns the evidence that the server was down at `event`.
 fn stop_before(cx: &RunContext, server: Server, event: usize) -> Option<usize> {
@@ -33,8 +36,9 @@ pub(super) fn stops(cx: &RunContext, servers: Servers, event: usize) -> Option<S
 
 /// Reports that too many servers are stopped at the end to leave a majority.
 pub(super) fn majority_down(cx: &RunContext) -> Option<Explanation> {
-    let down = cx.stopped();
-    if !cx.is_blocking(down) || cx.has_shut_down() {
+    let (voters, _) = cx.voters_at(cx.last_event());
+    let down: Servers = cx.stopped().iter().filter(|it| voters.contains(*it)).collect();
+    if cx.has_measured_outages() || !cx.is_blocking(down) || cx.has_shut_down() {
         return None;
     }
     let text = format!("{} stopped, which leaves no majority.", cx.names(down));
@@ -120,7 +124,7 @@ pub(super) fn empty_disk(cx: &RunContext) -> Option<Explanation> {
         if !servers.contains(restart.server) && shown.len() < 3 {
             let (name, word) = (cx.name(restart.server), cx.term_word());
             shown.push(match term {
-0 => statement(format!("{name} had been a member, and restarted with no entries."), [restart.event]),
+0 => statement(format!("{name} had been a member, and restarted with no entries."), [restart.event, before]),
 _ => statement(format!("{name} had reached {word} {term}, and restarted with {word} 0 and no entries."), [restart.event, before]),
 });
         }
@@ -179,7 +183,17 @@ pub(super) fn not_a_voter(cx: &RunContext) -> Option<Explanation> {
     let starts_election = |server, event| {
         period.failed.last().is_some_and(|it| it.candidate == server && it.begin > event)
     };
-    let warnings = cx.history.warnings_of(WarningKind::NotAVoter);
+    // A leader's entries make a server report where its log ends.
+    let has_joined = |server, event| {
+        let events = cx.history.member(server).lives.last().map_or(&[][..], |it| &it.events);
+        let mut later =
+            events[events.partition_point(|it| *it <= event)..].iter().take(JOIN_EVENTS);
+        later.any(|it| matches!(cx.detail(*it), Some(Detail::LogEnd(_))))
+    };
+    let warnings = cx
+        .history
+        .warnings_of(WarningKind::NotAVoter)
+        .filter(|it| !has_joined(it.server, it.event));
     let mut warnings =
         warnings.filter(|it| it.event > since && !starts_election(it.server, it.event));
     let names = cx.names(warnings.clone().map(|warning| warning.server).collect());
@@ -189,6 +203,6 @@ pub(super) fn not_a_voter(cx: &RunContext) -> Option<Explanation> {
     let explanation = Explanation::new(cx, CauseKind::NotAVoter, text, shown);
     Some(
         explanation
-            .suggesting("The cluster was never bootstrapped, or the server was removed from it."),
+            .suggesting("The server had not joined a cluster as a voter, or was removed from it."),
     )
 }

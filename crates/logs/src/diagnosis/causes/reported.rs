@@ -28,7 +28,7 @@ pub(super) fn add(cx: &RunContext, found: &mut Vec<Explanation>) {
             .find(|it| it.cause.kind == CauseKind::StorageFailure && line(it) == line(&fatal))
         {
             Some(storage) => {
-                storage.summary = format!("{} {}", storage.summary, fatal.summary);
+                storage.summary = fatal.summary;
                 storage.cause.shown = fatal.cause.shown;
             }
             None => found.push(fatal),
@@ -43,7 +43,11 @@ pub(super) fn add(cx: &RunContext, found: &mut Vec<Explanation>) {
     // New members seldom explain a failure, and the account lists them.
     let has_removal =
         cx.history.warnings.iter().any(|it| matches!(it.kind, WarningKind::Removed(_)));
-    if has_removal || found.is_empty() && cx.timelines.outages.is_empty() {
+    // A new Vault cluster grows from its only voter.
+    let is_growth =
+        |it: &Warning| matches!(it.kind, WarningKind::Added(_)) && cx.voters_at(it.event).1 > 2;
+    let is_calm = found.is_empty() && cx.timelines.outages.is_empty();
+    if has_removal || is_calm && cx.history.warnings.iter().any(is_growth) {
         found.extend(membership(cx));
     }
 }
@@ -103,9 +107,14 @@ fn quote_error(cx: &RunContext, explanation: &mut Explanation) {
     match failures.next() {
         // That gets a cause of its own, and shows that the peer is running.
         Some((_, Failure::Certificate)) => explanation.is_symptom = true,
-        Some((event, _))
+        Some((event, failure))
             if matches!(cause.kind, CauseKind::Unanswered | CauseKind::Unreachable) =>
         {
+            if let (Failure::Refused, Some(suggestion)) = (failure, &mut cause.suggests) {
+                *suggestion =
+                    "Nothing listened at that address, or a firewall rejected the connection."
+                        .to_owned();
+            }
             cause.shown.push(with_error(cx, "The error was", event))
         }
         _ => {}

@@ -73,7 +73,8 @@ fn is_trouble(cx: &RunContext, period: &LeaderPeriod, failure: Failure, tallies:
         }
     };
     let is_open = is_open && tallies.iter().any(is_campaigning);
-    let is_excerpt = cx.history.format.is_production() && (is_open || period.skips_terms());
+    let is_excerpt = cx.history.format.is_production()
+        && (is_open || period.skips_terms() && cx.history.restarts.is_empty());
     is_excerpt || attempts(tallies.iter().map(|tally| tally.round)) >= REPEATED
 }
 

@@ -67,6 +67,7 @@ impl Scan<'_> {
                 }
                 self.end_leadership(at, server, EndKind::QuorumLost);
             }
+            Some(Detail::Removed) => self.end_leadership(at, server, EndKind::SteppedDown(0)),
             Some(Detail::StepDown) => {
                 if let Some(leadership) = self.state(server).leading {
                     self.history.leaderships[leadership].transfer = Some(at);
@@ -102,6 +103,7 @@ impl Scan<'_> {
             context.format.is_production() || matches!(event.what, EventKind::Commit { .. });
         if let Some(leadership) = self.state(server).leading
             && shows_leadership
+            && self.history.member(server).life_at(at).is_some_and(|it| at <= it.last())
             && !matches!(event.what, EventKind::Start { .. } | EventKind::Crash)
         {
             self.mark_active(at, leadership);

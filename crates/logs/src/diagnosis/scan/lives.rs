@@ -41,6 +41,9 @@ pub(super) fn split(log: &Log, run: &Run, server_count: usize) -> Vec<Vec<Life>>
     let mut all = vec![Vec::<Life>::new(); server_count];
     for at in run.events.clone() {
         let (event, context) = (&log.events[at], &log.contexts()[at]);
+        if context.detail == Some(Detail::Straggler) {
+            continue;
+        }
         let lives = &mut all[event.server.index()];
         let is_start = matches!(event.what, EventKind::Start { .. });
         let is_launch = matches!(context.detail, Some(Detail::Launch | Detail::Boot));
@@ -48,7 +51,7 @@ pub(super) fn split(log: &Log, run: &Run, server_count: usize) -> Vec<Vec<Life>>
         let has_stopped = lives.last().is_some_and(|it| it.stop.is_some());
         // A bare note may be a supervisor's line, and a sealed Vault prints without running Raft.
         let is_foreign = context.detail.is_none() && context.format.is_production();
-        if context.detail == Some(Detail::Straggler) || is_note && (is_foreign || has_stopped) {
+        if is_note && (is_foreign || has_stopped) {
             continue;
         }
         let current = lives.last_mut();

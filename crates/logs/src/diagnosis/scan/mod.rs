@@ -139,6 +139,9 @@ impl Scan<'_> {
         }
         if let Some(Detail::LogEnd(end)) = context.detail {
             self.state(server).log_end = Some(end);
+            if end.index <= 1 {
+                self.find_wipe(at, server);
+            }
         }
         self.observe_leaders(at, event, context);
         self.observe_elections(at, event, context);
@@ -200,7 +203,10 @@ impl Scan<'_> {
     fn start(&mut self, at: usize, server: Server, term: u32, last: Option<Position>) {
         let format = self.history.format;
         let member = self.history.member(server);
-        let (former, was_stopped) = ((member.term, member.term_event), member.stopped.is_some());
+        let (former, was_stopped) = (
+            (member.term, if member.term > 0 { member.term_event } else { at }),
+            member.stopped.is_some(),
+        );
         // A new production cluster is in term 1 before anything has happened.
         let had_state =
             former.0 > u32::from(format.is_production()) || self.had_entries(at, server);
@@ -231,22 +237,6 @@ impl Scan<'_> {
         member.uncommitted.clear();
         self.enter_term(at, server, term);
         self.state(server).unconfirmed = unconfirmed;
-    }
-
-    /// Whether a server that prints no term had received entries before its start at `at`.
-    fn had_entries(&self, at: usize, server: Server) -> bool {
-        let member = self.history.member(server);
-        let born = member.life_at(at).map_or(at, Life::first);
-        let shows_entries = |at: &usize| match self.log.contexts()[*at].detail {
-            Some(Detail::Members(voters)) => !voters.is_empty(),
-            detail => matches!(detail, Some(Detail::LogEnd(_) | Detail::LostLeader { .. })),
-        };
-        let former = born.checked_sub(1).and_then(|it| member.life_at(it));
-        self.history.format == Format::HashiCorp
-            && former.is_some_and(|life| {
-                member.sightings.iter().any(|it| (life.first()..born).contains(it))
-                    || life.events.iter().any(shows_entries)
-            })
     }
 
     fn stop(&mut self, at: usize, server: Server) {

@@ -1,10 +1,10 @@
 //! The part of the scan that collects the servers' reports about peers, members and disks.
 
-use super::{Scan, without};
+use super::{Life, Scan, without};
 use crate::context::Failure;
 use crate::diagnosis::history::{Size, Warning, WarningKind};
 use crate::read::time::SECOND_US;
-use crate::{Context, Detail, Server, Servers};
+use crate::{Context, Detail, Format, Server, Servers};
 
 /// A lead of this many terms is more than a split vote or two can explain.
 const MANY_TERMS: u32 = 4;
@@ -68,6 +68,34 @@ impl Scan<'_> {
             _ => return,
         };
         self.history.warnings.push(Warning { kind, server, event: at });
+    }
+
+    /// Whether a server that prints no term had received entries before its start at `at`.
+    pub(super) fn had_entries(&self, at: usize, server: Server) -> bool {
+        if self.history.format != Format::HashiCorp {
+            return false;
+        }
+        let member = self.history.member(server);
+        let born = member.life_at(at).map_or(at, Life::first);
+        let shows_entries = |at: &usize| match self.log.contexts()[*at].detail {
+            Some(Detail::Members(voters)) => !voters.is_empty(),
+            detail => matches!(detail, Some(Detail::LogEnd(_) | Detail::LostLeader { .. })),
+        };
+        let former = born.checked_sub(1).and_then(|it| member.life_at(it));
+        former.is_some_and(|life| {
+            member.sightings.iter().any(|it| (life.first()..born).contains(it))
+                || life.events.iter().any(shows_entries)
+        })
+    }
+
+    /// Marks the latest restart as a loss of state if the server's log is now empty. Vault rejoins with
+    /// a configuration from its leader, so its start does not show that.
+    pub(super) fn find_wipe(&mut self, at: usize, server: Server) {
+        if self.had_entries(at, server)
+            && let Some(restart) = self.history.restarts.iter_mut().rfind(|it| it.server == server)
+        {
+            restart.lost.get_or_insert((0, at));
+        }
     }
 
     fn configure(&mut self, at: usize, server: Server, voters: Servers) {

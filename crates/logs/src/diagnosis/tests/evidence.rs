@@ -1,25 +1,12 @@
 //! Tests of the evidence that a diagnosis requires in free text, in excerpts, and across clocks.
 
-use super::{ELECTED, analyze, diagnose, etcd, heartbeats, repeat};
-use crate::{CauseKind, Diagnosis, Examination, FileSet, Health, Options};
+use super::{ELECTED, analyze, analyze_files, diagnose, etcd, heartbeats, kinds, repeat};
+use crate::{CauseKind, Health};
 
 const TEST: &str = "Test (3A): a hard time ...\n";
 const PASSED: &str = "  ... Passed --   4.0  3   70    9000    0\n";
 const FAILED: &str =
     "--- FAIL: TestHardTime3A (4.00s)\nconfig.go:9: expected one leader, got none\n";
-
-fn kinds(diagnosis: &Diagnosis) -> Vec<CauseKind> {
-    diagnosis.causes.iter().map(|cause| cause.kind).collect()
-}
-
-fn diagnose_files(files: &[(&str, &str)]) -> Diagnosis {
-    let mut set = FileSet::new(&Options::default());
-    for (name, text) in files {
-        set.begin_file(name);
-        set.push(text.as_bytes());
-    }
-    Examination::new(set.finish().unwrap()).analyze().diagnoses.remove(0)
-}
 
 fn hashicorp(lines: &[&str]) -> String {
     let line = |(second, text)| format!("2031/05/06 07:00:{second} [WARN] raft: {text}\n");
@@ -103,7 +90,7 @@ fn a_peer_far_ahead_with_an_older_log_disrupts_and_is_not_down() {
     let diagnosis = arrival(40);
     assert!(diagnosis.headline.ends_with("c3 arrived 32 terms ahead, with an older log."));
     assert_eq!(kinds(&diagnosis)[..2], [CauseKind::DisruptiveServer, CauseKind::Unanswered]);
-    assert_eq!(diagnosis.causes[1].suggests.as_deref(), Some("b2 is down or cut off."));
+    assert_eq!(diagnosis.causes[1].suggests.as_deref(), Some("b2 was down, paused or cut off."));
     assert!(!kinds(&arrival(9)).contains(&CauseKind::DisruptiveServer));
 }
 
@@ -148,8 +135,8 @@ fn a_rivals_refusal_is_a_split_vote() {
 fn a_files_name_is_not_the_subject_of_a_sentence() {
     let text = hashicorp(&["Failed to contact 10.9.0.2:8300 in 700ms"]);
     assert_eq!(
-        diagnose_files(&[("logs/last night.log", &text)]).headline,
-        "The log does not show who led. This server could not reach 10.9.0.2:8300."
+        analyze_files([("logs/last night.log", text)]).diagnoses[0].headline,
+        "The log cannot tell whether the cluster could commit. This server could not reach 10.9.0.2:8300."
     );
 }
 

@@ -1,9 +1,11 @@
 //! Tests of diagnoses on short logs: their exact wording, and claims that they must not make.
 
 mod evidence;
+mod production;
+mod timelines;
 
 use super::{Diagnosis, Health};
-use crate::{Analysis, Examination, Reader};
+use crate::{Analysis, CauseKind, Examination, FileSet, Options, Reader};
 use expect_test::{Expect, expect};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
@@ -27,6 +29,45 @@ fn analyze(text: &str) -> Analysis {
     let mut reader = Reader::new();
     reader.push(text.as_bytes()).unwrap();
     Examination::new(reader.finish().unwrap()).analyze()
+}
+
+fn analyze_files<N: AsRef<str>>(files: impl IntoIterator<Item = (N, String)>) -> Analysis {
+    let mut set = FileSet::new(&Options::default());
+    for (name, text) in files {
+        set.begin_file(name.as_ref());
+        set.push(text.as_bytes());
+    }
+    Examination::new(set.finish().unwrap()).analyze()
+}
+
+fn kinds(diagnosis: &Diagnosis) -> Vec<CauseKind> {
+    diagnosis.causes.iter().map(|cause| cause.kind).collect()
+}
+
+/// Returns the least and the greatest length of each outage.
+fn outages_ms(diagnosis: &Diagnosis) -> Vec<(u64, Option<u64>)> {
+    diagnosis
+        .outages
+        .iter()
+        .map(|it| (it.least_us / 1000, it.most_us.map(|us| us / 1000)))
+        .collect()
+}
+
+/// Asserts that periods and timelines are in order, and that every statement has evidence.
+fn assert_well_formed(analysis: &Analysis) {
+    for (run, diagnosis) in analysis.report.log.run_details().iter().zip(&analysis.diagnoses) {
+        let Diagnosis { periods, account, causes, cluster, outages, .. } = diagnosis;
+        assert!(periods.iter().all(|it| it.from_us <= it.until_us));
+        assert!(periods.windows(2).all(|pair| pair[0].until_us <= pair[1].from_us));
+        assert!(cluster.windows(2).all(|pair| pair[0].until_us == pair[1].from_us));
+        assert!(outages.windows(2).all(|pair| pair[0].until_us <= pair[1].from_us));
+        assert!(outages.iter().all(|it| it.most_us.is_none_or(|most_us| it.least_us <= most_us)));
+        assert!(account.len() <= 12 && causes.iter().all(|it| !it.shown.is_empty()));
+        for statement in account.iter().chain(causes.iter().flat_map(|it| &it.shown)) {
+            assert!(!statement.events.is_empty(), "{}", statement.text);
+            assert!(statement.events.iter().all(|it| run.events.contains(it)));
+        }
+    }
 }
 
 fn diagnose(text: &str) -> Diagnosis {
@@ -100,14 +141,14 @@ fn periods_cover_leaders_and_the_time_between() {
     check(
         &text,
         expect![[r#"
-        recovered: The leader changed once, and B leads term 2 at the end. A stopped while it led term 1.
-        - A became leader of term 1.
-        - A stopped while it led.
-        - B became leader of term 2, after 310 ms without a leader.
-        leader-stopped
-          shows: A stopped while it led term 1.
-          next: Nothing, if the test stopped it. Otherwise, read its last lines.
-    "#]],
+            recovered: The leader changed once, and B leads term 2 at the end. A stopped while it led term 1.
+            - A became leader of term 1.
+            - A stopped while it led.
+            - B became leader of term 2, after 310 ms without a working leader.
+            leader-stopped
+              shows: A stopped while it led term 1.
+              next: Nothing, if the test stopped it. Otherwise, read its last lines.
+        "#]],
     );
 }
 
@@ -267,7 +308,7 @@ fn a_server_that_returns_with_a_high_term_disrupts() {
             - A became leader of term 1.
             - C was the only candidate in terms 2 to 5 and won none.
             - A learned of term 5 and stepped down.
-            - B became leader of term 6, after 300 ms without a leader.
+            - B became leader of term 6, after between 300 ms and 308 ms without a working leader.
             disruptive-server
               shows: C was a candidate in terms 2 to 5 while A led the others.
               shows: Its term made A step down.
@@ -325,24 +366,24 @@ fn advice_is_specific_to_the_product() {
     check(
         &hashicorp(&stepped_down),
         expect![[r#"
-        stuck: No leader for the last 1 s. 10.9.0.1:8300 lost its majority.
-        - 10.9.0.1:8300 became leader.
-        - 10.9.0.1:8300 lost its majority and stepped down.
-        majority-lost
-          shows: 10.9.0.1:8300 stepped down because no majority answered it.
-          suggests: The leader was cut off, or most of its followers were down or too slow.
-          next: Check that the other servers ran then, and that their advertised Raft addresses could be reached. Servers that are gone for good still count while they are in the Raft peer list (`operator raft list-peers` in Consul, Nomad and Vault).
-    "#]],
+            stuck: The log cannot tell how long the cluster could not commit. 10.9.0.1:8300 lost its majority.
+            - 10.9.0.1:8300 became leader.
+            - 10.9.0.1:8300 lost its majority and stepped down.
+            majority-lost
+              shows: 10.9.0.1:8300 stepped down because no majority answered it.
+              suggests: The leader was cut off, or most of its followers were down or too slow.
+              next: Check that the other servers ran then, and that their advertised Raft addresses could be reached. Servers that are gone for good still count while they are in the Raft peer list (`operator raft list-peers` in Consul, Nomad and Vault).
+        "#]],
     );
     check(
         &hashicorp(&[follower, "no known peers, aborting election"]),
         expect![[r#"
-        unknown: The log does not show who led. 10.9.0.1:8300 did not start an election (not a voter, or no known peers).
-        not-a-voter
-          shows: 10.9.0.1:8300 did not start an election (not a voter, or no known peers).
-          suggests: The cluster was never bootstrapped, or the server was removed from it.
-          next: Compare its ID and address with the Raft peer list (`operator raft list-peers` in Consul, Nomad and Vault), and check how it joins.
-    "#]],
+            unknown: The log cannot tell whether the cluster could commit. 10.9.0.1:8300 did not start an election (not a voter, or no known peers).
+            not-a-voter
+              shows: 10.9.0.1:8300 did not start an election (not a voter, or no known peers).
+              suggests: The server had not joined a cluster as a voter, or was removed from it.
+              next: Compare its ID and address with the Raft peer list (`operator raft list-peers` in Consul, Nomad and Vault), and check how it joins.
+        "#]],
     );
 }
 
@@ -357,14 +398,14 @@ fn a_leadership_transfer_is_steady() {
     check(
         &etcd(&lines),
         expect![[r#"
-        steady: The leader changed once, and b2 leads term 4 at the end. a1 led term 3 and started a planned leadership transfer.
-        - a1 became leader of term 3.
-        - a1 started a leadership transfer.
-        - b2 led term 4, according to a1.
-        planned-transfer
-          shows: a1 led term 3 and started a planned leadership transfer.
-          next: Nothing, if the transfer was intended.
-    "#]],
+            steady: The cluster could not commit for up to 1 s in a planned handover. a1 led term 3 and started a planned leadership transfer. b2 leads term 4 at the end.
+            - a1 became leader of term 3.
+            - a1 started a leadership transfer.
+            - b2 led term 4, according to a1.
+            planned-transfer
+              shows: a1 led term 3 and started a planned leadership transfer.
+              next: Nothing, if the transfer was intended.
+        "#]],
     );
 }
 
@@ -401,13 +442,13 @@ fn an_excerpt_with_repeated_pre_votes_is_stuck() {
     check(
         &etcd(&lines),
         expect![[r#"
-            stuck: a1 had no leader for the last 4 s. It asked for pre-votes 3 times and got no answer.
+            stuck: The log cannot tell whether the cluster could commit: a1 had no leader for the last 4 s. a1 asked for pre-votes 3 times and got no answer.
             - b2 led term 7, according to a1.
             - a1 stopped following b2.
             - a1 asked for pre-votes 3 times in 4 s, which leaves the term at 7.
             unanswered
               shows: a1 asked for pre-votes 3 times and got no answer.
-              suggests: b2 and c3 are down or cut off.
+              suggests: b2 and c3 were down, paused or cut off.
               next: Check that those servers run, and that their peer URLs (port 2380 by default) can be reached. Their own logs say why they stopped.
         "#]],
     );
@@ -437,15 +478,6 @@ proptest! {
             lines.sort_by_key(|line| line.split(' ').next().unwrap().parse::<u32>().unwrap());
         }
         let analysis = analyze(&format!("0 FOLLOW S0 term=1\n{}", lines.concat()));
-        for (run, diagnosis) in analysis.report.log.run_details().iter().zip(&analysis.diagnoses) {
-            let Diagnosis { periods, account, causes, .. } = diagnosis;
-            prop_assert!(periods.iter().all(|it| it.from_us <= it.until_us));
-            prop_assert!(periods.windows(2).all(|pair| pair[0].until_us <= pair[1].from_us));
-            prop_assert!(account.len() <= 12 && causes.iter().all(|it| !it.shown.is_empty()));
-            for statement in account.iter().chain(causes.iter().flat_map(|it| &it.shown)) {
-                prop_assert!(!statement.events.is_empty(), "{}", statement.text);
-                prop_assert!(statement.events.iter().all(|it| run.events.contains(it)));
-            }
-        }
+        assert_well_formed(&analysis);
     }
 }
