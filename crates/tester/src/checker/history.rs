@@ -30,6 +30,13 @@ pub(super) fn check(history: &[Request], time_bound: Duration) -> Linearizabilit
     }
     let mut verdict = Linearizability::Holds;
     for (key, requests) in keys {
+        // Each unanswered write doubles the search. An order usually exists in which those that
+        // nobody saw never happen.
+        let seen = requests.iter().filter(|it| is_seen(it, &requests)).copied().collect();
+        let shorter = KeyHistory { requests: seen, time_bound };
+        if shorter.check(&shorter.answers()) == CheckResult::Ok {
+            continue;
+        }
         let key_history = KeyHistory { requests, time_bound };
         let answers = key_history.answers();
         match key_history.check(&answers) {
@@ -104,6 +111,16 @@ impl KeyHistory {
         proof.dedup();
         Linearizability::Broken { text: format!("{}, {reason}.", describe(request)), proof }
     }
+}
+
+/// Whether a request succeeded, or writes a value that another one read or may have replaced.
+fn is_seen(request: &Request, all: &[Request]) -> bool {
+    let sees = |other: &Request, value: i64| match other.operation {
+        Operation::Cas { from, .. } => i64::from(from) == value && !has_failed(other),
+        _ => other.answer.is_some_and(|it| it.answer == Answer::Value(Some(value))),
+    };
+    request.answer.is_some_and(|it| it.answer.is_success())
+        || request.operation.written().is_some_and(|value| all.iter().any(|it| sees(it, value)))
 }
 
 fn has_failed(request: &Request) -> bool {
@@ -241,6 +258,17 @@ mod tests {
             let cas = Operation::Cas { key: 0, from, to: 2 };
             assert_eq!(text(&[(0, 1, write(1), Written), (2, 3, cas, answer)]).is_none(), holds);
         }
+    }
+
+    #[test]
+    fn writes_that_nobody_saw_need_no_search_but_may_have_happened() {
+        let mut requests: Vec<_> =
+            (1..=60).map(|it| (it, 100 + it, write(it as u32), Indefinite(None))).collect();
+        requests.push((200, 201, READ, Value(None)));
+        assert_eq!(text(&requests), None);
+        let cas = Operation::Cas { key: 0, from: 1, to: 3 };
+        let unseen = (2, 3, write(2), Indefinite(None));
+        assert_eq!(text(&[(0, 1, write(1), Written), unseen, (4, 5, cas, Mismatch(22))]), None);
     }
 
     #[test]
