@@ -12,6 +12,8 @@
 //! 4. `checker` checks the answers, Raft's invariants and progress, and makes the [`Report`].
 //! 5. [`shrink()`] removes items from a plan while the same property breaks.
 //!
+//! [`go_lab`] checks a Go lab instead, from a recording of its own tests.
+//!
 //! # Caveats
 //!
 //! - Inference knows the messages of the paper's Figure 2, pre-votes and snapshots. If another
@@ -20,6 +22,7 @@
 
 mod checker;
 mod generate;
+pub mod go_lab;
 mod infer;
 pub mod lockstep;
 mod plan;

@@ -5,6 +5,8 @@
 mod audit;
 mod compare;
 mod files;
+#[cfg(unix)]
+mod go_lab;
 mod lab;
 mod lessons;
 mod logs;

@@ -1,6 +1,7 @@
 //! `raftbank test`: runs the user's own Raft implementation as a cluster under faults.
 
 mod arguments;
+mod go_lab;
 mod lockstep;
 mod output;
 mod process;
@@ -25,6 +26,7 @@ use summary::Summary;
 const CANNOT_TELL: u8 = 2;
 
 const LOG_FILE: &str = "failure.log";
+const LOG_MARKER: &str = "RAFTBANK TEST ";
 const PLAN_FILE: &str = "failure.json";
 
 #[derive(Debug, thiserror::Error)]
@@ -41,11 +43,17 @@ enum Error {
     Exists(PathBuf),
     #[error("the fault 'crash' needs --lockstep, because a node has no disk in real time")]
     CrashInRealTime,
+    #[error(transparent)]
+    GoLab(#[from] go_lab::LabError),
 }
 
 /// The exit code is 0 if all runs passed, 1 if one failed, and 2 if there is no verdict.
 pub fn main(arguments: &Arguments) -> ExitCode {
-    let result = arguments.init.map_or_else(|| test(arguments), init);
+    let result = match arguments.init {
+        Some(starter) => init(starter),
+        None if arguments.go_test => go_lab::test(arguments),
+        None => test(arguments),
+    };
     result.unwrap_or_else(|error| {
         if arguments.json {
             terminal::try_print(&output::error_json(&error));
@@ -76,27 +84,34 @@ fn test(arguments: &Arguments) -> Result<ExitCode, Error> {
         None => tester.search(arguments.settings()?, &arguments.scope())?,
     };
     let files = write_files(&summary, arguments).unwrap_or_else(|error| {
-        summary
-            .notices
-            .push(format!("The failure was not saved: {error}. Choose a folder with --out."));
+        summary.notices.push(not_saved(&error));
         None
     });
     let render = if arguments.json { output::json } else { output::text };
     terminal::try_print(&render(&summary, files.as_ref(), &command));
     if let Some(found) = summary.found.as_ref().filter(|_| arguments.open) {
-        let index = serde_json::json!({ "files": [LOG_FILE], "words": [], "patterns": [] });
-        let log = ("0".to_owned(), found.failure.log.clone().into_bytes());
-        // This returns only if the page cannot be served, after printing the reason.
-        serve::open_logs_on(
-            arguments.port,
-            vec![("index.json".to_owned(), index.to_string().into_bytes()), log],
-        );
+        open(arguments, found.failure.log.clone());
     }
     Ok(ExitCode::from(match (&summary.found, &summary.doubt) {
         (Some(_), _) => 1,
         (None, Some(_)) => CANNOT_TELL,
         (None, None) => 0,
     }))
+}
+
+/// Serves the page with the log of a failure.
+fn open(arguments: &Arguments, log: String) {
+    let index = serde_json::json!({ "files": [LOG_FILE], "words": [], "patterns": [] });
+    let log = ("0".to_owned(), log.into_bytes());
+    // This returns only if the page cannot be served, after printing the reason.
+    serve::open_logs_on(
+        arguments.port,
+        vec![("index.json".to_owned(), index.to_string().into_bytes()), log],
+    );
+}
+
+fn not_saved(error: &Error) -> String {
+    format!("The failure was not saved: {error}. Choose a folder with --out.")
 }
 
 fn read_plan(path: &Path) -> Result<Plan, Error> {
@@ -114,7 +129,7 @@ fn write_files(summary: &Summary, arguments: &Arguments) -> Result<Option<Files>
     let folder = arguments.out.clone().unwrap_or_default();
     fs::create_dir_all(&folder).map_err(|error| Error::File(folder.clone(), error))?;
     let log = folder.join(LOG_FILE);
-    replace(&log, &found.failure.log, "RAFTBANK TEST ")?;
+    replace(&log, &found.failure.log, LOG_MARKER)?;
     if let Some(plan) = arguments.replay.clone() {
         return Ok(Some(Files { log, plan }));
     }

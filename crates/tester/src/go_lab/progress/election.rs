@@ -1,0 +1,194 @@
+//! Explains elections that produced no leader, or no lasting one.
+
+use super::{Period, REPEATED};
+use crate::go_lab::Statement;
+use crate::go_lab::message::Kind;
+use crate::go_lab::recording::Call;
+use crate::protocol::Node;
+use raftbank_logs::Span;
+use raftbank_text::{count, list};
+use std::collections::BTreeMap;
+
+/// The number of refusals to classify. Each takes a pass over the recording.
+const MAX_REFUSALS: usize = 100;
+
+const START_ELECTIONS: &str =
+    "Check that the election timer runs, and starts again after an election that fails.";
+const USE_VOTES: &str = "Count each vote as it arrives, with your own, and send heartbeats at once. \
+    A Call to a disconnected server can take seconds, so do not wait for all.";
+const ASK_IN_PARALLEL: &str = "Send each request in its own goroutine, and hold no lock meanwhile: a \
+    Call to a disconnected server can take seconds.";
+const RESET_TIMER: &str = "Reset the election timer on every AppendEntries of the current leader, \
+    and make the timeout several times the heartbeat interval.";
+
+/// The fact in the RPCs that accounts for a refused vote.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Refusal {
+    LaterTerm,
+    HasVoted,
+    LongerLog,
+    Unexplained,
+}
+
+impl Refusal {
+    /// Returns the observation's name, the reason as a phrase, and advice.
+    fn words(self) -> [&'static str; 3] {
+        match self {
+            Self::LaterTerm => [
+                "votes-refused",
+                "by a server in a later term",
+                "Adopt the term of a reply if it is higher.",
+            ],
+            Self::HasVoted => [
+                "split-votes",
+                "by a server that voted for itself or another in that term",
+                "Draw a new random timeout for every election, from a wide range.",
+            ],
+            Self::LongerLog => [
+                "votes-refused",
+                "by a server that had shown a more up-to-date log",
+                "Do not reset the election timer when you refuse a vote, so that such a server gets its turn.",
+            ],
+            Self::Unexplained => [
+                "votes-refused",
+                "for no reason that the RPCs show",
+                "Clear votedFor when the term rises, and vote for a log that equals your own.",
+            ],
+        }
+    }
+}
+
+impl Period<'_> {
+    /// Explains the elections after the last leader's term, unless they are too few to matter.
+    pub(super) fn failed_elections(&self, leader_term: Option<u32>) -> Option<Statement> {
+        let mut elections = BTreeMap::<(u32, Node), Vec<&Call>>::new();
+        for call in self
+            .calls
+            .iter()
+            .filter(|it| it.request.is_vote() && Some(it.request.term) > leader_term)
+        {
+            elections.entry((call.request.term, call.from)).or_default().push(call);
+        }
+        let requests = || elections.values().flatten().copied();
+        let Some(first) = requests().map(|it| it.sent).min() else {
+            return self.no_election().filter(|_| leader_term.is_none());
+        };
+        if elections.len() < REPEATED && !self.is_long_ago(first) {
+            return None;
+        }
+        if let Some(won) = elections.values().find_map(|it| self.unused_majority(it)) {
+            return Some(won);
+        }
+        let start = format!("Nobody acted as leader after {}", count(elections.len(), "election"));
+        let mut refusals = BTreeMap::<Refusal, Vec<&Call>>::new();
+        for call in requests().filter(|it| it.is_refused()).rev().take(MAX_REFUSALS) {
+            refusals.entry(self.refusal(call)).or_default().push(call);
+        }
+        let Some((main, examples)) = refusals.iter().max_by_key(|(_, calls)| calls.len()) else {
+            let replies = requests().filter(|it| it.returned.is_some()).count();
+            let sent = count(requests().count(), "vote request");
+            let text = format!("{start}: {replies} of {sent} to connected servers got a reply.");
+            let has_skipped = elections.values().all(|it| it.len() + 1 < self.connected.len());
+            let next = has_skipped.then_some(ASK_IN_PARALLEL);
+            let last = requests().next_back().map(|it| it.returned.unwrap_or(it.sent));
+            return Some(self.recording.statement("no-leader", text, next, last));
+        };
+        let reasons =
+            refusals.iter().map(|(why, calls)| format!("{} {}", calls.len(), why.words()[1]));
+        let text = format!("{start}. The latest refusals of a vote: {}.", list(reasons));
+        let [name, _, next] = main.words();
+        let events = examples.iter().take(REPEATED).filter_map(|it| it.answered);
+        Some(self.recording.statement(name, text, Some(next), events))
+    }
+
+    fn no_election(&self) -> Option<Statement> {
+        let others = self.recording.calls.iter().filter(|it| it.sent > self.start);
+        let other = others.rev().find(|it| self.connected.contains(&it.from));
+        let (text, next) = match other {
+            None => {
+                ("They sent no RPC in that time, so nobody asked for votes.", Some(START_ELECTIONS))
+            }
+            Some(_) if self.calls.is_empty() => {
+                ("They sent RPCs only to servers that they could not reach.", Some(ASK_IN_PARALLEL))
+            }
+            Some(_) => {
+                ("They sent each other no heartbeat and no request for a binding vote.", None)
+            }
+        };
+        let event = other.map(|it| it.sent);
+        self.is_long_ago(self.start)
+            .then(|| self.recording.statement("no-election", text.to_owned(), next, event))
+    }
+
+    /// Reports an election whose candidate got a majority while it was still in that term.
+    fn unused_majority(&self, requests: &[&Call]) -> Option<Statement> {
+        let (candidate, term) = (requests[0].from, requests[0].request.term);
+        let own = || self.recording.calls.iter().filter(|it| it.from == candidate);
+        let later = self.recording.calls.iter().filter(|it| it.request.term > term);
+        let moved_on = later.filter(|it| self.connected.contains(&it.from)).map(|it| it.sent).min();
+        let granted = requests.iter().filter(|it| it.is_accepted());
+        let granted = granted.filter_map(|it| Some((it.to, it.returned?)));
+        let votes: BTreeMap<_, _> = granted
+            .filter(|(_, event)| moved_on.map_or(self.is_long_ago(*event), |it| *event < it))
+            .collect();
+        let (number, servers) = (1 + votes.len(), self.recording.node_count);
+        if number < self.recording.majority() {
+            return None;
+        }
+        let has_led = own().any(|it| it.request.is_append() && it.request.term == term);
+        let text = format!(
+            "{candidate} got {number} of {servers} votes in term {term}, counting its own, but \
+             sent the connected servers no heartbeat."
+        );
+        let next = if has_led { ASK_IN_PARALLEL } else { USE_VOTES };
+        Some(self.recording.statement("votes-uncounted", text, Some(next), votes.into_values()))
+    }
+
+    fn refusal(&self, refused: &Call) -> Refusal {
+        let (voter, term) = (refused.to, refused.request.term);
+        let calls = self.recording.calls.iter();
+        let mut own = calls.filter(|it| it.from == voter || it.to == voter && it.is_accepted());
+        let end = |call: &Call| match &call.request.kind {
+            Kind::Vote { last, .. } => last.map(|it| (it.term, it.index)),
+            Kind::Append(append) => Some((append.last().term, append.last().index)),
+            _ => None,
+        };
+        let shows_log =
+            |it: &&Call| it.request.term < term && (it.from == voter || it.request.is_append());
+        if refused.reply.as_ref().is_some_and(|it| it.term > term) {
+            Refusal::LaterTerm
+        } else if own.clone().filter(shows_log).filter_map(end).max() > end(refused) {
+            Refusal::LongerLog
+        } else if own
+            .any(|it| it.request.is_vote() && it.request.term == term && it.from != refused.from)
+        {
+            Refusal::HasVoted
+        } else {
+            Refusal::Unexplained
+        }
+    }
+
+    /// Reports servers that repeatedly start an election against a leader that they had heard from.
+    pub(super) fn unstable_leaders(&self) -> Option<Statement> {
+        let (mut heard, mut depositions) = (BTreeMap::new(), BTreeMap::new());
+        for call in &self.calls {
+            let term = call.request.term;
+            if let Some(answered) = call.answered.filter(|_| call.request.is_append()) {
+                heard.insert((call.to, term), answered);
+            } else if call.request.is_vote()
+                && let Some(event) = heard.get(&(call.from, term - 1)).filter(|it| **it < call.sent)
+            {
+                depositions.entry(term).or_insert((call.from, [*event, call.sent]));
+            }
+        }
+        let (node, events) =
+            depositions.values().next_back().filter(|_| depositions.len() >= REPEATED)?;
+        let gap = Span(self.since(events[0]).0 - self.since(events[1]).0);
+        let text = format!(
+            "A follower started an election against its leader in {} terms. The last time, {node} \
+             did so {gap} after it had answered that leader.",
+            depositions.len()
+        );
+        Some(self.recording.statement("unstable-leaders", text, Some(RESET_TIMER), *events))
+    }
+}

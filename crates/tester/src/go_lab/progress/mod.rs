@@ -1,0 +1,138 @@
+//! Explains how a failed test ended: why nobody was elected, or nothing was committed.
+//!
+//! Only the *final period* counts: the time since the test last changed a link or a server. And only
+//! the servers count that could then reach a majority. So the test's faults are never a cause.
+
+mod election;
+mod replication;
+
+use super::message::Kind;
+use super::recording::{Call, EventId, EventKind};
+use super::{Recording, Statement};
+use crate::protocol::Node;
+use raftbank_logs::Span;
+use raftbank_text::{count, list};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// A pause this long is remarkable: the course's tests expect an election within it.
+const LONG_PAUSE_MS: u64 = 1000;
+
+/// Fewer repetitions than this are usual.
+const REPEATED: usize = 3;
+
+const DEADLOCK: &str = "Look for a lock that is never released, or is held during Call or a send on \
+    applyCh. With a short -timeout, Go prints where each goroutine waits.";
+
+struct Period<'a> {
+    recording: &'a Recording,
+    start: EventId,
+    /// The running servers that have links to and from a majority.
+    connected: BTreeSet<Node>,
+    is_reliable: bool,
+    /// The calls between those servers that were sent in the period.
+    calls: Vec<&'a Call>,
+    /// The start of each running server.
+    running: BTreeMap<Node, EventId>,
+}
+
+impl Recording {
+    /// Describes the end of a failed test: first the state of the network, then what the servers did.
+    pub fn explain(&self) -> Vec<Statement> {
+        if self.is_full || self.events.is_empty() {
+            return Vec::new();
+        }
+        let period = Period::last(self);
+        let mut observations: Vec<_> = period.stuck_handlers().chain(period.strays()).collect();
+        let is_readable = self.calls.iter().all(|it| !matches!(it.request.kind, Kind::Unknown));
+        if observations.is_empty() && period.connected.len() > 1 && is_readable {
+            observations = period.progress();
+        }
+        observations.insert(0, period.network());
+        observations
+    }
+}
+
+impl<'a> Period<'a> {
+    fn last(recording: &'a Recording) -> Self {
+        let (mut links, mut running) = (BTreeSet::new(), BTreeMap::new());
+        let (mut start, mut is_reliable) = (0, true);
+        for (id, event) in recording.events.iter().enumerate() {
+            let is_change = match event.kind {
+                EventKind::Start(node) => running.insert(node, id).is_none(),
+                EventKind::Crash(node) => running.remove(&node).is_some(),
+                EventKind::Link { from, to, is_up: true } => links.insert((from, to)),
+                EventKind::Link { from, to, is_up: false } => links.remove(&(from, to)),
+                EventKind::Reliable(yes) => std::mem::replace(&mut is_reliable, yes) != yes,
+                EventKind::Call(..) => false,
+            };
+            start = if is_change { id } else { start };
+        }
+        let are_linked =
+            |one, other| links.contains(&(one, other)) && links.contains(&(other, one));
+        let reach = |node| 1 + running.keys().filter(|it| are_linked(node, **it)).count();
+        let connected: BTreeSet<_> =
+            running.keys().copied().filter(|it| reach(*it) >= recording.majority()).collect();
+        let is_inside =
+            |call: &&Call| connected.contains(&call.from) && connected.contains(&call.to);
+        let calls = recording.calls.iter().filter(|it| it.sent > start).filter(is_inside).collect();
+        Self { recording, start, connected, is_reliable, calls, running }
+    }
+
+    fn network(&self) -> Statement {
+        let (time, all) = (self.since(self.start), self.recording.node_count);
+        let servers = match self.connected.len() {
+            0 => format!("no majority of the {all} servers was"),
+            number if number == usize::from(all) => "all servers were".to_owned(),
+            number => format!("{} ({number} of {all} servers) were", list(&self.connected)),
+        };
+        let loss = if self.is_reliable { "" } else { ", on an unreliable network" };
+        let text = format!("For the last {time} of the test, {servers} up and connected{loss}.");
+        self.recording.statement("network", text, None, [])
+    }
+
+    fn stuck_handlers(&self) -> impl Iterator<Item = Statement> {
+        self.running.iter().filter_map(|(node, start)| {
+            let open =
+                self.recording.calls.iter().filter(|it| it.to == *node && it.answered.is_none());
+            let arrivals: BTreeSet<_> =
+                open.filter(|it| it.sent > *start).filter_map(|it| it.arrived).collect();
+            let first = *arrivals.first().filter(|it| self.is_long_ago(**it))?;
+            let (handlers, time) = (count(arrivals.len(), "RPC handler"), self.since(first));
+            let text = format!(
+                "{handlers} of {node} never returned; the first began {time} before the end."
+            );
+            Some(self.recording.statement("handler-stuck", text, Some(DEADLOCK), [first]))
+        })
+    }
+
+    /// Reports killed servers that were still heard near the end, and so may have disturbed the rest.
+    fn strays(&self) -> Option<Statement> {
+        let strays = self.recording.strays.values().filter(|it| it.before > self.start);
+        strays.clone().find(|it| !self.is_long_ago(it.before - 1))?;
+        let text =
+            format!("In that time, {} arrived from killed servers.", count(strays.count(), "RPC"));
+        let next = "End every loop that sends RPCs when killed() is true.";
+        Some(self.recording.statement("killed-still-sends", text, Some(next), []))
+    }
+
+    fn progress(&self) -> Vec<Statement> {
+        let appends = self.calls.iter().filter(|it| it.request.is_append());
+        let latest = appends.max_by_key(|it| it.request.term);
+        let mut observations = Vec::from_iter(self.unstable_leaders());
+        let failed_elections = self.failed_elections(latest.map(|it| it.request.term));
+        match latest {
+            Some(call) if failed_elections.is_none() => observations.extend(self.replication(call)),
+            _ => observations.extend(failed_elections),
+        }
+        observations
+    }
+
+    /// Returns the time from an event to the end of the test.
+    fn since(&self, event: EventId) -> Span {
+        Span(1000 * (self.recording.end_ms - self.recording.time_ms(event)))
+    }
+
+    fn is_long_ago(&self, event: EventId) -> bool {
+        self.since(event).0 >= 1000 * LONG_PAUSE_MS
+    }
+}

@@ -1,0 +1,157 @@
+//! Explains how far the last leader got with its entries.
+
+use super::{DEADLOCK, Period, REPEATED};
+use crate::go_lab::Statement;
+use crate::go_lab::message::Kind;
+use crate::go_lab::recording::{Call, EventId};
+use crate::go_lab::rules::Numbering;
+use crate::protocol::Node;
+use raftbank_text::count;
+use std::collections::BTreeMap;
+
+const BACK_UP: &str = "Lower nextIndex after a refusal, and check the follower's test of PrevLogIndex \
+    and PrevLogTerm.";
+const BACK_UP_FASTER: &str = "Back up by a whole term after a refusal, and try again at once.";
+const AFTER_SNAPSHOT: &str = "Raise nextIndex and matchIndex when InstallSnapshot returns.";
+const ADVANCE_COMMIT: &str = "Set matchIndex when a request is accepted, count the leader itself, \
+    and send commitIndex as LeaderCommit.";
+const NOT_RECORDED: &str = "If the test waited for a leader or a command, check what is not recorded: \
+    the results of Start and GetState, the followers' commitIndex, and what is sent on applyCh.";
+
+impl Period<'_> {
+    /// Describes the term of `latest`, which is the last append of the highest term.
+    pub(super) fn replication(&self, latest: &Call) -> Vec<Statement> {
+        let (leader, term) = (latest.from, latest.request.term);
+        let is_own =
+            |it: &&Call| it.from == leader && it.request.term == term && !it.request.is_vote();
+        let calls: Vec<&Call> = self.recording.calls.iter().filter(is_own).collect();
+        let name = format!("{leader}, the leader of term {term},");
+        let followers = self.connected.iter().filter(|it| **it != leader);
+        let mut observations: Vec<_> =
+            followers.filter_map(|it| self.follower(&name, *it, &calls)).collect();
+        let is_unexplained = observations.is_empty();
+        observations.extend(self.commit(&name, &calls, is_unexplained));
+        observations
+    }
+
+    /// Reports a follower that the leader neglects, or that does not catch up.
+    fn follower(&self, leader: &str, follower: Node, calls: &[&Call]) -> Option<Statement> {
+        let own = calls.iter().rev().filter(|it| it.to == follower);
+        let last_sent = own.clone().next().map(|it| it.sent);
+        let silent_since = last_sent.unwrap_or(calls[0].sent).max(self.start);
+        if self.is_long_ago(silent_since) {
+            let time = self.since(silent_since);
+            let text = format!("{leader} sent {follower} nothing in the last {time}.");
+            return Some(self.recording.statement(
+                "leader-silent",
+                text,
+                Some(DEADLOCK),
+                last_sent,
+            ));
+        }
+        let answered = own.filter(|it| it.sent > self.start && it.returned.is_some());
+        let snapshots =
+            answered.clone().take_while(|it| matches!(it.request.kind, Kind::Snapshot(_)));
+        let snapshots: Vec<_> = snapshots.filter_map(|it| it.returned).collect();
+        if let [last, _, .., first] = snapshots[..]
+            && self.is_long_ago(first)
+        {
+            let text = format!("{leader} sent {follower} {} snapshots in a row.", snapshots.len());
+            return Some(self.recording.statement(
+                "snapshots-repeated",
+                text,
+                Some(AFTER_SNAPSHOT),
+                [first, last],
+            ));
+        }
+        let refused = answered.filter(|it| it.request.is_append()).take_while(|it| it.is_refused());
+        let refused: Vec<_> = refused.collect();
+        let [last, _, .., first] = refused[..] else { return None };
+        let [from, to] =
+            [first.request.append()?, last.request.append()?].map(|it| it.previous.index);
+        let (course, next) = if last.reply.as_ref()?.term > last.request.term {
+            (
+                "The last reply has a higher term".to_owned(),
+                "Step down when a reply has a higher term.",
+            )
+        } else {
+            let is_moving = to < refused[refused.len() / 2].request.append()?.previous.index;
+            let course = format!("The previous index was {from} in the first and {to} in the last");
+            (course, if is_moving { BACK_UP_FASTER } else { BACK_UP })
+        };
+        let text =
+            format!("{leader} got {} refusals in a row from {follower}. {course}.", refused.len());
+        let events = [first.answered?, last.answered?];
+        Some(self.recording.statement("appends-refused", text, Some(next), events))
+    }
+
+    fn commit(&self, leader: &str, calls: &[&Call], is_unexplained: bool) -> Option<Statement> {
+        let numbering = Numbering::of(self.recording);
+        let appends = calls.iter().filter_map(|call| Some((call, call.request.append()?)));
+        let is_opaque =
+            |it: &&Call| matches!(it.request.kind, Kind::OpaqueAppend { has_payload: true });
+        if calls.iter().any(is_opaque) || appends.clone().any(|(_, it)| it.commit.is_none()) {
+            let text = format!(
+                "{leader} sent {}. Cannot tell what it committed.",
+                count(calls.len(), "request")
+            );
+            return Some(self.recording.statement("last-leader", text, None, [calls.last()?.sent]));
+        }
+        let committed = appends.clone().filter_map(|(_, it)| numbering.committed(it)).max();
+        let announced =
+            committed.map_or("no commit".to_owned(), |it| format!("commits up to entry {it}"));
+        // Each follower's first acknowledgement of an uncommitted entry of the leader's term.
+        let mut acknowledgements = BTreeMap::<Node, (EventId, i64)>::new();
+        for (call, append) in
+            appends.clone().filter(|(call, it)| call.is_accepted() && !it.entries.is_empty())
+        {
+            let last = append.last();
+            let counts = last.term == call.request.term && Some(last.index) > committed;
+            if let Some(returned) = call.returned.filter(|_| counts) {
+                acknowledgements.entry(call.to).or_insert((returned, last.index));
+            }
+        }
+        let mut quorum: Vec<_> = acknowledgements.into_values().collect();
+        quorum.sort_unstable();
+        let last_sent = calls.last()?.sent;
+        if let Some(quorum @ [.., (complete, _)]) = quorum.get(..self.recording.majority() - 1) {
+            let later = calls.iter().filter(|it| it.sent > *complete).count();
+            if later >= REPEATED * usize::from(self.recording.node_count) {
+                let index = quorum.iter().map(|(_, index)| index).min()?;
+                let text = format!(
+                    "{leader} had a majority for entry {index} of its own term, but announced \
+                     {announced} in {}.",
+                    count(later, "later request")
+                );
+                let events = quorum.iter().map(|(event, _)| *event).chain([last_sent]);
+                return Some(self.recording.statement(
+                    "commit-stalled",
+                    text,
+                    Some(ADVANCE_COMMIT),
+                    events,
+                ));
+            }
+        }
+        let end = appends
+            .map(|(_, it)| it.last())
+            .max_by_key(|it| it.index)
+            .filter(|it| it.index > numbering.empty);
+        let log = end.map_or("no entries".to_owned(), |it| {
+            format!("a log up to entry {} of term {}", it.index, it.term)
+        });
+        let time = self.since(calls[0].sent);
+        let mut text = format!(
+            "{leader} began {time} before the end. It showed {log}, and announced {announced}."
+        );
+        if end.is_some_and(|it| Some(it.index) > committed && it.term < calls[0].request.term) {
+            text += " It cannot commit the rest without an entry of its own term.";
+        }
+        let is_done = is_unexplained && end.map(|it| it.index) <= committed;
+        Some(self.recording.statement(
+            "last-leader",
+            text,
+            is_done.then_some(NOT_RECORDED),
+            [last_sent],
+        ))
+    }
+}

@@ -1,0 +1,245 @@
+//! Bounds each server's log from above and below, and checks its replies and vote requests.
+
+use super::leaders::Leaders;
+use super::{Context, Rule, entry};
+use crate::go_lab::message::{Append, Kind};
+use crate::go_lab::recording::{Call, EventId, Stage};
+use crate::infer::rpc::Position;
+use crate::protocol::Node;
+use std::collections::{BTreeMap, BTreeSet};
+
+const CHECK_PREVIOUS: &str =
+    "Refuse unless your log has PrevLogTerm at PrevLogIndex, and do so for heartbeats too.";
+const TRUNCATE: &str =
+    "Truncate the log only where an entry conflicts: requests arrive out of order.";
+const STATE_LAST: &str = "Truncate the log only where an entry conflicts, and keep the entries after \
+    a snapshot. Check how you compute LastLogIndex and LastLogTerm.";
+const PERSIST_LOG: &str = "Persist the log before you reply, and restore it in Make. Check how you \
+    compute LastLogIndex and LastLogTerm.";
+const COMPARE_LOGS: [&str; 2] = [
+    "Compare the last terms first, and the last indexes only if those are equal (section 5.4.1). \
+     If you do, check that the log is truncated only where an entry conflicts.",
+    "Check the comparison of logs in RequestVote (section 5.4.1), and that the log is persisted \
+     before every reply.",
+];
+
+pub(super) struct Followers {
+    logs: Vec<Bounds>,
+    /// For each term, the last entry of that term that each follower may have got from its leader.
+    replicated: BTreeMap<u32, BTreeMap<Node, i64>>,
+    /// The highest index that any leader can have committed by counting replicas.
+    pub committable: Option<i64>,
+    highest_index: Option<i64>,
+}
+
+#[derive(Clone, Default)]
+struct Bounds {
+    /// The entries that have reached the server in requests that it did not refuse.
+    received: BTreeSet<(i64, u32)>,
+    /// The terms that it may have led, even without sending an append. It may have had their entries.
+    led: BTreeSet<u32>,
+    /// The last index that a snapshot may have brought it.
+    snapshot: Option<i64>,
+    /// The latest term from which an append or a snapshot has reached it.
+    leader_term: u32,
+    /// The last entry that it acknowledged in that term. Only a later leader may remove it.
+    acknowledged: Option<Held>,
+    /// The last committed entry that it acknowledged. Nobody may remove it.
+    committed: Option<Held>,
+    /// The end of a shorter append that it accepted after `acknowledged`, and its reply to that.
+    shorter: Option<(i64, EventId)>,
+    latest_reply: Option<EventId>,
+}
+
+#[derive(Clone, Copy)]
+struct Held {
+    position: Position,
+    /// The term and the event of the acknowledgement.
+    term: u32,
+    event: EventId,
+}
+
+impl Followers {
+    pub fn new(node_count: u8) -> Self {
+        let logs = vec![Bounds::default(); node_count.into()];
+        Self { logs, replicated: BTreeMap::new(), committable: None, highest_index: None }
+    }
+
+    /// Counts the servers that may have an entry of `leader`.
+    pub fn holders(&self, index: i64, term: Option<u32>, leader: Node) -> usize {
+        let was_sent = Some(index) <= self.highest_index;
+        1 + self.others(leader).filter(|it| was_sent && it.may_have(index, term)).count()
+    }
+
+    pub fn latest_replies(&self, leader: Node) -> impl Iterator<Item = EventId> {
+        self.others(leader).filter_map(|it| it.latest_reply)
+    }
+
+    pub fn observe(&mut self, call: &Call, stage: Stage, leaders: &Leaders, context: &mut Context) {
+        let (sender, receiver) = (call.from.index(), call.to.index());
+        match (stage, &call.request.kind) {
+            (Stage::Sent, Kind::Append(append)) => {
+                self.highest_index = self.highest_index.max(Some(append.last().index));
+                self.logs[sender].led.insert(call.request.term);
+            }
+            (Stage::Sent, Kind::Vote { last: Some(last), .. }) => {
+                self.logs[sender].campaign(call, *last, context);
+            }
+            (Stage::Returned, Kind::Vote { .. }) if !call.is_refused() => {
+                self.logs[sender].led.insert(call.request.term);
+            }
+            (Stage::Arrived, Kind::Append(_) | Kind::OpaqueAppend { .. } | Kind::Snapshot(_)) => {
+                self.arrive(call, context);
+            }
+            (Stage::Answered, Kind::Vote { last: Some(last), .. }) if call.is_accepted() => {
+                self.logs[receiver].grant(call, *last, context);
+            }
+            (Stage::Answered, Kind::Append(append)) => {
+                let log = &mut self.logs[receiver];
+                log.latest_reply = Some(context.now);
+                if call.is_accepted() {
+                    log.accept(call, append, leaders, context);
+                } else if call.is_refused() {
+                    log.refuse(call, append.previous, leaders, context);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn others(&self, node: Node) -> impl Iterator<Item = &Bounds> {
+        self.logs[..node.index()].iter().chain(&self.logs[node.index() + 1..])
+    }
+
+    fn arrive(&mut self, call: &Call, context: &Context) {
+        let (log, term) = (&mut self.logs[call.to.index()], call.request.term);
+        if term > log.leader_term || term == 0 {
+            (log.leader_term, log.acknowledged) = (term.max(log.leader_term), None);
+        }
+        if let Kind::Snapshot(_) = call.request.kind {
+            log.snapshot = self.highest_index;
+        }
+        let Some(append) = call.request.append().filter(|_| !call.is_refused()) else { return };
+        log.received.extend(append.positions().map(|(it, _)| (it.index, it.term)));
+        if append.entries.last().is_some_and(|it| it.term == term) {
+            let replicated = self.replicated.entry(term).or_default();
+            let index = replicated.entry(call.to).or_default();
+            *index = append.last().index.max(*index);
+            let mut indexes: Vec<i64> = replicated.values().copied().chain([i64::MAX]).collect();
+            indexes.sort_unstable();
+            let on_majority = indexes.into_iter().nth_back(context.recording.majority() - 1);
+            self.committable = self.committable.max(on_majority);
+        }
+    }
+}
+
+impl Bounds {
+    /// Whether the server may ever have had an entry. Without `term`, any entry at `index` counts.
+    fn may_have(&self, index: i64, term: Option<u32>) -> bool {
+        let (low, high) = term.map_or((0, u32::MAX), |it| (it, it));
+        Some(index) <= self.snapshot
+            || self.led.range(low..=high).next().is_some()
+            || self.received.range((index, low)..=(index, high)).next().is_some()
+    }
+
+    /// Returns the most up-to-date entry that the server must have when it enters `term`.
+    fn must_have(&self, term: u32) -> Option<Held> {
+        let held = self.committed.into_iter().chain(self.acknowledged).filter(|it| it.term < term);
+        held.max_by_key(|it| (it.position.term, it.position.index))
+    }
+
+    fn campaign(&self, call: &Call, last: Position, context: &mut Context) {
+        let Some(held) = self.must_have(call.request.term) else { return };
+        if context.violates(Rule::FollowerKeeps, !context.numbering.is_behind(last, held.position))
+        {
+            let (node, had, has) = (call.from, entry(held.position), entry(last));
+            let text = format!(
+                "{node} acknowledged {had}, but later asked for votes with a log that ends at {has}."
+            );
+            let next = [STATE_LAST, PERSIST_LOG];
+            context.report_forgotten(Rule::FollowerKeeps, text, next, (node, held.event));
+        }
+    }
+
+    fn grant(&self, call: &Call, last: Position, context: &mut Context) {
+        let Some(held) = self.must_have(call.request.term) else { return };
+        if context
+            .violates(Rule::CompleteLogWins, !context.numbering.is_behind(last, held.position))
+        {
+            let (voter, own, other) = (call.to, entry(held.position), entry(last));
+            let text = format!(
+                "{voter} acknowledged {own}, but then voted for {}, whose log ends at {other}.",
+                call.from
+            );
+            context.report_forgotten(
+                Rule::CompleteLogWins,
+                text,
+                COMPARE_LOGS,
+                (voter, held.event),
+            );
+        }
+    }
+
+    fn accept(&mut self, call: &Call, append: &Append, leaders: &Leaders, context: &mut Context) {
+        let (term, last) = (call.request.term, append.last());
+        if call.reply.as_ref().and_then(|it| it.stored).is_some_and(|it| it < last.index) {
+            return;
+        }
+        let committed = context.numbering.committed(append);
+        let committed = committed.and_then(|it| leaders.position(term, it.min(last.index)));
+        // A heartbeat that is accepted unchecked can do harm only through its commit index.
+        let relied_on = if append.entries.is_empty() { committed } else { Some(append.previous) };
+        if let Some(position) = relied_on.filter(|it| context.numbering.is_entry(*it)) {
+            self.check_previous(call, position, context);
+        }
+        let held = |position| Held { position, term, event: context.now };
+        let exceeds =
+            |new: Position, old: Option<Held>| old.is_none_or(|it| new.index > it.position.index);
+        let mut end = None;
+        if term == self.leader_term {
+            if !append.entries.is_empty() && exceeds(last, self.acknowledged) {
+                self.acknowledged = Some(held(last));
+            }
+            end = self.acknowledged.map(|it| it.position.index);
+            self.shorter = (Some(last.index) < end).then_some((last.index, context.now));
+        }
+        if let Some(position) =
+            committed.filter(|it| Some(it.index) <= end && exceeds(*it, self.committed))
+        {
+            self.committed = Some(held(position));
+        }
+    }
+
+    fn check_previous(&self, call: &Call, position: Position, context: &mut Context) {
+        let has_it = self.may_have(position.index, Some(position.term));
+        if context.violates(Rule::PreviousEntry, has_it) {
+            let text = format!(
+                "{} accepted a request that requires {}, which it had never stored.",
+                call.to,
+                entry(position)
+            );
+            context.report(Rule::PreviousEntry, text, CHECK_PREVIOUS, [call.sent]);
+        }
+    }
+
+    /// Recognises a log that a late request has truncated.
+    fn refuse(&self, call: &Call, previous: Position, leaders: &Leaders, context: &mut Context) {
+        let Some((held, (end, shorter))) = self.acknowledged.zip(self.shorter) else { return };
+        let terms = [call.request.term, call.reply.as_ref().map_or(0, |it| it.term)];
+        // A follower may refuse a request that is outdated, or that starts within its snapshot.
+        let is_current = terms == [held.term; 2]
+            && shorter < call.sent
+            && previous == held.position
+            && Some(previous.index) >= leaders.commit_index
+            && context.restart_since(call.to, held.event).is_none();
+        if context.violates(Rule::FollowerKeeps, !is_current) {
+            let text = format!(
+                "{} acknowledged {}, accepted a request that ends at entry {end}, and then refused \
+                 one that follows the acknowledged entry.",
+                call.to,
+                entry(previous)
+            );
+            context.report(Rule::FollowerKeeps, text, TRUNCATE, [held.event, shorter]);
+        }
+    }
+}

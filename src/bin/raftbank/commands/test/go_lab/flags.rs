@@ -1,0 +1,85 @@
+//! The user's flags for `go test`.
+
+use super::LabError;
+use std::ffi::OsString;
+
+/// Flags that would switch the recording off, or change the output that is parsed.
+const REFUSED: [&str; 8] = ["c", "C", "exec", "json", "list", "n", "overlay", "parallel"];
+
+/// Go's default timeout. Go applies it to all repetitions together.
+const MINUTES_PER_REPETITION: u64 = 10;
+
+pub struct Flags(Vec<String>);
+
+impl Flags {
+    pub fn new(words: Vec<OsString>) -> Result<Self, LabError> {
+        let words: Vec<_> = words.iter().map(|it| it.to_string_lossy().into_owned()).collect();
+        let words = match &words[..] {
+            [go, test, rest @ ..] if go == "go" && test == "test" => rest,
+            all => all,
+        };
+        let mut may_be_value = false;
+        for word in words.iter().take_while(|it| *it != "-args") {
+            let flag = split(word);
+            let is_refused = match flag {
+                Some(("v", value)) => value.is_some_and(|it| it != "true"),
+                Some((name, _)) => REFUSED.contains(&name),
+                None => !may_be_value && word != ".",
+            };
+            if is_refused {
+                return Err(LabError::Flag(word.clone()));
+            }
+            may_be_value = flag.is_some_and(|(_, value)| value.is_none());
+        }
+        Ok(Self(words.to_vec()))
+    }
+
+    /// Returns our defaults and then the user's flags, which override them.
+    pub fn with_defaults(&self) -> Vec<String> {
+        let repetitions = self.value("count").and_then(|it| it.parse::<u16>().ok()).unwrap_or(1);
+        let timeout = format!("-timeout={}m", MINUTES_PER_REPETITION * u64::from(repetitions));
+        // Older versions of vet do not see an overlay's files.
+        let defaults = ["-v", "-vet=off", "-count=1", "-parallel=1", &timeout];
+        defaults.map(str::to_owned).into_iter().chain(self.0.iter().cloned()).collect()
+    }
+
+    pub fn race(&self) -> Option<&String> {
+        self.0.iter().rfind(|it| matches!(split(it), Some(("race", _))))
+    }
+
+    fn value(&self, name: &str) -> Option<&str> {
+        let position = self.0.iter().rposition(|it| split(it).is_some_and(|it| it.0 == name))?;
+        split(&self.0[position])?.1.or(self.0.get(position + 1).map(String::as_str))
+    }
+}
+
+/// Splits `-name=value` or `--test.name`.
+fn split(word: &str) -> Option<(&str, Option<&str>)> {
+    let flag = word.strip_prefix('-')?.trim_start_matches('-').trim_start_matches("test.");
+    Some(flag.split_once('=').map_or((flag, None), |(name, value)| (name, Some(value))))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn flags(line: &str) -> Result<String, LabError> {
+        Ok(Flags::new(line.split(' ').map(OsString::from).collect())?.with_defaults().join(" "))
+    }
+
+    #[test]
+    fn the_timeout_grows_with_the_count() {
+        assert!(flags("-run 3B -count 20").unwrap().ends_with("-timeout=200m -run 3B -count 20"));
+        assert!(flags("go test --count=3 .").unwrap().ends_with("-timeout=30m --count=3 ."));
+    }
+
+    #[test]
+    fn flags_that_defeat_the_recording_are_refused() {
+        for line in ["-json", "-run 3B --overlay=x", "-test.v=false", "3B", "-run=3B ./..."] {
+            assert!(
+                matches!(flags(line), Err(LabError::Flag(it)) if line.ends_with(&it)),
+                "{line}"
+            );
+        }
+    }
+}

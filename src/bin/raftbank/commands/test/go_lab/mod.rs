@@ -1,0 +1,102 @@
+//! `raftbank test --go-test`: runs a Go lab's own tests with their RPCs recorded, and checks those.
+
+mod flags;
+mod layout;
+mod output;
+mod summary;
+mod toolchain;
+mod transcript;
+
+use super::{Arguments, CANNOT_TELL, Error, LOG_FILE};
+use crate::support::terminal::{self, errln};
+use flags::Flags;
+use layout::Layout;
+use raftbank::logs::Outcome;
+use std::path::PathBuf;
+use std::process::ExitCode;
+use std::{env, fs, io};
+use summary::Summary;
+use toolchain::Toolchain;
+
+const OUTPUT_FILE: &str = "failure.txt";
+const OUTPUT_TITLE: &str = "Output of go test, saved by Raftbank\n";
+
+#[derive(Debug, thiserror::Error)]
+pub enum LabError {
+    #[error("Go is not installed: there is no 'go' on the PATH. Get it from https://go.dev/dl/")]
+    NoGo,
+    #[error("recording needs Go 1.16 or later, and this is {0}")]
+    OldGo(String),
+    #[error(
+        "there is no Raft lab in {}. Run this in the folder with raft.go and its tests (src/raft or \
+         src/raft1), in src, or in the folder that contains src", .0.display()
+    )]
+    NoLab(PathBuf),
+    #[error("{} is missing. The RPCs are recorded in the course's labrpc package", .0.display())]
+    NoLabrpc(PathBuf),
+    #[error("{} is not recognised: {}. Restore the course's version of that file", .0.display(), .1)]
+    UnknownLabrpc(PathBuf, String),
+    #[error(
+        "'{0}' cannot be passed to go test here. After '--', write flags such as -run 3B -count 20"
+    )]
+    Flag(String),
+    #[error("go {0} failed:\n{1}")]
+    Go(&'static str, String),
+    #[error("cannot record the tests: {0}")]
+    Io(#[from] io::Error),
+}
+
+struct Files {
+    log: Option<PathBuf>,
+    output: PathBuf,
+}
+
+pub(super) fn test(arguments: &Arguments) -> Result<ExitCode, Error> {
+    let mut summary = record(arguments)?;
+    let log = summary.log();
+    let files = write_files(&summary, log.as_deref(), arguments).unwrap_or_else(|error| {
+        summary.notices.insert(super::not_saved(&error));
+        None
+    });
+    let render = if arguments.json { output::json } else { output::text };
+    terminal::try_print(&render(&summary, files.as_ref()));
+    if let Some(log) = log.filter(|_| arguments.open) {
+        super::open(arguments, log);
+    }
+    Ok(ExitCode::from(match summary.outcome() {
+        Outcome::Holds => 0,
+        Outcome::Broken => 1,
+        Outcome::CannotTell => CANNOT_TELL,
+    }))
+}
+
+fn record(arguments: &Arguments) -> Result<Summary, LabError> {
+    let flags = Flags::new(arguments.command())?;
+    let toolchain = Toolchain::prepare(Layout::find(&env::current_dir()?)?)?;
+    let mut summary = Summary::default();
+    let unexplained = toolchain.test(&flags, |test| {
+        let progress = summary.add(test)?;
+        errln!("{progress}");
+        Ok(())
+    })?;
+    match unexplained {
+        Some(output) if summary.failures.is_empty() => Err(LabError::Go("test", output)),
+        _ => Ok(summary),
+    }
+}
+
+fn write_files(
+    summary: &Summary,
+    log: Option<&str>,
+    arguments: &Arguments,
+) -> Result<Option<Files>, Error> {
+    let Some(kept) = &summary.kept else { return Ok(None) };
+    let folder = arguments.out.clone().unwrap_or_default();
+    fs::create_dir_all(&folder).map_err(|error| Error::File(folder.clone(), error))?;
+    let files = Files { log: log.map(|_| folder.join(LOG_FILE)), output: folder.join(OUTPUT_FILE) };
+    if let Some((path, log)) = files.log.as_ref().zip(log) {
+        super::replace(path, log, super::LOG_MARKER)?;
+    }
+    super::replace(&files.output, &format!("{OUTPUT_TITLE}{}", kept.output), OUTPUT_TITLE)?;
+    Ok(Some(files))
+}

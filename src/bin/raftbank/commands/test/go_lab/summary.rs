@@ -1,0 +1,180 @@
+//! Checks each finished test, and keeps the recording of the most telling failure.
+
+use super::transcript::{Ending, Test};
+use raftbank::logs::{Examination, FileSet, Options, Outcome, TesterFindingKind};
+use raftbank_tester::excerpt;
+use raftbank_tester::go_lab::{Activity, Recording, Statement};
+use std::collections::{BTreeMap, BTreeSet};
+use std::{fs, io};
+
+#[derive(Default)]
+pub struct Summary {
+    /// The number of runs of each test.
+    runs: BTreeMap<String, usize>,
+    pub failures: Vec<Failure>,
+    pub kept: Option<Kept>,
+    pub activity: Activity,
+    pub checked: BTreeSet<&'static str>,
+    pub notices: BTreeSet<String>,
+    pub largest_recording_bytes: usize,
+}
+
+/// A run that the course failed, or that violated an invariant.
+pub struct Failure {
+    pub test: String,
+    /// The repetition of that test, from 1.
+    pub run: usize,
+    /// `None` if the course passed the run.
+    pub complaint: Option<Complaint>,
+    pub violation: Option<Statement>,
+    pub observations: Vec<Statement>,
+    /// Whether any invariant had something to compare.
+    pub is_checked: bool,
+}
+
+/// The reason that a failed test gives.
+pub struct Complaint {
+    pub kind: TesterFindingKind,
+    pub text: String,
+    pub next: Option<String>,
+}
+
+pub struct Kept {
+    /// A position in [`Summary::failures`].
+    pub failure: usize,
+    pub output: String,
+    recording: Option<Recording>,
+}
+
+impl Summary {
+    /// Checks a test and deletes its recordings. Returns a line of progress.
+    pub fn add(&mut self, mut test: Test) -> io::Result<String> {
+        let run = *self.runs.entry(test.name.clone()).and_modify(|it| *it += 1).or_insert(1);
+        let (mut recording, mut violation, mut is_checked) = (None, None, false);
+        for path in &test.recordings {
+            let text = fs::read_to_string(path)?;
+            fs::remove_file(path)?;
+            if violation.is_none() {
+                recording = self.parse(&text);
+                let check = recording.as_ref().map(Recording::check).unwrap_or_default();
+                is_checked |= !check.checked.is_empty();
+                self.checked.extend(check.checked);
+                self.notices.extend(check.limits);
+                violation = check.violation;
+            }
+        }
+        let has_passed = test.ending == Ending::Passed;
+        let violated = violation.as_ref().map(|it| format!(" (violates {})", it.name));
+        let verdict = if has_passed { "PASS" } else { "FAIL" };
+        let progress = format!("{verdict} {}{}", test.name, violated.unwrap_or_default());
+        if has_passed && violation.is_none() {
+            return Ok(progress);
+        }
+        if test.ending == Ending::Aborted {
+            self.notices.insert(format!(
+                "The test program ended during {}, so no later test ran.",
+                test.name
+            ));
+        }
+        let output = test.output();
+        let complaint = (!has_passed).then(|| Complaint::find(&test.name, &output));
+        let is_about_progress =
+            complaint.as_ref().is_some_and(|it| it.is_about_progress(test.ending));
+        let observations =
+            recording.iter().filter(|_| is_about_progress).flat_map(Recording::explain).collect();
+        let failure =
+            Failure { test: test.name, run, complaint, violation, observations, is_checked };
+        if self.main_failure().is_none_or(|it| failure.rank() > it.rank()) {
+            self.kept = Some(Kept { failure: self.failures.len(), output, recording });
+        }
+        self.failures.push(failure);
+        Ok(progress)
+    }
+
+    pub fn runs(&self) -> usize {
+        self.runs.values().sum()
+    }
+
+    pub fn failed_runs(&self) -> usize {
+        self.failures.iter().filter(|it| it.complaint.is_some()).count()
+    }
+
+    pub fn main_failure(&self) -> Option<&Failure> {
+        self.kept.as_ref().map(|it| &self.failures[it.failure])
+    }
+
+    pub fn outcome(&self) -> Outcome {
+        match self.doubt() {
+            Some(_) => Outcome::CannotTell,
+            None if self.failures.is_empty() => Outcome::Holds,
+            None => Outcome::Broken,
+        }
+    }
+
+    /// Returns the reason why there is no verdict, as a clause.
+    pub fn doubt(&self) -> Option<&'static str> {
+        let reason = match (self.runs(), self.activity.rpcs) {
+            (0, _) => "no test ran. 'go test -list .' shows the names that -run can match",
+            (_, 0) => "the tests passed, but no RPC between servers was recorded",
+            _ => "the tests passed, but none of their RPCs was recognised",
+        };
+        (self.failures.is_empty() && self.checked.is_empty()).then_some(reason)
+    }
+
+    /// Returns the log of the main failure, if that was recorded.
+    pub fn log(&self) -> Option<String> {
+        let (failure, recording) = (self.main_failure()?, self.kept.as_ref()?.recording.as_ref()?);
+        Some(match &failure.violation {
+            Some(violation) => recording.log_of_violation(&failure.test, violation),
+            None => recording.log_of_failure(
+                &failure.test,
+                &failure.complaint.as_ref()?.text,
+                &failure.observations,
+            ),
+        })
+    }
+
+    fn parse(&mut self, text: &str) -> Option<Recording> {
+        self.largest_recording_bytes = self.largest_recording_bytes.max(text.len());
+        let recording = Recording::parse(text);
+        match &recording {
+            Ok(recording) => self.activity.count(recording),
+            Err(error) => _ = self.notices.insert(format!("A test was not checked: {error}.")),
+        }
+        recording.ok()
+    }
+}
+
+impl Failure {
+    /// Ranks a panic first, then a failed run with a violation, then any failed run.
+    fn rank(&self) -> (Option<bool>, bool) {
+        let is_panic = self.complaint.as_ref().map(|it| it.kind == TesterFindingKind::Panic);
+        (is_panic, self.violation.is_some())
+    }
+}
+
+impl Complaint {
+    fn find(test: &str, output: &str) -> Self {
+        let mut files = FileSet::new(&Options::default());
+        files.begin_file(test);
+        files.push(output.as_bytes());
+        let findings = files.finish().map(|log| Examination::new(log).analyze().tester_findings);
+        if let Some(finding) = findings.into_iter().flatten().next() {
+            return Self { kind: finding.kind, text: finding.text, next: finding.next_step };
+        }
+        let is_from_go = |line: &&str| {
+            ["FAIL", "--- ", "=== ", "exit status"].iter().any(|it| line.starts_with(it))
+        };
+        let last = output.lines().map(str::trim).rfind(|it| !it.is_empty() && !is_from_go(it));
+        let last = last.map(|it| format!(" Its last line: {}", excerpt(it))).unwrap_or_default();
+        Self { kind: TesterFindingKind::Other, text: format!("{test} failed.{last}"), next: None }
+    }
+
+    fn is_about_progress(&self, ending: Ending) -> bool {
+        match self.kind {
+            TesterFindingKind::Timeout | TesterFindingKind::Liveness => true,
+            TesterFindingKind::Other => ending == Ending::Failed,
+            _ => false,
+        }
+    }
+}

@@ -1,0 +1,111 @@
+//! Splits the output of `go test -v` into tests while they run.
+
+use std::collections::VecDeque;
+use std::io::{self, BufRead, Read};
+use std::path::{Path, PathBuf};
+
+/// A longer line is split.
+const MAX_LINE_BYTES: u64 = 64 << 10;
+
+/// Only this much of the end of a test's output is kept.
+const MAX_OUTPUT_BYTES: usize = 8 << 20;
+
+/// A parallel test pauses at once, and is counted when it continues.
+const VERDICTS: [(&str, Ending); 4] = [
+    ("--- PASS: ", Ending::Passed),
+    ("--- FAIL: ", Ending::Failed),
+    ("--- SKIP: ", Ending::Skipped),
+    ("=== PAUSE ", Ending::Skipped),
+];
+
+/// One run of a top-level test.
+#[derive(Debug, Default)]
+pub struct Test {
+    pub name: String,
+    pub ending: Ending,
+    /// A file for each network that the test made.
+    pub recordings: Vec<PathBuf>,
+    output: VecDeque<u8>,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Ending {
+    Passed,
+    Skipped,
+    Failed,
+    /// The process ended without a verdict, as after a panic or `log.Fatal`.
+    #[default]
+    Aborted,
+}
+
+impl Test {
+    pub fn output(&mut self) -> String {
+        String::from_utf8_lossy(self.output.make_contiguous()).into_owned()
+    }
+
+    fn is_running(&self) -> bool {
+        !self.name.is_empty() && self.ending == Ending::Aborted
+    }
+
+    fn push(&mut self, text: &str) {
+        self.output.extend(text.as_bytes());
+        self.output.drain(..self.output.len().saturating_sub(MAX_OUTPUT_BYTES));
+    }
+}
+
+/// Passes each test to `finished` when the next one starts, because a panic follows its test's
+/// verdict. Returns the output before the first test and after the last verdict.
+pub fn split(
+    mut input: impl BufRead,
+    folder: &Path,
+    mut finished: impl FnMut(Test),
+) -> io::Result<String> {
+    let (mut test, mut outside, mut bytes) = (Test::default(), Test::default(), Vec::new());
+    let mut finish = |test: Test| {
+        if !test.name.is_empty() && test.ending != Ending::Skipped {
+            finished(test);
+        }
+    };
+    while input.by_ref().take(MAX_LINE_BYTES).read_until(b'\n', &mut bytes)? > 0 {
+        let line = String::from_utf8_lossy(&std::mem::take(&mut bytes)).into_owned();
+        // A student's line may lack its line feed, so a marker can be anywhere.
+        let after = |marker: &str| line.split_once(marker)?.1.split_whitespace().next();
+        if let Some((_, error)) = line.split_once("RAFTBANK CANNOT RECORD ") {
+            return Err(io::Error::other(error.trim_end()));
+        }
+        if let Some(file) = after("RAFTBANK RECORDING ").filter(|it| it.parse::<u64>().is_ok()) {
+            test.recordings.push(folder.join(file));
+            continue;
+        }
+        let started = after("=== RUN   ").or(after("=== CONT  ").filter(|it| *it != test.name));
+        if let Some(name) = started.filter(|it| !it.contains('/') && !test.is_running()) {
+            finish(std::mem::replace(&mut test, Test { name: name.to_owned(), ..Test::default() }));
+            outside.output.clear();
+        }
+        test.push(&line);
+        if !test.is_running() {
+            outside.push(&line);
+        }
+        let verdict = VERDICTS.iter().find(|(marker, _)| after(marker) == Some(&test.name));
+        test.ending = verdict.map_or(test.ending, |(_, ending)| *ending);
+    }
+    finish(test);
+    Ok(outside.output())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn tests_are_split_at_top_level_markers() {
+        let text = "=== RUN   TestP\n=== PAUSE TestP\n=== RUN   TestA\nRAFTBANK RECORDING 7\n\
+            === RUN   TestA/part\nRAFTBANK RECORDING ../x\nterm 3--- FAIL: TestA (1s)\n\
+            --- PASS: TestA/part (0s)\n=== RUN   TestS\n--- SKIP: TestS (0s)\n=== CONT  TestP\n\
+            --- PASS: TestP (0s)\n=== RUN   TestA\npanic: no\n";
+        let mut tests = Vec::new();
+        let describe = |it: Test| format!("{} {:?} {:?}", it.name, it.ending, it.recordings);
+        split(text.as_bytes(), Path::new("d"), |it| tests.push(describe(it))).unwrap();
+        assert_eq!(tests, [r#"TestA Failed ["d/7"]"#, "TestP Passed []", "TestA Aborted []"]);
+    }
+}
