@@ -7,6 +7,7 @@ use super::{envelope, names};
 use crate::Log;
 use crate::course::messages;
 use regex::Regex;
+use std::borrow::Cow;
 use std::sync::LazyLock;
 
 /// The prefix of a failure line of `raftbank test`. It is followed by `12,40/57 A sentence.`: the
@@ -89,7 +90,8 @@ impl TestMarker {
 }
 
 pub(super) fn parse(line: &Line) -> Option<TestMarker> {
-    let text = line.text;
+    let text = with_plain_spaces(line.text);
+    let text = text.trim_start();
     if let Some(name) = text.strip_prefix("RAFTBANK TEST ") {
         return Some(TestMarker::Run(name.to_owned()));
     }
@@ -130,9 +132,16 @@ pub(crate) fn message(log: &Log, number: u32) -> String {
     })
 }
 
+/// Replaces the no-break spaces of output that was copied from a web page.
+fn with_plain_spaces(text: &str) -> Cow<'_, str> {
+    if text.is_ascii() { text.into() } else { text.replace('\u{a0}', " ").into() }
+}
+
 fn extract(log: &Log, number: u32, part: impl FnOnce(&Line) -> String) -> String {
     let (whole, mut text) = (log.plain_line(number).unwrap_or_default(), String::new());
-    envelope::open(&whole, &mut Default::default(), |line, _| text = part(line));
+    envelope::open(with_plain_spaces(&whole).trim(), &mut Default::default(), |line, _| {
+        text = part(line)
+    });
     text
 }
 
@@ -177,6 +186,9 @@ fn go_test(text: &str) -> Option<TestMarker> {
 
 /// Recognises a line of the MIT course's tester. `has_time` tells whether the line has a timestamp.
 fn course(text: &str, has_time: bool) -> Option<TestMarker> {
+    // A title may follow debug output that lacks a line feed.
+    let start = (!has_time && text.ends_with("...")).then(|| text.rfind("Test (")).flatten();
+    let text = start.map(|it| &text[it..]).filter(|it| it.contains("): ")).unwrap_or(text);
     let title = text.trim_end_matches(['.', ' ']);
     let is_title = text.starts_with("Test (") && text.contains("):") || text.starts_with("Test:");
     // Since 2025, a title ends like this and may begin with anything.

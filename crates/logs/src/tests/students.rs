@@ -96,8 +96,11 @@ fn servers_that_restart_empty_within_a_test_are_the_same_cluster() {
             "1 and 2 both led term 1. 0 forgot its vote when it restarted, and voted twice."
         );
     }
-    let two_tests = text.replace("005500", "  ... Passed\nTest (3C): another ...\n005500");
-    assert_eq!(analyze(&two_tests).outcome, Outcome::Holds);
+    for title in ["  ... Passed\nTest (3C): b ...", "tickTest (3C): b ...", "Test\u{a0}(3C): b ..."]
+    {
+        let two_tests = text.replace("005500", &format!("{title}\n005500"));
+        assert_eq!(analyze(&two_tests).outcome, Outcome::Holds, "{title}");
+    }
 }
 
 #[test]

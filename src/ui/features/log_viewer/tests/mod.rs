@@ -67,7 +67,7 @@ fn an_outage_marks_silent_servers_as_unknown() {
     assert_eq!(cluster.svg.matches(" unknown\"").count(), 2);
     assert_eq!(log.clock().0, "09:10:45");
     assert!(log.timeline().reigns[0].name.as_ref().is_some_and(|name| name.starts_with("a1b2")));
-    assert!(!log.timeline().leaderless.is_empty());
+    assert!(log.timeline().leaderless.is_empty(), "the other two may have had a leader");
 }
 
 #[test]

@@ -34,9 +34,8 @@ fn a_panic_comes_first() {
 }
 
 #[test]
-fn an_outage_has_the_headline_of_its_diagnosis_and_a_time_zone() {
+fn the_time_zone_is_stated() {
     let log = outage();
-    assert!(log.sidebar.headline.contains("commit"), "{}", log.sidebar.headline);
     let zone = log.log().time_zone().expect("the lines have times of day");
     assert!(log.sidebar.coverage.ends_with(&zone.to_string()));
 }
@@ -53,12 +52,12 @@ fn a_killed_leader_is_down_in_the_diagram() {
     let (a, b) = ("a1b2c3d4e5f60718", "b7e1f00d12345678");
     let line = |second: u32, text: String| format!("raft2031/05/06 09:10:{second} INFO: {text}\n");
     let start = format!(
-        "newRaft {a} [peers: [], term: 2, commit: 9, applied: 0, lastindex: 9, lastterm: 2]"
+        "newRaft {a} [peers: [{a},{b}], term: 2, commit: 9, applied: 0, lastindex: 9, lastterm: 2]"
     );
     let one = line(10, format!("{a} became leader at term 2")) + &line(50, start);
     let lost = format!(
-        "2031-05-06 09:10:20.000000 W | rafthttp: lost the TCP streaming connection with peer {a} \
-         (stream Message reader)\n"
+        "2031-05-06 09:10:20.000000 E | rafthttp: failed to dial {a} on stream Message (dial tcp \
+         10.0.0.1:2380: connect: connection refused)\n"
     );
     let two = [
         line(10, format!("raft.node: {b} elected leader {a} at term 2")),
@@ -73,4 +72,7 @@ fn a_killed_leader_is_down_in_the_diagram() {
         let summary = &log.cluster(DESKTOP).summaries[0];
         assert!(summary.starts_with(caption), "{summary}");
     }
+    assert!(log.sidebar.headline.starts_with("The cluster could not commit for at least"));
+    let is_bound = |it: &Label| matches!(it, Label::Outage { text, .. } if text.starts_with("no leader for at least"));
+    assert!(log.timeline_labels.iter().any(is_bound));
 }
