@@ -2,8 +2,8 @@
 //! leaderships, failed elections and restarts in order.
 
 use super::history::{EndKind, Leadership, Round, WarningKind};
+use super::periods::LeaderPeriod;
 use super::run_context::{RunContext, election_count, repeatedly, short_list, statement, times};
-use super::timeline::LeaderPeriod;
 use super::{Statement, causes, lengths};
 use crate::{Detail, Server, Servers};
 use raftbank_text::{capitalize, plural};

@@ -81,6 +81,7 @@ pub(super) fn of_outages(cx: &RunContext) -> String {
             };
             let limit = length
                 .filter(|_| caveats.is_empty())
+                .or_else(|| bounds(least_us, None).filter(|_| least_us >= timing.timeout_us / 2))
                 .map(|it| format!(" ({it})"))
                 .unwrap_or_default();
             let local = local.map(|it| format!(": {}", of_leaderless(cx, it))).unwrap_or_default();

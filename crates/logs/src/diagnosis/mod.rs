@@ -2,7 +2,7 @@
 //! from what the log merely suggests.
 //!
 //! 1. `scan` collects a `history` of leaderships and elections in one pass.
-//! 2. `timeline` divides it into leader periods, one for each leadership.
+//! 2. `periods` divides it into leader periods, one for each leadership.
 //! 3. `availability` builds a timeline for each server and one for the cluster.
 //! 4. `account` describes those in sentences, `causes` explains the failures, and `summary` derives
 //!    the health and the headline. `lengths` words the durations for all of them.
@@ -18,12 +18,13 @@ mod availability;
 mod causes;
 mod history;
 mod lengths;
+mod periods;
 mod run_context;
 mod scan;
 mod summary;
 #[cfg(test)]
 mod tests;
-mod timeline;
+mod voters;
 
 pub use availability::{ClusterState, Interval, Outage, ServerState, ServerTimeline};
 
@@ -186,11 +187,11 @@ pub(crate) fn of_runs(report: &Report) -> Vec<Diagnosis> {
 
 fn diagnose(log: &Log, run: &Run, has_victories: bool) -> Diagnosis {
     let history = scan::history(log, run);
-    let leader_periods = timeline::leader_periods(&history, run);
+    let leader_periods = periods::leader_periods(&history, run);
     let cx = RunContext::new(log, run, &history, &leader_periods, has_victories);
     let losses = causes::losses(&cx);
     let causes = causes::explain(&cx, &losses);
-    let mut periods = timeline::periods(&cx);
+    let mut periods = periods::periods(&cx);
     let (health, headline) = causes::course::summarize(&cx, &causes)
         .unwrap_or_else(|| summary::summarize(&cx, &losses, &causes));
     periods.retain(|period| period.leader.is_some() || !cx.may_miss_victories);

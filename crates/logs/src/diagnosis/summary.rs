@@ -122,9 +122,11 @@ fn is_stuck(cx: &RunContext, causes: &[Explanation]) -> bool {
         if outage.least_us > cx.timelines.timing.detection_us {
             return true;
         }
-        // A candidate that became a follower again may have found a leader.
+        // A server that became a follower again may have found a leader.
         let is_campaigning = |it| cx.timelines.contact(it).ongoing().is_some();
-        if cx.last_period().challenge.is_some() && !cx.run.speakers.iter().any(is_campaigning) {
+        let is_witnessed = cx.last_period().failed.iter().any(|it| !it.is_own)
+            && cx.last_period().leadership.is_none_or(|it| it.end.is_none());
+        if !is_witnessed && !cx.run.speakers.iter().any(is_campaigning) {
             return false;
         }
     }

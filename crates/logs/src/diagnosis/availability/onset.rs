@@ -12,6 +12,9 @@ use crate::{Detail, Format};
 /// The time allowed for a message, or the closing of a connection, to reach a peer's log.
 pub(super) const DELIVERY_US: u64 = 100_000;
 
+/// A closed connection this long before a timeout is not just found on resuming after a pause.
+const AWAKE_US: u64 = 500_000;
+
 /// The number of a server's lines around an event that are searched for failed connections.
 const NEAR_EVENTS: usize = 200;
 
@@ -58,7 +61,7 @@ fn unnoticed_since_us(cx: &RunContext, event: usize) -> Option<u64> {
             let peer = cx.detail(*at).and_then(Detail::peer);
             let is_needed =
                 leadership.is_some_and(|it| it.leader == server || Some(it.leader) == peer);
-            *at == event || is_needed && cx.elapsed_us(*at, event) > timing.timeout_us / 2
+            *at == event || is_needed && cx.elapsed_us(*at, event) > AWAKE_US
         };
         let mut closed = near.clone().filter(|it| is_closed_connection(&cx.log.contexts()[*it]));
         if let Some(closed) = closed.find(is_cause) {

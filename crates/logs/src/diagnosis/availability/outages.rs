@@ -5,8 +5,8 @@ use super::ranges::{Ranges, TimeRange};
 use super::unavailable::certain_end;
 use super::{Leaderless, Outage};
 use crate::diagnosis::history::{Leadership, Size};
+use crate::diagnosis::periods::LeaderPeriod;
 use crate::diagnosis::run_context::RunContext;
-use crate::diagnosis::timeline::LeaderPeriod;
 use crate::{EventKind, Format};
 
 /// The end of a window after which the log shows no working leader.
@@ -144,7 +144,7 @@ impl<'a> Search<'a> {
         });
         let rounding_us = |it: TimeRange| cx.timelines.timing.rounding_us(cx, it.events[1]);
         // A paused server is no witness, and the others' logs may be missing.
-        let stalls = cx.timelines.stalls.iter().filter(|it| !cx.has_all_voters(it.answer));
+        let stalls = cx.timelines.stalls.iter().filter(|it| !cx.has_all_voters(it.event));
         let windows = changes.iter().chain(troubles).chain(stalls.map(|it| it.silence));
         windows.map(|it| it.ending_at(it.until_us.saturating_add(rounding_us(it)))).collect()
     }

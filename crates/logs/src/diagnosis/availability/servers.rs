@@ -47,7 +47,7 @@ impl Presence {
         let downtimes: Vec<_> = downtimes.collect();
         let down: Ranges = downtimes.iter().filter_map(|it| it.known).collect();
         let up = lives.iter().filter_map(|it| Some(cx.range(it.running_from()?, it.last())));
-        let starting = lives.iter().filter(|it| it.is_new);
+        let starting = lives.iter().skip(1).filter(|it| it.is_new);
         let starting =
             starting.filter_map(|it| Some(cx.range(it.first(), it.running_from().or(it.stop)?)));
         Self { up: up.collect(), absent: down.iter().chain(starting).collect(), down, downtimes }
@@ -70,15 +70,26 @@ fn known_down(
     let seen = between(&member.sightings, last, until).last().copied();
     // Messages may still be in flight, but later ones come from a life that the log lacks.
     let seen = seen.filter(|it| cx.elapsed_us(last, *it) > cx.timelines.timing.timeout_us);
-    if life.stop.is_some() && (restart.is_some() || seen.is_none()) {
-        return Some(cx.range(last, restart.unwrap_or(cx.last_event())));
-    }
-    let reports = between(&member.closed_connections, seen.unwrap_or(last), until);
-    let (first, latest) = (*reports.first()?, *reports.last()?);
     // etcd reports a lost peer once, and again when it is back.
-    let reporter = cx.history.member(cx.log.events[latest].server).life_at(latest);
-    let watched = reporter.filter(|_| cx.history.format == Format::Etcd).map(Life::last);
-    Some(cx.range(first, restart.or(watched).unwrap_or(latest)))
+    let watched_until = |report: usize| {
+        let reporter = cx.history.member(cx.log.events[report].server).life_at(report);
+        reporter.filter(|_| cx.history.format == Format::Etcd).map_or(report, Life::last)
+    };
+    let Some(stop) = life.stop else {
+        let reports = between(&member.closed_connections, seen.unwrap_or(last), until);
+        return Some(
+            cx.range(*reports.first()?, restart.unwrap_or(watched_until(*reports.last()?))),
+        );
+    };
+    // A production server's next life may be in a file that is missing.
+    let report = between(&member.closed_connections, stop, until).last();
+    let until = match restart {
+        Some(restart) => restart,
+        None if seen.is_some() => last,
+        None if !cx.history.format.is_production() => cx.last_event(),
+        None => report.map(|it| watched_until(*it)).max(member.last_event).unwrap_or(last),
+    };
+    Some(cx.range(last, until))
 }
 
 /// Returns those of the sorted `events` that lie strictly between two others.

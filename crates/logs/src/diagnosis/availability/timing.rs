@@ -2,7 +2,7 @@
 
 use crate::diagnosis::run_context::RunContext;
 use crate::read::time::SECOND_US;
-use crate::{Format, Server};
+use crate::{Detail, EventKind, Format, Server};
 use std::collections::BTreeMap;
 
 /// The election timeout of a run, and the bounds that follow from it.
@@ -58,8 +58,13 @@ impl Timing {
         let has_floor = ["nomad.raft", "storage.raft"].into_iter().any(has_logger);
         let shortest_us = stated.clone().min().unwrap_or(if has_floor { SECOND_US } else { 0 });
         // etcd 3.4 prints whole seconds in Raft's lines only.
-        let of_raft =
-            cx.history.rounds.iter().map(|it| it.begin).chain(cx.leaderships().map(|it| it.begin));
+        let of_raft = cx.run.events.clone().filter(|it| {
+            !matches!(cx.log.events[*it].what, EventKind::Note | EventKind::Crash)
+                || matches!(
+                    cx.detail(*it),
+                    Some(Detail::PreCandidate { .. } | Detail::LeaderIs { .. })
+                )
+        });
         let mut times = of_raft.filter_map(|it| cx.log.contexts()[it].time).peekable();
         let is_coarse = format.is_production()
             && times.peek().is_some()

@@ -5,8 +5,8 @@
 
 use super::ranges::{Ranges, TimeRange};
 use crate::diagnosis::history::{EndKind, Leadership, Size};
+use crate::diagnosis::periods::LeaderPeriod;
 use crate::diagnosis::run_context::RunContext;
-use crate::diagnosis::timeline::LeaderPeriod;
 use crate::{Detail, Format, Servers};
 
 pub(super) fn find(cx: &RunContext) -> Ranges {

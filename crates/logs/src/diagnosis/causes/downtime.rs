@@ -134,18 +134,15 @@ fn majority_restarted(cx: &RunContext) -> Option<(Explanation, RangeInclusive<u6
     (servers.len() >= Size::of(count).blocking.max(2)).then_some((explanation, window))
 }
 
-/// Reports the servers that answered a backlog of vote requests.
+/// Reports the servers that show the traces of a pause.
 fn stalled(cx: &RunContext) -> Option<Explanation> {
     let stalls = &cx.timelines.stalls;
     let shown = stalls.iter().take(DOWNTIMES_SHOWN).map(|it| {
-        statement(
-            format!(
-                "{} answered several of {}'s vote requests at once.",
-                cx.name(it.server),
-                cx.name(it.candidate)
-            ),
-            [it.answer],
-        )
+        let what = match cx.detail(it.event) {
+            Some(Detail::Slow) => "found its heartbeats late and its connections timed out",
+            _ => "answered a backlog of vote requests at once",
+        };
+        statement(format!("{} {what}.", cx.name(it.server)), [it.event])
     });
     let shown: Vec<_> = shown.collect();
     shown.first()?;
@@ -154,7 +151,7 @@ fn stalled(cx: &RunContext) -> Option<Explanation> {
         cx.names(stalls.iter().map(|it| it.server).collect())
     );
     let explanation = Explanation::new(cx, CauseKind::SlowServer, summary, shown)
-        .suggesting("A pause of the process or of the network held the requests up.");
+        .suggesting("A pause of the process or of the network held its messages up.");
     Some(
         explanation
             .advising(advice::AFTER_PAUSE)

@@ -1,8 +1,8 @@
 //! Says what little a production log shows of a leader change when the other side's log is missing.
 
 use super::{Explanation, LeaderLoss};
+use crate::diagnosis::periods::LeaderPeriod;
 use crate::diagnosis::run_context::{RunContext, statement};
-use crate::diagnosis::timeline::LeaderPeriod;
 use crate::{CauseKind, Detail, EventKind, Format};
 
 /// Describes the last leader change that has no better explanation.

@@ -3,8 +3,8 @@
 use super::silence;
 use crate::diagnosis::availability::{Downtime, TimeRange};
 use crate::diagnosis::history::{Answer, EndKind, Leadership, Round, Warning, WarningKind};
+use crate::diagnosis::periods::LeaderPeriod;
 use crate::diagnosis::run_context::RunContext;
-use crate::diagnosis::timeline::LeaderPeriod;
 use crate::read::time::SECOND_US;
 use crate::{Detail, Refusal, Server, Servers};
 use std::collections::BTreeMap;

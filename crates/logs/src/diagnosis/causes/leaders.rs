@@ -3,8 +3,8 @@
 use super::leader_loss::{LeaderLoss, fatal_downtime, recent_warnings};
 use super::{Explanation, advice, downtime, members, silence};
 use crate::diagnosis::history::{EndKind, Leadership, Warning, WarningKind};
+use crate::diagnosis::periods::LeaderPeriod;
 use crate::diagnosis::run_context::{RunContext, repeatedly, statement, times};
-use crate::diagnosis::timeline::LeaderPeriod;
 use crate::{CauseKind, Detail, Servers, Span, Statement};
 use std::mem::discriminant;
 

@@ -18,8 +18,9 @@ const JOIN_EVENTS: usize = 16;
 /// Returns the evidence that the server was down at `event`.
 fn stop_before(cx: &RunContext, server: Server, event: usize) -> Option<usize> {
     let life = cx.history.member(server).life_at(event)?;
-    let unannounced = || Some(cx.timelines.presence(server).down.at(cx.at_us(event))?.events[0]);
-    life.stop.or_else(unannounced).filter(|it| *it <= event)
+    let known = cx.timelines.presence(server).down.at(cx.at_us(event)).map(|it| it.events[0]);
+    let is_shown = known.is_some() || event <= life.last() || !cx.has_measured_outages();
+    life.stop.filter(|_| is_shown).or(known).filter(|it| *it <= event)
 }
 
 /// Returns the servers that were down at `event`.
@@ -97,6 +98,13 @@ pub(super) fn far_ahead(cx: &RunContext) -> Option<Explanation> {
         outdated.map(|it| ((it.voter, it.candidate, it.term), it.event)).collect();
     cx.history.warnings.iter().rev().find_map(|warning| {
         let WarningKind::FarAhead { peer, term, former } = warning.kind else { return None };
+        // A voter that has just started is behind for that reason alone.
+        let start = cx.history.member(warning.server).life_at(warning.event)?.start;
+        if start.is_some_and(|it| {
+            cx.elapsed_us(it, warning.event) / 2 < cx.timelines.timing.detection_us
+        }) {
+            return None;
+        }
         let refusal = *outdated.get(&(warning.server, Some(peer), term))?;
         let (name, voter) = (cx.name(peer), cx.name(warning.server));
         let lead = format!("{} {}s ahead", term - former, cx.term_word());

@@ -4,7 +4,8 @@ use super::Explanation;
 use crate::context::Failure;
 use crate::diagnosis::history::{Warning, WarningKind};
 use crate::diagnosis::run_context::{RunContext, repeatedly, statement};
-use crate::{CauseKind, Detail, Servers, Statement};
+use crate::read::time::SECOND_US;
+use crate::{CauseKind, Detail, Format, Servers, Statement};
 use raftbank_text::plural;
 use std::collections::BTreeMap;
 
@@ -57,7 +58,7 @@ pub(in crate::diagnosis) fn membership_changes(cx: &RunContext) -> Vec<(String, 
     let mut latest = BTreeMap::new();
     let changes = cx.history.warnings.iter().filter_map(|warning| {
         let (member, change) = match warning.kind {
-            WarningKind::Added(member) => (member, "added to"),
+            WarningKind::Added(member) if !is_founder(cx, warning) => (member, "added to"),
             WarningKind::Removed(member) => (member, "removed from"),
             _ => return None,
         };
@@ -65,6 +66,13 @@ pub(in crate::diagnosis) fn membership_changes(cx: &RunContext) -> Vec<(String, 
         is_new.then(|| (format!("{} was {change} the cluster.", cx.name(member)), warning.event))
     });
     changes.collect()
+}
+
+/// Whether an etcd member may just be listing its peers, in an excerpt that begins during its start.
+fn is_founder(cx: &RunContext, added: &Warning) -> bool {
+    let first = cx.history.member(added.server).lives.first().filter(|it| it.start.is_none());
+    let is_early = first.is_some_and(|it| cx.elapsed_us(it.first(), added.event) < SECOND_US);
+    cx.history.format == Format::Etcd && is_early && cx.history.shows.times
 }
 
 /// Returns the servers that were removed and not added again.

@@ -2,8 +2,8 @@
 
 use super::{course, silence};
 use crate::diagnosis::history::{Answer, Round};
+use crate::diagnosis::periods::LeaderPeriod;
 use crate::diagnosis::run_context::RunContext;
-use crate::diagnosis::timeline::LeaderPeriod;
 use crate::{Format, Refusal, Server, Servers};
 use std::collections::{BTreeMap, BTreeSet};
 

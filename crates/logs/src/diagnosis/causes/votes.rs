@@ -4,8 +4,8 @@
 use super::tally::{self, Failure, Tally, attempts};
 use super::{Explanation, LeaderLoss, advice};
 use crate::diagnosis::history::{Answer, WarningKind};
+use crate::diagnosis::periods::LeaderPeriod;
 use crate::diagnosis::run_context::{RunContext, repeatedly, statement};
-use crate::diagnosis::timeline::LeaderPeriod;
 use crate::{CauseKind, Refusal, Servers};
 use raftbank_text::{capitalize, plural};
 use std::cmp::Reverse;

@@ -80,6 +80,21 @@ fn take_loading(log: &Log, life: &mut Life, start: usize) -> Vec<usize> {
     if life.start.is_none() && life.is_new && !life.has_run && life.stop.is_none() {
         return std::mem::take(&mut life.events);
     }
+    // An excerpt may begin between the launch of a process and the start of its Raft.
+    let is_idle = |at: &usize| {
+        matches!(
+            log.contexts()[*at].detail,
+            Some(
+                Detail::Alive
+                    | Detail::ElectionTimeout { .. }
+                    | Detail::Cluster(_)
+                    | Detail::Members(_)
+            )
+        )
+    };
+    if life.start.is_none() && life.events.iter().all(is_idle) {
+        life.events.clear();
+    }
     let start = &log.events[start];
     let is_loading = |at: &&usize| {
         let (event, context) = (&log.events[**at], &log.contexts()[**at]);

@@ -112,7 +112,11 @@ impl Scan<'_> {
                 if self.has_reconfigured || !current.is_subset(voters) {
                     return;
                 }
-                *current = voters;
+                if self.history.leaderships.is_empty() {
+                    *current = voters;
+                } else {
+                    known.push((at, voters));
+                }
             }
             last => {
                 self.has_reconfigured |= last.is_some();

@@ -366,7 +366,7 @@ fn advice_is_specific_to_the_product() {
     check(
         &hashicorp(&stepped_down),
         expect![[r#"
-            stuck: The log cannot tell how long the cluster could not commit. 10.9.0.1:8300 lost its majority.
+            unknown: The log cannot tell how long the cluster could not commit. 10.9.0.1:8300 lost its majority.
             - 10.9.0.1:8300 became leader.
             - 10.9.0.1:8300 lost its majority and stepped down.
             majority-lost

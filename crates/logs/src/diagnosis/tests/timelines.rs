@@ -144,6 +144,12 @@ fn an_outage_without_an_end_has_no_greatest_length() {
 }
 
 #[test]
+fn a_step_down_at_the_end_of_one_log_does_not_show_that_the_cluster_is_stuck() {
+    let diagnosis = diagnose(&[LED, &[(30_000, 1, "quorum"), (30_000, 1, "follower")]], &[1]);
+    assert_eq!((diagnosis.health, outages_ms(&diagnosis)), (Health::Unknown, vec![(0, None)]));
+}
+
+#[test]
 fn bounds_are_rounded_outwards() {
     assert_eq!(bounds(12_900_000, Some(13_100_000)).unwrap(), "between 12 s and 14 s");
     assert_eq!(bounds(999_900, None).unwrap(), "at least 900 ms");
