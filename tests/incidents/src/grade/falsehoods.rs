@@ -118,7 +118,9 @@ fn is_possible(cause: CauseKind, incident: Incident) -> bool {
     use Incident::*;
     match cause {
         CauseKind::StorageFailure | CauseKind::ClusterMismatch | CauseKind::VotesUncounted => false,
-        CauseKind::EmptyDisk | CauseKind::FatalError => incident == Wipe,
+        CauseKind::EmptyDisk => incident == Wipe,
+        // etcd 3.4 can panic at a request that reaches a member just after its removal.
+        CauseKind::FatalError => matches!(incident, Wipe | Membership),
         CauseKind::PlannedTransfer => matches!(incident, Handover | RollingRestart),
         CauseKind::MembershipChange | CauseKind::NotAVoter => matches!(incident, Membership | Wipe),
         CauseKind::LeaderStopped => matches!(incident, KillLeader | TwoDown | RollingRestart),

@@ -7,8 +7,7 @@ use crate::node::NAMES;
 use crate::truth::Truth;
 use raftbank_logs::{CauseKind, Health};
 
-/// The length above which an outage outlasts every product's election timeout, so that the logs must
-/// show at least half of it.
+/// The length above which a report must prove at least half of an outage.
 const LONG_OUTAGE_US: u64 = 11 * SECOND_US;
 
 pub fn find(claims: &Claims, incident: Incident, truth: &Truth) -> Vec<String> {
