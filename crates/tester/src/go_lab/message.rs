@@ -16,6 +16,15 @@ const VARIANT_FIELDS: [&str; 9] =
 /// Parts of the names of fields in which a follower may say how much of an append it has stored.
 const PROGRESS_FIELDS: [&str; 3] = ["match", "next", "last"];
 
+/// The paper's names, each with groups of words. A field that has a word of each group stands for it.
+const PARAPHRASES: [(&str, &[&[&str]]); 5] = [
+    ("PrevLogIndex", &[&["prev", "before"], &["index", "idx"]]),
+    ("PrevLogTerm", &[&["prev", "before"], &["term"]]),
+    ("LastLogIndex", &[&["lastlog", "lastentry"], &["index", "idx"]]),
+    ("LastLogTerm", &[&["lastlog", "lastentry"], &["term"]]),
+    ("LeaderCommit", &[&["commit"]]),
+];
+
 const MAX_ITEMS_SHOWN: usize = 2;
 
 #[derive(Debug)]
@@ -200,7 +209,17 @@ fn recognise(method: &str, fields: &[&Field]) -> Shape {
         Value::Text(text) => Some((name.to_string(), json!(String::from_utf8_lossy(text)))),
         _ => None,
     });
-    let object: Map<_, _> = scalars.chain([("type".to_owned(), json!(method))]).collect();
+    let mut object: Map<_, _> = scalars.chain([("type".to_owned(), json!(method))]).collect();
+    for (standard, groups) in PARAPHRASES {
+        let fits =
+            |name: String| groups.iter().all(|words| words.iter().any(|it| name.contains(it)));
+        let found = object.iter().filter(|(name, it)| it.is_number() && fits(name.to_lowercase()));
+        if let [(name, number)] = found.collect::<Vec<_>>()[..] {
+            let (name, number) = (name.clone(), number.clone());
+            object.remove(&name);
+            object.insert(standard.to_owned(), number);
+        }
+    }
     let raw = to_raw_value(&object).expect("a map of scalars can be JSON");
     rpc::recognise(&Body::parse(&raw).expect("a map is a JSON object"))
 }

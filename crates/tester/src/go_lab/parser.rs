@@ -87,8 +87,8 @@ struct End {
 struct Route<'a> {
     /// `None` if the sender was not running, or called itself.
     call: Option<usize>,
-    /// The message and the method, if the sender was not running.
-    stray: Option<(&'a str, &'a str)>,
+    /// The end, the message and the method, if the sender was not running.
+    stray: Option<(usize, &'a str, &'a str)>,
     sender: Option<Instance>,
     receiver: Option<Instance>,
 }
@@ -111,7 +111,10 @@ impl<'a> Parser<'a> {
             ["delete", name] => self.crash(Node(parse(name)?)),
             ["reliable", yes] => self.recording.push(EventKind::Reliable(parse(yes)?)),
             ["chunk", bytes] => self.chunks.push(BASE64_STANDARD.decode(bytes).ok()?),
-            ["send", end, message, method] => self.send(parse(end)?, message, method)?,
+            ["send", end, message, method] => {
+                let route = self.send(parse(end)?, message, method)?;
+                self.routes.push(route);
+            }
             ["arrive", call, server] => self.arrive(parse(call)?, parse(server)?)?,
             ["answer", call, message] => self.answer(parse(call)?, message)?,
             ["return", call, is_ok] => {
@@ -161,8 +164,8 @@ impl<'a> Parser<'a> {
         }
     }
 
-    fn send(&mut self, end: usize, message: &'a str, method: &'a str) -> Option<()> {
-        let end = self.ends.get(&end).copied().unwrap_or_default();
+    fn send(&mut self, number: usize, message: &'a str, method: &'a str) -> Option<Route<'a>> {
+        let end = self.ends.get(&number).copied().unwrap_or_default();
         let mut route = Route { call: None, stray: None, sender: end.owner, receiver: None };
         match self.link(end) {
             Some((from, to)) if from != to => {
@@ -170,17 +173,22 @@ impl<'a> Parser<'a> {
                 route.call = Some(self.recording.send(from, to, request));
             }
             Some(_) => {}
-            None => route.stray = Some((message, method)),
+            None => route.stray = Some((number, message, method)),
         }
-        self.routes.push(route);
-        Some(())
+        Some(route)
     }
 
     fn arrive(&mut self, number: usize, receiver: Instance) -> Option<()> {
-        self.routes.get_mut(number)?.receiver = Some(receiver);
+        // A server can send from within Make, before the test has added it.
+        if let Route { sender: None, stray: Some((end, message, method)), .. } =
+            *self.routes.get(number)?
+        {
+            self.routes[number] = self.send(end, message, method)?;
+        }
+        self.routes[number].receiver = Some(receiver);
         let Route { call, stray, sender, .. } = self.routes[number];
         self.has_unknown_sender |= sender.is_none();
-        if let Some((message, method)) = stray {
+        if let Some((_, message, method)) = stray {
             let (request, before) = (self.request(message, method)?, self.recording.events.len());
             let stray = Stray { before, may_change_log: !request.is_vote(), term: request.term };
             self.recording.strays.insert(number, stray);

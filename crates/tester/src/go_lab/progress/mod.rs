@@ -43,8 +43,8 @@ impl Recording {
         }
         let period = Period::last(self);
         let mut observations: Vec<_> = period.stuck_handlers().chain(period.strays()).collect();
-        let is_readable = self.calls.iter().all(|it| !matches!(it.request.kind, Kind::Unknown));
-        if observations.is_empty() && period.connected.len() > 1 && is_readable {
+
+        if observations.is_empty() && period.connected.len() > 1 {
             observations = period.progress();
         }
         observations.insert(0, period.network());
@@ -116,6 +116,16 @@ impl<'a> Period<'a> {
     }
 
     fn progress(&self) -> Vec<Statement> {
+        if let Some(call) = self.calls.iter().rfind(|it| matches!(it.request.kind, Kind::Unknown)) {
+            let text = "Cannot tell what they did: this request has term 0, or unknown fields.";
+            let next = "Only fields whose names start with a capital letter are sent.";
+            return vec![self.recording.statement(
+                "unknown-rpc",
+                text.to_owned(),
+                Some(next),
+                [call.sent],
+            )];
+        }
         let appends = self.calls.iter().filter(|it| it.request.is_append());
         let latest = appends.max_by_key(|it| it.request.term);
         let mut observations = Vec::from_iter(self.unstable_leaders());

@@ -139,9 +139,9 @@ impl Period<'_> {
         let log = end.map_or("no entries".to_owned(), |it| {
             format!("a log up to entry {} of term {}", it.index, it.term)
         });
-        let time = self.since(calls[0].sent);
+        let (time, requests) = (self.since(calls[0].sent), count(calls.len(), "request"));
         let mut text = format!(
-            "{leader} began {time} before the end. It showed {log}, and announced {announced}."
+            "{leader} sent {requests} in the last {time}. They show {log}, and {announced}."
         );
         if end.is_some_and(|it| Some(it.index) > committed && it.term < calls[0].request.term) {
             text += " It cannot commit the rest without an entry of its own term.";

@@ -21,7 +21,7 @@ pub(super) struct Elections {
     votes: BTreeMap<(Node, u32), (Node, EventId)>,
     /// The replies that each candidate got in each term, other than refusals, by voter.
     tallies: BTreeMap<(Node, u32), BTreeMap<Node, EventId>>,
-    /// Each server's latest vote request or vote reply with each peer.
+    /// Each server's latest vote reply from each peer, and under its own name its latest request.
     latest_ballots: BTreeMap<Node, BTreeMap<Node, EventId>>,
     /// The terms in which each server has acted, rising, with the first event of each.
     terms: BTreeMap<Node, Vec<(u32, EventId)>>,
@@ -34,7 +34,8 @@ impl Elections {
             return;
         }
         if is_vote && matches!(stage, Stage::Sent | Stage::Returned) {
-            self.latest_ballots.entry(call.from).or_default().insert(call.to, context.now);
+            let author = if stage == Stage::Sent { call.from } else { call.to };
+            self.latest_ballots.entry(call.from).or_default().insert(author, context.now);
         }
         match stage {
             Stage::Sent => self.send(call, context),

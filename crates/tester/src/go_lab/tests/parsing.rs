@@ -52,6 +52,25 @@ fn an_incomplete_recording_says_so() {
 }
 
 #[test]
+fn a_request_from_before_add_server_belongs_to_that_server() {
+    let recording = Recording::parse(&file("connect 4 1;send 4 0, A;add 0 2;arrive 0 1")).unwrap();
+    assert_eq!((recording.calls[0].from, recording.strays.len()), (Node(0), 0));
+}
+
+#[test]
+fn descriptive_field_names_are_recognised_unless_ambiguous() {
+    let fields = "Term:2 IndexBeforeNew:4 TermBeforeNew:1 New:[2] HighestCommittedIndex:3";
+    let read = |fields: &str| {
+        Request::new("AppendEntries", &value(fields))
+            .append()
+            .map(|it| (it.last().index, it.commit))
+    };
+    assert_eq!(read(fields), Some((5, Some(3))));
+    assert_eq!(read(&format!("{fields} OldCommit:1")), Some((5, None)));
+    assert_eq!(read(&format!("{fields} PreviousCommandIndex:3")), None);
+}
+
+#[test]
 fn a_sender_is_never_guessed() {
     for lines in ["add 0 2", "connect 4 1;send 4 0, A;arrive 0 1"] {
         assert!(matches!(Recording::parse(&file(lines)), Err(RecordingError::UnknownSender)));

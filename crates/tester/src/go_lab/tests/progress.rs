@@ -32,6 +32,25 @@ fn a_stuck_handler_or_leader_is_named() {
 }
 
 #[test]
+fn a_healthy_or_unknown_ending_gets_no_cause() {
+    let healthy = Run::led().yes(0, 1, append(1, (0, 0), "1", 0)).wait(90).yes(
+        0,
+        1,
+        append(1, (1, 1), "", 1),
+    );
+    assert_explained(
+        healthy,
+        "n0, the leader of term 1, sent 2 requests in the last 90 ms. They show a log up to \
+         entry 1 of term 1, and commits up to entry 1.",
+    );
+    let unknown = Run::new().no(0, 1, "RequestVote Id:0".to_owned()).wait(5000);
+    assert_explained(
+        unknown,
+        "Cannot tell what they did: this request has term 0, or unknown fields.",
+    );
+}
+
+#[test]
 fn split_votes_are_counted() {
     let round = |run: Run, term| run.no(0, 1, vote(term, (0, 0))).no(1, 0, vote(term, (0, 0)));
     assert_explained(
