@@ -190,7 +190,12 @@ impl<'a> Parser<'a> {
         self.has_unknown_sender |= sender.is_none();
         if let Some((_, message, method)) = stray {
             let (request, before) = (self.request(message, method)?, self.recording.events.len());
-            let stray = Stray { before, may_change_log: !request.is_vote(), term: request.term };
+            let stray = Stray {
+                before,
+                at_ms: self.recording.end_ms,
+                may_change_log: !request.is_vote(),
+                term: request.term,
+            };
             self.recording.strays.insert(number, stray);
         }
         // A killed receiver may still persist the request, until the test takes its disk away.

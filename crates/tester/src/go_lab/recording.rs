@@ -25,6 +25,7 @@ pub struct Recording {
 pub(super) struct Stray {
     /// The first event after its arrival.
     pub before: EventId,
+    pub at_ms: u64,
     pub may_change_log: bool,
     pub term: u32,
 }

@@ -108,7 +108,7 @@ impl<'a> Period<'a> {
     /// Reports killed servers that were still heard near the end, and so may have disturbed the rest.
     fn strays(&self) -> Option<Statement> {
         let strays = self.recording.strays.values().filter(|it| it.before > self.start);
-        strays.clone().find(|it| !self.is_long_ago(it.before - 1))?;
+        strays.clone().find(|it| self.recording.end_ms - it.at_ms < LONG_PAUSE_MS)?;
         let text =
             format!("In that time, {} arrived from killed servers.", count(strays.count(), "RPC"));
         let next = "End every loop that sends RPCs when killed() is true.";

@@ -71,6 +71,13 @@ fn descriptive_field_names_are_recognised_unless_ambiguous() {
 }
 
 #[test]
+fn a_killed_leader_that_keeps_the_rest_quiet_is_named() {
+    let recording =
+        Recording::parse(&(file("delete 0;send 1 0, A") + "9000 arrive 0 1\n")).unwrap();
+    assert_eq!(recording.explain()[1].text, "In that time, 1 RPC arrived from killed servers.");
+}
+
+#[test]
 fn a_sender_is_never_guessed() {
     for lines in ["add 0 2", "connect 4 1;send 4 0, A;arrive 0 1"] {
         assert!(matches!(Recording::parse(&file(lines)), Err(RecordingError::UnknownSender)));
