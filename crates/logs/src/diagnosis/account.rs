@@ -199,7 +199,8 @@ fn lost_votes(cx: &RunContext, period: &LeaderPeriod, rounds: &[&Round]) -> Stri
     let highest = all_terms().max().unwrap_or_default();
     let is_one_term = all_terms().all(|term| term == highest);
     // If the log shows only one server, another may have won the term.
-    let is_complete = cx.run.speakers.len() > 1 && cx.history.shows.victories;
+    let lacks_voters = cx.history.format.is_production() && !cx.has_all_voters(rounds[0].begin);
+    let is_complete = !lacks_voters && cx.run.speakers.len() > 1 && cx.history.shows.victories;
     let is_open = period.next.is_none() && rounds.iter().all(|round| !round.is_over);
     let elections = plural(count, "an election", "elections");
     let Some(terms) = cx.terms(all_terms()) else {
@@ -214,6 +215,7 @@ fn lost_votes(cx: &RunContext, period: &LeaderPeriod, rounds: &[&Round]) -> Stri
         }
         (1, _) if is_complete => format!("{names} was the only candidate in {terms} and won none."),
         (1, _) => format!("{names} started elections in {terms} and won none."),
+        _ if lacks_voters => format!("{names} started {elections} in {terms}."),
         (number, _) if is_one_term => {
             let number = if number == 2 { "two".to_owned() } else { number.to_string() };
             format!("{} had {number} candidates, {names}, and no winner.", capitalize(&terms))
@@ -247,7 +249,11 @@ fn restarts_and_stops(cx: &RunContext) -> Vec<Item> {
     let is_brief = history.restarts.len() <= RESTARTS_LISTED;
     for server in cx.run.speakers.iter() {
         let name = cx.name(server);
-        let restarts = history.restarts.iter().filter(|it| it.server == server);
+        // Vault restarts its Raft, but not its process, when it is initialised.
+        let restarts = history.restarts.iter().filter(|it| {
+            it.server == server
+                && (Some(it.event) > cx.setup_end || cx.period_at(it.event).leadership.is_none())
+        });
         let (empty, intact): (Vec<_>, Vec<_>) = restarts.partition(|it| it.lost.is_some());
         if let Some(first) = empty.first() {
             let (count, word) = (repeatedly(empty.len()), cx.term_word());

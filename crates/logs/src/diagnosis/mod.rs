@@ -194,7 +194,7 @@ fn diagnose(log: &Log, run: &Run, has_victories: bool) -> Diagnosis {
     let mut periods = periods::periods(&cx);
     let (health, headline) = causes::course::summarize(&cx, &causes)
         .unwrap_or_else(|| summary::summarize(&cx, &losses, &causes));
-    periods.retain(|period| period.leader.is_some() || !cx.may_miss_victories);
+    periods.retain(|period| period.leader.is_some() || !cx.is_free_text());
     Diagnosis {
         health,
         headline: run_context::capitalize_anonymous(headline),

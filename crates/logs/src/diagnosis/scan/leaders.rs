@@ -68,6 +68,9 @@ impl Scan<'_> {
                 self.end_leadership(at, server, EndKind::QuorumLost);
             }
             Some(Detail::Removed) => self.end_leadership(at, server, EndKind::SteppedDown(0)),
+            Some(Detail::LinkCut { to } | Detail::LinkDegraded { to }) => {
+                self.state(to).heartbeats = Heartbeats::default()
+            }
             Some(Detail::StepDown) => {
                 if let Some(leadership) = self.state(server).leading {
                     self.history.leaderships[leadership].transfer = Some(at);

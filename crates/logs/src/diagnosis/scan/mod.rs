@@ -214,7 +214,13 @@ impl Scan<'_> {
             && member.lives.first().is_some_and(|it| it.last() < at && it.running_from().is_some());
         let state = &self.states[server.index()];
         let mut unconfirmed = None;
-        if was_stopped || state.has_run || has_lived {
+        // A quiet server's two start lines are two starts if a leader was elected in between.
+        let former_start =
+            at.checked_sub(1).and_then(|it| member.life_at(it)?.start).filter(|it| *it < at);
+        let has_idled = former_start
+            .zip(self.history.leaderships.last())
+            .is_some_and(|(start, it)| start < it.begin);
+        if was_stopped || state.has_run || has_lived || has_idled {
             // Students often print the start before they read the saved state.
             let is_empty = term == 0 && last.is_some_and(|it| it.index == 0);
             let lost = (had_state && is_empty && format != Format::Prose).then_some(former);
@@ -240,6 +246,10 @@ impl Scan<'_> {
     }
 
     fn stop(&mut self, at: usize, server: Server) {
+        // After the leader's stop, no timeout is early.
+        if self.state(server).leading.is_some() {
+            self.states.iter_mut().for_each(|it| it.heartbeats = Default::default());
+        }
         self.end_leadership(at, server, EndKind::Stopped);
         self.state(server).round = None;
         self.down.insert(server);

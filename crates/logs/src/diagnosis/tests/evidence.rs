@@ -226,3 +226,15 @@ fn a_cluster_mismatch_ranks_above_the_unanswered_requests_it_causes() {
     assert_eq!(kinds(&diagnosis), [CauseKind::ClusterMismatch, CauseKind::Unanswered]);
     assert!(diagnosis.headline.ends_with("contacted a peer with a different cluster ID."));
 }
+
+#[test]
+fn a_timeout_after_the_leaders_crash_is_not_early() {
+    let log = |crash| {
+        let beats = heartbeats(5..=10, &["B", "C"]);
+        kinds(&diagnose(&format!(
+            "{ELECTED}{beats}{crash}530 TIMEOUT B term=2\n531 TIMEOUT C term=2\n"
+        )))
+    };
+    assert_eq!(log(""), [CauseKind::TimeoutsDespiteHeartbeats]);
+    assert_eq!(log("510 CRASH A\n"), [CauseKind::LeaderStopped]);
+}
