@@ -1,7 +1,7 @@
 //! Finds the claims that the truth contradicts.
 
 use super::claims::Claims;
-use super::{SLACK_US, overlap_us, show};
+use super::{SECOND_US, SLACK_US, overlap_us, show};
 use crate::incident::Incident;
 use crate::node::NAMES;
 use crate::truth::{Interval, ProcessState, Truth};
@@ -96,7 +96,15 @@ impl Check<'_> {
                 self.refute(most_us + SLACK_US < least_us, claim("most", most_us));
             }
             let gaps = self.truth.write_gaps().filter(|it| overlap_us(it, window) > 0);
-            let most_us = gaps.map(|it| it.end - it.start).max().unwrap_or(0);
+            // A short-lived leader may split an outage. The gaps between ordinary writes cover all
+            // time, so they are not added up.
+            let (long, short): (Vec<_>, Vec<_>) =
+                gaps.map(|it| it.end - it.start).partition(|it| *it > SECOND_US);
+            let most_us = long
+                .into_iter()
+                .reduce(u64::saturating_add)
+                .or(short.into_iter().max())
+                .unwrap_or(0);
             let is_false = outage.least_us.saturating_sub(SLACK_US) > most_us;
             self.refute(is_false, claim("least", outage.least_us));
         }

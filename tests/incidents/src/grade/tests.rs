@@ -18,7 +18,11 @@ fn grade(edit: fn(&mut Claims)) -> (Vec<String>, Vec<String>) {
             .map(|(at, state)| Change { at_us: at * SECOND_US, server: 0, state })
             .into(),
         leaders: vec![Leader { at_us: 5 * SECOND_US, server: 0, term: Some(2) }],
-        writes: vec![seconds(1, 2), seconds(8, 9), seconds(23, 24), seconds(28, 29)],
+        writes: (0..20)
+            .chain(46..60)
+            .map(|it| it * SECOND_US / 2)
+            .map(|it| it..it + 1000)
+            .collect(),
         outages: vec![seconds(10, 22)],
         subjects: vec![0],
     };
