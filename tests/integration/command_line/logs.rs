@@ -1,4 +1,4 @@
-//! Tests `raftbank check` with several files, folders, gzip and patterns.
+//! Tests `raftbank check` with several files, folders, gzip and patterns, and the form of its report.
 
 use super::{lines, raftbank, text};
 use flate2::{Compression, write::GzEncoder};
@@ -51,7 +51,7 @@ fn a_folder_is_read_and_cited_by_file_and_line() {
 #[test]
 fn nothing_checked_is_no_all_clear() {
     let log = b"=== RUN   TestOne\n10 COMMIT S1 index=1\n--- FAIL: TestOne (1.00s)\n";
-    let output = check(&[("a.log", log)], &[]);
+    let output = check(&[("a.log", log)], &["--verbose"]);
     let printed = text(&output.stdout);
     assert_eq!(output.status.code(), Some(2));
     assert!(printed.starts_with("TestOne failed"), "{printed}");
@@ -65,7 +65,8 @@ fn patterns_give_other_wordings_a_meaning() {
     let files: [(&str, &[u8]); 1] =
         [("a.log", b"Knoten 1 gewinnt Runde 3\nKnoten 2 gewinnt Runde 3\n")];
     let pattern = "LEAD=Knoten {server} gewinnt Runde {term}";
-    let unread = check(&files, &[]);
+    assert!(!text(&check(&files, &[]).stdout).contains("Knoten"));
+    let unread = check(&files, &["--verbose"]);
     assert_eq!(unread.status.code(), Some(2));
     assert!(text(&unread.stdout).contains("2×  Knoten {"), "{unread:?}");
     let mut file = tempfile::NamedTempFile::new().unwrap();
@@ -100,4 +101,68 @@ fn a_damaged_file_is_read_as_far_as_it_goes() {
         "{printed}"
     );
     assert!(text(&check(&[], &[]).stderr).contains("the folder has no files"));
+}
+
+#[test]
+fn the_default_report_fits_a_screen_and_leaves_coverage_to_verbose() {
+    let folders = ["tests/data/production-logs", "tests/data/student-logs"];
+    let cases: Vec<_> = folders.iter().flat_map(|it| fs::read_dir(it).unwrap()).collect();
+    assert!(cases.len() > 20);
+    for case in cases {
+        let printed = text(&raftbank(&["check", case.unwrap().path().to_str().unwrap()]).stdout);
+        let rows = printed.lines().map(|line| line.chars().count().div_ceil(120).max(1));
+        assert!(rows.sum::<usize>() <= 30 && !printed.contains("not checked:"), "{printed}");
+    }
+    let output = raftbank(&["check", "-v", "tests/data/production-logs/outage-length"]);
+    let printed = text(&output.stdout);
+    assert!(printed.starts_with("The cluster could not commit for"), "{printed}");
+    for part in ["not checked:", "read as:", "Times are in UTC"] {
+        assert!(printed.contains(part), "{printed}");
+    }
+}
+
+#[test]
+fn many_runs_are_counted() {
+    let run = |number| format!("=== RUN   Test{number}\n1 LEAD S1 term=1\n");
+    let log: String = (0..300).map(run).collect();
+    let printed = text(&check(&[("a.log", log.as_bytes())], &[]).stdout);
+    assert!(printed.contains("300 runs in all: 300 steady."), "{printed}");
+    assert!(printed.lines().count() <= 30, "{printed}");
+}
+
+#[test]
+fn json_has_outages_and_names_beside_the_released_ids() {
+    let run = |case| {
+        let path = format!("tests/data/production-logs/{case}");
+        lines(&raftbank(&["check", "--json", &path]))[0]["runs"][0].take()
+    };
+    let outage = &run("outage-length")["outages"][0];
+    let [least, most] = ["least_us", "most_us"].map(|bound| outage[bound].as_u64().unwrap());
+    assert!(33_000_000 < least && least <= most && most < 37_000_000, "{outage}");
+
+    let run = run("short-timeout");
+    let timelines = run["server_timelines"].as_array().unwrap();
+    let named = timelines.iter().find(|it| it["name"] == "m2").unwrap();
+    assert_eq!(named["server"], "7ad04e19c3b85622");
+    assert!(run["servers"].as_array().unwrap().contains(&named["server"]), "{run}");
+}
+
+#[test]
+fn a_safety_failure_that_only_the_tester_shows_is_a_finding() {
+    let log = "tests/data/student-logs/tester-apply-error.log";
+    let output = raftbank(&["check", log]);
+    let printed = text(&output.stdout);
+    assert_eq!(output.status.code(), Some(1));
+    assert!(printed.lines().next().unwrap().contains("index 2"), "{printed}");
+    assert!(printed.contains("--go-test") && !printed.contains("No invariant"), "{printed}");
+    let [json] = lines(&raftbank(&["check", "--json", log])).try_into().unwrap();
+    assert_eq!((&json["verdict"], &json["findings"][0]["line"]), (&json!("broken"), &json!(10)));
+}
+
+#[test]
+fn a_failure_of_raftbank_test_comes_first_with_its_proof() {
+    let printed = text(&raftbank(&["check", "tests/data/tester/stale_read.log"]).stdout);
+    let (first, _) = printed.split_once("\n\n").unwrap();
+    assert!(first.contains("although") && first.contains(" ANSWER "), "{printed}");
+    assert!(!printed.contains("RAFTBANK FAILED") && !printed.contains("no violation"), "{printed}");
 }

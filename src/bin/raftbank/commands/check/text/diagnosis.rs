@@ -5,7 +5,7 @@ use super::{FULL, Limits};
 use raftbank::logs::{Analysis, Diagnosis, Log, Statement};
 use raftbank_text::{count, list};
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 pub(super) fn paragraphs(analysis: &Analysis, run: usize, limits: Limits) -> Vec<String> {
     let log = &analysis.report.log;
@@ -18,7 +18,9 @@ pub(super) fn paragraphs(analysis: &Analysis, run: usize, limits: Limits) -> Vec
         || analysis.tester_findings.iter().any(|it| it.next_step.is_some());
     let label = if has_advice { "Also look at" } else { "Look next" };
     for cause in causes.iter().take(limits.causes) {
-        let mut text: String = cause.shown.iter().map(|it| evidence(log, it, limits)).collect();
+        let mut quoted = BTreeSet::new();
+        let mut text: String =
+            cause.shown.iter().map(|it| evidence(log, it, limits, &mut quoted)).collect();
         text.extend(cause.suggests.iter().map(|it| format!("This suggests: {it}\n")));
         paragraphs.push(format!("The log shows:\n{text}{label}: {}\n", cause.next_step));
     }
@@ -52,12 +54,19 @@ fn cited(log: &Log, statement: &Statement) -> String {
     }
 }
 
-fn evidence(log: &Log, statement: &Statement, limits: Limits) -> String {
+/// Formats a statement with its lines, except for those that are already `quoted`.
+fn evidence(
+    log: &Log,
+    statement: &Statement,
+    limits: Limits,
+    quoted: &mut BTreeSet<u32>,
+) -> String {
     if limits.quotes == 0 {
         return format!("  {}\n", cited(log, statement));
     }
     let mut text = format!("  {}\n", statement.text);
-    for event in statement.events.iter().copied().take(limits.quotes) {
+    let events = statement.events.iter().copied().take(limits.quotes);
+    for event in events.filter(|event| quoted.insert(log.events[*event].line)) {
         text += &quote::event(log, ' ', event, limits);
         if limits == FULL || !log.contexts()[event].format.is_production() {
             text.extend(quote::reading(log, event));

@@ -64,6 +64,12 @@ fn render(analysis: &Analysis, limits: Limits, coverage: String) -> String {
     let has_failed = analysis.report.log.tests().iter().any(|test| test.passed == Some(false));
     let safety = match analysis.outcome {
         Outcome::Broken => "",
+        Outcome::Holds if !analysis.test_failures.is_empty() => {
+            "The log reader checks less than the tester, and found nothing further.\n"
+        }
+        Outcome::Holds if !analysis.report.verdicts.iter().any(|it| it.is_checked()) => {
+            "No term went back, but the log shows nothing else about safety.\n"
+        }
         Outcome::Holds if has_failed || !analysis.suspicions.is_empty() => {
             "The log proves no violation.\n"
         }

@@ -18,9 +18,13 @@ pub(super) fn tests(analysis: &Analysis, limits: Limits) -> String {
     let with =
         |passed| log.tests().iter().enumerate().filter(move |(_, it)| it.passed == Some(passed));
     let unexplained = with(false).filter(|(test, _)| findings.iter().all(|it| it.test != *test));
-    for (_, test) in unexplained.take(limits.items.saturating_sub(findings.len())) {
-        text += &format!("{} failed, says the tester.\n", test.name);
-        text += &quote::lines(log, &test.lines, limits);
+    for (position, test) in unexplained.take(limits.items.saturating_sub(findings.len())) {
+        let (ending, lines) = match analysis.test_failures.iter().find(|it| it.test == position) {
+            Some(failure) => (format!(": {}", failure.text), &failure.proof),
+            None => (".".to_owned(), &test.lines),
+        };
+        text += &format!("{} failed, says the tester{ending}\n", test.name);
+        text += &quote::lines(log, lines, limits);
     }
     match (with(false).count(), with(true).count()) {
         (0, 0) | (1, 0) => text,
