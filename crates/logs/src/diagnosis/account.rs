@@ -81,14 +81,18 @@ fn beginning(cx: &RunContext, leadership: &Leadership, next: Option<&Leadership>
         (false, true) => format!("{name} led{term}"),
         (false, false) => format!("{name} led{term}, according to {}", cx.speaker(begin)),
     };
-    // An outage may include leaders that never got to work.
+    // An outage may include leaders that worked for a moment at most.
     let outage = cx.timelines.outage_at(cx.at_us(begin)).filter(|it| {
         it.least_us > 0
             && !it.is_ongoing
             && next.is_none_or(|next| cx.at_us(next.begin) > it.until_us)
     });
     if let Some(length) = outage.and_then(|it| lengths::bounds(it.least_us, it.most_us)) {
-        text += &format!(", after {length} without a working leader");
+        let previous = cx.period_at(begin.saturating_sub(1)).leadership.filter(|it| it.has_victory);
+        let is_broken =
+            previous.zip(outage).is_some_and(|(it, outage)| cx.at_us(it.begin) > outage.from_us);
+        let total = if is_broken { "a total of " } else { "" };
+        text += &format!(", after {total}{length} without a working leader");
     }
     statement(text + ".", [begin])
 }

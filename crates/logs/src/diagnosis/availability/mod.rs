@@ -86,7 +86,8 @@ pub enum ClusterState {
 pub struct Outage {
     pub from_us: u64,
     pub until_us: u64,
-    /// The time in the window for which no leader had a quorum. 0 if the outage is only possible.
+    /// The total time in the window for which no leader had a quorum, which need not be one
+    /// stretch. 0 if the outage is only possible.
     pub least_us: u64,
     /// The greatest possible length. `None` if the log begins or ends during the outage.
     pub most_us: Option<u64>,

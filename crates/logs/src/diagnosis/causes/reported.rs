@@ -183,7 +183,17 @@ fn storage(cx: &RunContext) -> Option<Explanation> {
 }
 
 fn fatal(cx: &RunContext) -> Option<Explanation> {
-    latest(cx, WarningKind::Fatal, CauseKind::FatalError, "stopped with a fatal error")
+    let fatal =
+        latest(cx, WarningKind::Fatal, CauseKind::FatalError, "stopped with a fatal error")?;
+    // etcd may panic while it stops after its removal.
+    let follows_removal = |crash: &Warning| {
+        let mut removals = cx.history.warnings_of(WarningKind::Removed(crash.server));
+        removals.any(|it| cx.elapsed_us(crash.event, it.event) < SECOND_US)
+    };
+    if !cx.history.warnings_of(WarningKind::Fatal).all(follows_removal) {
+        return Some(fatal);
+    }
+    Some(Explanation { rank: u8::MAX, ..fatal.advising("Nothing, if its removal was intended.") })
 }
 
 fn slow_disk(cx: &RunContext) -> Option<Explanation> {

@@ -134,3 +134,14 @@ fn another_products_log_gets_no_diagnosis() {
     let analysis = analyze("rabbitmq-invented-server.log");
     assert_eq!((analysis.outcome, analysis.diagnoses), (Outcome::CannotTell, Vec::new()));
 }
+
+#[test]
+fn a_removal_ranks_above_the_panic_that_follows_it() {
+    let removal = include_str!("../../../../../tests/data/production-logs/removed-member.log");
+    let last = removal.lines().last().unwrap();
+    let panic = last
+        .replace("\"warn\"", "\"panic\"")
+        .replace("data-dir used by this member must be removed", "failed to find local ID");
+    let analysis = analyze_files([("member.log", format!("{removal}{panic}\n"))]);
+    assert_eq!(kinds(&analysis.diagnoses[0]), [MembershipChange, FatalError]);
+}
