@@ -182,6 +182,10 @@ impl LoadedLog {
             it.intervals[..it.intervals.partition_point(|it| it.from_us <= self.now.0)].last()
         });
         let is_production = self.log().contexts()[self.at].format.is_production();
+        // A restart that ends the log has no interval after it.
+        let current = &self.log().events[self.at];
+        let interval =
+            interval.filter(|it| current.server != server || current.at_us < it.until_us);
         // Earlier events may have the same time as the stop.
         is_production
             && interval.is_some_and(|it| it.state == ServerState::Down && it.from_us < self.now.0)
