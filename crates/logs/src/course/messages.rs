@@ -54,6 +54,7 @@ pub(crate) fn rule(message: &str) -> Option<&'static Rule> {
     RULES.iter().find(|rule| rule.pattern.is_match(message.as_bytes()))
 }
 
+/// Returns the rules of the Raft lab. Since 2026, its messages lack the prefix `apply error`.
 fn raft_safety() -> Vec<Rule> {
     let new = |pattern, template, advice| Rule::new(Safety, pattern, template).advising(advice);
     let differ = |pattern, template| {
@@ -61,7 +62,7 @@ fn raft_safety() -> Vec<Rule> {
     };
     vec![
         differ(
-            r"apply error: commit index=(\d+) server=(\d+) (.*?) != server=(\d+) (.*)",
+            r"(?:apply error: )?commit index=(\d+) server=(\d+) (.*?) != server=(\d+) (.*)",
             "at index {1}, server {2} applied {3}, but server {4} had applied {5}",
         ),
         differ(
@@ -75,12 +76,12 @@ fn raft_safety() -> Vec<Rule> {
         new(r"term (\d+) has (\d+) \(>1\) leaders", "{2} servers led term {1}", ONE_VOTE)
             .violating(Property::OneLeader),
         new(
-            r"apply error: server (\d+) apply out of order, expected index (\d+), got (-?\d+)",
+            r"(?:apply error: )?server (\d+) apply out of order, expected index (\d+), got (-?\d+)",
             "server {1} applied index {3} when index {2} was next",
             APPLY_ORDER,
         ),
         new(
-            r"apply error: server (\d+) apply out of order (\d+)",
+            r"(?:apply error: )?server (\d+) apply out of order (\d+)",
             "server {1} applied index {2} without the entry before it",
             APPLY_ORDER,
         ),

@@ -73,6 +73,9 @@ fn only_a_wrong_result_is_a_violation_even_without_other_lines() {
     let safety = [
         "term 4 has 2 (>1) leaders",
         "apply error: commit index=3 server=1 {2 é} != server=2 <nil>",
+        "commit index=3 server=1 7 != server=2 8",
+        "server 2 apply out of order 4",
+        "server 2 apply out of order, expected index 10, got 19",
         "apply error: server 2 apply out of order 4",
         "apply error: server 2 apply out of order, expected index 10, got 19",
         "apply error: server 1 snapshot doesn't match m.SnapshotIndex",
