@@ -20,7 +20,7 @@ pub fn main(_: &Arguments) -> ExitCode {
     ExitCode::from(2)
 }
 
-pub fn open_logs_on(_: Port, _: Vec<(String, Vec<u8>)>) -> ExitCode {
+pub fn open_logs(_: Port, _: Vec<(String, Vec<u8>)>) -> ExitCode {
     errln!("{HOW_TO_GET_IT}");
     ExitCode::from(2)
 }

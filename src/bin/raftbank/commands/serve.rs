@@ -30,7 +30,7 @@ fn serve(arguments: &Arguments) -> Result<Infallible, HostError> {
 
 /// Serves the page with the files of `--open`, on the loopback interface only. Their folder
 /// has a random name, which keeps them from other users and web sites on this machine.
-pub fn open_logs_on(port: Port, files: Vec<(String, Vec<u8>)>) -> ExitCode {
+pub fn open_logs(port: Port, files: Vec<(String, Vec<u8>)>) -> ExitCode {
     let Err(error) = serve_logs(port.number.unwrap_or(0), files);
     errln!("{error}");
     ExitCode::from(2)

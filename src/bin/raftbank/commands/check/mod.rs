@@ -56,7 +56,7 @@ pub fn main(arguments: &Arguments) -> ExitCode {
 fn run(arguments: &Arguments) -> Result<ExitCode, Error> {
     let (inputs, options) = (Inputs::find(&arguments.files)?, options(arguments)?);
     if arguments.open {
-        return Ok(serve::open_logs_on(arguments.port, inputs.for_page(&options)?));
+        return Ok(serve::open_logs(arguments.port, inputs.for_page(&options)?));
     }
     let analysis = Examination::new(inputs.read(&options)?).analyze();
     if let Some(why) =

@@ -104,7 +104,7 @@ fn open(arguments: &Arguments, log: String) {
     let index = serde_json::json!({ "files": [LOG_FILE], "words": [], "patterns": [] });
     let log = ("0".to_owned(), log.into_bytes());
     // This returns only if the page cannot be served, after printing the reason.
-    serve::open_logs_on(
+    serve::open_logs(
         arguments.port,
         vec![("index.json".to_owned(), index.to_string().into_bytes()), log],
     );
