@@ -1,6 +1,6 @@
 //! Determines a run's [`Health`] and writes the headline of its diagnosis.
 
-use super::causes::{Explanation, LeaderLoss, attempts};
+use super::causes::{Explanation, LeaderLoss, attempts, course};
 use super::run_context::{RunContext, times};
 use super::{CauseKind, Health, lengths};
 use crate::read::time::SECOND_US;
@@ -43,7 +43,7 @@ pub(super) fn summarize(
         Health::Unknown if cx.may_miss_victories => (ending(cx), Some(NO_VICTORY)),
         Health::Steady | Health::Unknown => (ending(cx), cause),
     };
-    let Some(reason) = reason else { return (health, state) };
+    let Some(reason) = reason.filter(|_| !course::is_explained(cx)) else { return (health, state) };
     let mut names = cx.run.servers.iter().map(|server| format!("{} ", cx.name(server)));
     let subject = names.find(|name| state.starts_with(name) && !state.contains(" and "));
     match subject.and_then(|name| reason.strip_prefix(&name)).filter(|it| !it.starts_with("and ")) {

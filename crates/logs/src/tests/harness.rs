@@ -57,3 +57,14 @@ fn numbered_messages_may_overtake_each_other() {
     let arrivals: Vec<_> = messages.iter().map(|it| it.received.map(|point| point.line)).collect();
     assert_eq!(arrivals, [Some(4), Some(3)]);
 }
+
+#[test]
+fn the_tests_own_faults_are_no_causes() {
+    let lines = "1 LEAD n0 term=1\n500 CRASH n0\n800 TIMEOUT n1 term=2\n810 LEAD n1 term=2\n";
+    let diagnose = |text: &str| analyze(text).diagnoses.remove(0);
+    assert_eq!(diagnose(lines).causes[0].kind, crate::CauseKind::LeaderStopped);
+    let tested =
+        diagnose(&format!("RAFTBANK TEST A\n{lines}RAFTBANK FAILED proof=5/6 It failed.\n"));
+    assert_eq!(tested.causes, []);
+    assert_eq!(tested.headline, "The leader changed once, and n1 leads term 2 at the end.");
+}

@@ -20,6 +20,13 @@ pub(super) fn go_test<'a>(cx: &RunContext<'a>) -> Option<&'a TestFacts> {
     (facts.is_go && !is_production).then_some(facts)
 }
 
+/// Whether `raftbank test` recorded the run with its own explanation of the failure. It also made
+/// or recorded the run's crashes and cuts, so those are no causes.
+pub(in crate::diagnosis) fn is_explained(cx: &RunContext) -> bool {
+    let test = cx.run.test.map(|test| &cx.log.tests()[test]);
+    test.is_some_and(|it| !it.facts.is_go && it.passed == Some(false))
+}
+
 /// Removes the causes that cite a guessed interpretation, or that the test may have provoked.
 pub(super) fn keep_supported(cx: &RunContext, found: &mut Vec<Explanation>) {
     use CauseKind::*;
@@ -27,6 +34,9 @@ pub(super) fn keep_supported(cx: &RunContext, found: &mut Vec<Explanation>) {
         let mut cited = it.cause.shown.iter().flat_map(|statement| &statement.events);
         !cited.any(|event| is_guess(cx, *event))
     });
+    if is_explained(cx) {
+        found.iter_mut().for_each(|it| it.is_symptom = true);
+    }
     let Some(test) = go_test(cx) else { return };
     // Before the tester gives up, it leaves a majority connected for some seconds.
     let has_waited = cx.has_passed() == Some(false) && !test.is_aborted && !test.is_unreliable;
