@@ -4,7 +4,7 @@
 //!    which writes the bytes of each RPC and the test's faults to a file.
 //! 2. [`Recording::parse`] reads that file: `gob` decodes the bytes, and `message` interprets them.
 //! 3. `rules` checks the invariants, and `progress` explains how a failed test ended.
-//! 4. [`Recording::log`] has `infer` turn the RPCs into a log for the page.
+//! 4. `log` has `infer` turn the RPCs into a log for the page.
 //!
 //! The verdict does not come from that log. A log puts each server's steps in one order, but Go
 //! runs handlers concurrently, and the order in which they got the server's lock is not recorded.
