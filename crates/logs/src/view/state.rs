@@ -1,7 +1,9 @@
 //! Each server's state during a replay, accumulated from the events so far.
 
 use super::{Replay, ServerFacts};
-use crate::{Content, Detail, EventKind, EventMessage, Log, Position, Server, Servers, Value};
+use crate::{
+    Content, Detail, EventKind, EventMessage, Format, Log, Position, Server, Servers, Value,
+};
 use raftbank_raft::Role;
 use raftbank_raft::base::{Index, Membership, ServerId, Term};
 use raftbank_view::{Entry, ServerView, Slot, Status};
@@ -75,6 +77,9 @@ impl Cluster {
         if context.detail == Some(Detail::Straggler) {
             return;
         }
+        if context.format == Format::HashiCorp {
+            self.states.iter_mut().for_each(|state| state.forget_replicated(context.detail));
+        }
         let state = self.state_mut(event.server);
         (state.latest, state.is_unreachable) = (Some(position), false);
         state.apply_harness(position, context.detail);
@@ -124,6 +129,18 @@ impl State {
             (before.prints_entries, before.cut, before.degraded);
         if let Some(last) = last {
             self.end_log_at(last);
+        }
+    }
+
+    /// Forgets what a leader may have changed since the server printed it. HashiCorp's followers log
+    /// neither their leader nor new entries or members.
+    fn forget_replicated(&mut self, news: Option<Detail>) {
+        if self.role != Some(Role::Candidate) {
+            self.entries.clear();
+            self.log_end = None;
+        }
+        if matches!(news, Some(Detail::Members(members)) if members != self.members) {
+            self.members = Servers::default();
         }
     }
 
@@ -214,6 +231,10 @@ impl State {
 
     fn begin_round(&mut self, own: Server, term: u32) {
         self.set_role(Role::Candidate, term);
+        // Only a voter campaigns, so a list without it is outdated.
+        if !self.members.contains(own) {
+            self.members = Servers::default();
+        }
         (self.leader, self.votes) = (Some(None), Servers::from_iter([own]));
         self.unanswered_rounds = self.unanswered_rounds.saturating_add(1);
     }

@@ -128,3 +128,28 @@ fn state_does_not_carry_over_between_runs() {
     assert_eq!((roles.len(), roles[0]), (3, None));
     assert_eq!(Replay::new(&report.log, 1).servers().collect::<Vec<_>>(), [Server(1)]);
 }
+
+#[test]
+fn a_hashicorp_follower_does_not_keep_the_state_that_it_started_with() {
+    let line =
+        |second: u32, text: &str| format!("2031-05-06T09:10:0{second}.000Z [INFO]  raft: {text}\n");
+    let start = |second, own: &str, voters: &str| {
+        let voter = |it| format!("{{Suffrage:Voter ID:{it} Address:{it}:1}}");
+        let voters = voters.chars().map(voter).collect::<Vec<_>>().join(" ");
+        let servers = if voters.is_empty() { "[]".to_owned() } else { format!("\"[{voters}]\"") };
+        line(second, &format!("initial configuration: index=0 servers={servers}"))
+            + &line(
+                second,
+                &format!("entering follower state: follower=\"Node at {own}:1 [Follower]\""),
+            )
+    };
+    let log = read(&[&start(1, "a", ""), &start(1, "b", "a"), &start(2, "c", "abc")]);
+    assert!(at_ms(&log, 0).view.servers[1].members.is_some());
+    let later = at_ms(&log, 1000).view.servers;
+    assert_eq!(later[0].log.last, None);
+    assert!(later[1].members.is_none() && later[2].members.is_some());
+
+    let campaign = line(2, "entering candidate state: node=\"Node at b:1 [Candidate]\" term=4");
+    let alone = read(&[&(start(1, "b", "a") + &campaign)]);
+    assert!(at_ms(&alone, 1000).view.servers.iter().all(|it| it.members.is_none()));
+}
