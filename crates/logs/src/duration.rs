@@ -17,7 +17,8 @@ impl fmt::Display for Span {
 
 impl Span {
     /// Rounds down to the displayed precision, so that a lower bound stays one.
-    pub(crate) fn floor(self) -> Self {
+    #[must_use]
+    pub fn floor(self) -> Self {
         Self(self.0 - self.0 % self.step_us())
     }
 

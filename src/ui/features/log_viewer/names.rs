@@ -52,6 +52,14 @@ fn shorten(name: &str, names: &[&str]) -> String {
         None => name,
     };
     let skipped = label.chars().count().saturating_sub(LABEL_MAX);
+    // A plain word is easier to recognise by its start, if that tells it apart.
+    let start: String = label.chars().take(LABEL_MAX - 1).collect();
+    if skipped > 0
+        && label.chars().all(char::is_alphabetic)
+        && !others().any(|it| it.contains(&start))
+    {
+        return start + "…";
+    }
     let cut = label.chars().skip(skipped + usize::from(skipped > 0));
     (skipped > 0).then_some('…').into_iter().chain(cut).collect()
 }
@@ -81,6 +89,7 @@ mod tests {
             ("10.0.0.7:8300 10.0.0.12:8300", ".7 .12"),
             ("127.0.0.1:7001 127.0.0.1:7002", "7001 7002"),
             ("vault-0.internal:8201 vault-1.internal:8201", "…ult-0 …ult-1"),
+            ("bravo charlie serverone servertwo", "bravo charl… …erone …ertwo"),
             ("db.east.example db.west.example", "east west"),
         ] {
             assert_eq!(labels(&names.split(' ').collect::<Vec<_>>()).join(" "), expected);

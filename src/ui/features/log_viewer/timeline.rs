@@ -137,6 +137,7 @@ impl LoadedLog {
         let bound = if is_bound { "at least " } else { "" };
         let lengths = outages.iter().map(|(from, until, it)| {
             let length = logs::Span(it.until_us.saturating_sub(it.from_us));
+            let length = if is_bound { length.floor() } else { length };
             Label::Outage {
                 from: *from,
                 until: *until,
