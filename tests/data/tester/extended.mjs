@@ -1,5 +1,6 @@
 // Adds pre-votes and snapshots to the class of raft.mjs, which the test renames to BasicRaft.
 // The second argument chooses how they are spelled.
+/* global BasicRaft, bug */
 
 const SPELLING = {
   paper: {
@@ -91,8 +92,9 @@ export class Raft extends BasicRaft {
     super.appendEntries(src, { ...body, prevLogIndex: this.base, prevLogTerm: this.log[this.base].term, entries });
   }
 
-  installSnapshot(src, { type, term, ...fields }) {
+  installSnapshot(src, { term, ...fields }) {
     if (term < this.term) return;
+    delete fields.type;
     const [index, lastTerm, data] = Object.values(fields.snapshot ?? fields);
     [this.role, this.leader] = ["follower", src];
     this.resetTimer();
