@@ -131,10 +131,11 @@ pub(super) fn empty_disk(cx: &RunContext) -> Option<Explanation> {
     for (restart, (term, before)) in emptied {
         if !servers.contains(restart.server) && shown.len() < 3 {
             let (name, word) = (cx.name(restart.server), cx.term_word());
-            shown.push(match term {
-0 => statement(format!("{name} had been a member, and restarted with no entries."), [restart.event, before]),
-_ => statement(format!("{name} had reached {word} {term}, and restarted with {word} 0 and no entries."), [restart.event, before]),
-});
+            let change = match term {
+                0 => "had been a member, and restarted with".to_owned(),
+                _ => format!("had reached {word} {term}, and restarted with {word} 0 and"),
+            };
+            shown.push(statement(format!("{name} {change} no entries."), [restart.event, before]));
         }
         servers.insert(restart.server);
         latest = Some(restart.event);
@@ -191,12 +192,15 @@ pub(super) fn not_a_voter(cx: &RunContext) -> Option<Explanation> {
     let starts_election = |server, event| {
         period.failed.last().is_some_and(|it| it.candidate == server && it.begin > event)
     };
-    // A leader's entries make a server report where its log ends.
+    // A leader's entries make a server report where its log ends, and a restart lists the voters.
     let has_joined = |server, event| {
-        let events = cx.history.member(server).lives.last().map_or(&[][..], |it| &it.events);
-        let mut later =
-            events[events.partition_point(|it| *it <= event)..].iter().take(JOIN_EVENTS);
-        later.any(|it| matches!(cx.detail(*it), Some(Detail::LogEnd(_))))
+        let lives = &cx.history.member(server).lives;
+        let lives = lives[lives.partition_point(|it| it.last() <= event)..].iter();
+        let later = lives.flat_map(|it| &it.events[it.events.partition_point(|at| *at <= event)..]);
+        later.take(JOIN_EVENTS).any(|it| match cx.detail(*it) {
+            Some(Detail::Members(voters)) => voters.contains(server),
+            detail => matches!(detail, Some(Detail::LogEnd(_))),
+        })
     };
     let warnings = cx
         .history

@@ -145,3 +145,22 @@ fn a_removal_ranks_above_the_panic_that_follows_it() {
     let analysis = analyze_files([("member.log", format!("{removal}{panic}\n"))]);
     assert_eq!(kinds(&analysis.diagnoses[0]), [MembershipChange, FatalError]);
 }
+
+#[test]
+fn waiting_to_join_is_no_cause_once_a_restart_lists_the_server_as_a_voter() {
+    for (voter, is_cause) in [("a", false), ("b", true)] {
+        let follower = r#"entering follower state: follower="Node at a:1 [Follower]""#;
+        let servers = format!("[{{Suffrage:Voter ID:{voter} Address:{voter}:1}}]");
+        let lines = [
+            (10, "initial configuration: index=0 servers=[]"),
+            (10, follower),
+            (12, "no known peers, aborting election"),
+            (30, &format!(r#"initial configuration: index=1 servers="{servers}""#)),
+            (30, follower),
+        ];
+        let line =
+            |(second, text)| format!("2031-05-06T07:00:{second}.100Z [INFO]  raft: {text}\n");
+        let analysis = analyze_files([("a.log", lines.map(line).concat())]);
+        assert_eq!(kinds(&analysis.diagnoses[0]).contains(&NotAVoter), is_cause, "{voter}");
+    }
+}
