@@ -57,10 +57,17 @@ impl Cluster {
         Ok(cluster)
     }
 
-    /// Kills all servers and returns the record.
-    pub fn finish(mut self) -> Truth {
+    /// Kills all servers and returns the record. The logs end just before, because one server may
+    /// report another's end, which is no part of the incident.
+    pub fn finish(mut self) -> Result<Truth> {
+        let mut logs = Vec::new();
+        for server in self.running() {
+            let log = File::options().write(true).open(self.logs.join(log_name(server)))?;
+            logs.push((log.metadata()?.len(), log));
+        }
         self.kill_all();
-        Truth { writes: self.writes.try_iter().collect(), ..mem::take(&mut self.truth) }
+        logs.iter().try_for_each(|(length, log)| log.set_len(*length))?;
+        Ok(Truth { writes: self.writes.try_iter().collect(), ..mem::take(&mut self.truth) })
     }
 
     /// Starts a server's process, and does not wait for it.
@@ -200,9 +207,7 @@ impl Cluster {
         self.processes[server].as_mut().is_none_or(|it| !matches!(it.try_wait(), Ok(None)))
     }
 
-    /// Kills all servers before it waits for any, so that none logs another's end.
     fn kill_all(&mut self) {
-        self.processes.iter_mut().flatten().for_each(|process| _ = process.kill());
         (0..NAMES.len()).for_each(|server| self.kill(server));
     }
 }

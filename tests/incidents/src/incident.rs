@@ -48,7 +48,7 @@ impl Incident {
         if self != Self::NoRecovery {
             settle(&mut cluster)?;
         }
-        Ok(cluster.finish())
+        cluster.finish()
     }
 
     /// Runs the script, and returns the servers that it affected.
