@@ -25,7 +25,7 @@ struct Writer<'a> {
     /// Whether each link is up. A link is listed once the test has first enabled it.
     links: BTreeMap<(Node, Node), bool>,
     is_reliable: bool,
-    /// The request or the reply that is on its way, for each call.
+    /// The request or reply in flight, for each call.
     in_flight: BTreeMap<usize, ((Node, Node), Tag)>,
     /// The sender, term, last index and commit index of each append so far.
     shown: BTreeSet<(Node, u32, i64, Option<i64>)>,
