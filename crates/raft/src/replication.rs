@@ -145,6 +145,7 @@ impl<E: Entry> Raft<E> {
     }
 
     /// Appends an entry. A membership that it carries takes effect at once.
+    #[inline]
     pub(super) fn push(&mut self, entry: E) -> Index {
         let in_order = entry.term() >= self.last_term() || !self.switches.assert_invariants;
         assert!(in_order, "terms must not decrease along a log");

@@ -4,13 +4,21 @@ use super::{Digest, ServerId, Set};
 use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::fmt;
+use std::sync::Arc;
 
 /// The servers of a cluster at some log index (paper §6; dissertation §4).
 ///
 /// While the voters change, the membership is *joint*: it has an old and a new set of voters, and
 /// every decision needs a majority of each.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Membership {
+    // Behind a pointer, because every message and `Ready` has room for a snapshot's membership.
+    // Inline, the sets would double their size, and moving them would take a quarter of a commit.
+    sets: Arc<Sets>,
+}
+
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+struct Sets {
     /// The servers whose votes and acknowledgements count. Never empty.
     voters: Set<ServerId>,
     /// The old voters during a change. They count too until the change is complete.
@@ -37,7 +45,7 @@ impl Membership {
     /// # Errors
     /// If there is no voter, or a server is in both sets.
     pub fn new(voters: Set<ServerId>, learners: Set<ServerId>) -> Result<Self, MembershipError> {
-        Self { voters, outgoing: Set::new(), learners }.checked()
+        Self::unchecked(voters, Set::new(), learners).checked()
     }
 
     /// Creates a membership without learners.
@@ -55,13 +63,13 @@ impl Membership {
     /// If either is already joint.
     pub fn joint_with(&self, target: &Self) -> Self {
         assert!(!self.is_joint() && !target.is_joint(), "one change is made at a time");
-        let outgoing = self.voters.clone();
-        Self { voters: target.voters.clone(), outgoing, learners: target.learners.clone() }
+        let outgoing = self.sets.voters.clone();
+        Self::unchecked(target.sets.voters.clone(), outgoing, target.sets.learners.clone())
     }
 
     /// Returns the membership that results once the change of voters is complete.
     pub fn settled(&self) -> Self {
-        Self { outgoing: Set::new(), ..self.clone() }
+        Self::unchecked(self.sets.voters.clone(), Set::new(), self.sets.learners.clone())
     }
 
     /// Whether a single entry may change `before` to this. Voters only change through a joint
@@ -69,41 +77,42 @@ impl Membership {
     pub fn may_follow(&self, before: &Self) -> bool {
         match (before.is_joint(), self.is_joint()) {
             (true, _) => *self == before.settled(),
-            (false, true) => self.outgoing == before.voters,
-            (false, false) => self.voters == before.voters,
+            (false, true) => self.sets.outgoing == before.sets.voters,
+            (false, false) => self.sets.voters == before.sets.voters,
         }
     }
 
     pub fn voters(&self) -> &Set<ServerId> {
-        &self.voters
+        &self.sets.voters
     }
 
     /// Returns the old voters of a joint membership, or an empty set.
     pub fn outgoing(&self) -> &Set<ServerId> {
-        &self.outgoing
+        &self.sets.outgoing
     }
 
     pub fn learners(&self) -> &Set<ServerId> {
-        &self.learners
+        &self.sets.learners
     }
 
     /// Whether a change of voters is in progress.
     pub fn is_joint(&self) -> bool {
-        !self.outgoing.is_empty()
+        !self.sets.outgoing.is_empty()
     }
 
     /// Whether the server is in the new or the old set of voters.
     pub fn is_voter(&self, server: ServerId) -> bool {
-        self.voters.contains(&server) || self.outgoing.contains(&server)
+        self.sets.voters.contains(&server) || self.sets.outgoing.contains(&server)
     }
 
     pub fn contains(&self, server: ServerId) -> bool {
-        self.is_voter(server) || self.learners.contains(&server)
+        self.is_voter(server) || self.sets.learners.contains(&server)
     }
 
     /// Iterates over all voters and learners in order, each once.
     pub fn all(&self) -> impl Iterator<Item = ServerId> + '_ {
-        let last = [&self.voters, &self.outgoing, &self.learners].map(|servers| servers.last());
+        let last = [&self.sets.voters, &self.sets.outgoing, &self.sets.learners]
+            .map(|servers| servers.last());
         let count = last.into_iter().flatten().max().map_or(0, |last| last.number());
         (1..=count).filter_map(ServerId::member).filter(|server| self.contains(*server))
     }
@@ -112,7 +121,7 @@ impl Membership {
     /// memberships never produce the same bytes.
     #[cfg_attr(doc, doc(hidden), deprecated = "only for the Raftbank simulator")]
     pub fn digest_into(&self, digest: &mut Digest) {
-        for servers in [&self.voters, &self.outgoing, &self.learners] {
+        for servers in [&self.sets.voters, &self.sets.outgoing, &self.sets.learners] {
             digest.number(servers.len() as u64);
             servers.iter().for_each(|server| {
                 digest.number(server.number().into());
@@ -120,15 +129,29 @@ impl Membership {
         }
     }
 
+    fn unchecked(voters: Set<ServerId>, outgoing: Set<ServerId>, learners: Set<ServerId>) -> Self {
+        Self { sets: Arc::new(Sets { voters, outgoing, learners }) }
+    }
+
     fn checked(self) -> Result<Self, MembershipError> {
-        if self.voters.is_empty() {
+        if self.sets.voters.is_empty() {
             return Err(MembershipError::NoVoter);
         }
-        let both = self.learners.intersection(&self.voters).next().copied();
+        let both = self.sets.learners.intersection(&self.sets.voters).next().copied();
         match both {
             Some(both) => Err(MembershipError::VoterAndLearner(both)),
             None => Ok(self),
         }
+    }
+}
+
+impl fmt::Debug for Membership {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Membership")
+            .field("voters", self.voters())
+            .field("outgoing", self.outgoing())
+            .field("learners", self.learners())
+            .finish()
     }
 }
 
@@ -137,7 +160,9 @@ impl Serialize for Membership {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         match serializer.is_human_readable() {
             true => Written::from(self.clone()).serialize(serializer),
-            false => (&self.voters, &self.outgoing, &self.learners).serialize(serializer),
+            false => {
+                (&self.sets.voters, &self.sets.outgoing, &self.sets.learners).serialize(serializer)
+            }
         }
     }
 }
@@ -167,7 +192,8 @@ struct Written {
 }
 
 impl From<Membership> for Written {
-    fn from(Membership { voters, outgoing, learners }: Membership) -> Self {
+    fn from(membership: Membership) -> Self {
+        let Sets { voters, outgoing, learners } = Arc::unwrap_or_clone(membership.sets);
         Self { voters, outgoing, learners }
     }
 }
@@ -176,21 +202,21 @@ impl TryFrom<Written> for Membership {
     type Error = String;
 
     fn try_from(Written { voters, outgoing, learners }: Written) -> Result<Self, String> {
-        Self { voters, outgoing, learners }.checked().map_err(|error| error.to_string())
+        Self::unchecked(voters, outgoing, learners).checked().map_err(|error| error.to_string())
     }
 }
 
 /// Formats as `S1-S2-S3`, `S1-S2-S3 learners S4` or, when joint, `S1-S2 and S1-S2-S3`.
 impl fmt::Display for Membership {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write_set(f, &self.voters)?;
+        write_set(f, &self.sets.voters)?;
         if self.is_joint() {
             f.write_str(" and ")?;
-            write_set(f, &self.outgoing)?;
+            write_set(f, &self.sets.outgoing)?;
         }
-        if !self.learners.is_empty() {
+        if !self.sets.learners.is_empty() {
             f.write_str(" learners ")?;
-            write_set(f, &self.learners)?;
+            write_set(f, &self.sets.learners)?;
         }
         Ok(())
     }
