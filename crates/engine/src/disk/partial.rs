@@ -18,7 +18,7 @@ impl<'a, D: Disk + ?Sized> Partial<'a, D> {
     }
 
     fn full_key(&self, key: &str) -> String {
-        format!("{}{key}", self.prefix)
+        [&self.prefix, key].concat()
     }
 }
 

@@ -2,57 +2,68 @@
 //!
 //! The cache is thread-local and direct-mapped: a new entry evicts the one in its slot.
 
-use super::{PublicKey, Signature};
-use crate::base::{Digest, Hash};
+use super::{PublicKey, Signature, Text};
+use crate::base::Hash;
 use std::cell::RefCell;
 
-/// Number of cache slots per thread, about 400 kB in total.
+/// Number of cache slots per thread, about 800 kB in total.
 const SLOTS: usize = 4096;
 
 thread_local! {
-    static TABLE: RefCell<Vec<Option<(Hash, Signature)>>> = const { RefCell::new(Vec::new()) };
+    static TABLE: RefCell<Vec<Option<(Subject, Signature)>>> = const { RefCell::new(Vec::new()) };
 }
 
-/// Returns the cache key for a signer and a statement.
-pub fn entry_key(key: &PublicKey, text: &[u8]) -> Hash {
-    Digest::new().bytes(&key.0).bytes(text).finish()
+/// Everything that a signature depends on.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub struct Subject {
+    pub key: PublicKey,
+    pub genesis: Hash,
+    pub text: Text,
 }
 
 /// Returns the cached signature, or calls `make` and caches the result.
-pub fn signature(entry_key: Hash, make: impl FnOnce() -> Signature) -> Signature {
-    lookup(&entry_key).unwrap_or_else(|| {
+pub fn signature(subject: &Subject, make: impl FnOnce() -> Signature) -> Signature {
+    lookup(subject).unwrap_or_else(|| {
         let signature = make();
-        insert(entry_key, signature);
+        insert(subject, signature);
         signature
     })
 }
 
 /// Returns whether a signature is valid, calling `check` only on a cache miss.
-pub fn is_valid(entry_key: Hash, signature: &Signature, check: impl FnOnce() -> bool) -> bool {
-    if lookup(&entry_key).as_ref() == Some(signature) {
+pub fn is_valid(subject: &Subject, signature: &Signature, check: impl FnOnce() -> bool) -> bool {
+    if lookup(subject).as_ref() == Some(signature) {
         return true;
     }
     let valid = check();
     if valid {
-        insert(entry_key, *signature);
+        insert(subject, *signature);
     }
     valid
 }
 
-fn slot(entry_key: &Hash) -> usize {
-    usize::from(u16::from_le_bytes([entry_key.0[0], entry_key.0[1]])) % SLOTS
+/// Chooses a slot without hashing, because the last bytes of keys and block hashes are random.
+fn slot(subject: &Subject) -> usize {
+    let tail = |bytes: &[u8; 32]| usize::from(u16::from_le_bytes([bytes[30], bytes[31]]));
+    let statement = match &subject.text {
+        Text::Transfer { number, .. } => *number as usize,
+        Text::Vote { term, last, .. } => tail(&last.hash.0) ^ (term.0 << 1) as usize,
+        Text::Block(block) => tail(&block.hash.0) ^ 1,
+        Text::Answer(block) => tail(&block.hash.0),
+    };
+    (tail(&subject.key.0) ^ statement) % SLOTS
 }
 
-fn lookup(entry_key: &Hash) -> Option<Signature> {
-    TABLE.with_borrow(|table| match table.get(slot(entry_key)) {
-        Some(Some((stored, signature))) if stored == entry_key => Some(*signature),
+fn lookup(subject: &Subject) -> Option<Signature> {
+    TABLE.with_borrow(|table| match table.get(slot(subject)) {
+        Some(Some((stored, signature))) if stored == subject => Some(*signature),
         _ => None,
     })
 }
 
-fn insert(entry_key: Hash, signature: Signature) {
+fn insert(subject: &Subject, signature: Signature) {
     TABLE.with_borrow_mut(|table| {
         table.resize(SLOTS, None);
-        table[slot(&entry_key)] = Some((entry_key, signature));
+        table[slot(subject)] = Some((*subject, signature));
     });
 }

@@ -1,6 +1,7 @@
 //! Ed25519 keys, signing and verification.
 
-use super::{Text, cache};
+use super::Text;
+use super::cache::{self, Subject};
 use crate::base::{
     ClientId, Digest, Endpoint, Hash, MAX_CLIENTS, MAX_SERVERS, Map, ServerId, base64url, quote,
     random,
@@ -49,10 +50,9 @@ impl Signer {
     }
 
     pub fn sign(&self, text: &Text) -> Signature {
-        let bytes = text.encode(&self.genesis);
         let key = PublicKey(self.key.verifying_key().to_bytes());
-        let sign = || Signature(self.key.sign(&bytes).to_bytes());
-        cache::signature(cache::entry_key(&key, &bytes), sign)
+        let sign = || Signature(self.key.sign(&text.encode(&self.genesis)).to_bytes());
+        cache::signature(&Subject { key, genesis: self.genesis, text: *text }, sign)
     }
 }
 
@@ -102,8 +102,9 @@ impl Verifier {
     /// Returns whether `signature` is by `owner`, on this statement and for this chain.
     pub fn verify(&self, owner: Endpoint, text: &Text, signature: &Signature) -> bool {
         let Some(key) = self.keys.get(owner) else { return false };
-        let bytes = text.encode(&self.genesis);
-        cache::is_valid(cache::entry_key(key, &bytes), signature, || {
+        let subject = Subject { key: *key, genesis: self.genesis, text: *text };
+        cache::is_valid(&subject, signature, || {
+            let bytes = text.encode(&self.genesis);
             let signature = ed25519_dalek::Signature::from_bytes(&signature.0);
             let key = VerifyingKey::from_bytes(&key.0);
             key.is_ok_and(|key| key.verify_strict(&bytes, &signature).is_ok())

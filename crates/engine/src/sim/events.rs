@@ -269,10 +269,14 @@ impl World {
     }
 
     /// Adds the client's signature to a transfer, if signatures are on.
-    fn signed(&self, request: Request) -> Request {
+    fn signed(&mut self, request: Request) -> Request {
         let (keys, transfer) = (&self.origin.setup.keys, Transaction::from_request(&request));
         let signature = keys.as_ref().zip(transfer).map(|(keys, transfer)| {
-            keys.signer(Endpoint::Client(request.id.client)).sign(&transfer.text())
+            let id = request.id.client;
+            let node = self.clients.get_mut(&id).expect("only clients of the bank send requests");
+            let signer =
+                node.signer.get_or_insert_with(|| keys.signer(Endpoint::Client(id)).into());
+            signer.sign(&transfer.text())
         });
         Request { signature, ..request }
     }

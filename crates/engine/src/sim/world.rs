@@ -19,6 +19,7 @@ use crate::client::{Client, MAX_FINISHED, Saved};
 use crate::disk::layout::Key;
 use crate::disk::{MemoryDisk, record};
 use crate::server::{Server, Setup, Unreadable};
+use crate::sign::Signer;
 use crate::trace::{Event, EventId, MessageId, StopReason};
 use std::fmt;
 use std::sync::Arc;
@@ -66,6 +67,8 @@ pub(super) struct Outbox {
 pub(super) struct ClientNode {
     pub(super) client: Client,
     pub(super) record: Arc<str>,
+    /// The client's key, once it has signed. Deriving it takes as long as signing.
+    pub(super) signer: Option<Arc<Signer>>,
     pub(super) wake: Option<Wake>,
     /// The latest receipts from servers, unverified, and at most [`MAX_FINISHED`]. A new world
     /// starts with those that the servers' disks still prove.
@@ -198,7 +201,10 @@ impl World {
         let mut client = Client::recover(id, servers, timing, rng, saved, self.schedule.now)
             .map_err(unreadable)?;
         client.rules = self.origin.config.rules;
-        self.clients.insert(id, ClientNode { client, record, wake: None, receipts: Map::new() });
+        self.clients.insert(
+            id,
+            ClientNode { client, record, signer: None, wake: None, receipts: Map::new() },
+        );
         self.after_client(id, None);
         Ok(())
     }
