@@ -114,6 +114,8 @@ pub fn App() -> Html {
         "app",
         has_workspace.then_some("work"),
         page.compare.is_some().then_some("comparing"),
+        page.share.as_ref().is_some_and(|share| share.preview.is_some()).then_some("previewing"),
+        sidebar::panel(page).map(|_| "with-panel"),
         page.timeline.has_tabs().then_some("branched"),
         page.timeline.is_pair.then_some("two"),
         page.timeline.is_past.then_some("in-past")

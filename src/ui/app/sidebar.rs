@@ -38,7 +38,7 @@ pub fn view(
 
 /// Returns the panel to show in the sidebar. The menu is one only on a phone; elsewhere it is an
 /// overlay.
-fn panel(page: &PageModel) -> Option<Panel> {
+pub fn panel(page: &PageModel) -> Option<Panel> {
     page.state.look.panel.filter(|panel| *panel != Panel::Menu || page.is_phone())
 }
 

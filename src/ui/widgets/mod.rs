@@ -2,6 +2,8 @@
 
 pub mod entry;
 pub mod geometry;
+#[cfg(any(target_arch = "wasm32", test))]
+pub(in crate::ui) mod markup;
 #[cfg(target_arch = "wasm32")]
 pub mod press;
 #[cfg(target_arch = "wasm32")]

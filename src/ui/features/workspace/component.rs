@@ -80,12 +80,26 @@ fn pane(tab: Tab, view: &ViewModel, send: &Callback<Command>) -> Html {
     let class = classes!("pane", along_time, format!("{name}-view"));
     html! {
         <div key={name} role="tabpanel" id={format!("view-{name}")} tabindex="0" {class} aria-labelledby={format!("tab-{name}")}>
-            { view_content(view, send) }
+            <PaneContent view={view.clone()} {send} />
         </div>
     }
 }
 
-fn view_content(view: &ViewModel, send: &Callback<Command>) -> Html {
+#[derive(Properties)]
+struct PaneProps {
+    view: ViewModel,
+    send: Callback<Command>,
+}
+
+impl PartialEq for PaneProps {
+    fn eq(&self, other: &Self) -> bool {
+        self.view.address() == other.view.address() && self.send == other.send
+    }
+}
+
+/// A view, which is rendered only in the frames that rebuild its model.
+#[component]
+fn PaneContent(PaneProps { view, send }: &PaneProps) -> Html {
     let memoized = |model: MemoizedModel| html! { <Memoized {model} {send} /> };
     let (legend, picture): (Html, Rc<dyn axis::drawing::TimeView>) = match view.clone() {
         ViewModel::Ledger(ledger) => return memoized(MemoizedModel::Ledger(ledger)),

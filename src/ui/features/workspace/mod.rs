@@ -67,6 +67,22 @@ impl ViewModel {
         }
     }
 
+    /// Returns the model's address, which its clones share.
+    #[cfg(target_arch = "wasm32")]
+    fn address(&self) -> *const () {
+        match self {
+            Self::Ledger(model) => Rc::as_ptr(model).cast(),
+            Self::Chain(model) => Rc::as_ptr(model).cast(),
+            Self::Follow(model) => Rc::as_ptr(model).cast(),
+            Self::SpaceTime(model) => Rc::as_ptr(model).cast(),
+            Self::History(model) => Rc::as_ptr(model).cast(),
+            Self::Charts(model) => Rc::as_ptr(model).cast(),
+            Self::Links(model) => Rc::as_ptr(model).cast(),
+            Self::Log(model) => Rc::as_ptr(model).cast(),
+            Self::Safety(model) => Rc::as_ptr(model).cast(),
+        }
+    }
+
     /// Returns the visible time range, or `None` if the view shows the whole run or has no time
     /// axis.
     pub fn window(&self) -> Option<axis::Window> {

@@ -1,7 +1,7 @@
 //! Updates the diagram's SVG: diffs the static elements and redraws the moving ones.
 //!
 //! The painter owns everything inside the `svg` element. Each server and client keeps one element,
-//! so that it keeps the focus; only its contents are replaced when they change.
+//! so that it keeps the focus; its contents are patched when they change.
 //!
 //! Moving hundreds of elements per frame would be too slow. So all messages of one style share one
 //! path, and a frame writes about a dozen attributes however many messages are in flight.
@@ -13,6 +13,7 @@ use crate::ui::features::diagram::shapes::{Digits, Shapes, class};
 use crate::ui::features::diagram::{ClusterDiagram, Motion, Placement, Sizes, draw};
 use crate::ui::model::selection::Pane;
 use crate::ui::text::decimal::tenths;
+use crate::ui::widgets::markup::patch;
 use web_sys::{Document, Element};
 
 const SVG: &str = "http://www.w3.org/2000/svg";
@@ -59,6 +60,8 @@ struct CachedElement {
     inside: String,
     place: String,
     dial: Option<Element>,
+    /// The dial's dash array and dash offset.
+    dashes: (String, String),
 }
 
 /// The path element shared by all messages of one style.
@@ -118,7 +121,7 @@ impl Painter {
         }
         let back = draw::background(diagram, placements);
         if self.back != back {
-            layers.back.set_inner_html(&back);
+            patch(&layers.back, &self.back, &back);
             self.back = back;
         }
         let sizes = &diagram.layout.sizes;
@@ -168,12 +171,15 @@ impl Painter {
         selected: Option<MessageId>,
     ) {
         let (Some(document), Some(layers)) = (&self.document, &self.layers) else { return };
+        let had_ring = !self.shapes.ring.is_empty();
         self.shapes.draw(diagram, placements, motion, selected);
         for (position, (style, path)) in self.styles.iter_mut().zip(&self.shapes.paths).enumerate()
         {
             style.write(path, document, &layers.motion, position);
         }
-        set(&layers.ring, "d", &self.shapes.ring);
+        if had_ring || !self.shapes.ring.is_empty() {
+            set(&layers.ring, "d", &self.shapes.ring);
+        }
         write_numbers(&layers.terms, &self.shapes.terms, &diagram.layout.sizes);
         write_numbers(&layers.numbers, &self.shapes.numbers, &diagram.layout.sizes);
         for (cached, dial) in self.servers.iter_mut().zip(&motion.dials) {
@@ -242,9 +248,10 @@ impl CachedElement {
             self.name = name;
         }
         if self.inside != inside {
-            element.set_inner_html(&inside);
+            patch(element, &self.inside, &inside);
             self.inside = inside;
             self.dial = element.query_selector(".arc, .hex-ring").ok().flatten();
+            self.dashes = Default::default();
         }
         let position = format!("translate({} {})", tenths(at.x), tenths(at.y));
         if self.place != position {
@@ -257,8 +264,13 @@ impl CachedElement {
     fn turn(&mut self, dial: Dial) {
         let Some(element) = &self.dial else { return };
         let (dashes, offset) = dial.dashes(self.class.contains("leader"));
-        set(element, "stroke-dasharray", &dashes);
-        set(element, "stroke-dashoffset", &offset);
+        if self.dashes.0 != dashes {
+            set(element, "stroke-dasharray", &dashes);
+        }
+        if self.dashes.1 != offset {
+            set(element, "stroke-dashoffset", &offset);
+        }
+        self.dashes = (dashes, offset);
     }
 }
 
@@ -301,5 +313,8 @@ fn write_numbers(text: &Element, numbers: &Digits, sizes: &Sizes) {
     set(text, "x", &numbers.x);
     set(text, "y", &numbers.y);
     set(text, "font-size", &tenths(sizes.message_font()).to_string());
-    text.set_text_content(Some(&numbers.text));
+    match text.first_child().filter(|_| !numbers.text.is_empty()) {
+        Some(node) => node.set_node_value(Some(&numbers.text)),
+        None => text.set_text_content(Some(&numbers.text)),
+    }
 }

@@ -2,11 +2,12 @@
 //! and keyboard.
 
 use super::drawing::{Drawing, Size, Target, TimeView};
-use super::svg::inline_svg;
+use super::svg::inline_layers;
 use super::{Axis, AxisCommand, View};
 use crate::ui::platform::browser::window;
 use crate::ui::text::decimal::tenths;
 use crate::ui::text::time::format_exact;
+use crate::ui::widgets::markup::SvgGroup;
 use crate::ui::widgets::size::use_size;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -86,7 +87,7 @@ fn PictureView(props: &Props) -> Html {
     let (size, scale) = *size;
     let drawing = picture.draw(size, *focus);
     let view_box = format!("0 0 {} {}", tenths(drawing.width), tenths(drawing.height));
-    let inside = Html::from_html_unchecked(inline_svg(&drawing).into());
+    let layers = inline_layers(&drawing).map(|markup| html! { <SvgGroup {markup} /> });
     let name = focus.and_then(|focus| match (picture.name_of(focus), focus) {
         (None, Target::Moment(time)) => Some(format_exact(time)),
         (name, _) => name,
@@ -100,7 +101,7 @@ fn PictureView(props: &Props) -> Html {
             aria-label={title} title={name.clone()} onkeydown={handler.on(InputHandler::key)} onwheel={handler.on(InputHandler::wheel)}>
             <svg viewBox={view_box} aria-hidden="true"
                 onpointerdown={&on_pointer} onpointermove={&on_pointer} onpointerup={&on_pointer}
-                onpointercancel={&on_pointer} onpointerleave={&on_pointer}>{ inside }</svg>
+                onpointercancel={&on_pointer} onpointerleave={&on_pointer}>{ for layers }</svg>
             <span class="sr" role="status" aria-label="Event">{ name }</span>
         </div>
     }

@@ -28,12 +28,29 @@ pub fn inline_svg(drawing: &Drawing) -> String {
     elements(drawing, |ink| ink.0)
 }
 
+/// Like [`inline_svg`], but returns the paths and the labels separately, so that a new path does not
+/// change the positions of the labels in the document.
+#[cfg(target_arch = "wasm32")]
+pub(super) fn inline_layers(drawing: &Drawing) -> [String; 2] {
+    layers(drawing, |ink| ink.0, "")
+}
+
 fn elements(drawing: &Drawing, colour: ResolveColour) -> String {
-    let mut text = String::new();
-    let paths = drawing.paths.iter().try_for_each(|(it, d)| write_path(&mut text, it, d, colour));
-    let labels = drawing.words.iter().try_for_each(|it| write_label(&mut text, it, colour));
-    paths.and(labels).expect("writing to a String cannot fail");
-    text
+    layers(drawing, colour, "\n").concat()
+}
+
+/// Serializes the paths and the labels, with `ending` after each element.
+fn layers(drawing: &Drawing, colour: ResolveColour, ending: &str) -> [String; 2] {
+    let (mut paths, mut labels) = (String::new(), String::new());
+    for (style, path) in drawing.paths.iter() {
+        write_path(&mut paths, style, path, colour).expect("writing to a String cannot fail");
+        paths += ending;
+    }
+    for label in &drawing.words {
+        write_label(&mut labels, label, colour).expect("writing to a String cannot fail");
+        labels += ending;
+    }
+    [paths, labels]
 }
 
 fn write_path(text: &mut String, style: &Style, path: &str, colour: ResolveColour) -> Result {
@@ -48,7 +65,7 @@ fn write_path(text: &mut String, style: &Style, path: &str, colour: ResolveColou
     if opacity < 1.0 {
         write!(text, " opacity=\"{}\"", tenths(opacity))?;
     }
-    writeln!(text, " d=\"{path}\"/>")
+    write!(text, " d=\"{path}\"/>")
 }
 
 fn write_label(text: &mut String, label: &Label, colour: ResolveColour) -> Result {
@@ -73,5 +90,5 @@ fn write_label(text: &mut String, label: &Label, colour: ResolveColour) -> Resul
         // A halo around the line would hide the digits.
         write!(text, "<tspan stroke=\"none\" text-decoration=\"line-through\">{amount}</tspan>")?;
     }
-    writeln!(text, "{}</text>", escaped(rest))
+    write!(text, "{}</text>", escaped(rest))
 }

@@ -11,6 +11,7 @@ use crate::ui::model::queries::term_tint;
 use crate::ui::model::selection::Selection;
 use crate::ui::platform::browser;
 use crate::ui::widgets::Glyph;
+use crate::ui::widgets::markup::SvgGroup;
 use crate::ui::widgets::press::on;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -80,14 +81,14 @@ fn legend(ledger: &Ledger) -> Html {
 }
 
 pub fn line((row_index, line): (usize, &Line)) -> Html {
-    let raw = |svg: &String| Html::from_html_unchecked(svg.clone().into());
+    let group = |svg: &String| html! { <SvgGroup markup={svg.clone()} /> };
     html! {
         <g class={line.is_dimmed.then_some("faint")} role={(row_index > 0).then_some("row")} aria-hidden={(row_index == 0).then_some("true")}>
-            { raw(&line.fixed) }
+            { group(&line.fixed) }
             <g transform={line.shift.clone()}>
-                { for line.cells.iter().map(|(height, cell)| html! { <g key={*height}>{ raw(cell) }</g> }) }
+                { for line.cells.iter().map(|(height, cell)| html! { <SvgGroup key={*height} markup={cell.clone()} /> }) }
             </g>
-            <g class="pointers" aria-hidden="true">{ raw(&line.pointers) }</g>
+            <g class="pointers" aria-hidden="true">{ group(&line.pointers) }</g>
         </g>
     }
 }
