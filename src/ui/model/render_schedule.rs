@@ -2,9 +2,9 @@
 //!
 //! Rebuilding the whole page takes longer than one frame. The view models are quick; DOM updates
 //! and layout are not. So during playback each frame refreshes one part: first everything around
-//! the diagram, then each open workspace view, then the inspector. Each part shows the state at its
-//! own frame, so no two parts are more than three frames apart. A round always finishes before the
-//! next starts, so no part starves however slow the frames are.
+//! the diagram, then each open workspace view, then the inspector and the blockchain strip. Each
+//! part shows the state at its own frame, so no two parts are more than three frames apart. A round
+//! always finishes before the next starts, so no part starves however slow the frames are.
 //!
 //! While the simulation is paused, everything is refreshed at once. The result of a command, and
 //! the moment at which playback stops, are therefore always shown consistently.
@@ -17,6 +17,7 @@ pub const REFRESH_MS: f64 = 100.0;
 pub enum Part {
     /// The open workspace view at this index.
     View(usize),
+    /// The inspector and the blockchain strip.
     Inspector,
 }
 
@@ -36,7 +37,7 @@ impl Part {
 pub enum Refresh {
     /// Nothing: the frame only paints the diagram.
     Rest,
-    /// Everything except the workspace views and the inspector. It starts a round.
+    /// Everything except the parts. It starts a round.
     Head,
     Part(Part),
     All,

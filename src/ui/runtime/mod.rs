@@ -3,3 +3,5 @@
 #[cfg(target_arch = "wasm32")]
 pub(super) mod driver;
 pub mod session;
+#[cfg(any(target_arch = "wasm32", test))]
+mod write_buffer;

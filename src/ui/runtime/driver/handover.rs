@@ -1,6 +1,7 @@
 //! Handles another tab taking over the saved bank.
 
 use super::{Driver, Runtime, storage};
+use crate::ui::features::sidebar::banner::Banner;
 use crate::ui::platform::browser;
 
 /// The `sessionStorage` key that is set while this tab reloads after a takeover.
@@ -31,6 +32,13 @@ pub fn listen(runtime: &Runtime) {
 }
 
 impl Driver {
+    /// Stops saving, because buffered writes could not be stored.
+    pub(super) fn report_failed_batch(&mut self) {
+        let reason = if storage::is_superseded() { Banner::Superseded } else { Banner::Blocked };
+        self.session.stop_saving(reason);
+        self.refresh();
+    }
+
     /// Checks whether another tab has taken the bank over, or the user has deleted it.
     pub(super) fn check_storage(&mut self) {
         let is_superseded = storage::is_superseded() && self.session.supersede();

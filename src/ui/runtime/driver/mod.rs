@@ -7,9 +7,11 @@
 //!
 //! Moving shapes are painted in every frame. The rest of the page is refreshed about ten times a
 //! second, one part per frame (`render`, [`render_schedule`](crate::ui::model::render_schedule)).
+//! While the engine runs as fast as it can, most frames draw nothing.
 //!
 //! A [`Mirror`](crate::sim::Mirror) copies the live branch's disks to the browser's storage. Data
-//! is written there before the simulated server sees its sync complete.
+//! is written there, or to a buffer that is stored before the frame is drawn (`write_buffer`),
+//! before the simulated server sees its sync complete.
 //!
 //! A seek into the past replays the run from a checkpoint, one slice per frame (`time_travel`).
 //! Lessons are loaded the same way (`lesson_loader`). Playback in the past repeats the recorded
@@ -255,6 +257,7 @@ impl Driver {
         let before = self.last_frame.replace(at).unwrap_or(at);
         let passed = (at - before).clamp(0.0, FRAME_MS_MAX);
         let played = self.session.run.playing;
+        let mut is_at_top_speed = false;
         if self.lessons.loading.is_some() {
             self.continue_loading(WORK_MS);
         }
@@ -263,7 +266,8 @@ impl Driver {
         } else if self.session.run.script.fast_forward_to.is_some() {
             self.fast_forward(WORK_MS);
         } else if played {
-            self.play_frame(passed, at - before);
+            is_at_top_speed =
+                self.play_frame(passed, at - before) || self.lessons.scripted_runs > 0;
             self.pause_at_event();
         }
         self.continue_mining();
@@ -272,12 +276,24 @@ impl Driver {
             // A lesson or a challenge has just paused playback, and no later frame would show that.
             self.screen.schedule.request_full_refresh();
         }
-        self.show_frame(at);
+        if is_at_top_speed && self.session.run.playing {
+            self.show_progress();
+        } else {
+            self.show_frame(at);
+        }
     }
 
     /// Advances the simulation towards `target` for at most `work_ms`. Returns whether it got
     /// there.
     fn run_until(&mut self, target: Time, work_ms: f64) -> bool {
+        let (is_done, stored) = storage::in_batch(|| self.step_until(target, work_ms));
+        if stored.is_err() {
+            self.report_failed_batch();
+        }
+        is_done
+    }
+
+    fn step_until(&mut self, target: Time, work_ms: f64) -> bool {
         let end = browser::clock_ms() + work_ms;
         loop {
             for _ in 0..STEPS_PER_CLOCK_CHECK {

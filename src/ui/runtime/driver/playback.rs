@@ -20,8 +20,8 @@ const SPEED_KEY: &str = "raftbank-speed";
 const SKIP_STEPS_MAX: u32 = 5_000;
 
 /// The engine's time budget per frame above real-time speed. Nobody can follow a message at that
-/// speed, so 30 frames a second are enough.
-const FAST_FORWARD_WORK_MS: f64 = 26.0;
+/// speed, but a press must still be answered without a noticeable delay.
+const FAST_FORWARD_WORK_MS: f64 = 45.0;
 
 /// Returns the speed that the user chose last. An embed looks the same to everybody, and ignores it.
 pub(super) fn saved_speed(display: Display) -> Speed {
@@ -74,20 +74,23 @@ impl Driver {
     }
 
     /// Advances by one frame, which took `real_ms` and counts for `counted_ms`. Pauses at the run's
-    /// scheduled pause.
-    pub(super) fn play_frame(&mut self, counted_ms: f64, real_ms: f64) {
+    /// scheduled pause. Returns whether the engine fell behind a speed above real time.
+    pub(super) fn play_frame(&mut self, counted_ms: f64, real_ms: f64) -> bool {
         let (from, branches) = (self.simulation().world().now(), &self.session.run.branches);
         let is_live = branches.viewed().id() == branches.live().id();
         let pause = self.session.run.pauses_at.filter(|at| is_live && from < *at);
         let until = pause.unwrap_or(Time(u64::MAX));
         let compared = self.session.run.compare.map(|options| options.auto_speed());
+        let mut is_at_top_speed = false;
         match self.session.run.speed.us_per_ms().or(compared) {
             None => self.play_at_auto_speed(counted_ms, until),
             Some(speed) => {
                 let exact = counted_ms * speed as f64 + self.session.run.remainder;
                 self.session.run.remainder = exact.fract();
-                let work_ms = if speed > 1_000 { FAST_FORWARD_WORK_MS } else { WORK_MS };
-                self.run_until(until.min(from + Span::us(exact as u64)), work_ms);
+                let is_fast = speed > 1_000;
+                let work_ms = if is_fast { FAST_FORWARD_WORK_MS } else { WORK_MS };
+                let kept_up = self.run_until(until.min(from + Span::us(exact as u64)), work_ms);
+                is_at_top_speed = is_fast && !kept_up;
                 let covered = self.simulation().world().now().since(from);
                 self.session.run.lag.record(speed as f64, real_ms, covered);
             }
@@ -95,6 +98,7 @@ impl Driver {
         if self.simulation().world().now() >= until {
             self.play(false);
         }
+        is_at_top_speed
     }
 
     fn play_at_auto_speed(&mut self, ms: f64, until: Time) {

@@ -25,8 +25,15 @@ use crate::ui::features::workspace::ViewModel;
 use crate::ui::model::render_schedule::{Part, Refresh};
 use crate::ui::model::selection::{Selection, UiState};
 use crate::ui::platform::address::{Display, Tool};
+use crate::ui::platform::browser;
 use crate::ui::platform::screen_size::ScreenSize;
 use std::rc::Rc;
+
+/// The interval between refreshes while the engine runs as fast as it can.
+const TOP_SPEED_REFRESH_MS: f64 = 250.0;
+
+/// The same during `raftbank.run`, whose caller only waits for the end.
+const SCRIPT_REFRESH_MS: f64 = 1000.0;
 
 /// All view models of the page: the input of the root component.
 #[derive(Clone)]
@@ -90,26 +97,38 @@ impl Driver {
             Refresh::Part(part) => {
                 self.refresh_part(part);
                 // Redrawing the servers costs as much as a view, so it waits for a free frame.
-                match part {
-                    Part::View(_) if self.screen.state.look.workspace => self.paint_motion(),
-                    _ => self.paint(),
+                if self.screen.state.look.workspace {
+                    self.paint_motion();
+                } else {
+                    self.paint();
                 }
             }
             Refresh::All => self.refresh(),
         }
     }
 
+    /// Refreshes the page now and then, while the engine runs as fast as it can. Everything changes
+    /// from one such frame to the next, so drawing each would take a third of the time.
+    pub(super) fn show_progress(&mut self) {
+        let is_scripted = self.lessons.scripted_runs > 0;
+        let interval = if is_scripted { SCRIPT_REFRESH_MS } else { TOP_SPEED_REFRESH_MS };
+        if browser::clock_ms() - self.screen.refreshed_ms >= interval {
+            self.refresh();
+        }
+    }
+
     /// Rebuilds all view models.
     pub(super) fn refresh(&mut self) {
+        self.screen.refreshed_ms = browser::clock_ms();
         self.screen.schedule.record_full_refresh();
         self.follow_step_view();
         self.process_events();
         let (inspector, views) = (self.inspector(), self.views());
         let shown = self.build_page(inspector, views);
-        self.publish(shown);
+        self.publish(PageModel { strip: self.strip().map(Rc::new), ..shown });
     }
 
-    /// Rebuilds everything except the inspector and the workspace views.
+    /// Rebuilds everything except the inspector, the blockchain strip and the workspace views.
     fn refresh_head(&mut self) {
         let Some(shown) = self.screen.shown.clone() else { return self.refresh() };
         if self.follow_step_view() {
@@ -120,18 +139,21 @@ impl Driver {
         self.publish(shown);
     }
 
-    /// Rebuilds the inspector or one workspace view.
+    /// Rebuilds the inspector and the blockchain strip, or one workspace view.
     fn refresh_part(&mut self, part: Part) {
         let Some(shown) = self.screen.shown.clone() else { return self.refresh() };
         let mut shown = (*shown).clone();
         match part {
             Part::View(index) => {
                 let open = self.screen.state.dock.open.shown();
-                if let (Some(tab), Some(view)) = (open.get(index), shown.views.get_mut(index)) {
-                    *view = ViewModel::of(*tab, &self.session.run.branches, &self.screen.state);
-                }
+                let Some((tab, view)) = open.get(index).zip(shown.views.get_mut(index)) else {
+                    return;
+                };
+                *view = ViewModel::of(*tab, &self.session.run.branches, &self.screen.state);
             }
-            Part::Inspector => shown.inspector = self.inspector(),
+            Part::Inspector => {
+                (shown.inspector, shown.strip) = (self.inspector(), self.strip().map(Rc::new))
+            }
         }
         self.publish(shown);
     }
@@ -173,7 +195,7 @@ impl Driver {
         self.update_announcement();
     }
 
-    /// Builds the page around the given inspector and workspace views.
+    /// Builds the page around the given inspector and workspace views, and the strip that is shown.
     fn build_page(&mut self, inspector: Option<Rc<Inspector>>, views: Vec<ViewModel>) -> PageModel {
         // Order matters: the narration sets the diagram's highlights, and the legend depends on the
         // diagram.
@@ -209,7 +231,7 @@ impl Driver {
             inspector,
             views,
             controls: Rc::new(controls),
-            strip: self.strip().map(Rc::new),
+            strip: self.screen.shown.as_ref().and_then(|shown| shown.strip.clone()),
             tamper: self.tamper_panel().map(Rc::new),
             timeline: Rc::new(self.with_search(timeline)),
             comparison: Comparison::of(&self.session.run.branches).map(Rc::new),

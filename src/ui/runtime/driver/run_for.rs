@@ -3,15 +3,10 @@
 use super::{Driver, Runtime};
 use crate::base::{Span, Time};
 use crate::sim::history::Moment;
-use crate::ui::platform::browser;
 use gloo_timers::future::TimeoutFuture;
 
-/// The engine's time budget between two yields to the browser.
-const SLICE_MS: f64 = 12.0;
-
-/// The interval between refreshes of the page. A refresh takes longer than a slice, and the caller
-/// wants to reach the end quickly.
-const REFRESH_INTERVAL_MS: f64 = 250.0;
+/// The engine's time budget between two yields to the browser. Each yield takes at least 4 ms.
+const SLICE_MS: f64 = 100.0;
 
 impl Runtime {
     /// Waits for a seek in progress to finish, and returns the time that is shown then.
@@ -40,12 +35,8 @@ impl Runtime {
             driver.lessons.scripted_runs += 1;
             let _ = driver.resume_lesson();
         });
-        let mut shown = browser::clock_ms();
         while self.with(|driver| driver.run_until(target, SLICE_MS)) == Some(false) {
-            if browser::clock_ms() - shown >= REFRESH_INTERVAL_MS {
-                shown = browser::clock_ms();
-                self.with(Driver::refresh);
-            }
+            self.with(Driver::show_progress);
             TimeoutFuture::new(0).await;
         }
         self.with(|driver| {

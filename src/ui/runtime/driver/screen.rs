@@ -14,6 +14,8 @@ pub(super) struct Screen {
     pub(super) display: Display,
     pub(super) state: UiState,
     pub(super) schedule: RenderSchedule,
+    /// The time of the last full refresh, on the browser's clock.
+    pub(super) refreshed_ms: f64,
     pub(super) diagram: LiveDiagram,
     /// The diagram of the compared branch.
     pub(super) other_diagram: LiveDiagram,
@@ -46,6 +48,7 @@ impl Screen {
             display,
             state,
             schedule: RenderSchedule::default(),
+            refreshed_ms: 0.0,
             diagram: LiveDiagram::new(DIAGRAM_ID),
             other_diagram: LiveDiagram::new(OTHER_DIAGRAM_ID),
             announcement: "".into(),

@@ -264,11 +264,16 @@ impl Session {
         if self.saver.is_superseded() {
             return false;
         }
-        self.saver.stop(Banner::Superseded);
+        self.stop_saving(Banner::Superseded);
+        true
+    }
+
+    /// Gives up the storage until the page is loaded again, and pauses the user's own bank.
+    pub(super) fn stop_saving(&mut self, reason: Banner) {
+        self.saver.stop(reason);
         let own = self.own_bank();
         own.move_to_memory();
         own.playing = false;
-        true
     }
 
     /// Checks whether a stored bank has been deleted, and returns true if so. The driver calls this

@@ -14,7 +14,12 @@ pub struct Storage {
 
 impl Storage {
     pub fn new(disk: impl Disk + 'static) -> Self {
-        Self { disk: Rc::new(RefCell::new(disk)), was_full: Rc::default() }
+        Self::shared(Rc::new(RefCell::new(disk)))
+    }
+
+    /// Wraps a disk to which the caller keeps a handle.
+    pub(in crate::ui::runtime) fn shared(disk: Rc<RefCell<dyn Disk>>) -> Self {
+        Self { disk, was_full: Rc::default() }
     }
 
     pub(super) fn memory(image: Image) -> Self {

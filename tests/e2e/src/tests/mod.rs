@@ -10,6 +10,7 @@ mod compare;
 mod faults;
 mod finder;
 mod first_minute;
+mod high_speed;
 mod hosting;
 mod input;
 mod lab;
@@ -53,6 +54,8 @@ macro_rules! tests {
 pub const FOR_EVERY_BROWSER: &[&str] = &[
     "a_payment_is_made_from_the_diagram",
     "the_bank_survives_a_reload",
+    "buffered_writes_are_stored_before_they_are_shown",
+    "patched_drawings_equal_new_ones",
     "a_cached_page_loses_no_payment",
     "released_banks_are_replaced_and_restored",
     "starting_again_in_a_full_storage_loses_nothing",
@@ -188,6 +191,10 @@ pub const TESTS: &[Test] = tests![
     storage::a_missing_journal_is_reported,
     storage::a_journal_that_never_answers_is_reported,
     storage::persistence_is_requested_with_the_first_payment,
+    high_speed::buffered_writes_are_stored_before_they_are_shown,
+    high_speed::half_a_batch_of_writes_is_rolled_back,
+    high_speed::a_full_storage_stops_servers_at_top_speed,
+    high_speed::patched_drawings_equal_new_ones,
     single_writer::a_cached_page_loses_no_payment,
     single_writer::two_tabs_without_locks_lose_no_payment,
     single_writer::a_superseded_tab_writes_nothing,

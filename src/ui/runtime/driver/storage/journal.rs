@@ -9,7 +9,7 @@ use crate::disk::journal::{
     Batch, BatchBuilder, Journal, JournalStatus, Mark, Next, missing, recover,
 };
 use crate::disk::layout::Key;
-use crate::disk::{LocalStorageDisk, Write};
+use crate::disk::{DiskError, LocalStorageDisk, Write};
 use crate::ui::features::sidebar::banner::Banner;
 use crate::ui::platform::browser;
 use crate::ui::runtime::session::STEP_KEY;
@@ -66,6 +66,8 @@ struct Writer {
     is_busy: bool,
     /// Whether a bank has been seen in the storage.
     has_bank: bool,
+    /// The number of batches written since the journal was opened, reset or had an error.
+    written: u64,
 }
 
 /// Opens the journal, and restores any writes that `localStorage` has lost. Returns an optional
@@ -96,7 +98,7 @@ pub async fn open() -> Result<Option<Banner>, Banner> {
     };
     let newest = mark.map_or(newest, |mark| newest.max(mark.batch));
     let (gathering, has_bank) = (BatchBuilder::after(newest), bank_exists());
-    WRITER.set(Some(Writer { gathering, since, is_busy: false, has_bank }));
+    WRITER.set(Some(Writer { gathering, since, is_busy: false, has_bank, written: 0 }));
     browser::listen_forever("pagehide", flush);
     spawn_local(poll_for_deletion());
     Ok(banner)
@@ -107,22 +109,42 @@ pub fn listen(listener: impl Fn(Event) + 'static) {
     LISTENER.set(Some(Box::new(listener)));
 }
 
-/// Records that a key is about to change. `units` is the length of the key and its value.
-pub fn note(key: &str, units: usize) {
+/// Records that keys are about to get these values, or to be removed.
+pub fn note<'a>(changes: impl IntoIterator<Item = (&'a str, Option<&'a str>)>) {
     let starts_batch = with(|writer| {
         if writer.gathering.is_empty() {
             set_mark(writer.gathering.newest(), None);
         }
-        if key == STEP_KEY {
-            // The user may have deleted keys unnoticed, so a replacement starts from a full copy.
-            writer.gathering.begin_anew();
+        for (key, value) in changes {
+            if key == STEP_KEY {
+                // The user may have deleted keys unnoticed, so a replacement starts from a full copy.
+                writer.gathering.begin_anew();
+            }
+            writer.gathering.note(key, key.len() + value.map_or(0, str::len));
         }
-        writer.gathering.note(key, units);
         !std::mem::replace(&mut writer.is_busy, true)
     });
     if starts_batch == Some(true) {
         spawn_local(write_batches());
     }
+}
+
+/// Returns whether the journal holds a flushed copy of the bank, which [`atomically`] needs. A batch
+/// is known to be flushed once the next one is written.
+pub fn has_copy() -> bool {
+    with(|writer| writer.written >= 2) == Some(true)
+}
+
+/// Makes writes to `localStorage` of which a part would not be a valid bank. Meanwhile its mark says
+/// that it has no batch, so a page that finds it interrupted restores the whole bank from the journal.
+/// An error leaves that mark, and closes the journal.
+pub fn atomically(write: impl FnOnce() -> Result<(), DiskError>) -> Result<(), DiskError> {
+    let result = with(|writer| {
+        set_mark(0, None);
+        write().map(|()| set_mark(writer.gathering.newest(), None))
+    });
+    let closed = || Err(DiskError::Blocked { why: "the journal is closed".to_owned() });
+    result.unwrap_or_else(closed).inspect_err(|_| WRITER.set(None))
 }
 
 async fn write_batches() {
@@ -134,6 +156,7 @@ async fn write_batches() {
             Ok(_) => {
                 has_failed = false;
                 let is_idle = with(|writer| {
+                    writer.written += 1;
                     writer.is_busy = !writer.gathering.is_empty();
                     !writer.is_busy
                 });
@@ -144,7 +167,10 @@ async fn write_batches() {
             Err(_) if has_failed => return disable(),
             Err(_) => {
                 has_failed = true;
-                with(|writer| writer.gathering.begin_anew());
+                with(|writer| {
+                    writer.written = 0;
+                    writer.gathering.begin_anew();
+                });
                 // The browser may have closed the database to free space.
                 if let Some(opened) = STORE.with(|store| store.as_ref().map(Store::open)) {
                     let _ = JsFuture::from(opened).await;
@@ -203,6 +229,7 @@ fn detect_deletion() -> bool {
             set_mark(writer.gathering.newest(), None);
             writer.gathering = BatchBuilder::after(writer.gathering.newest());
             (writer.has_bank, writer.is_busy, writer.since) = (false, false, Date::now());
+            writer.written = 0;
         }
         is_deleted
     });

@@ -16,15 +16,19 @@ use crate::ui::features::sidebar::banner::Banner;
 use crate::ui::platform::address::Display;
 use crate::ui::platform::browser;
 use crate::ui::runtime::session::{Access, Storage};
+use crate::ui::runtime::write_buffer::{BatchDisk, Changes, WriteBuffer};
 use claim::is_elsewhere;
 use fence::is_writer;
 use std::cell::RefCell;
+use std::rc::Rc;
 use std::sync::{Arc, Once};
 
 thread_local! {
     /// The result of [`prepare`]: an optional banner, or an error if the storage must not be
     /// changed.
     static PREPARED: RefCell<Result<Option<Banner>, Banner>> = const { RefCell::new(Ok(None)) };
+    /// The session's disk, if this tab may write.
+    static DISK: RefCell<Option<Rc<RefCell<WriteBuffer<JournaledDisk>>>>> = const { RefCell::new(None) };
 }
 
 /// Determines which tab owns the bank and, if this one does, recovers lost writes. An embed stores
@@ -56,10 +60,20 @@ pub fn open(display: Display) -> (Access, Option<Banner>) {
         (Err(reason), _) => (Access::None(Some(reason)), None),
         (Ok(_), Err(_)) => (Access::None(Some(Banner::Blocked)), None),
         (Ok(banner), Ok(disk)) if is_writer() => {
-            (Access::Write(Storage::new(JournaledDisk(disk))), banner)
+            let disk = Rc::new(RefCell::new(WriteBuffer::new(JournaledDisk(disk))));
+            DISK.set(Some(disk.clone()));
+            (Access::Write(Storage::shared(disk)), banner)
         }
         (Ok(_), Ok(disk)) => (Access::Read(Storage::new(disk)), None),
     }
+}
+
+/// Runs `work` as one batch of the [`WriteBuffer`]. After an error, the session must stop saving.
+pub fn in_batch<T>(work: impl FnOnce() -> T) -> (T, Result<(), DiskError>) {
+    let Some(disk) = DISK.with_borrow(Clone::clone) else { return (work(), Ok(())) };
+    disk.borrow_mut().begin();
+    let result = work();
+    (result, disk.borrow_mut().end())
 }
 
 /// Asks the browser, once, not to evict the bank when it runs short of space.
@@ -72,12 +86,36 @@ pub fn request_persistence() {
 struct JournaledDisk(LocalStorageDisk);
 
 impl JournaledDisk {
-    fn begin_write(key: &str, value: &str) -> Result<(), DiskError> {
-        if !is_writer() {
-            return Err(DiskError::Blocked { why: "another tab has the bank".to_owned() });
+    fn check_fence() -> Result<(), DiskError> {
+        match is_writer() {
+            true => Ok(()),
+            false => Err(DiskError::Blocked { why: "another tab has the bank".to_owned() }),
         }
-        journal::note(key, key.len() + value.len());
-        Ok(())
+    }
+
+    fn change(&mut self, key: &str, value: Option<&str>) -> Result<(), DiskError> {
+        match value {
+            Some(value) => self.0.write(key, value),
+            None => self.0.remove(key),
+        }
+    }
+
+    fn change_one(&mut self, key: &str, value: Option<&str>) -> Result<(), DiskError> {
+        Self::check_fence()?;
+        journal::note([(key, value)]);
+        self.change(key, value)
+    }
+}
+
+impl BatchDisk for JournaledDisk {
+    fn can_commit(&mut self, key: &str, value: &str) -> bool {
+        journal::has_copy() && self.0.write(key, value).and_then(|()| self.0.remove(key)).is_ok()
+    }
+
+    fn commit(&mut self, changes: &Changes) -> Result<(), DiskError> {
+        let changes = || changes.iter().map(|(key, value)| (&**key, value.as_deref()));
+        journal::note(changes());
+        journal::atomically(|| changes().try_for_each(|(key, value)| self.change(key, value)))
     }
 }
 
@@ -91,12 +129,10 @@ impl Disk for JournaledDisk {
     }
 
     fn write(&mut self, key: &str, value: &str) -> Result<(), DiskError> {
-        Self::begin_write(key, value)?;
-        self.0.write(key, value)
+        self.change_one(key, Some(value))
     }
 
     fn remove(&mut self, key: &str) -> Result<(), DiskError> {
-        Self::begin_write(key, "")?;
-        self.0.remove(key)
+        self.change_one(key, None)
     }
 }
