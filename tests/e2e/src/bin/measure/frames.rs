@@ -15,6 +15,7 @@
 
 use crate::{Bench, percentile};
 use e2e::Page;
+use raftbank_host::Server;
 use serde_json::{Value, json};
 use std::time::Duration;
 
@@ -74,13 +75,20 @@ const LOAD: &str = "
     }, 50);
     return 'a script'";
 
-pub fn measure(bench: &mut Bench) {
+pub fn measure(bench: &mut Bench, peer: Option<&Server>) {
     let address = bench.server.address().to_owned();
+    measure_at(bench, &address, "frame", &["1/50 speed", "1× speed"]);
+    if let Some(peer) = peer {
+        measure_at(bench, peer.address(), "the peer's frame", &["1× speed"]);
+    }
+}
+
+fn measure_at(bench: &mut Bench, address: &str, title: &str, speeds: &[&str]) {
     let mut samples = Vec::new();
     bench.in_new_browser(async |page| {
         page.add_init_script(PROBE).await;
         page.resize(WINDOW.0, WINDOW.1).await;
-        page.go(&address).await;
+        page.go(address).await;
         page.set_real_time_speed().await;
         page.run(CLUSTER, vec![]).await;
         let load = page.run(LOAD, vec![]).await;
@@ -90,7 +98,7 @@ pub fn measure(bench: &mut Bench) {
         // Count CPU time, which other processes do not affect.
         let time = json!({ "timeDomain": "threadTicks" });
         page.devtools("Performance.enable", time).await;
-        for speed in ["1/50 speed", "1× speed"] {
+        for speed in speeds {
             page.find("combobox", "Speed").choose(speed).await;
             page.open_tab(VIEWS[0]).await;
             for pair in VIEWS.windows(2) {
@@ -103,7 +111,7 @@ pub fn measure(bench: &mut Bench) {
     });
     for (label, (frames, cpu_seconds, messages)) in samples {
         let count = frames.len();
-        let label = format!("frame, 95th percentile: {label} ({messages} in flight)");
+        let label = format!("{title}, 95th percentile: {label} ({messages} in flight)");
         bench.record(label, percentile(frames.clone(), 0.95), "ms", Some(LIMIT_MS));
         bench.record(format!("       median of {count}"), percentile(frames, 0.5), "ms", None);
         bench.record(

@@ -10,6 +10,7 @@
 mod compare;
 mod frame_rate;
 mod frames;
+mod kills;
 mod memory;
 mod paint;
 mod search;
@@ -72,7 +73,7 @@ struct Arguments {
     /// Hours of virtual time for the memory measurement.
     #[arg(default_value_t = 24)]
     hours: u32,
-    /// Another build, to compare the speed with.
+    /// Another build, to compare loading, speed and frames with.
     #[arg(long)]
     peer: Option<PathBuf>,
     /// The program `raftbank`, to compare the search with.
@@ -81,7 +82,7 @@ struct Arguments {
     /// Number of failure searches for each rule.
     #[arg(long, default_value_t = 5)]
     searches: usize,
-    #[arg(long, value_parser = ["paint", "steps", "speed", "frames", "search", "compare", "memory"])]
+    #[arg(long, value_parser = ["paint", "steps", "speed", "frames", "search", "compare", "kills", "memory"])]
     only: Vec<String>,
 }
 
@@ -100,12 +101,13 @@ fn main() -> Result<(), Box<dyn Error>> {
             measure(&mut bench);
         }
     };
-    part("paint", &paint::measure);
+    part("paint", &|bench| paint::measure(bench, peer.as_ref()));
     part("steps", &steps::measure);
     part("speed", &|bench| speed::measure(bench, peer.as_ref()));
-    part("frames", &frames::measure);
+    part("frames", &|bench| frames::measure(bench, peer.as_ref()));
     part("search", &|bench| search::measure(bench, &native, searches));
     part("compare", &compare::measure);
+    part("kills", &kills::measure);
     part("memory", &|bench| memory::measure(bench, hours));
 
     println!("\n{:<62} {:>12}  limit", "all figures", "measured");

@@ -8,6 +8,7 @@
 
 use crate::{Bench, percentile};
 use e2e::Page;
+use raftbank_host::Server;
 use serde_json::json;
 use std::time::Duration;
 
@@ -17,7 +18,7 @@ const ROUNDS: usize = 5;
 /// Each milestone's label, the selector that shows that it was reached, and its limit in
 /// milliseconds.
 const MILESTONES: [(&str, &str, f64); 2] = [
-    ("first useful paint", ".diagram-pane .server", 500.0),
+    ("first useful paint", "svg .server", 500.0),
     ("the bank moves", "[aria-label=Cluster] [data-server]", 2000.0),
 ];
 
@@ -31,25 +32,28 @@ const PROBE: &str = "
       painted.port2.postMessage(null);
     });";
 
-pub fn measure(bench: &mut Bench) {
+pub fn measure(bench: &mut Bench, peer: Option<&Server>) {
+    let (address, idle) = (bench.server.address().to_owned(), Duration::from_secs(3));
     // On few cores, the browser's own start competes with the page.
-    measure_after(bench, Duration::ZERO, "browser just started");
-    measure_after(bench, Duration::from_secs(3), "browser idle");
+    measure_after(bench, &address, Duration::ZERO, "browser just started");
+    measure_after(bench, &address, idle, "browser idle");
+    if let Some(peer) = peer {
+        measure_after(bench, peer.address(), idle, "browser idle, the peer");
+    }
 }
 
-fn measure_after(bench: &mut Bench, delay: Duration, label: &str) {
+fn measure_after(bench: &mut Bench, address: &str, delay: Duration, label: &str) {
     let probe: String =
         MILESTONES.iter().map(|(_, element, _)| format!("waitFor('{element}');")).collect();
     let mut visits = Vec::new();
     for _ in 0..ROUNDS {
-        let address = bench.server.address().to_owned();
         visits.push(bench.in_new_browser(async |page| {
             page.add_init_script(&format!("{PROBE}{probe}")).await;
             page.devtools("Network.enable", json!({})).await;
             let link = json!({ "offline": false, "latency": 20, "downloadThroughput": 1_250_000, "uploadThroughput": -1 });
             page.devtools("Network.emulateNetworkConditions", link).await;
             std::thread::sleep(delay);
-            page.go(&address).await;
+            page.go(address).await;
             let first = painted(page).await;
             let is_cached = "return caches.keys().then((it) => it.length > 1 && navigator.serviceWorker.controller !== null)";
             page.wait_until("the page is kept", async || page.run(is_cached, vec![]).await == json!(true)).await;

@@ -1,5 +1,5 @@
 //! Measures simulation speed: virtual time per real second for the default bank, at 20 requests a
-//! second and the top speed setting.
+//! second and the top speed setting, and then in `raftbank.run` while paused.
 //!
 //! This build alternates with the one given by `--peer`, each in a fresh browser. The median is
 //! reported.
@@ -17,24 +17,41 @@ const PROBE: &str = "
     raftbank.act('load 20/s');
     return after(3000).then((from) => after(6000).then((to) => (to[0] - from[0]) / (to[1] - from[1])));";
 
+/// Script that returns the speed of `raftbank.run`.
+const RUN_PROBE: &str = "
+    const [start, span] = [performance.now(), 90000];
+    return raftbank.run(span).then(() => span / (performance.now() - start));";
+
 pub fn measure(bench: &mut Bench, peer: Option<&Server>) {
     let (mut ours, mut theirs) = (Vec::new(), Vec::new());
     for _ in 0..ROUNDS {
-        ours.push(speed(bench, &bench.server));
-        theirs.extend(peer.map(|peer| speed(bench, peer)));
+        ours.push(speeds(bench, &bench.server));
+        theirs.extend(peer.map(|peer| speeds(bench, peer)));
     }
-    let (ours, theirs) = (percentile(ours, 0.5), percentile(theirs, 0.5));
-    bench.record("speed at 20 requests a second, against real time", ours, "×", None);
-    if peer.is_some() {
-        bench.record("       the peer", theirs, "×", None);
-        bench.record("       against the peer", ours / theirs, "×", None);
+    for (position, label) in ["top speed", "raftbank.run"].into_iter().enumerate() {
+        let [ours, theirs] = [&ours, &theirs]
+            .map(|all| percentile(all.iter().map(|it| it[position]).collect(), 0.5));
+        bench.record(
+            format!("{label} at 20 requests a second, against real time"),
+            ours,
+            "×",
+            None,
+        );
+        if peer.is_some() {
+            bench.record("       the peer", theirs, "×", None);
+            bench.record("       against the peer", ours / theirs, "×", None);
+        }
     }
 }
 
-fn speed(bench: &Bench, server: &Server) -> f64 {
+/// Returns the speeds of playback and of `raftbank.run`.
+fn speeds(bench: &Bench, server: &Server) -> [f64; 2] {
     bench.in_new_browser(async |page| {
         page.go(server.address()).await;
         page.find("combobox", "Speed").choose("100× speed").await;
-        page.run(PROBE, vec![]).await.as_f64().expect("the probe returns a number")
+        let playback = page.run(PROBE, vec![]).await;
+        page.pause().await;
+        [playback, page.run(RUN_PROBE, vec![]).await]
+            .map(|it| it.as_f64().expect("a probe returns a number"))
     })
 }
