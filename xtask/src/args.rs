@@ -9,7 +9,7 @@ use std::path::PathBuf;
 
 /// Builds, serves and tests Raftbank.
 ///
-/// The commands install what is missing: Rust's wasm target, and wasm-bindgen-cli in the user's
+/// The commands install what is missing: Rust's wasm target, and wasm-bindgen in the user's
 /// cache folder. The tests add trunk, geckodriver, etcd and the packages of package.json. On Debian
 /// and its relatives they also offer to install browsers, npm, Python, Java and Go. As root, or if
 /// CI is set, they do so without asking. They never start a system service.
@@ -27,6 +27,9 @@ pub enum Task {
         /// Builds without optimisation.
         #[arg(long)]
         debug: bool,
+        /// Builds sooner, but a page of twice the size, for use on this machine.
+        #[arg(long, conflicts_with = "debug")]
+        local: bool,
         /// The address at which the folder will be published. Link previews need it for their image.
         #[arg(long, value_name = "URL")]
         site_url: Option<SiteUrl>,
@@ -80,8 +83,9 @@ pub struct ServeOptions {
     /// Builds without optimisation.
     #[arg(long)]
     pub debug: bool,
-    #[arg(long, hide = true, overrides_with = "debug")]
-    release: bool,
+    /// Builds the page as it is published, which takes longer. The default unless on loopback.
+    #[arg(long, overrides_with = "debug")]
+    pub release: bool,
 }
 
 #[derive(Debug, Args)]
@@ -92,11 +96,11 @@ pub struct MeasureOptions {
     /// Measures the last build of the page instead of building it again.
     #[arg(long)]
     pub built: bool,
-    /// Another build of the page, to compare the speed with.
+    /// Another build of the page, to compare loading, speed and frames with.
     #[arg(long, value_name = "FOLDER")]
     pub peer: Option<PathBuf>,
     /// Measures only this part. Can be given several times.
-    #[arg(long, value_parser = ["paint", "steps", "speed", "frames", "search", "compare", "memory"])]
+    #[arg(long, value_parser = ["paint", "steps", "speed", "frames", "search", "compare", "kills", "memory"])]
     pub only: Vec<String>,
     /// Installs missing system packages without asking.
     #[arg(long)]

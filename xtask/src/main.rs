@@ -38,7 +38,7 @@ use std::process::ExitCode;
 fn build(
     mut build_env: BuildEnv,
     dist: Option<PathBuf>,
-    debug: bool,
+    profile: &str,
     site_url: Option<SiteUrl>,
 ) -> Result<()> {
     let dist = dist.unwrap_or_else(|| build_env.root.join("dist"));
@@ -46,7 +46,6 @@ fn build(
     if is_in_use && !["index.html", "worker.js"].iter().all(|file| dist.join(file).is_file()) {
         return Err(TaskError::FolderInUse(dist));
     }
-    let profile = if debug { "dev" } else { page::PUBLISHED };
     page::build_first(&mut build_env, profile, &dist)?;
     if let Some(url) = site_url {
         url.write_into(&dist)?;
@@ -58,7 +57,10 @@ fn build(
 fn run(task: Task) -> Result<(), Box<dyn Error>> {
     let build_env = BuildEnv::open();
     match task {
-        Task::Build { folder, debug, site_url } => build(build_env, folder, debug, site_url)?,
+        Task::Build { folder, debug, local, site_url } => {
+            let optimised = if local { page::LOCAL } else { page::PUBLISHED };
+            build(build_env, folder, if debug { "dev" } else { optimised }, site_url)?;
+        }
         Task::Dist => dist::dist(build_env)?,
         Task::Incidents { arguments } => incidents::incidents(build_env, &arguments)?,
         Task::Lessons => page::lessons::for_trunk(&build_env)?,

@@ -7,6 +7,7 @@ use notify::{Event, RecommendedWatcher, RecursiveMode, Watcher};
 use raftbank_host::{NO_WORKER, Server, Site};
 use std::error::Error;
 use std::fs;
+use std::net::IpAddr;
 use std::path::{Path, PathBuf};
 use std::sync::mpsc::{Receiver, channel};
 use std::time::Duration;
@@ -19,7 +20,7 @@ const DEBOUNCE: Duration = Duration::from_millis(200);
 
 pub fn serve(mut build_env: BuildEnv, options: &ServeOptions) -> Result<(), Box<dyn Error>> {
     let listener = options.server.listen()?;
-    let profile = if options.debug { "dev" } else { page::PUBLISHED };
+    let profile = profile(options, listener.local_addr()?.ip());
     let dist = build_env.target.join("xtask").join("serve");
     let replace_worker = || fs::write(dist.join(NO_WORKER.0), NO_WORKER.1);
     let (_watcher, changes) = watch(&build_env.root.canonicalize()?)?;
@@ -37,6 +38,17 @@ pub fn serve(mut build_env: BuildEnv, options: &ServeOptions) -> Result<(), Box<
             Ok(()) => replace_worker().map(|()| println!("The page is rebuilt. Reload it."))?,
             Err(reason) => println!("{reason}. The previous build is still served."),
         }
+    }
+}
+
+/// Chooses the build for a server on this address. Other machines get the small, published one.
+fn profile(options: &ServeOptions, address: IpAddr) -> &'static str {
+    if options.debug {
+        "dev"
+    } else if options.release || !address.is_loopback() {
+        page::PUBLISHED
+    } else {
+        page::LOCAL
     }
 }
 
@@ -62,6 +74,22 @@ fn watch(root: &Path) -> notify::Result<(RecommendedWatcher, Receiver<PathBuf>)>
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::args::Task;
+    use clap::Parser;
+
+    #[test]
+    fn only_loopback_gets_the_local_build() {
+        for (line, address, expected) in [
+            ("xtask serve", "127.0.0.1", "local"),
+            ("xtask serve", "::1", "local"),
+            ("xtask serve", "0.0.0.0", "page"),
+            ("xtask serve --debug --release", "127.0.0.1", "page"),
+            ("xtask serve --release --debug", "0.0.0.0", "dev"),
+        ] {
+            let Task::Serve(options) = Task::parse_from(line.split(' ')) else { panic!("{line}") };
+            assert_eq!(profile(&options, address.parse().unwrap()), expected, "{line} {address}");
+        }
+    }
 
     #[test]
     fn a_change_of_a_source_is_seen() {

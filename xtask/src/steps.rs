@@ -131,7 +131,8 @@ pub const STEPS: &[Step] = &[
 ];
 
 fn fmt(build_env: &BuildEnv, _: &mut TestCounts) -> Result<()> {
-    run(build_env.cargo().args(["fmt", "--all", "--check"]))
+    run(build_env.cargo().args(["fmt", "--all", "--check"]))?;
+    run(build_env.cargo().args(["fmt", "--check", "--manifest-path", "xtask/bindgen/Cargo.toml"]))
 }
 
 fn clippy(build_env: &BuildEnv, _: &mut TestCounts) -> Result<()> {

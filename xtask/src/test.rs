@@ -3,6 +3,7 @@
 use crate::args::TestOptions;
 use crate::build_env::BuildEnv;
 use crate::error::{Result, TaskError};
+use crate::page;
 use crate::quick::QUICK_STEPS;
 use crate::steps::{STEPS, Step};
 use crate::test_counts::TestCounts;
@@ -18,6 +19,10 @@ pub fn test(mut build_env: BuildEnv, options: &TestOptions) -> Result<()> {
     // Install everything up front, so that a missing tool is reported before the slow steps.
     provide_all(&mut build_env, &needs(&steps), *yes)
         .map_err(|error| TaskError::Step { name: "set up", source: error.into() })?;
+
+    // The earlier steps often leave a core idle. The step `build` waits for this, and reports errors.
+    let builds_later = steps.iter().skip(1).any(|step| step.name == "build");
+    let _page = builds_later.then(|| page::compile_in_background(&build_env)).transpose()?;
 
     let mut test_counts = TestCounts::default();
     let mut times: Vec<(&str, Duration)> = Vec::new();

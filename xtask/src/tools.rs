@@ -115,14 +115,22 @@ fn with_rustup(build_env: &BuildEnv, args: &[&str], what: &str) -> Result<()> {
 /// A tool that cargo can install.
 #[derive(Debug)]
 struct Tool {
-    /// The crates.io package.
+    /// The cargo package.
     package: &'static str,
     version: String,
     /// The binaries that we use from it.
     programs: &'static [&'static str],
     /// The approximate installation time on a small machine.
     duration: &'static str,
-    is_on_conda_forge: bool,
+    source: Source,
+}
+
+/// The place from which a tool is installed.
+#[derive(Debug, PartialEq, Eq)]
+enum Source {
+    Registry,
+    RegistryOrCondaForge,
+    Folder(PathBuf),
 }
 
 fn trunk() -> Tool {
@@ -131,7 +139,7 @@ fn trunk() -> Tool {
         version: TRUNK.to_owned(),
         programs: &["trunk"],
         duration: "about 4 minutes",
-        is_on_conda_forge: true,
+        source: Source::RegistryOrCondaForge,
     }
 }
 
@@ -141,7 +149,7 @@ fn geckodriver() -> Tool {
         version: GECKODRIVER.to_owned(),
         programs: &["geckodriver"],
         duration: "about a minute",
-        is_on_conda_forge: true,
+        source: Source::RegistryOrCondaForge,
     }
 }
 
@@ -151,7 +159,7 @@ fn semver_checks() -> Tool {
         version: SEMVER_CHECKS.to_owned(),
         programs: &["cargo-semver-checks"],
         duration: "about 3 minutes",
-        is_on_conda_forge: false,
+        source: Source::Registry,
     }
 }
 
@@ -164,7 +172,18 @@ fn wasm_bindgen(root: &Path) -> Result<Tool> {
         version: locked_version(&lock, "wasm-bindgen").ok_or(TaskError::NoWasmBindgen)?.to_owned(),
         programs: &["wasm-bindgen", "wasm-bindgen-test-runner"],
         duration: "about a minute",
-        is_on_conda_forge: false,
+        source: Source::Registry,
+    })
+}
+
+/// The part of wasm-bindgen that building the page needs.
+fn small_bindgen(root: &Path) -> Result<Tool> {
+    Ok(Tool {
+        package: "raftbank-bindgen",
+        programs: &["raftbank-bindgen"],
+        duration: "half a minute",
+        source: Source::Folder(root.join("xtask").join("bindgen")),
+        ..wasm_bindgen(root)?
     })
 }
 
@@ -182,13 +201,16 @@ fn provide_tool(build_env: &mut BuildEnv, tool: &Tool) -> Result<()> {
     Ok(())
 }
 
-/// Compiles wasm-bindgen, if it is missing, on the cores that `meanwhile` leaves idle. Linking the
-/// page keeps only one busy.
+/// Finds wasm-bindgen, or else compiles [`small_bindgen`] on the cores that `meanwhile` leaves idle.
 pub fn provide_wasm_bindgen_during(
     build_env: &mut BuildEnv,
     meanwhile: impl FnOnce(&BuildEnv) -> Result<()>,
 ) -> Result<()> {
-    let tool = wasm_bindgen(&build_env.root)?;
+    if wasm_bindgen(&build_env.root)?.find(build_env)? {
+        return meanwhile(build_env);
+    }
+    let tool = small_bindgen(&build_env.root)?;
+    build_env.bindgen = tool.package;
     if tool.find(build_env)? {
         return meanwhile(build_env);
     }
@@ -211,14 +233,13 @@ impl Tool {
         if self.is_in(&home) {
             return Ok(true);
         }
-        let Self { package, version, duration, .. } = self;
+        let Self { package, version, .. } = self;
         for mut download in self.downloads(build_env, &home) {
             println!("Fetching {package} {version} into {} (once).", home.display());
             if run(download.current_dir(env::temp_dir())).is_ok() && self.is_in(&home) {
                 return Ok(true);
             }
         }
-        println!("Compiling {package} {version} into {} (once; {duration}).", home.display());
         Ok(false)
     }
 
@@ -247,25 +268,37 @@ impl Tool {
 
     /// The ways to get a prebuilt copy with the package managers that are installed.
     fn downloads(&self, build_env: &BuildEnv, home: &Path) -> impl Iterator<Item = Command> {
-        let binstall = find_on_path("cargo-binstall").map(|_| {
+        let is_published = !matches!(self.source, Source::Folder(_));
+        let binstall = find_on_path("cargo-binstall").filter(|_| is_published).map(|_| {
             let mut command = build_env.cargo();
             command.args(["binstall", "--no-confirm", "--disable-strategies", "compile", "--root"]);
             command.arg(home).arg(format!("{}@{}", self.package, self.version));
             command
         });
-        let conda = find_on_path("micromamba").filter(|_| self.is_on_conda_forge).map(|program| {
-            let mut command = build_env.command(program);
-            command.args(["create", "-qy", "--override-channels", "-c", "conda-forge", "-p"]);
-            command.arg(home).arg(format!("{}=={}", self.package, self.version));
-            command
-        });
+        let conda = find_on_path("micromamba")
+            .filter(|_| self.source == Source::RegistryOrCondaForge)
+            .map(|program| {
+                let mut command = build_env.command(program);
+                command.args(["create", "-qy", "--override-channels", "-c", "conda-forge", "-p"]);
+                command.arg(home).arg(format!("{}=={}", self.package, self.version));
+                command
+            });
         binstall.into_iter().chain(conda)
     }
 
+    /// Announces the compilation, and returns its command.
     fn compilation(&self, build_env: &BuildEnv) -> Result<Command> {
+        let (Self { package, version, duration, .. }, home) = (self, self.home()?);
+        println!("Compiling {package} {version} into {} (once; {duration}).", home.display());
         let mut command = build_env.low_priority_cargo();
         command.args(["install", "--locked", "--no-default-features", "--root"]);
-        command.arg(self.home()?).args(["--version", &self.version, self.package]);
+        command.arg(home);
+        if let Source::Folder(folder) = &self.source {
+            command.arg("--path").arg(folder);
+            command.arg("--target-dir").arg(build_env.target.join(package));
+        } else {
+            command.args(["--version", version, package]);
+        }
         for program in self.programs {
             command.args(["--bin", program]);
         }
@@ -292,6 +325,15 @@ mod tests {
                     [[package]]\nname = \"wasm-bindgen\"\nversion = \"0.2.129\"\nsource = \"x\"\n";
         assert_eq!(locked_version(lock, "wasm-bindgen"), Some("0.2.129"));
         assert_eq!(locked_version(lock, "wasm"), None);
+    }
+
+    #[test]
+    fn the_small_bindgen_has_the_version_of_the_workspaces_wasm_bindgen() {
+        let tool = small_bindgen(&BuildEnv::open().root).unwrap();
+        for package in [tool.package, "wasm-bindgen-cli-support"] {
+            let locked = locked_version(include_str!("../bindgen/Cargo.lock"), package);
+            assert_eq!(locked, Some(tool.version.as_str()), "update xtask/bindgen");
+        }
     }
 
     #[test]

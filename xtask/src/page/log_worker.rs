@@ -1,6 +1,6 @@
 //! The Web Worker that reads logs: a second WebAssembly module, which runs once a log is opened.
 
-use super::{PUBLISHED, bind, compile_programs, read, write};
+use super::{PUBLISHED, bind, compile, read, write};
 use crate::build_env::BuildEnv;
 use crate::error::{Result, TaskError};
 use crate::tools::{Need, provide};
@@ -20,7 +20,8 @@ pub fn for_trunk(mut build_env: BuildEnv) -> Result<()> {
     provide(&mut build_env, Need::WasmBindgen)?;
     let is_release = env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release");
     let profile = if is_release { PUBLISHED } else { "dev" };
-    compile_programs(&build_env, profile, &[PROGRAM])?;
+    // Trunk has just built the page. Alone, the worker would get other features and share no crate.
+    compile(&build_env, profile)?;
     let (script, wasm) = files(&build_env, profile)?;
     write(&Path::new(&folder).join(SCRIPT), &script)?;
     write(&Path::new(&folder).join(WASM), &wasm)

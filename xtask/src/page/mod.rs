@@ -11,12 +11,14 @@ pub mod log_worker;
 mod policy;
 
 use crate::build_env::BuildEnv;
-use crate::child::{run, run_with_progress};
+use crate::child::{Background, run, run_with_progress};
 use crate::error::{Result, TaskError, cannot};
 use crate::tools::{Need, WASM, provide, provide_wasm_bindgen_during};
 use document::{Code, File, assemble};
 use std::fs;
 use std::path::Path;
+use std::process::Command;
+use std::thread;
 
 /// The binary target that contains the page.
 const PROGRAM: &str = "raftbank-page";
@@ -26,6 +28,9 @@ const SEARCH_WORKER: &str = "search-worker.js";
 
 /// The profile of the published page.
 pub const PUBLISHED: &str = "page";
+
+/// The profile of a page that only this machine loads, so that its size does not matter.
+pub const LOCAL: &str = "local";
 
 /// Builds the page, installing missing tools in parallel.
 pub fn build_first(build_env: &mut BuildEnv, profile: &str, dist: &Path) -> Result<()> {
@@ -43,18 +48,23 @@ pub fn build(build_env: &BuildEnv, profile: &str, dist: &Path) -> Result<()> {
 /// Compiles the page's WebAssembly with the same flags as Trunk, so that the two share build
 /// results.
 pub fn compile(build_env: &BuildEnv, profile: &str) -> Result<()> {
-    compile_programs(build_env, profile, &[("raftbank", PROGRAM), log_worker::PROGRAM])
+    run_with_progress(&mut compilation(build_env.cargo(), profile), "the page")
 }
 
-/// Compiles `(package, binary)` pairs for WebAssembly.
-fn compile_programs(build_env: &BuildEnv, profile: &str, programs: &[(&str, &str)]) -> Result<()> {
-    let mut command = build_env.cargo();
+/// Starts compiling the published page on the cores that other work leaves idle.
+pub fn compile_in_background(build_env: &BuildEnv) -> Result<Background> {
+    Background::start(&mut compilation(build_env.low_priority_cargo(), PUBLISHED))
+}
+
+/// Adds the arguments that compile the page and its log worker to a cargo command.
+fn compilation(mut command: Command, profile: &str) -> Command {
     command.args(["build", "--target", WASM, "--profile", profile]);
-    for (package, program) in programs {
+    for (package, program) in [("raftbank", PROGRAM), log_worker::PROGRAM] {
         command.args(["--package", package, "--bin", program]);
     }
     // RUSTFLAGS would silently replace the flags in .cargo/config.toml, simd128 with them.
-    run_with_progress(command.env_remove("RUSTFLAGS"), "the page")
+    command.env_remove("RUSTFLAGS");
+    command
 }
 
 /// Runs wasm-bindgen on a compiled program, and returns the JavaScript glue and the module.
@@ -65,9 +75,9 @@ fn bind(
     target: &str,
 ) -> Result<(Vec<u8>, Vec<u8>)> {
     let built = build_env.target.join(WASM).join(if profile == "dev" { "debug" } else { profile });
-    let glue = build_env.target.join("xtask").join("glue");
+    let glue = build_env.target.join("xtask").join("glue").join(program);
     empty(&glue)?;
-    let mut command = build_env.command("wasm-bindgen");
+    let mut command = build_env.command(build_env.bindgen);
     command.args(["--target", target, "--no-typescript", "--out-dir"]).arg(&glue);
     run(command.arg(built.join(program).with_extension("wasm")))?;
     if glue.join("snippets").exists() {
@@ -79,14 +89,18 @@ fn bind(
 
 /// Writes the compiled page to `dist`, replacing that folder's content.
 pub fn bundle(build_env: &BuildEnv, profile: &str, dist: &Path) -> Result<()> {
-    let (script, wasm) = bind(build_env, profile, PROGRAM, "web")?;
+    let (page_files, worker_files) = thread::scope(|scope| {
+        let worker = scope.spawn(|| log_worker::files(build_env, profile));
+        (bind(build_env, profile, PROGRAM, "web"), worker.join().expect("binding does not panic"))
+    });
+    let (script, wasm) = page_files?;
     let code = Code {
         script: File::named_by_digest(PROGRAM, ".js", script),
         wasm: File::named_by_digest(PROGRAM, "_bg.wasm", wasm),
     };
     let lessons =
         File::named_by_digest("lessons", ".json", lessons::texts(build_env)?.into_bytes());
-    let (script, wasm) = log_worker::files(build_env, profile)?;
+    let (script, wasm) = worker_files?;
     let search_worker = read(&build_env.root.join("www").join(SEARCH_WORKER))?;
     // Files that the page's scripts fetch on demand, keyed by the names that the scripts use.
     let on_demand = [
