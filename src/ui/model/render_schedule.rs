@@ -12,6 +12,13 @@
 /// The interval between rounds of refreshing during playback.
 pub const REFRESH_MS: f64 = 100.0;
 
+/// The interval while events come faster than [`BUSY_EVENTS_PER_MS`]. Nearly every number and row
+/// then changes with each round, which is slow to lay out and too fast to read.
+const BUSY_REFRESH_MS: f64 = 250.0;
+
+/// Trace events per real millisecond.
+const BUSY_EVENTS_PER_MS: f64 = 1.0;
+
 /// A part of the page that is refreshed in a frame of its own, after [`Refresh::Head`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Part {
@@ -71,7 +78,19 @@ impl RenderSchedule {
 
     /// Returns the work for the frame at time `at`, in milliseconds, and advances the schedule.
     pub fn take(&mut self, at: f64, is_playing: bool) -> Refresh {
-        let is_time = at - self.round_started_ms >= REFRESH_MS;
+        self.take_after_events(0, at, is_playing)
+    }
+
+    /// Like [`Self::take`], given the number of trace events since the last round started.
+    pub(in crate::ui) fn take_after_events(
+        &mut self,
+        events: u64,
+        at: f64,
+        is_playing: bool,
+    ) -> Refresh {
+        let elapsed = at - self.round_started_ms;
+        let is_busy = is_playing && events as f64 > BUSY_EVENTS_PER_MS * elapsed;
+        let is_time = elapsed >= if is_busy { BUSY_REFRESH_MS } else { REFRESH_MS };
         let work = match self.next {
             _ if self.needs_full_refresh => Refresh::All,
             Some(_) if !is_playing => Refresh::All,
@@ -118,6 +137,21 @@ mod tests {
         let [left, right, inspector] = PARTS.map(Refresh::Part);
         assert_eq!(work[..4], [Refresh::Head, left, right, inspector]);
         assert_eq!(work[4..], [Refresh::Rest, Refresh::Rest, Refresh::Rest, Refresh::Head, left]);
+    }
+
+    #[test]
+    fn rounds_are_rarer_while_many_events_happen() {
+        for (events, at, is_playing, expected) in [
+            (50, 100.0, true, Refresh::Head),
+            (500, 100.0, true, Refresh::Rest),
+            (500, 100.0, false, Refresh::All),
+            (50_000, 250.0, true, Refresh::Head),
+        ] {
+            assert_eq!(
+                RenderSchedule::default().take_after_events(events, at, is_playing),
+                expected
+            );
+        }
     }
 
     #[test]

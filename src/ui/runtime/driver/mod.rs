@@ -5,7 +5,7 @@
 //! engine, counts as a short one, so the simulation falls behind real time and never jumps. While
 //! nothing moves, no frames are requested.
 //!
-//! Moving shapes are painted in every frame. The rest of the page is refreshed about ten times a
+//! Moving shapes are painted in every frame. The rest of the page is refreshed up to ten times a
 //! second, one part per frame (`render`, [`render_schedule`](crate::ui::model::render_schedule)).
 //! While the engine runs as fast as it can, most frames draw nothing.
 //!

@@ -91,7 +91,9 @@ impl PageModel {
 impl Driver {
     /// Paints the diagram, and refreshes the part of the page that is due.
     pub(super) fn show_frame(&mut self, at: f64) {
-        match self.screen.schedule.take(at, self.session.run.playing) {
+        let events =
+            self.simulation().trace().last_id().0.saturating_sub(self.screen.announced_up_to.0);
+        match self.screen.schedule.take_after_events(events, at, self.session.run.playing) {
             Refresh::Rest => self.paint(),
             Refresh::Head => self.refresh_head(),
             Refresh::Part(part) => {
