@@ -152,10 +152,10 @@ fn clippy_wasm(build_env: &BuildEnv, _: &mut TestCounts) -> Result<()> {
 }
 
 fn native(build_env: &BuildEnv, test_counts: &mut TestCounts) -> Result<()> {
-    run_counting(&mut cargo_test(build_env), test_counts)?;
-    // The ignored tests need other programs, except for one that is a long measurement.
-    let ignored = ["--test", "integration", "--", "--ignored", "--skip", "most_planted_bugs"];
-    run_counting(cargo_test(build_env).args(ignored), test_counts)
+    // The ignored tests need other programs, except for a long measurement and one that needs 2 GB.
+    // Many of them wait for timeouts, so they run among the others.
+    let skipped = ["--skip", "most_planted_bugs", "--skip", "an_oversized_snapshot_is_refused"];
+    run_counting(cargo_test(build_env).args(["--", "--include-ignored"]).args(skipped), test_counts)
 }
 
 pub fn cargo_test(build_env: &BuildEnv) -> Command {
