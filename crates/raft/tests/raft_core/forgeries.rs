@@ -16,7 +16,9 @@ use serde_json::Value;
 
 /// Generates mostly small numbers, and some extreme ones.
 fn number() -> impl Strategy<Value = u64> {
+    // Boxed, because a message's strategy holds dozens of these, which would overflow the stack.
     prop_oneof![8 => 0..8_u64, 1 => Just(u64::MAX), 1 => Just(u64::MAX / 2), 1 => any::<u64>()]
+        .boxed()
 }
 
 fn position() -> impl Strategy<Value = Position> {
