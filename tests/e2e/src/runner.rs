@@ -45,9 +45,9 @@ const WEBKIT_TRAP: &str = "Out of bounds memory access";
 
 fn main() -> ExitCode {
     let mut arguments = Arguments::from_args();
-    // A test waits for about half of its time, so one browser leaves a second core idle.
+    // A browser keeps about two cores busy.
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
-    arguments.test_threads.get_or_insert(cores.min(2).max(cores / 2).min(4));
+    arguments.test_threads.get_or_insert((cores / 2).clamp(1, 4));
     let mut trials = Vec::new();
     for test in TESTS {
         let everywhere = FOR_EVERY_BROWSER.contains(&test.name);
