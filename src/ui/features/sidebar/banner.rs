@@ -62,6 +62,8 @@ pub enum Banner {
     OldBankDeleted,
     /// The reminder that stays after the reason why the bank is not saved was dismissed.
     NotSaved,
+    /// The storage refused a batch of buffered writes.
+    WriteFailed { why: String },
 }
 
 /// Returns the first urgent banner as a narration.
@@ -215,6 +217,11 @@ impl Banner {
                 SAVED_BANK,
                 "Changes are not saved. The storage filled up while your bank was being replaced.",
                 "Remove other data of this site and reload. The replacement then completes.".into(),
+            ),
+            Self::WriteFailed { why } => (
+                SAVED_BANK,
+                "Further changes won’t be saved. The browser refused a write.",
+                format!("Reload to continue from the last saved moment. The cause: {why}."),
             ),
             Self::OldBankDeleted => (
                 SAVED_BANK,

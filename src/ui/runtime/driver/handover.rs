@@ -1,6 +1,7 @@
 //! Handles another tab taking over the saved bank.
 
 use super::{Driver, Runtime, storage};
+use crate::disk::DiskError;
 use crate::ui::features::sidebar::banner::Banner;
 use crate::ui::platform::browser;
 
@@ -33,8 +34,12 @@ pub fn listen(runtime: &Runtime) {
 
 impl Driver {
     /// Stops saving, because buffered writes could not be stored.
-    pub(super) fn report_failed_batch(&mut self) {
-        let reason = if storage::is_superseded() { Banner::Superseded } else { Banner::Blocked };
+    pub(super) fn report_failed_batch(&mut self, error: &DiskError) {
+        let reason = if storage::is_superseded() {
+            Banner::Superseded
+        } else {
+            Banner::WriteFailed { why: error.to_string() }
+        };
         self.session.stop_saving(reason);
         self.refresh();
     }

@@ -287,8 +287,8 @@ impl Driver {
     /// there.
     fn run_until(&mut self, target: Time, work_ms: f64) -> bool {
         let (is_done, stored) = storage::in_batch(|| self.step_until(target, work_ms));
-        if stored.is_err() {
-            self.report_failed_batch();
+        if let Err(error) = stored {
+            self.report_failed_batch(&error);
         }
         is_done
     }

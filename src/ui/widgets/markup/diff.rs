@@ -1,6 +1,6 @@
 //! Computes the edits that turn one piece of markup into another.
 //!
-//! It reads the markup that this page generates: every element is closed, attribute values are in
+//! The input must be markup as this page generates it: every element is closed, attribute values are in
 //! double quotes, and `<`, `>` and `"` are escaped in values and text. Elements are matched by position.
 //! Whatever it cannot compare is replaced, which leaves entities and mixed content to the browser.
 

@@ -2,7 +2,7 @@
 
 use super::storage::FILL_STORAGE;
 use e2e::Page;
-use serde_json::Value;
+use serde_json::{Value, json};
 
 /// Starts a load, and pauses once the journal has enough batches for writes to be buffered.
 async fn start_load(page: &Page) {
@@ -13,6 +13,14 @@ async fn start_load(page: &Page) {
     page.wait_until("the journal is in use", async || page.run(has_batches, vec![]).await == true)
         .await;
     page.pause().await;
+}
+
+/// Waits until the journal has stored every write.
+async fn wait_for_the_journal(page: &Page) {
+    let is_sent = "return localStorage.getItem('raftbank-journal').includes(' ')";
+    page.wait_until("the journal has it", async || page.run(is_sent, vec![]).await == true).await;
+    // A read waits for the writes before it.
+    page.run("return raftbankJournal.read(0).then(() => null)", vec![]).await;
 }
 
 /// Reloads the page without letting time pass, checks that every server starts, and returns the
@@ -60,21 +68,41 @@ pub async fn half_a_batch_of_writes_is_rolled_back(page: &Page) {
         Storage.prototype.setItem = function (key, value) {
           if (key === 'raftbank/S3/state' && this.getItem('raftbank-journal') === '0') {
             store.call(this, key, 'half written');
-            throw new Error('interrupted');
+            throw new DOMException('', 'QuotaExceededError');
           }
           store.call(this, key, value);
         };
         return raftbank.run(10000).then(() => null)";
     start_load(page).await;
     page.run("return raftbank.run(5000).then(() => null)", vec![]).await;
-    let is_journaled = "return localStorage.getItem('raftbank-journal').includes(' ')";
-    page.wait_until("the journal has it", async || page.run(is_journaled, vec![]).await == true)
-        .await;
+    wait_for_the_journal(page).await;
     let shown = page.commit_index().await;
     page.run(FAIL, vec![]).await;
     page.sidebar().shows("won’t be saved").await;
+    page.sidebar().shows("there is no room for 'raftbank/S3/state'").await;
     // The stored commit index may lag by the blocks that were being replicated.
     assert!(recover(page).await + 5 >= shown);
+}
+
+/// A frame at top speed is longer than the journal's delay, so its writes must not wait for a timer.
+pub async fn a_long_frame_goes_to_the_journal_before_it_is_drawn(page: &Page) {
+    // The first write stalls, which makes the frame long on every machine.
+    const WATCH: &str = "
+        const [store, write, calls] = [Storage.prototype.setItem, raftbankJournal.write, []];
+        raftbankJournal.write = (...batch) => (calls.push('journal'), write(...batch));
+        return new Promise((done) => {
+          Storage.prototype.setItem = function (key, value) {
+            store.call(this, key, value);
+            if (!key.startsWith('raftbank/')) return;
+            Storage.prototype.setItem = store;
+            setTimeout(() => done([...calls, 'next task']));
+            for (const start = performance.now(); performance.now() < start + 60; );
+          };
+          raftbank.run(2000);
+        })";
+    start_load(page).await;
+    wait_for_the_journal(page).await;
+    assert_eq!(page.run(WATCH, vec![]).await, json!(["journal", "next task"]));
 }
 
 pub async fn a_full_storage_stops_servers_at_top_speed(page: &Page) {

@@ -193,6 +193,7 @@ pub const TESTS: &[Test] = tests![
     storage::persistence_is_requested_with_the_first_payment,
     high_speed::buffered_writes_are_stored_before_they_are_shown,
     high_speed::half_a_batch_of_writes_is_rolled_back,
+    high_speed::a_long_frame_goes_to_the_journal_before_it_is_drawn,
     high_speed::a_full_storage_stops_servers_at_top_speed,
     high_speed::patched_drawings_equal_new_ones,
     single_writer::a_cached_page_loses_no_payment,

@@ -19,7 +19,9 @@ use std::cell::RefCell;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 
-const GATHER_MS: u32 = 50;
+/// The time from a batch's first change until it is written. A frame at top speed takes longer, so
+/// its changes are on their way to the disk before it is drawn.
+const GATHER_MS: u32 = 40;
 
 /// The interval between checks for a deleted bank.
 const POLL_INTERVAL_MS: u32 = 1000;
@@ -60,6 +62,8 @@ type Listener = Box<dyn Fn(Event)>;
 
 struct Writer {
     gathering: BatchBuilder,
+    /// When the collected batch is to be written, on the browser's clock.
+    due_ms: f64,
     /// The time of the bank's first batch, in Unix milliseconds.
     since: f64,
     /// Whether a batch is being collected or written.
@@ -98,7 +102,14 @@ pub async fn open() -> Result<Option<Banner>, Banner> {
     };
     let newest = mark.map_or(newest, |mark| newest.max(mark.batch));
     let (gathering, has_bank) = (BatchBuilder::after(newest), bank_exists());
-    WRITER.set(Some(Writer { gathering, since, is_busy: false, has_bank, written: 0 }));
+    WRITER.set(Some(Writer {
+        gathering,
+        due_ms: 0.0,
+        since,
+        is_busy: false,
+        has_bank,
+        written: 0,
+    }));
     browser::listen_forever("pagehide", flush);
     spawn_local(poll_for_deletion());
     Ok(banner)
@@ -113,6 +124,7 @@ pub fn listen(listener: impl Fn(Event) + 'static) {
 pub fn note<'a>(changes: impl IntoIterator<Item = (&'a str, Option<&'a str>)>) {
     let starts_batch = with(|writer| {
         if writer.gathering.is_empty() {
+            writer.due_ms = browser::clock_ms() + f64::from(GATHER_MS);
             set_mark(writer.gathering.newest(), None);
         }
         for (key, value) in changes {
@@ -150,7 +162,11 @@ pub fn atomically(write: impl FnOnce() -> Result<(), DiskError>) -> Result<(), D
 async fn write_batches() {
     let mut has_failed = false;
     loop {
-        TimeoutFuture::new(GATHER_MS).await;
+        let left_ms = with(|writer| writer.due_ms - browser::clock_ms()).unwrap_or_default();
+        let delay_ms = if has_failed { GATHER_MS } else { left_ms as u32 };
+        if delay_ms > 0 {
+            TimeoutFuture::new(delay_ms).await;
+        }
         let Some(written) = write_next() else { return };
         match JsFuture::from(written).await {
             Ok(_) => {
