@@ -45,9 +45,9 @@ const WEBKIT_TRAP: &str = "Out of bounds memory access";
 
 fn main() -> ExitCode {
     let mut arguments = Arguments::from_args();
-    // A browser keeps about two cores busy.
+    // A browser can keep two cores busy, but tests wait so often that two cores are enough for two.
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
-    arguments.test_threads.get_or_insert((cores / 2).clamp(1, 4));
+    arguments.test_threads.get_or_insert((cores / 2).clamp(2, 4).min(cores));
     let mut trials = Vec::new();
     for test in TESTS {
         let everywhere = FOR_EVERY_BROWSER.contains(&test.name);
