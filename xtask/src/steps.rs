@@ -15,6 +15,9 @@ use std::time::{SystemTime, UNIX_EPOCH};
 /// The number of swarm runs, unless RAFTBANK_SEEDS is set.
 const SWARM_RUNS: u64 = 500;
 
+/// The generator of the page's JavaScript glue, which is outside the workspace.
+const BINDGEN_MANIFEST: &str = "xtask/bindgen/Cargo.toml";
+
 /// One check of the test command.
 pub struct Step {
     /// The name that `--only` takes.
@@ -50,6 +53,12 @@ pub const STEPS: &[Step] = &[
         about: "no warning in what the browser runs",
         needs: &[Need::Components, Need::WasmTarget],
         run: clippy_wasm,
+    },
+    Step {
+        name: "clippy-glue",
+        about: "no warning in the generator of the JavaScript glue",
+        needs: &[Need::Components],
+        run: clippy_bindgen,
     },
     Step {
         name: "native",
@@ -132,7 +141,7 @@ pub const STEPS: &[Step] = &[
 
 fn fmt(build_env: &BuildEnv, _: &mut TestCounts) -> Result<()> {
     run(build_env.cargo().args(["fmt", "--all", "--check"]))?;
-    run(build_env.cargo().args(["fmt", "--check", "--manifest-path", "xtask/bindgen/Cargo.toml"]))
+    run(build_env.cargo().args(["fmt", "--check", "--manifest-path", BINDGEN_MANIFEST]))
 }
 
 fn clippy(build_env: &BuildEnv, _: &mut TestCounts) -> Result<()> {
@@ -140,6 +149,12 @@ fn clippy(build_env: &BuildEnv, _: &mut TestCounts) -> Result<()> {
         .cargo()
         .args(["clippy", "--quiet", "--workspace", "--all-targets"])
         .args(["--", "-D", "warnings"]))
+}
+
+fn clippy_bindgen(build_env: &BuildEnv, _: &mut TestCounts) -> Result<()> {
+    let mut command = build_env.cargo();
+    command.args(["clippy", "--quiet", "--manifest-path", BINDGEN_MANIFEST, "--target-dir"]);
+    run(command.arg(&build_env.target).args(["--", "-D", "warnings"]))
 }
 
 fn clippy_wasm(build_env: &BuildEnv, _: &mut TestCounts) -> Result<()> {
