@@ -20,7 +20,7 @@ use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 
 /// The time from a batch's first change until it is written. A frame at top speed takes longer, so
-/// its changes are on their way to the disk before it is drawn.
+/// its changes are sent to IndexedDB before it is drawn, unless two batches are still in flight.
 const GATHER_MS: u32 = 40;
 
 /// The interval between checks for a deleted bank.
