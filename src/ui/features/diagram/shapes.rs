@@ -1,4 +1,5 @@
-//! Renders messages as SVG paths. All messages of one style share one path, however many there are.
+//! The shapes of messages: their SVG paths, and which one is at a point. All messages of one style
+//! share one path, however many there are.
 
 use super::geometry::Point;
 use super::motion::{Dial, Mark, MarkKind, endpoints};
@@ -59,17 +60,10 @@ impl Shapes {
             text.clear();
         }
         let sizes = &diagram.layout.sizes;
-        let is_flying = |id: &MessageId| {
-            motion.marks.iter().any(|it| it.message == *id && it.kind != MarkKind::Lost)
-        };
-        let spotlit = selected.filter(is_flying);
-        for mark in &motion.marks {
-            let Some((from, to)) = endpoints(mark, diagram, placements) else { continue };
-            let at = from.towards(to, mark.part);
-            let is_dimmed = spotlit.map_or_else(|| diagram.dims(mark), |it| it != mark.message);
+        for Placed { mark, from, at, is_dimmed } in place(diagram, placements, motion, selected) {
             let paths = &mut self.paths[if is_dimmed { 0 } else { STYLES }..];
             trail(paths, mark.kind, from, at, sizes);
-            shape(&mut paths[HEADS + head(mark.kind)], mark, at, sizes);
+            Outline::of(mark, sizes).draw(&mut paths[HEADS + head(mark.kind)], at);
             if let MarkKind::Block(term) = mark.kind {
                 if sizes.shows_terms {
                     let above = Point::new(at.x, at.y - sizes.message - 0.6 * sizes.message_font());
@@ -84,6 +78,50 @@ impl Shapes {
             }
         }
     }
+}
+
+/// A message's start and current position in the diagram.
+struct Placed<'a> {
+    mark: &'a Mark,
+    from: Point,
+    at: Point,
+    is_dimmed: bool,
+}
+
+fn place<'a>(
+    diagram: &'a ClusterDiagram,
+    placements: &'a [Placement],
+    motion: &'a Motion,
+    selected: Option<MessageId>,
+) -> impl Iterator<Item = Placed<'a>> {
+    let is_flying = |id: &MessageId| {
+        motion.marks.iter().any(|it| it.message == *id && it.kind != MarkKind::Lost)
+    };
+    let spotlit = selected.filter(is_flying);
+    motion.marks.iter().filter_map(move |mark| {
+        let (from, to) = endpoints(mark, diagram, placements)?;
+        let is_dimmed = spotlit.map_or_else(|| diagram.dims(mark), |it| it != mark.message);
+        Some(Placed { mark, from, at: from.towards(to, mark.part), is_dimmed })
+    })
+}
+
+/// Returns the message that a press selects: the one drawn on top at that point, or else the nearest
+/// within `reach`.
+pub fn message_at(
+    point: Point,
+    reach: f64,
+    diagram: &ClusterDiagram,
+    placements: &[Placement],
+    motion: &Motion,
+    selected: Option<MessageId>,
+) -> Option<MessageId> {
+    // Messages of one style share a path, so the distance decides between them.
+    let rank = |it: &Placed| (!it.is_dimmed, head(it.mark.kind), -it.at.distance(point));
+    place(diagram, placements, motion, selected)
+        .filter(|it| Outline::of(it.mark, &diagram.layout.sizes).contains(it.at, point))
+        .reduce(|top, next| if rank(&next) > rank(&top) { next } else { top })
+        .map(|top| top.mark.message)
+        .or_else(|| motion.nearest(point, reach, diagram, placements))
 }
 
 impl Dial {
@@ -188,33 +226,67 @@ fn half((prefix, number): (&str, u64), sizes: &Sizes) -> f64 {
     sizes.message.max(length * sizes.message_font() * 0.3 + 3.0)
 }
 
-fn shape(path: &mut String, mark: &Mark, at: Point, sizes: &Sizes) {
-    let m = sizes.message;
-    match mark.kind {
-        MarkKind::Block(term) => {
-            square(path, at, half(label(term, mark, sizes), sizes), m, m * 0.4)
+/// A message's shape. Lengths are measured from its centre.
+#[derive(Clone, Copy)]
+enum Outline {
+    Rectangle { wide: f64, high: f64, corner: f64 },
+    Triangle(f64),
+    Diamond(f64),
+    Circle(f64),
+    Cross(f64),
+}
+
+/// A triangle's height, relative to half its width.
+const TRIANGLE_HEIGHT: f64 = 1.75;
+
+impl Outline {
+    fn of(mark: &Mark, sizes: &Sizes) -> Self {
+        let m = sizes.message;
+        match mark.kind {
+            MarkKind::Block(term) => {
+                let wide = half(label(term, mark, sizes), sizes);
+                Self::Rectangle { wide, high: m, corner: m * 0.4 }
+            }
+            MarkKind::Stored(_) => {
+                Self::Rectangle { wide: m * 0.7, high: m * 0.7, corner: m * 0.3 }
+            }
+            MarkKind::VoteRequest | MarkKind::Vote => Self::Triangle(m),
+            MarkKind::Payment => Self::Diamond(1.35 * m),
+            MarkKind::PaymentReply => Self::Diamond(m),
+            MarkKind::Heartbeat | MarkKind::HeartbeatReply => Self::Circle(0.36 * m),
+            MarkKind::Lost => Self::Cross(0.5 * m),
         }
-        MarkKind::Stored(_) => square(path, at, m * 0.7, m * 0.7, m * 0.3),
-        MarkKind::VoteRequest | MarkKind::Vote => {
-            put!(
-                path,
-                "M{} {}l{m1} {h}h-{w}z",
-                tenths(at.x),
-                tenths(at.y - m),
-                m1 = tenths(m),
-                h = tenths(1.75 * m),
-                w = tenths(2.0 * m)
-            );
+    }
+
+    /// Returns whether the shape covers a point when its centre is `at`. A cross covers nothing.
+    fn contains(self, at: Point, point: Point) -> bool {
+        let (x, y) = ((point.x - at.x).abs(), point.y - at.y);
+        match self {
+            Self::Rectangle { wide, high, .. } => x <= wide && y.abs() <= high,
+            Self::Triangle(size) => (x..=size).contains(&((y + size) / TRIANGLE_HEIGHT)),
+            Self::Diamond(radius) => x + y.abs() <= radius,
+            Self::Circle(radius) => at.distance(point) <= radius,
+            Self::Cross(_) => false,
         }
-        MarkKind::Payment | MarkKind::PaymentReply => {
-            let r = tenths(if mark.kind == MarkKind::Payment { 1.35 * m } else { m });
-            let top = at.y - if mark.kind == MarkKind::Payment { 1.35 * m } else { m };
-            put!(path, "M{} {}l{r} {r}l-{r} {r}l-{r}-{r}z", tenths(at.x), tenths(top));
-        }
-        MarkKind::Heartbeat | MarkKind::HeartbeatReply => circle(path, at, 0.36 * m),
-        MarkKind::Lost => {
-            let (x, y) = (tenths(at.x - 0.5 * m), tenths(at.y - 0.5 * m));
-            put!(path, "M{x} {y}l{m} {m}m0-{m}l-{m} {m}", m = tenths(m));
+    }
+
+    fn draw(self, path: &mut String, at: Point) {
+        match self {
+            Self::Rectangle { wide, high, corner } => square(path, at, wide, high, corner),
+            Self::Triangle(size) => {
+                let (x, y) = (tenths(at.x), tenths(at.y - size));
+                let (w, h) = (tenths(2.0 * size), tenths(TRIANGLE_HEIGHT * size));
+                put!(path, "M{x} {y}l{} {h}h-{w}z", tenths(size));
+            }
+            Self::Diamond(radius) => {
+                let (x, y, r) = (tenths(at.x), tenths(at.y - radius), tenths(radius));
+                put!(path, "M{x} {y}l{r} {r}l-{r} {r}l-{r}-{r}z");
+            }
+            Self::Circle(radius) => circle(path, at, radius),
+            Self::Cross(size) => {
+                let (x, y, w) = (tenths(at.x - size), tenths(at.y - size), tenths(2.0 * size));
+                put!(path, "M{x} {y}l{w} {w}m0-{w}l-{w} {w}");
+            }
         }
     }
 }

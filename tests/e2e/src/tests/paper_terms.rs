@@ -18,12 +18,17 @@ const SEND_BLOCK: &str = "
       await frame(); await frame();
     })();";
 
-/// Script that returns the viewport position of a message that matches a selector.
+/// Script that returns the center of a message that matches a selector, in the viewport. Messages
+/// share a path, so it measures a copy of the first one.
 const MESSAGE: &str = "
     const path = [...document.querySelectorAll(arguments[0])].find((it) => it.getAttribute('d'));
-    const pane = document.querySelector('#picture').getBoundingClientRect();
-    const at = path?.getPointAtLength(0);
-    return at && [pane.x + at.x, pane.y + at.y];";
+    if (!path) return null;
+    const first = path.cloneNode();
+    first.setAttribute('d', path.getAttribute('d').split('z')[0]);
+    path.after(first);
+    const box = first.getBoundingClientRect();
+    first.remove();
+    return [box.x + box.width / 2, box.y + box.height / 2];";
 
 async fn tap_message(page: &Page, selector: &str) {
     let position = async || {

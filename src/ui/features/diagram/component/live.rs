@@ -4,9 +4,11 @@
 use super::paint::Painter;
 use crate::base::{ServerId, shared_sort};
 use crate::sim::{Action, Simulation, World};
+use crate::trace::MessageId;
 use crate::ui::features::diagram::controls::{Ask, Controls, Sign, signs};
 use crate::ui::features::diagram::geometry::Point;
 use crate::ui::features::diagram::regroup::Destination;
+use crate::ui::features::diagram::shapes::message_at;
 use crate::ui::features::diagram::{ClusterDiagram, Emphasis, Motion, PageContext, Placement};
 use crate::ui::model::selection::{Selection, ViewState};
 use crate::ui::platform::browser;
@@ -28,6 +30,8 @@ pub struct LiveDiagram {
     painter: Painter,
     diagram: Option<Rc<ClusterDiagram>>,
     motion: Motion,
+    /// The selected message, as last painted.
+    selected: Option<MessageId>,
     /// The servers' current positions.
     placements: Vec<Placement>,
     /// While a layout change is animated: the starting positions and the start time.
@@ -48,6 +52,7 @@ impl LiveDiagram {
             painter: Painter::new(name),
             diagram: None,
             motion: Motion::default(),
+            selected: None,
             placements: Vec::new(),
             animation: None,
             drag: None,
@@ -111,11 +116,11 @@ impl LiveDiagram {
             self.needs_repaint = false;
         }
         self.motion = Motion::of(simulation, &diagram);
-        let selected = match view_state.selection {
+        self.selected = match view_state.selection {
             Some(Selection::Message(message)) => Some(message),
             _ => None,
         };
-        self.painter.paint_motion(&diagram, &self.placements, &self.motion, selected);
+        self.painter.paint_motion(&diagram, &self.placements, &self.motion, self.selected);
         self.animation.is_some()
     }
 
@@ -138,7 +143,7 @@ impl LiveDiagram {
     /// Returns the message, or else the link, at a point.
     pub fn hit(&self, at: Point, reach: f64) -> Option<Selection> {
         let diagram = self.diagram.as_deref()?;
-        let message = self.motion.nearest(at, reach, diagram, &self.placements);
+        let message = message_at(at, reach, diagram, &self.placements, &self.motion, self.selected);
         message.map(Selection::Message).or_else(|| {
             let reach = reach.min(LINK_HIT_RADIUS);
             diagram

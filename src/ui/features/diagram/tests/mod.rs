@@ -6,6 +6,7 @@ mod cards;
 mod figure;
 mod lies;
 mod overlap;
+mod press;
 
 use super::{ClusterDiagram, Emphasis, Motion};
 use crate::base::ServerId;
