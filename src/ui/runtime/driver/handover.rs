@@ -35,10 +35,12 @@ pub fn listen(runtime: &Runtime) {
 impl Driver {
     /// Stops saving, because buffered writes could not be stored.
     pub(super) fn report_failed_batch(&mut self, error: &DiskError) {
-        let reason = if storage::is_superseded() {
-            Banner::Superseded
-        } else {
-            Banner::WriteFailed { why: error.to_string() }
+        let reason = match error {
+            _ if storage::is_superseded() => Banner::Superseded,
+            DiskError::Full { .. } => {
+                Banner::WriteFailed { why: "this site’s storage is full".into() }
+            }
+            DiskError::Blocked { why } => Banner::WriteFailed { why: why.clone() },
         };
         self.session.stop_saving(reason);
         self.refresh();

@@ -79,7 +79,7 @@ pub async fn half_a_batch_of_writes_is_rolled_back(page: &Page) {
     let shown = page.commit_index().await;
     page.run(FAIL, vec![]).await;
     page.sidebar().shows("won’t be saved").await;
-    page.sidebar().shows("there is no room for 'raftbank/S3/state'").await;
+    page.sidebar().shows("this site’s storage is full").await;
     // The stored commit index may lag by the blocks that were being replicated.
     assert!(recover(page).await + 5 >= shown);
 }
