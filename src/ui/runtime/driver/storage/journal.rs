@@ -12,6 +12,7 @@ use crate::disk::layout::Key;
 use crate::disk::{DiskError, LocalStorageDisk, Write};
 use crate::ui::features::sidebar::banner::Banner;
 use crate::ui::platform::browser;
+use crate::ui::runtime::driver::playback::FAST_FORWARD_WORK_MS;
 use crate::ui::runtime::session::STEP_KEY;
 use gloo_timers::future::TimeoutFuture;
 use js_sys::{Array, Date, Promise};
@@ -22,6 +23,7 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 /// The time from a batch's first change until it is written. A frame at top speed takes longer, so
 /// its changes are sent to IndexedDB before it is drawn, unless two batches are still in flight.
 const GATHER_MS: u32 = 40;
+const _: () = assert!((GATHER_MS as f64) < FAST_FORWARD_WORK_MS);
 
 /// The interval between checks for a deleted bank.
 const POLL_INTERVAL_MS: u32 = 1000;
