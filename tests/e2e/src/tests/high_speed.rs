@@ -121,30 +121,37 @@ pub async fn patched_drawings_equal_new_ones(page: &Page) {
     const PLAY: &str = "return (async () => {
           for (let round = 0; round < 25; round++) await raftbank.run(130);
         })()";
-    /// Lists every node of the servers, the clients and the open view, with its sorted attributes.
+    /// Lists every node below a selector, with its sorted attributes.
     const NODES: &str = "
-        const nodes = document.querySelectorAll(':is([data-server], [data-client], .plot, .diagram > svg) *');
+        const nodes = document.querySelectorAll(`${arguments[0]} *`);
         const attributes = (node) => [...node.attributes].map((it) => `${it.name}=${it.value}`).sort();
         return [...nodes].map((it) => [it.namespaceURI, it.nodeName, attributes(it), it.textContent].join())";
     start_load(page).await;
-    for (view, action) in
-        [("Ledger", "isolate S1"), ("Space-time", "crash S2"), ("History", "heal")]
-    {
+    for (view, drawing, action) in [
+        ("Ledger", ".plot", "isolate S1"),
+        ("Space-time", ".diagram > svg", "crash S2"),
+        ("History", ".diagram > svg", "heal"),
+    ] {
+        let nodes = async |selector: &str| page.run(NODES, vec![selector.into()]).await;
         page.open_tab(view).await;
         page.run("raftbank.act(arguments[0])", vec![action.into()]).await;
         page.run(PLAY, vec![]).await;
         let settle =
             "return new Promise((done) => setTimeout(() => requestAnimationFrame(done), 800))";
         page.run(settle, vec![]).await;
-        let patched = page.run(NODES, vec![]).await;
-        assert!(patched.as_array().is_some_and(|nodes| nodes.len() > 100), "{patched}");
+        let mut patched = Vec::new();
+        for selector in ["[data-server]", "[data-client]", drawing] {
+            let found = nodes(selector).await;
+            assert_ne!(found, json!([]), "nothing is drawn in {selector} while {view} is open");
+            patched.push((selector, found));
+        }
         // Learn replaces the bank's elements, so they are made anew afterwards.
         page.button("Learn").click().await;
         page.region("Learn").appears().await;
         page.button("Learn").click().await;
-        page.wait_until(&format!("a new {view} is the same"), async || {
-            page.run(NODES, vec![]).await == patched
-        })
-        .await;
+        for (selector, patched) in patched {
+            let description = format!("a new {selector} is the same while {view} is open");
+            page.wait_until(&description, async || nodes(selector).await == patched).await;
+        }
     }
 }
