@@ -1,14 +1,19 @@
 //! Starts a WebDriver server (chromedriver, geckodriver or WebKitWebDriver) and stops it on drop.
 
 use std::env;
+use std::fs;
 use std::io::{BufRead, BufReader};
 use std::net::{TcpListener, TcpStream};
 use std::process::{Child, Command, Stdio};
 use std::thread;
 use std::time::Duration;
+use tempfile::TempDir;
 
 /// A driver that chooses its own port can find it taken on IPv4 or IPv6, and then exits.
 const START_ATTEMPTS: usize = 3;
+
+/// A browser's child processes can still write to its profile while that is being removed.
+const REMOVAL_ATTEMPTS: usize = 20;
 
 /// A supported browser.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -24,6 +29,8 @@ pub struct Driver {
     /// The driver's process and, for WebKit, its X display.
     children: Vec<Child>,
     address: String,
+    /// Holds the browser's profiles, which a killed driver leaves behind. It is removed on drop.
+    temp_dir: TempDir,
 }
 
 impl Browser {
@@ -55,7 +62,8 @@ impl Driver {
     /// without announcing a port.
     fn try_start(browser: Browser, program: &str) -> Option<Self> {
         let (default_program, variable) = browser.driver();
-        let spawned = Command::new(program)
+        let temp_dir = TempDir::new().expect("the temporary folder is writable");
+        let spawned = command(program, &temp_dir)
             .arg("--port=0")
             .stdin(Stdio::null())
             .stdout(Stdio::piped())
@@ -79,7 +87,8 @@ impl Driver {
         };
         // Drain the output, because a full pipe would block the driver.
         thread::spawn(move || lines.map_while(Result::ok).for_each(drop));
-        Some(Self { browser, children: vec![child], address: format!("http://127.0.0.1:{port}") })
+        let address = format!("http://127.0.0.1:{port}");
+        Some(Self { browser, children: vec![child], address, temp_dir })
     }
 
     /// Starts WebKit's driver under Xvfb. WebKitGTK has no headless mode, and its driver does not
@@ -105,9 +114,10 @@ impl Driver {
             browser: Browser::WebKit,
             children: vec![xvfb],
             address: format!("http://{socket}"),
+            temp_dir: TempDir::new().expect("the temporary folder is writable"),
         };
         let display = display.and_then(Result::ok).expect("Xvfb names its display");
-        let spawned = Command::new(program)
+        let spawned = command(program, &driver.temp_dir)
             .arg(format!("--port={}", socket.port()))
             .env("DISPLAY", format!(":{display}"))
             // Without a graphics card, compositing takes a whole core.
@@ -144,7 +154,20 @@ impl Drop for Driver {
             let _ = child.kill();
             let _ = child.wait();
         }
+        for _ in 0..REMOVAL_ATTEMPTS {
+            if fs::remove_dir_all(&self.temp_dir).is_ok() {
+                break;
+            }
+            thread::sleep(Duration::from_millis(100));
+        }
     }
+}
+
+/// Returns a command whose temporary files go to `temp_dir`, on Unix and on Windows.
+fn command(program: &str, temp_dir: &TempDir) -> Command {
+    let mut command = Command::new(program);
+    command.env("TMPDIR", temp_dir.path()).env("TMP", temp_dir.path());
+    command
 }
 
 /// Parses the port from `ChromeDriver was started successfully on port 41123.` or from

@@ -5,6 +5,7 @@ mod accessibility;
 mod branches;
 mod chain_strip;
 mod classroom;
+mod cleanup;
 mod clients;
 mod compare;
 mod faults;
@@ -78,6 +79,7 @@ pub const OVER_PLAIN_HTTP: &[&str] =
 /// All tests. Each runs in Chromium.
 pub const TESTS: &[Test] = tests![
     finder::finder_agrees_with_chromium,
+    cleanup::a_stopped_driver_leaves_no_profile,
     layout::the_page_opens,
     layout::the_page_fits_its_window,
     layout::labels_do_not_overlap_in_a_large_cluster,
