@@ -37,7 +37,9 @@ use std::time::Duration;
 use tests::{FOR_EVERY_BROWSER, OVER_PLAIN_HTTP, TESTS, Test};
 use tokio::runtime::Runtime;
 
-const TEST_TIMEOUT: Duration = Duration::from_secs(180);
+/// Ends a test whose browser hangs. Each wait has its own timeout, so this one leaves a long test
+/// enough time on a busy machine.
+const TEST_TIMEOUT: Duration = Duration::from_secs(480);
 
 /// A trap that WebKit raises now and then, soon after the page has started: see `docs/limits.md`.
 /// The page has no unsafe code. If it overflows its stack, it does so in the second attempt too.
