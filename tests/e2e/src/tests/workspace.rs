@@ -170,10 +170,8 @@ const ADVANCE_LESSON: &str = "
 
 /// The charts read out their values at a selected moment, and can jump to it.
 pub async fn charts_show_values_and_jump_to_a_moment(page: &Page) {
-    page.set_real_time_speed().await;
-    page.leader().await;
-    page.run("raftbank.act('load 20/s'); return raftbank.run(25000).then(() => 0)", vec![]).await;
-    page.pause().await;
+    page.start_with(5, &[]).await;
+    page.run("raftbank.act('load 20/s'); return raftbank.run(27000).then(() => 0)", vec![]).await;
     page.open_tab("Charts").await;
     let charts = page.region("Workspace").find("application", "Charts of the run");
     let key = |key: Key| char::from(key).to_string();
