@@ -150,9 +150,12 @@ fn a_failure_repeats_byte_for_byte_and_check_agrees() {
 #[ignore = "needs Node.js; `cargo xtask test` runs it"]
 fn the_result_does_not_depend_on_the_jobs() {
     let folder = Folder::with_raft();
+    // Shrinking has a time limit, so this must be a failure that shrinks quickly.
     let search =
-        |jobs| folder.test(&format!("--lockstep --jobs {jobs} -- node raft.mjs votes-twice"), 1);
-    assert_eq!(search(1)["failure"], search(3)["failure"]);
+        |jobs| folder.test(&format!("--lockstep --jobs {jobs} -- node raft.mjs reads-locally"), 1);
+    let failure = search(1)["failure"].take();
+    assert!(failure["seed"].as_u64() > Some(0), "earlier seeds pass: {failure}");
+    assert_eq!(failure, search(3)["failure"]);
 }
 
 #[test]
