@@ -1,32 +1,19 @@
 //! Raftbank's engine: a replicated bank and its simulation, without I/O.
 //!
-//! Read the modules in the order in which a transfer passes through them. A [`client`] sends a
-//! request over the [`channel`] to a [`server`]. There the [`bank`] executes it, the [`chain`]
-//! mines it into a block, Raft replicates the block and the [`disk`] stores it. Messages are signed
-//! with [`sign`], and an [`audit`] proves which server lied.
+//! This crate holds [`scenario`], which is a run written as text, and gathers the crates below it:
 //!
-//! [`sim`] runs all of that in virtual time, and an [`action`] is the only outside input. The
-//! [`trace`] records each event, [`check`] verifies invariants over the trace, and [`why`] explains
-//! it. A [`scenario`] is a run written as text.
+//! | crate | modules |
+//! |---|---|
+//! | `raftbank-bank` | a [`client`] sends a request over the [`channel`] to a [`server`], where the [`bank`] executes it, the [`chain`] mines it and the [`disk`] stores it; [`sign`] and [`audit`] prove which server lied |
+//! | `raftbank-sim` | [`sim`] runs the bank in virtual time, an [`action`] is its only input, the [`trace`] records each event, and [`check`] verifies invariants |
+//! | `raftbank-why` | [`why`] explains the present state |
 
-pub mod action;
-pub mod audit;
-pub mod bank;
-pub mod base;
-pub mod chain;
-pub mod channel;
-pub mod check;
-pub mod client;
-
-pub mod disk;
 mod legacy;
 pub mod scenario;
-pub mod server;
-pub mod sign;
-pub mod sim;
-pub mod trace;
-pub mod why;
+
+pub use raftbank_bank::{audit, bank, base, chain, channel, client, disk, server, sign};
+pub use raftbank_sim::{action, check, sim, trace};
+pub use raftbank_why as why;
 
 use raftbank_input as input;
 use raftbank_raft as raft;
-use raftbank_view as view;

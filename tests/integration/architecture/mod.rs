@@ -11,8 +11,9 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 #[test]
-fn the_engine_keeps_its_layers() {
-    check_layers(&sources("crates/engine/src", ""));
+fn the_bank_and_the_simulation_keep_their_layers() {
+    check_layers(&sources("crates/bank/src", ""));
+    check_layers(&sources("crates/sim/src", ""));
 }
 
 /// A `:has()` on the bank's root makes Chromium restyle much of the page whenever a node is added.

@@ -3,7 +3,7 @@
 
 use super::scan::{CratePath, Token, crate_paths, tokens};
 
-/// The engine's modules, each with those that it may import besides [`EVERYWHERE`].
+/// The modules of the bank and the simulation, each with those that it may import besides [`EVERYWHERE`].
 const ENGINE: &[(&str, &str)] = &[
     ("base", ""),
     ("sign", ""),
@@ -18,11 +18,6 @@ const ENGINE: &[(&str, &str)] = &[
     ("trace", "raft sign bank chain disk channel client server action"),
     ("check", "raft sign bank chain audit disk client server action trace"),
     ("sim", "raft view sign bank chain audit disk channel client server action trace check"),
-    ("why", "raft view sign bank chain audit disk channel client server action trace sim"),
-    (
-        "scenario",
-        "raft view sign bank chain audit disk channel client server action trace check sim why",
-    ),
 ];
 
 /// Modules that any module of the engine may import.

@@ -6,7 +6,8 @@ use std::path::Path;
 use std::{fs, io};
 
 /// The crates with bugs, and those that they depend on.
-const CRATES: [&str; 6] = ["engine", "input", "nakamoto", "raft", "text", "view"];
+const CRATES: [&str; 9] =
+    ["bank", "engine", "input", "nakamoto", "raft", "sim", "text", "view", "why"];
 
 /// The start of the copy's manifest. The release profile has all checks on, and panics unwind.
 const MANIFEST: &str = r#"[workspace]

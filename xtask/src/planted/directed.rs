@@ -14,18 +14,19 @@ pub struct DirectedTest {
     pub name: &'static str,
 }
 
+const BANK: &[&str] = &["--package", "raftbank-bank", "--lib"];
 const ENGINE: &[&str] = &["--package", "raftbank-engine", "--lib"];
 const RAFT_CORE: &[&str] = &["--package", "raftbank-raft", "--test", "raft_core"];
 
 pub const DIRECTED_TESTS: &[DirectedTest] = &[
     DirectedTest {
         bug: "commit-counts-learners",
-        target: ENGINE,
+        target: BANK,
         name: "sign::tests::a_commit_covers_what_a_majority_has_on_the_chain",
     },
     DirectedTest {
         bug: "parent-hash-unchecked",
-        target: ENGINE,
+        target: BANK,
         name: "chain::verify::tests::a_block_must_link_to_its_parent",
     },
     DirectedTest {

@@ -28,7 +28,7 @@ impl Scenario {
     /// earlier release.
     pub fn namesake(&self) -> Option<&'static Entry> {
         let title = self.title().unwrap_or_default().trim();
-        let released = legacy::scenario::challenge_with_former_claim(&self.claim);
+        let released = legacy::challenge_with_former_claim(&self.claim);
         let fits = |it: &&Entry| {
             it.title.eq_ignore_ascii_case(title)
                 || it.summary == self.claim

@@ -62,4 +62,4 @@ pub use statement::{LONGEST_RUN, PATIENCE, Statement};
 pub use submission::{Grade, Grading, Submission, SubmissionError};
 pub use view::View;
 
-pub use crate::legacy::scenario::*;
+pub use crate::legacy::*;

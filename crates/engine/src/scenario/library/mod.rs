@@ -107,6 +107,6 @@ impl Chapter {
 
 /// Finds an entry by name or title, including those of earlier releases.
 pub fn find(name: &str) -> Option<&'static Entry> {
-    let name = crate::legacy::scenario::lesson_with_former_title(name).unwrap_or(name);
+    let name = crate::legacy::lesson_with_former_title(name).unwrap_or(name);
     LIBRARY.iter().chain(archive::ARCHIVE).find(|entry| entry.name == name || entry.title == name)
 }

@@ -1,0 +1,13 @@
+//! Everything that exists only for earlier releases.
+//!
+//! Most modules here forward released names to their current ones. The public module of the same
+//! name re-exports them, and the rest of the bank does not use them. [`server`] keeps the released
+//! wording of disk errors, on which the seals of released runs depend.
+
+mod audit;
+pub(crate) mod chain;
+mod channel;
+pub(crate) mod disk;
+mod fields;
+pub(crate) mod server;
+pub mod sort;

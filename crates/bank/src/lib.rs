@@ -1,0 +1,16 @@
+#![doc = include_str!("../README.md")]
+
+pub mod audit;
+pub mod bank;
+pub mod base;
+pub mod chain;
+pub mod channel;
+pub mod client;
+pub mod disk;
+mod legacy;
+pub mod server;
+pub mod sign;
+mod text;
+
+use raftbank_input as input;
+use raftbank_raft as raft;

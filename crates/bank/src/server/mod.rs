@@ -1,0 +1,469 @@
+//! One replica of the bank: the Raft core, the chain, the ledger, the mempool and the miner.
+//!
+//! A [`Server`] is sans-IO. Its behaviour depends only on its disk contents, its timestamped inputs
+//! and its seed. It never reads a clock, opens a file or sends a packet. Instead, each input may
+//! add to its [`Output`], which the simulator takes and executes.
+//!
+//! # Life of a transfer
+//!
+//! 1. A request can arrive at any server ([`requests`]). An invalid one is rejected at once. A
+//!    valid one is relayed to the leader, or held until a leader is known.
+//! 2. The leader queues it in the [`mempool`] and executes it on the ledger at its tip
+//!    ([`ledgers`]).
+//! 3. It mines a block that contains the transaction *and its outcome* ([`mining`]).
+//! 4. It proposes the block to [`raft`](crate::raft). Followers verify the block before they append
+//!    it ([`replication`]).
+//! 5. Once the block is committed and applied, the leader replies.
+//!
+//! # Outcomes are part of the block
+//!
+//! Whether a transfer has sufficient funds depends on its position in the chain. A leader that
+//! refused it from its own ledger could be wrong in two ways: that ledger may include blocks that
+//! never commit, and a retry of the request may succeed later. So a refusal is stored in a block
+//! like a payment, and is reported only once that block is committed.
+//!
+//! # Durability
+//!
+//! State that Raft needs on disk is output as a [`Batch`] of writes. Messages and replies that
+//! depend on a batch are held back until [`Server::synced`] reports it durable. Batches are synced
+//! in order.
+//!
+//! # Snapshots
+//!
+//! A server periodically replaces the start of its chain with a [`Checkpoint`]: a block and the
+//! ledger after it ([`compaction`]). This is Raft's snapshot. It is stored under the key
+//! `snapshot`, sent to followers that need compacted blocks, and used as the starting point of
+//! recovery. A received checkpoint is verified before Raft sees its last chunk. [`storage`]
+//! documents the order of the writes, any prefix of which may survive a crash.
+//!
+//! # Membership changes
+//!
+//! A block may carry a membership. A leader that is asked for a change puts Raft's next step into
+//! the next block that it mines ([`work`]), and mines the block that leaves joint consensus as soon
+//! as Raft asks for it. A server that is not a member stays idle.
+//!
+//! # Signatures
+//!
+//! With [`Rule::Signatures`](crate::base::Rule::Signatures), servers sign their votes, blocks and
+//! acknowledgements and verify those of others ([`signing`]). Nothing is committed without a
+//! [`certificate`].
+//!
+//! # Caveats
+//!
+//! - Without signatures, a checkpoint proves neither its membership nor that its block was
+//!   committed; the follower trusts the leader. Of the blocks before a checkpoint, only their
+//!   effect on the ledger remains.
+//! - Blocks are verified on arrival and again at recovery, which re-executes all stored blocks.
+//! - A balance check that a follower forwarded is lost if the leader changes. Its client retries.
+
+mod certificate;
+mod checkpoint;
+mod compaction;
+mod excerpt;
+mod fact;
+mod ledgers;
+mod log_end;
+mod mempool;
+mod mining;
+mod packet;
+mod recovery;
+mod rejection;
+#[doc(hidden)]
+pub mod repair;
+mod replication;
+mod requests;
+mod setup;
+mod signing;
+pub(crate) mod storage;
+mod work;
+
+pub use checkpoint::{Checkpoint, CheckpointProof};
+pub use excerpt::excerpt_of_disk;
+pub use fact::Fact;
+pub use mempool::Mempool;
+pub use mining::Mining;
+pub use packet::{Packet, PacketKind};
+pub use recovery::Unreadable;
+pub use setup::{Keys, Limits, Setup, Timing, Work};
+pub use signing::MessageProof;
+#[doc(hidden)]
+pub use storage::image as disk_image;
+
+use crate::bank::{Ledger, RequestId};
+use crate::base::{Change, Endpoint, Hash, Index, Map, Membership, ServerId, Term, Time};
+use crate::chain::Block;
+use crate::disk::Write;
+use crate::raft::{ChangeRefused, Position, Raft, ReadId, Role, TransferRefused};
+use ledgers::Ledgers;
+use log_end::{Loss, RecordedState};
+use replication::Unsynced;
+use requests::Reads;
+use signing::Signing;
+use std::collections::VecDeque;
+use std::sync::Arc;
+use storage::Stored;
+
+/// One replica of the bank. Create it with [`Server::recover`].
+#[derive(Clone, Debug)]
+pub struct Server {
+    id: ServerId,
+    setup: Arc<Setup>,
+    raft: Raft<Block>,
+    ledgers: Ledgers,
+    mempool: Mempool,
+    mining: Option<Mining>,
+    reads: Reads,
+    /// Raft output that is held back until the disk has synced, oldest first.
+    unsynced: VecDeque<Unsynced>,
+    last_ticket: Ticket,
+    /// The latest snapshot. `None` if the log still starts at genesis.
+    checkpoint: Option<Arc<Checkpoint>>,
+    /// A checkpoint that becomes the next snapshot once `keep_behind` more blocks are applied.
+    pending_snapshot: Option<Arc<Checkpoint>>,
+    /// A snapshot that was just installed, and its sender, until it is reported to the trace.
+    installed: Option<(ServerId, Arc<Checkpoint>)>,
+    /// The membership after the last applied block.
+    applied_membership: Membership,
+    /// The membership last reported to the trace.
+    membership: Membership,
+    /// The membership that this leader was asked to change to, until its block is mined.
+    target: Option<Membership>,
+    /// The range of blocks that were handed to the disk.
+    stored: Stored,
+    recorded: RecordedState,
+    /// The log damage found at startup, and the position that the log must reach to make up for it.
+    loss: Option<(Loss, Position)>,
+    /// The least up-to-date log that it would vote for until its lost blocks were refilled.
+    vote_threshold: Option<Position>,
+    /// The ledgers after blocks that were just verified or mined, by block hash. They move to
+    /// `ledgers` when Raft appends the blocks.
+    verified: Map<Hash, Ledger>,
+    reported: ReportedState,
+    /// Signing state, if signatures are enabled.
+    signing: Option<Signing>,
+    output: Output,
+}
+
+/// The sequence number of a batch of writes. Batches must be synced in this order.
+pub type Ticket = u64;
+
+/// Writes that must become durable together, in their order.
+#[derive(Clone, Debug)]
+pub struct Batch {
+    /// The number to pass to [`Server::synced`] once the batch is durable.
+    pub ticket: Ticket,
+    pub writes: Vec<Write>,
+    /// Whether anything waits for this batch. If not, it may be written when the disk is idle.
+    pub must_sync: bool,
+}
+
+/// The effects that a server asks its caller to perform.
+#[derive(Clone, Debug, Default)]
+pub struct Output {
+    /// Writes for the disk.
+    pub batches: Vec<Batch>,
+    /// Messages for the channel.
+    pub sends: Vec<(Endpoint, Packet)>,
+    /// Events for the trace.
+    pub facts: Vec<Fact>,
+}
+
+impl Output {
+    /// Returns whether there are no writes, messages or events.
+    pub fn is_empty(&self) -> bool {
+        self.batches.is_empty() && self.sends.is_empty() && self.facts.is_empty()
+    }
+}
+
+/// The Raft state last reported to the trace, used to detect changes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct ReportedState {
+    term: Term,
+    vote: Option<ServerId>,
+    role: Role,
+    leader: Option<ServerId>,
+    /// The target of a leadership transfer in progress.
+    transferee: Option<ServerId>,
+    commit: Index,
+}
+
+impl Server {
+    /// Handles a message from the network.
+    pub fn receive(&mut self, from: Endpoint, packet: &Packet, now: Time) {
+        match (from, packet) {
+            (Endpoint::Server(peer), Packet::Raft(message, proof)) => {
+                self.step(peer, message, proof, now);
+            }
+            (Endpoint::Client(client), Packet::Request(request)) if request.id.client == client => {
+                self.admit(*request, 0, now);
+            }
+            (Endpoint::Server(_), Packet::Relay { request, hops }) => {
+                self.admit(*request, *hops, now)
+            }
+            // Ignore packets from the wrong kind of sender, and replies, which are meant for
+            // clients.
+            (
+                _,
+                Packet::Reply(..) | Packet::Raft(..) | Packet::Request(_) | Packet::Relay { .. },
+            ) => {}
+        }
+        self.drive(now);
+    }
+
+    /// Fires the timers that are due at `now`.
+    pub fn wake(&mut self, now: Time) {
+        self.raft.wake(now);
+        // A leader that has lost its quorum may just have stepped down.
+        if !self.is_leader() {
+            self.cancel_mining(now);
+        }
+        if let Some(block) = self.mining.as_mut().and_then(|mining| mining.wake(now)) {
+            self.propose(block, now);
+        }
+        self.drive(now);
+    }
+
+    /// Forces an election timeout now. An ordinary election follows.
+    pub fn nudge(&mut self, now: Time) {
+        self.raft.campaign(now);
+        self.drive(now);
+    }
+
+    /// Asks this leader to change the membership, starting with its next block. If the voters
+    /// change, that block carries a joint membership; once it is committed, a separate block
+    /// carries `target`.
+    ///
+    /// # Errors
+    /// If this change is not possible now. The server's state is then unchanged.
+    pub fn change_membership(
+        &mut self,
+        target: Membership,
+        now: Time,
+    ) -> Result<(), ChangeRefused> {
+        self.raft.plan_change(&target)?;
+        let is_exclusive = self.setup.rules.has(Change::RetryReconfiguration);
+        if is_exclusive && self.target.as_ref().is_some_and(|wanted| *wanted != target) {
+            return Err(ChangeRefused::UnderWay(self.raft.last_index().next()));
+        }
+        self.target = Some(target);
+        self.drive(now);
+        Ok(())
+    }
+
+    /// Gives up the requested membership change, if its first block is not in the log yet.
+    #[doc(hidden)]
+    pub fn withdraw_membership_change(&mut self, now: Time) {
+        let is_mining_it = self.mining.as_ref().is_some_and(|mining| {
+            mining.candidate().body().membership.is_some() && self.raft.due_membership().is_none()
+        });
+        if is_mining_it {
+            self.cancel_mining(now);
+        }
+        self.target = None;
+        self.drive(now);
+    }
+
+    /// Returns the membership that this leader was asked for, until it has proposed the change.
+    #[doc(hidden)]
+    pub fn requested_membership(&self) -> Option<&Membership> {
+        self.target.as_ref()
+    }
+
+    /// Asks this leader to transfer its leadership. It stops mining until the transfer ends.
+    ///
+    /// # Errors
+    /// If the transfer is not possible now. The server's state is then unchanged.
+    pub fn transfer_leadership(&mut self, to: ServerId, now: Time) -> Result<(), TransferRefused> {
+        self.raft.transfer_leadership(to, now)?;
+        self.output.facts.push(Fact::TransferBegan(to));
+        self.reported.transferee = Some(to);
+        self.drive(now);
+        Ok(())
+    }
+
+    /// Asks this server, if it leads, to transfer leadership to any responsive voter. See
+    /// [`Raft::hand_over`].
+    #[doc(hidden)]
+    pub fn hand_over(&mut self, now: Time) {
+        self.raft.hand_over(now);
+        self.drive(now);
+    }
+
+    /// Reports that all batches up to `ticket` are durable.
+    pub fn synced(&mut self, ticket: Ticket, now: Time) {
+        self.release_synced(ticket, now);
+        self.drive(now);
+    }
+
+    /// Returns the time at which [`Server::wake`] must next be called.
+    pub fn next_wake(&self) -> Option<Time> {
+        let mining = self.mining.as_ref().map(Mining::next_wake);
+        let timers = [self.raft.next_wake(), mining, self.reads.next_deadline()];
+        timers.into_iter().flatten().min()
+    }
+
+    /// Takes the effects that have accumulated since the last call.
+    pub fn take_output(&mut self) -> Output {
+        std::mem::take(&mut self.output)
+    }
+
+    pub fn id(&self) -> ServerId {
+        self.id
+    }
+
+    /// Returns whether this leader has a requested membership change that it has not proposed yet.
+    pub fn is_changing_membership(&self) -> bool {
+        self.target.is_some()
+    }
+
+    /// Returns the Raft core, for inspection.
+    pub fn raft(&self) -> &Raft<Block> {
+        &self.raft
+    }
+
+    /// Returns the ledger after all applied blocks.
+    pub fn committed_ledger(&self) -> &Ledger {
+        self.ledgers.committed()
+    }
+
+    /// Returns the ledger after the last block of the log, committed or not.
+    pub fn pending_ledger(&self) -> Ledger {
+        self.ledgers.at(self.raft.last_index(), |height| self.block(height))
+    }
+
+    /// Returns the index of the last applied block.
+    pub fn applied(&self) -> Index {
+        self.ledgers.applied()
+    }
+
+    /// Returns the queued requests.
+    pub fn mempool(&self) -> &Mempool {
+        &self.mempool
+    }
+
+    /// Returns the pending balance checks, each with its Raft read id.
+    pub fn waiting_reads(&self) -> impl Iterator<Item = (ReadId, RequestId)> {
+        self.reads.iter()
+    }
+
+    /// Returns the mining job in progress, if any.
+    pub fn mining(&self) -> Option<&Mining> {
+        self.mining.as_ref()
+    }
+
+    /// Returns the block at an index between [`Server::base`] and the tip, inclusive.
+    pub fn block_at(&self, height: Index) -> Option<&Block> {
+        let base = self.base_block();
+        if height == base.height() { Some(base) } else { self.raft.log().get(height) }
+    }
+
+    /// Returns the latest snapshot, if the log was compacted.
+    pub fn checkpoint(&self) -> Option<&Arc<Checkpoint>> {
+        self.checkpoint.as_ref()
+    }
+
+    /// Returns the index of the oldest block that it has: genesis, or the snapshot's block. The log
+    /// starts after it.
+    pub fn base(&self) -> Index {
+        self.base_block().height()
+    }
+
+    /// Returns the last block of the log.
+    pub fn tip(&self) -> &Block {
+        self.block(self.raft.last_index())
+    }
+
+    /// Returns the cluster-wide configuration.
+    pub fn setup(&self) -> &Setup {
+        &self.setup
+    }
+
+    fn block(&self, height: Index) -> &Block {
+        self.block_at(height).expect("the server asks only for blocks of its own log")
+    }
+
+    fn base_block(&self) -> &Block {
+        self.checkpoint.as_ref().map_or(&self.setup.genesis, |checkpoint| &checkpoint.block)
+    }
+
+    fn is_leader(&self) -> bool {
+        self.raft.role() == Role::Leader
+    }
+
+    /// Processes Raft's output, pending requests and mining after any input.
+    fn drive(&mut self, now: Time) {
+        self.report();
+        self.flush(now);
+        self.expire_reads(now);
+        self.dispatch_held_requests(now);
+        self.mine(now);
+        // A read or a proposal may have produced more Raft output.
+        self.report();
+        self.flush(now);
+    }
+
+    /// Reports changes of term, vote, role, leadership transfer and commit index to the trace.
+    fn report(&mut self) {
+        let before = self.reported;
+        let after = ReportedState::of(&self.raft);
+        let facts = &mut self.output.facts;
+        if after.term != before.term {
+            facts.push(Fact::EnteredTerm(after.term));
+        }
+        if after.vote != before.vote || after.term != before.term {
+            facts.extend(after.vote.map(|candidate| Fact::Voted(after.term, candidate)));
+        }
+        // A single-server cluster passes through the candidate role within one call.
+        let elected_at_once = after.role == Role::Leader
+            && (before.role != Role::Candidate || after.term != before.term);
+        let elected_at_once = elected_at_once && after.role != before.role;
+        if elected_at_once {
+            facts.push(Fact::BecameCandidate(after.term));
+        }
+        if after.role != before.role || after.term != before.term || after.leader != before.leader {
+            facts.push(match after.role {
+                Role::Follower => Fact::BecameFollower(after.term, after.leader),
+                Role::PreCandidate => Fact::BecamePreCandidate(after.term),
+                Role::Candidate => Fact::BecameCandidate(after.term),
+                Role::Leader => Fact::BecameLeader(after.term),
+            });
+        }
+        let still_leads = after.role == Role::Leader && after.term == before.term;
+        let given_up =
+            before.transferee.filter(|_| still_leads && after.transferee != before.transferee);
+        if self.setup.rules.has(Change::ReportFailedTransfer) {
+            facts.extend(given_up.map(Fact::TransferGivenUp));
+        }
+        facts.extend(
+            after.transferee.filter(|to| before.transferee != Some(*to)).map(Fact::TransferBegan),
+        );
+        if after.commit != before.commit {
+            facts.push(Fact::Committed(after.commit));
+        }
+        self.reported = after;
+    }
+}
+
+impl ReportedState {
+    fn of(raft: &Raft<Block>) -> Self {
+        Self {
+            term: raft.term(),
+            vote: raft.vote(),
+            role: raft.role(),
+            leader: raft.leader(),
+            transferee: raft.transferee(),
+            commit: raft.commit(),
+        }
+    }
+}
+
+#[cfg(test)]
+mod certificate_tests;
+#[cfg(test)]
+mod cluster_tests;
+#[cfg(test)]
+mod rules_tests;
+#[cfg(test)]
+mod signing_tests;
+#[cfg(test)]
+mod testing;

@@ -1,0 +1,128 @@
+//! Outside inputs to a simulated cluster (faults, client requests, administration), as data and as
+//! text.
+//!
+//! Users, scripts and chaos all produce the same [`Action`] values, the world executes them, and
+//! the trace records them. An action has one text form, which scenarios and run files use: `crash
+//! S1`, `Alice: transfer Bob 4 via S2`. `Display` writes it, and [`parse_action`] reads it back.
+//! Only the world knows whether an action is possible in its current state.
+//!
+//! The enum is released, so it cannot gain a variant. It is the stored form: build an `Action`, but
+//! match on its [`ActionKind`], which has a variant for the newer actions too.
+
+mod chaos;
+#[doc(hidden)]
+pub mod cursor;
+mod error;
+mod json;
+mod kind;
+mod load_rate;
+#[doc(hidden)]
+pub mod parse;
+mod print;
+mod trick;
+#[doc(hidden)]
+pub mod values;
+
+pub use crate::disk::order::Order as RepairOrder;
+pub use chaos::Chaos;
+pub use error::TextError;
+pub use kind::ActionKind;
+pub use load_rate::LoadRate;
+pub use parse::parse_action;
+pub use trick::Trick;
+
+use crate::bank::Operation;
+use crate::base::random::Ppm;
+use crate::base::{ClientId, Endpoint, Membership, MessageId, ServerId, Span};
+use crate::channel::{Groups, LinkSettings, Settings};
+
+/// An outside input to the world. Users, scripts and the page have no other way to affect a run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Action {
+    /// Crashes a server immediately. It loses everything but its disk.
+    Crash { server: ServerId },
+    /// Restarts a server that is down. It recovers from its disk.
+    Restart { server: ServerId },
+    /// Cuts a server's links to and from all other servers. Clients still reach it.
+    Isolate { server: ServerId },
+    /// Partitions the network into these groups, replacing any earlier partition.
+    Partition { groups: Groups },
+    /// Ends the partition, restores all cut links, and removes all per-link settings.
+    Heal,
+    /// Ends the partition, and leaves cut links as they are.
+    Unite,
+    /// Cuts one link in one direction.
+    Cut { from: Endpoint, to: Endpoint },
+    /// Restores one link in one direction.
+    Mend { from: Endpoint, to: Endpoint },
+    /// Makes a client submit a request.
+    Submit {
+        client: ClientId,
+        operation: Operation,
+        /// The server to try first. By default the client chooses.
+        via: Option<ServerId>,
+    },
+    /// Sets the network's delays and its loss, duplication and corruption rates.
+    Network { settings: Settings },
+    /// Overrides the settings of one link in one direction. `None` removes the override.
+    Link { from: Endpoint, to: Endpoint, settings: Option<LinkSettings> },
+    /// Alters the next append with blocks that arrives over this link. The hashes are recomputed,
+    /// but the block is not mined again.
+    Tamper { from: ServerId, to: ServerId },
+    /// Pauses a server's process. Its timers, incoming messages and disk completions wait.
+    Pause { server: ServerId },
+    /// Resumes a paused server, which at once handles everything that was waiting.
+    Resume { server: ServerId },
+    /// Changes the rate of a machine's clock from now on.
+    Clock {
+        server: ServerId,
+        /// Clock microseconds per million simulated microseconds: 1,000,000 is an accurate clock.
+        rate: Ppm,
+    },
+    /// Asks the leader to change the cluster's membership.
+    Members { membership: Membership },
+    /// Asks the leader to transfer its leadership.
+    TransferLeadership { to: ServerId },
+    /// Shuts a server down gracefully. A leader transfers its leadership first.
+    Stop { server: ServerId },
+    /// Makes a server snapshot its applied state and discard the blocks that the snapshot covers.
+    Snapshot { server: ServerId },
+    /// Drops a message in flight.
+    Drop { message: MessageId },
+    /// Delays a message in flight by this much.
+    Delay { message: MessageId, by: Span },
+    /// Duplicates a message in flight.
+    Duplicate { message: MessageId },
+    /// Fires a server's election timeout now. The election is an ordinary one.
+    Nudge { server: ServerId },
+    /// Sets a key on the disk of a server that is down, or removes the key if `value` is `None`.
+    /// Newer actions are stored in this form too, so build an edit with [`Action::edit`].
+    Edit { server: ServerId, key: String, value: Option<String> },
+    /// Sets the rate at which clients generate requests automatically, or switches that off.
+    Load { rate: LoadRate },
+    /// Sets the strength of random fault injection. Switching it off also ends the injected faults.
+    Chaos { strength: Chaos },
+    /// Fills a server's disk: the writes being synced are lost, and the server stops.
+    FillDisk { server: ServerId },
+    /// Adds one Byzantine behaviour to a server. `None` makes it honest again.
+    Lie { server: ServerId, trick: Option<Trick> },
+}
+
+impl Action {
+    /// Whether the action changes the network's connectivity, delays or loss.
+    pub fn changes_network(&self) -> bool {
+        use ActionKind::{Chaos, Cut, Heal, Isolate, Link, Mend, Network, Partition, Unite};
+        matches!(
+            self.kind(),
+            Isolate { .. }
+                | Partition { .. }
+                | Heal
+                | Unite
+                | Cut { .. }
+                | Mend { .. }
+                | Network { .. }
+                | Link { .. }
+                | Chaos { .. }
+        )
+    }
+}

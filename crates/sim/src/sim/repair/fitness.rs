@@ -1,0 +1,123 @@
+//! Decides which servers could vote or be elected despite their damaged disks, once every server is
+//! started, and repaired as far as that is possible without a leader.
+
+use crate::base::{Change, Map, Membership, Rule, ServerId, reached_by_quorum};
+use crate::chain::Block;
+use crate::raft::Position;
+use crate::server::Server;
+use crate::server::repair::Damage;
+use crate::sim::World;
+
+/// The part that a server can take in an election.
+#[derive(Clone, Debug)]
+pub enum Fitness {
+    /// Its log is intact.
+    Sound {
+        end: Position,
+        /// The last membership in its log.
+        members: Membership,
+        /// Whether it is a voter there, or was one before an uncommitted change.
+        may_campaign: bool,
+    },
+    /// The server lost blocks, and votes only for a log that ends at this position or later.
+    Short(Position),
+    /// The server cannot start, or votes for nobody.
+    Unfit,
+}
+
+impl World {
+    /// Returns the fitness of a server. For one that is down, this verifies its whole disk.
+    #[doc(hidden)]
+    pub fn fitness(&self, id: ServerId) -> Fitness {
+        self.server(id).map_or_else(|| self.fitness_on_disk(id), Fitness::of)
+    }
+
+    /// Returns the fitness that a server has after a crash, without its unsynced writes.
+    pub(crate) fn fitness_on_disk(&self, id: ServerId) -> Fitness {
+        let Some(node) = self.node(id) else { return Fitness::Unfit };
+        self.recover(id).ok().as_ref().map(Fitness::of).unwrap_or_else(|| {
+            let rules = self.config().rules;
+            match Damage::of(self.setup(), node.disk().image()) {
+                Damage::StateLost if node.is_unused => {
+                    self.fitness_with(id, &[], self.setup().membership.clone())
+                }
+                Damage::Salvageable { needs_leader_of: None, blocks, members, .. }
+                    if rules.has(Change::RecordLogEnd) =>
+                {
+                    self.fitness_with(id, &blocks, members)
+                }
+                Damage::Salvageable { refill_to: Some(end), .. }
+                    if rules.has(Change::SafeRepair) =>
+                {
+                    Fitness::Short(end)
+                }
+                _ => Fitness::Unfit,
+            }
+        })
+    }
+
+    /// Returns the fitness of every server.
+    #[doc(hidden)]
+    pub fn fitness_of_all(&self) -> Map<ServerId, Fitness> {
+        self.nodes.keys().map(|id| (*id, self.fitness(*id))).collect()
+    }
+
+    /// Whether any of these servers could win an election with the votes of the others.
+    #[doc(hidden)]
+    pub fn can_elect(&self, servers: &Map<ServerId, Fitness>) -> bool {
+        let compares_logs = self.config().rules.is_on(Rule::ElectionRestriction);
+        servers.values().filter_map(Fitness::candidacy).any(|(end, members)| {
+            reached_by_quorum(members, |id| match servers.get(&id) {
+                Some(Fitness::Sound { end: own, .. }) => *own <= end || !compares_logs,
+                Some(Fitness::Short(threshold)) => *threshold <= end,
+                Some(Fitness::Unfit) | None => false,
+            })
+        })
+    }
+
+    /// Returns the fitness of a server whose repair loses nothing.
+    fn fitness_with(&self, id: ServerId, blocks: &[Block], members: Membership) -> Fitness {
+        let last = blocks.last().unwrap_or(&self.setup().genesis);
+        let end = Position { term: last.term(), index: last.height() };
+        // The last change may be uncommitted, and may remove the server.
+        let may_campaign =
+            members.is_voter(id) || blocks.iter().any(|block| block.body().membership.is_some());
+        Fitness::Sound { end, members, may_campaign }
+    }
+}
+
+impl Fitness {
+    pub fn of(server: &Server) -> Self {
+        let raft = server.raft();
+        if raft.is_abstaining() {
+            return raft.vote_threshold().map_or(Self::Unfit, Self::Short);
+        }
+        let members = raft.membership().clone();
+        let committed = raft.membership_at(raft.commit()).1;
+        let may_campaign = members.is_voter(server.id()) || committed.is_voter(server.id());
+        Self::Sound { end: raft.log().last(), members, may_campaign }
+    }
+
+    /// Returns the log's end and the membership with which the server would campaign, if it can.
+    pub fn candidacy(&self) -> Option<(Position, &Membership)> {
+        match self {
+            Self::Sound { end, members, may_campaign: true } => Some((*end, members)),
+            _ => None,
+        }
+    }
+
+    /// Returns the end of an intact log.
+    pub fn sound_end(&self) -> Option<Position> {
+        let Self::Sound { end, .. } = self else { return None };
+        Some(*end)
+    }
+
+    /// Whether damage leaves the server a vote for the `best` intact log among the voters.
+    pub fn has_vote(&self, best: Option<Position>) -> bool {
+        match self {
+            Self::Sound { .. } => true,
+            Self::Short(threshold) => Some(*threshold) <= best,
+            Self::Unfit => false,
+        }
+    }
+}

@@ -1,0 +1,259 @@
+//! Repairs a server's damaged disk from the other servers, as an administrator would. Each step is
+//! an action in the trace.
+//!
+//! The state of a repair is an [`Order`], a record on the server's disk, so the repair continues after a
+//! power cut. The order also names the *seat* that the server returns to: voter, learner or non-member.
+//! This file takes requests and reports the stage; [`steps`] decides what comes next.
+//!
+//! # Only a confirmed leader counts
+//!
+//! A server that was paused or isolated may still believe that it leads, with old members and an
+//! old log. So the repair acts only on a leader that has committed a block of its own term, and
+//! whose term and committed log a quorum of undamaged servers has right now
+//! ([`World::confirmed_leader`]). As with a read (dissertation §6.4), that leader knows everything
+//! that is committed. The repair decides and erases in the same instant, so the confirmation cannot
+//! go stale in between.
+//!
+//! # A server that has its term and vote
+//!
+//! What cannot be read is removed, and the server starts. It then knows that it lost blocks, and
+//! abstains until a leader has refilled it; the Raft crate's `refill` module says why that is safe.
+//!
+//! Without a confirmed leader nothing is removed, since a damaged block may be the last copy. But
+//! if a running server's log reaches the damaged one's recorded end, the damaged server starts from
+//! what it can read, and may elect that server. The other keys stay until a leader is confirmed, or
+//! its log is complete again.
+//!
+//! # A server that lost its term and vote
+//!
+//! It may have voted in a term that it no longer knows, or acknowledged any block. So it must not
+//! come back as the same voter:
+//!
+//! 1. The others remove it from the cluster. That takes a quorum of undamaged servers; without one the
+//!    repair waits, and the disk stays as it is.
+//! 2. Its disk is emptied. It starts in the highest term that any other disk holds, and votes for
+//!    nobody until it has the leader's log, the removal included.
+//! 3. It joins as a learner, and becomes a voter once it has caught up. One that was no member
+//!    stays out.
+//!
+//! Each of these changes one seat of the committed membership. A change that is lost with its
+//! leader is never repeated, but worked out again from what the next leader has committed.
+//!
+//! The removal is committed by a quorum without it, after the loss. Every election or commit that
+//! it was part of has therefore either ended up in the log of that leader, or can no longer
+//! succeed. Its term makes it refuse older leaders, and abstaining keeps it out of elections among
+//! servers that still count on an older membership. If another disk is in a later term than the
+//! leader, that leader may be deposed; the server then starts one term above all of them, and waits
+//! for a block of that term or a later one.
+//!
+//! **With signatures on**, it always does so, and is never convicted. A voter enters the term of
+//! whoever asks for a pre-vote, so a server campaigns at most one term above what a quorum has on
+//! disk. Everything that it signed is thus of its new term or an earlier one. From now on it
+//! acknowledges no block of an earlier term, and votes only in later ones, for logs that end in its
+//! new term or later. This bound needs the pre-vote rule, and voters that tell the truth about
+//! their term.
+//!
+//! # A disk that was never used
+//!
+//! Its server has voted for nobody and acknowledged nothing, so it starts as a new one. That is
+//! known only in a run that began with all disks empty.
+//!
+//! # The administrator's request wins
+//!
+//! A requested membership change sets the seat in which each repair ends, and repairs wait until it
+//! is done ([`staging`]). A cancelled repair keeps its seat for the next repair, until the
+//! administrator requests a membership.
+
+mod fitness;
+mod staging;
+mod steps;
+
+pub use fitness::Fitness;
+
+use super::{ActError, Action, World};
+use crate::base::{Change, ServerId};
+use crate::chain::Block;
+use crate::disk::Write;
+use crate::disk::order::{ORDER_KEY, Order, Seat, Step};
+use crate::server::Server;
+use crate::server::repair::{Damage, order_on, writes_for};
+use crate::trace::{EventId, EventKind};
+
+/// A repair in progress.
+#[derive(Clone, Debug)]
+pub(crate) struct Repair {
+    pub order: Order,
+    /// The damage on the disk, until the next step is decided.
+    pub damage: Option<Damage>,
+    /// The event that requested the repair, or that found its order at the start of the run.
+    pub cause: Option<EventId>,
+}
+
+/// The stage of a repair.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum RepairStage {
+    /// The repair waits for a leader with a quorum of undamaged servers. The disk is untouched.
+    NeedsLeader,
+    /// The server lost its term and vote, and the others are removing it from the members.
+    Leaving,
+    /// The server has an empty disk, and is joining or catching up as a learner.
+    Learning,
+    /// The server has caught up, and is becoming a voter again.
+    Promoting,
+}
+
+impl World {
+    /// Returns the stage of a server's repair, if there is one. A server that only lacks blocks
+    /// needs none once it is up: see [`Raft::is_abstaining`](crate::raft::Raft::is_abstaining).
+    pub fn repair_stage(&self, id: ServerId) -> Option<RepairStage> {
+        let repair = self.repairs.get(&id)?;
+        let leader = self.leader().map(|leader| self.running_server(leader));
+        let is_voter = leader.is_some_and(|leader| leader.raft().membership().is_voter(id));
+        let can_remove =
+            || leader.is_some() && !self.has_safe_repair() || self.confirmed_leader().is_some();
+        match (repair.order.step, &repair.damage, repair.order.rejoin) {
+            (Step::Requested, Some(Damage::StateLost), _) if can_remove() => {
+                Some(RepairStage::Leaving)
+            }
+            (Step::Requested, ..) => Some(RepairStage::NeedsLeader),
+            (.., None) => None,
+            (.., Some(Seat::Outsider)) if self.has_safe_repair() => None,
+            _ if is_voter => Some(RepairStage::Promoting),
+            _ => Some(RepairStage::Learning),
+        }
+    }
+
+    /// Whether this run's engine revision supports repairs, and no request for this server is
+    /// waiting.
+    pub fn can_repair(&self, id: ServerId) -> bool {
+        let is_waiting = self.repairs.get(&id).is_some_and(|it| it.order.step == Step::Requested);
+        !is_waiting && self.check_repair(id).is_ok()
+    }
+
+    /// Returns the orders of all repairs in progress, and of the cancelled ones.
+    pub(super) fn repair_orders(&self) -> impl Iterator<Item = (ServerId, Order)> {
+        self.nodes.keys().filter_map(|id| {
+            let running = self.repairs.get(id).map(|repair| repair.order);
+            Some((*id, running.or_else(|| self.cancelled_order(*id))?))
+        })
+    }
+
+    /// Returns the order that a cancelled repair has left on a server's disk, if any.
+    #[doc(hidden)]
+    pub fn cancelled_order(&self, id: ServerId) -> Option<Order> {
+        let order = order_on(self.setup(), self.nodes[&id].disk().image());
+        order.filter(|order| order.step == Step::Cancelled)
+    }
+
+    pub(super) fn has_safe_repair(&self) -> bool {
+        self.config().rules.has(Change::SafeRepair)
+    }
+
+    pub(super) fn check_repair(&self, id: ServerId) -> Result<(), ActError> {
+        self.check_server(id)?;
+        if !self.config().rules.has(Change::RecordLogEnd) {
+            return Err(ActError::other(
+                "an older engine wrote this run, and it cannot repair servers",
+            ));
+        }
+        Ok(())
+    }
+
+    pub(super) fn check_cancel_repair(&self, id: ServerId) -> Result<(), ActError> {
+        self.check_server(id)?;
+        if !self.has_safe_repair() {
+            return Err(ActError::other(
+                "an older engine wrote this run, and it cannot cancel a repair",
+            ));
+        }
+        match self.repair_stage(id) {
+            Some(_) => Ok(()),
+            None => Err(ActError::other(format!("no repair of {id} is in progress"))),
+        }
+    }
+
+    /// Crashes the server and writes the request to its disk. It keeps the seat to return to, since
+    /// an earlier repair may have removed the server from the cluster.
+    pub(super) fn request_repair(&mut self, id: ServerId, cause: EventId) {
+        self.act_internally(Action::Crash { server: id }, Some(cause));
+        let earlier = self.repairs.remove(&id).map(|repair| repair.order);
+        let rejoin = earlier.or(self.cancelled_order(id)).and_then(|order| order.rejoin);
+        self.write_order(id, Some(Order { rejoin, ..Order::REQUEST }), cause);
+        self.restage_requested_members(cause);
+    }
+
+    pub(super) fn cancel_repair(&mut self, id: ServerId, cause: EventId) {
+        let keeps_seat = self.config().rules.has(Change::KeepCancelledSeat);
+        let left = match self.repairs[&id].order {
+            // A server that is running with unreadable keys on its disk needs its order to start
+            // again.
+            Order { step: Step::Refill, .. } => Some(Order { step: Step::Refill, rejoin: None }),
+            Order { rejoin: rejoin @ Some(_), .. } if keeps_seat => {
+                Some(Order { step: Step::Cancelled, rejoin })
+            }
+            _ => None,
+        };
+        self.take_step(id, left, Some(cause));
+    }
+
+    /// Records a step and executes it, even while the server is up.
+    fn take_step(&mut self, id: ServerId, order: Option<Order>, cause: Option<EventId>) {
+        let order = order.or(self.has_only_order(id).then_some(Order::ENDED));
+        let event = self.record(cause, EventKind::Acted(Action::set_order(id, order).into()));
+        self.write_order(id, order, event);
+    }
+
+    /// Whether a disk would be empty without its order, and so look like a new one after a power
+    /// cut.
+    fn has_only_order(&self, id: ServerId) -> bool {
+        self.nodes[&id].disk().image().keys().all(|key| &**key == ORDER_KEY)
+    }
+
+    /// Replaces the order on a disk, and immediately erases whatever the order says to erase.
+    pub(super) fn write_order(&mut self, id: ServerId, order: Option<Order>, cause: EventId) {
+        let image = self.nodes[&id].disk().image();
+        let erasure = order.filter(|order| order.step.erases() && self.has_safe_repair());
+        let writes = erasure.and_then(|order| writes_for(self.setup(), image, order).ok());
+        let write =
+            order.map_or(Write::remove(ORDER_KEY), |it| Write::put(ORDER_KEY, it.to_string()));
+        self.edit(id, &writes.unwrap_or(vec![write]), cause);
+    }
+
+    /// Updates the repair state from a server's disk, after an edit or an attempt to start.
+    pub(super) fn sync_repair_state(&mut self, id: ServerId, cause: Option<EventId>) {
+        let node = &self.nodes[&id];
+        let order = order_on(self.setup(), node.disk().image());
+        let order = order.filter(|order| order.step != Step::Cancelled);
+        // A server that starts with such an order replaces it by itself.
+        let is_done = |order: &Order| order.step.erases() || !self.has_safe_repair();
+        let order = match order {
+            Some(order) if node.server().is_some() && is_done(&order) => order.after_start(),
+            order => order,
+        };
+        let requested = order.filter(|order| order.step == Step::Requested);
+        let damage = requested.map(|_| Damage::of(self.setup(), node.disk().image()));
+        // Without a cause, a step would look like an administrator's request in the trace.
+        let cause = cause.or(self.has_safe_repair().then_some(self.last_event));
+        let cause = self.repairs.remove(&id).map_or(cause, |repair| repair.cause);
+        self.repairs.extend(order.map(|order| (id, Repair { order, damage, cause })));
+    }
+
+    /// Takes the next step of each repair that can proceed.
+    pub(super) fn advance_repairs(&mut self) {
+        match self.repairs.is_empty() {
+            true => {}
+            false if self.has_safe_repair() => self.advance_safe_repairs(),
+            false => self.advance_revision_2_repairs(),
+        }
+    }
+}
+
+/// Whether a server has a different block with the same index and term. Raft would never replace
+/// it.
+pub(crate) fn contradicts(blocks: &[Block], server: &Server) -> bool {
+    blocks.iter().any(|block| {
+        let theirs = server.block_at(block.height());
+        theirs.is_some_and(|it| it.term() == block.term() && it.hash() != block.hash())
+    })
+}

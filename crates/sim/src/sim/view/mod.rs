@@ -1,0 +1,138 @@
+//! Converts a simulated world into a [`ClusterView`], the model that the page's diagrams draw.
+
+mod log;
+mod messages;
+
+pub use log::{Held, Log};
+pub use messages::{message_kind, messages, party};
+
+use super::{Down, Node, Simulation, World};
+use crate::base::{Endpoint, Index, MAX_SERVERS, Map, ServerId, Term};
+use crate::chain::Block;
+use crate::check::Committed;
+use crate::disk::layout::ServerKey;
+use crate::trace::StopReason;
+use crate::view::{ClusterView, Entry, LinkFault, ServerView, Slot, Status};
+use std::ops::RangeInclusive;
+
+impl World {
+    /// Returns a view of the servers and links. It is cheap, because it omits log entries, disks
+    /// and messages.
+    pub fn view(&self) -> ClusterView {
+        let mut view = ClusterView::default();
+        view.servers = self.nodes().map(|(id, node)| server(id, node)).collect();
+        view.founders = Some(self.setup().membership.clone());
+        view.faulty_links = Some(self.faulty_links());
+        view
+    }
+
+    fn faulty_links(&self) -> Map<(ServerId, ServerId), LinkFault> {
+        let ids = || self.nodes.keys().copied();
+        let links =
+            ids().flat_map(|from| ids().filter(move |to| *to != from).map(move |to| (from, to)));
+        let faults = links.filter_map(|link| {
+            let (from, to) = (Endpoint::Server(link.0), Endpoint::Server(link.1));
+            match self.channel().passes(from, to) {
+                Ok(()) => {
+                    self.channel().own_settings(from, to).map(|_| (link, LinkFault::Degraded))
+                }
+                Err(_) => Some((link, LinkFault::Cut)),
+            }
+        });
+        faults.collect()
+    }
+}
+
+impl Simulation {
+    /// Returns a view that includes logs and messages. `window` is given the log lengths, and
+    /// chooses the indexes to include.
+    pub fn view(&self, window: impl FnOnce(&ClusterView) -> RangeInclusive<u64>) -> ClusterView {
+        with_logs(self.world(), Some(self.checkers().committed()), window)
+    }
+}
+
+/// Like [`Simulation::view`], for a bare world. Without `committed`, only the servers' own commit
+/// indexes say what is committed.
+pub fn with_logs(
+    world: &World,
+    committed: Option<&Committed>,
+    window: impl FnOnce(&ClusterView) -> RangeInclusive<u64>,
+) -> ClusterView {
+    let logs: Vec<Log> = world.nodes().map(|(id, node)| Log::of(id, node)).collect();
+    let mut view = world.view();
+    view.messages = messages(world);
+    view.observed_commits.last = committed.map(Committed::height);
+    for (server, log) in view.servers.iter_mut().zip(&logs) {
+        server.log.last = Some(log.last);
+        server.term = server.term.or_else(|| stored_term(world.node(server.id)?));
+    }
+    let last = view.last_index().max(view.commit_index());
+    for index in window(&view).map(Index).take_while(|index| *index <= last) {
+        let known = committed.and_then(|committed| committed.block(index));
+        view.observed_commits.window.extend(known.map(|block| (index, Slot::Entry(block.into()))));
+        for (server, log) in view.servers.iter_mut().zip(&logs) {
+            let slot = match log.at(index, &world.setup().genesis, known) {
+                Held::Block(block) => Slot::Entry(Entry::from(&block)),
+                Held::Damaged(_) => Slot::Damaged,
+                Held::Pruned => Slot::Compacted,
+                Held::Nothing => Slot::Empty,
+            };
+            server.log.window.insert(index, slot);
+        }
+    }
+    view
+}
+
+/// Evaluates [`ClusterView::is_superseded`] for a block, on a view that holds only the deciding
+/// entry of each log.
+pub fn is_superseded(world: &World, block: &Block) -> bool {
+    let up = || world.nodes().filter_map(|(_, node)| node.server());
+    let commit = up().map(|server| server.raft().commit()).max().unwrap_or_default();
+    let index = block.height().min(commit);
+    let mut view = ClusterView::default();
+    view.servers.extend(up().map(|server| {
+        let mut view = ServerView::new(server.id(), String::new());
+        view.commit = Some(server.raft().commit());
+        view.log.window.extend(server.block_at(index).map(|it| (index, Slot::Entry(it.into()))));
+        view
+    }));
+    view.is_superseded(block.height(), block.into())
+}
+
+fn server(id: ServerId, node: &Node) -> ServerView {
+    let mut view = ServerView::new(id, id.to_string());
+    view.status = Some(status(node));
+    let Some(raft) = node.server().map(|server| server.raft()) else { return view };
+    (view.role, view.term) = (Some(raft.role()), Some(raft.term()));
+    (view.vote, view.leader) = (raft.vote(), Some(raft.leader()));
+    view.votes = raft.votes().iter().filter_map(|(voter, yes)| yes.then_some(*voter)).collect();
+    view.members = Some(raft.membership().clone());
+    view.commit = Some(raft.commit());
+    view.abstains = raft.is_abstaining();
+    view.vote_threshold = raft.vote_threshold().map(|end| (end.term, end.index));
+    (view.log.last, view.log.last_term) = (Some(raft.last_index()), Some(raft.last_term()));
+    let peers = ServerId::first(MAX_SERVERS).filter_map(|peer| Some((peer, raft.progress(peer)?)));
+    view.progress = peers.map(|(peer, it)| (peer, (it.match_index(), it.next_index()))).collect();
+    view
+}
+
+pub fn status(node: &Node) -> Status {
+    match node.down() {
+        None if node.is_paused() => Status::Paused,
+        None => Status::Running,
+        Some(Down::Crashed | Down::Stopped(StopReason::Planned)) => Status::Down,
+        Some(Down::Stopped(StopReason::DiskFull { .. })) => Status::DiskFull,
+        Some(Down::Stopped(StopReason::Unreadable(damage))) => match damage.key.parse() {
+            Ok(ServerKey::Block(height)) => Status::Unreadable(Some(height)),
+            _ => Status::Unreadable(None),
+        },
+    }
+}
+
+/// Reads the term on a server's disk, even if the record's checksum is wrong. An empty disk is in
+/// term 0.
+pub fn stored_term(node: &Node) -> Option<Term> {
+    let text = node.disk().image().get(ServerKey::State.to_string().as_str());
+    let Some(text) = text else { return Some(Term(0)) };
+    serde_json::from_str::<serde_json::Value>(text).ok()?["value"]["term"].as_u64().map(Term)
+}

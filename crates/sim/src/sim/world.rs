@@ -1,0 +1,344 @@
+//! The [`World`] struct, its construction from settings and disks, and its accessors. The sibling
+//! modules add its behaviour.
+
+use super::chaos::ChaosState;
+use super::disks::session;
+use super::load::Load;
+use super::network::{Flight, Network};
+use super::node::{Node, State};
+use super::repair::Repair;
+use super::schedule::{Due, Entry, Schedule, Wake};
+use super::stamped::Stamped;
+use super::{Config, Disks};
+use crate::audit::Excerpt;
+use crate::bank::RequestId;
+use crate::base::random::{Rng, stream};
+use crate::base::{Change, ClientId, Endpoint, Map, Membership, ServerId, Set, Time};
+use crate::channel::Channel;
+use crate::client::{Client, MAX_FINISHED, Saved};
+use crate::disk::layout::Key;
+use crate::disk::{MemoryDisk, record};
+use crate::server::{Server, Setup, Unreadable};
+use crate::sign::Signer;
+use crate::trace::{Event, EventId, MessageId, StopReason};
+use std::fmt;
+use std::sync::Arc;
+
+/// A whole cluster with its clients and its network, at one moment of virtual time.
+#[derive(Clone, Debug)]
+pub struct World {
+    pub(super) origin: Arc<Origin>,
+    pub(super) schedule: Schedule,
+    pub(crate) nodes: Map<ServerId, Node>,
+    pub(super) clients: Map<ClientId, ClientNode>,
+    pub(super) network: Network,
+    /// The membership that an administrator has requested, until the cluster has it.
+    pub(crate) requested_members: Option<Membership>,
+    pub(crate) repairs: Map<ServerId, Repair>,
+    pub(super) load: Load,
+    pub(super) chaos: ChaosState,
+    /// The random stream that decides which unsynced writes survive a crash.
+    pub(super) crash_rng: Rng,
+    /// The outside actions so far. The list is shared, so that checkpoints can leave it out
+    /// cheaply.
+    pub(super) actions: Arc<Vec<Stamped>>,
+    pub(super) last_event: EventId,
+    pub(super) outbox: Outbox,
+}
+
+/// The immutable inputs of a world.
+#[derive(Debug)]
+pub(super) struct Origin {
+    pub(super) config: Config,
+    pub(super) setup: Arc<Setup>,
+    pub(super) seed: u64,
+}
+
+/// Events and changed client records that the caller has not drained.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Outbox {
+    pub(super) events: Vec<Event>,
+    /// Clients whose record has changed.
+    pub(super) unsaved: Set<ClientId>,
+}
+
+/// A client, with the record of its session that survives a reload.
+#[derive(Clone, Debug)]
+pub(super) struct ClientNode {
+    pub(super) client: Client,
+    pub(super) record: Arc<str>,
+    /// The client's key, once it has signed. Deriving it takes as long as signing.
+    pub(super) signer: Option<Arc<Signer>>,
+    pub(super) wake: Option<Wake>,
+    /// The latest receipts from servers, unverified, and at most [`MAX_FINISHED`]. A new world
+    /// starts with those that the servers' disks still prove.
+    receipts: Map<RequestId, Arc<Excerpt>>,
+}
+
+impl ClientNode {
+    /// Keeps the first receipt for each request.
+    pub(super) fn keep(&mut self, request: RequestId, receipt: Option<&Arc<Excerpt>>) {
+        let Some(receipt) = receipt else { return };
+        self.receipts.entry(request).or_insert_with(|| receipt.clone());
+        if self.receipts.len() > MAX_FINISHED {
+            self.receipts.pop_first();
+        }
+    }
+}
+
+/// The reason why a world cannot be created.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum WorldError {
+    /// The settings are out of bounds.
+    Config(Vec<super::ConfigError>),
+    /// A client's saved record cannot be read.
+    Unreadable {
+        /// The full key in the browser's storage.
+        key: String,
+        /// A description of the damage.
+        why: String,
+    },
+}
+
+impl fmt::Display for WorldError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Config(errors) => {
+                // A newer engine may have other bounds, so the other errors would mislead.
+                if let Some(newer) = errors.iter().find(|error| error.field == "revision") {
+                    return f.write_str(&newer.why);
+                }
+                f.write_str("the settings are out of bounds")?;
+                errors.iter().try_for_each(|error| write!(f, "; {error}"))
+            }
+            Self::Unreadable { key, why } => write!(f, "'{key}' cannot be read: {why}"),
+        }
+    }
+}
+
+impl std::error::Error for WorldError {}
+
+impl World {
+    /// Creates a world at time 0: every server recovers from its disk, every client from its
+    /// record.
+    ///
+    /// A server that cannot read its disk stays down and reports why. That is no error here.
+    pub fn new(config: Config, seed: u64, disks: Disks) -> Result<Self, WorldError> {
+        let errors = config.validate();
+        if !errors.is_empty() {
+            return Err(WorldError::Config(errors));
+        }
+        let setup = Arc::new(config.setup(seed));
+        let mut world = Self {
+            schedule: Schedule::default(),
+            nodes: Map::new(),
+            clients: Map::new(),
+            network: Network::new(config.network, seed),
+            requested_members: None,
+            repairs: Map::new(),
+            load: Load::new(seed),
+            chaos: ChaosState::new(seed),
+            crash_rng: stream(seed, "faults"),
+            actions: Arc::default(),
+            last_event: EventId(0),
+            outbox: Outbox::default(),
+            origin: Arc::new(Origin { config, setup, seed }),
+        };
+        let Disks { mut servers, clients } = disks;
+        // Beside a used disk, an empty one may have been wiped.
+        let is_unused = servers.values().all(|disk| disk.is_empty())
+            && world.config().rules.has(Change::RepairUnusedDisk);
+        for id in world.origin.config.server_ids() {
+            let mut disk = MemoryDisk::from_image(servers.remove(&id).unwrap_or_default());
+            disk.set_quota(world.origin.config.disk_quota);
+            world.nodes.insert(id, Node { is_unused, ..Node::new(disk) });
+            world.boot(id, None);
+        }
+        for id in world.origin.config.client_ids() {
+            world.add_client(id, clients.get(&id).cloned())?;
+        }
+        world.restore_receipts();
+        Ok(world)
+    }
+
+    /// Builds the server that would start from this disk now, without starting it.
+    #[doc(hidden)]
+    pub fn recover(&self, id: ServerId) -> Result<Server, Unreadable> {
+        let node = &self.nodes[&id];
+        let rng = stream(self.origin.seed, &format!("{id}, life {}", node.incarnation.0));
+        let local = node.clock.local(self.schedule.now);
+        let setup = &self.origin.setup;
+        // An emptied disk looks like a new one, but the operator who restarts the server knows that
+        // it is not.
+        let is_emptied = node.had_state && node.disk.image().is_empty();
+        match is_emptied && setup.rules.has(Change::RecordLogEnd) {
+            true => Err(Unreadable::missing_state()),
+            false => Server::recover(setup.clone(), id, &node.disk, rng, local),
+        }
+    }
+
+    /// Starts a server from its disk.
+    pub(super) fn boot(&mut self, id: ServerId, cause: Option<EventId>) {
+        match self.recover(id) {
+            Ok(server) => {
+                let node = self.nodes.get_mut(&id).expect("only servers of the cluster are booted");
+                node.state = State::Up(Box::new(server));
+                self.after_server(id, cause);
+            }
+            Err(unreadable) => self.stop(id, StopReason::Unreadable(unreadable), cause),
+        }
+        self.sync_repair_state(id, cause);
+    }
+
+    fn add_client(&mut self, id: ClientId, kept: Option<Arc<str>>) -> Result<(), WorldError> {
+        let unreadable = |why: String| {
+            let key = Key::Requests(id).to_string();
+            WorldError::Unreadable { key, why }
+        };
+        let saved = match &kept {
+            Some(text) => session(text, id).map_err(|error| unreadable(error.to_string()))?,
+            None => Saved { client: Some(id), ..Saved::default() },
+        };
+        let record = kept.unwrap_or_else(|| record::write(&saved).into());
+        let rng = stream(self.origin.seed, &id.to_string());
+        let (servers, timing) = (self.origin.config.server_ids(), self.origin.config.client());
+        let mut client = Client::recover(id, servers, timing, rng, saved, self.schedule.now)
+            .map_err(unreadable)?;
+        client.rules = self.origin.config.rules;
+        self.clients.insert(
+            id,
+            ClientNode { client, record, signer: None, wake: None, receipts: Map::new() },
+        );
+        self.after_client(id, None);
+        Ok(())
+    }
+
+    pub fn config(&self) -> &Config {
+        &self.origin.config
+    }
+
+    /// Returns the setup that all servers share.
+    pub fn setup(&self) -> &Setup {
+        &self.origin.setup
+    }
+
+    /// Returns the seed of all random draws.
+    pub fn seed(&self) -> u64 {
+        self.origin.seed
+    }
+
+    pub fn now(&self) -> Time {
+        self.schedule.now
+    }
+
+    /// Returns the time on a server's own clock, which governs its timers and its mining.
+    ///
+    /// # Panics
+    /// If there is no such server.
+    pub fn local_time(&self, server: ServerId) -> Time {
+        self.local(server)
+    }
+
+    /// Returns the number of steps made, including those without an event.
+    pub fn steps(&self) -> u64 {
+        self.schedule.steps
+    }
+
+    /// Returns the number of turns made: steps and actions, counted together.
+    pub fn turn(&self) -> u64 {
+        self.schedule.steps + self.actions.len() as u64
+    }
+
+    /// Returns the machines of all servers.
+    pub fn nodes(&self) -> impl Iterator<Item = (ServerId, &Node)> {
+        self.nodes.iter().map(|(id, node)| (*id, node))
+    }
+
+    /// Returns the machine of one server.
+    pub fn node(&self, id: ServerId) -> Option<&Node> {
+        self.nodes.get(&id)
+    }
+
+    /// Returns a server, if it is up.
+    pub fn server(&self, id: ServerId) -> Option<&Server> {
+        self.node(id)?.server()
+    }
+
+    pub fn clients(&self) -> impl Iterator<Item = &Client> {
+        self.clients.values().map(|node| &node.client)
+    }
+
+    pub fn client(&self, id: ClientId) -> Option<&Client> {
+        self.clients.get(&id).map(|node| &node.client)
+    }
+
+    /// Returns a client's saved session record.
+    pub fn client_record(&self, id: ClientId) -> Option<&Arc<str>> {
+        self.clients.get(&id).map(|node| &node.record)
+    }
+
+    /// Returns the receipts that a client holds.
+    pub fn receipts(&self, client: ClientId) -> impl Iterator<Item = (RequestId, &Excerpt)> {
+        let node = self.clients.get(&client).into_iter();
+        node.flat_map(|node| node.receipts.iter().map(|(request, it)| (*request, &**it)))
+    }
+
+    pub fn channel(&self) -> &Channel {
+        &self.network.channel
+    }
+
+    /// Returns the messages in flight, in the order of sending.
+    pub fn in_flight(&self) -> impl Iterator<Item = (MessageId, &Flight)> {
+        self.network.in_flight.iter().map(|(id, flight)| (*id, flight))
+    }
+
+    /// Returns a message, if it is in flight.
+    pub fn flight(&self, message: MessageId) -> Option<&Flight> {
+        self.network.in_flight.get(&message)
+    }
+
+    /// Returns the outside actions so far, in order.
+    pub fn actions(&self) -> &[Stamped] {
+        &self.actions
+    }
+
+    /// Takes the events since the last call.
+    pub fn drain_events(&mut self) -> Vec<Event> {
+        std::mem::take(&mut self.outbox.events)
+    }
+
+    /// Takes the set of clients whose record has changed since the last call.
+    pub fn take_unsaved(&mut self) -> Set<ClientId> {
+        std::mem::take(&mut self.outbox.unsaved)
+    }
+
+    /// Returns a copy of the world without its list of actions.
+    ///
+    /// # Panics
+    /// If there are events that have not been drained.
+    pub(super) fn without_actions(&self) -> Self {
+        assert!(self.outbox.events.is_empty(), "events are drained before a checkpoint");
+        Self { actions: Arc::default(), ..self.clone() }
+    }
+
+    /// Whether a scheduled entry is still valid. Once stale, an entry stays stale.
+    pub(super) fn is_live(&self, entry: Entry) -> bool {
+        match entry.due {
+            // If the message was delayed, its earlier arrival is stale.
+            Due::Arrival(message) => self
+                .network
+                .in_flight
+                .get(&message)
+                .is_some_and(|flight| entry.at >= flight.arrives_at),
+            Due::Sync(server, number) => {
+                self.nodes[&server].syncing.is_some_and(|sync| sync.number == number)
+            }
+            Due::Load => entry.is(self.load.wake),
+            Due::Chaos => entry.is(self.chaos.wake),
+            Due::Wake(Endpoint::Server(server)) => entry.is(self.nodes[&server].wake),
+            Due::Wake(Endpoint::Client(client)) => {
+                self.clients.get(&client).is_some_and(|node| entry.is(node.wake))
+            }
+        }
+    }
+}

@@ -1,0 +1,418 @@
+//! Answers questions about a block, and explains why an uncommitted block is not committed yet.
+//!
+//! Committed blocks are handled by [`committed`], absent ones by [`missing_block`].
+
+use super::context::{ExplainContext, is_quorum};
+use super::facts::BlockFact;
+use super::leader::{self, lacks_quorum, remedies};
+use super::replication::missing;
+use super::tracked_message::{MessageOutcome, between};
+use super::words::{leader_of, took};
+use super::{Answer, Claim, Reason, committed, missing_block};
+use crate::base::{Index, Membership, Rule, ServerId, Set, Term};
+use crate::chain::Block;
+use crate::disk::layout::ServerKey;
+use crate::raft::Message;
+use crate::sim::World;
+use crate::sim::view::is_superseded;
+use crate::trace::EventKind;
+use crate::view::Tally;
+use raftbank_bank::server::{Fact, Packet, Server};
+use raftbank_text::count;
+
+/// Explains the block at an index of a server's log, or its absence.
+pub fn answer(context: &ExplainContext<'_>, id: ServerId, height: Index) -> Answer {
+    let Some(node) = context.world.node(id) else {
+        return Answer::nothing(format!("There is no server {id} in this cluster."));
+    };
+    let Some(server) = node.server() else {
+        return while_down(context, id, height).because(context.not_running(id));
+    };
+    if let Some(block) = server.block_at(height) {
+        return about(context, id, block);
+    }
+    if height < server.base() {
+        return compacted(context, id, height, server.base());
+    }
+    if let Some(mining) = server.mining().filter(|mining| mining.height() == height) {
+        let claim = Claim::Mining { server: id, height: mining.height() };
+        let headline = format!("Block {height} is not committed: {id} is still mining it.");
+        return Answer::new(headline, claim).because([being_mined(context, server)]);
+    }
+    missing_block::absent(context, server, height)
+}
+
+/// Explains the block at an index on the disk of a server that is down.
+fn while_down(context: &ExplainContext<'_>, id: ServerId, height: Index) -> Answer {
+    if let Some(block) = block_on_disk(context, id, height) {
+        return about(context, id, &block);
+    }
+    if let Some(base) = context.snapshot_on_disk(id).filter(|base| *base >= height) {
+        return compacted(context, id, height, base);
+    }
+    let is_unreadable = context.stored(id, ServerKey::Block(height)).is_some();
+    let headline =
+        context.describe(BlockFact::NotOnDisk { server: id, height, is_unreadable }).text;
+    let gone = missing_block::last_held(context, id, height)
+        .map(|(_, block)| missing_block::gone(context, id, block));
+    Answer::nothing(headline).because(gone.map(|it| Reason::new(it.headline).because(it.reasons)))
+}
+
+/// Explains the block whose hash begins with this prefix.
+pub fn answer_hash(context: &ExplainContext<'_>, prefix: &str) -> Answer {
+    let is_match = |block: &Block| block.hash().to_string().starts_with(prefix);
+    let held = context.up().find_map(|server| {
+        let log = server.raft().log().iter().rev().map(|(_, block)| block);
+        let block = log.chain(server.block_at(server.base())).find(|block| is_match(block))?;
+        Some((server.id(), block.clone()))
+    });
+    if let Some((holder, block)) =
+        held.or_else(|| blocks_on_down_servers(context).find(|(_, it)| is_match(it)))
+    {
+        return about(context, holder, &block);
+    }
+    let found = context.events_newest_first().find_map(|event| match &event.what {
+        EventKind::Server(id, Fact::Appended(block) | Fact::Mined { block, .. })
+            if is_match(block) =>
+        {
+            Some((*id, block.clone()))
+        }
+        _ => None,
+    });
+    match found {
+        Some((holder, block))
+            if context.has_compacted(holder, block.height())
+                && committed::is_committed(context, &block) =>
+        {
+            about(context, holder, &block)
+        }
+        Some((holder, block)) => missing_block::gone(context, holder, &block),
+        None => Answer::nothing(format!("No server has a block whose hash begins with {prefix}."))
+            .note_missing("Any earlier record of it", context.trace),
+    }
+}
+
+/// Returns the blocks on the disks of the servers that are down.
+pub fn blocks_on_down_servers<'a>(
+    context: &ExplainContext<'a>,
+) -> impl Iterator<Item = (ServerId, Block)> + use<'a> {
+    let down = context.world.nodes().filter(|(_, node)| node.server().is_none());
+    down.flat_map(|(id, node)| {
+        let texts = node.disk().image().iter();
+        let blocks = texts.filter(|(key, _)| matches!(key.parse(), Ok(ServerKey::Block(_))));
+        blocks.filter_map(move |(_, text)| Some((id, serde_json::from_str(text).ok()?)))
+    })
+}
+
+fn block_on_disk(context: &ExplainContext<'_>, id: ServerId, height: Index) -> Option<Block> {
+    // With signatures on, the disk may hold an unfinished change, which recovery would complete.
+    if context.stored(id, ServerKey::Change).is_some()
+        && let Ok(server) = context.world.recover(id)
+    {
+        return server.block_at(height).cloned();
+    }
+    serde_json::from_str(context.stored(id, ServerKey::Block(height))?).ok()
+}
+
+/// Explains a block that a server's snapshot has replaced.
+fn compacted(context: &ExplainContext<'_>, id: ServerId, height: Index, base: Index) -> Answer {
+    let taken = context.newest_fact(id, |fact| {
+        matches!(fact, Fact::SnapshotTaken(_) | Fact::SnapshotInstalled { .. })
+    });
+    let headline = context.describe(BlockFact::Compacted { server: id, height, base }).text;
+    let why = Reason::new("A snapshot covers only blocks that were committed and applied.");
+    Answer::new(headline, Claim::Committed { height, hash: None })
+        .because([why.at(taken.map(|event| event.id))])
+}
+
+/// Explains a block that a server has.
+pub fn about(context: &ExplainContext<'_>, holder: ServerId, block: &Block) -> Answer {
+    if committed::is_committed(context, block) {
+        committed::answer(context, holder, block)
+    } else {
+        not_committed(context, holder, block)
+    }
+}
+
+/// Explains a block that no server knows to be committed.
+pub fn not_committed(context: &ExplainContext<'_>, holder: ServerId, block: &Block) -> Answer {
+    match context.leader() {
+        None => leaderless(context, block),
+        Some(leader) if leader.raft().term() < latest_block_term(context, block) => {
+            leader_replaced(context, leader, block)
+        }
+        Some(leader) => match leader.block_at(block.height()) {
+            Some(own) if own.hash() == block.hash() => in_leaders_log(context, leader, block),
+            other => conflicts(context, leader, holder, block, other),
+        },
+    }
+}
+
+/// Returns the voters among `members` whose disks hold a block.
+fn holders(context: &ExplainContext<'_>, members: &Membership, block: &Block) -> Set<ServerId> {
+    let voters = members.all().filter(|id| members.is_voter(*id));
+    voters.filter(|id| context.on_disk(*id, block.height()) == Some(block.hash())).collect()
+}
+
+/// Lists the voters that hold a block: `S1 has it on disk, 1 of 3 voters, and 2 are needed.`
+fn on_disks(context: &ExplainContext<'_>, members: &Membership, block: &Block) -> String {
+    let holders =
+        Tally::of(members, |id| context.on_disk(id, block.height()) == Some(block.hash()));
+    context.describe(BlockFact::OnDisks { block, holders }).text
+}
+
+/// Returns `is not committed`, or a weaker phrase if the evidence does not prove that.
+pub fn is_uncommitted(context: &ExplainContext<'_>, block: &Block) -> String {
+    let is_certain = committed::is_surely_uncommitted(context, block);
+    context.describe(BlockFact::Uncommitted { block, is_certain }).text
+}
+
+fn claim(block: &Block, have: Set<ServerId>) -> Claim {
+    Claim::NotCommitted { height: block.height(), hash: block.hash(), have }
+}
+
+fn leaderless(context: &ExplainContext<'_>, block: &Block) -> Answer {
+    let (height, have) = (block.height(), holders(context, &context.members(), block));
+    let status = is_uncommitted(context, block);
+    let headline = format!("Block {height} {status}: only a leader commits, and there is none.");
+    let members = context.members();
+    let (now, reasons) = leader::election_status(context, &members);
+    let holders = on_disks(context, &members, block);
+    Answer::new(headline, claim(block, have))
+        .because([
+            Reason::new(format!("There is no leader: {now}")).because(reasons),
+            Reason::new(holders),
+        ])
+        .with_remedies(leader::answer(context).remedies)
+}
+
+/// Returns the latest term of this block or of any block in the log of a server that is up.
+fn latest_block_term(context: &ExplainContext<'_>, block: &Block) -> Term {
+    context.up().map(|server| server.raft().last_term()).fold(block.term(), Term::max)
+}
+
+/// Explains a block when the only leader is stale: a later term has already produced a block.
+fn leader_replaced(context: &ExplainContext<'_>, former: &Server, block: &Block) -> Answer {
+    let newest = context.up().max_by_key(|server| server.raft().log().last()).unwrap_or(former);
+    let members = newest.raft().membership();
+    let have = holders(context, members, block);
+    let (height, status) = (block.height(), is_uncommitted(context, block));
+    let headline =
+        format!("Block {height} {status}: only a current leader commits, and there is none.");
+    let replaced = format!(
+        "{} believes that it leads term {}, but a leader of term {} has mined a block since.",
+        former.id(),
+        former.raft().term(),
+        latest_block_term(context, block),
+    );
+    Answer::new(headline, claim(block, have))
+        .because([Reason::new(replaced), Reason::new(on_disks(context, members, block))])
+}
+
+/// Explains a block that is in the leader's log but not committed yet.
+fn in_leaders_log(context: &ExplainContext<'_>, leader: &Server, block: &Block) -> Answer {
+    let (height, id) = (block.height(), leader.id());
+    let members = leader.raft().membership();
+    let voters: Vec<ServerId> = members.all().filter(|voter| members.is_voter(*voter)).collect();
+    let have = holders(context, &context.members(), block);
+    let mut lacking = Vec::new();
+    let mut counted = Set::new();
+    for voter in voters {
+        match missing(context, leader, voter, block) {
+            Some(reason) => lacking.push(reason),
+            None => _ = counted.insert(voter),
+        }
+    }
+    let is_counted = is_quorum(members, &counted);
+    let older = block.term() < leader.raft().term() && context.is_on(Rule::CommitCurrentTerm);
+    let status = is_uncommitted(context, block);
+    let headline = if older && (is_counted || is_quorum(members, &have)) {
+        format!(
+            "Block {height} {status}, though a majority has it: it is from term {}, and {id} \
+             leads term {}. A leader never commits a block from an earlier term by counting \
+             replicas (§5.4.2).",
+            block.term(),
+            leader.raft().term(),
+        )
+    } else if !is_counted && is_quorum(members, &have) {
+        format!("Block {height} {status} yet: a majority has it, but {id} does not know it yet.")
+    } else if is_counted && block.term() == leader.raft().term() {
+        format!(
+            "Block {height} is about to be committed: it is from {id}'s own term, and a majority \
+             has it."
+        )
+    } else if is_counted {
+        format!("Block {height} is about to be committed: a majority has it.")
+    } else {
+        format!("Block {height} {status}: {}", on_disks(context, members, block))
+    };
+    let mut reasons: Vec<Reason> = lacks_quorum(context, leader).into_iter().collect();
+    if !is_counted {
+        let found = reasons.iter().flat_map(|reason| &reason.because).map(|it| it.text.clone());
+        let found: Set<String> = found.collect();
+        lacking.retain(|reason| !found.contains(&reason.text));
+        reasons.extend(lacking);
+    }
+    if older {
+        reasons.push(waits_for_own_term(context, leader, block, is_counted));
+    }
+    let later = context.latest_term();
+    if later > leader.raft().term() {
+        let text = format!(
+            "{id} leads term {}, but others are in term {later}: their replies will make it step \
+             down.",
+            leader.raft().term()
+        );
+        reasons.push(Reason::new(text));
+    }
+    let answer = Answer::new(headline, claim(block, have)).because(reasons);
+    if context.view.can_commit(id) {
+        return answer;
+    }
+    answer.with_remedies(remedies(context, members, &Set::from([id])))
+}
+
+/// Explains that a block of an earlier term commits with the first block of the leader's term.
+fn waits_for_own_term(
+    context: &ExplainContext<'_>,
+    leader: &Server,
+    block: &Block,
+    is_counted: bool,
+) -> Reason {
+    let (id, term) = (leader.id(), leader.raft().term());
+    let own = leader
+        .raft()
+        .log()
+        .iter()
+        .find(|(height, own)| *height > block.height() && own.term() == term);
+    let also = if is_counted { "" } else { "Besides, it is from an earlier term. " };
+    match own {
+        Some((height, own)) => {
+            let inner = in_leaders_log(context, leader, own);
+            let text =
+                format!("{also}It commits together with block {height}, the first of term {term}.");
+            Reason::new(text).because([Reason::new(inner.headline).because(inner.reasons)])
+        }
+        None if leader.mining().is_some() => {
+            let text = format!(
+                "{also}It commits together with the first block of term {term}, which {id} is \
+                 mining."
+            );
+            Reason::new(text).because([being_mined(context, leader)])
+        }
+        None => {
+            let text = format!(
+                "{also}It commits together with the first block of term {term}; {id} has no \
+                 transfer to mine yet."
+            );
+            let rule = (!context.is_on(Rule::OpeningBlock)).then(|| {
+                Reason::new(
+                    "The rule that a new leader opens its term with a block is switched off.",
+                )
+            });
+            Reason::new(text).because(rule)
+        }
+    }
+}
+
+/// Describes the block that a server is mining and the time spent on it.
+pub fn being_mined(context: &ExplainContext<'_>, server: &Server) -> Reason {
+    let Some(mining) = server.mining() else {
+        return Reason::new(format!("{} is not mining.", server.id()));
+    };
+    let (id, height) = (server.id(), mining.height());
+    let began = context.newest_fact(
+        id,
+        |fact| matches!(fact, Fact::MiningBegan { height: it, .. } if *it == height),
+    );
+    let body = mining.candidate().body();
+    let holds = match (body.transactions.len(), &body.membership) {
+        (0, Some(members)) => format!("the membership {members}"),
+        (0, None) => format!("no transfers (it opens term {})", server.raft().term()),
+        (number, None) => count(number, "transfer"),
+        (number, Some(members)) => {
+            format!("{} and the membership {members}", count(number, "transfer"))
+        }
+    };
+    let tried = mining.attempts_by(context.world.local_time(id));
+    let bits = mining.candidate().header().difficulty;
+    let expected = 1_u64 << bits.min(62);
+    let since = began
+        .map_or(String::new(), |event| format!(" for {}", took(context.now().since(event.at))));
+    Reason::new(format!(
+        "{id} has been mining block {height}{since}, with {holds}: {tried} nonces tried, and one \
+         in {expected} meets the difficulty."
+    ))
+    .at(began.map(|event| event.id))
+}
+
+/// Returns the verb for "… be dropped", for a block that the leader lacks.
+///
+/// It is `will` once another block is committed at that index. Until then it is `may`, because the
+/// block's holder can still be elected and commit it (paper, figure 8).
+pub fn will_or_may(world: &World, block: &Block) -> &'static str {
+    if is_superseded(world, block) { "will" } else { "may" }
+}
+
+/// Explains a block where the leader's log has a different block, or none.
+fn conflicts(
+    context: &ExplainContext<'_>,
+    leader: &Server,
+    holder: ServerId,
+    block: &Block,
+    other: Option<&Block>,
+) -> Answer {
+    let (height, id, term) = (block.height(), leader.id(), leader.raft().term());
+    let have = holders(context, &context.members(), block);
+    let place = match other {
+        Some(other) => format!("has a different block {height}, from term {}", other.term()),
+        None if height < leader.base() => {
+            format!("has replaced that index with a snapshot at index {}", leader.base())
+        }
+        None => format!("has a log that ends at index {}", leader.raft().last_index()),
+    };
+    let leader_is = leader_of(id, term);
+    let (status, verb) = (is_uncommitted(context, block), will_or_may(context.world, block));
+    if other.is_none()
+        && height < leader.base()
+        && !committed::is_surely_uncommitted(context, block)
+    {
+        let headline = format!("Block {height} of {holder} {status}: {leader_is}, {place}.");
+        let answer =
+            Answer::new(headline, claim(block, have)).because(context.unreachable(id, holder));
+        return answer.note_missing("The block that was committed there", context.trace);
+    }
+    let headline = format!(
+        "Block {height} of {holder} {status}, and {verb} be dropped: it is not in the log of \
+         {leader_is}."
+    );
+    let holders = Reason::new(format!(
+        "As for {holder}'s block, {}",
+        on_disks(context, leader.raft().membership(), block)
+    ));
+    let differs = Reason::new(format!("{id} {place}.")).because([holders]);
+    let coming = context.newest_message(|envelope| {
+        between(envelope, id, holder)
+            && match &*envelope.packet {
+                Packet::Raft(Message::AppendEntries(append), _) => append.term == term,
+                _ => false,
+            }
+    });
+    let coming = coming.filter(|tracked| !matches!(tracked.outcome, MessageOutcome::Arrived(_)));
+    let coming = coming
+        .and_then(|tracked| context.not_arrived(&tracked, &format!("{id}'s append to {holder}")));
+    let waits = if other.is_some() {
+        format!("{holder} drops it when an append from {id} reaches it.")
+    } else {
+        format!("{holder} drops it when {id} mines and sends a block with that index.")
+    };
+    let waits = Reason::new(waits).because(context.unreachable(id, holder)).because(coming);
+    let answer = Answer::new(headline, claim(block, have))
+        .because([differs])
+        .because([waits])
+        .because(super::vote::won(context, id, term));
+    if context.unreachable(id, holder).is_none() {
+        return answer;
+    }
+    answer.with_remedies(remedies(context, leader.raft().membership(), &Set::from([holder])))
+}

@@ -1,0 +1,229 @@
+//! Explains how a block was committed.
+
+use super::context::ExplainContext;
+use super::facts::{BlockFact, CommitBasis, Decider};
+use super::past::PastState;
+use super::reply::raft_message;
+use super::{Answer, Claim, Reason};
+use crate::base::{Hash, Index, Rule, ServerId};
+use crate::chain::Block;
+use crate::raft::{Message, Role};
+use crate::sim::ActionKind;
+use crate::sim::view::is_superseded;
+use crate::trace::{DiskRecord, Event, EventId, EventKind};
+use raftbank_bank::server::Fact;
+
+pub fn is_committed(context: &ExplainContext<'_>, block: &Block) -> bool {
+    knows(context, block).next().is_some() || first_applied(context, block.hash()).is_some()
+}
+
+/// Whether the evidence rules out that a block is committed. The caller has already checked that no
+/// server that is up knows it to be.
+pub fn is_surely_uncommitted(context: &ExplainContext<'_>, block: &Block) -> bool {
+    let height = block.height();
+    let is_rival = |kind: &EventKind| {
+        matches!(kind, EventKind::Server(_, Fact::Applied { block: other, .. })
+            if other.height() == height && other.hash() != block.hash())
+    };
+    let mined = mined(context, block.hash()).map(|(event, ..)| event.id);
+    let mut since = context.trace.after(mined.unwrap_or_default());
+    let was_reached = since.any(
+        |event| matches!(event.what, EventKind::Server(_, Fact::Committed(it)) if it >= height),
+    );
+    let is_compacted = context.up().any(|server| server.base() > height);
+    ((mined.is_some() || context.is_complete()) && !was_reached && !is_compacted)
+        || is_superseded(context.world, block)
+        || context.newest(is_rival).is_some()
+}
+
+/// Returns the servers that are up and know a block to be committed.
+fn knows<'a>(
+    context: &ExplainContext<'a>,
+    block: &Block,
+) -> impl Iterator<Item = ServerId> + use<'a> {
+    let (height, hash) = (block.height(), block.hash());
+    context
+        .up()
+        .filter(move |server| {
+            let has = server.block_at(height).is_some_and(|it| it.hash() == hash);
+            has && server.raft().commit() >= height
+        })
+        .map(|server| server.id())
+}
+
+/// Returns the event in which a block was first applied.
+pub fn first_applied<'a>(context: &ExplainContext<'a>, hash: Hash) -> Option<&'a Event> {
+    context.trace.iter().find(|event| {
+        matches!(&event.what, EventKind::Server(_, Fact::Applied { block, .. }) if block.hash() == hash)
+    })
+}
+
+/// Explains a committed block.
+pub fn answer(context: &ExplainContext<'_>, holder: ServerId, block: &Block) -> Answer {
+    let (height, hash) = (block.height(), block.hash());
+    let claim = Claim::Committed { height, hash: Some(hash) };
+    if height == Index::ZERO {
+        let why =
+            Reason::new("Genesis holds the opening balances, and every server begins with it.");
+        return Answer::new("Block 0 is committed from the beginning.", claim).because([why]);
+    }
+    let commit = first_commit(context, block);
+    let by = commit.as_ref().map(|it| (it.leader, it.commit_event, it.basis));
+    let headline = context.describe(BlockFact::Committed { block, by }).text;
+    let is_unaware = context.server(holder).is_some_and(|server| server.raft().commit() < height);
+    let answer = Answer::new(headline, claim).because(is_unaware.then(|| unaware(context, holder)));
+    match commit {
+        Some(commit) => answer.because(history(context, block, &commit)),
+        None => answer.note_missing("The history of that commit", context.trace),
+    }
+}
+
+/// Explains that a server has not learned of a commit yet, and whether it soon will.
+fn unaware(context: &ExplainContext<'_>, holder: ServerId) -> Reason {
+    let leader = context.leader().filter(|leader| leader.raft().progress(holder).is_some());
+    let apart = leader.and_then(|leader| context.unreachable(holder, leader.id()));
+    let soon = match leader.is_some() && apart.is_none() {
+        true => ": the leader's next append or heartbeat will tell it",
+        false => "",
+    };
+    Reason::new(format!("{holder} does not know it yet{soon}.")).because(apart)
+}
+
+/// A leader's decision that a block is committed.
+struct Commit<'a> {
+    leader: ServerId,
+    /// The event in which the leader's commit index advanced to `index`.
+    commit_event: &'a Event,
+    index: Index,
+    basis: CommitBasis,
+    decider: Decider<'a>,
+}
+
+/// Finds the first commit of a block. Followers and restarted servers apply it too, so the oldest
+/// application in the trace is evidence only if the server led and nothing earlier is forgotten.
+fn first_commit<'a>(context: &ExplainContext<'a>, block: &Block) -> Option<Commit<'a>> {
+    if !context.is_complete() {
+        mined(context, block.hash())?;
+    }
+    let applied = first_applied(context, block.hash())?;
+    let leader = applied.what.server()?;
+    let mut first = None;
+    for event in context.before(applied.id).filter(|event| event.what.server() == Some(leader)) {
+        match event.what {
+            EventKind::Server(_, Fact::Committed(index)) if index >= block.height() => {
+                first = Some((event, index));
+            }
+            EventKind::Server(_, Fact::Committed(_) | Fact::Recovered { .. }) => break,
+            _ => {}
+        }
+    }
+    let (commit_event, index) = first?;
+    let cause = context.cause(commit_event)?;
+    let past = PastState::before(context, leader, cause.id);
+    let (decider, term) = match &cause.what {
+        EventKind::Arrived(envelope) => match raft_message(envelope)? {
+            reply @ (Message::AppendEntriesReply(_) | Message::InstallSnapshotReply(_)) => {
+                let (from, message) = (envelope.from, envelope.message);
+                (Decider::Acknowledgement { arrival: cause, from, message }, Some(reply.term()))
+            }
+            _ => return None,
+        },
+        EventKind::Persisted(..) => (Decider::OwnDisk(cause), past.term),
+        _ if past.role == Some(Role::Leader) => (Decider::Unknown, past.term),
+        _ => return None,
+    };
+    let basis = match term {
+        Some(term) if term == block.term() => CommitBasis::OwnTerm,
+        Some(_) if context.is_on(Rule::CommitCurrentTerm) => CommitBasis::LaterBlock,
+        _ => CommitBasis::Unspecified,
+    };
+    Some(Commit { leader, commit_event, index, basis, decider })
+}
+
+/// Lists the steps that led to a commit: mining, persisting and reaching a majority.
+fn history(context: &ExplainContext<'_>, block: &Block, commit: &Commit<'_>) -> Vec<Reason> {
+    let Commit { leader, commit_event, index, decider, .. } = *commit;
+    let mined = mined(context, block.hash()).map(|(mined, miner, attempts)| BlockFact::Mined {
+        block,
+        miner,
+        mined,
+        attempts,
+    });
+    let disks = saved_by(context, block, commit_event.id);
+    let saved =
+        (!disks.is_empty()).then_some(BlockFact::SavedBy { block, by: commit_event, disks });
+    let decided = BlockFact::Decided { block, leader, commit_event, commit: index, decider };
+    [mined, saved, Some(decided)].into_iter().flatten().map(|fact| context.describe(fact)).collect()
+}
+
+/// Returns the event in which a block was mined, its miner and the number of nonces tried.
+pub fn mined<'a>(context: &ExplainContext<'a>, hash: Hash) -> Option<(&'a Event, ServerId, u64)> {
+    context.events_newest_first().find_map(|event| match &event.what {
+        EventKind::Server(who, Fact::Mined { block, attempts }) if block.hash() == hash => {
+            Some((event, *who, *attempts))
+        }
+        _ => None,
+    })
+}
+
+/// Returns the servers that ever persisted a block, each with the first event that shows it.
+pub fn ever_saved<'a>(context: &ExplainContext<'a>, block: &Block) -> Vec<(ServerId, &'a Event)> {
+    let mut disks: Vec<(ServerId, &Event)> = Vec::new();
+    for event in context.trace.iter() {
+        if let Some((server, true)) = disk_change(event, block)
+            && disks.iter().all(|(id, _)| *id != server)
+        {
+            disks.push((server, event));
+        }
+    }
+    disks
+}
+
+/// Returns the servers whose disks held a block at event `at`, each with the event that saved it.
+fn saved_by<'a>(
+    context: &ExplainContext<'a>,
+    block: &Block,
+    at: EventId,
+) -> Vec<(ServerId, &'a Event)> {
+    let mut disks: Vec<(ServerId, &Event)> = Vec::new();
+    for event in context.trace.iter().take_while(|event| event.id < at) {
+        let edited = match &event.what {
+            EventKind::Acted(action) => match action.kind() {
+                ActionKind::Edit { server, .. } => Some((server, false)),
+                ActionKind::RepairStep { server, order: Some(order) } if order.step.erases() => {
+                    Some((server, false))
+                }
+                _ => None,
+            },
+            _ => None,
+        };
+        match disk_change(event, block).or(edited) {
+            Some((server, false)) => disks.retain(|(id, _)| *id != server),
+            Some((server, true)) if disks.iter().all(|(id, _)| *id != server) => {
+                disks.push((server, event));
+            }
+            _ => {}
+        }
+    }
+    disks
+}
+
+/// If an event writes or recovers the block's index on a disk, returns the server and whether its
+/// disk holds the block afterwards.
+pub fn disk_change(event: &Event, block: &Block) -> Option<(ServerId, bool)> {
+    match &event.what {
+        EventKind::Persisted(server, kept) | EventKind::Crashed { server, kept, .. } => {
+            kept.iter().rev().find_map(|kept| match *kept {
+                DiskRecord::Block { height, hash, .. } if height == block.height() => {
+                    Some((*server, hash == block.hash()))
+                }
+                DiskRecord::Removed(height) if height == block.height() => Some((*server, false)),
+                _ => None,
+            })
+        }
+        EventKind::Server(server, Fact::Recovered { blocks, .. }) => {
+            Some((*server, blocks.iter().any(|it| it.hash() == block.hash())))
+        }
+        _ => None,
+    }
+}

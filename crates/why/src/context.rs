@@ -1,0 +1,207 @@
+//! [`ExplainContext`]: the world and trace that an explanation reads, with queries on both.
+
+use super::Reason;
+use super::facts::AnyFact;
+use crate::base::{Membership, Rule, ServerId, Set, Span, Term, Time};
+use crate::raft::{Role, Timer};
+use crate::sim::{Action, ActionKind, Chaos, Stamped, World};
+use crate::trace::{Event, EventId, EventKind, Trace};
+use crate::view::{ClusterView, Tally};
+use raftbank_bank::server::{Fact, Server};
+
+#[derive(Clone, Copy)]
+pub struct ExplainContext<'a> {
+    pub world: &'a World,
+    pub trace: &'a Trace,
+    pub view: &'a ClusterView,
+    /// A callback for every stated fact, which the ground-truth tests use to check it.
+    pub observer: &'a dyn Fn(&AnyFact<'_>),
+}
+
+impl<'a> ExplainContext<'a> {
+    pub fn new(world: &'a World, trace: &'a Trace, view: &'a ClusterView) -> Self {
+        Self { world, trace, view, observer: &|_| {} }
+    }
+
+    /// Turns a fact into a sentence with its evidence.
+    pub fn describe<'f>(&self, fact: impl Into<AnyFact<'f>>) -> Reason {
+        let fact = fact.into();
+        (self.observer)(&fact);
+        fact.reason(self.now())
+    }
+
+    /// True if the trace has every event of the run.
+    pub fn is_complete(&self) -> bool {
+        self.trace.forgotten() == 0
+    }
+
+    /// Returns the position in the world's actions from which none can have been undone unnoticed
+    /// by chaos mode, whose own actions exist only in the trace and are discarded with it.
+    pub fn first_reliable_action(&self) -> usize {
+        let actions = self.world.actions();
+        let forgotten = |it: &Stamped| {
+            matches!(it.action.kind(), ActionKind::Chaos { .. }) && self.acted(it).is_none()
+        };
+        match actions.iter().rposition(forgotten) {
+            None => 0,
+            Some(last) if actions[last].action == (Action::Chaos { strength: Chaos::Off }) => {
+                last + 1
+            }
+            Some(_) => actions.len(),
+        }
+    }
+
+    /// Whether a server was ever Byzantine, in which case its messages are no evidence of its
+    /// state.
+    pub fn has_lied(&self, id: ServerId) -> bool {
+        let lies = |it: &Stamped| matches!(it.action.kind(), ActionKind::Lie { server, trick: Some(_) } if server == id);
+        self.world.actions().iter().any(lies)
+    }
+
+    /// Returns the first crash or stop of a server after an event.
+    pub fn went_down_after(&self, id: ServerId, event: &Event) -> Option<&'a Event> {
+        self.trace.after(event.id).find(|later| goes_down(&later.what, id))
+    }
+
+    pub fn now(&self) -> Time {
+        self.world.now()
+    }
+
+    pub fn event(&self, id: EventId) -> Option<&'a Event> {
+        self.trace.get(id)
+    }
+
+    /// Returns the cause of an event, if it is still in the trace.
+    pub fn cause(&self, event: &Event) -> Option<&'a Event> {
+        self.event(event.cause?)
+    }
+
+    /// Iterates over the events before `id`, newest first.
+    pub fn before(&self, id: EventId) -> impl Iterator<Item = &'a Event> + use<'a> {
+        let trace = self.trace;
+        let first = trace.forgotten() + 1;
+        (first..id.0.min(trace.last_id().0 + 1)).rev().filter_map(move |id| trace.get(EventId(id)))
+    }
+
+    /// Iterates over the events that an arrival caused immediately.
+    pub fn caused_by(&self, arrival: &Event) -> impl Iterator<Item = &'a Event> + use<'a> {
+        let (id, at) = (arrival.id, arrival.at);
+        let at_once = self.trace.after(id).take_while(move |event| event.at == at);
+        at_once.filter(move |event| event.cause == Some(id))
+    }
+
+    /// Whether the blocks or the snapshot in an arrived message failed verification.
+    pub fn was_refused(&self, arrival: &Event) -> bool {
+        self.caused_by(arrival).any(|event| {
+            matches!(
+                event.what,
+                EventKind::Server(_, Fact::BlockRefused { .. } | Fact::SnapshotRefused { .. })
+            )
+        })
+    }
+
+    /// Iterates over all events, newest first.
+    pub fn events_newest_first(&self) -> impl Iterator<Item = &'a Event> + use<'a> {
+        self.before(EventId(u64::MAX))
+    }
+
+    /// Returns the latest event that matches a predicate.
+    pub fn newest(&self, is_match: impl Fn(&EventKind) -> bool) -> Option<&'a Event> {
+        self.events_newest_first().find(|event| is_match(&event.what))
+    }
+
+    /// Returns the latest event in which a server reported a matching fact.
+    pub fn newest_fact(&self, of: ServerId, is_match: impl Fn(&Fact) -> bool) -> Option<&'a Event> {
+        self.newest(
+            |kind| matches!(kind, EventKind::Server(server, fact) if *server == of && is_match(fact)),
+        )
+    }
+
+    /// Returns the trace event of a user's action.
+    pub fn acted(&self, action: &Stamped) -> Option<&'a Event> {
+        self.acted_after(action, None)
+    }
+
+    /// Returns the trace event of a user's action that is known to come after the event `after`.
+    pub fn acted_after(&self, action: &Stamped, after: Option<EventId>) -> Option<&'a Event> {
+        let events = self.from(action.at).take_while(|event| event.at == action.at);
+        let events = events.filter(|event| Some(event.id) > after && event.cause.is_none());
+        let mut acts = events
+            .filter(|event| matches!(&event.what, EventKind::Acted(it) if **it == action.action));
+        acts.next()
+    }
+
+    fn from(&self, time: Time) -> impl Iterator<Item = &'a Event> + use<'a> {
+        let (mut low, mut high) = (self.trace.forgotten(), self.trace.last_id().0);
+        while low < high {
+            let middle = low + (high - low) / 2;
+            match self.trace.get(EventId(middle + 1)) {
+                Some(event) if event.at >= time => high = middle,
+                _ => low = middle + 1,
+            }
+        }
+        self.trace.after(EventId(low))
+    }
+
+    pub fn is_on(&self, rule: Rule) -> bool {
+        self.world.config().rules.is_on(rule)
+    }
+
+    pub fn server(&self, id: ServerId) -> Option<&'a Server> {
+        self.world.server(id)
+    }
+
+    /// Iterates over the servers that are up, including paused ones.
+    pub fn up(&self) -> impl Iterator<Item = &'a Server> + use<'a> {
+        self.world.nodes().filter_map(|(_, node)| node.server())
+    }
+
+    /// True if a server is up and not paused.
+    pub fn is_running(&self, id: ServerId) -> bool {
+        self.view.is_running(id)
+    }
+
+    pub fn is_paused(&self, id: ServerId) -> bool {
+        self.world.node(id).is_some_and(|node| node.is_paused())
+    }
+
+    /// Returns the latest term of any server that is up.
+    pub fn latest_term(&self) -> Term {
+        self.view.latest_term().unwrap_or_default()
+    }
+
+    pub fn leader(&self) -> Option<&'a Server> {
+        self.server(self.view.leader()?.id)
+    }
+
+    pub fn members(&self) -> Membership {
+        self.view.members().expect("a world knows its members").clone()
+    }
+
+    pub fn reach(&self, server: &Server) -> Tally {
+        self.view
+            .reach(server.id())
+            .unwrap_or_else(|| Tally::of(server.raft().membership(), |_| false))
+    }
+
+    /// Returns the time until a server's timer fires, in world time rather than on its local clock.
+    pub fn time_until(&self, server: ServerId, timer: Timer) -> Span {
+        let node = self.world.node(server);
+        let due = node.map_or(timer.deadline, |node| node.clock().world(timer.deadline));
+        due.since(self.now())
+    }
+}
+
+/// True if an event is a crash or a stop of this server.
+pub fn goes_down(kind: &EventKind, id: ServerId) -> bool {
+    matches!(kind, EventKind::Crashed { server, .. } | EventKind::Stopped(server, _) if *server == id)
+}
+
+pub fn is_leader(server: &Server) -> bool {
+    server.raft().role() == Role::Leader
+}
+
+/// True if these servers are a quorum of the membership.
+pub fn is_quorum(membership: &Membership, servers: &Set<ServerId>) -> bool {
+    Tally::of(membership, |server| servers.contains(&server)).is_quorum()
+}

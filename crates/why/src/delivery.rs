@@ -1,0 +1,328 @@
+//! Reports how the receiver of a message handled it, as data for the message inspector.
+//!
+//! The decision is inferred from the receiver's reply and from the events that the arrival caused.
+//! For a message that is still in flight, a copy of the world is stepped until the message has been
+//! handled (a forecast), and the copy's events are read in the same way.
+
+use super::context::ExplainContext;
+use super::denial::{self, Denial};
+use super::past::{self, PastState};
+use super::reply::{self, Response, is_request, raft_message};
+use crate::base::{Endpoint, Index, ServerId, Term};
+use crate::chain::Block;
+use crate::channel::DropReason;
+use crate::raft::{AppendOutcome, Message, Position, RequestVote, Role};
+use crate::sim::{ActionKind, Stamped, World};
+use crate::trace::{Envelope, Event, EventId, EventKind, MessageId, Trace};
+use raftbank_bank::server::Fact;
+use std::cmp::Ordering;
+
+/// Step limit of a forecast, which must finish within a few frames.
+const FORECAST_STEPS_MAX: usize = 1_000;
+
+/// Number of recent events copied into a forecast's trace.
+const FORECAST_HISTORY_EVENTS: u64 = 8_192;
+
+/// A message and its outcome.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Delivery {
+    /// The message as received, which differs from the one sent if it was tampered with.
+    pub passage: Envelope,
+    /// Whether the message is still in flight, so that `outcome` predicts what happens if nothing
+    /// intervenes.
+    pub is_forecast: bool,
+    pub outcome: DeliveryOutcome,
+}
+
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub enum DeliveryOutcome {
+    /// The message arrives beyond the forecast's step limit.
+    InFlight,
+    /// The receiver is paused.
+    Paused,
+    Lost(DropReason),
+    Handled(Handling),
+}
+
+/// A receiver's handling of a message.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Handling {
+    pub decision: Decision,
+    /// The facts that the receiver reported as a result.
+    pub facts: Vec<Fact>,
+    /// `None` unless the message is a RequestVote, an AppendEntries or an InstallSnapshot.
+    pub response: Option<Response>,
+    /// The first index of the entries that the receiver, a leader, immediately sent back.
+    pub sends_from: Option<Index>,
+}
+
+/// The check that a message failed at its receiver, or `Accepted` if it passed them all.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Decision {
+    /// The vote was granted, the entries or snapshot chunk were accepted, or the reply was
+    /// processed.
+    Accepted,
+    /// The receiver is in this later term.
+    StaleTerm(Term),
+    /// The reply carries a later term, which the receiver adopts.
+    NewerTerm,
+    /// The receiver believes that this leader, possibly itself, is still alive.
+    LeaderIsAlive(ServerId),
+    AlreadyVoted(ServerId),
+    /// The receiver's log, which ends here, is more up to date.
+    LogIsNewer(Position),
+    /// The receiver lost entries, and votes for nobody until it has them again.
+    Abstains,
+    /// The receiver's log does not match the entry before the new ones. The inner option is the
+    /// term of its own entry at that index, if any. The outer `None` means that the trace cannot
+    /// tell.
+    LogMismatch(Option<Option<Term>>),
+    /// The block or snapshot at this index failed verification, for the given reason.
+    Invalid(Index, String),
+    /// The receiver has left the role that was waiting for this reply.
+    NotWaiting,
+    /// The receiver dropped the message without replying, as it does with any that no correct
+    /// server would send.
+    Ignored,
+    /// The receiver is Byzantine, so its reply reveals nothing about its checks.
+    Lying,
+    /// The trace cannot tell.
+    Unknown,
+}
+
+/// Returns the actual or predicted outcome of a message; `None` if the trace has no record of it.
+///
+/// `trace` must belong to `world`.
+pub fn delivery(world: &World, trace: &Trace, message: MessageId) -> Option<Delivery> {
+    let Some(flight) = world.flight(message) else {
+        let mut seen = observe(world, trace, message)?;
+        if is_pending(&seen)
+            && let Some(later) = forecast(world, trace, &seen.passage)
+        {
+            seen.outcome = later.outcome;
+        }
+        return Some(seen);
+    };
+    let envelope =
+        Envelope { message, from: flight.from, to: flight.to, packet: flight.packet.clone() };
+    if let Some(later) = forecast(world, trace, &envelope) {
+        return Some(Delivery { is_forecast: true, ..later });
+    }
+    let outcome = if is_paused(world, flight.to) {
+        DeliveryOutcome::Paused
+    } else {
+        DeliveryOutcome::InFlight
+    };
+    Some(Delivery { passage: envelope, is_forecast: false, outcome })
+}
+
+fn is_paused(world: &World, receiver: Endpoint) -> bool {
+    matches!(receiver, Endpoint::Server(id) if world.node(id).is_some_and(|node| node.is_paused()))
+}
+
+fn is_pending(delivery: &Delivery) -> bool {
+    matches!(
+        &delivery.outcome,
+        DeliveryOutcome::Handled(Handling { response: Some(Response::Pending), .. })
+    )
+}
+
+/// Steps a copy of the world until the message is lost, or handled and answered.
+fn forecast(world: &World, trace: &Trace, envelope: &Envelope) -> Option<Delivery> {
+    if is_paused(world, envelope.to) {
+        return None;
+    }
+    let first =
+        EventId(trace.last_id().0.saturating_sub(FORECAST_HISTORY_EVENTS).max(trace.forgotten()));
+    let (mut world, mut future) = (world.clone(), Trace::starting_after(usize::MAX, first));
+    trace.after(first).for_each(|event| future.push(event.clone()));
+    let mut has_arrived = false;
+    for _ in 0..FORECAST_STEPS_MAX {
+        if !world.step() {
+            break;
+        }
+        let events = world.drain_events();
+        let is_receiver =
+            |event: &Event| event.what.server().map(Endpoint::Server) == Some(envelope.to);
+        let is_news = !has_arrived || events.iter().any(is_receiver);
+        events.into_iter().for_each(|event| future.push(event));
+        has_arrived = world.flight(envelope.message).is_none();
+        if has_arrived && is_news {
+            let mut seen = observe(&world, &future, envelope.message)?;
+            if let DeliveryOutcome::Handled(Handling { response: Some(response), .. }) =
+                &mut seen.outcome
+                && let Response::Sent(reply) = response
+            {
+                *response = Response::Due(reply.clone());
+            }
+            if !is_pending(&seen) {
+                return Some(seen);
+            }
+        }
+    }
+    None
+}
+
+/// Reads the outcome of a message that is no longer in flight from the trace.
+fn observe(world: &World, trace: &Trace, message: MessageId) -> Option<Delivery> {
+    let view = world.view();
+    let context = ExplainContext::new(world, trace, &view);
+    let event = context.newest(|kind| kind.envelope().is_some_and(|it| it.message == message))?;
+    let (envelope, outcome) = match &event.what {
+        EventKind::Dropped(envelope, reason) => (envelope, DeliveryOutcome::Lost(*reason)),
+        EventKind::Arrived(envelope) => {
+            (envelope, DeliveryOutcome::Handled(handling(&context, event, envelope)))
+        }
+        _ => return None,
+    };
+    Some(Delivery { passage: envelope.clone(), is_forecast: false, outcome })
+}
+
+fn handling(context: &ExplainContext<'_>, arrival: &Event, envelope: &Envelope) -> Handling {
+    let mut handling = Handling {
+        decision: Decision::Accepted,
+        facts: Vec::new(),
+        response: None,
+        sends_from: None,
+    };
+    for event in context.caused_by(arrival) {
+        match &event.what {
+            EventKind::Server(who, fact) if Endpoint::Server(*who) == envelope.to => {
+                handling.facts.push(fact.clone())
+            }
+            EventKind::Sent(sent) if (sent.from, sent.to) == (envelope.to, envelope.from) => {
+                if let Some(Message::AppendEntries(append)) = raft_message(sent)
+                    && !append.is_heartbeat()
+                {
+                    handling.sends_from.get_or_insert(append.prev_log.index.next());
+                }
+            }
+            _ => {}
+        }
+    }
+    let (Endpoint::Server(sender), Endpoint::Server(id), Some(message)) =
+        (envelope.from, envelope.to, raft_message(envelope))
+    else {
+        return handling;
+    };
+    let receiver = Receiver { context, id, sender, arrival, facts: &handling.facts };
+    let response = is_request(message).then(|| reply::find(context, id, arrival, envelope));
+    let decision = match &response {
+        _ if receiver.lies() => Decision::Lying,
+        Some(Response::Sent(reply)) => {
+            raft_message(reply).map_or(Decision::Unknown, |reply| receiver.replied(message, reply))
+        }
+        Some(response) => receiver.has_not_replied(response),
+        None => receiver.processed(message),
+    };
+    Handling { decision, response, ..handling }
+}
+
+/// A server at the moment when a Raft message arrives.
+struct Receiver<'a> {
+    context: &'a ExplainContext<'a>,
+    id: ServerId,
+    sender: ServerId,
+    arrival: &'a Event,
+    facts: &'a [Fact],
+}
+
+impl Receiver<'_> {
+    /// Returns the actions that made the server start (`true`) or stop lying, newest first.
+    fn lie_actions(&self) -> impl Iterator<Item = (&Stamped, bool)> {
+        self.context.world.actions().iter().rev().filter_map(|stamped| {
+            match stamped.action.kind() {
+                ActionKind::Lie { server, trick } if server == self.id => {
+                    Some((stamped, trick.is_some()))
+                }
+                _ => None,
+            }
+        })
+    }
+
+    fn lies(&self) -> bool {
+        let mut earlier = self.lie_actions().filter(|(order, _)| order.at <= self.arrival.at);
+        earlier.next().is_some_and(|(_, lies)| lies)
+    }
+
+    fn replied(&self, request: &Message<Block>, reply: &Message<Block>) -> Decision {
+        match (request, reply) {
+            _ if reply.term() > request.term() => Decision::StaleTerm(reply.term()),
+            (Message::RequestVote(request), Message::RequestVoteReply(reply)) if !reply.granted => {
+                self.denied(request)
+            }
+            (_, Message::AppendEntriesReply(reply)) => {
+                match reply.outcome {
+                    AppendOutcome::Rejected { prev_index, .. } => Decision::LogMismatch(
+                        past::term_at(self.context, self.id, self.arrival.id, prev_index),
+                    ),
+                    AppendOutcome::Accepted { .. } => Decision::Accepted,
+                    AppendOutcome::Stale => Decision::StaleTerm(reply.term),
+                }
+            }
+            _ => Decision::Accepted,
+        }
+    }
+
+    fn denied(&self, request: &RequestVote) -> Decision {
+        let past = PastState::before(self.context, self.id, self.arrival.id);
+        match denial::find(self.context, (self.id, self.sender), request, self.arrival, &past) {
+            Some(Denial::StaleTerm(term)) => Decision::StaleTerm(term),
+            Some(Denial::Leads(_)) => Decision::LeaderIsAlive(self.id),
+            Some(Denial::HeardLeader { leader, .. }) => Decision::LeaderIsAlive(leader),
+            Some(Denial::VotedFor(other, _)) => Decision::AlreadyVoted(other),
+            Some(Denial::LogIsNewer(own)) => Decision::LogIsNewer(own),
+            Some(Denial::Abstains) => Decision::Abstains,
+            None => Decision::Unknown,
+        }
+    }
+
+    /// Infers the decision from the reported facts alone, because there is no reply.
+    fn has_not_replied(&self, response: &Response) -> Decision {
+        let found = self.facts.iter().find_map(|fact| match fact {
+            Fact::BlockRefused { height, why, .. } | Fact::SnapshotRefused { height, why, .. } => {
+                Some(Decision::Invalid(*height, why.clone()))
+            }
+            Fact::Voted(..) | Fact::Appended(_) | Fact::SnapshotInstalled { .. } => {
+                Some(Decision::Accepted)
+            }
+            _ => None,
+        });
+        // A server that starts lying may withhold replies that it still owed.
+        let is_honest = self.lie_actions().next().is_none();
+        found.unwrap_or(match response {
+            Response::Nothing if is_honest => Decision::Ignored,
+            _ => Decision::Unknown,
+        })
+    }
+
+    /// Infers the decision for a reply, or for another message that expects no reply.
+    fn processed(&self, message: &Message<Block>) -> Decision {
+        let entered = self.facts.iter().find_map(|fact| match fact {
+            Fact::EnteredTerm(term) => Some(*term),
+            _ => None,
+        });
+        if entered == Some(message.term()) {
+            return Decision::NewerTerm;
+        }
+        let past = PastState::before(self.context, self.id, self.arrival.id);
+        let Some(term) = past.term else { return Decision::Unknown };
+        let waiting = match message {
+            Message::RequestVoteReply(reply) if reply.pre_vote => Role::PreCandidate,
+            Message::RequestVoteReply(_) => Role::Candidate,
+            Message::TimeoutNow(_) | Message::ReadIndexReply(_) => Role::Follower,
+            _ => Role::Leader,
+        };
+        match message.term().cmp(&term) {
+            Ordering::Less => Decision::StaleTerm(term),
+            Ordering::Greater if entered.is_some() => Decision::NewerTerm,
+            Ordering::Greater => Decision::Ignored,
+            Ordering::Equal if past.role == Some(waiting) => Decision::Accepted,
+            Ordering::Equal => Decision::NotWaiting,
+        }
+    }
+}

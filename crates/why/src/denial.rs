@@ -1,0 +1,140 @@
+//! Infers why a voter refused its vote.
+//!
+//! A vote reply carries no reason, so it is reconstructed from the voter's earlier trace events.
+
+use super::context::{ExplainContext, is_quorum};
+use super::past::{self, PastState};
+use super::tracked_message::between;
+use crate::base::{Endpoint, Rule, ServerId, Set, Span, Term};
+use crate::raft::{Message, Position, RequestVote};
+use crate::trace::{Envelope, Event, EventId, EventKind};
+use raftbank_bank::server::{Fact, Packet};
+
+/// A reason to refuse a vote. The variants are in the order in which a voter checks them.
+#[derive(Clone, Copy, Debug)]
+pub enum Denial {
+    /// The voter was in this later term.
+    StaleTerm(Term),
+    /// The voter had been leader since this event, and was still hearing from a majority.
+    Leads(EventId),
+    HeardLeader {
+        leader: ServerId,
+        heard: EventId,
+        silence: Span,
+    },
+    VotedFor(ServerId, EventId),
+    /// The voter's log, which ended at this position, was more up to date.
+    LogIsNewer(Position),
+    /// The voter had lost blocks.
+    Abstains,
+}
+
+/// Finds the reason for a refusal that is known to have happened; `None` if the trace cannot tell.
+pub fn find(
+    context: &ExplainContext<'_>,
+    (voter, candidate): (ServerId, ServerId),
+    request: &RequestVote,
+    arrival: &Event,
+    past: &PastState,
+) -> Option<Denial> {
+    let term = past.term?;
+    if request.term < term {
+        return Some(Denial::StaleTerm(term));
+    }
+    let voted = past.vote.filter(|(in_term, other, _)| {
+        !request.pre_vote && *in_term == request.term && *other != candidate
+    });
+    let is_restricted = context.is_on(Rule::ElectionRestriction);
+    let newer = past.log.filter(|log| is_restricted && request.last_log < *log);
+    let other = voted.map(|(_, other, event)| Denial::VotedFor(other, event));
+    let abstained = past
+        .log
+        .and_then(|last| past::abstained(context, voter, arrival, (last, request.last_log)));
+    let other = other.or(newer.map(Denial::LogIsNewer));
+    let other = other.or((abstained == Some(true)).then_some(Denial::Abstains));
+    // A voter that still trusts its leader ignores a later term; any other voter adopts it.
+    let entered_term = context
+        .caused_by(arrival)
+        .any(|event| matches!(event.what, EventKind::Server(_, Fact::EnteredTerm(_))));
+    if entered_term || request.transfer || !context.is_on(Rule::CheckQuorum) {
+        return other;
+    }
+    let Some((leader, since)) = past.leader else { return other };
+    let ignored_term = !request.pre_vote && request.term > term;
+    let is_only_reason = ignored_term || (other.is_none() && abstained.is_some());
+    let local = past::clock(context, voter);
+    let silence = |event: &Event| local(arrival.at).since(local(event.at));
+    let timeout_min = context.world.config().election_timeout_min;
+    if leader == voter {
+        let recent = context.before(arrival.id).take_while(|event| silence(event) < timeout_min);
+        // Winning the election counts as having heard from every voter.
+        let is_new = since != arrival.id
+            && context.event(since).is_some_and(|won| silence(won) < timeout_min);
+        let is_supported =
+            is_only_reason || is_new || was_answered(context, (voter, term), arrival, recent)?;
+        return if is_supported { Some(Denial::Leads(since)) } else { other };
+    }
+    let heard = context.before(arrival.id).find(|event| match &event.what {
+        EventKind::Arrived(envelope) => {
+            between(envelope, leader, voter)
+                && is_from_leader(envelope, term)
+                && !context.was_refused(event)
+        }
+        _ => false,
+    });
+    match heard.filter(|heard| is_only_reason || silence(heard) < timeout_min) {
+        Some(heard) => {
+            Some(Denial::HeardLeader { leader, heard: heard.id, silence: silence(heard) })
+        }
+        None => other,
+    }
+}
+
+/// Whether a majority replied to the leader in the `recent` events before an arrival. Returns
+/// `None` if the membership changed meanwhile, because new members count as having replied.
+fn was_answered<'a>(
+    context: &ExplainContext<'a>,
+    (leader, term): (ServerId, Term),
+    arrival: &Event,
+    recent: impl Iterator<Item = &'a Event>,
+) -> Option<bool> {
+    let new_members = |event: &'a Event| match &event.what {
+        EventKind::Server(whose, Fact::MembershipChanged(members)) if *whose == leader => {
+            Some(members)
+        }
+        _ => None,
+    };
+    let mut answered = Set::from([leader]);
+    for event in recent {
+        if new_members(event).is_some() {
+            return None;
+        }
+        if let EventKind::Arrived(Envelope { from: Endpoint::Server(from), to, packet, .. }) =
+            &event.what
+            && let Packet::Raft(
+                message @ (Message::AppendEntriesReply(_) | Message::InstallSnapshotReply(_)),
+                _,
+            ) = &**packet
+            && (*to, message.term()) == (Endpoint::Server(leader), term)
+        {
+            answered.insert(*from);
+        }
+    }
+    let members = match context.before(arrival.id).find_map(new_members) {
+        Some(members) => members,
+        None if context.trace.after(arrival.id).any(|event| new_members(event).is_some()) => {
+            return None;
+        }
+        None => context.server(leader)?.raft().membership(),
+    };
+    Some(is_quorum(members, &answered))
+}
+
+fn is_from_leader(envelope: &Envelope, term: Term) -> bool {
+    match &*envelope.packet {
+        Packet::Raft(message @ (Message::AppendEntries(_) | Message::InstallSnapshot(_)), _) => {
+            message.term() == term
+        }
+        _ => false,
+    }
+}

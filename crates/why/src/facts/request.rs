@@ -1,0 +1,175 @@
+//! Facts about a client's request, and their wording.
+
+use crate::Reason;
+use crate::bank::RequestId;
+use crate::base::{Endpoint, Index, ServerId, Time};
+use crate::channel::DropReason;
+use crate::trace::Event;
+use crate::words::{ago, timestamp, took};
+
+#[derive(Debug)]
+pub enum RequestFact<'a> {
+    /// The attempt sent in `sent` was still unanswered when the client sent `retry`. Worded as a
+    /// clause.
+    AttemptFailed { id: RequestId, sent: &'a Event, retry: &'a Event, why: AttemptFailure<'a> },
+    /// This server sent the reply that the client accepted, in the event `sent`.
+    Answered { id: RequestId, server: Endpoint, sent: &'a Event },
+    /// The client received a "busy" reply from a server.
+    Busy { id: RequestId, server: ServerId, heard: &'a Event },
+    /// A server has the request in its queue, since this event.
+    Queued { id: RequestId, server: ServerId, is_leader: bool, since: Option<&'a Event> },
+    /// A server that the request was sent to is paused or cannot reach a majority.
+    Stuck { id: RequestId, server: ServerId, has_it: bool, is_paused: bool },
+    /// The request is decided (in a block, if it is a transfer), but the reply sent in `sent` has
+    /// not reached the client. If `is_lost`, all other replies were lost too. Worded as a clause.
+    ReplyMissing { id: RequestId, height: Option<Index>, sent: &'a Event, is_lost: bool },
+    /// The transfer is committed, but the trace holds no reply. If `is_certain`, none was sent.
+    /// Worded as a clause.
+    NoReply { id: RequestId, height: Index, is_certain: bool },
+    /// The request is neither in flight nor at a server that is up. Worded as a clause.
+    Nowhere { id: RequestId, is_any_server_down: bool },
+    /// A server received or queued the request in the event `got`, but no longer has it.
+    Forgotten { id: RequestId, server: ServerId, got: &'a Event, holding: Holding<'a> },
+}
+
+/// The reason why an attempt went unanswered. Every cause precedes the client's retry.
+#[derive(Clone, Copy, Debug)]
+pub enum AttemptFailure<'a> {
+    /// The request, or a relay of it, was dropped on its way to a server.
+    Dropped {
+        dropped: &'a Event,
+        to: ServerId,
+        reason: DropReason,
+    },
+    /// The request, or a relay of it, was sent in this event and had not arrived yet.
+    Undelivered {
+        sent: &'a Event,
+        to: ServerId,
+    },
+    /// A reply was sent in this event and then dropped.
+    ReplyLost(&'a Event),
+    /// A reply was sent in this event and had not arrived yet.
+    ReplyLate(&'a Event),
+    /// This server replied that it was busy.
+    Busy(Endpoint, &'a Event),
+    /// The server that received the request went down before any reply was sent.
+    WentDown(ServerId, &'a Event),
+    /// The server that received the request could not reach a majority at the event `at`.
+    CutOff {
+        server: ServerId,
+        at: &'a Event,
+        since: Option<&'a Event>,
+        lasted: bool,
+    },
+    HandingOver {
+        server: ServerId,
+        to: ServerId,
+        began: &'a Event,
+    },
+    Unknown,
+}
+
+/// The way in which a server lost a request.
+#[derive(Clone, Copy, Debug)]
+pub enum Holding<'a> {
+    /// The request was in the queue when the server went down.
+    UntilDown(&'a Event),
+    /// The server knew no leader, and its queue was full.
+    NoRoom,
+    Unknown,
+}
+
+impl RequestFact<'_> {
+    pub(super) fn reason(&self, now: Time) -> Reason {
+        match *self {
+            Self::AttemptFailed { why, .. } => why.clause(),
+            Self::Answered { server, sent, .. } => {
+                Reason::new(format!("{server} answered it at {}.", timestamp(sent.at)))
+                    .citing([sent])
+            }
+            Self::Busy { server, heard, .. } => Reason::new(format!(
+                "{server} was too busy for it at {}: its queue was full.",
+                timestamp(heard.at)
+            ))
+            .citing([heard]),
+            Self::Queued { server, is_leader, since, .. } => {
+                let long =
+                    since.map_or(String::new(), |it| format!(" for {}", took(now.since(it.at))));
+                let has = if is_leader { "has had it in its queue" } else { "has held it" };
+                Reason::new(format!("{server} {has}{long}.")).citing(since)
+            }
+            Self::Stuck { id, server, has_it, is_paused } => {
+                let trouble = if is_paused { "is paused" } else { "reaches no majority" };
+                Reason::new(match has_it {
+                    true => format!("{id} is stuck: {server} has it, and {trouble}."),
+                    false => format!("{id} is stuck: it was sent to {server}, which {trouble}."),
+                })
+            }
+            Self::ReplyMissing { height, sent, is_lost, .. } => {
+                let decided = match (height, is_lost) {
+                    (Some(height), _) => format!("it is committed in block {height}"),
+                    (None, true) => "it was answered".to_owned(),
+                    (None, false) => "it is answered".to_owned(),
+                };
+                let reply =
+                    if is_lost { "but the reply was lost" } else { "and the reply is on its way" };
+                Reason::new(format!("{decided}, {reply}.")).citing([sent])
+            }
+            Self::NoReply { height, is_certain, .. } => {
+                let but = match is_certain {
+                    true => "nobody has answered yet",
+                    false => "the trace cannot tell whether anybody answered",
+                };
+                Reason::new(format!("it is committed in block {height}, but {but}."))
+            }
+            Self::Nowhere { id, is_any_server_down } => {
+                let nobody = if is_any_server_down { "no server that is up" } else { "nobody" };
+                Reason::new(format!("{nobody} has it, and {} will send it again.", id.client))
+            }
+            Self::Forgotten { server, got, holding, .. } => match holding {
+                Holding::UntilDown(ended) => Reason::new(format!(
+                    "{server} had it in its queue when it went down at {}.",
+                    timestamp(ended.at)
+                ))
+                .citing([ended]),
+                Holding::NoRoom => Reason::new(format!(
+                    "{server} got it {}, but knew no leader and had no room to keep it.",
+                    ago(got, now)
+                )),
+                Holding::Unknown => Reason::new(format!(
+                    "{server} got it {}, and does not have it; the trace cannot tell why.",
+                    ago(got, now)
+                )),
+            }
+            .citing([got]),
+        }
+    }
+}
+
+impl AttemptFailure<'_> {
+    fn clause(self) -> Reason {
+        let (text, event) = match self {
+            Self::Dropped { dropped, to, reason } => {
+                let text = match reason {
+                    DropReason::TargetDown => format!("{to} was down"),
+                    DropReason::Cut | DropReason::Partition => format!("the link to {to} was cut"),
+                    _ => "the request was lost".to_owned(),
+                };
+                (text, Some(dropped))
+            }
+            Self::Undelivered { sent, to } => (format!("{to} had not received it yet"), Some(sent)),
+            Self::ReplyLost(sent) => ("the reply was lost".to_owned(), Some(sent)),
+            Self::ReplyLate(sent) => ("the reply was still in flight".to_owned(), Some(sent)),
+            Self::Busy(server, sent) => (format!("{server} was too busy"), Some(sent)),
+            Self::WentDown(server, ended) => (format!("{server} went down"), Some(ended)),
+            Self::CutOff { server, since, lasted, .. } => {
+                (format!("{server} was cut off{}", if lasted { "" } else { " at first" }), since)
+            }
+            Self::HandingOver { server, to, began } => {
+                (format!("{server} was transferring leadership to {to}"), Some(began))
+            }
+            Self::Unknown => ("no reply came in time".to_owned(), None),
+        };
+        Reason::new(text).citing(event)
+    }
+}

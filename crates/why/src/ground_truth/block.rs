@@ -1,0 +1,230 @@
+//! Checks each [`BlockFact`] against the recorded run.
+
+use super::recording::{action, arrived, reported, sent};
+use super::{CheckResult, GroundTruth};
+use crate::base::{Endpoint, ServerId, Set};
+use crate::chain::Block;
+use crate::facts::{BlockFact, BlockLoss, CommitBasis, Decider};
+use crate::raft::{AppendOutcome, Message};
+use crate::trace::{Event, EventKind};
+use raftbank_bank::server::Fact;
+
+pub const KINDS: &[&str] = &[
+    "on disks",
+    "uncommitted",
+    "not known as committed",
+    "committed",
+    "committed by",
+    "decided",
+    "mined",
+    "saved by",
+    "never committed",
+    "compacted",
+    "not on disk",
+    "appended",
+    "saved",
+    "unsaved",
+    "lost: truncated",
+    "lost: snapshot",
+    "lost: unsynced",
+    "lost: removed",
+    "lost: edited",
+    "overwritten",
+];
+
+impl GroundTruth<'_> {
+    pub(super) fn block(&self, fact: &BlockFact<'_>) -> CheckResult {
+        let recording = self.recording;
+        let is_committed = |block: &Block| {
+            recording.commits.contains_key(&block.hash()) || self.was_applied(block)
+        };
+        match *fact {
+            BlockFact::OnDisks { block, ref holders } => {
+                let mut voters = holders.members.all().filter(|id| holders.members.is_voter(*id));
+                (
+                    "on disks",
+                    voters
+                        .all(|id| recording.now(id).stores(block) == holders.counted.contains(&id)),
+                )
+            }
+            BlockFact::Uncommitted { block, is_certain: true } => {
+                ("uncommitted", !is_committed(block))
+            }
+            BlockFact::Uncommitted { block, is_certain: false } => {
+                let knows = |id| {
+                    recording.now(id).logs(block) && recording.now(id).commit >= block.height()
+                };
+                ("not known as committed", !self.world.nodes().any(|(id, _)| knows(id)))
+            }
+            BlockFact::Committed { block, by: None } => ("committed", is_committed(block)),
+            BlockFact::Committed { block, by: Some((leader, commit_event, basis)) } => {
+                let term = recording.before(leader, commit_event).term;
+                let is_basis = match basis {
+                    CommitBasis::OwnTerm => block.term() == term,
+                    CommitBasis::LaterBlock => block.term() < term,
+                    CommitBasis::Unspecified => true,
+                };
+                ("committed by", is_basis && self.commits(leader, block, commit_event))
+            }
+            BlockFact::Decided { block, leader, commit_event, commit, decider } => {
+                let is_decider = match decider {
+                    Decider::Acknowledgement { arrival, from, .. } => {
+                        let is_from = |(it, to, _)| (Endpoint::Server(it), to) == (from, leader);
+                        recording.turn(arrival) == recording.turn(commit_event)
+                            && arrived(arrival).is_some_and(is_from)
+                    }
+                    Decider::OwnDisk(sync) => {
+                        recording.turn(sync) == recording.turn(commit_event)
+                            && matches!(sync.what, EventKind::Persisted(id, _) if id == leader)
+                    }
+                    Decider::Unknown => true,
+                };
+                (
+                    "decided",
+                    is_decider
+                        && commit >= block.height()
+                        && self.commits(leader, block, commit_event),
+                )
+            }
+            BlockFact::Mined { block, miner, mined, .. } => (
+                "mined",
+                !recording.before(miner, mined).logs(block)
+                    && recording.after(miner, mined).logs(block),
+            ),
+            BlockFact::SavedBy { block, by, ref disks } => {
+                let had_it = |id| {
+                    recording.before(id, by).stores(block) || recording.after(id, by).stores(block)
+                };
+                ("saved by", disks.iter().all(|(id, _)| had_it(*id)))
+            }
+            BlockFact::NeverCommitted { block, ref disks } => {
+                let named: Set<ServerId> = disks.iter().map(|(id, _)| *id).collect();
+                let mut savers =
+                    recording.first_saved.keys().filter(|(hash, _)| *hash == block.hash());
+                (
+                    "never committed",
+                    !is_committed(block) && savers.all(|(_, id)| named.contains(id)),
+                )
+            }
+            BlockFact::Compacted { server, height, base } => {
+                let state = recording.now(server);
+                (
+                    "compacted",
+                    height <= base
+                        && Some(base)
+                            == if state.is_up() { Some(state.base) } else { state.stored_base() },
+                )
+            }
+            BlockFact::NotOnDisk { server, height, is_unreadable } => {
+                let state = recording.now(server);
+                let is_block = state
+                    .block_text(height)
+                    .map(|text| serde_json::from_str::<Block>(text).is_ok());
+                (
+                    "not on disk",
+                    is_block == is_unreadable.then_some(false)
+                        && state.stored_base() < Some(height),
+                )
+            }
+            BlockFact::Appended { server, block, appended } => (
+                "appended",
+                matches!(reported(appended, server), Some(Fact::Appended(it)) if it.hash() == block.hash()),
+            ),
+            BlockFact::Saved { server, block, saved, acknowledged } => {
+                let is_later =
+                    |event: &Event| event.id > saved.id && self.acknowledges(server, block, event);
+                (
+                    "saved",
+                    recording.after(server, saved).stores(block)
+                        && acknowledged.is_none_or(is_later),
+                )
+            }
+            BlockFact::Unsaved { server, block, between: [appended, ended], acknowledged } => {
+                let first = recording
+                    .between(appended, ended)
+                    .iter()
+                    .find(|it| self.acknowledges(server, block, it));
+                ("unsaved", first.map(|it| it.id) == acknowledged.map(|it| it.id))
+            }
+            BlockFact::Lost { server, block, how } => {
+                let (kind, is_true) = self.loss(server, block, how);
+                let stays_lost = how
+                    .event()
+                    .is_none_or(|it| recording.states(server, it, None).all(|it| !it.logs(block)));
+                (kind, is_true && stays_lost && !recording.now(server).logs(block))
+            }
+            BlockFact::Overwritten { truncated, leader, term, from, .. } => {
+                let cause = truncated.cause.and_then(|id| arrived(recording.event(id)));
+                let Some((sender, to, Message::AppendEntries(append))) = cause else {
+                    return ("overwritten", false);
+                };
+                let new = append.entries.iter().find(|it| it.height() == from);
+                (
+                    "overwritten",
+                    (sender, append.term) == (leader, term)
+                        && new.is_some_and(|it| !recording.before(to, truncated).logs(it)),
+                )
+            }
+        }
+    }
+
+    fn was_applied(&self, block: &Block) -> bool {
+        let applies = |event: &Event| matches!(&event.what, EventKind::Server(_, Fact::Applied { block: it, .. }) if it.hash() == block.hash());
+        self.recording.events.iter().rev().any(applies)
+    }
+
+    /// Whether a server was leader and its commit index passed a block of its log in this event.
+    fn commits(&self, leader: ServerId, block: &Block, commit_event: &Event) -> bool {
+        let (before, after) = (
+            self.recording.before(leader, commit_event),
+            self.recording.after(leader, commit_event),
+        );
+        let passed =
+            before.commit < block.height() && (after.commit >= block.height() || !after.is_up());
+        before.leads(before.term) && before.logs(block) && passed
+    }
+
+    /// Whether a server acknowledges a block of its log to its current leader in this event.
+    fn acknowledges(&self, id: ServerId, block: &Block, event: &Event) -> bool {
+        let Some((from, _, Message::AppendEntriesReply(reply))) = sent(event) else { return false };
+        let state = self.recording.after(id, event);
+        let covers = matches!(reply.outcome, AppendOutcome::Accepted { match_index } if match_index >= block.height());
+        from == id && covers && reply.term >= block.term() && state.logs(block)
+    }
+
+    fn loss(&self, id: ServerId, block: &Block, how: BlockLoss<'_>) -> CheckResult {
+        let Some(event) = how.event() else { return ("lost: unknown", true) };
+        let (before, after) = (self.recording.before(id, event), self.recording.after(id, event));
+        let text = after.block_text(block.height());
+        let is_edit = action(event).is_some_and(|it| it.repair_step().is_none());
+        let was_saved = self
+            .recording
+            .first_saved
+            .get(&(block.hash(), id))
+            .is_some_and(|turn| *turn < self.recording.turn(event));
+        match how {
+            BlockLoss::Truncated(_) => {
+                ("lost: truncated", before.logs(block) && after.base < block.height())
+            }
+            BlockLoss::Snapshot { from, .. } => {
+                let sender = event
+                    .cause
+                    .and_then(|cause| arrived(self.recording.event(cause)))
+                    .map(|(from, ..)| from);
+                ("lost: snapshot", after.base > before.base && (from.is_none() || from == sender))
+            }
+            BlockLoss::Unsynced(_) => {
+                ("lost: unsynced", before.logs(block) && !after.stores(block))
+            }
+            BlockLoss::Removed(_) => ("lost: removed", was_saved && is_edit && text.is_none()),
+            BlockLoss::Edited(_) => {
+                ("lost: edited", was_saved && is_edit && text.is_some() && !after.stores(block))
+            }
+            BlockLoss::Repaired(_) => (
+                "lost: repaired",
+                before.stores(block) && action(event).and_then(|it| it.repair_step()) == Some(id),
+            ),
+            BlockLoss::Unknown => unreachable!("an unknown loss has no event"),
+        }
+    }
+}

@@ -1,0 +1,376 @@
+//! Checks each [`ElectionFact`] against the recorded run.
+
+use super::recording::{action, arrived, is_majority, reported, sent};
+use super::{CheckResult, GroundTruth};
+use crate::base::{Endpoint, ServerId, Set, Span, Term};
+use crate::denial::Denial;
+use crate::facts::{BallotState, ElectionFact, HandoverOutcome, LeaderLoss, NoReply, Trigger};
+use crate::raft::{Message, RequestVote, Role};
+use crate::sim::Action;
+use crate::trace::{Event, EventKind};
+use raftbank_bank::server::Fact;
+
+pub const KINDS: &[&str] = &[
+    "won",
+    "leader crashed",
+    "leader stopped",
+    "leader heard a later term",
+    "leader removed",
+    "leader lost its quorum",
+    "no timeout yet",
+    "candidate",
+    "campaign: timeout",
+    "campaign: nudge",
+    "campaign: transfer",
+    "votes counted",
+    "not asked",
+    "ballot granted",
+    "ballot refused",
+    "ballot open",
+    "granted",
+    "denied: stale term",
+    "denied: leads",
+    "denied: heard leader",
+    "denied: voted",
+    "denied: newer log",
+    "denied: abstains",
+    "denied: unknown",
+    "no reply: disk",
+];
+
+impl GroundTruth<'_> {
+    pub(super) fn election(&self, fact: &ElectionFact<'_>) -> CheckResult {
+        let recording = self.recording;
+        match *fact {
+            ElectionFact::Won { leader, term, won, ref votes, ref uncounted } => {
+                let before = recording.before(leader, won);
+                let earlier = before
+                    .votes
+                    .iter()
+                    .filter(|(_, yes)| **yes && before.term == term)
+                    .map(|(id, _)| *id);
+                let last =
+                    won.cause.and_then(|id| arrived(recording.event(id))).map(|(from, ..)| from);
+                let counted: Set<ServerId> = earlier.chain(last).chain([leader]).collect();
+                let are_counted =
+                    votes.as_ref().is_none_or(|votes| votes.iter().map(|(id, _)| id).eq(&counted));
+                let are_late = uncounted.iter().all(|(id, voted)| {
+                    voted.id < won.id
+                        && recording.after(*id, voted).vote == Some(leader)
+                        && !counted.contains(id)
+                });
+                (
+                    "won",
+                    are_late
+                        && !before.leads(term)
+                        && recording.after(leader, won).leads(term)
+                        && are_counted,
+                )
+            }
+            ElectionFact::Led { leader, term, won, ended, how } => {
+                let (kind, is_true) = self.leader_loss(leader, term, ended, how);
+                let led = recording.states(leader, won, Some(ended)).all(|it| it.leads(term));
+                (kind, is_true && led && !recording.after(leader, ended).leads(term))
+            }
+            ElectionFact::NoTimeoutYet { since } => {
+                let mut events =
+                    since.map_or(&recording.events[..], |since| recording.since(since)).iter();
+                let campaigns = |it: &Event| {
+                    matches!(
+                        it.what,
+                        EventKind::Server(
+                            _,
+                            Fact::BecameCandidate(_) | Fact::BecamePreCandidate(_)
+                        )
+                    )
+                };
+                ("no timeout yet", !events.any(campaigns))
+            }
+            ElectionFact::Candidate { server, term, timeout } => {
+                let state = recording.now(server);
+                let is_origin = |timer: &Event| {
+                    let campaigns =
+                        |role| matches!(role, Some(Role::Candidate | Role::PreCandidate));
+                    matches!(timer.what, EventKind::Timer(Endpoint::Server(id)) if id == server)
+                        && recording.states(server, timer, None).all(|it| campaigns(it.role))
+                };
+                (
+                    "candidate",
+                    (state.role, state.term) == (Some(Role::Candidate), term)
+                        && timeout.is_none_or(is_origin),
+                )
+            }
+            ElectionFact::Campaigned { began, cause, trigger } => {
+                let (kind, is_true) = match trigger {
+                    Trigger::Timeout => {
+                        ("campaign: timeout", matches!(cause.what, EventKind::Timer(_)))
+                    }
+                    Trigger::Nudge(server) => {
+                        ("campaign: nudge", action(cause) == Some(&Action::Nudge { server }))
+                    }
+                    Trigger::Transfer(by) => (
+                        "campaign: transfer",
+                        matches!(arrived(cause), Some((from, _, Message::TimeoutNow(_))) if Endpoint::Server(from) == by),
+                    ),
+                };
+                (kind, is_true && recording.turn(cause) == recording.turn(began))
+            }
+            ElectionFact::Counted { candidate, term, pre_vote, ref granted } => {
+                let state = recording.now(candidate);
+                let is_counted =
+                    |id| state.votes.get(&id) == Some(&true) && granted.members.is_voter(id);
+                let is_true =
+                    granted.members.all().all(|id| granted.counted.contains(&id) == is_counted(id));
+                (
+                    "votes counted",
+                    is_true
+                        && state.term == term
+                        && (state.role == Some(Role::PreCandidate)) == pre_vote,
+                )
+            }
+            ElectionFact::NotAsked { voter, candidate, is_certain } => {
+                let asks = |it: &Event| matches!(sent(it), Some((from, to, Message::RequestVote(_))) if (from, to) == (candidate, voter));
+                (
+                    "not asked",
+                    if is_certain {
+                        !recording.events.iter().any(asks)
+                    } else {
+                        self.has_forgotten()
+                    },
+                )
+            }
+            ElectionFact::Ballot { voter, sent, state, .. } => self.ballot(voter, sent, state),
+            ElectionFact::Granted {
+                voter,
+                candidate,
+                request,
+                arrival,
+                is_honest,
+                compares_logs,
+                ..
+            } => {
+                let before = recording.before(voter, arrival);
+                let is_free = request.pre_vote
+                    || before.term < request.term
+                    || before.vote.is_none_or(|it| it == candidate);
+                let is_recorded =
+                    request.pre_vote || recording.after(voter, arrival).vote == Some(candidate);
+                let is_true =
+                    is_free && is_recorded && (!compares_logs || request.last_log >= before.last);
+                let says_yes = self.vote_reply(arrival).is_some_and(|(_, granted)| granted);
+                (
+                    "granted",
+                    if is_honest {
+                        is_true && (says_yes || self.is_lie_between(arrival))
+                    } else {
+                        recording.liars.contains(&voter)
+                    },
+                )
+            }
+            ElectionFact::Denied { voter, candidate, request, arrival, denial, .. } => {
+                let (kind, is_true) = self.denial((voter, candidate), request, arrival, denial);
+                let says_no = self.vote_reply(arrival).is_some_and(|(_, granted)| !granted);
+                (kind, is_true && (says_no || self.is_lie_between(arrival)))
+            }
+            ElectionFact::Unanswered { voter, arrival, why } => {
+                let is_silent = self.vote_reply(arrival).is_none() || self.is_lie_between(arrival);
+                match why {
+                    NoReply::WentDown(ended) => (
+                        "no reply: went down",
+                        is_silent && ended.id > arrival.id && recording.goes_down(voter, ended),
+                    ),
+                    NoReply::WaitsForDisk => (
+                        "no reply: disk",
+                        is_silent && recording.states(voter, arrival, None).all(|it| it.is_up()),
+                    ),
+                    NoReply::Unknown => {
+                        ("no reply: unknown", self.has_forgotten() || self.is_lie_between(arrival))
+                    }
+                }
+            }
+            ElectionFact::HandoverFailed { leader, to, began, outcome, .. } => {
+                self.handover(leader, to, began, outcome)
+            }
+        }
+    }
+
+    /// Whether the sender or receiver of a message was ever Byzantine, so that replies may be
+    /// missing.
+    fn is_lie_between(&self, arrival: &Event) -> bool {
+        arrived(arrival).is_some_and(|(from, to, _)| {
+            self.recording.liars.contains(&from) || self.recording.liars.contains(&to)
+        })
+    }
+
+    /// Returns the reply to a vote request. Until it goes down, a server answers all of a
+    /// candidate's requests in order.
+    fn vote_reply(&self, arrival: &Event) -> Option<(&Event, bool)> {
+        let (candidate, voter, _) = arrived(arrival)?;
+        let is_start =
+            |event: &Event| matches!(reported(event, voter), Some(Fact::Recovered { .. }));
+        let start =
+            self.recording.events[..arrival.id.0 as usize].iter().rfind(|it| is_start(it))?;
+        let asks = |it: &&Event| matches!(arrived(it), Some((from, to, Message::RequestVote(_))) if (from, to) == (candidate, voter));
+        let place = self.recording.between(start, arrival).iter().filter(asks).count();
+        let life = self.recording.since(start).iter().take_while(|it| !is_start(it));
+        let mut replies = life.filter_map(|event| match sent(event)? {
+            (from, to, Message::RequestVoteReply(reply)) if (from, to) == (voter, candidate) => {
+                Some((event, reply.granted))
+            }
+            _ => None,
+        });
+        replies.nth(place)
+    }
+
+    fn ballot(&self, voter: ServerId, request: &Event, state: BallotState) -> CheckResult {
+        let arrivals: Vec<&Event> =
+            self.recording.copies(request).filter(|it| arrived(it).is_some()).collect();
+        let replies: Vec<_> =
+            arrivals.iter().filter_map(|arrival| self.vote_reply(arrival)).collect();
+        let received = replies
+            .iter()
+            .filter_map(|(reply, granted)| Some((self.recording.arrival(reply)?.id, *granted)))
+            .min();
+        let has_lie = self.recording.liars.contains(&voter)
+            || arrivals.iter().any(|it| self.is_lie_between(it));
+        let (kind, is_true) = match state {
+            BallotState::Granted => {
+                ("ballot granted", received.is_some_and(|(_, granted)| granted))
+            }
+            BallotState::Refused => (
+                "ballot refused",
+                received
+                    .map_or(replies.iter().any(|(_, granted)| !granted), |(_, granted)| !granted),
+            ),
+            BallotState::UnderWay | BallotState::Lost => ("ballot open", received.is_none()),
+            BallotState::Unknown => ("ballot unknown", self.has_forgotten()),
+        };
+        (kind, is_true || has_lie)
+    }
+
+    fn denial(
+        &self,
+        (voter, candidate): (ServerId, ServerId),
+        request: &RequestVote,
+        arrival: &Event,
+        denial: Option<Denial>,
+    ) -> CheckResult {
+        let before = self.recording.before(voter, arrival);
+        match denial {
+            Some(Denial::StaleTerm(term)) => {
+                ("denied: stale term", before.term == term && request.term < term)
+            }
+            Some(Denial::Leads(_)) => ("denied: leads", before.role == Some(Role::Leader)),
+            Some(Denial::HeardLeader { leader, heard, silence }) => {
+                let is_heard = arrived(self.recording.event(heard))
+                    .is_some_and(|(from, to, _)| (from, to) == (leader, voter));
+                let is_recent =
+                    Span::ZERO <= silence && silence < self.world.config().election_timeout_min;
+                (
+                    "denied: heard leader",
+                    before.leader == Some(leader) && heard < arrival.id && is_heard && is_recent,
+                )
+            }
+            Some(Denial::VotedFor(other, _)) => (
+                "denied: voted",
+                (before.term, before.vote) == (request.term, Some(other)) && other != candidate,
+            ),
+            Some(Denial::LogIsNewer(log)) => {
+                ("denied: newer log", before.last == log && request.last_log < log)
+            }
+            Some(Denial::Abstains) => (
+                "denied: abstains",
+                before.abstains && before.vote_threshold.is_none_or(|it| request.last_log < it),
+            ),
+            None => ("denied: unknown", true),
+        }
+    }
+
+    fn leader_loss(
+        &self,
+        leader: ServerId,
+        term: Term,
+        ended: &Event,
+        how: LeaderLoss<'_>,
+    ) -> CheckResult {
+        let (before, after) =
+            (self.recording.before(leader, ended), self.recording.after(leader, ended));
+        let members = before.members.as_ref();
+        match how {
+            LeaderLoss::Crashed => {
+                ("leader crashed", matches!(ended.what, EventKind::Crashed { .. }))
+            }
+            LeaderLoss::Stopped(expected) => (
+                "leader stopped",
+                matches!(&ended.what, EventKind::Stopped(_, it) if it == expected),
+            ),
+            LeaderLoss::LaterTerm(later) => (
+                "leader heard a later term",
+                later > term && (after.term == later || !after.is_up()),
+            ),
+            LeaderLoss::Removed => {
+                ("leader removed", members.is_some_and(|it| !it.is_voter(leader)))
+            }
+            LeaderLoss::NoQuorum => {
+                // The leader's clock may run fast.
+                let rate = self.world.actions().iter().filter_map(|it| match it.action {
+                    Action::Clock { server, rate } if server == leader => Some(u64::from(rate)),
+                    _ => None,
+                });
+                let rate = rate.max().unwrap_or(0).max(1_000_000);
+                let timeout =
+                    Span(self.world.config().election_timeout_max.0 * 1_000_000 / rate - 1);
+                let recent = self.recording.events[..ended.id.0 as usize]
+                    .iter()
+                    .rev()
+                    .take_while(|it| ended.at.since(it.at) < timeout);
+                let answered = recent.filter_map(arrived).filter_map(|(from, to, message)| {
+                    let is_reply = matches!(
+                        message,
+                        Message::AppendEntriesReply(_) | Message::InstallSnapshotReply(_)
+                    );
+                    (is_reply
+                        && (to, message.term()) == (leader, term)
+                        && !self.recording.liars.contains(&from))
+                    .then_some(from)
+                });
+                let answered: Set<ServerId> = answered.chain([leader]).collect();
+                let is_alone =
+                    members.is_some_and(|it| !is_majority(it, |id| answered.contains(&id)));
+                ("leader lost its quorum", is_alone || self.recording.liars.contains(&leader))
+            }
+        }
+    }
+
+    fn handover(
+        &self,
+        leader: ServerId,
+        to: ServerId,
+        began: &Event,
+        outcome: HandoverOutcome,
+    ) -> CheckResult {
+        let since = self.recording.since(began);
+        let candidacy =
+            since.iter().any(|it| matches!(reported(it, to), Some(Fact::BecameCandidate(_))));
+        let is_request = |event: &&Event| matches!(sent(event), Some((from, it, Message::TimeoutNow(_))) if (from, it) == (leader, to));
+        let last_request = std::iter::once(began).chain(since).rfind(is_request);
+        let was_begun = is_request(&began)
+            || matches!(reported(began, leader), Some(Fact::TransferBegan(it)) if *it == to);
+        let (kind, is_true) = match outcome {
+            HandoverOutcome::StoppedRunning => {
+                ("handover: successor stopped", candidacy && !self.recording.now(to).runs())
+            }
+            HandoverOutcome::Unreachable => (
+                "handover: unreachable",
+                !candidacy && last_request.is_none_or(|it| self.recording.arrival(it).is_none()),
+            ),
+            HandoverOutcome::TimedOut => {
+                let gave_up = since
+                    .iter()
+                    .any(|it| matches!(reported(it, leader), Some(Fact::TransferGivenUp(_))));
+                ("handover: timed out", !candidacy && gave_up)
+            }
+        };
+        (kind, is_true && was_begun)
+    }
+}

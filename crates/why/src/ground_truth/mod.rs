@@ -1,0 +1,220 @@
+//! Tests that every fact stated by `why` is true, by asking questions at random moments of swarm
+//! (randomized fault) runs and comparing the facts with a [`Recording`].
+//!
+//! The recording holds each server's real state after every simulation turn, which `why` never
+//! sees, and the checks share no code with `why`'s searches. Half of the questions use a trace that
+//! has discarded all but its latest events. `WHY_SEEDS=100..2000` checks other seeds, and
+//! `--nocapture` prints the counts.
+
+mod block;
+mod election;
+mod network;
+mod recording;
+mod replication;
+mod request;
+mod server;
+
+use super::context::ExplainContext;
+use super::facts::AnyFact;
+use super::{Question, explain};
+use crate::base::random::{Rng, stream};
+use crate::base::{Index, Map, Rule, Rules, ServerId};
+use crate::client::Status;
+use crate::sim::{World, swarm};
+use crate::trace::{Event, EventId, EventKind, Trace};
+use raftbank_bank::server::Fact;
+use rand::RngExt;
+use rand::seq::IndexedRandom;
+use recording::Recording;
+use std::cell::RefCell;
+use std::ops::Range;
+
+const SEEDS: Range<u64> = 0..128;
+
+/// The expected number of evenly spread question times in a run. Up to as many again follow right
+/// after faults, and one follows each step of a repair.
+const MOMENTS: u32 = 25;
+
+/// The result of a check: the fact's kind, and whether the fact is true.
+type CheckResult = (&'static str, bool);
+
+/// The ground truth for a question: the recording, and the world at that moment.
+struct GroundTruth<'a> {
+    recording: &'a Recording,
+    world: &'a World,
+    /// The trace, possibly truncated, from which the question is answered.
+    trace: &'a Trace,
+}
+
+#[derive(Default)]
+struct Report {
+    moments: u64,
+    questions: u64,
+    facts: Map<&'static str, u64>,
+    /// The number of false facts of each kind, and the first of them.
+    errors: Map<&'static str, (u64, String)>,
+}
+
+#[test]
+fn every_stated_fact_is_true() {
+    let seeds = std::env::var("WHY_SEEDS").map_or(SEEDS, |text| {
+        let (first, end) = text.split_once("..").expect("WHY_SEEDS is FIRST..END");
+        first.parse().expect("a seed")..end.parse().expect("a seed")
+    });
+    let report = RefCell::new(Report::default());
+    seeds.for_each(|seed| check_run(seed, &report));
+    let Report { moments, questions, facts, errors } = report.into_inner();
+    let total: u64 = facts.values().sum();
+    println!("{moments} moments, {questions} questions, {total} facts: {facts:#?}");
+    let errors: Vec<String> =
+        errors.iter().map(|(kind, (count, first))| format!("{count} × {kind}: {first}")).collect();
+    assert!(errors.is_empty(), "false facts:\n{}", errors.join("\n\n"));
+    assert!(moments >= 2_000, "only {moments} moments");
+    // `KINDS` omits the kinds that occur in only a few runs per hundred. They are still checked.
+    let kinds = [
+        network::KINDS,
+        server::KINDS,
+        election::KINDS,
+        block::KINDS,
+        replication::KINDS,
+        request::KINDS,
+    ];
+    let missing: Vec<_> =
+        kinds.concat().into_iter().filter(|kind| !facts.contains_key(kind)).collect();
+    assert!(missing.is_empty(), "never stated: {missing:?}");
+}
+
+/// Chooses the rules for a seed. The swarm itself damages disks in a quarter of the runs with
+/// default rules, and makes servers lie in half of the runs with signatures.
+fn rules(seed: u64) -> Rules {
+    match seed % 16 {
+        3 | 11 => Rules::ALL_ON.with(Rule::Signatures),
+        7 => Rules::ALL_ON.without(Rule::PreVote),
+        15 => Rules::ALL_ON.without(Rule::CheckQuorum),
+        _ => Rules::ALL_ON,
+    }
+}
+
+fn check_run(seed: u64, report: &RefCell<Report>) {
+    let run = swarm::sample(seed, rules(seed));
+    let mut rng = stream(seed, "questions");
+    let pace = u32::try_from(run.steps).expect("a swarm run is short") / MOMENTS + 1;
+    let mut replay = run.replay().expect("a sampled run can be replayed");
+    let mut recording = Recording::new(replay.simulation());
+    let mut fault_moments_left = MOMENTS;
+    loop {
+        let is_over = replay.advance_once().expect("a sampled run can be replayed");
+        let events = recording.record(replay.simulation());
+        let is_fault = events.iter().any(is_fault);
+        let is_repair =
+            events.iter().filter_map(recording::action).any(|it| it.repair_step().is_some());
+        let follows_fault = is_fault && fault_moments_left > 0 && rng.random_ratio(1, 3);
+        if follows_fault || is_repair || rng.random_ratio(1, pace) {
+            fault_moments_left -= u32::from(follows_fault);
+            let truth = GroundTruth {
+                recording: &recording,
+                world: replay.simulation().world(),
+                trace: replay.simulation().trace(),
+            };
+            check_moment(&truth, &mut rng, report);
+        }
+        if is_over {
+            return;
+        }
+    }
+}
+
+/// Whether an event starts a rare, short-lived state that is worth asking about at once.
+fn is_fault(event: &Event) -> bool {
+    matches!(
+        event.what,
+        EventKind::Stopped(..)
+            | EventKind::Server(
+                _,
+                Fact::Recovered { .. }
+                    | Fact::Truncated(_)
+                    | Fact::BlockRefused { .. }
+                    | Fact::TransferGivenUp(_)
+            )
+    )
+}
+
+fn check_moment(truth: &GroundTruth<'_>, rng: &mut Rng, report: &RefCell<Report>) {
+    let trace = truth.trace;
+    let kept = 1_u64 << rng.random_range(2..12);
+    let first = EventId(trace.last_id().0.saturating_sub(kept).max(trace.forgotten()));
+    let mut short = Trace::starting_after(usize::MAX, first);
+    trace.after(first).for_each(|event| short.push(event.clone()));
+    let (world, view) = (truth.world, truth.world.view());
+    report.borrow_mut().moments += 1;
+    for question in questions(truth, rng) {
+        let trace = if rng.random() { trace } else { &short };
+        let observer = |fact: &AnyFact<'_>| {
+            let (kind, is_true) = GroundTruth { trace, ..*truth }.check(fact);
+            let mut report = report.borrow_mut();
+            *report.facts.entry(kind).or_default() += 1;
+            if !is_true {
+                let describe = || {
+                    let (seed, last, forgotten) =
+                        (world.seed(), trace.last_id().0, trace.forgotten());
+                    let reason = fact.reason(world.now());
+                    let (text, moments) = (reason.text, reason.moments);
+                    (
+                        0,
+                        format!(
+                            "seed {seed}, events {forgotten}..={last}, why {question}: {text} \
+                             {moments:?}"
+                        ),
+                    )
+                };
+                report.errors.entry(kind).or_insert_with(describe).0 += 1;
+            }
+        };
+        explain(
+            &ExplainContext { observer: &observer, ..ExplainContext::new(world, trace, &view) },
+            &question,
+        );
+        report.borrow_mut().questions += 1;
+    }
+}
+
+/// Draws questions of every kind, with a preference for blocks that servers have lost.
+fn questions(truth: &GroundTruth<'_>, rng: &mut Rng) -> Vec<Question> {
+    let servers: Vec<ServerId> = truth.world.nodes().map(|(id, _)| id).collect();
+    let top = servers.iter().map(|id| truth.recording.now(*id).last.index.0).max().unwrap_or(0);
+    let mut questions = vec![Question::NoLeader];
+    for &server in &servers {
+        let state = truth.recording.now(server);
+        let candidate = *servers.choose(rng).expect("a cluster has servers");
+        let heights = [state.last.index.0 + 1, rng.random_range(top.saturating_sub(4)..=top + 1)];
+        questions.extend([Question::Server(server), Question::Vote { voter: server, candidate }]);
+        questions.extend(heights.map(|height| Question::Block { server, height: Index(height) }));
+    }
+    let blocks: Vec<_> = truth.recording.first_saved.keys().map(|(hash, _)| hash).collect();
+    questions.extend(blocks.choose(rng).map(|hash| Question::Hash(hash.to_string())));
+    let requests = truth.world.clients().flat_map(|client| client.requests());
+    let (pending, done): (Vec<_>, Vec<_>) = requests.partition(|it| it.status == Status::Pending);
+    for group in [&pending, &pending, &pending, &pending, &done] {
+        questions.extend(group.choose(rng).map(|state| Question::Request(state.request.id)));
+    }
+    questions
+}
+
+impl GroundTruth<'_> {
+    /// Whether the trace has discarded events, which justifies a "cannot tell".
+    fn has_forgotten(&self) -> bool {
+        self.trace.forgotten() > 0
+    }
+
+    fn check(&self, fact: &AnyFact<'_>) -> CheckResult {
+        match fact {
+            AnyFact::Network(fact) => self.network(fact),
+            AnyFact::Server(fact) => self.server(fact),
+            AnyFact::Disk(fact) => self.disk(fact),
+            AnyFact::Election(fact) => self.election(fact),
+            AnyFact::Block(fact) => self.block(fact),
+            AnyFact::Replication(fact) => self.replication(fact),
+            AnyFact::Request(fact) => self.request(fact),
+        }
+    }
+}

@@ -1,0 +1,206 @@
+//! Checks each [`NetworkFact`] against the recorded run.
+
+use super::recording::action;
+use super::{CheckResult, GroundTruth};
+use crate::base::{Endpoint, ServerId};
+use crate::channel::{Channel, DropReason};
+use crate::facts::{DropCause, NetworkFact, Whereabouts};
+use crate::links::LinkChange;
+use crate::sim::Action;
+use crate::trace::{Envelope, Event, EventId, EventKind};
+
+pub const KINDS: &[&str] = &[
+    "link severed",
+    "reach",
+    "message in flight",
+    "message buffered",
+    "dropped: severed",
+    "dropped: severed again",
+    "dropped: restored",
+    "dropped: loss",
+    "dropped: former loss",
+    "dropped: unknown loss",
+    "dropped: receiver down",
+    "dropped: by hand",
+    "dropped: corrupted",
+];
+
+const NOW: EventId = EventId(u64::MAX);
+
+/// True if no message passes between two servers in at least one direction.
+pub fn is_broken(channel: &Channel, one: ServerId, other: ServerId) -> bool {
+    let (one, other) = (Endpoint::Server(one), Endpoint::Server(other));
+    channel.passes(one, other).is_err() || channel.passes(other, one).is_err()
+}
+
+impl GroundTruth<'_> {
+    pub(super) fn network(&self, fact: &NetworkFact<'_>) -> CheckResult {
+        let channel = self.world.channel();
+        match fact {
+            &NetworkFact::Severed { from, to, both_ways, reason, since } => {
+                let (from, to) = (Endpoint::Server(from), Endpoint::Server(to));
+                let is_severed = |it: &Channel| {
+                    it.passes(from, to).is_err() && (!both_ways || it.passes(to, from).is_err())
+                };
+                let is_true = channel.passes(from, to) == Err(reason)
+                    && channel.passes(to, from).is_err() == both_ways;
+                (
+                    "link severed",
+                    is_true && since.is_none_or(|it| self.holds_since(it, NOW, is_severed)),
+                )
+            }
+            &NetworkFact::Slow { one, other, round_trip_max, loss } => {
+                let (one, other) = (Endpoint::Server(one), Endpoint::Server(other));
+                let (there, back) = (channel.link(one, other), channel.link(other, one));
+                let is_true = there.delay_max + back.delay_max == round_trip_max;
+                ("link slow", is_true && loss == there.loss.max(back.loss))
+            }
+            NetworkFact::Reaches { server, voters } => {
+                let reaches = |id| {
+                    id == *server
+                        || (self.recording.now(id).runs() && !is_broken(channel, id, *server))
+                };
+                let members = &voters.members;
+                let is_true = members.all().all(|id| {
+                    voters.counted.contains(&id) == (members.is_voter(id) && reaches(id))
+                });
+                ("reach", is_true && self.recording.now(*server).members.as_ref() == Some(members))
+            }
+            NetworkFact::Undelivered { envelope, sent, whereabouts, .. } => {
+                let (kind, is_true) = self.whereabouts(envelope, sent, whereabouts);
+                (kind, is_true && self.recording.arrival(sent).is_none())
+            }
+        }
+    }
+
+    fn whereabouts(
+        &self,
+        envelope: &Envelope,
+        sent: &Event,
+        whereabouts: &Whereabouts<'_>,
+    ) -> CheckResult {
+        let due = |copy| {
+            let is_copy = self
+                .recording
+                .copies(sent)
+                .any(|it| it.what.envelope().is_some_and(|it| it.message == copy));
+            self.world.flight(copy).filter(|_| is_copy).map(|flight| flight.arrives_at)
+        };
+        match whereabouts {
+            Whereabouts::InFlight { copy, arrives_at, is_link_broken, delays } => {
+                let is_delay = |event: &&Event| matches!(action(event), Some(Action::Delay { message, .. }) if message == copy);
+                let is_true = due(*copy) == Some(*arrives_at)
+                    && self.world.channel().passes(envelope.from, envelope.to).is_err()
+                        == *is_link_broken
+                    && self.recording.since(sent).iter().filter(is_delay).count() == delays.len();
+                ("message in flight", is_true)
+            }
+            Whereabouts::Buffered(copy) => {
+                let is_paused =
+                    matches!(envelope.to, Endpoint::Server(to) if self.recording.now(to).is_paused);
+                (
+                    "message buffered",
+                    is_paused && due(*copy).is_some_and(|at| at <= self.world.now()),
+                )
+            }
+            Whereabouts::Dropped(dropped, cause) => {
+                let (kind, is_true) = self.drop_cause(envelope, dropped, cause);
+                (
+                    kind,
+                    is_true
+                        && self.recording.original(dropped) == sent.id
+                        && self.recording.is_lost_before(sent, NOW),
+                )
+            }
+        }
+    }
+
+    fn drop_cause(
+        &self,
+        &Envelope { from, to, .. }: &Envelope,
+        dropped: &Event,
+        cause: &DropCause<'_>,
+    ) -> CheckResult {
+        let EventKind::Dropped(_, actual) = dropped.what else { return ("dropped", false) };
+        let has_fault = |it: &Channel| match actual {
+            DropReason::Cut => it.is_cut(from, to),
+            DropReason::Partition => it.groups().is_some_and(|groups| !groups.connect(from, to)),
+            _ => false,
+        };
+        let began_it = |began: Option<LinkChange<'_>>| {
+            has_fault(self.recording.channel_at(dropped.id))
+                && began.is_none_or(|it| self.holds_since(it, dropped.id, has_fault))
+        };
+        let since_then = self.recording.channels_from(dropped.id);
+        let first_without = |holds: &dyn Fn(&Channel) -> bool| {
+            since_then.iter().find(|(_, it)| !holds(it)).map(|it| it.0)
+        };
+        let loses =
+            |rate| move |it: &Channel| actual == DropReason::Loss && it.link(from, to).loss == rate;
+        match *cause {
+            DropCause::Severed { reason, began } => (
+                "dropped: severed",
+                reason == actual && began_it(began) && first_without(&has_fault).is_none(),
+            ),
+            DropCause::SeveredAgain { began, ended } => (
+                "dropped: severed again",
+                began_it(began) && first_without(&has_fault) == ended.event,
+            ),
+            DropCause::Restored { began, since } => {
+                let whole = since_then
+                    .iter()
+                    .rev()
+                    .take_while(|(_, it)| it.passes(from, to).is_ok())
+                    .last();
+                let is_true =
+                    whole.is_some_and(|(first, _)| since.is_none_or(|it| it.event == Some(*first)));
+                ("dropped: restored", began_it(began) && is_true)
+            }
+            DropCause::Loss { rate, is_link_only } => {
+                let is_common = self.world.channel().settings().loss == rate;
+                (
+                    "dropped: loss",
+                    first_without(&loses(rate)).is_none() && is_common != is_link_only,
+                )
+            }
+            DropCause::FormerLoss { rate, until } => {
+                ("dropped: former loss", rate > 0 && first_without(&loses(rate)) == until.event)
+            }
+            DropCause::UnknownLoss => ("dropped: unknown loss", actual == DropReason::Loss),
+            DropCause::ReceiverDown { since } => {
+                let Endpoint::Server(to) = to else { return ("dropped: receiver down", false) };
+                let stayed_down =
+                    |since| self.recording.states(to, since, Some(dropped)).all(|it| !it.is_up());
+                (
+                    "dropped: receiver down",
+                    !self.recording.before(to, dropped).is_up() && since.is_none_or(stayed_down),
+                )
+            }
+            DropCause::Removed => ("dropped: by hand", actual == DropReason::Removed),
+            DropCause::BufferFull => ("dropped: buffer full", actual == DropReason::Backlog),
+            DropCause::Corrupted => ("dropped: corrupted", actual == DropReason::Corrupted),
+        }
+    }
+
+    /// Whether a change really happened, and `holds` was true of the links from then to the event
+    /// `until`.
+    fn holds_since(
+        &self,
+        change: LinkChange<'_>,
+        until: EventId,
+        holds: impl Fn(&Channel) -> bool,
+    ) -> bool {
+        let first = self.recording.events.partition_point(|event| event.at < change.at);
+        let mut then =
+            self.recording.events[first..].iter().take_while(|event| event.at == change.at);
+        then.any(|event| {
+            let mut channels =
+                self.recording.channels_from(event.id).iter().take_while(|(id, _)| *id < until);
+            change.event.is_none_or(|id| id == event.id)
+                && event.id < until
+                && action(event) == Some(change.action)
+                && event.cause.is_some() == change.by_chaos
+                && channels.all(|(_, channel)| holds(channel))
+        })
+    }
+}

@@ -1,0 +1,352 @@
+//! The ground truth of a run: every event, and the real state of each server and link after every
+//! simulation turn.
+
+use crate::bank::RequestId;
+use crate::base::{Endpoint, Hash, Index, Map, Membership, MessageId, ServerId, Set, Term};
+use crate::chain::Block;
+use crate::channel::Channel;
+use crate::disk::Image;
+use crate::raft::{Message, Position, Role};
+use crate::sim::{Action, Node, Simulation};
+use crate::trace::{Envelope, Event, EventId, EventKind};
+use raftbank_bank::server::{Fact, Packet};
+use std::rc::Rc;
+
+pub struct Recording {
+    pub events: Vec<Event>,
+    /// The simulation turn in which each event happened.
+    turns: Vec<u64>,
+    /// Each server's states, with the turn that led to each.
+    states: Map<ServerId, Vec<(u64, State)>>,
+    /// The links after each action that changed them.
+    channels: Vec<(EventId, Channel)>,
+    /// The event in which the original of each message was sent.
+    originals: Map<MessageId, EventId>,
+    /// The events of all copies of a message, keyed by the event that sent the original.
+    copies: Map<EventId, Vec<EventId>>,
+    /// The first turn in which any server's commit index covered a block, and that server.
+    pub commits: Map<Hash, (u64, ServerId)>,
+    /// The memberships that were ever committed, keyed by the index of their block.
+    pub memberships: Map<Index, Membership>,
+    /// The first turn after which a block was on a server's disk.
+    pub first_saved: Map<(Hash, ServerId), u64>,
+    /// The servers that were ever Byzantine.
+    pub liars: Set<ServerId>,
+}
+
+/// A server's memory and disk. The in-memory fields have default values while it is down.
+#[derive(Default)]
+pub struct State {
+    /// `None` while it is down.
+    pub role: Option<Role>,
+    pub is_paused: bool,
+    pub term: Term,
+    pub vote: Option<ServerId>,
+    pub votes: Map<ServerId, bool>,
+    pub leader: Option<ServerId>,
+    pub transferee: Option<ServerId>,
+    pub commit: Index,
+    pub base: Index,
+    pub last: Position,
+    pub log: Vec<Block>,
+    pub abstains: bool,
+    pub vote_threshold: Option<Position>,
+    pub members: Option<Membership>,
+    pub queue: Vec<RequestId>,
+    pub disk: Rc<Image>,
+}
+
+impl State {
+    fn of(node: &Node, disk: Rc<Image>) -> Self {
+        let Some(server) = node.server() else { return Self { disk, ..Self::default() } };
+        let raft = server.raft();
+        Self {
+            role: Some(raft.role()),
+            is_paused: node.is_paused(),
+            term: raft.term(),
+            vote: raft.vote(),
+            votes: raft.votes().clone(),
+            leader: raft.leader(),
+            transferee: raft.transferee(),
+            commit: raft.commit(),
+            base: server.base(),
+            last: raft.log().last(),
+            log: raft.log().iter().map(|(_, block)| block.clone()).collect(),
+            abstains: raft.is_abstaining(),
+            vote_threshold: raft.vote_threshold(),
+            members: Some(raft.membership().clone()),
+            queue: server.mempool().iter().map(|request| request.id).collect(),
+            disk,
+        }
+    }
+
+    pub fn is_up(&self) -> bool {
+        self.role.is_some()
+    }
+
+    pub fn runs(&self) -> bool {
+        self.is_up() && !self.is_paused
+    }
+
+    pub fn leads(&self, term: Term) -> bool {
+        self.role == Some(Role::Leader) && self.term == term
+    }
+
+    pub fn logs(&self, block: &Block) -> bool {
+        self.log.iter().any(|it| it.hash() == block.hash())
+    }
+
+    pub fn stores(&self, block: &Block) -> bool {
+        self.block_text(block.height())
+            .is_some_and(|text| text.contains(&format!("\"hash\":\"{}\"", block.hash())))
+    }
+
+    pub fn block_text(&self, height: Index) -> Option<&str> {
+        self.disk.get(format!("block/{height}").as_str()).map(|text| &**text)
+    }
+
+    /// Returns the index of the snapshot on the server's disk.
+    pub fn stored_base(&self) -> Option<Index> {
+        let snapshot: serde_json::Value = serde_json::from_str(self.disk.get("snapshot")?).ok()?;
+        snapshot["value"]["block"]["height"].as_u64().map(Index)
+    }
+}
+
+impl Recording {
+    pub fn new(simulation: &Simulation) -> Self {
+        let world = simulation.world();
+        let mut recording = Self {
+            events: Vec::new(),
+            turns: Vec::new(),
+            states: world.nodes().map(|(id, _)| (id, vec![(0, State::default())])).collect(),
+            channels: vec![(EventId(0), world.channel().clone())],
+            originals: Map::new(),
+            copies: Map::new(),
+            commits: Map::new(),
+            memberships: Map::from([(Index::ZERO, world.setup().membership.clone())]),
+            first_saved: Map::new(),
+            liars: Set::new(),
+        };
+        recording.record(simulation);
+        recording
+    }
+
+    /// Records the turn that the simulation has just made, and returns its events.
+    pub fn record(&mut self, simulation: &Simulation) -> &[Event] {
+        let (world, known) = (simulation.world(), self.events.len());
+        let turn = world.turn() + 1;
+        for event in simulation.trace().after(EventId(known as u64)) {
+            self.index(event);
+            self.events.push(event.clone());
+            self.turns.push(turn);
+        }
+        for (id, node) in world.nodes() {
+            let new = &self.events[known..];
+            let touches = |event: &Event| match &event.what {
+                EventKind::Acted(_) => true,
+                EventKind::Arrived(envelope) => envelope.to == Endpoint::Server(id),
+                other => other.server() == Some(id),
+            };
+            if new.iter().any(touches) {
+                let stored = &self.now(id).disk;
+                let may_write = new.iter().any(|it| {
+                    !matches!(it.what, EventKind::Server(..)) && it.what.envelope().is_none()
+                });
+                let disk = match may_write && **stored != *node.disk().image() {
+                    true => Rc::new(node.disk().image().clone()),
+                    false => stored.clone(),
+                };
+                self.push_state(id, turn, State::of(node, disk));
+            }
+        }
+        &self.events[known..]
+    }
+
+    fn push_state(&mut self, id: ServerId, turn: u64, state: State) {
+        let states = self.states.get_mut(&id).expect("every server has states");
+        let (_, before) = states.last().expect("every server has a first state");
+        // Committed blocks may be compacted in the same turn.
+        let compacted =
+            before.log.iter().filter(|it| before.leads(state.term) && it.height() <= state.base);
+        for block in state.log.iter().chain(compacted) {
+            if block.height() > before.commit && block.height() <= state.commit {
+                self.commits.entry(block.hash()).or_insert((turn, id));
+                self.memberships
+                    .extend(block.body().membership.clone().map(|it| (block.height(), it)));
+            }
+        }
+        if !Rc::ptr_eq(&before.disk, &state.disk) {
+            for block in state.log.iter().chain(&before.log) {
+                if !self.first_saved.contains_key(&(block.hash(), id)) && state.stores(block) {
+                    self.first_saved.insert((block.hash(), id), turn);
+                }
+            }
+        }
+        states.push((turn, state));
+    }
+
+    fn index(&mut self, event: &Event) {
+        if let Some(envelope) = event.what.envelope() {
+            let original = match event.what {
+                EventKind::Sent(_) => event.id,
+                EventKind::Duplicated(_) => {
+                    self.original(self.event(event.cause.expect("a copy has a source")))
+                }
+                _ => self.originals[&envelope.message],
+            };
+            self.originals.insert(envelope.message, original);
+            self.copies.entry(original).or_default().push(event.id);
+        }
+        let EventKind::Acted(action) = &event.what else { return };
+        let mut channel = self.channel_at(event.id).clone();
+        match (**action).clone() {
+            Action::Isolate { server } => channel.isolate(server, self.states.keys().copied()),
+            Action::Partition { groups } => channel.partition(groups),
+            Action::Heal => channel.heal(),
+            Action::Unite => channel.unite(),
+            Action::Cut { from, to } => channel.cut(from, to),
+            Action::Mend { from, to } => channel.restore(from, to),
+            Action::Network { settings } => channel.set(settings),
+            Action::Link { from, to, settings } => channel.set_link(from, to, settings),
+            Action::Lie { server, trick: Some(_) } => {
+                self.liars.insert(server);
+                return;
+            }
+            _ => return,
+        }
+        self.channels.push((event.id, channel));
+    }
+
+    pub fn event(&self, id: EventId) -> &Event {
+        &self.events[id.0 as usize - 1]
+    }
+
+    pub fn turn(&self, event: &Event) -> u64 {
+        self.turns[event.id.0 as usize - 1]
+    }
+
+    /// Returns the events after this one.
+    pub fn since(&self, event: &Event) -> &[Event] {
+        &self.events[event.id.0 as usize..]
+    }
+
+    /// Returns the events strictly between two.
+    pub fn between(&self, first: &Event, last: &Event) -> &[Event] {
+        self.events.get(first.id.0 as usize..last.id.0 as usize - 1).unwrap_or_default()
+    }
+
+    pub fn now(&self, id: ServerId) -> &State {
+        self.at_turn(id, u64::MAX)
+    }
+
+    /// Returns a server's state before the turn of an event.
+    pub fn before(&self, id: ServerId, event: &Event) -> &State {
+        self.at_turn(id, self.turn(event) - 1)
+    }
+
+    /// Returns a server's state after the turn of an event.
+    pub fn after(&self, id: ServerId, event: &Event) -> &State {
+        self.at_turn(id, self.turn(event))
+    }
+
+    /// True if a running server went down in an event. A repair may restart it in the same turn.
+    pub fn goes_down(&self, id: ServerId, event: &Event) -> bool {
+        let is_end = matches!(event.what, EventKind::Crashed { .. } | EventKind::Stopped(..));
+        is_end && event.what.server() == Some(id) && self.before(id, event).is_up()
+    }
+
+    fn at_turn(&self, id: ServerId, turn: u64) -> &State {
+        let states = &self.states[&id];
+        &states[states.partition_point(|(since, _)| *since <= turn) - 1].1
+    }
+
+    /// Iterates over a server's states from the turn of `from` up to, but excluding, that of
+    /// `until`.
+    pub fn states(
+        &self,
+        id: ServerId,
+        from: &Event,
+        until: Option<&Event>,
+    ) -> impl Iterator<Item = &State> {
+        let (first, end) = (self.turn(from), until.map_or(u64::MAX, |event| self.turn(event)));
+        let states = &self.states[&id];
+        let states = &states[states.partition_point(|(since, _)| *since <= first) - 1..];
+        states
+            .iter()
+            .take_while(move |(since, _)| first < end && *since < end)
+            .map(|(_, state)| state)
+    }
+
+    /// Returns the state of the links just after an event.
+    pub fn channel_at(&self, event: EventId) -> &Channel {
+        &self.channels[self.channels.partition_point(|(since, _)| *since <= event) - 1].1
+    }
+
+    /// Returns the states of the links from an event on, each with the action that led to it.
+    pub fn channels_from(&self, event: EventId) -> &[(EventId, Channel)] {
+        &self.channels[self.channels.partition_point(|(since, _)| *since <= event) - 1..]
+    }
+
+    /// Returns the event that sent the original of the message in `event`.
+    pub fn original(&self, event: &Event) -> EventId {
+        self.originals[&event.what.envelope().expect("the event is about a message").message]
+    }
+
+    /// Iterates over the events of all copies of the message in `event`.
+    pub fn copies(&self, event: &Event) -> impl Iterator<Item = &Event> {
+        self.copies[&self.original(event)].iter().map(|id| self.event(*id))
+    }
+
+    /// Returns the first arrival of any copy of a message.
+    pub fn arrival(&self, sent: &Event) -> Option<&Event> {
+        self.copies(sent).find(|event| matches!(event.what, EventKind::Arrived(_)))
+    }
+
+    /// True if every copy of a message was dropped before an event.
+    pub fn is_lost_before(&self, sent: &Event, end: EventId) -> bool {
+        let balance =
+            self.copies(sent).filter(|event| event.id < end).map(|event| match event.what {
+                EventKind::Sent(_) | EventKind::Duplicated(_) => 1,
+                EventKind::Dropped(..) => -1,
+                _ => 0,
+            });
+        balance.sum::<i32>() == 0
+    }
+}
+
+/// Returns the sender, receiver and content of a Raft message.
+pub fn raft(envelope: &Envelope) -> Option<(ServerId, ServerId, &Message<Block>)> {
+    match (envelope.from, envelope.to, &*envelope.packet) {
+        (Endpoint::Server(from), Endpoint::Server(to), Packet::Raft(message, _)) => {
+            Some((from, to, message))
+        }
+        _ => None,
+    }
+}
+
+pub fn sent(event: &Event) -> Option<(ServerId, ServerId, &Message<Block>)> {
+    if let EventKind::Sent(envelope) = &event.what { raft(envelope) } else { None }
+}
+
+pub fn arrived(event: &Event) -> Option<(ServerId, ServerId, &Message<Block>)> {
+    if let EventKind::Arrived(envelope) = &event.what { raft(envelope) } else { None }
+}
+
+/// Returns the fact that this server reported in an event, if any.
+pub fn reported(event: &Event, id: ServerId) -> Option<&Fact> {
+    match &event.what {
+        EventKind::Server(server, fact) if *server == id => Some(fact),
+        _ => None,
+    }
+}
+
+pub fn action(event: &Event) -> Option<&Action> {
+    if let EventKind::Acted(action) = &event.what { Some(action) } else { None }
+}
+
+/// True if these servers are a majority of the voters, and of the outgoing voters if there are any.
+pub fn is_majority(members: &Membership, counts: impl Fn(ServerId) -> bool) -> bool {
+    let sets = [members.voters(), members.outgoing()];
+    sets.iter()
+        .all(|set| set.is_empty() || 2 * set.iter().filter(|id| counts(**id)).count() > set.len())
+}

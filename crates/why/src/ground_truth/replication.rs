@@ -1,0 +1,117 @@
+//! Checks each [`ReplicationFact`] against the recorded run.
+
+use super::recording::{arrived, reported, sent};
+use super::{CheckResult, GroundTruth};
+use crate::base::ServerId;
+use crate::chain::Block;
+use crate::facts::{Hold, Rejection, ReplicationFact};
+use crate::raft::Message;
+use crate::trace::{Event, EventKind};
+use raftbank_bank::server::Fact;
+
+pub const KINDS: &[&str] = &[
+    "syncing",
+    "uncounted",
+    "withheld: own disk",
+    "withheld: probing",
+    "withheld: sent",
+    "rejected: log mismatch",
+    "refused",
+    "altered",
+];
+
+impl GroundTruth<'_> {
+    pub(super) fn replication(&self, fact: &ReplicationFact<'_>) -> CheckResult {
+        let recording = self.recording;
+        match *fact {
+            ReplicationFact::Syncing { server, block, .. } => (
+                "syncing",
+                recording.now(server).logs(block) && !recording.now(server).stores(block),
+            ),
+            ReplicationFact::Uncounted { leader, voter, block } => {
+                let state = recording.now(voter);
+                let in_snapshot = state.stored_base() >= Some(block.height())
+                    && recording.now(leader).commit >= block.height();
+                let progress = self.world.server(leader).and_then(|it| it.raft().progress(voter));
+                (
+                    "uncounted",
+                    (state.stores(block) || in_snapshot)
+                        && progress.is_some_and(|it| it.match_index() < block.height()),
+                )
+            }
+            ReplicationFact::Withheld { leader, voter, block, never_sent, hold } => {
+                let was_sent = self.was_sent(leader, voter, block);
+                let is_writing =
+                    self.world.node(leader).is_some_and(|it| it.disk().staged().len() > 0);
+                let (kind, is_true) = match hold {
+                    Hold::OwnDisk => ("withheld: own disk", is_writing),
+                    Hold::Snapshot(height) => {
+                        ("withheld: snapshot", recording.now(voter).commit >= height)
+                    }
+                    Hold::Probing => ("withheld: probing", true),
+                    Hold::Window(appends) => ("withheld: window", appends > 0),
+                    Hold::Sent => (
+                        "withheld: sent",
+                        was_sent || is_writing || recording.liars.contains(&leader),
+                    ),
+                };
+                (kind, is_true && !(never_sent && was_sent))
+            }
+            ReplicationFact::Rejected { voter, block, arrival, rejection } => {
+                let Some((_, _, Message::AppendEntries(append))) = arrived(arrival) else {
+                    return ("rejected", false);
+                };
+                let (before, previous) = (recording.before(voter, arrival), append.prev_log);
+                let fits = before
+                    .log
+                    .iter()
+                    .any(|it| (it.height(), it.term()) == (previous.index, previous.term));
+                let (kind, is_true) = match rejection {
+                    Rejection::LogMismatch { .. } => {
+                        ("rejected: log mismatch", !fits && before.term <= append.term)
+                    }
+                    Rejection::StaleTerm(term) => {
+                        ("rejected: stale term", before.term == term && append.term < term)
+                    }
+                    Rejection::Unknown => ("rejected: unknown", true),
+                };
+                (kind, is_true && !recording.now(voter).logs(block))
+            }
+            ReplicationFact::Refused { server, refused, height, times, .. } => {
+                let facts = recording.events[..refused.id.0 as usize]
+                    .iter()
+                    .rev()
+                    .filter_map(|it| reported(it, server));
+                let refusals = facts.take_while(|it| !matches!(it, Fact::Appended(_))).filter_map(
+                    |it| match it {
+                        Fact::BlockRefused { height, .. }
+                        | Fact::SnapshotRefused { height, .. } => Some(*height),
+                        _ => None,
+                    },
+                );
+                let refusals: Vec<_> = refusals.collect();
+                ("refused", refusals.first() == Some(&height) && refusals.len() >= times)
+            }
+            ReplicationFact::Altered { refused, altered } => (
+                "altered",
+                matches!(altered.what, EventKind::Tampered(_))
+                    && recording.turn(altered) == recording.turn(refused),
+            ),
+            ReplicationFact::Reinstalled { follower, ref installs, .. } => {
+                let installs_one = |it: &&Event| {
+                    recording.after(follower, it).base > recording.before(follower, it).base
+                };
+                ("reinstalled", installs.iter().all(installs_one))
+            }
+        }
+    }
+
+    /// True if a leader has sent a block to a voter in its present term.
+    fn was_sent(&self, leader: ServerId, voter: ServerId, block: &Block) -> bool {
+        let term = self.recording.now(leader).term;
+        self.recording.events.iter().rev().any(|event| {
+            matches!(sent(event), Some((from, to, Message::AppendEntries(append)))
+                if (from, to, append.term) == (leader, voter, term) && append.entries.iter().any(|it| it.hash() == block.hash()))
+        })
+    }
+}

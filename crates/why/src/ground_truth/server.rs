@@ -1,0 +1,295 @@
+//! Checks each [`ServerFact`] and [`DiskFact`] against the recorded run.
+
+use super::recording::{action, arrived, is_majority, reported};
+use super::{CheckResult, GroundTruth};
+use crate::base::{Endpoint, ServerId, Span, Term};
+use crate::facts::{Contact, CrashCause, DiskFact, MemberStatus, ServerFact};
+use crate::raft::{Message, Position, RequestVote};
+use crate::sim::{Action, ActionKind, Down};
+use crate::trace::{Event, EventKind, StopReason};
+use raftbank_bank::server::Fact;
+
+pub const KINDS: &[&str] = &[
+    "down",
+    "crashed by the user",
+    "down after an action",
+    "paused",
+    "hears its leader",
+    "follower in silence",
+    "learner in silence",
+    "contact unknown",
+    "last heard",
+    "followed",
+    "no longer leads",
+    "in term since",
+    "removed",
+    "abstains",
+    "slow disk",
+    "cannot start",
+    "lacks blocks",
+    "repairing",
+    "closed by damage",
+];
+
+impl GroundTruth<'_> {
+    pub(super) fn server(&self, fact: &ServerFact<'_>) -> CheckResult {
+        let recording = self.recording;
+        match *fact {
+            ServerFact::Down { server, down, ended } => {
+                let is_end = |ended: &Event| {
+                    let is_how = match (&ended.what, down) {
+                        (EventKind::Crashed { .. }, Down::Crashed) => true,
+                        (EventKind::Stopped(_, reason), Down::Stopped(expected)) => {
+                            reason == expected
+                        }
+                        _ => false,
+                    };
+                    is_how && recording.states(server, ended, None).all(|it| !it.is_up())
+                };
+                ("down", !recording.now(server).is_up() && ended.is_none_or(is_end))
+            }
+            ServerFact::WentDown { ended, culprit } => self.culprit(ended, culprit),
+            ServerFact::Paused { server, since } => {
+                let pause = Action::Pause { server };
+                let last =
+                    recording.events.iter().rev().find(|event| action(event) == Some(&pause));
+                (
+                    "paused",
+                    recording.now(server).is_paused
+                        && since.is_none_or(|(at, _)| last.is_some_and(|it| it.at == at)),
+                )
+            }
+            ServerFact::Follows { server, seat, leader, term, contact } => {
+                let state = recording.now(server);
+                let is_voter = state.members.as_ref().is_some_and(|it| it.is_voter(server));
+                let (kind, is_true) = self.contact(server, seat, (leader, term), contact);
+                (
+                    kind,
+                    is_true
+                        && (state.leader, state.term) == (Some(leader), term)
+                        && is_voter == (seat == MemberStatus::Voter),
+                )
+            }
+            ServerFact::LastHeard { server, leader, heard, timeout_in } => {
+                let is_last = arrived(heard)
+                    .is_some_and(|(.., it)| self.is_last_heard(server, (leader, it.term()), heard));
+                ("last heard", is_last && (timeout_in.is_none() || recording.now(server).runs()))
+            }
+            ServerFact::Followed { server, leader, term, began } => {
+                let state = recording.after(server, began);
+                ("followed", (state.leader, state.term) == (Some(leader), term))
+            }
+            ServerFact::NoLongerLeads { leader, term } => {
+                ("no longer leads", !recording.now(leader).leads(term))
+            }
+            ServerFact::InTermSince { server, event, cause } => {
+                let term = recording.now(server).term;
+                let is_start = matches!(reported(event, server), Some(Fact::Recovered { .. }))
+                    || recording.before(server, event).term < term;
+                let stays =
+                    recording.states(server, event, None).all(|it| it.is_up() && it.term == term);
+                let brings =
+                    cause.is_none_or(|cause| recording.turn(cause) == recording.turn(event));
+                ("in term since", is_start && stays && brings)
+            }
+            ServerFact::Removed { server, members, mined, is_abandoned } => {
+                let committed: Vec<_> = recording.memberships.iter().collect();
+                let removal = committed
+                    .iter()
+                    .rposition(|(_, it)| it.contains(server))
+                    .and_then(|last| committed.get(last + 1));
+                let is_block = |event: &Event| {
+                    matches!(&event.what, EventKind::Server(_, Fact::Mined { block, .. })
+                        if Some(block.height()) == removal.map(|it| *it.0) && recording.commits.contains_key(&block.hash()))
+                };
+                let is_served = self.world.leaders().any(|it| it.raft().progress(server).is_some());
+                let is_latest = committed.last().is_some_and(|(_, it)| *it == members);
+                (
+                    "removed",
+                    removal.is_some()
+                        && is_latest
+                        && mined.is_none_or(is_block)
+                        && is_abandoned != is_served,
+                )
+            }
+        }
+    }
+
+    fn contact(
+        &self,
+        id: ServerId,
+        seat: MemberStatus,
+        (leader, term): (ServerId, Term),
+        contact: Contact<'_>,
+    ) -> CheckResult {
+        match contact {
+            Contact::Hears(heard) => {
+                let leading = self.recording.now(leader);
+                let is_true = self.is_last_heard(id, (leader, term), heard)
+                    && self.world.now().since(heard.at) <= self.world.config().election_timeout_max
+                    && self
+                        .world
+                        .channel()
+                        .passes(Endpoint::Server(leader), Endpoint::Server(id))
+                        .is_ok()
+                    && self.recording.now(id).runs()
+                    && leading.runs()
+                    && leading.leads(term);
+                ("hears its leader", is_true)
+            }
+            Contact::Silent(heard) => {
+                let kind = if seat == MemberStatus::Learner {
+                    "learner in silence"
+                } else {
+                    "follower in silence"
+                };
+                (kind, self.is_last_heard(id, (leader, term), heard))
+            }
+            Contact::Unknown => ("contact unknown", self.has_forgotten()),
+        }
+    }
+
+    fn is_last_heard(&self, id: ServerId, (leader, term): (ServerId, Term), heard: &Event) -> bool {
+        let last = self.recording.events.iter().rev().find(|event| {
+            matches!(arrived(event), Some((from, to, it @ (Message::AppendEntries(_) | Message::InstallSnapshot(_))))
+                if (from, to, it.term()) == (leader, id, term))
+        });
+        last.is_some_and(|last| last.id == heard.id)
+    }
+
+    fn culprit(&self, ended: &Event, culprit: CrashCause<'_>) -> CheckResult {
+        let is_cause = |event: &Event| ended.cause == Some(event.id);
+        let by_hand = |event: &Event| {
+            self.world
+                .actions()
+                .iter()
+                .any(|it| it.at == event.at && Some(&it.action) == action(event))
+        };
+        let origin = |event: &Event| event.cause.and_then(|id| action(self.recording.event(id)));
+        let was_up = ended.what.server().is_some_and(|id| self.recording.before(id, ended).is_up());
+        match culprit {
+            CrashCause::User(event) => {
+                ("crashed by the user", was_up && is_cause(event) && by_hand(event))
+            }
+            CrashCause::Chaos(event) => (
+                "crashed by chaos",
+                is_cause(event) && matches!(origin(event), Some(Action::Chaos { .. })),
+            ),
+            CrashCause::Repair(event) => (
+                "crashed by a repair",
+                is_cause(event) && origin(event).and_then(Action::repaired) == ended.what.server(),
+            ),
+            CrashCause::Action(event, expected) => {
+                ("down after an action", is_cause(event) && action(event) == Some(expected))
+            }
+            CrashCause::Unknown => (
+                "went down",
+                ended.what.server().is_some_and(|id| !self.recording.after(id, ended).is_up()),
+            ),
+        }
+    }
+
+    pub(super) fn disk(&self, fact: &DiskFact<'_>) -> CheckResult {
+        let abstains = |id: &ServerId| self.recording.now(*id).abstains;
+        match fact {
+            DiskFact::Abstains { server, lost_end, votes } => {
+                let is_short = abstains(server) && self.recording.now(*server).last < *lost_end;
+                ("abstains", is_short && self.gets_vote(*server, *lost_end) == *votes)
+            }
+            DiskFact::Slow { server, sync, usual } => {
+                ("slow disk", self.sync_of(*server) == *sync && sync > usual)
+            }
+            DiskFact::TooSlowToElect { servers } => {
+                let config = self.world.config();
+                let round_trip = self.world.channel().settings().delay_min.times(2);
+                let is_slow = |id: &ServerId| {
+                    self.sync_of(*id).times(2) + round_trip >= config.election_timeout_max
+                };
+                ("too slow to elect", servers.iter().all(is_slow))
+            }
+            DiskFact::VotesWait { disks, timeout } => (
+                "votes wait",
+                disks.iter().all(|(server, sync)| self.sync_of(*server) == *sync)
+                    && *timeout == self.world.config().election_timeout_max,
+            ),
+            DiskFact::CopyWithoutVote { server, end, .. } => {
+                let now = self.recording.now(*server);
+                ("copy without a vote", !now.is_up() || (now.last == *end && !now.abstains))
+            }
+            DiskFact::UnfinishedChange { server } => {
+                let has_record = self.world.disks().servers[server].contains_key("change");
+                ("unfinished change", has_record && self.restarted(*server).0.is_some())
+            }
+            DiskFact::ForeignChain { server } => {
+                ("foreign chain", abstains(server) && self.was_edited(*server))
+            }
+            DiskFact::CannotStart { server, error } => {
+                let failure = Down::Stopped(StopReason::Unreadable(error.clone()));
+                (
+                    "cannot start",
+                    self.restarted(*server).0 == Some(failure) && self.was_edited(*server),
+                )
+            }
+            DiskFact::LacksBlocks { server } => {
+                ("lacks blocks", self.restarted(*server).1 && self.was_edited(*server))
+            }
+            DiskFact::Edited { server, edit, .. } => (
+                "edited",
+                matches!(edit.action.kind(), ActionKind::Edit { server: it, .. } if it == *server),
+            ),
+            DiskFact::Repairing { server, stage } => {
+                ("repairing", self.world.repair_stage(*server) == Some(*stage))
+            }
+            DiskFact::Closed { sound } => {
+                let is_damaged = |id: &ServerId| match self.recording.now(*id).is_up() {
+                    true => abstains(id),
+                    false => self.restarted(*id) != (None, false),
+                };
+                let is_majority = is_majority(&sound.members, |id| sound.counted.contains(&id));
+                ("closed by damage", sound.absent().iter().all(is_damaged) && !is_majority)
+            }
+            DiskFact::BlockedByAbstainers { servers } => {
+                ("blocked by abstainers", servers.iter().all(abstains))
+            }
+        }
+    }
+
+    /// Returns the sync time that was last set for a server's disk.
+    fn sync_of(&self, id: ServerId) -> Span {
+        let set =
+            self.world.actions().iter().rev().find_map(|stamped| match stamped.action.kind() {
+                ActionKind::DiskSync { server, sync } if server == id => Some(sync),
+                _ => None,
+            });
+        set.unwrap_or(self.world.config().disk_sync)
+    }
+
+    /// Whether a copy of the server grants its vote, in a later term, to a log that ends at
+    /// `last_log`.
+    fn gets_vote(&self, id: ServerId, last_log: Position) -> bool {
+        let mut raft = self.world.server(id).expect("the server is up").raft().clone();
+        let candidate = ServerId::new(id.number() % 9 + 1).expect("the number is from 1 to 9");
+        let request =
+            RequestVote { term: raft.term().next(), last_log, pre_vote: false, transfer: true };
+        raft.step(candidate, Message::RequestVote(request), self.world.local_time(id));
+        raft.vote() == Some(candidate)
+    }
+
+    fn was_edited(&self, id: ServerId) -> bool {
+        self.world
+            .actions()
+            .iter()
+            .any(|it| matches!(it.action.kind(), ActionKind::Edit { server, .. } | ActionKind::Repair { server } if server == id))
+    }
+
+    /// Restarts a server in a copy of the world. Returns its failure to start, and whether it abstains.
+    fn restarted(&self, server: ServerId) -> (Option<Down>, bool) {
+        let mut world = self.world.clone();
+        world.act(Action::Restart { server }).expect("a server that is down can be restarted");
+        let failure = world.drain_events().into_iter().find_map(|event| match event.what {
+            EventKind::Stopped(id, reason) if id == server => Some(Down::Stopped(reason)),
+            _ => None,
+        });
+        (failure, world.server(server).is_some_and(|it| it.raft().is_abstaining()))
+    }
+}

@@ -1,0 +1,208 @@
+//! Explains why a reachable follower stays behind: it refuses the leader's blocks, or needs a
+//! snapshot.
+
+use super::Reason;
+use super::context::ExplainContext;
+use super::facts::{DiskFact, NetworkFact, ReplicationFact};
+use super::tracked_message::between;
+use crate::base::{Change, Endpoint, Index, ServerId};
+use crate::channel::DropReason;
+use crate::raft::{Flow, MAX_RETAINED_ENTRIES};
+use crate::sim::{Action, ActionKind};
+use crate::trace::{Event, EventKind};
+use raftbank_bank::server::{Fact, Server};
+
+/// The reason why a follower stays behind.
+pub struct Lag {
+    /// A clause to follow the follower's name: `refuses the blocks of S1`.
+    pub clause: String,
+    pub reason: Reason,
+}
+
+/// Finds what keeps a follower behind its leader, apart from ordinary message latency.
+pub fn lag(context: &ExplainContext<'_>, leader: &Server, follower: ServerId) -> Option<Lag> {
+    refusal(context, leader, follower)
+        .or_else(|| snapshot(context, leader, context.server(follower)?))
+}
+
+/// A block or snapshot that a follower refused.
+struct Refusal<'a> {
+    event: &'a Event,
+    is_snapshot: bool,
+    height: Index,
+    why: &'a str,
+}
+
+/// Returns the follower's latest refusal of the leader's data and the number of consecutive
+/// refusals. `None` if it has accepted anything since.
+fn last_refusal<'a>(
+    context: &ExplainContext<'a>,
+    leader: &Server,
+    follower: ServerId,
+) -> Option<(Refusal<'a>, usize)> {
+    let id = leader.id();
+    let matched = leader.raft().progress(follower)?.match_index();
+    if matched == leader.raft().last_index() {
+        return None;
+    }
+    let mut refusals = Vec::new();
+    for event in context.events_newest_first() {
+        let EventKind::Server(who, fact) = &event.what else { continue };
+        match fact {
+            _ if *who != follower => {}
+            Fact::BlockRefused { from, height, why } if *from == id => {
+                refusals.push(Refusal { event, is_snapshot: false, height: *height, why });
+            }
+            Fact::SnapshotRefused { from, height, why } if *from == id => {
+                refusals.push(Refusal { event, is_snapshot: true, height: *height, why });
+            }
+            Fact::Appended(_) | Fact::SnapshotInstalled { .. } | Fact::Recovered { .. } => break,
+            _ => {}
+        }
+    }
+    let times = refusals.len();
+    refusals.into_iter().next().filter(|last| last.height > matched).map(|last| (last, times))
+}
+
+/// Explains that a follower refused the leader's data and has accepted nothing since.
+pub fn refusal(context: &ExplainContext<'_>, leader: &Server, follower: ServerId) -> Option<Lag> {
+    let id = leader.id();
+    let (Refusal { event, is_snapshot, height, why }, times) =
+        last_refusal(context, leader, follower)?;
+    let fact = ReplicationFact::Refused {
+        server: follower,
+        refused: event,
+        is_snapshot,
+        height,
+        why,
+        times,
+    };
+    let cause = altered(context, event).or_else(|| fork(context, leader, follower));
+    let reason = context.describe(fact).because(cause);
+    Some(Lag { clause: format!("refuses the blocks of {id}"), reason })
+}
+
+/// Whether the follower will refuse the leader's blocks however often they are sent. This excludes
+/// a block that was tampered with in flight, which is simply sent again.
+pub fn keeps_refusing(context: &ExplainContext<'_>, leader: &Server, follower: ServerId) -> bool {
+    last_refusal(context, leader, follower)
+        .is_some_and(|(last, _)| altered(context, last.event).is_none())
+}
+
+/// Reports that the message refused in this event had been tampered with, if so.
+pub fn altered(context: &ExplainContext<'_>, refused: &Event) -> Option<Reason> {
+    let altered = context.cause(context.cause(refused)?)?;
+    let is_altered = matches!(altered.what, EventKind::Tampered(_));
+    is_altered.then(|| context.describe(ReplicationFact::Altered { refused, altered }))
+}
+
+/// Reports that leader and follower hold different blocks with the same index and term, which Raft
+/// cannot detect.
+pub fn fork(context: &ExplainContext<'_>, leader: &Server, follower: ServerId) -> Option<Reason> {
+    let (id, server) = (leader.id(), context.server(follower)?);
+    let (own, theirs) = (server.base().0..=server.raft().last_index().0)
+        .filter_map(|height| server.block_at(Index(height)).zip(leader.block_at(Index(height))))
+        .find(|(own, theirs)| own.term() == theirs.term() && own.hash() != theirs.hash())?;
+    let text = format!(
+        "Their chains differ: block {} is {} at {follower} and {} at {id}, both from term {}. \
+         Raft compares only indexes and terms, so {id} never replaces it.",
+        own.height(),
+        own.hash().short(),
+        theirs.hash().short(),
+        own.term(),
+    );
+    let edits = [follower, id].into_iter().filter_map(|whose| {
+        let is_edit = |action: &Action| {
+            matches!(action.kind(), ActionKind::Edit { server, value: Some(_), .. } if server == whose)
+        };
+        let edit = context.world.actions().iter().rev().find(|it| is_edit(&it.action))?;
+        let event = context.acted(edit).map(|event| event.id);
+        Some(context.describe(DiskFact::Edited { server: whose, edit, event }))
+    });
+    Some(Reason::new(text).because(edits))
+}
+
+/// Explains that the leader has compacted the blocks that the follower needs next.
+fn snapshot(context: &ExplainContext<'_>, leader: &Server, server: &Server) -> Option<Lag> {
+    let (id, follower) = (leader.id(), server.id());
+    let Flow::Snapshot { snapshot, offset, .. } = leader.raft().progress(follower)?.flow() else {
+        return None;
+    };
+    let (height, base) = (snapshot.last.index, leader.raft().retained_log().base().index);
+    let is_installed = server.raft().commit() >= height;
+    if is_installed && server.raft().last_index() >= base {
+        return None;
+    }
+    let needs = format!(
+        "{follower} has the log up to index {}, and {id} has replaced the blocks up to {base} \
+         with a snapshot.",
+        server.raft().last_index(),
+    );
+    let sending = Reason::new(match is_installed {
+        true => {
+            format!("{id} sends another once the one at index {height} is acknowledged.")
+        }
+        false => format!(
+            "{id} is sending the snapshot at index {height}: {offset} of {} bytes are \
+             acknowledged.",
+            snapshot.data.len()
+        ),
+    });
+    let again = repeated(context, leader, follower);
+    let clause = match again {
+        Some(_) => "is behind, and is sent snapshot after snapshot",
+        None => "is behind, and is being sent a snapshot",
+    };
+    let link = context.link_broken(id, follower).or_else(|| slow_link(context, id, follower));
+    let reason = Reason::new(needs).because([sending]).because(again).because(link);
+    Some(Lag { clause: clause.to_owned(), reason })
+}
+
+/// Reports the snapshots that a follower has installed, uninterrupted, without catching up.
+fn repeated(context: &ExplainContext<'_>, leader: &Server, follower: ServerId) -> Option<Reason> {
+    let id = leader.id();
+    let uninterrupted = context.events_newest_first().take_while(|event| match &event.what {
+        EventKind::Server(who, Fact::Recovered { .. } | Fact::SnapshotTaken(_)) => *who != follower,
+        EventKind::Server(who, Fact::BecameLeader(_)) => *who != id,
+        EventKind::Dropped(envelope, DropReason::Cut | DropReason::Partition) => {
+            !between(envelope, id, follower) && !between(envelope, follower, id)
+        }
+        EventKind::Acted(action) => {
+            ![Action::Resume { server: follower }, Action::Snapshot { server: id }].contains(action)
+        }
+        _ => true,
+    });
+    let is_install = |event: &&Event| matches!(event.what, EventKind::Server(who, Fact::SnapshotInstalled { .. }) if who == follower);
+    let installs: Vec<&Event> = uninterrupted.filter(is_install).collect();
+    let kept = match context.world.config().rules.has(Change::RetainedLog) {
+        true => format!(
+            "It keeps at most {MAX_RETAINED_ENTRIES} older blocks, and only for a follower that \
+             responds."
+        ),
+        false => {
+            "On the older engine of this run, it keeps no older blocks for a follower.".to_owned()
+        }
+    };
+    if installs.is_empty() {
+        return None;
+    }
+    let every = leader.setup().limits.compact_after;
+    let why = Reason::new(format!("{id} takes a snapshot every {every} blocks. {kept}"));
+    Some(
+        context
+            .describe(ReplicationFact::Reinstalled { leader: id, follower, installs })
+            .because([why]),
+    )
+}
+
+/// Reports a link with more delay or loss than the network's setting, in either direction.
+pub fn slow_link(context: &ExplainContext<'_>, one: ServerId, other: ServerId) -> Option<Reason> {
+    let (channel, ends) = (context.world.channel(), [one, other].map(Endpoint::Server));
+    let (there, back) = (channel.link(ends[0], ends[1]), channel.link(ends[1], ends[0]));
+    let (usual, loss) = (channel.settings(), there.loss.max(back.loss));
+    if there.delay_max.max(back.delay_max) <= usual.delay_max && loss <= usual.loss {
+        return None;
+    }
+    let round_trip_max = there.delay_max + back.delay_max;
+    Some(context.describe(NetworkFact::Slow { one, other, round_trip_max, loss }))
+}

@@ -1,0 +1,394 @@
+//! Answers "Why is there no leader?": describes the election in progress, or what prevents one.
+
+use super::context::{ExplainContext, goes_down, is_quorum};
+use super::facts::{BallotState, ElectionFact, LeaderLoss, NetworkFact};
+use super::vote::{self, Ballot};
+use super::words::{log_end, took};
+use super::{Answer, Claim, Reason, Remedy, damage, handover, lag, server, slow_disk};
+use crate::base::{Membership, ServerId, Set, Term};
+use crate::raft::Role;
+use crate::sim::Action;
+use crate::trace::{Event, EventKind};
+use crate::view::{Obstacle, Tally};
+use raftbank_bank::server::{Fact, Server};
+use raftbank_text::{list, plural};
+
+/// Explains why no server leads, or names the leader.
+pub fn answer(context: &ExplainContext<'_>) -> Answer {
+    match context.leader() {
+        Some(leader) => with_leader(context, leader),
+        None => without_leader(context),
+    }
+}
+
+fn with_leader(context: &ExplainContext<'_>, leader: &Server) -> Answer {
+    let (id, term) = (leader.id(), leader.raft().term());
+    let claim = Claim::Leads { server: id, term };
+    let no_quorum = lacks_quorum(context, leader).or_else(|| superseded(context, leader));
+    let headline = match &no_quorum {
+        None => stalled_headline(context, leader)
+            .unwrap_or_else(|| format!("There is a leader: {id} leads term {term}.")),
+        Some(_) => format!("{id} leads term {term}, but can commit nothing."),
+    };
+    let remedies = remedies(context, leader.raft().membership(), &Set::from([id]));
+    let remedies = if no_quorum.is_some() { remedies } else { Vec::new() };
+    Answer::new(headline, claim)
+        .because(no_quorum)
+        .because(obstacles(context, leader))
+        .because(vote::won(context, id, term))
+        .with_remedies(remedies)
+}
+
+/// Returns a headline if the leader reaches a majority but still makes no progress.
+pub fn stalled_headline(context: &ExplainContext<'_>, leader: &Server) -> Option<String> {
+    let (id, raft) = (leader.id(), leader.raft());
+    let leads = format!("{id} leads term {}", raft.term());
+    if let Some(clause) = handover::stalled(context, leader) {
+        return Some(format!("{leads}, but mines nothing: it {clause}."));
+    }
+    let reached = context.reach(leader).counted;
+    let (refusing, willing): (Set<ServerId>, Set<ServerId>) =
+        reached.into_iter().partition(|voter| lag::keeps_refusing(context, leader, *voter));
+    (!refusing.is_empty() && !is_quorum(raft.membership(), &willing)).then(|| {
+        format!("{leads}, but commits nothing: its blocks are refused by {}.", list(&refusing))
+    })
+}
+
+/// Describes a leader's ongoing transfer, and the followers that refuse its blocks.
+pub fn obstacles(context: &ExplainContext<'_>, leader: &Server) -> Vec<Reason> {
+    let followers = leader.raft().membership().all();
+    let refusals = followers.filter_map(|id| Some(lag::refusal(context, leader, id)?.reason));
+    handover::under_way(context, leader).into_iter().chain(refusals).collect()
+}
+
+/// Explains that a server is paused or cannot reach a quorum; `None` if neither is the case.
+pub fn lacks_quorum(context: &ExplainContext<'_>, leader: &Server) -> Option<Reason> {
+    let id = leader.id();
+    if let Some(paused) = context.not_running(id) {
+        return Some(paused);
+    }
+    let reach = context.reach(leader);
+    let barriers = reach.absent().into_iter().filter_map(|other| context.unreachable(id, other));
+    (!reach.is_quorum()).then(|| reaches(context, leader).because(barriers))
+}
+
+/// Explains that a later term, unknown to this leader, keeps it from committing.
+pub fn superseded(context: &ExplainContext<'_>, server: &Server) -> Option<Reason> {
+    match context.view.authority(server.id())?.obstacle? {
+        Obstacle::Replaced(by, term) => Some(
+            Reason::new(format!("{by} leads term {term}."))
+                .because(context.unreachable(server.id(), by)),
+        ),
+        Obstacle::Outdated => Some(Reason::new(format!(
+            "Others are in term {} already, in which nobody leads.",
+            context.latest_term()
+        ))),
+        _ => None,
+    }
+}
+
+fn without_leader(context: &ExplainContext<'_>) -> Answer {
+    let members = context.members();
+    let mut reasons: Vec<Reason> = last_leader(context).into_iter().collect();
+    let (headline, more) = election_status(context, &members);
+    reasons.extend(more);
+    let electable = !context.view.connected_voters().is_empty();
+    let everybody = members.all().collect();
+    let remedies = if electable { Vec::new() } else { remedies(context, &members, &everybody) };
+    Answer::new(format!("There is no leader: {headline}"), Claim::NoLeader)
+        .because(reasons)
+        .with_remedies(remedies)
+}
+
+/// Returns a clause that completes "There is no leader: …", with its reasons.
+pub fn election_status(
+    context: &ExplainContext<'_>,
+    members: &Membership,
+) -> (String, Vec<Reason>) {
+    let running: Vec<&Server> = running_voters(context, members).collect();
+    // Servers may keep campaigning in a bank that is closed for good.
+    if let Some(closed) = damage::closed(context) {
+        return closed;
+    }
+    if context.view.connected_voters().is_empty() {
+        let blocked = damage::blocked_by_abstainers(context);
+        return blocked.unwrap_or_else(|| no_majority(context, members, &running));
+    }
+    if let Some(too_slow) = slow_disk::no_election(context, &running) {
+        return too_slow;
+    }
+    let (text, mut reasons) = next_election(context, &running);
+    reasons.extend(running.iter().filter_map(|voter| slow_disk::describe(context, voter.id())));
+    match handover::failed(context) {
+        Some((clause, reason)) => {
+            (format!("{clause}; {text}"), [reason].into_iter().chain(reasons).collect())
+        }
+        None => (text, reasons),
+    }
+}
+
+/// Describes the progress towards an election among voters that can reach a majority.
+fn next_election(context: &ExplainContext<'_>, running: &[&Server]) -> (String, Vec<Reason>) {
+    let term = context.latest_term();
+    let campaigns = |role: Role| {
+        let of_role = move |server: &&&Server| {
+            server.raft().role() == role
+                && (role != Role::Candidate || server.raft().term() == term)
+        };
+        running.iter().filter(of_role).copied().collect::<Vec<_>>()
+    };
+    let candidates = campaigns(Role::Candidate);
+    if !candidates.is_empty() {
+        return election(context, term, &candidates);
+    }
+    let cannot_win = outdated_candidates(context, running);
+    let pre_candidates = campaigns(Role::PreCandidate);
+    if let Some(pre_candidate) = pre_candidates.first() {
+        let mut reasons: Vec<Reason> = pre_candidates
+            .iter()
+            .map(|pre_candidate| pre_vote_state(context, pre_candidate))
+            .collect();
+        reasons.extend(cannot_win);
+        let text =
+            format!("{} is requesting pre-votes before it starts an election.", pre_candidate.id());
+        return (text, reasons);
+    }
+    let mut reasons = cannot_win;
+    let timers: Set<_> = running
+        .iter()
+        .filter_map(|server| {
+            Some((context.time_until(server.id(), server.raft().election_timer()?), server.id()))
+        })
+        .collect();
+    let text = match timers.first() {
+        Some((left, first)) => {
+            let left = took(*left);
+            match no_timeout_yet(context) {
+                Some(clause) => format!("{clause} {first}'s will be the first, in {left}."),
+                None => {
+                    format!("no election is under way. {first} times out first, in {left}.")
+                }
+            }
+        }
+        None => "no server that is up may start an election.".to_owned(),
+    };
+    reasons.extend(
+        timers
+            .iter()
+            .skip(1)
+            .map(|(left, id)| Reason::new(format!("{id} times out in {}.", took(*left)))),
+    );
+    (text, reasons)
+}
+
+/// States that no election has started since the last leadership ended, if the trace proves that.
+fn no_timeout_yet(context: &ExplainContext<'_>) -> Option<String> {
+    let since = last_term_led(context).map(|(_, _, ended)| ended);
+    let campaign = context.newest(|kind| {
+        matches!(kind, EventKind::Server(_, Fact::BecameCandidate(_) | Fact::BecamePreCandidate(_)))
+    });
+    let is_true = match since {
+        Some(since) => campaign.is_none_or(|campaign| campaign.id < since.id),
+        None => campaign.is_none() && context.is_complete(),
+    };
+    is_true.then(|| context.describe(ElectionFact::NoTimeoutYet { since }).text)
+}
+
+fn running_voters<'a>(
+    context: &ExplainContext<'a>,
+    members: &Membership,
+) -> impl Iterator<Item = &'a Server> {
+    let (context, members) = (*context, members.clone());
+    context
+        .up()
+        .filter(move |server| members.is_voter(server.id()) && context.is_running(server.id()))
+}
+
+fn no_majority(
+    context: &ExplainContext<'_>,
+    members: &Membership,
+    running: &[&Server],
+) -> (String, Vec<Reason>) {
+    let voters = members.all().filter(|voter| members.is_voter(*voter));
+    let mut reasons: Vec<Reason> = voters.filter_map(|voter| context.not_running(voter)).collect();
+    reasons.extend(running.iter().map(|server| {
+        let (id, members) = (server.id(), server.raft().membership());
+        let links = members.all().filter(|other| context.is_running(*other) && *other != id);
+        let links = links.filter_map(|other| context.link_broken(id, other));
+        reaches(context, server).because(links)
+    }));
+    let text = match running {
+        [] => "no voter is up and running.",
+        _ => "no server reaches a majority.",
+    };
+    (text.to_owned(), reasons)
+}
+
+fn reaches(context: &ExplainContext<'_>, server: &Server) -> Reason {
+    context.describe(NetworkFact::Reaches { server: server.id(), voters: context.reach(server) })
+}
+
+fn election(
+    context: &ExplainContext<'_>,
+    term: Term,
+    candidates: &[&Server],
+) -> (String, Vec<Reason>) {
+    let mut cannot_win = Vec::new();
+    let mut reasons = Vec::new();
+    for candidate in candidates {
+        let ballots = vote::ballots(context, candidate);
+        let open = ballots
+            .iter()
+            .filter(|it| !matches!(it.state, BallotState::Refused | BallotState::Lost));
+        if !is_quorum(candidate.raft().membership(), &open.map(|it| it.voter).collect()) {
+            cannot_win.push(candidate.id());
+        }
+        reasons.push(election_state(context, candidate, ballots));
+    }
+    let names = list(candidates.iter().map(|candidate| candidate.id()));
+    let none_can_win = cannot_win.len() == candidates.len();
+    let text = match candidates {
+        [_, _, ..] if none_can_win => format!("the vote of term {term} is split between {names}."),
+        [only] if none_can_win => {
+            format!("{} started an election in term {term} and cannot win it.", only.id())
+        }
+        _ => {
+            let verb = plural(candidates.len(), "is a candidate", "are candidates");
+            format!("an election is under way. {names} {verb} in term {term}.")
+        }
+    };
+    (text, reasons)
+}
+
+/// Describes the votes or pre-votes that a server has counted.
+fn counted(context: &ExplainContext<'_>, candidate: &Server) -> Reason {
+    let raft = candidate.raft();
+    context.describe(ElectionFact::Counted {
+        candidate: candidate.id(),
+        term: raft.term(),
+        pre_vote: raft.role() == Role::PreCandidate,
+        granted: Tally::of(raft.membership(), |voter| raft.votes().get(&voter) == Some(&true)),
+    })
+}
+
+/// Describes the state of a candidate's election.
+pub fn election_state(
+    context: &ExplainContext<'_>,
+    candidate: &Server,
+    ballots: Vec<Ballot>,
+) -> Reason {
+    let (id, raft) = (candidate.id(), candidate.raft());
+    let began = context.newest_fact(
+        id,
+        |fact| matches!(fact, Fact::BecameCandidate(term) if *term == raft.term()),
+    );
+    let timer = raft.election_timer().filter(|_| context.is_running(id));
+    let again = timer
+        .map(|it| Reason::new(format!("It tries again in {}.", took(context.time_until(id, it)))));
+    let ballots =
+        ballots.into_iter().filter(|it| it.voter != id || it.state != BallotState::Granted);
+    counted(context, candidate)
+        .and(again)
+        .citing(began)
+        .because(ballots.map(|ballot| ballot.reason))
+}
+
+/// Describes the state of a server's pre-vote.
+pub fn pre_vote_state(context: &ExplainContext<'_>, pre_candidate: &Server) -> Reason {
+    let others = vote::ballots(context, pre_candidate)
+        .into_iter()
+        .filter(|it| it.voter != pre_candidate.id());
+    counted(context, pre_candidate).because(others.map(|ballot| ballot.reason))
+}
+
+/// Lists the servers that cannot win because too many others have a more up-to-date log.
+fn outdated_candidates(context: &ExplainContext<'_>, running: &[&Server]) -> Vec<Reason> {
+    if !context.is_on(crate::base::Rule::ElectionRestriction) {
+        return Vec::new();
+    }
+    let last = |server: &Server| server.raft().log().last();
+    let mut reasons = Vec::new();
+    for server in running {
+        let (id, own) = (server.id(), last(server));
+        let reached = context.reach(server).counted;
+        let ahead =
+            |other: &ServerId| context.server(*other).is_some_and(|other| last(other) > own);
+        let votes = |other: &ServerId| {
+            context.server(*other).is_some_and(|it| !it.raft().withholds_vote_from(own))
+        };
+        let reached: Set<ServerId> = reached.into_iter().filter(votes).collect();
+        let for_it = reached.iter().copied().filter(|other| !ahead(other)).collect();
+        let members = server.raft().membership();
+        if is_quorum(members, &reached) && !is_quorum(members, &for_it) {
+            let ahead: Vec<ServerId> = reached.iter().copied().filter(ahead).collect();
+            reasons.push(Reason::new(format!(
+                "{id} cannot win: its log ends at {}, and {} {} a more up-to-date one (§5.4.1).",
+                log_end(own),
+                list(&ahead),
+                plural(ahead.len(), "has", "have"),
+            )));
+        }
+    }
+    reasons
+}
+
+/// Returns the most recent leader, if there is none now, with the events that began and ended its
+/// leadership.
+pub fn last_term_led<'a>(context: &ExplainContext<'a>) -> Option<(ServerId, &'a Event, &'a Event)> {
+    if context.leader().is_some() {
+        return None;
+    }
+    let won = context.newest(|kind| matches!(kind, EventKind::Server(_, Fact::BecameLeader(_))))?;
+    let id = won.what.server()?;
+    Some((id, won, context.trace.after(won.id).find(|event| ends(event, id))?))
+}
+
+/// Describes the last leader and how it lost its leadership.
+fn last_leader(context: &ExplainContext<'_>) -> Option<Reason> {
+    let (id, won, ended) = last_term_led(context)?;
+    let EventKind::Server(_, Fact::BecameLeader(term)) = won.what else { return None };
+    // CheckQuorum makes a leader step down on a timer; a removed leader does so on a reply or a
+    // sync.
+    let how = match (&ended.what, context.cause(ended).map(|cause| &cause.what)) {
+        (EventKind::Crashed { .. }, _) => LeaderLoss::Crashed,
+        (EventKind::Stopped(_, reason), _) => LeaderLoss::Stopped(reason),
+        (EventKind::Server(_, Fact::BecameFollower(later, _)), _) if *later > term => {
+            LeaderLoss::LaterTerm(*later)
+        }
+        (_, Some(EventKind::Timer(_))) => LeaderLoss::NoQuorum,
+        _ => LeaderLoss::Removed,
+    };
+    Some(context.describe(ElectionFact::Led { leader: id, term, won, ended, how }))
+}
+
+/// Whether an event ends the leadership of a server, given that it is leader.
+pub fn ends(event: &Event, leader: ServerId) -> bool {
+    goes_down(&event.what, leader)
+        || matches!(event.what, EventKind::Server(server, Fact::BecameFollower(..)) if server == leader)
+}
+
+/// Suggests actions that would reconnect a majority.
+pub fn remedies(
+    context: &ExplainContext<'_>,
+    members: &Membership,
+    whose: &Set<ServerId>,
+) -> Vec<Remedy> {
+    let mut remedies = Vec::new();
+    let voters: Vec<ServerId> = members.all().filter(|id| members.is_voter(*id)).collect();
+    let running: Vec<ServerId> =
+        voters.iter().copied().filter(|id| context.is_running(*id)).collect();
+    let broken = running.iter().any(|one| {
+        running.iter().any(|other| {
+            let concerns = whose.contains(one) || whose.contains(other);
+            one != other && concerns && context.link_broken(*one, *other).is_some()
+        })
+    });
+    if broken {
+        remedies.push(Remedy::new("Heal the network.", Action::Heal));
+    }
+    let down = voters.iter().filter(|voter| context.server(**voter).is_none());
+    remedies.extend(down.filter_map(|voter| server::remedy(context, *voter)));
+    let paused = voters.iter().filter(|voter| context.is_paused(**voter));
+    remedies.extend(paused.map(|voter| Remedy::resume(*voter)));
+    remedies
+}

@@ -1,0 +1,139 @@
+//! The "Why?" feature: explains the current state of a world from its trace.
+//!
+//! [`answer()`] takes a [`Question`] about a server, a vote, a block or a request. It returns an
+//! [`Answer`]: a headline, a tree of reasons that cite trace events, and suggested fixes. Every
+//! answer is derived from the servers' states, the messages in flight and the events so far.
+//!
+//! [`delivery()`] reports, as data, how the receiver of one message handled it.
+//!
+//! # Explaining what did not happen
+//!
+//! Most questions are about something that did *not* happen, and so has no event. The method is
+//! always to ask what should have happened next, and how far it got. If a vote is missing, the
+//! request or its reply was not sent, is in flight, was dropped or was refused ([`vote`]). If a
+//! voter lacks a block, the same holds for an append ([`replication`]). A dropped message leads to
+//! its link, and the link to the action that cut it ([`reach`]). A fault that is over is described
+//! in the past tense with the action that ended it ([`links`]), and only while nothing newer
+//! explains the absence.
+//!
+//! Other causes involve no lost message: a leadership transfer ([`handover`]), a follower that
+//! needs a snapshot or refuses blocks ([`lag`]), and a removed server ([`removal`]).
+//!
+//! # Evidence
+//!
+//! A claim about the past, the network or a disk starts as a typed fact with the events that prove
+//! it ([`facts`]), and its sentence is derived from the fact. A cause is named only if it preceded
+//! its effect. Where the trace has no evidence, the answer says that it cannot tell.
+//!
+//! An answer sees all servers at once, which no server can. Where it matters, it says who knows
+//! what: a block may be committed before a server that holds it learns so.
+//!
+//! # Caveats
+//!
+//! - The trace keeps only the latest events. Reasons based on older ones are omitted, and the
+//!   answer says so ([`Answer::forgotten`]).
+//! - Blocks on disks are compared by their stored hash. Only a recovery verifies the rest of the
+//!   stored text.
+//! - With a rule switched off, invariants can be violated, and answers that rely on them may sound
+//!   odd.
+
+mod answer;
+mod attempts;
+mod block;
+mod committed;
+mod context;
+mod damage;
+mod delivery;
+mod denial;
+mod facts;
+mod follow;
+#[cfg(test)]
+mod ground_truth;
+mod handover;
+mod lag;
+mod leader;
+mod legacy;
+mod links;
+mod loss;
+mod lost_request;
+mod missing_block;
+mod past;
+mod question;
+mod reach;
+mod read;
+mod removal;
+mod replication;
+mod reply;
+mod request;
+mod request_history;
+mod server;
+mod slow_disk;
+mod tracked_message;
+mod vote;
+mod words;
+
+pub use answer::{Answer, Claim, Leg, Reason, Remedy, Stage};
+pub use block::will_or_may;
+pub use delivery::{Decision, Delivery, DeliveryOutcome, Handling, delivery};
+pub use follow::{BlockCopy, LostAppend, Moment, RequestPath, follow};
+
+pub use crate::legacy::*;
+
+pub use question::Question;
+pub use reply::Response;
+pub use request_history::{holds, is_about};
+pub use server::state as server_state;
+pub use words::took;
+
+use bank::RequestId;
+use base::ServerId;
+use client::Status;
+use context::ExplainContext;
+use raftbank_bank::{bank, base, chain, channel, client, disk};
+use raftbank_raft as raft;
+use raftbank_sim::{action, sim, trace};
+use raftbank_view as view;
+use sim::World;
+use trace::{EventId, Trace};
+
+/// Answers a question about the present state of a world.
+///
+/// `trace` must belong to `world`.
+pub fn answer(world: &World, trace: &Trace, question: &Question) -> Answer {
+    let view = world.view();
+    explain(&ExplainContext::new(world, trace, &view), question)
+}
+
+fn explain(context: &ExplainContext<'_>, question: &Question) -> Answer {
+    let mut answer = match question {
+        Question::NoLeader => leader::answer(context),
+        Question::Server(server) => server::answer(context, *server),
+        Question::Vote { voter, candidate } => vote::answer(context, *voter, *candidate),
+        Question::Block { server, height } => block::answer(context, *server, *height),
+        Question::Hash(prefix) => block::answer_hash(context, prefix),
+        Question::Request(id) => request::answer(context, *id),
+    };
+    answer.normalize(context.trace);
+    answer
+}
+
+/// Returns a pending request whose server cannot reach a majority, if there is one.
+///
+/// `trace` must belong to `world`.
+pub fn stuck_request(world: &World, trace: &Trace) -> Option<RequestId> {
+    let requests = world.clients().flat_map(|client| client.requests());
+    let waiting = requests.filter(|state| state.status == Status::Pending);
+    waiting.map(|state| state.request.id).find(|id| {
+        let claim = answer(world, trace, &Question::Request(*id)).claim;
+        matches!(claim, Claim::Waits { stuck_at: Some(_), .. })
+    })
+}
+
+/// Returns the event that cut a server off from a majority, if it is cut off now.
+///
+/// `trace` must belong to `world`.
+pub fn cut_off(world: &World, trace: &Trace, server: ServerId) -> Option<EventId> {
+    let view = world.view();
+    let context = ExplainContext::new(world, trace, &view);
+    context.cut_off_by(server, None)?.event
+}

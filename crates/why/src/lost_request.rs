@@ -1,0 +1,105 @@
+//! Explains a pending request that is neither in flight nor at any running server.
+
+use super::context::ExplainContext;
+use super::facts::{Holding, RequestFact};
+use super::past::PastState;
+use super::request::Location;
+use super::request_history::RequestHistory;
+use super::tracked_message::MessageOutcome;
+use super::{Reason, missing_block};
+use crate::base::{Endpoint, ServerId};
+use crate::trace::{Event, EventKind};
+use raftbank_bank::server::{Fact, Packet};
+
+/// Explains where a transfer was last seen.
+pub fn transfer(context: &ExplainContext<'_>, history: &RequestHistory<'_>) -> Location {
+    let last = history.newest(None, |kind| {
+        matches!(
+            kind,
+            EventKind::Server(
+                _,
+                Fact::Queued(_) | Fact::Held(_) | Fact::Relayed(..) | Fact::Mined { .. }
+            )
+        )
+    });
+    let reason = match last.map(|last| (last, &last.what)) {
+        Some((_, EventKind::Server(who, Fact::Relayed(_, to)))) => {
+            let relay = context.newest_message(|envelope| {
+                envelope.from == Endpoint::Server(*who)
+                    && matches!(&*envelope.packet, Packet::Relay { request, .. } if request.id == history.id)
+            });
+            relay.and_then(|relay| match relay.outcome {
+                MessageOutcome::Arrived(arrival) => not_kept(context, history, arrival),
+                _ => context.not_arrived(&relay, &format!("{who}'s relay to {to}")),
+            })
+        }
+        Some((mined, EventKind::Server(who, Fact::Mined { block, .. }))) => {
+            let inner = match context.server(*who) {
+                None => super::block::answer(context, *who, block.height()),
+                Some(_) => missing_block::gone(context, *who, block),
+            };
+            Some(Reason::new(inner.headline).because(inner.reasons).citing([mined]))
+        }
+        Some((got, &EventKind::Server(server, _))) => {
+            let holding = left_queue(context, server, got);
+            Some(context.describe(RequestFact::Forgotten { id: history.id, server, got, holding }))
+        }
+        _ => last_arrival(history).and_then(|arrival| not_kept(context, history, arrival)),
+    };
+    nowhere(context, history).because(reason)
+}
+
+/// Explains where a balance check was last seen. Servers emit no event when they drop one.
+pub fn balance_check(context: &ExplainContext<'_>, history: &RequestHistory<'_>) -> Location {
+    let reason = last_arrival(history).and_then(|got| {
+        let Endpoint::Server(server) = got.what.envelope()?.to else { return None };
+        let fact =
+            RequestFact::Forgotten { id: history.id, server, got, holding: Holding::Unknown };
+        Some(context.describe(fact))
+    });
+    nowhere(context, history).because(reason)
+}
+
+fn nowhere(context: &ExplainContext<'_>, history: &RequestHistory<'_>) -> Location {
+    let is_any_server_down = context.world.nodes().any(|(_, node)| node.server().is_none());
+    Location::new(
+        context.describe(RequestFact::Nowhere { id: history.id, is_any_server_down }).text,
+    )
+}
+
+fn last_arrival<'a>(history: &RequestHistory<'a>) -> Option<&'a Event> {
+    history.attempts().find_map(|tracked| match tracked.outcome {
+        MessageOutcome::Arrived(arrival) => Some(arrival),
+        _ => None,
+    })
+}
+
+/// Finds out how a transfer left a queue without being relayed or mined.
+fn left_queue<'a>(context: &ExplainContext<'a>, server: ServerId, queued: &Event) -> Holding<'a> {
+    let Some(ended) = context.went_down_after(server, queued) else { return Holding::Unknown };
+    // Mining any block also clears the queue of requests that are already in the log.
+    let mut meanwhile = context.trace.after(queued.id).take_while(|event| event.id < ended.id);
+    let has_mined = meanwhile
+        .any(|it| matches!(it.what, EventKind::Server(who, Fact::Mined { .. }) if who == server));
+    if has_mined { Holding::Unknown } else { Holding::UntilDown(ended) }
+}
+
+/// Explains why a server did not keep a transfer that arrived.
+fn not_kept(
+    context: &ExplainContext<'_>,
+    history: &RequestHistory<'_>,
+    got: &Event,
+) -> Option<Reason> {
+    let Endpoint::Server(server) = got.what.envelope()?.to else { return None };
+    let past = PastState::before(context, server, got.id);
+    // A server also emits no event if the request is already in its queue.
+    let is_new = history.submitted().is_some()
+        && history.newest(Some(got.id), |kind| kind.server() == Some(server)).is_none();
+    let had_no_room = past.role.is_some()
+        && past.leader.is_none()
+        && is_new
+        && context.caused_by(got).next().is_none()
+        && !context.has_lied(server);
+    let holding = if had_no_room { Holding::NoRoom } else { Holding::Unknown };
+    Some(context.describe(RequestFact::Forgotten { id: history.id, server, got, holding }))
+}

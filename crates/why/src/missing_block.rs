@@ -1,0 +1,173 @@
+//! Explains why a server lacks a block: it never received the block, refused it, or lost it.
+
+use super::context::ExplainContext;
+use super::facts::{BlockFact, BlockLoss};
+use super::replication::missing;
+use super::reply::raft_message;
+use super::words::{leader_of, timestamp};
+use super::{Answer, Claim, Reason, committed, damage, lag, loss, removal, vote};
+use crate::base::{Endpoint, Index, ServerId};
+use crate::chain::Block;
+use crate::raft::Message;
+use crate::trace::{Event, EventKind};
+use raftbank_bank::server::{Fact, Server};
+
+/// Explains why a server that is up has no block at an index.
+pub fn absent(context: &ExplainContext<'_>, server: &Server, height: Index) -> Answer {
+    let (id, last) = (server.id(), server.raft().last_index());
+    let held = last_held(context, id, height);
+    let refusal = context.newest_fact(
+        id,
+        |fact| matches!(fact, Fact::BlockRefused { height: it, .. } if *it == height),
+    );
+    if let Some(event) = refusal.filter(|it| held.is_none_or(|(held, _)| held.id < it.id))
+        && let EventKind::Server(_, Fact::BlockRefused { from, why, .. }) = &event.what
+    {
+        return refused(context, id, height, event, *from, why);
+    }
+    let answer = match held {
+        Some((_, block)) => gone(context, id, block),
+        None => not_there(context, server, height, last),
+    };
+    let lacks_it = server.raft().lost_end().is_some_and(|end| height <= end.index);
+    answer.because(lacks_it.then(|| damage::damage(context, id)).flatten())
+}
+
+/// Returns the latest block that the trace shows at an index of a server's log, with its event.
+pub fn last_held<'a>(
+    context: &ExplainContext<'a>,
+    id: ServerId,
+    height: Index,
+) -> Option<(&'a Event, &'a Block)> {
+    context.events_newest_first().find_map(|event| {
+        let blocks = match &event.what {
+            EventKind::Server(who, Fact::Appended(block)) if *who == id => {
+                std::slice::from_ref(block)
+            }
+            EventKind::Server(who, Fact::Recovered { blocks, .. }) if *who == id => blocks,
+            _ => return None,
+        };
+        Some((event, blocks.iter().find(|block| block.height() == height)?))
+    })
+}
+
+/// Explains an index at which the trace never shows a block on this server.
+fn not_there(context: &ExplainContext<'_>, server: &Server, height: Index, last: Index) -> Answer {
+    let id = server.id();
+    let leader = context.leader().filter(|leader| leader.id() != id);
+    let theirs = leader.and_then(|leader| {
+        Some((leader, leader.block_at(height).or(leader.raft().retained_log().get(height))?))
+    });
+    let removal = removal::removal(context, id);
+    let Some((leader, block)) = theirs else {
+        let headline = format!("{id} has no block {height}: its log ends at index {last}.");
+        let compacted = leader.filter(|leader| height < leader.base());
+        let lag = compacted.and_then(|leader| Some(lag::lag(context, leader, id)?.reason));
+        let answer = Answer::nothing(headline).because(removal).because(lag);
+        return answer.note_missing("Any earlier record of it", context.trace);
+    };
+    if removal.is_some() {
+        let headline = format!("{id} has no block {height}: it was removed from the cluster.");
+        return Answer::nothing(headline).because(removal);
+    }
+    let headline = format!(
+        "{id} has no block {height} yet, which {} has.",
+        leader_of(leader.id(), leader.raft().term())
+    );
+    Answer::nothing(headline).because(missing(context, leader, id, block))
+}
+
+fn refused(
+    context: &ExplainContext<'_>,
+    id: ServerId,
+    height: Index,
+    event: &Event,
+    from: ServerId,
+    why: &str,
+) -> Answer {
+    let headline = format!("{id} refused block {height} that {from} sent: {why}.");
+    let arrival = context.cause(event);
+    let came = Reason::new(format!(
+        "It arrived at {}, and was never appended to the log.",
+        timestamp(event.at)
+    ))
+    .at(arrival.map(|arrival| arrival.id))
+    .at([event.id])
+    .because(lag::altered(context, event));
+    let leader = context.leader().filter(|leader| leader.id() != id);
+    let again = leader.and_then(|leader| missing(context, leader, id, leader.block_at(height)?));
+    let again = again.filter(|again| !again.moments.contains(&event.id));
+    let fork = leader.and_then(|leader| lag::fork(context, leader, id));
+    Answer::new(headline, Claim::Refused { server: id, height })
+        .because([came])
+        .because(fork)
+        .because(again)
+}
+
+/// Explains why a server no longer has a block.
+pub fn gone(context: &ExplainContext<'_>, server: ServerId, block: &Block) -> Answer {
+    let claim = Claim::Dropped { server, height: block.height(), hash: block.hash() };
+    let copy = loss::history(context, server, block);
+    let lost = context.describe(BlockFact::Lost { server, block, how: copy.loss });
+    let acknowledged = copy.acknowledged;
+    let reasons = match copy.loss {
+        BlockLoss::Truncated(truncated) => {
+            [overwritten(context, truncated), never_committed(context, block)]
+        }
+        BlockLoss::Snapshot { event, .. } => {
+            let text =
+                "A snapshot replaces the blocks that it covers, and any that conflict with it.";
+            [Some(Reason::new(text).citing([event])), None]
+        }
+        BlockLoss::Unsynced(ended) => {
+            let between = copy.appended.map(|appended| [appended, ended]);
+            let fact =
+                between.map(|between| BlockFact::Unsaved { server, block, between, acknowledged });
+            [fact.map(|fact| context.describe(fact)), None]
+        }
+        BlockLoss::Removed(_)
+        | BlockLoss::Edited(_)
+        | BlockLoss::Repaired(_)
+        | BlockLoss::Unknown => {
+            let fact =
+                copy.saved.map(|saved| BlockFact::Saved { server, block, saved, acknowledged });
+            [fact.map(|fact| context.describe(fact).at(lost.moments)), None]
+        }
+    };
+    let appended = copy
+        .appended
+        .map(|appended| context.describe(BlockFact::Appended { server, block, appended }));
+    let answer =
+        Answer::new(lost.text, claim).because(reasons.into_iter().flatten()).because(appended);
+    match copy.loss {
+        BlockLoss::Unknown => answer.note_missing("The cause", context.trace),
+        _ => answer,
+    }
+}
+
+/// Describes the append that made a server truncate its log.
+fn overwritten(context: &ExplainContext<'_>, truncated: &Event) -> Option<Reason> {
+    let EventKind::Server(_, Fact::Truncated(from)) = truncated.what else { return None };
+    let envelope = context.cause(truncated)?.what.envelope()?;
+    let (Endpoint::Server(leader), Message::AppendEntries(append)) =
+        (envelope.from, raft_message(envelope)?)
+    else {
+        return None;
+    };
+    let (term, message) = (append.term, envelope.message);
+    let fact = BlockFact::Overwritten { truncated, leader, term, message, from };
+    Some(context.describe(fact).because(vote::won(context, leader, term)))
+}
+
+/// States that a block was never committed, if the trace covers the block's whole history.
+fn never_committed(context: &ExplainContext<'_>, block: &Block) -> Option<Reason> {
+    committed::mined(context, block.hash())?;
+    let is_true = !committed::is_committed(context, block)
+        && committed::is_surely_uncommitted(context, block);
+    is_true.then(|| {
+        context.describe(BlockFact::NeverCommitted {
+            block,
+            disks: committed::ever_saved(context, block),
+        })
+    })
+}

@@ -1,0 +1,224 @@
+//! Reconstructs a server's state at an earlier event from the facts that it reported to the trace.
+
+use super::context::ExplainContext;
+use crate::base::{Index, Membership, ServerId, Term, Time};
+use crate::chain::Block;
+use crate::raft::{Position, Raft, Role};
+use crate::sim::{ActionKind, Clock};
+use crate::trace::{Event, EventId, EventKind};
+use raftbank_bank::server::{Fact, Server};
+
+/// A server's state just before an event. A field is `None` where the trace does not show it.
+#[derive(Default)]
+pub struct PastState {
+    pub term: Option<Term>,
+    pub role: Option<Role>,
+    /// The event that shows the term.
+    pub moment: Option<EventId>,
+    pub vote: Option<(Term, ServerId, EventId)>,
+    /// The leader that it knew (possibly itself), and the event that shows it.
+    pub leader: Option<(ServerId, EventId)>,
+    pub log: Option<Position>,
+    pub log_moment: Option<EventId>,
+}
+
+impl PastState {
+    pub fn before(context: &ExplainContext<'_>, server: ServerId, at: EventId) -> Self {
+        let mut past = Self::default();
+        let mut vote_known = false;
+        // Blocks above this index were truncated later.
+        let mut most = u64::MAX;
+        for event in context.before(at) {
+            let EventKind::Server(whose, fact) = &event.what else { continue };
+            if *whose != server {
+                continue;
+            }
+            let mut role = |role: Role, term: Term, leader: Option<ServerId>| {
+                if past.role.is_none() {
+                    past.role = Some(role);
+                    past.leader = leader.map(|leader| (leader, event.id));
+                }
+                if past.term.is_none() {
+                    (past.term, past.moment) = (Some(term), Some(event.id));
+                }
+            };
+            match fact {
+                Fact::BecameFollower(term, leader) => role(Role::Follower, *term, *leader),
+                Fact::BecameLeader(term) => role(Role::Leader, *term, Some(server)),
+                Fact::BecameCandidate(term) => role(Role::Candidate, *term, None),
+                Fact::BecamePreCandidate(term) => role(Role::PreCandidate, *term, None),
+                Fact::Voted(term, candidate) if !vote_known => {
+                    vote_known = true;
+                    past.vote = Some((*term, *candidate, event.id));
+                }
+                Fact::EnteredTerm(term) => {
+                    vote_known = true;
+                    role(Role::Follower, *term, None);
+                }
+                Fact::Truncated(from) => most = most.min(from.0.saturating_sub(1)),
+                Fact::Appended(block) if past.log.is_none() && block.height().0 <= most => {
+                    let (index, term) = (block.height(), block.term());
+                    past.log = Some(Position { index, term });
+                    past.log_moment = Some(event.id);
+                }
+                Fact::SnapshotInstalled { checkpoint, .. } if past.log.is_none() => {
+                    past.log = Some(checkpoint.position());
+                    past.log_moment = Some(event.id);
+                }
+                Fact::Recovered { term, vote, snapshot, blocks } => {
+                    role(Role::Follower, *term, None);
+                    if !vote_known {
+                        past.vote = vote.map(|vote| (*term, vote, event.id));
+                    }
+                    if past.log.is_none() {
+                        let kept = blocks.iter().rev().find(|block| block.height().0 <= most);
+                        let block = kept
+                            .map(|block| Position { index: block.height(), term: block.term() });
+                        let base = snapshot.as_ref().map(|checkpoint| checkpoint.position());
+                        past.log = Some(block.or(base).unwrap_or_default());
+                        past.log_moment = Some(event.id);
+                    }
+                    break;
+                }
+                _ => {}
+            }
+        }
+        past.fill_from_present(context, server, at);
+        past
+    }
+
+    /// Fills in state older than the trace from the live server, unless that state has changed
+    /// since.
+    fn fill_from_present(&mut self, context: &ExplainContext<'_>, server: ServerId, at: EventId) {
+        if self.term.is_none()
+            && let Some(raft) = unchanged(context, server, at, changes_role)
+        {
+            (self.term, self.role) = (Some(raft.term()), Some(raft.role()));
+            self.leader = raft.leader().map(|leader| (leader, at));
+        }
+        if self.vote.is_none()
+            && let Some(raft) = unchanged(context, server, at, changes_vote)
+        {
+            self.vote = raft.vote().map(|vote| (raft.term(), vote, at));
+        }
+        if self.log.is_none() {
+            self.log = unchanged(context, server, at, changes_log).map(|raft| raft.log().last());
+        }
+    }
+}
+
+/// Returns the term of a server's entry at an index just before an event: `Some(None)` if it had no
+/// entry, and `None` if the trace cannot tell.
+pub fn term_at(
+    context: &ExplainContext<'_>,
+    server: ServerId,
+    at: EventId,
+    index: Index,
+) -> Option<Option<Term>> {
+    if let Some(raft) = unchanged(context, server, at, changes_log) {
+        return Some(raft.log().term_at(index));
+    }
+    let term_if_there = |last: Position| (last.index == index).then_some(last.term);
+    facts_of(server, context.before(at)).find_map(|fact| match fact {
+        Fact::Appended(block) if block.height() <= index => {
+            Some((block.height() == index).then(|| block.term()))
+        }
+        Fact::Truncated(from) if *from <= index => Some(None),
+        Fact::SnapshotInstalled { checkpoint, .. } => Some(term_if_there(checkpoint.position())),
+        Fact::Recovered { snapshot, blocks, .. } => {
+            let kept = blocks.iter().find(|block| block.height() == index).map(Block::term);
+            Some(kept.or_else(|| term_if_there(snapshot.as_ref()?.position())))
+        }
+        _ => None,
+    })
+}
+
+/// Returns a server's membership just before an event; `None` if the trace cannot tell.
+pub fn members(context: &ExplainContext<'_>, server: ServerId, at: EventId) -> Option<Membership> {
+    let changes = |fact: &Fact| matches!(fact, Fact::MembershipChanged(_));
+    let reported = facts_of(server, context.before(at)).find_map(|fact| match fact {
+        Fact::MembershipChanged(members) => Some(members),
+        Fact::Recovered { snapshot, blocks, .. } => {
+            let logged = blocks.iter().rev().find_map(|block| block.body().membership.as_ref());
+            let base = snapshot.as_ref().map(|checkpoint| &checkpoint.membership);
+            Some(logged.or(base).unwrap_or(&context.world.setup().membership))
+        }
+        _ => None,
+    });
+    reported.or_else(|| unchanged(context, server, at, changes).map(Raft::membership)).cloned()
+}
+
+/// Returns a function from any earlier world time to the server's local time, allowing for changes
+/// of its clock rate.
+pub fn clock(context: &ExplainContext<'_>, server: ServerId) -> impl Fn(Time) -> Time + use<> {
+    let mut clock = Clock::default();
+    let mut periods = vec![(Time::ZERO, clock)];
+    for stamped in context.world.actions() {
+        if let ActionKind::Clock { server: whose, rate } = stamped.action.kind()
+            && whose == server
+        {
+            clock.set_rate(rate, stamped.at);
+            periods.push((stamped.at, clock));
+        }
+    }
+    move |time| periods[periods.partition_point(|(since, _)| *since <= time) - 1].1.local(time)
+}
+
+/// Whether lost blocks kept a server from voting at an event, given the ends of its own log and the
+/// candidate's. `None` if the trace cannot tell, because the disk was edited and the server has
+/// gone down since.
+pub fn abstained(
+    context: &ExplainContext<'_>,
+    id: ServerId,
+    at: &Event,
+    (own, theirs): (Position, Position),
+) -> Option<bool> {
+    if unchanged(context, id, at.id, |_| false).is_some() {
+        return context.server(id).map(|server| server.withheld_vote(own, theirs));
+    }
+    let mut earlier = context.world.actions().iter().take_while(|stamped| stamped.at <= at.at);
+    let was_edited =
+        earlier.any(|it| matches!(it.action.kind(), ActionKind::Edit { server, .. } | ActionKind::Repair { server } | ActionKind::RepairStep { server, .. } if server == id));
+    (!was_edited).then_some(false)
+}
+
+/// Returns a server's current Raft state, if it has neither restarted nor reported a matching
+/// change since an event.
+fn unchanged<'a>(
+    context: &ExplainContext<'a>,
+    server: ServerId,
+    since: EventId,
+    changes: fn(&Fact) -> bool,
+) -> Option<&'a Raft<Block>> {
+    let mut later = facts_of(server, context.trace.after(since));
+    let has_changed = later.any(|fact| changes(fact) || matches!(fact, Fact::Recovered { .. }));
+    context.server(server).filter(|_| !has_changed).map(Server::raft)
+}
+
+fn facts_of<'a>(
+    server: ServerId,
+    events: impl Iterator<Item = &'a Event>,
+) -> impl Iterator<Item = &'a Fact> {
+    events.filter_map(move |event| match &event.what {
+        EventKind::Server(whose, fact) if *whose == server => Some(fact),
+        _ => None,
+    })
+}
+
+fn changes_role(fact: &Fact) -> bool {
+    matches!(
+        fact,
+        Fact::BecameFollower(..)
+            | Fact::BecamePreCandidate(_)
+            | Fact::BecameCandidate(_)
+            | Fact::BecameLeader(_)
+    )
+}
+
+fn changes_vote(fact: &Fact) -> bool {
+    matches!(fact, Fact::Voted(..) | Fact::EnteredTerm(_))
+}
+
+fn changes_log(fact: &Fact) -> bool {
+    matches!(fact, Fact::Appended(_) | Fact::Truncated(_) | Fact::SnapshotInstalled { .. })
+}

@@ -1,0 +1,89 @@
+//! Explains that a membership change removed a server from the cluster.
+
+use super::committed::first_applied;
+use super::context::{ExplainContext, is_leader};
+use super::facts::ServerFact;
+use super::{Answer, Reason};
+use crate::base::{Index, ServerId};
+use crate::sim::Fitness;
+use crate::trace::{Event, EventKind};
+use raftbank_bank::server::{Fact, Server};
+
+/// Describes the removal of a server, if a committed membership change has removed it.
+pub fn removal(context: &ExplainContext<'_>, id: ServerId) -> Option<Reason> {
+    let most_advanced = context.up().map(Server::raft).max_by_key(|raft| raft.commit())?;
+    let (since, members) = most_advanced.membership_at(most_advanced.commit());
+    // A server that is being added is not among the committed members either.
+    let mut rafts = context.up().map(Server::raft);
+    let is_being_added = rafts
+        .any(|it| it.membership().contains(id) && it.membership_index() > since)
+        && context.members().contains(id);
+    // Only members are sent blocks.
+    let was_member = context.world.setup().membership.contains(id)
+        || context.server(id).is_some_and(|server| server.raft().last_index() > Index::ZERO);
+    // Its own log may hold later changes that nobody knows to be committed yet.
+    let is_ahead = context.server(id).is_some_and(|it| it.raft().membership_index() > since);
+    if members.contains(id) || is_being_added || is_ahead || !was_member {
+        return None;
+    }
+    // The servers that know of a later change may all be down.
+    let is_later = |kind: &EventKind| {
+        matches!(kind, EventKind::Server(_, Fact::Applied { block, .. })
+            if block.height() > most_advanced.commit() && block.body().membership.is_some())
+    };
+    // If the trace has forgotten that too, a later change in any log may be committed.
+    let has_later = |id| {
+        matches!(context.world.fitness(id), Fitness::Sound { end, members: theirs, .. }
+            if end.index > most_advanced.commit() && theirs != *members)
+    };
+    if context.newest(is_later).is_some()
+        || (!context.is_complete() && context.world.nodes().any(|(id, _)| has_later(id)))
+    {
+        return None;
+    }
+    let is_abandoned = context.up().all(|server| server.raft().progress(id).is_none());
+    let mined = removing_block(context, id);
+    Some(context.describe(ServerFact::Removed { server: id, members, mined, is_abandoned }))
+}
+
+/// Returns the mining event of the committed block that last removed a server.
+fn removing_block<'a>(context: &ExplainContext<'a>, id: ServerId) -> Option<&'a Event> {
+    let mut removing = None;
+    for event in context.events_newest_first() {
+        let EventKind::Server(_, Fact::Mined { block, .. }) = &event.what else { continue };
+        match &block.body().membership {
+            Some(_) if first_applied(context, block.hash()).is_none() => {}
+            Some(members) if members.contains(id) => return removing,
+            Some(_) => removing = Some(event),
+            None => {}
+        }
+    }
+    // No earlier block lists the server, so check that it was a member before this one.
+    let before =
+        removing.and_then(|event| super::past::members(context, event.what.server()?, event.id));
+    removing.filter(|_| before.is_some_and(|members| members.contains(id)))
+}
+
+/// Amends the answer about a server that is up, if it was removed.
+pub fn explain(context: &ExplainContext<'_>, server: &Server, answer: Answer) -> Answer {
+    let id = server.id();
+    let Some(removal) = removal(context, id) else { return answer };
+    // A server can still be elected while it does not know that its removal is committed.
+    if server.raft().membership().contains(id) || is_leader(server) {
+        let headline =
+            format!("{id} was removed from the cluster, and does not know it. {}", answer.headline);
+        let reasons = [removal].into_iter().chain(answer.reasons).collect();
+        return Answer { headline, reasons, ..answer };
+    }
+    let is_silent = server.raft().next_wake().is_none();
+    let headline = match is_silent {
+        true => format!(
+            "{id} was removed from the cluster: it has no vote, and waits to be added again."
+        ),
+        false => {
+            format!("{id} was removed from the cluster, and does not know that this is committed.")
+        }
+    };
+    let other_reasons = answer.reasons.into_iter().filter(|_| !is_silent);
+    Answer::new(headline, answer.claim).because([removal]).because(other_reasons)
+}

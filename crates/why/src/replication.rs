@@ -1,0 +1,268 @@
+//! Explains why a leader has no acknowledgement of a block from a voter, and reads blocks from
+//! disks.
+
+use super::context::ExplainContext;
+use super::facts::{Hold, Rejection, ReplicationFact};
+use super::reply::{self, Response, raft_message};
+use super::tracked_message::{MessageOutcome, TrackedMessage, between};
+use super::{Reason, lag, missing_block};
+use crate::base::{Hash, Index, ServerId};
+use crate::chain::Block;
+use crate::disk::layout::ServerKey;
+use crate::raft::{AppendOutcome, Flow, Message};
+use crate::trace::{DiskRecord, Envelope, Event, EventKind};
+use raftbank_bank::server::{Fact, Packet, Server};
+
+impl<'a> ExplainContext<'a> {
+    /// Returns the hash of the block at an index on a server's disk.
+    pub fn on_disk(&self, id: ServerId, height: Index) -> Option<Hash> {
+        match self.kept(id, ServerKey::Block(height))? {
+            DiskRecord::Block { height: at, hash, .. } if at == height => Some(hash),
+            _ => None,
+        }
+    }
+
+    /// Returns the index of the snapshot on a server's disk.
+    pub fn snapshot_on_disk(&self, id: ServerId) -> Option<Index> {
+        match self.kept(id, ServerKey::Snapshot)? {
+            DiskRecord::Snapshot { height, .. } => Some(height),
+            _ => None,
+        }
+    }
+
+    /// Whether a server's snapshot, in memory or on disk, covers an index.
+    pub fn has_compacted(&self, id: ServerId, height: Index) -> bool {
+        self.server(id).map(Server::base).or_else(|| self.snapshot_on_disk(id)) >= Some(height)
+    }
+
+    /// Returns the value of a key on a server's disk.
+    pub fn stored(&self, id: ServerId, key: ServerKey) -> Option<&'a str> {
+        Some(self.world.node(id)?.disk().image().get(key.to_string().as_str())?)
+    }
+
+    fn kept(&self, id: ServerId, key: ServerKey) -> Option<DiskRecord> {
+        DiskRecord::read(key, self.stored(id, key)?)
+    }
+}
+
+/// Explains why a leader cannot count a voter towards a block's majority yet; `None` if it can.
+pub fn missing(
+    context: &ExplainContext<'_>,
+    leader: &Server,
+    voter: ServerId,
+    block: &Block,
+) -> Option<Reason> {
+    let (height, hash) = (block.height(), block.hash());
+    let id = leader.id();
+    if voter == id {
+        return (leader.raft().durable() < height).then(|| {
+            let since = context.newest_fact(id, |fact| appends(fact, hash));
+            let sync = context.world.disk_sync(id);
+            context.describe(ReplicationFact::Syncing {
+                server: id,
+                block,
+                is_leader: true,
+                since,
+                sync,
+            })
+        });
+    }
+    let progress = leader.raft().progress(voter)?;
+    if progress.match_index() >= height {
+        return None;
+    }
+    // A snapshot covers the committed block at that index, which may be a different one.
+    let is_in_snapshot =
+        leader.raft().commit() >= height && context.snapshot_on_disk(voter) >= Some(height);
+    if is_in_snapshot || context.on_disk(voter, height) == Some(hash) {
+        return Some(unacknowledged(context, leader, voter, block));
+    }
+    if let Some(halted) = context.not_running(voter) {
+        return Some(halted);
+    }
+    if let Some(lag) = lag::lag(context, leader, voter) {
+        return Some(lag.reason);
+    }
+    let tracked = context.newest_message(|envelope| {
+        between(envelope, id, voter) && carries(envelope, leader, block)
+    });
+    let knows_term = || {
+        let is_start = |fact: &Fact| appends(fact, hash) || matches!(fact, Fact::BecameLeader(_));
+        context.newest_fact(id, is_start).is_some()
+    };
+    let never_sent = tracked.is_none() && knows_term();
+    // Once the leader has backed up to earlier blocks, an old append explains nothing.
+    let tracked = tracked.filter(|tracked| {
+        progress.next_index() > height
+            || matches!(tracked.outcome, MessageOutcome::OnItsWay(..))
+            || !has_sent_blocks_since(context, tracked)
+    });
+    let Some(tracked) = tracked else { return unsent(context, leader, voter, block, never_sent) };
+    let before = format!("{id}'s append with it to ");
+    if let MessageOutcome::Arrived(arrival) = tracked.outcome {
+        return Some(received(context, leader, voter, block, arrival));
+    }
+    let reason = context.not_arrived_mergeable(&tracked, before)?;
+    Some(match tracked.outcome {
+        MessageOutcome::Dropped(..) => {
+            let again = format!("After the next acknowledged heartbeat, {id} sends it again to ");
+            reason.because([Reason::of(again, voter, ".".to_owned())])
+        }
+        _ => reason.because(lag::slow_link(context, id, voter)),
+    })
+}
+
+/// True if the sender of an append has sent its receiver other blocks or a snapshot since.
+fn has_sent_blocks_since(context: &ExplainContext<'_>, append: &TrackedMessage<'_>) -> bool {
+    let link = (append.envelope.from, append.envelope.to);
+    context.trace.after(append.sent.id).any(|event| match &event.what {
+        EventKind::Sent(envelope) if (envelope.from, envelope.to) == link => {
+            match &*envelope.packet {
+                Packet::Raft(Message::AppendEntries(append), _) => !append.is_heartbeat(),
+                Packet::Raft(Message::InstallSnapshot(_), _) => true,
+                _ => false,
+            }
+        }
+        _ => false,
+    })
+}
+
+fn appends(fact: &Fact, hash: Hash) -> bool {
+    matches!(fact, Fact::Appended(block) if block.hash() == hash)
+}
+
+/// True if a message of this leader's term carries the block.
+fn carries(envelope: &Envelope, leader: &Server, block: &Block) -> bool {
+    match &*envelope.packet {
+        Packet::Raft(Message::AppendEntries(append), _) => {
+            append.term == leader.raft().term()
+                && append.entries.iter().any(|entry| entry.hash() == block.hash())
+        }
+        _ => false,
+    }
+}
+
+/// Explains that the voter has the block, but the leader has no acknowledgement.
+fn unacknowledged(
+    context: &ExplainContext<'_>,
+    leader: &Server,
+    voter: ServerId,
+    block: &Block,
+) -> Reason {
+    let (id, term, height) = (leader.id(), leader.raft().term(), block.height());
+    let answer = context.newest_message(|envelope| {
+        between(envelope, voter, id)
+            && match &*envelope.packet {
+                Packet::Raft(Message::AppendEntriesReply(reply), _) => {
+                    let reaches = match reply.outcome {
+                        AppendOutcome::Accepted { match_index } => match_index >= height,
+                        _ => false,
+                    };
+                    reply.term == term && reaches
+                }
+                Packet::Raft(Message::InstallSnapshotReply(reply), _) => {
+                    reply.term == term && reply.last.index >= height
+                }
+                _ => false,
+            }
+    });
+    let reason = context.describe(ReplicationFact::Uncounted { leader: id, voter, block });
+    match answer {
+        Some(tracked) => {
+            let name = format!("{voter}'s acknowledgement to {id}");
+            let missing = context.not_arrived(&tracked, &name);
+            reason.because(missing).because(context.unreachable(id, voter))
+        }
+        None => {
+            let from = "The trace holds no acknowledgement of it in this term.";
+            reason.because([Reason::new(from)]).because(context.unreachable(id, voter))
+        }
+    }
+}
+
+/// Explains why no append with the block is in flight.
+fn unsent(
+    context: &ExplainContext<'_>,
+    leader: &Server,
+    voter: ServerId,
+    block: &Block,
+    never_sent: bool,
+) -> Option<Reason> {
+    let (id, progress) = (leader.id(), leader.raft().progress(voter)?);
+    let hold = match progress.flow() {
+        _ if leader.raft().durable() < block.height() => Hold::OwnDisk,
+        Flow::Snapshot { snapshot, .. } => Hold::Snapshot(snapshot.last.index),
+        Flow::Probe { .. } => Hold::Probing,
+        Flow::Replicate { .. } if progress.next_index() > block.height() && never_sent => {
+            Hold::OwnDisk
+        }
+        Flow::Replicate { .. } if progress.next_index() > block.height() => Hold::Sent,
+        Flow::Replicate { in_flight } => Hold::Window(in_flight.len()),
+    };
+    let link = context.link_broken(id, voter).or_else(|| lag::slow_link(context, id, voter));
+    let fact = ReplicationFact::Withheld { leader: id, voter, block, never_sent, hold };
+    Some(context.describe(fact).because(link))
+}
+
+/// Explains why a voter's disk lacks a block although an append with it has arrived.
+fn received(
+    context: &ExplainContext<'_>,
+    leader: &Server,
+    voter: ServerId,
+    block: &Block,
+    arrival: &Event,
+) -> Reason {
+    let in_log = context.server(voter).and_then(|server| server.block_at(block.height()));
+    if in_log.is_some_and(|it| it.hash() == block.hash()) {
+        let (since, sync) = (Some(arrival), context.world.disk_sync(voter));
+        return context.describe(ReplicationFact::Syncing {
+            server: voter,
+            block,
+            is_leader: false,
+            since,
+            sync,
+        });
+    }
+    for refused in context.caused_by(arrival) {
+        if let EventKind::Server(_, Fact::BlockRefused { height, why, .. }) = &refused.what {
+            let (server, height) = (voter, *height);
+            return context.describe(ReplicationFact::Refused {
+                server,
+                refused,
+                is_snapshot: false,
+                height,
+                why,
+                times: 1,
+            });
+        }
+    }
+    let appended = context.newest_fact(voter, |fact| appends(fact, block.hash()));
+    if appended.is_some_and(|appended| appended.id > arrival.id) {
+        let gone = missing_block::gone(context, voter, block);
+        return Reason::new(gone.headline).because(gone.reasons);
+    }
+    let rejection = rejection(context, leader, voter, arrival).unwrap_or(Rejection::Unknown);
+    context.describe(ReplicationFact::Rejected { voter, block, arrival, rejection })
+}
+
+/// Reads from a voter's reply why it rejected an append.
+fn rejection(
+    context: &ExplainContext<'_>,
+    leader: &Server,
+    voter: ServerId,
+    arrival: &Event,
+) -> Option<Rejection> {
+    let Response::Sent(sent) = reply::find(context, voter, arrival, arrival.what.envelope()?)
+    else {
+        return None;
+    };
+    let Message::AppendEntriesReply(reply) = raft_message(&sent)? else { return None };
+    match reply.outcome {
+        AppendOutcome::Rejected { .. } => {
+            let next = leader.raft().progress(voter)?.next_index();
+            Some(Rejection::LogMismatch { leader: leader.id(), next })
+        }
+        AppendOutcome::Stale => Some(Rejection::StaleTerm(reply.term)),
+        AppendOutcome::Accepted { .. } => None,
+    }
+}

@@ -1,0 +1,150 @@
+//! Finds the reply to a Raft request in the trace.
+//!
+//! An immediate reply has the request's arrival as its cause. A reply that had to wait for the disk
+//! has the sync as its cause instead. Such replies are sent in the order in which their requests
+//! arrived, so they are matched by replaying the queue from a moment at which it was empty.
+
+use super::context::ExplainContext;
+use crate::base::{Endpoint, ServerId};
+use crate::chain::Block;
+use crate::raft::{AppendOutcome, Message};
+use crate::trace::{Envelope, Event, EventId, EventKind};
+use raftbank_bank::server::{Fact, Packet};
+use std::collections::VecDeque;
+
+/// The state of the reply to a request.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub enum Response {
+    Sent(Envelope),
+    /// The reply is waiting for the receiver's disk, and will be this one if nothing intervenes.
+    Due(Envelope),
+    /// No reply has been sent yet, and the receiver's disk is busy.
+    Pending,
+    /// The receiver went down before replying.
+    WentDown,
+    /// The receiver does not reply.
+    Nothing,
+    /// The trace cannot tell.
+    Unknown,
+}
+
+pub fn raft_message(envelope: &Envelope) -> Option<&Message<Block>> {
+    match &*envelope.packet {
+        Packet::Raft(message, _) => Some(message),
+        _ => None,
+    }
+}
+
+pub fn is_request(message: &Message<Block>) -> bool {
+    matches!(
+        message,
+        Message::RequestVote(_) | Message::AppendEntries(_) | Message::InstallSnapshot(_)
+    )
+}
+
+/// Finds the reply of `server` to the request that arrived in this event.
+pub fn find(
+    context: &ExplainContext<'_>,
+    server: ServerId,
+    arrival: &Event,
+    request: &Envelope,
+) -> Response {
+    let is_reply = |sent: &Envelope| {
+        let is_result = |it: &Message<Block>| {
+            matches!(
+                it,
+                Message::RequestVoteReply(_)
+                    | Message::AppendEntriesReply(_)
+                    | Message::InstallSnapshotReply(_)
+            )
+        };
+        (sent.from, sent.to) == (request.to, request.from)
+            && raft_message(sent).is_some_and(is_result)
+    };
+    let at_once = context.caused_by(arrival).find_map(|event| match &event.what {
+        EventKind::Sent(sent) if is_reply(sent) => Some(sent),
+        _ => None,
+    });
+    if let Some(sent) = at_once {
+        return Response::Sent(sent.clone());
+    }
+    if context.was_refused(arrival) {
+        return Response::Nothing;
+    }
+    let Some(start) =
+        context.before(arrival.id).find(|event| shows_empty_queue(context, server, event))
+    else {
+        return Response::Unknown;
+    };
+    let mut queue: VecDeque<(EventId, &Message<Block>)> = VecDeque::new();
+    for event in context.trace.after(start.id) {
+        match &event.what {
+            EventKind::Arrived(it) if (it.from, it.to) == (request.from, request.to) => {
+                let asked =
+                    raft_message(it).filter(|it| is_request(it) && !context.was_refused(event));
+                queue.extend(asked.map(|asked| (event.id, asked)));
+            }
+            EventKind::Crashed { server: who, .. } | EventKind::Stopped(who, _)
+                if *who == server =>
+            {
+                return Response::WentDown;
+            }
+            _ if shows_empty_queue(context, server, event) => return Response::Nothing,
+            EventKind::Sent(sent) if is_reply(sent) => {
+                // Earlier requests that this reply does not match were dropped without a reply.
+                while let Some((id, asked)) = queue.pop_front() {
+                    match (raft_message(sent).is_some_and(|it| fits(asked, it)), id == arrival.id) {
+                        (true, true) => return Response::Sent(sent.clone()),
+                        (false, true) => return Response::Nothing,
+                        (true, false) => break,
+                        (false, false) => {}
+                    }
+                }
+            }
+            _ => {}
+        }
+    }
+    let is_busy = context.world.node(server).is_some_and(|node| node.disk().staged().len() > 0);
+    if is_busy { Response::Pending } else { Response::Nothing }
+}
+
+/// Whether an event proves that none of a server's messages was waiting for its disk: the server
+/// has just started, or sent a message without a sync.
+fn shows_empty_queue(context: &ExplainContext<'_>, server: ServerId, event: &Event) -> bool {
+    match &event.what {
+        EventKind::Server(who, Fact::Recovered { .. }) => *who == server,
+        EventKind::Sent(sent)
+            if sent.from == Endpoint::Server(server) && raft_message(sent).is_some() =>
+        {
+            context
+                .cause(event)
+                .is_some_and(|cause| !matches!(cause.what, EventKind::Persisted(..)))
+        }
+        _ => false,
+    }
+}
+
+/// Whether the fields that a reply echoes match this request.
+fn fits(request: &Message<Block>, reply: &Message<Block>) -> bool {
+    match (request, reply) {
+        (Message::RequestVote(request), Message::RequestVoteReply(reply)) => {
+            request.pre_vote == reply.pre_vote && (!reply.granted || reply.term == request.term)
+        }
+        (Message::AppendEntries(request), Message::AppendEntriesReply(reply)) => {
+            let (previous, is_current) = (request.prev_log.index, reply.term == request.term);
+            let is_its_outcome = match reply.outcome {
+                AppendOutcome::Stale => reply.term > request.term,
+                AppendOutcome::Rejected { prev_index, .. } => is_current && prev_index == previous,
+                AppendOutcome::Accepted { match_index } => {
+                    is_current && match_index.0 >= previous.0 + request.entries.len() as u64
+                }
+            };
+            is_its_outcome && reply.round == request.round
+        }
+        (Message::InstallSnapshot(request), Message::InstallSnapshotReply(reply)) => {
+            (reply.last, reply.round) == (request.last, request.round)
+        }
+        _ => false,
+    }
+}

@@ -1,0 +1,388 @@
+//! Collects the trace events about one client request, and divides its path into timed legs.
+
+use super::Leg;
+use super::context::ExplainContext;
+use super::tracked_message::TrackedMessage;
+
+use crate::bank::{Operation, RequestId};
+use crate::base::{Endpoint, Index, ServerId};
+use crate::chain::Block;
+use crate::client;
+use crate::trace::{Envelope, Event, EventId, EventKind};
+use raftbank_bank::server::{Fact, Packet, Server};
+use raftbank_text::{count, list};
+
+/// The maximum number of hops to trace back. No request is relayed more often.
+const MAX_HOPS: usize = 8;
+
+/// All events about one request that the trace still has, oldest first.
+pub struct RequestHistory<'a> {
+    pub(super) context: ExplainContext<'a>,
+    pub(super) id: RequestId,
+    pub events: Vec<&'a Event>,
+}
+
+/// The route by which a request reached the server that handled it.
+struct Origin<'a> {
+    /// The event in which the client sent it.
+    sent: &'a Event,
+    /// The servers that relayed it, in order.
+    through: Vec<ServerId>,
+    /// The waits at relays that knew no leader: server, first event and last event.
+    held: Vec<(ServerId, &'a Event, &'a Event)>,
+    /// A sentence suffix that names the user's `delay` actions, if any.
+    held_back: String,
+}
+
+impl<'a> RequestHistory<'a> {
+    pub fn of(context: &ExplainContext<'a>, id: RequestId) -> Self {
+        let events = context.trace.iter().filter(|event| is_about(event, id)).collect();
+        Self { context: *context, id, events }
+    }
+
+    pub fn newest(
+        &self,
+        before: Option<EventId>,
+        is_match: impl Fn(&EventKind) -> bool,
+    ) -> Option<&'a Event> {
+        let limit = before.unwrap_or(EventId(u64::MAX));
+        self.events.iter().rev().copied().find(|event| event.id < limit && is_match(&event.what))
+    }
+
+    /// Iterates over the client's attempts to send the request, newest first.
+    pub fn attempts(&self) -> impl Iterator<Item = TrackedMessage<'a>> {
+        let from_client = |event: &&&Event| {
+            matches!(&event.what, EventKind::Sent(Envelope { from: Endpoint::Client(_), .. }))
+        };
+        let context = self.context;
+        self.events.iter().rev().filter(from_client).filter_map(move |event| context.track(event))
+    }
+
+    /// Iterates over the replies to the request, newest first.
+    pub fn replies(&self) -> impl Iterator<Item = TrackedMessage<'a>> {
+        let is_reply = |event: &&&Event| match &event.what {
+            EventKind::Sent(envelope) => matches!(&*envelope.packet, Packet::Reply(..)),
+            _ => false,
+        };
+        let context = self.context;
+        self.events.iter().rev().filter(is_reply).filter_map(move |event| context.track(event))
+    }
+
+    pub fn submitted(&self) -> Option<&'a Event> {
+        self.events.iter().copied().find(|event| {
+            matches!(&event.what, EventKind::Client(_, client::Event::Submitted { .. }))
+        })
+    }
+
+    pub fn answered(&self) -> Option<&'a Event> {
+        self.newest(None, |kind| {
+            matches!(kind, EventKind::Client(_, client::Event::Answered { .. }))
+        })
+    }
+
+    /// Returns the newest final reply, up to the client's answer.
+    fn replied(&self) -> Option<&'a Event> {
+        self.newest(self.answered().map(|event| event.id), |kind| {
+            matches!(kind, EventKind::Server(_, Fact::Replied(reply)) if reply.verdict.is_final())
+        })
+    }
+
+    /// Returns the first application of a block that contains the request.
+    pub fn applied(&self) -> Option<(&'a Event, &'a Block)> {
+        self.events.iter().find_map(|event| match &event.what {
+            EventKind::Server(_, Fact::Applied { block, .. }) => Some((*event, block)),
+            _ => None,
+        })
+    }
+
+    /// Returns the mining of the request's block: the block that was applied, or else the latest.
+    pub fn mined(&self) -> Option<(&'a Event, ServerId, &'a Block)> {
+        let applied = self.applied().map(|(_, block)| block.hash());
+        self.events.iter().rev().find_map(|event| match &event.what {
+            EventKind::Server(who, Fact::Mined { block, .. })
+                if applied.is_none_or(|hash| hash == block.hash()) =>
+            {
+                Some((*event, *who, block))
+            }
+            _ => None,
+        })
+    }
+
+    /// Returns the legs of the request's path, with their durations.
+    pub fn legs(&self, operation: &Operation) -> Vec<Leg> {
+        let mut legs = match operation {
+            Operation::Transfer { .. } => self.transfer_legs(),
+            Operation::Balance => self.balance_legs(),
+        };
+        legs.retain(|leg| !leg.under_way || self.is_still_in(leg));
+        legs
+    }
+
+    /// Whether the request is still in an unfinished leg. A crash can end a leg without any event.
+    fn is_still_in(&self, leg: &Leg) -> bool {
+        let (context, id) = (&self.context, self.id);
+        let began = leg.moments.first().and_then(|began| context.event(*began));
+        let server = began.and_then(|event| context.server(event.what.server()?));
+        let queues = |server: &Server| server.mempool().iter().any(|request| request.id == id);
+        match leg.part {
+            "mempool" => server.is_some_and(queues),
+            "replication" => self.mined().is_some_and(|(_, _, block)| {
+                let height = block.height();
+                context
+                    .up()
+                    .any(|it| it.block_at(height).is_some_and(|it| it.hash() == block.hash()))
+                    || context
+                        .world
+                        .nodes()
+                        .any(|(id, _)| context.on_disk(id, height) == Some(block.hash()))
+            }),
+            "confirmation" => {
+                context.up().any(|it| queues(it) || it.waiting_reads().any(|(_, read)| read == id))
+            }
+            _ => true,
+        }
+    }
+
+    fn transfer_legs(&self) -> Vec<Leg> {
+        let mut legs = Vec::new();
+        let mined = self.mined();
+        let at = mined.map(|(event, who, _)| (who, event.id));
+        let taken = match at {
+            Some((who, before)) => self.newest(Some(before), |kind| takes(kind, Some(who))),
+            None => self.newest(None, |kind| takes(kind, None)),
+        };
+        // A server answers an invalid or already executed request at once, without queueing it.
+        if let (None, None, Some(replied)) = (taken, mined, self.replied()) {
+            self.add_inbound_legs(Some(replied), &mut legs);
+            self.add_reply_leg(replied, &mut legs);
+            return legs;
+        }
+        self.add_inbound_legs(taken, &mut legs);
+        let Some(taken) = taken else { return legs };
+        let Some(who) = taken.what.server() else { return legs };
+        let until = mined.map(|(event, ..)| event);
+        let height = mined.map(|(_, _, block)| block.height());
+        let began = self.mining_began(who, taken, height, until);
+        legs.push(self.leg("mempool", taken, began, format!("in the queue of {who}")));
+        let Some(began) = began else { return legs };
+        legs.push(self.leg("mining", began, until, format!("{who} mines its block")));
+        let Some((mined, _, block)) = mined else { return legs };
+        let applied = self.applied().map(|(event, _)| event);
+        let text = format!("block {} is replicated to a majority", block.height());
+        legs.push(self.leg("replication", mined, applied, text));
+        let Some(applied) = applied else { return legs };
+        self.add_reply_leg(applied, &mut legs);
+        legs
+    }
+
+    /// Returns the legs of a balance check, which needs no block: a majority confirms the leader
+    /// instead.
+    fn balance_legs(&self) -> Vec<Leg> {
+        let mut legs = Vec::new();
+        let answered = self.answered().map(|event| event.id);
+        let replied =
+            self.newest(answered, |kind| matches!(kind, EventKind::Server(_, Fact::Replied(_))));
+        let reader = replied.and_then(|event| event.what.server());
+        let before = replied.map(|event| event.id);
+        let arrived = self.newest(before, |kind| match kind {
+            EventKind::Arrived(envelope) => match envelope.to {
+                Endpoint::Server(to) => reader.is_none_or(|reader| reader == to),
+                Endpoint::Client(_) => false,
+            },
+            _ => false,
+        });
+        let Some(arrived) = arrived else {
+            self.add_inbound_legs(None, &mut legs);
+            return legs;
+        };
+        if let Some(origin) = self.origin(arrived) {
+            self.add_origin_legs(origin, arrived, &mut legs);
+        }
+        legs.push(self.leg(
+            "confirmation",
+            arrived,
+            replied,
+            "a majority confirms the leader".to_owned(),
+        ));
+        if let Some(replied) = replied {
+            self.add_reply_leg(replied, &mut legs);
+        }
+        legs
+    }
+
+    /// Adds the legs from the client to the server that accepted the request.
+    fn add_inbound_legs(&self, taken: Option<&'a Event>, legs: &mut Vec<Leg>) {
+        if let Some(taken) = taken {
+            if let Some(origin) = self.context.cause(taken).and_then(|cause| self.origin(cause)) {
+                self.add_origin_legs(origin, taken, legs);
+            }
+        } else if let Some(submitted) = self.submitted() {
+            let attempts = count(self.attempts().count(), "attempt");
+            let part = if self.is_in_flight() { "channel" } else { "client" };
+            legs.push(self.leg(part, submitted, None, attempts));
+        }
+    }
+
+    /// Adds the legs of the attempt that a server accepted in the event `taken`.
+    fn add_origin_legs(&self, origin: Origin<'a>, taken: &'a Event, legs: &mut Vec<Leg>) {
+        self.waiting_at_client(origin.sent, legs);
+        let text = match origin.through.as_slice() {
+            [] => "to the server".to_owned(),
+            relays => format!("through {}", list(relays)),
+        } + &origin.held_back;
+        legs.push(self.leg("channel", origin.sent, Some(taken), text));
+        for (server, from, to) in origin.held {
+            legs.push(self.leg(
+                "held",
+                from,
+                Some(to),
+                format!("{server} knew no leader; part of the time above"),
+            ));
+        }
+    }
+
+    /// Whether a copy of the request may still reach a server.
+    fn is_in_flight(&self) -> bool {
+        self.context.world.in_flight().any(|(_, flight)| match &*flight.packet {
+            Packet::Request(request) | Packet::Relay { request, .. } => request.id == self.id,
+            Packet::Raft(..) | Packet::Reply(..) => false,
+        })
+    }
+
+    fn waiting_at_client(&self, sent: &'a Event, legs: &mut Vec<Leg>) {
+        let Some(submitted) = self.submitted().filter(|submitted| submitted.at < sent.at) else {
+            return;
+        };
+        let before: Vec<TrackedMessage<'a>> =
+            self.attempts().filter(|tracked| tracked.sent.id < sent.id).collect();
+        let why = before.first().map(|newest| self.failure(newest, sent));
+        let why = why.map_or(String::new(), |failure| format!(": {}", failure.text));
+        let text = match before.len() {
+            1 => format!("the first attempt failed{why}"),
+            several => format!("{several} attempts failed{why}"),
+        };
+        legs.push(self.leg("client", submitted, Some(sent), text));
+    }
+
+    /// Adds the leg from a server back to the client.
+    fn add_reply_leg(&self, from: &'a Event, legs: &mut Vec<Leg>) {
+        let answered = self.answered();
+        let text = match self.replies().count() {
+            0 | 1 => "back to the client".to_owned(),
+            several => format!("back to the client, in {several} replies"),
+        } + &self.held_back(answered.and_then(|event| self.context.cause(event)));
+        legs.push(self.leg("reply", from, answered, text));
+    }
+
+    /// Returns the event that started the mining of the request's block.
+    fn mining_began(
+        &self,
+        who: ServerId,
+        taken: &Event,
+        height: Option<Index>,
+        until: Option<&Event>,
+    ) -> Option<&'a Event> {
+        let now = self.context.server(who).and_then(|server| server.mining()).filter(|mining| {
+            mining.candidate().body().transactions.iter().any(|one| one.id == self.id)
+        });
+        let height = height.or(now.map(|mining| mining.height()))?;
+        let limit = until.map_or(EventId(u64::MAX), |event| event.id);
+        let mut since_then = self.context.before(limit).take_while(|event| event.id > taken.id);
+        since_then.find(|event| match &event.what {
+            EventKind::Server(it, Fact::MiningBegan { height: at, .. }) => {
+                (*it, *at) == (who, height)
+            }
+            _ => false,
+        })
+    }
+
+    /// Traces the request back from its arrival at a server to the client.
+    fn origin(&self, mut arrival: &'a Event) -> Option<Origin<'a>> {
+        let mut origin = Origin {
+            sent: arrival,
+            through: Vec::new(),
+            held: Vec::new(),
+            held_back: String::new(),
+        };
+        for _ in 0..MAX_HOPS {
+            if !matches!(arrival.what, EventKind::Arrived(_)) || !is_about(arrival, self.id) {
+                return None;
+            }
+            origin.sent = self.context.send_event(arrival)?;
+            origin.held_back += &self.held_back(Some(arrival));
+            let Endpoint::Server(relay) = origin.sent.what.envelope()?.from else {
+                origin.through.reverse();
+                return Some(origin);
+            };
+            origin.through.push(relay);
+            arrival = self.newest(Some(origin.sent.id), |kind| match kind {
+                EventKind::Arrived(envelope) => envelope.to == Endpoint::Server(relay),
+                _ => false,
+            })?;
+            let held = self.newest(
+                Some(origin.sent.id),
+                |kind| matches!(kind, EventKind::Server(who, Fact::Held(_)) if *who == relay),
+            );
+            if let Some(held) = held.filter(|held| held.id > arrival.id) {
+                origin.held.push((relay, held, origin.sent));
+            }
+        }
+        None
+    }
+
+    /// Returns a sentence suffix that names the user's `delay` actions on a message, if any.
+    fn held_back(&self, arrival: Option<&Event>) -> String {
+        let envelope = arrival.and_then(|event| event.what.envelope());
+        let delays =
+            envelope.map(|envelope| self.context.delays(envelope.message)).unwrap_or_default();
+        delays.iter().map(|delay| format!(", delayed by `{}`", delay.action)).collect()
+    }
+
+    fn leg(&self, part: &'static str, from: &Event, to: Option<&Event>, text: String) -> Leg {
+        let end = to.map_or(self.context.now(), |event| event.at);
+        // A skipped leg would end before it begins.
+        let took = end.since(from.at.min(end));
+        let moments = [Some(from.id), to.map(|event| event.id)].into_iter().flatten().collect();
+        Leg { part, took, under_way: to.is_none(), text, moments }
+    }
+}
+
+/// Whether a server (`who`, if given) accepts the request in this event.
+fn takes(kind: &EventKind, who: Option<ServerId>) -> bool {
+    match kind {
+        EventKind::Server(server, Fact::Queued(_) | Fact::Held(_)) => {
+            who.is_none_or(|who| who == *server)
+        }
+        _ => false,
+    }
+}
+
+/// Whether an event is about a request, or about mining or applying a block that contains it.
+pub fn is_about(event: &Event, id: RequestId) -> bool {
+    match &event.what {
+        EventKind::Client(_, reported) => match reported {
+            client::Event::Submitted { request, .. } => request.id == id,
+            client::Event::Resent { id: it, .. }
+            | client::Event::Busy { id: it, .. }
+            | client::Event::Answered { id: it, .. }
+            | client::Event::Ignored { id: it, .. } => *it == id,
+        },
+        EventKind::Server(_, fact) => match fact {
+            Fact::Queued(request) => request.id == id,
+            Fact::Relayed(it, _) | Fact::Held(it) => *it == id,
+            Fact::Replied(reply) => reply.id == id,
+            Fact::Mined { block, .. } | Fact::Applied { block, .. } => holds(block, id),
+            _ => false,
+        },
+        other => other.envelope().is_some_and(|envelope| match &*envelope.packet {
+            Packet::Request(request) | Packet::Relay { request, .. } => request.id == id,
+            Packet::Reply(reply, _) => reply.id == id,
+            Packet::Raft(..) => false,
+        }),
+    }
+}
+
+/// True if a block contains a request.
+pub fn holds(block: &Block, id: RequestId) -> bool {
+    block.body().transactions.iter().any(|transaction| transaction.id == id)
+}

@@ -1,0 +1,380 @@
+//! Answers "Why is this server a leader, a candidate, a follower, or down?".
+//!
+//! The headline is the sentence of the server's [`ServerStatus`], which the page uses too. This
+//! module adds the reasons behind it, each with the trace events that show it.
+
+mod election;
+mod status;
+mod wording;
+
+/// The typed state of one server, and its wording as a caption or a sentence.
+pub mod state {
+    pub use super::election::{ElectionCause, ElectionWin};
+    pub use super::status::{Activity, Impairment, LeaderLink, MemberKind, Outage, ServerStatus};
+    pub use super::wording::reach_phrase;
+}
+
+use super::context::{ExplainContext, is_leader};
+use super::facts::{Contact, CrashCause, ElectionFact, MemberStatus, ServerFact};
+use super::leader::{self, election_state, lacks_quorum, pre_vote_state, remedies, superseded};
+use super::reply::raft_message;
+use super::tracked_message::{MessageOutcome, between};
+use super::words::took;
+use super::{Answer, Claim, Reason, Remedy, damage, handover, lag, removal, slow_disk, vote};
+use crate::base::{Endpoint, ServerId, Set, Term};
+use crate::disk::order::Seat;
+use crate::raft::{Message, Role};
+use crate::sim::{ActionKind, Down, Node};
+use crate::trace::{Envelope, Event, EventId, EventKind, StopReason};
+use raftbank_bank::server::{Fact, Packet, Server};
+use status::{Activity, Impairment, ServerStatus};
+
+/// Explains why a server leads, follows, campaigns, waits or is down.
+pub fn answer(context: &ExplainContext<'_>, id: ServerId) -> Answer {
+    let Some(status) = ServerStatus::in_context(context, id) else {
+        return Answer::nothing(format!("There is no server {id} in this cluster."));
+    };
+    let Some(server) = context.server(id) else {
+        return down(context, id, status.activity_sentence())
+            .because(removal::removal(context, id));
+    };
+    // A pause is appended below, so that the headline still names the role.
+    let headline = match status.impairment {
+        Some(Impairment::Paused) => status.activity_sentence(),
+        _ => status.sentence(),
+    };
+    let answer = match &status.activity {
+        activity if activity.is_leader() => explain_leader(context, server, activity, headline),
+        Activity::Candidate { .. } | Activity::PreCandidate { .. } => {
+            explain_candidate(context, server, headline)
+        }
+        _ => match server.raft().leader() {
+            Some(leader) => explain_follower(context, server, leader, headline),
+            None => explain_leaderless(context, server, headline),
+        },
+    };
+    let answer = removal::explain(context, server, answer);
+    let needs_repair = server.has_foreign_chain() || lacks_its_seat(context, server);
+    let repair = damage::remedy(context, id).filter(|_| needs_repair);
+    let answer = answer
+        .because(damage::damage(context, id))
+        .because(slow_disk::describe(context, id))
+        .because(damage::repair_stage(context, id))
+        .with_remedies(repair);
+    match context.not_running(id) {
+        None => answer,
+        Some(paused) => {
+            let Answer { headline, claim, reasons, remedies, .. } = answer;
+            Answer::new(format!("{headline} It is paused."), claim)
+                .because([paused])
+                .because(reasons)
+                .with_remedies([Remedy::resume(id)])
+                .with_remedies(remedies)
+        }
+    }
+}
+
+/// Whether a cancelled repair has left a server below the seat that it had before.
+fn lacks_its_seat(context: &ExplainContext<'_>, server: &Server) -> bool {
+    let kept = context.world.cancelled_order(server.id()).and_then(|order| order.rejoin);
+    kept > Some(Seat::of(server.id(), &context.members()))
+}
+
+fn down(context: &ExplainContext<'_>, id: ServerId, headline: String) -> Answer {
+    let ended = context.last_went_down(id);
+    let how = ended.map(|ended| {
+        context.describe(ServerFact::WentDown { ended, culprit: culprit(context, ended) })
+    });
+    let answer = Answer::new(headline, Claim::Down { server: id }).because(how);
+    let answer = if ended.is_none() {
+        answer.note_missing("When it went down", context.trace)
+    } else {
+        answer
+    };
+    answer
+        .because(damage::damage(context, id))
+        .because(damage::repair_stage(context, id))
+        .with_remedies(remedy(context, id))
+}
+
+/// Finds who caused a crash or a stop.
+fn culprit<'a>(context: &ExplainContext<'a>, ended: &Event) -> CrashCause<'a> {
+    let Some(event @ Event { what: EventKind::Acted(action), .. }) = context.cause(ended) else {
+        return CrashCause::Unknown;
+    };
+    if !matches!(action.kind(), ActionKind::Crash { .. }) {
+        return CrashCause::Action(event, action);
+    }
+    match context.cause(event).map(|origin| &origin.what) {
+        None if event.cause.is_none() => CrashCause::User(event),
+        Some(EventKind::Acted(origin)) if matches!(origin.kind(), ActionKind::Repair { .. }) => {
+            CrashCause::Repair(event)
+        }
+        Some(EventKind::Acted(origin)) if matches!(origin.kind(), ActionKind::Chaos { .. }) => {
+            CrashCause::Chaos(event)
+        }
+        _ => CrashCause::Unknown,
+    }
+}
+
+/// Returns the action that brings back a server that is down.
+pub fn remedy(context: &ExplainContext<'_>, id: ServerId) -> Option<Remedy> {
+    let down = context.world.node(id).and_then(Node::down);
+    match down {
+        Some(_) if context.world.recover(id).is_err() => damage::remedy(context, id),
+        Some(Down::Stopped(StopReason::DiskFull { .. })) => Some(Remedy {
+            text: format!("Make room on the disk of {id}, then restart it."),
+            ..Remedy::restart(id)
+        }),
+        _ => Some(Remedy::restart(id)),
+    }
+}
+
+fn explain_leader(
+    context: &ExplainContext<'_>,
+    server: &Server,
+    activity: &Activity,
+    headline: String,
+) -> Answer {
+    let (id, term) = (server.id(), server.raft().term());
+    let claim = Claim::Leads { server: id, term };
+    let unreachable = lacks_quorum(context, server).filter(|_| !context.is_paused(id));
+    let deposed = superseded(context, server);
+    // The trace can show that a leader with a quorum still makes no progress.
+    let stalled =
+        (!activity.is_blocked_leader()).then(|| leader::stalled_headline(context, server));
+    let headline = stalled.flatten().unwrap_or(headline);
+    let steps_down = unreachable.is_some().then(|| {
+        let timer = server.raft().quorum_timer();
+        let timer = timer.filter(|_| context.is_on(crate::base::Rule::CheckQuorum));
+        timer.map(|timer| {
+            let left = took(context.time_until(id, timer));
+            Reason::new(format!(
+                "In {left}, it checks whether a majority has answered recently. If not, it steps \
+                 down."
+            ))
+        })
+    });
+    let is_troubled = deposed.is_some() || unreachable.is_some();
+    let answer = Answer::new(headline, claim)
+        .because(deposed)
+        .because(unreachable)
+        .because(steps_down.flatten())
+        .because(leader::obstacles(context, server));
+    let answer = match vote::won(context, id, term) {
+        Some(won) => answer.because([won]),
+        None => answer.note_missing("Its election", context.trace),
+    };
+    if !is_troubled {
+        return answer;
+    }
+    answer.with_remedies(remedies(context, server.raft().membership(), &Set::from([id])))
+}
+
+fn explain_candidate(context: &ExplainContext<'_>, server: &Server, headline: String) -> Answer {
+    let (id, term) = (server.id(), server.raft().term());
+    let claim = Claim::Campaigns { server: id, term };
+    let (candidacy, votes) = match server.raft().role() {
+        Role::Candidate => {
+            let origin = election::origin(context, id);
+            let timeout = origin.filter(|event| matches!(event.what, EventKind::Timer(_)));
+            let fact = ElectionFact::Candidate { server: id, term, timeout };
+            (
+                Some(context.describe(fact)),
+                election_state(context, server, vote::ballots(context, server)),
+            )
+        }
+        _ => (None, pre_vote_state(context, server)),
+    };
+    let trigger = election::campaign_start(context, id).and_then(|began| {
+        let cause = context.cause(began)?;
+        let fact = ElectionFact::Campaigned { began, cause, trigger: election::trigger(cause)? };
+        Some(context.describe(fact).because(lost_leader(context, id, began)))
+    });
+    let answer = Answer::new(headline, claim).because(candidacy).because(trigger).because([votes]);
+    if context.reach(server).is_quorum() {
+        return answer;
+    }
+    answer.with_remedies(remedies(context, server.raft().membership(), &Set::from([id])))
+}
+
+/// Explains why a server had stopped hearing from its leader when it began to campaign.
+fn lost_leader(context: &ExplainContext<'_>, id: ServerId, campaigned: &Event) -> Option<Reason> {
+    let began = context.newest_fact(id, |fact| matches!(fact, Fact::BecameFollower(_, Some(_))))?;
+    let EventKind::Server(_, Fact::BecameFollower(term, Some(leader))) = began.what else {
+        return None;
+    };
+    let last = last_contact(context, id, leader, term).map(|heard| {
+        context.describe(ServerFact::LastHeard { server: id, leader, heard, timeout_in: None })
+    });
+    let causes = [
+        context.not_running(leader),
+        context.link_broken(id, leader),
+        resigned(context, leader, term),
+    ];
+    let cause = causes.into_iter().flatten().find(|cause| cause.precedes(campaigned));
+    Some(
+        context
+            .describe(ServerFact::Followed { server: id, leader, term, began })
+            .and(last)
+            .because(cause),
+    )
+}
+
+/// Says that a server which is up no longer leads a term, and cites the end of its leadership.
+fn resigned(context: &ExplainContext<'_>, leader: ServerId, term: Term) -> Option<Reason> {
+    let server = context.server(leader)?;
+    if is_leader(server) && server.raft().term() == term {
+        return None;
+    }
+    let won =
+        context.newest_fact(leader, |fact| matches!(fact, Fact::BecameLeader(it) if *it == term));
+    let mut later = context.trace.after(won.map_or(EventId(0), |won| won.id));
+    let ended = later.find(|event| leader::ends(event, leader));
+    Some(context.describe(ServerFact::NoLongerLeads { leader, term }).citing(ended))
+}
+
+/// Finds the last append or snapshot that reached a server from the leader of a term.
+fn last_contact<'a>(
+    context: &ExplainContext<'a>,
+    id: ServerId,
+    leader: ServerId,
+    term: Term,
+) -> Option<&'a Event> {
+    context.newest(|what| match what {
+        EventKind::Arrived(envelope) => {
+            between(envelope, leader, id)
+                && is_from_leader(envelope)
+                && raft_message(envelope).is_some_and(|message| message.term() == term)
+        }
+        _ => false,
+    })
+}
+
+/// Decides whether a follower still hears its leader. A learner or a paused server has no timer that
+/// would make it forget a silent one.
+fn contact<'a>(
+    context: &ExplainContext<'a>,
+    id: ServerId,
+    leader: ServerId,
+    term: Term,
+) -> Contact<'a> {
+    let Some(heard) = last_contact(context, id, leader, term) else { return Contact::Unknown };
+    let sends = context.server(leader).map(Server::raft).is_some_and(|raft| {
+        raft.term() == term && raft.progress(id).is_some() && context.is_running(leader)
+    });
+    let passes =
+        context.world.channel().passes(Endpoint::Server(leader), Endpoint::Server(id)).is_ok();
+    let is_recent = context.now().since(heard.at) <= context.world.config().election_timeout_max;
+    match sends && passes && context.is_running(id) && is_recent {
+        true => Contact::Hears(heard),
+        false => Contact::Silent(heard),
+    }
+}
+
+fn is_from_leader(envelope: &Envelope) -> bool {
+    matches!(
+        &*envelope.packet,
+        Packet::Raft(Message::AppendEntries(_) | Message::InstallSnapshot(_), _)
+    )
+}
+
+fn explain_follower(
+    context: &ExplainContext<'_>,
+    server: &Server,
+    leader: ServerId,
+    mut headline: String,
+) -> Answer {
+    let (id, term) = (server.id(), server.raft().term());
+    let claim = Claim::Follows { server: id, leader: Some(leader) };
+    let seat = MemberStatus::of(server.raft().membership(), id);
+    let contact = contact(context, id, leader, term);
+    let mut reasons =
+        vec![context.describe(ServerFact::Follows { server: id, seat, leader, term, contact })];
+    if let Some(lag) = context.server(leader).and_then(|leader| lag::lag(context, leader, id)) {
+        headline += &format!(" It {}.", lag.clause);
+        reasons.push(lag.reason);
+    }
+    if let Some(heard) = contact.message() {
+        let timer = server.raft().election_timer().filter(|_| context.is_running(id));
+        let timeout_in = timer.map(|timer| context.time_until(id, timer));
+        reasons.push(context.describe(ServerFact::LastHeard {
+            server: id,
+            leader,
+            heard,
+            timeout_in,
+        }));
+    }
+    reasons.extend(vote::won(context, leader, term));
+    let gone = context.unreachable(id, leader).or_else(|| resigned(context, leader, term));
+    let is_gone = gone.is_some();
+    reasons.extend(gone);
+    reasons.extend(handover::failed(context).map(|(_, reason)| reason));
+    let answer = Answer::new(headline, claim).because(reasons);
+    if !is_gone {
+        return answer;
+    }
+    answer.with_remedies(remedies(context, server.raft().membership(), &Set::from([leader])))
+}
+
+fn explain_leaderless(context: &ExplainContext<'_>, server: &Server, headline: String) -> Answer {
+    let (id, raft) = (server.id(), server.raft());
+    let (term, is_voter) = (raft.term(), raft.membership().is_voter(id));
+    let claim = Claim::Follows { server: id, leader: None };
+    let noun = MemberStatus::of(raft.membership(), id).noun();
+    let mut reasons = vec![Reason::new(format!("It is {noun}, in term {term}."))];
+    let entered = context.newest_fact(id, |fact| {
+        matches!(fact, Fact::EnteredTerm(it) if *it == term)
+            || matches!(fact, Fact::Recovered { .. })
+    });
+    if let Some(event) = entered {
+        let cause = context.cause(event);
+        reasons.push(context.describe(ServerFact::InTermSince { server: id, event, cause }));
+    }
+    if let Some(candidate) = raft.vote() {
+        let voted = context.newest_fact(
+            id,
+            |fact| matches!(fact, Fact::Voted(it, whom) if (*it, *whom) == (term, candidate)),
+        );
+        reasons.push(
+            Reason::new(format!("It gave its vote of term {term} to {candidate}."))
+                .at(voted.map(|event| event.id)),
+        );
+    }
+    if let Some(timer) = raft.election_timer().filter(|_| context.is_running(id)) {
+        let left = took(context.time_until(id, timer));
+        reasons.push(Reason::new(format!("It times out in {left}.")));
+    } else if !is_voter {
+        reasons.push(Reason::new("It never starts an election, since it has no vote."));
+    }
+    reasons.extend(match context.leader() {
+        Some(leader) => {
+            let text = format!("{} leads term {}.", leader.id(), leader.raft().term());
+            let never = leader.raft().progress(id).is_none().then(|| {
+                Reason::new(format!("{id} does not belong to the cluster: nobody sends to it."))
+            });
+            let apart = context.unreachable(id, leader.id());
+            let in_flight = context.newest_message(|envelope| {
+                between(envelope, leader.id(), id) && is_from_leader(envelope)
+            });
+            let in_flight = in_flight
+                .filter(|message| !matches!(message.outcome, MessageOutcome::Arrived(_)))
+                .and_then(|message| {
+                    context.not_arrived(&message, &format!("{}'s message to {id}", leader.id()))
+                });
+            Some(Reason::new(text).because(never.or(apart)).because(in_flight))
+        }
+        None => {
+            let (now, reasons) = leader::election_status(context, &context.members());
+            Some(Reason::new(format!("There is no leader: {now}")).because(reasons))
+        }
+    });
+    let remedies = match context.leader() {
+        Some(leader) if context.unreachable(id, leader.id()).is_some() => {
+            remedies(context, raft.membership(), &Set::from([id]))
+        }
+        Some(_) => Vec::new(),
+        None => leader::answer(context).remedies,
+    };
+    Answer::new(headline, claim).because(reasons).with_remedies(remedies)
+}

@@ -1,0 +1,92 @@
+//! Finds in the trace why a server started an election, and whose votes won it.
+
+use crate::base::{Endpoint, ServerId, Set, Term};
+use crate::context::ExplainContext;
+use crate::facts::Trigger;
+use crate::raft::Message;
+use crate::reply::raft_message;
+use crate::sim::ActionKind;
+use crate::trace::{Event, EventId, EventKind, Trace};
+use crate::vote::received_votes;
+use raftbank_bank::server::Fact;
+
+/// The election in which a leader won its term.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ElectionWin {
+    /// The event in which it became leader.
+    pub event: EventId,
+    /// The other servers whose votes had reached it by then.
+    pub voters: Set<ServerId>,
+    /// Whether its membership is unchanged since then.
+    pub has_same_members: bool,
+}
+
+/// The reason why a server started an election or a pre-vote.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum ElectionCause {
+    Timeout,
+    /// A `nudge` action cut its election timeout short.
+    Nudge,
+    /// This leader sent it `TimeoutNow`.
+    Transfer(Endpoint),
+}
+
+impl ElectionWin {
+    /// Finds the election of `term` that `leader` won, if the trace still holds it.
+    pub fn find(trace: &Trace, leader: ServerId, term: Term) -> Option<Self> {
+        let mut has_same_members = true;
+        let won = trace.iter().rev().find(|event| match &event.what {
+            EventKind::Server(server, fact) if *server == leader => {
+                has_same_members &= !matches!(fact, Fact::MembershipChanged(_));
+                matches!(fact, Fact::BecameLeader(it) if *it == term)
+            }
+            _ => false,
+        })?;
+        let voters = received_votes(trace, leader, term, won)?.into_iter().map(|(voter, _)| voter);
+        let voters = voters.filter(|voter| *voter != leader).collect();
+        Some(Self { event: won.id, voters, has_same_members })
+    }
+}
+
+/// Returns why a server started its current election or pre-vote, if the trace still shows it.
+pub fn election_cause(context: &ExplainContext<'_>, id: ServerId) -> Option<ElectionCause> {
+    Some(match trigger(origin(context, id)?)? {
+        Trigger::Timeout => ElectionCause::Timeout,
+        Trigger::Nudge(_) => ElectionCause::Nudge,
+        Trigger::Transfer(leader) => ElectionCause::Transfer(leader),
+    })
+}
+
+/// Returns the event in which a server last became a candidate or pre-candidate.
+pub fn campaign_start<'a>(context: &ExplainContext<'a>, id: ServerId) -> Option<&'a Event> {
+    context.newest_fact(id, |fact| {
+        matches!(fact, Fact::BecameCandidate(_) | Fact::BecamePreCandidate(_))
+    })
+}
+
+/// Returns the event that set off a server's campaign, directly or by way of a pre-vote.
+pub fn origin<'a>(context: &ExplainContext<'a>, id: ServerId) -> Option<&'a Event> {
+    let cause = context.cause(campaign_start(context, id)?)?;
+    if trigger(cause).is_some() {
+        return Some(cause);
+    }
+    context.cause(context.newest_fact(id, |fact| matches!(fact, Fact::BecamePreCandidate(_)))?)
+}
+
+/// Classifies an event that can start a campaign.
+pub fn trigger(cause: &Event) -> Option<Trigger> {
+    match &cause.what {
+        EventKind::Timer(_) => Some(Trigger::Timeout),
+        EventKind::Acted(action) => match action.kind() {
+            ActionKind::Nudge { server } => Some(Trigger::Nudge(server)),
+            _ => None,
+        },
+        EventKind::Arrived(envelope) => {
+            matches!(raft_message(envelope), Some(Message::TimeoutNow(_)))
+                .then_some(Trigger::Transfer(envelope.from))
+        }
+        _ => None,
+    }
+}

@@ -1,0 +1,329 @@
+//! Explains why a voter did or did not vote for a candidate, and how an election was won.
+
+use super::context::ExplainContext;
+use super::denial::{self, Denial};
+use super::facts::{BallotState, ElectionFact, NoReply};
+use super::past::PastState;
+use super::reply::{self, Response};
+use super::tracked_message::{MessageOutcome, TrackedMessage, between};
+use super::{Answer, Claim, Reason, removal};
+use crate::base::{Endpoint, Map, Rule, ServerId, Term, shared_sort};
+use crate::raft::{Message, RequestVote, RequestVoteReply, Role};
+use crate::trace::{Envelope, Event, EventKind, Trace};
+use raftbank_bank::server::{Fact, Packet, Server};
+use std::sync::Arc;
+
+/// The state of one voter's vote for a candidate, with its explanation.
+pub struct Ballot {
+    pub voter: ServerId,
+    pub state: BallotState,
+    pub reason: Reason,
+}
+
+/// Explains the voter's response to the candidate's latest request.
+pub fn answer(context: &ExplainContext<'_>, voter: ServerId, candidate: ServerId) -> Answer {
+    for server in [voter, candidate] {
+        if context.world.node(server).is_none() {
+            return Answer::nothing(format!("There is no server {server} in this cluster."));
+        }
+    }
+    if voter == candidate {
+        let headline = format!("Every candidate votes for itself, and so does {voter}.");
+        return Answer::nothing(headline);
+    }
+    let no_vote = Claim::NoVote { voter, candidate };
+    let removals = [voter, candidate].into_iter().filter_map(|id| removal::removal(context, id));
+    let Some((tracked, request)) = newest_request(context, voter, candidate, |_| true) else {
+        let fact = ElectionFact::NotAsked { voter, candidate, is_certain: context.is_complete() };
+        return Answer::new(context.describe(fact).text, no_vote)
+            .because(removals)
+            .note_missing("Any earlier request", context.trace);
+    };
+    let Ballot { state, reason, .. } = after_request(context, voter, candidate, request, &tracked);
+    let fact = ElectionFact::Ballot { voter, candidate, request, sent: tracked.sent, state };
+    let has_voted = state == BallotState::Granted && !request.pre_vote;
+    let claim = if has_voted { Claim::Voted { voter, candidate } } else { no_vote };
+    Answer::new(context.describe(fact).text, claim).because([reason]).because(removals)
+}
+
+/// Returns the state of each vote for a candidate, its own first.
+pub fn ballots(context: &ExplainContext<'_>, candidate: &Server) -> Vec<Ballot> {
+    let members = candidate.raft().membership();
+    let voters = members.all().filter(|voter| members.is_voter(*voter));
+    let (own, others): (Vec<_>, Vec<_>) = voters.partition(|voter| *voter == candidate.id());
+    let voters = own.into_iter().chain(others);
+    voters.map(|voter| ballot(context, candidate, voter)).collect()
+}
+
+fn ballot(context: &ExplainContext<'_>, candidate: &Server, voter: ServerId) -> Ballot {
+    let (id, raft) = (candidate.id(), candidate.raft());
+    let pre_vote = raft.role() == Role::PreCandidate;
+    if voter == id {
+        return own_ballot(context, candidate, pre_vote);
+    }
+    let is_match =
+        |request: &RequestVote| request.pre_vote == pre_vote && request.term == raft.term();
+    let counted = raft.votes().get(&voter);
+    if let Some((tracked, request)) = newest_request(context, voter, id, is_match) {
+        let ballot = after_request(context, voter, id, request, &tracked);
+        // A late reply to an earlier pre-vote request counts too.
+        if counted.is_none_or(|yes| {
+            ballot.state == if *yes { BallotState::Granted } else { BallotState::Refused }
+        }) {
+            return ballot;
+        }
+    }
+    let (state, text) = match counted {
+        Some(true) => (BallotState::Granted, format!("{voter} has agreed.")),
+        Some(false) => (BallotState::Refused, format!("{voter} has refused.")),
+        None if raft.votes().is_empty() => (
+            BallotState::UnderWay,
+            format!("{voter} is asked as soon as {id}'s own vote is on disk."),
+        ),
+        None => {
+            (BallotState::Unknown, format!("{voter} has not replied; the trace cannot tell why."))
+        }
+    };
+    Ballot { voter, state, reason: Reason::new(text) }
+}
+
+fn own_ballot(context: &ExplainContext<'_>, candidate: &Server, pre_vote: bool) -> Ballot {
+    let (id, raft) = (candidate.id(), candidate.raft());
+    let voted = context.newest_fact(id, |fact| is_vote(fact, raft.term(), id));
+    let moments = voted.filter(|_| !pre_vote).map(|event| event.id);
+    let (state, text) = if raft.votes().get(&id) == Some(&true) {
+        (BallotState::Granted, format!("{id} votes for itself."))
+    } else {
+        let text = format!(
+            "{id} votes for itself, but its disk does not have that yet: until then the vote does \
+             not count, and nobody else is asked."
+        );
+        (BallotState::UnderWay, text)
+    };
+    Ballot { voter: id, state, reason: Reason::new(text).at(moments) }
+}
+
+fn is_vote(fact: &Fact, term: Term, candidate: ServerId) -> bool {
+    matches!(fact, Fact::Voted(in_term, whom) if (*in_term, *whom) == (term, candidate))
+}
+
+/// Determines the state of a vote by tracking its request and reply.
+fn after_request<'a>(
+    context: &ExplainContext<'a>,
+    voter: ServerId,
+    candidate: ServerId,
+    request: &'a RequestVote,
+    tracked: &TrackedMessage<'a>,
+) -> Ballot {
+    let kind = if request.pre_vote { "pre-vote request" } else { "vote request" };
+    if let Some(reason) = context.not_arrived(tracked, &format!("{candidate}'s {kind} to {voter}"))
+    {
+        return match tracked.outcome {
+            MessageOutcome::OnItsWay(..) => {
+                let reason = reason.because(context.unreachable(candidate, voter));
+                Ballot { voter, state: BallotState::UnderWay, reason }
+            }
+            _ => Ballot { voter, state: BallotState::Lost, reason },
+        };
+    }
+    // A duplicated request gets two replies, and the first to arrive counts.
+    let is_copy = |event: &&Event| matches!(&event.what, EventKind::Arrived(it) if Arc::ptr_eq(&it.packet, &tracked.envelope.packet));
+    let arrivals = context.trace.after(tracked.sent.id).filter(is_copy);
+    let replies =
+        arrivals.map(|arrival| (arrival, reply_to(context, voter, arrival, tracked.envelope)));
+    let best = replies.min_by_key(|(_, reply)| match reply.map(|(tracked, _)| tracked.outcome) {
+        Ok(MessageOutcome::Arrived(event)) => (0, Some(event.id)),
+        // A reply that the trace cannot match to its request may have arrived.
+        Err(NoReply::Unknown) => (1, None),
+        Ok(MessageOutcome::OnItsWay(..)) => (2, None),
+        Err(NoReply::WaitsForDisk) => (3, None),
+        Ok(MessageOutcome::Dropped(..) | MessageOutcome::Unknown) => (4, None),
+        Err(NoReply::WentDown(_)) => (5, None),
+    });
+    let (arrival, answer, granted) = match best {
+        Some((arrival, Ok((answer, granted)))) => (arrival, answer, granted),
+        Some((arrival, Err(why))) => return unanswered(context, voter, arrival, why),
+        None => {
+            let text = format!("The trace cannot tell what happened to the {kind} to {voter}.");
+            return Ballot { voter, state: BallotState::Unknown, reason: Reason::new(text) };
+        }
+    };
+    let (state, reason) = if granted {
+        let shown_by = match request.pre_vote {
+            true => Some(answer.sent),
+            false => context.newest_fact(voter, |fact| is_vote(fact, request.term, candidate)),
+        };
+        let (is_honest, compares_logs) =
+            (!context.has_lied(voter), context.is_on(Rule::ElectionRestriction));
+        let fact = ElectionFact::Granted {
+            voter,
+            candidate,
+            request,
+            arrival,
+            shown_by,
+            is_honest,
+            compares_logs,
+        };
+        (BallotState::Granted, context.describe(fact))
+    } else {
+        (BallotState::Refused, denial(context, voter, candidate, request, arrival))
+    };
+    let name = match (granted, request.pre_vote) {
+        (true, true) => "pre-vote",
+        (true, false) => "vote",
+        (false, _) => "refusal",
+    };
+    match context.not_arrived(&answer, &format!("{voter}'s {name} to {candidate}")) {
+        None => Ballot { voter, state, reason },
+        Some(missing) => {
+            let state = match (state, answer.outcome) {
+                (BallotState::Refused, _) => BallotState::Refused,
+                (_, MessageOutcome::OnItsWay(..)) => BallotState::UnderWay,
+                _ => BallotState::Lost,
+            };
+            Ballot { voter, state, reason: missing.because([reason]) }
+        }
+    }
+}
+
+/// Finds the reply to the vote request that arrived in an event, and whether it grants the vote.
+fn reply_to<'a>(
+    context: &ExplainContext<'a>,
+    voter: ServerId,
+    arrival: &Event,
+    request: &Envelope,
+) -> Result<(TrackedMessage<'a>, bool), NoReply<'a>> {
+    let found = match reply::find(context, voter, arrival, request) {
+        Response::Sent(envelope) => envelope,
+        Response::Pending => return Err(NoReply::WaitsForDisk),
+        Response::WentDown => {
+            return Err(context
+                .went_down_after(voter, arrival)
+                .map_or(NoReply::Unknown, NoReply::WentDown));
+        }
+        Response::Due(_) | Response::Nothing | Response::Unknown => return Err(NoReply::Unknown),
+    };
+    let is_match =
+        |event: &&Event| matches!(&event.what, EventKind::Sent(it) if it.message == found.message);
+    let tracked =
+        context.trace.after(arrival.id).find(is_match).and_then(|sent| context.track(sent));
+    tracked.zip(reply(&found).map(|reply| reply.granted)).ok_or(NoReply::Unknown)
+}
+
+/// Explains a request that has arrived, and has no reply in the trace.
+fn unanswered(
+    context: &ExplainContext<'_>,
+    voter: ServerId,
+    arrival: &Event,
+    why: NoReply<'_>,
+) -> Ballot {
+    let reason = context.describe(ElectionFact::Unanswered { voter, arrival, why });
+    let (state, reason) = match why {
+        NoReply::WentDown(_) => (BallotState::Lost, reason),
+        NoReply::WaitsForDisk => {
+            (BallotState::UnderWay, reason.because(context.not_running(voter)))
+        }
+        NoReply::Unknown => (BallotState::Unknown, reason),
+    };
+    Ballot { voter, state, reason }
+}
+
+/// Explains why a voter refused a request.
+fn denial(
+    context: &ExplainContext<'_>,
+    voter: ServerId,
+    candidate: ServerId,
+    request: &RequestVote,
+    arrival: &Event,
+) -> Reason {
+    let past = PastState::before(context, voter, arrival.id);
+    let denial = denial::find(context, (voter, candidate), request, arrival, &past);
+    let shown_by = denial.and_then(|denial| match denial {
+        Denial::StaleTerm(_) => past.moment,
+        Denial::Leads(event)
+        | Denial::HeardLeader { heard: event, .. }
+        | Denial::VotedFor(_, event) => Some(event),
+        Denial::LogIsNewer(_) | Denial::Abstains => past.log_moment,
+    });
+    let election_timeout_min = context.world.config().election_timeout_min;
+    context.describe(ElectionFact::Denied {
+        voter,
+        candidate,
+        request,
+        arrival,
+        denial,
+        shown_by,
+        election_timeout_min,
+    })
+}
+
+fn newest_request<'a>(
+    context: &ExplainContext<'a>,
+    voter: ServerId,
+    candidate: ServerId,
+    is_match: impl Fn(&RequestVote) -> bool,
+) -> Option<(TrackedMessage<'a>, &'a RequestVote)> {
+    let tracked = context.newest_message(|envelope| {
+        between(envelope, candidate, voter) && request(envelope).is_some_and(&is_match)
+    })?;
+    Some((tracked, request(tracked.envelope)?))
+}
+
+fn request(envelope: &Envelope) -> Option<&RequestVote> {
+    match &*envelope.packet {
+        Packet::Raft(Message::RequestVote(request), _) => Some(request),
+        _ => None,
+    }
+}
+
+fn reply(envelope: &Envelope) -> Option<&RequestVoteReply> {
+    match &*envelope.packet {
+        Packet::Raft(Message::RequestVoteReply(reply), _) => Some(reply),
+        _ => None,
+    }
+}
+
+/// Describes how a server won the election of a term.
+pub fn won(context: &ExplainContext<'_>, leader: ServerId, term: Term) -> Option<Reason> {
+    let won = context
+        .newest_fact(leader, |fact| matches!(fact, Fact::BecameLeader(it) if *it == term))?;
+    let votes = received_votes(context.trace, leader, term, won);
+    let uncounted = votes.as_deref().map_or(Vec::new(), |counted| {
+        let candidacy = counted.iter().map(|(_, event)| event.id).min();
+        let campaign = context.before(won.id).take_while(|event| Some(event.id) > candidacy);
+        let cast = campaign.filter_map(|event| match &event.what {
+            EventKind::Server(voter, fact) if is_vote(fact, term, leader) => Some((*voter, event)),
+            _ => None,
+        });
+        let mut late: Vec<_> =
+            cast.filter(|(voter, _)| counted.iter().all(|(id, _)| id != voter)).collect();
+        shared_sort::sort_by_key(&mut late, |(voter, _)| *voter);
+        late
+    });
+    Some(context.describe(ElectionFact::Won { leader, term, won, votes, uncounted }))
+}
+
+/// Returns the votes that had reached a candidate when it won; `None` if the trace cannot tell.
+pub(super) fn received_votes<'a>(
+    trace: &'a Trace,
+    candidate: ServerId,
+    term: Term,
+    won: &Event,
+) -> Option<Vec<(ServerId, &'a Event)>> {
+    let candidacy = trace.iter().rev().skip_while(|event| event.id >= won.id).find(|event| {
+        matches!(event.what, EventKind::Server(who, Fact::BecameCandidate(it)) if (who, it) == (candidate, term))
+    })?;
+    let mut answers = Map::from([(candidate, (true, candidacy))]);
+    for event in trace.after(candidacy.id).take_while(|event| event.id < won.id) {
+        if let EventKind::Arrived(envelope) = &event.what
+            && let Endpoint::Server(voter) = envelope.from
+            && between(envelope, voter, candidate)
+            && let Some(reply) = reply(envelope).filter(|it| !it.pre_vote && it.term == term)
+        {
+            // Only a voter's first reply counts.
+            answers.entry(voter).or_insert((reply.granted, event));
+        }
+    }
+    let granted = answers.iter().filter(|(_, (granted, _))| *granted);
+    Some(granted.map(|(voter, (_, event))| (*voter, *event)).collect())
+}
