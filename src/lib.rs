@@ -1,6 +1,6 @@
 //! Raftbank: a bank on a proof-of-work blockchain that servers replicate with Raft.
 //!
-//! This crate holds the page and the command line, and re-exports the libraries behind them. Start
+//! This crate holds the command line, and re-exports the libraries behind it and the page. Start
 //! with [`sim`] to run a bank, [`scenario`] to script one, [`raft`] for consensus alone, or
 //! [`logs`] to check the logs of another Raft implementation. `docs/library.md` has examples.
 
@@ -14,9 +14,13 @@ pub use raftbank_nakamoto as nakamoto;
 pub use raftbank_raft as raft;
 pub use raftbank_view as view;
 
-// Public for the page's own program. It is not part of the library's API.
+// The page's own code, under the paths of earlier releases. It is not part of the library's API.
+#[cfg(any(feature = "ui", not(raftbank_without_ui)))]
 #[doc(hidden)]
-pub mod ui;
+pub mod ui {
+    pub use raftbank_ui::compat::*;
+    pub use raftbank_ui::*;
+}
 
 #[doc(hidden)]
 #[deprecated(since = "0.3.0", note = "renamed to `logs`")]

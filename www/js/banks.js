@@ -1,4 +1,4 @@
-// The archive: the banks that are not open. See src/ui/runtime/session/archive.rs.
+// The archive: the banks that are not open. See crates/ui/src/runtime/session/archive.rs.
 //
 // The store "entries" has each bank's description, and "keys" has its localStorage keys. Both are
 // JSON text under the bank's id. Listing reads only the descriptions.

@@ -47,7 +47,7 @@ window.raftbankJournal = (() => {
         transaction.oncomplete = resolve;
         transaction.onabort = () => {
           reject(transaction.error);
-          // The journal may be another tab's by now: see src/ui/runtime/driver/storage/fence.rs.
+          // The journal may be another tab's by now: see crates/ui/src/runtime/driver/storage/fence.rs.
           if (localStorage.getItem("raftbank-writer") !== writer) return;
           // Without this batch those after it are worth nothing.
           database.transaction("journal", "readwrite").objectStore("journal").clear();

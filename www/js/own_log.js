@@ -1,5 +1,5 @@
 // The files of somebody's own Raft: keeps them, has them read, and takes them over from the command
-// line. See src/ui/features/log_viewer.
+// line. See crates/ui/src/features/log_viewer.
 window.raftbankOwnLog = (() => {
   const { result, connect } = window.raftbankIndexedDb;
   const [FILES, WORDING] = [0, 1];

@@ -1,4 +1,4 @@
-// Starts a worker that searches for a failure or counts attacks. See src/ui/platform/worker.rs.
+// Starts a worker that searches for a failure or counts attacks. See crates/ui/src/platform/worker.rs.
 window.raftbankSearch = (module, entry, request, listener) => {
   // Both builds of the page preload wasm-bindgen's glue, under a name with its digest.
   const glue = /** @type {HTMLLinkElement} */ (document.querySelector("link[rel=modulepreload]")).href;

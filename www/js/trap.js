@@ -1,5 +1,5 @@
 // Reports a WebAssembly trap, which would otherwise freeze the page without a word. A panic shows
-// its own banner first: see src/ui/platform/crash_journal.rs. After any other trap the module's
+// its own banner first: see crates/ui/src/platform/crash_journal.rs. After any other trap the module's
 // memory cannot be trusted, so this banner uses none of it.
 (() => {
   /** @type {(parent: Element, tag: string, text: string) => HTMLElement} */

@@ -160,7 +160,14 @@ fn clippy_bindgen(build_env: &BuildEnv, _: &mut TestCounts) -> Result<()> {
 fn clippy_wasm(build_env: &BuildEnv, _: &mut TestCounts) -> Result<()> {
     let mut command = build_env.cargo();
     command.args(["clippy", "--quiet", "--target", "wasm32-unknown-unknown", "--lib", "--bins"]);
-    command.args(["--package", "raftbank", "--package", page::log_worker::PROGRAM.0]);
+    command.args([
+        "--package",
+        "raftbank",
+        "--package",
+        "raftbank-ui",
+        "--package",
+        page::log_worker::PROGRAM.0,
+    ]);
     // Not --tests: unit tests and their dependencies only build natively.
     command.args(["--test", "web", "--", "-D", "warnings"]).env_remove("RUSTFLAGS");
     run(&mut command)

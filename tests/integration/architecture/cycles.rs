@@ -28,16 +28,16 @@ fn import_graph(sources: &[(String, String)]) -> Graph {
     let mut graph = Graph::new();
     for (file, source) in sources {
         let module = module_of(file);
-        let [_, layer, child, ..] = &module[..] else { continue };
+        let [layer, child, ..] = &module[..] else { continue };
         if is_test(&module) {
             continue;
         }
         let imports = graph.entry(format!("{layer}::{child}")).or_default();
         for path in crate_paths(&tokens(source), &module) {
-            if let Some([sibling, ..]) = path.segments.strip_prefix(&module[..2])
+            if let Some([sibling, ..]) = path.segments.strip_prefix(&module[..1])
                 && sibling != child
             {
-                let location = format!("src/{file}:{}", path.line);
+                let location = format!("{file}:{}", path.line);
                 imports.entry(format!("{layer}::{sibling}")).or_insert(location);
             }
         }
@@ -80,15 +80,15 @@ mod tests {
     #[test]
     fn a_cycle_is_reported_with_its_imports() {
         let found = cycle(&[
-            ("ui/features/diagram/mod.rs", "use super::lab;"),
-            ("ui/features/lab/view.rs", "use crate::ui::features::learn::Lesson;"),
-            ("ui/features/learn/mod.rs", "\nuse super::{palette, share};"),
-            ("ui/features/share/mod.rs", "fn f() { super::lab::open() }"),
+            ("features/diagram/mod.rs", "use super::lab;"),
+            ("features/lab/view.rs", "use crate::features::learn::Lesson;"),
+            ("features/learn/mod.rs", "\nuse super::{palette, share};"),
+            ("features/share/mod.rs", "fn f() { super::lab::open() }"),
         ]);
         let expected = [
-            "features::lab imports features::learn at src/ui/features/lab/view.rs:1",
-            "features::learn imports features::share at src/ui/features/learn/mod.rs:2",
-            "features::share imports features::lab at src/ui/features/share/mod.rs:1",
+            "features::lab imports features::learn at features/lab/view.rs:1",
+            "features::learn imports features::share at features/learn/mod.rs:2",
+            "features::share imports features::lab at features/share/mod.rs:1",
         ];
         assert_eq!(found, Some(expected.join("\n")));
     }
@@ -96,10 +96,10 @@ mod tests {
     #[test]
     fn shared_imports_tests_and_equal_names_in_other_layers_are_not_cycles() {
         let found = cycle(&[
-            ("ui/features/lab/mod.rs", "use super::{learn, workspace}; use self::view::View;"),
-            ("ui/features/learn/mod.rs", "use super::workspace;"),
-            ("ui/features/workspace/mod.rs", "use crate::ui::model::lab;"),
-            ("ui/features/workspace/tests.rs", "use crate::ui::features::lab;"),
+            ("features/lab/mod.rs", "use super::{learn, workspace}; use self::view::View;"),
+            ("features/learn/mod.rs", "use super::workspace;"),
+            ("features/workspace/mod.rs", "use crate::model::lab;"),
+            ("features/workspace/tests.rs", "use crate::features::lab;"),
         ]);
         assert_eq!(found, None);
     }

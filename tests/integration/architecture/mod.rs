@@ -7,13 +7,14 @@ mod cycles;
 mod rules;
 mod scan;
 
+use rules::Part;
 use std::fs;
 use std::path::{Path, PathBuf};
 
 #[test]
 fn the_bank_and_the_simulation_keep_their_layers() {
-    check_layers(&sources("crates/bank/src", ""));
-    check_layers(&sources("crates/sim/src", ""));
+    check("crates/bank/src", Part::Engine);
+    check("crates/sim/src", Part::Engine);
 }
 
 /// A `:has()` on the bank's root makes Chromium restyle much of the page whenever a node is added.
@@ -33,26 +34,29 @@ fn no_style_searches_the_whole_bank_page() {
 
 #[test]
 fn the_page_keeps_its_layers() {
-    check_layers(&sources("src", "ui"));
+    check("crates/ui/src", Part::Page);
 }
 
 #[test]
 fn no_layer_of_the_page_has_an_import_cycle() {
-    if let Some(cycle) = cycles::find(&sources("src", "ui")) {
+    if let Some(cycle) = cycles::find(&sources("crates/ui/src")) {
         panic!("import cycle:\n{cycle}");
     }
 }
 
-fn check_layers(sources: &[(String, String)]) {
-    let violations: Vec<String> =
-        sources.iter().flat_map(|(file, source)| rules::violations(file, source)).collect();
+fn check(root: &str, part: Part) {
+    let violations: Vec<String> = sources(root)
+        .iter()
+        .flat_map(|(file, source)| rules::violations(part, file, source))
+        .map(|violation| format!("{root}/{violation}"))
+        .collect();
     assert!(violations.is_empty(), "{} violations:\n{}", violations.len(), violations.join("\n"));
 }
 
-/// Reads the Rust files under `root/module`. Returns each one's path relative to `root`, and its text.
-fn sources(root: &str, module: &str) -> Vec<(String, String)> {
+/// Reads the Rust files under `root`. Returns each one's path relative to `root`, and its text.
+fn sources(root: &str) -> Vec<(String, String)> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join(root);
-    let files = rust_files(&root.join(module));
+    let files = rust_files(&root);
     assert!(files.len() > 10, "only {} sources were found", files.len());
     let read = |file: &PathBuf| {
         let source = fs::read_to_string(file).expect("a source is readable text");

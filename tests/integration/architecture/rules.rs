@@ -3,6 +3,14 @@
 
 use super::scan::{CratePath, Token, crate_paths, tokens};
 
+/// The set of import rules that applies to a crate.
+#[derive(Clone, Copy)]
+pub enum Part {
+    /// The bank and the simulation.
+    Engine,
+    Page,
+}
+
 /// The modules of the bank and the simulation, each with those that it may import besides [`EVERYWHERE`].
 const ENGINE: &[(&str, &str)] = &[
     ("base", ""),
@@ -29,16 +37,17 @@ const PAGE: [&str; 8] =
 
 /// Path prefixes of the files that may use browser crates, besides components. The page's other
 /// files are tested natively.
-const BROWSER_PATHS: [&str; 9] = [
+const BROWSER_PATHS: [&str; 10] = [
+    "main.rs",
     "disk/local_storage.rs",
-    "ui/platform/browser",
-    "ui/platform/compression.rs",
-    "ui/platform/crash_journal.rs",
-    "ui/platform/worker.rs",
-    "ui/widgets/",
-    "ui/features/share/image.rs",
-    "ui/runtime/driver/",
-    "ui/app/",
+    "platform/browser",
+    "platform/compression.rs",
+    "platform/crash_journal.rs",
+    "platform/worker.rs",
+    "widgets/",
+    "features/share/image.rs",
+    "runtime/driver/",
+    "app/",
 ];
 
 /// Browser-only crates. Any crate whose name starts with `gloo` counts too.
@@ -46,20 +55,22 @@ const BROWSER_CRATES: [&str; 6] =
     ["js_sys", "serde_wasm_bindgen", "wasm_bindgen", "wasm_bindgen_futures", "web_sys", "yew"];
 
 /// Returns a message for each rule that a source file violates. `file` is its path under `src`.
-pub fn violations(file: &str, source: &str) -> Vec<String> {
+pub fn violations(part: Part, file: &str, source: &str) -> Vec<String> {
     let tokens = tokens(source);
     let mut found = Vec::new();
-    if file.starts_with("ui/") {
-        found.extend(page_imports(file, &tokens));
-    } else if file.contains('/') && !file.starts_with("legacy/") {
-        found.extend(engine_imports(file, &tokens));
+    match part {
+        // A crate's root imports all its modules.
+        _ if !file.contains('/') => {}
+        Part::Engine if file.starts_with("legacy/") => {}
+        Part::Engine => found.extend(engine_imports(file, &tokens)),
+        Part::Page => found.extend(page_imports(file, &tokens)),
     }
     found.extend(browser_crates(file, &tokens));
     if tokens.iter().any(|token| token.text == "html") {
         found.extend(style_attributes(&tokens));
         found.extend(lists_after_siblings(&tokens));
     }
-    found.into_iter().map(|(line, message)| format!("src/{file}:{line}: {message}")).collect()
+    found.into_iter().map(|(line, message)| format!("{file}:{line}: {message}")).collect()
 }
 
 /// A line number and a message.
@@ -93,25 +104,23 @@ fn engine_imports(file: &str, tokens: &[Token]) -> Vec<Violation> {
 fn page_imports(file: &str, tokens: &[Token]) -> Vec<Violation> {
     let layer = |name: &str| PAGE.iter().position(|layer| *layer == name);
     let module = module_of(file);
-    let Some(own) = module.get(1).filter(|own| *own != "compat") else { return Vec::new() };
+    let Some(own) = module.first().filter(|own| *own != "compat") else { return Vec::new() };
     let is_test = is_test(&module);
     if !is_test && layer(own).is_none() {
         return vec![(1, format!("no layer is known for the module '{own}'"))];
     }
-    let in_session = own == "runtime" && module.get(2).is_some_and(|name| name == "session");
+    let in_session = own == "runtime" && module.get(1).is_some_and(|name| name == "session");
     let check = |path: CratePath| {
         let segments: Vec<&str> = path.segments.iter().map(String::as_str).collect();
         let message = match segments[..] {
-            [] | ["*"] | ["ui"] | ["ui", "*"] => "all of ui is imported: name the layer".to_owned(),
-            ["ui", "testing", ..] => return None,
-            ["ui", name, ..] if name == "compat" || layer(name).is_none() => {
-                format!("ui::{name} is a path of an earlier release: import from the item's layer")
+            [] | ["*"] => "the whole crate is imported: name the layer".to_owned(),
+            ["compat", ..] => {
+                "compat holds the paths of an earlier release: import from the item's layer"
+                    .to_owned()
             }
             _ if is_test => return None,
-            ["ui", name, ..] if layer(name) > layer(own) => format!("{own} must not import {name}"),
-            ["ui", "runtime", "driver", ..] if in_session => {
-                "session must not import driver".to_owned()
-            }
+            [name, ..] if layer(name) > layer(own) => format!("{own} must not import {name}"),
+            ["runtime", "driver", ..] if in_session => "session must not import driver".to_owned(),
             _ => return None,
         };
         Some((path.line, message))
@@ -187,7 +196,7 @@ fn opens_children(tokens: &[Token]) -> bool {
 }
 
 fn browser_crates(file: &str, tokens: &[Token]) -> Vec<Violation> {
-    let is_component = file.starts_with("ui/") && file.contains("/component");
+    let is_component = file.starts_with("") && file.contains("/component");
     if is_component || BROWSER_PATHS.iter().any(|prefix| file.starts_with(prefix)) {
         return Vec::new();
     }
@@ -204,6 +213,14 @@ fn browser_crates(file: &str, tokens: &[Token]) -> Vec<Violation> {
 mod tests {
     use super::*;
 
+    /// Checks a file of the page if its name starts with `ui/`, and otherwise one of the engine.
+    fn violations(file: &str, source: &str) -> Vec<String> {
+        match file.strip_prefix("ui/") {
+            Some(file) => super::violations(Part::Page, file, source),
+            None => super::violations(Part::Engine, file, source),
+        }
+    }
+
     /// Asserts that there is exactly one violation, and that its message contains `expected`.
     fn assert_rejected(file: &str, source: &str, expected: &str) {
         let found = violations(file, source);
@@ -216,11 +233,11 @@ mod tests {
         assert_rejected(
             "bank/request.rs",
             "\nuse crate::raft::Raft;",
-            "src/bank/request.rs:2: bank must",
+            "bank/request.rs:2: bank must",
         );
         assert_rejected(
             "ui/text/link.rs",
-            "use crate::ui::features::lab;",
+            "use crate::features::lab;",
             "text must not import features",
         );
         assert_rejected(
@@ -255,8 +272,8 @@ mod tests {
             ("sim/world.rs", "use crate::check::Checkers; /* crate::ui */ // crate::scenario"),
             ("ui/features/diagram/cluster.rs", "use crate::scenario::Library;"),
             ("ui/runtime/driver/mod.rs", "use super::session::Session;"),
-            ("ui/text/tests.rs", "use crate::ui::{features::lab, testing};"),
-            ("ui/compat/dock.rs", "pub use crate::ui::compat::kit;"),
+            ("ui/text/tests.rs", "use crate::{features::lab, testing};"),
+            ("ui/compat/dock.rs", "pub use crate::compat::kit;"),
         ] {
             assert_eq!(violations(file, source), Vec::<String>::new());
         }
@@ -292,11 +309,9 @@ mod tests {
 
     #[test]
     fn a_path_of_an_earlier_release_is_rejected() {
-        assert_rejected("ui/app/mod.rs", "use crate::ui::compat::kit;", "ui::compat is a path of");
-        assert_rejected("ui/model/mod.rs", "use crate::ui::dock::View;", "ui::dock is a path of");
-        assert_rejected("ui/model/tests.rs", "use crate::ui::kit;", "ui::kit is a path of");
-        assert_rejected("ui/model/mod.rs", "use crate::ui::*;", "name the layer");
-        assert_rejected("ui/model/mod.rs", "use crate::ui;", "name the layer");
+        assert_rejected("ui/app/mod.rs", "use crate::compat::kit;", "an earlier release");
+        assert_rejected("ui/model/mod.rs", "use crate::*;", "name the layer");
+        assert_rejected("ui/model/mod.rs", "use crate as ui;", "name the layer");
     }
 
     #[test]

@@ -59,7 +59,7 @@ pub fn compile_in_background(build_env: &BuildEnv) -> Result<Background> {
 /// Adds the arguments that compile the page and its log worker to a cargo command.
 fn compilation(mut command: Command, profile: &str) -> Command {
     command.args(["build", "--target", WASM, "--profile", profile]);
-    for (package, program) in [("raftbank", PROGRAM), log_worker::PROGRAM] {
+    for (package, program) in [("raftbank-ui", PROGRAM), log_worker::PROGRAM] {
         command.args(["--package", package, "--bin", program]);
     }
     // RUSTFLAGS would silently replace the flags in .cargo/config.toml, simd128 with them.

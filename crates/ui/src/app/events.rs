@@ -1,0 +1,116 @@
+//! Window event listeners: keyboard shortcuts, dropped files and focus handling.
+
+use super::help::shortcuts_enabled;
+use crate::features::palette::component::Palette;
+use crate::model::command::Command;
+use crate::model::shortcuts::{self, Focus, Press, Shortcut};
+use crate::platform::address::Display;
+use crate::platform::browser;
+use crate::runtime::driver::Runtime;
+use wasm_bindgen::prelude::*;
+use yew::prelude::*;
+
+/// Sends `command` to the runtime on every such window event.
+pub fn watch(event: &'static str, command: Command, runtime: &Runtime) -> Listener {
+    let runtime = runtime.clone();
+    listen(event, move |_| runtime.send(command.clone()))
+}
+
+/// Handles keyboard shortcuts. An open palette receives all keys instead.
+pub fn watch_keys(runtime: &Runtime, palette: Palette, find: Callback<()>) -> Listener {
+    let runtime = runtime.clone();
+    listen("keydown", move |event| {
+        let Ok(event) = event.dyn_into::<KeyboardEvent>() else { return };
+        // The focused element may have handled the key.
+        if event.default_prevented() {
+            return;
+        }
+        if palette.is_open() {
+            return palette.press(&event);
+        }
+        let key = event.key();
+        let (ctrl, alt, meta) = (event.ctrl_key(), event.alt_key(), event.meta_key());
+        let press = Press { key: &key, ctrl, alt, meta, held: event.repeat() };
+        let on_projector = Display::of(&browser::address()) == Display::Lecture;
+        let found = shortcuts::find(press, focus_of(&event), on_projector);
+        let Some((shortcut, server)) = found.filter(|_| shortcuts_enabled()) else { return };
+        event.prevent_default();
+        match shortcut {
+            Shortcut::Find => find.emit(()),
+            _ => runtime.send(Command::Press(shortcut, server)),
+        }
+    })
+}
+
+/// Removes the focus from an element that matches the selector.
+fn blur_matching(selector: &str) {
+    if browser::focused().is_some_and(|it| it.matches(selector).unwrap_or(false)) {
+        browser::blur();
+    }
+}
+
+/// Removes the focus from a button or a `<select>` after a pointer has used it. The space bar then
+/// plays or pauses instead of activating the control again.
+pub fn blur_after_clicks() -> [Listener; 2] {
+    let chosen = listen("change", |_| blur_matching("select:not(:focus-visible)"));
+    let pressed = listen("click", |event| {
+        let Some(click) = event.dyn_ref::<MouseEvent>() else { return };
+        // `detail` is 0 for a click made with the keyboard.
+        if click.detail() > 0 {
+            blur_matching("button, a, summary, [role=button]");
+        }
+    });
+    [chosen, pressed]
+}
+
+/// Opens a file that is dropped anywhere on the page.
+pub fn watch_drops(runtime: &Runtime) -> [Listener; 2] {
+    let runtime = runtime.clone();
+    let allow = listen("dragover", |event| event.prevent_default());
+    let take = listen("drop", move |event| {
+        event.prevent_default();
+        let transfer = event.dyn_ref::<DragEvent>().and_then(|drop| drop.data_transfer());
+        let file = transfer.and_then(|it| it.files()).and_then(|files| files.get(0));
+        if let Some(file) = file {
+            let runtime = runtime.clone();
+            browser::read_file(&file, move |bytes| runtime.open_file(&bytes));
+        }
+    });
+    [allow, take]
+}
+
+fn focus_of(event: &KeyboardEvent) -> Focus {
+    const FIELDS: &str =
+        "input:not([type=range], [type=checkbox]), textarea, select, dialog, [role=dialog]";
+    let target = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok());
+    let within = |selector: &str| {
+        target.as_ref().is_some_and(|it| it.closest(selector).is_ok_and(|found| found.is_some()))
+    };
+    if within(FIELDS) || browser::element_exists("dialog[open], .log-viewer, .lab, .race") {
+        Focus::Field
+    } else if within("button, a, summary, input:not([type=range]), [tabindex]") {
+        Focus::Control
+    } else {
+        Focus::Nothing
+    }
+}
+
+fn listen(event: &'static str, handle: impl Fn(web_sys::Event) + 'static) -> Listener {
+    let listener = Closure::<dyn Fn(web_sys::Event)>::new(handle);
+    let _ = browser::window()
+        .add_event_listener_with_callback(event, listener.as_ref().unchecked_ref());
+    Listener { event, listener }
+}
+
+/// A window event listener that is removed when it is dropped.
+pub struct Listener {
+    event: &'static str,
+    listener: Closure<dyn Fn(web_sys::Event)>,
+}
+
+impl Drop for Listener {
+    fn drop(&mut self) {
+        let listener = self.listener.as_ref().unchecked_ref();
+        let _ = browser::window().remove_event_listener_with_callback(self.event, listener);
+    }
+}

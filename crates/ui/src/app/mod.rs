@@ -1,0 +1,205 @@
+//! The root component. It lays out the diagram, the sidebar, the workspace and the timeline, holds
+//! the current [`PageModel`], and forwards commands to the runtime.
+//!
+//! The layout itself never scrolls; its panes do. Each region is a component of its own feature.
+
+mod about;
+mod events;
+mod help;
+mod menu;
+mod print;
+mod projector;
+mod script_api;
+mod sidebar;
+mod top_bar;
+
+use crate::features::branches::component as branches;
+use crate::features::chain_strip::component::WithStrip;
+use crate::features::compare::component::CompareSides;
+use crate::features::diagram::component::DiagramPane;
+use crate::features::inspector::facts_card;
+use crate::features::lab::component::LabPage;
+use crate::features::learn::component::LearnPage;
+use crate::features::log_viewer::component::LogViewer;
+use crate::features::palette::component::use_palette;
+use crate::features::race::component::RacePage;
+use crate::features::share::component as share;
+use crate::features::timeline::component::timeline_bar;
+use crate::features::workspace::ViewModel;
+use crate::features::workspace::component::workspace_view;
+use crate::model::command::Command;
+use crate::model::selection::Panel;
+use crate::platform::address::{Display, Tool};
+use crate::platform::{browser, crash_journal};
+use crate::runtime::driver::{PageModel, Runtime};
+use crate::widgets::press::{on, press};
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[component]
+pub fn App() -> Html {
+    let shown = use_state(|| None::<Rc<PageModel>>);
+    let runtime = use_mut_ref(|| None::<Runtime>);
+    let send = use_callback((), {
+        let runtime = runtime.clone();
+        move |command: Command, ()| {
+            if let Some(runtime) = runtime.borrow().clone() {
+                runtime.send(command);
+            }
+        }
+    });
+    let palette = use_palette(send.clone());
+    let find = on((runtime.clone(), palette.clone()), |(runtime, palette), ()| {
+        if let Some(runtime) = runtime.borrow().as_ref()
+            && let Some(world) = runtime.world()
+        {
+            palette.open(world);
+        }
+    });
+    use_effect_with((), {
+        let (shown, palette, find) = (shown.setter(), palette.clone(), find.clone());
+        move |()| {
+            crash_journal::catch_panics();
+            let opened = Runtime::open(move |page| shown.set(Some(page)));
+            let expose = script_api::expose(&opened);
+            let resized = events::watch("resize", Command::Resized, &opened);
+            let newer = events::watch(browser::NEW_VERSION, Command::OfferNewVersion, &opened);
+            let moved = events::watch("hashchange", Command::AddressChanged, &opened);
+            let left = events::watch("pagehide", Command::Leave, &opened);
+            let pressed = (events::watch_keys(&opened, palette, find), events::blur_after_clicks());
+            let dropped = events::watch_drops(&opened);
+            let print_events = [("beforeprint", true), ("afterprint", false)];
+            let printed = print_events.map(|(event, is_printing)| {
+                events::watch(event, Command::Print(is_printing), &opened)
+            });
+            *runtime.borrow_mut() = Some(opened);
+            move || {
+                drop((expose, resized, newer, moved, left, pressed, dropped, printed));
+                if let Some(runtime) = runtime.take() {
+                    runtime.close();
+                }
+            }
+        }
+    });
+    let Some(page) = &*shown else { return Html::default() };
+    let view_state = page.state.look;
+    let is_in_lab = matches!(page.tool, Some(Tool::Lab(_)));
+    let menu_is_open = view_state.panel == Some(Panel::Menu);
+    let menu_is_in_sidebar =
+        page.is_phone() && page.tool != Some(Tool::LogViewer) && page.learn.is_none();
+    let close_menu = press(&send, Command::Show(None));
+    let choose = {
+        let (send, find) = (send.clone(), find.clone());
+        Callback::from(move |command: Option<Command>| {
+            send.emit(Command::Show(None));
+            let Some(command) = command else { return find.emit(()) };
+            if command == Command::Display(Display::Lecture) {
+                browser::request_fullscreen();
+            }
+            if command == Command::Print(true) {
+                browser::print_soon();
+            }
+            send.emit(command);
+        })
+    };
+    let top = html! {
+        if page.display == Display::Page {
+            { top_bar::view(page, menu_is_open, &send) }
+        }
+    };
+    let has_workspace = view_state.workspace && page.compare.is_none();
+    // With `:has()` instead of these classes, the browser would search the whole page in every
+    // frame.
+    let class = classes!(
+        "app",
+        has_workspace.then_some("work"),
+        page.compare.is_some().then_some("comparing"),
+        page.share.as_ref().is_some_and(|share| share.preview.is_some()).then_some("previewing"),
+        sidebar::panel(page).map(|_| "with-panel"),
+        page.timeline.has_tabs().then_some("branched"),
+        page.timeline.is_pair.then_some("two"),
+        page.timeline.is_past.then_some("in-past")
+    );
+    let bank = || {
+        let headline = page.inspector.as_ref().map_or(&page.narration.says, |it| &it.say);
+        let window = match &page.compare {
+            Some(compare) => compare.window(),
+            None => page.views.iter().find_map(ViewModel::window),
+        };
+        html! {
+            <main key="bank" {class}>
+                { top.clone() }
+                if let Some(comparison) = &page.comparison {
+                    { branches::diagrams(cluster_region(page, &send), comparison, &send) }
+                } else if let Some(view) = &page.compare {
+                    <CompareSides view={view.clone()} send={&send} />
+                } else {
+                    { diagram_and_strip(page, &send) }
+                }
+                { sidebar::view(page, &send, &choose) }
+                if has_workspace {
+                    { workspace_view(&page.state, &page.views, headline, &send) }
+                }
+                { timeline_bar(&page.timeline, page.playback, window, &send) }
+            </main>
+        }
+    };
+    html! {
+        <>
+            <a class="skip" href="#cluster" onclick={skip}>{ "Skip to the cluster" }</a>
+            if let Some(Tool::Lab(fragment)) = &page.tool {
+                <LabPage fragment={fragment.clone()} top={top.clone()} is_sharing={view_state.panel == Some(Panel::Share)}
+                    sidebar={(menu_is_open && menu_is_in_sidebar).then(|| menu::sheet(&choose))} send={&send} />
+            } else if let Some(Tool::Race(fragment)) = &page.tool {
+                <RacePage fragment={fragment.clone()} top={top.clone()}
+                    sidebar={(menu_is_open && menu_is_in_sidebar).then(|| menu::sheet(&choose))} send={&send} />
+            } else if page.tool == Some(Tool::LogViewer) {
+                <main class="app log-viewer">{ top.clone() }<LogViewer send={&send} /></main>
+            } else if page.display == Display::Lecture {
+                { projector::view(page, &send) }
+            } else if let Some(learn) = &page.learn {
+                <main key="learn" class="page">{ top.clone() }<LearnPage learn={learn.clone()} send={&send} /></main>
+            } else {
+                { bank() }
+            }
+            if let Some(paper) = page.printout.as_ref().filter(|_| !is_in_lab) {
+                { print::view(paper) }
+            }
+            if menu_is_open && !menu_is_in_sidebar && !palette.is_open() {
+                <div class="shade" onclick={close_menu}></div>
+                { menu::menu(&choose) }
+            }
+            { palette.view() }
+            <div class="sr" role="status" aria-live="polite" aria-label="Announcements">{ &*page.announcement }</div>
+        </>
+    }
+}
+
+/// Moves the focus past the top bar. Following the link would replace the part of the address that
+/// names the lesson or the run.
+fn skip(event: MouseEvent) {
+    event.prevent_default();
+    browser::focus_selector(
+        "main > .top ~ * :is([tabindex='0'], button, input), #cluster [tabindex='0']",
+    );
+}
+
+/// Renders the Cluster region with the blockchain strip below it.
+fn diagram_and_strip(page: &PageModel, send: &Callback<Command>) -> Html {
+    html! { <WithStrip strip={page.strip.clone()} {send}>{ cluster_region(page, send) }</WithStrip> }
+}
+
+/// Renders the Cluster region.
+fn cluster_region(page: &PageModel, send: &Callback<Command>) -> Html {
+    html! {
+        <section id="cluster" class="diagram-pane" aria-label="Cluster">
+            <DiagramPane controls={page.controls.clone()} {send} />
+            if let Some(inspector) = page.inspector.as_ref().filter(|_| page.narration.comes_first) {
+                { facts_card(inspector, send) }
+            }
+            if let Some(shared) = &page.share {
+                { share::preview(shared, &page.timeline.film, send) }
+            }
+        </section>
+    }
+}

@@ -1,0 +1,52 @@
+//! Renders the printout of a lesson or a moment. It is hidden on screen.
+
+use crate::features::share::print::{PrintContext, Printout, Quiz};
+use crate::scenario::prose;
+use yew::prelude::*;
+
+pub fn view(paper: &Printout) -> Html {
+    html! {
+        <article class="printout">
+            <p>{ "Raftbank" }<span>{ &paper.about }</span></p>
+            <h1>{ &paper.says }</h1>
+            <>{ for paper.scenes.iter().map(section) }</>
+            if !paper.led_here.is_empty() {
+                <h2>{ "What led to it" }</h2>
+                <dl>{ for paper.led_here.iter().map(|(time, event)| html! { <div><dt>{ time }</dt><dd>{ event }</dd></div> }) }</dl>
+            }
+        </article>
+    }
+}
+
+fn section(context: &PrintContext) -> Html {
+    let picture = Html::from_html_unchecked(context.picture.to_string().into());
+    html! {
+        <section>
+            <div class="figure print">{ picture }</div>
+            if !context.says.is_empty() {
+                <div>
+                    <p class="step">{ &context.step }</p>
+                    <h2>{ prose::plain(&context.says) }</h2>
+                    <>{ for context.asks.iter().map(quiz) }</>
+                </div>
+            }
+        </section>
+    }
+}
+
+fn quiz(quiz: &Quiz) -> Html {
+    let right = quiz.solution.as_ref().map(|(right, _)| *right);
+    let answer = |(index, text): (usize, &String)| match right == Some(index) {
+        true => html! { <li><i>{ "✓" }</i><b>{ text }</b></li> },
+        false => html! { <li><i></i>{ text }</li> },
+    };
+    html! {
+        <>
+            <p>{ &quiz.question }</p>
+            <ul>{ for quiz.answers.iter().enumerate().map(answer) }</ul>
+            if let Some((_, because)) = &quiz.solution {
+                <p>{ prose::plain(because) }</p>
+            }
+        </>
+    }
+}

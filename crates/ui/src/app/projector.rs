@@ -1,0 +1,54 @@
+//! The projector layout: one sentence, a lesson's question, the diagram and the timeline. It is
+//! controlled with the keyboard or a presentation remote.
+
+use super::diagram_and_strip;
+use crate::features::sidebar::{AnswerOption, AnswerState};
+use crate::features::timeline::component::TrackView;
+use crate::model::command::Command;
+use crate::runtime::driver::PageModel;
+use crate::scenario::prose;
+use crate::widgets::Icon;
+use yew::prelude::*;
+
+pub fn view(page: &PageModel, send: &Callback<Command>) -> Html {
+    let quiz = page.narration.ask.as_ref();
+    let is_open = quiz.is_some_and(|(_, answers)| {
+        answers.iter().all(|answer| answer.state != AnswerState::Right)
+    });
+    html! {
+        <main class={classes!("projector", quiz.map(|_| "asks"))}>
+            <aside aria-label="Sidebar" aria-live="polite">
+                <h1 class="headline">{ prose::plain(&page.narration.says) }</h1>
+                if let Some((question, answers)) = quiz {
+                    // A caption may already end with the question.
+                    <p class={if page.narration.says.ends_with(question) { "sr" } else { "question" }} id="question">{ question }</p>
+                    <ol class="options" aria-labelledby="question">{ for answers.iter().zip('A'..).map(|it| option(it, is_open)) }</ol>
+                }
+            </aside>
+            { diagram_and_strip(page, send) }
+            <footer>
+                <section aria-label="Timeline" inert=true><TrackView film={page.timeline.film.clone()} send={send.reform(Command::from)} /></section>
+                <p class="hint">
+                    <span><kbd>{ "→" }</kbd>{ if is_open { "answer" } else { "next" } }</span>
+                    <span><kbd>{ "←" }</kbd>{ "back" }</span>
+                    <span><kbd>{ "Esc" }</kbd>{ "leave" }</span>
+                    <span role="status" aria-label="Saving">{ page.status.word() }</span>
+                </p>
+            </footer>
+        </main>
+    }
+}
+
+/// Renders an answer, with a letter for a show of hands.
+fn option((answer, letter): (&AnswerOption, char), is_open: bool) -> Html {
+    let is_right = answer.state == AnswerState::Right;
+    html! {
+        <li class={classes!(is_right.then_some("right"), (!is_right && !is_open).then_some("ruled-out"))}>
+            <b>{ letter }</b>
+            <span>{ &answer.words }</span>
+            if is_right {
+                <i role="img" aria-label="right">{ Icon::Tick.view() }</i>
+            }
+        </li>
+    }
+}

@@ -1,0 +1,185 @@
+//! `window.raftbank`: the scripting API, for teachers' own pages and for tests.
+//!
+//! | function | effect |
+//! |---|---|
+//! | `state()` | returns the state as a plain object |
+//! | `act(action)` | applies an action, given as scenario text or JSON |
+//! | `run(ms)` | advances virtual time, and resolves when it is done |
+//! | `seek(ms)` | shows a past moment |
+//! | `export()`, `load(run)` | exports or loads a run |
+//! | `banks()`, `openBank(id)` | lists the user's banks, or opens one |
+//! | `why(question)` | explains the current state |
+//! | `panic(why)` | panics, to test the page's panic handling |
+
+use crate::base::{Span, Time};
+use crate::model::command::BankId;
+use crate::model::script_state::state;
+use crate::platform::browser;
+use crate::runtime::driver::{Driver, Runtime, open_run};
+use crate::runtime::session::OpenMode;
+use crate::scenario::parse_action;
+use crate::sim::{Action, Simulation};
+use crate::why::{self, Question};
+use js_sys::{Object, Promise, Reflect};
+use serde::Serialize;
+use serde_wasm_bindgen::Serializer;
+use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::future_to_promise;
+
+const NAME: &str = "raftbank";
+
+type Function = fn(&Runtime, &JsValue) -> Result<JsValue, JsValue>;
+
+const FUNCTIONS: [(&str, Function); 10] = [
+    ("state", |runtime, _| runtime.state()),
+    ("act", Runtime::act),
+    ("run", Runtime::run_ms),
+    ("seek", Runtime::seek_ms),
+    ("export", |runtime, _| runtime.export()),
+    ("load", Runtime::load),
+    ("banks", Runtime::banks),
+    ("openBank", Runtime::open_bank_by_id),
+    ("why", Runtime::why),
+    ("panic", Runtime::panic),
+];
+
+/// A guard that removes `window.raftbank` when it is dropped.
+pub struct Exposed {
+    _functions: Vec<JsValue>,
+}
+
+impl Drop for Exposed {
+    fn drop(&mut self) {
+        let _ = Reflect::delete_property(&browser::window(), &NAME.into());
+    }
+}
+
+pub fn expose(runtime: &Runtime) -> Exposed {
+    let object = Object::new();
+    let mut functions = Vec::new();
+    for (name, call) in FUNCTIONS {
+        let handle = runtime.clone();
+        let function = Closure::<dyn Fn(JsValue) -> Result<JsValue, JsValue>>::new(
+            move |argument: JsValue| call(&handle, &argument),
+        );
+        let function = function.into_js_value();
+        let _ = Reflect::set(&object, &name.into(), &function);
+        functions.push(function);
+    }
+    let _ = Reflect::set(&browser::window(), &NAME.into(), &object);
+    Exposed { _functions: functions }
+}
+
+fn stopped() -> JsValue {
+    error("the engine has stopped on a bug")
+}
+
+fn error(message: &str) -> JsValue {
+    js_sys::Error::new(message).into()
+}
+
+fn to_js(value: &impl Serialize) -> Result<JsValue, JsValue> {
+    value.serialize(&Serializer::json_compatible()).map_err(|cause| error(&cause.to_string()))
+}
+
+/// Converts a non-negative number of milliseconds to virtual microseconds.
+fn microseconds(ms: &JsValue) -> Result<u64, JsValue> {
+    let ms = ms.as_f64().filter(|ms| (0.0..=1e12).contains(ms));
+    let ms = ms.ok_or_else(|| error("expected milliseconds of virtual time, from 0 on"))?;
+    Ok((ms * 1000.0) as u64)
+}
+
+impl Runtime {
+    fn state(&self) -> Result<JsValue, JsValue> {
+        to_js(
+            &self
+                .with(|driver| state(driver.branches(), driver.status().is_saved()))
+                .ok_or_else(stopped)?,
+        )
+    }
+
+    fn act(&self, action: &JsValue) -> Result<JsValue, JsValue> {
+        let action: Action = match action.as_string() {
+            Some(text) => parse_action(&text).map_err(|cause| error(&cause.to_string()))?,
+            None => {
+                let text = String::from(js_sys::JSON::stringify(action)?);
+                serde_json::from_str(&text).map_err(|cause| error(&cause.to_string()))?
+            }
+        };
+        let acted = self.with(|driver| driver.act_for_script(action)).ok_or_else(stopped)?;
+        acted.map(|()| JsValue::UNDEFINED).map_err(|cause| error(&cause.message()))
+    }
+
+    fn run_ms(&self, ms: &JsValue) -> Result<JsValue, JsValue> {
+        let (runtime, span) = (self.clone(), Span::us(microseconds(ms)?));
+        let done = async move {
+            runtime.run_for(span).await;
+            runtime.state()
+        };
+        Ok(future_to_promise(done).into())
+    }
+
+    fn seek_ms(&self, ms: &JsValue) -> Result<JsValue, JsValue> {
+        let (runtime, time) = (self.clone(), Time(microseconds(ms)?));
+        let done = async move {
+            runtime.seek_to(time).await;
+            runtime.state()
+        };
+        Ok(future_to_promise(done).into())
+    }
+
+    fn export(&self) -> Result<JsValue, JsValue> {
+        let text = self.with(|driver| driver.tip().to_run().to_json()).ok_or_else(stopped)?;
+        js_sys::JSON::parse(&text)
+    }
+
+    fn banks(&self, _: &JsValue) -> Result<JsValue, JsValue> {
+        let runtime = self.clone();
+        let listed =
+            async move { to_js(&runtime.list_banks().await.ok_or_else(stopped)?.to_json()) };
+        Ok(future_to_promise(listed).into())
+    }
+
+    fn open_bank_by_id(&self, id: &JsValue) -> Result<JsValue, JsValue> {
+        let (runtime, id) = (self.clone(), BankId(id.as_string().unwrap_or_default()));
+        let opened = async move {
+            runtime.open_bank(id).await.map_err(|cause| error(&cause.to_string()))?;
+            runtime.state()
+        };
+        Ok(future_to_promise(opened).into())
+    }
+
+    fn why(&self, question: &JsValue) -> Result<JsValue, JsValue> {
+        let text = question.as_string().unwrap_or_default();
+        let question: Question = text.parse().map_err(|cause: String| error(&cause))?;
+        let ask = |simulation: &Simulation| {
+            why::answer(simulation.world(), simulation.trace(), &question)
+        };
+        let answer = self.with(|driver| ask(driver.simulation())).ok_or_else(stopped)?;
+        to_js(&answer)
+    }
+
+    /// Panics as a bug would, so that panic handling can be tested.
+    fn panic(&self, why: &JsValue) -> Result<JsValue, JsValue> {
+        let why = why.as_string().unwrap_or_default();
+        let panics = |_: &mut Driver| -> Result<JsValue, JsValue> { panic!("{why}") };
+        self.with(panics).ok_or_else(stopped)?
+    }
+
+    fn load(&self, run: &JsValue) -> Result<JsValue, JsValue> {
+        let text = match run.as_string() {
+            Some(text) => text,
+            None => js_sys::JSON::stringify(run)?.into(),
+        };
+        let runtime = self.clone();
+        let promise = Promise::new(&mut |resolve, reject| {
+            open_run(&runtime, &text, OpenMode::Successor, move |result| {
+                let _ = match result {
+                    Ok(()) => resolve.call0(&JsValue::UNDEFINED),
+                    Err(why) => reject.call1(&JsValue::UNDEFINED, &error(&why.to_string())),
+                };
+            });
+        });
+        Ok(promise.into())
+    }
+}

@@ -1,0 +1,149 @@
+//! Chooses the sidebar's content. In order of priority: a comparison or an open panel, a violated
+//! invariant, tampering, a lesson, the selection, and the live narration. Of all selections, only a
+//! message displaces a lesson.
+
+use super::{about, help, menu};
+use crate::features::banks::component as banks;
+use crate::features::branches::component as branches;
+use crate::features::compare::component::CompareSidebar;
+use crate::features::inspector::{InspectorView, in_lesson};
+use crate::features::search;
+use crate::features::settings::component::SettingsPanel;
+use crate::features::share::component as share;
+use crate::features::sidebar::component::{self, NarrationView};
+use crate::features::sidebar::{Footer, Tone};
+use crate::features::tamper::{self, TamperPanel};
+use crate::model::command::Command;
+use crate::model::selection::Panel;
+use crate::platform::address::Display;
+use crate::platform::{address, browser};
+use crate::runtime::driver::PageModel;
+use crate::widgets::press::on;
+use yew::prelude::*;
+
+pub fn view(
+    page: &PageModel,
+    send: &Callback<Command>,
+    choose: &Callback<Option<Command>>,
+) -> Html {
+    let class = classes!("sidebar", panel(page).map(|_| "inspect"));
+    html! {
+        <aside {class} aria-label="Sidebar">
+            { content(page, send, choose) }
+            // The list of banks shows the notice itself, because its end can be far out of view.
+            if let Some(notice) = page.notice.as_ref().filter(|_| page.banks.is_none()) {
+                <p class="notice" role="alert">{ &**notice }</p>
+            }
+        </aside>
+    }
+}
+
+/// Returns the panel to show in the sidebar. The menu is one only on a phone; elsewhere it is an
+/// overlay.
+pub fn panel(page: &PageModel) -> Option<Panel> {
+    page.state.look.panel.filter(|panel| *panel != Panel::Menu || page.is_phone())
+}
+
+/// Returns the Tamper panel, unless a violation or the answer to a "Why?" takes its place.
+fn tamper_panel(page: &PageModel) -> Option<&TamperPanel> {
+    page.tamper
+        .as_deref()
+        .filter(|_| page.narration.tone != Tone::Alarm && page.inspector.is_none())
+}
+
+fn content(page: &PageModel, send: &Callback<Command>, choose: &Callback<Option<Command>>) -> Html {
+    if let Some(list) = &page.banks {
+        let (status, notice) = (&page.status, page.notice.as_deref());
+        return banks::panel(
+            list,
+            &banks::Context { status, notice, seed: page.settings.seed },
+            send,
+        );
+    }
+    if let Some(comparison) = &page.comparison {
+        return branches::differences(comparison, send);
+    }
+    match panel(page) {
+        Some(Panel::Menu) => menu::sheet(choose),
+        Some(Panel::Share) => match &page.share {
+            Some(shared) => share::panel(shared, send),
+            None => Html::default(),
+        },
+        Some(Panel::Keys) => help::shortcuts(send),
+        Some(Panel::Help) => help::legend(&page.status, send),
+        Some(Panel::About) => about::panel(send),
+        Some(Panel::Glossary) => help::glossary(send),
+        Some(panel) => html! {
+            <SettingsPanel key={panel as usize} {panel} run={page.settings.clone()} config={page.config.clone()} {send} />
+        },
+        None => narration(page, send),
+    }
+}
+
+fn narration(page: &PageModel, send: &Callback<Command>) -> Html {
+    if let Some(panel) = tamper_panel(page) {
+        return html! { <>{ score(page) }{ tamper::component::panel(panel, send) }</> };
+    }
+    if let Some(inspector) = page.inspector.as_ref().filter(|_| !page.narration.comes_first) {
+        return html! {
+            <>
+                if page.narration.acts_in_diagram() {
+                    <p class="aim"><b>{ "Your goal: " }</b>{ &page.narration.says }</p>
+                    { component::feedback(&page.narration, send) }
+                }
+                { score(page) }
+                <InspectorView key={inspector.name.clone()} inspector={inspector.clone()} {send} />
+            </>
+        };
+    }
+    if let Some(inspector) = page.inspector.as_ref().filter(|it| it.needs_sidebar()) {
+        return html! {
+            <>
+                if !page.narration.is_lesson() {
+                    <p class="aim"><b>{ &page.narration.who }{ ": " }</b>{ &page.narration.says }</p>
+                }
+                { in_lesson(inspector, send) }
+                { lesson_buttons(&page.narration.foot, send) }
+            </>
+        };
+    }
+    if let Some(view) = page.compare.as_ref().filter(|_| !page.has_message) {
+        return html! { <CompareSidebar view={view.clone()} paying={page.state.look.paying} {send} /> };
+    }
+    if let Some(view) = &page.search {
+        return search::component::panel(view, page.time, send);
+    }
+    html! {
+        <>
+            <NarrationView voice={page.narration.clone()} {send} />
+            if page.display == Display::Embed && page.narration.foot.steps.is_none() {
+                <a class="button" target="_blank" rel="noopener" href={whole_page()}>{ "Open in Raftbank" }</a>
+            }
+        </>
+    }
+}
+
+/// Renders a challenge's running counts above a panel that hides the challenge.
+fn score(page: &PageModel) -> Html {
+    let counters = &page.narration.counters;
+    html! {
+        if !counters.is_empty() {
+            <p class="aim score">{ for counters.iter().map(|(number, label)| html! { <span><b>{ number }</b>{ " " }{ *label }</span> }) }</p>
+        }
+    }
+}
+
+/// Renders a lesson's Back and Next below a message. They deselect the message, which would hide
+/// the next step.
+fn lesson_buttons(foot: &Footer, send: &Callback<Command>) -> Html {
+    let deselecting = on(send.clone(), |send, command| {
+        send.emit(Command::Select(None));
+        send.emit(command);
+    });
+    html! { if foot.steps.is_some() { { component::footer(foot, &deselecting) } } }
+}
+
+/// Returns the current address in full-page mode.
+fn whole_page() -> String {
+    address::with_display(&browser::address(), Display::Page)
+}

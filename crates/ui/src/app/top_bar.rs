@@ -1,0 +1,58 @@
+//! The top bar: the logo, warnings about rules and lying servers, the status of saving,
+//! navigation, and the menu button.
+
+use crate::features::banks::component::status_button;
+use crate::model::command::{Command, CompareCommand};
+use crate::model::selection::{Panel, Selection};
+use crate::platform::address::Tool;
+use crate::runtime::driver::PageModel;
+use crate::widgets::Icon;
+use crate::widgets::press::press;
+use raftbank_text::{count, list, plural};
+use yew::prelude::*;
+
+pub fn view(page: &PageModel, menu_is_open: bool, send: &Callback<Command>) -> Html {
+    let (view_state, liars) = (page.state.look, &page.settings.liars);
+    let shows_bank = page.tool.is_none();
+    let off = if shows_bank { page.narration.rules_off } else { 0 };
+    let is_learning = match &page.tool {
+        Some(tool) => matches!(tool, Tool::Lab(_)),
+        None => page.learn.is_some() || page.narration.is_lesson(),
+    };
+    let shows_workspace =
+        view_state.workspace && page.learn.is_none() && page.compare.is_none() && shows_bank;
+    let is_comparing = page.compare.is_some() || matches!(page.tool, Some(Tool::Race(_)));
+    let compare = match page.compare {
+        Some(_) => Command::Return,
+        None => Command::Compare(CompareCommand::Open),
+    };
+    let is_sharing = view_state.panel == Some(Panel::Share);
+    let nav_button = |name: &'static str, is_active: bool, command: Command| {
+        html! { <button aria-pressed={is_active.to_string()} onclick={press(send, command)}>{ name }</button> }
+    };
+    html! {
+        <header class="top">
+            <p class="brand">{ Icon::Logo.view() }{ "Raftbank" }</p>
+            if off > 0 {
+                <button class="off" onclick={press(send, Command::Show(Some(Panel::Rules)))}>
+                    { format!("{} {} off", count(off, "rule"), plural(off, "is", "are")) }
+                </button>
+            }
+            if let Some(liar) = liars.first().filter(|_| shows_bank) {
+                <button class="off" onclick={press(send, Command::Select(Some(Selection::Server(*liar))))}>
+                    { format!("{} {} told to lie", list(liars), plural(liars.len(), "was", "were")) }
+                </button>
+            }
+            { status_button(&page.status, view_state.panel == Some(Panel::Banks), send) }
+            <nav aria-label="Main">
+                { nav_button("Learn", is_learning, Command::Learn) }
+                { nav_button("Compare", is_comparing, compare) }
+                { nav_button("Workspace", shows_workspace, Command::Work(!shows_workspace)) }
+                { nav_button("Share", is_sharing, Command::Show((!is_sharing).then_some(Panel::Share))) }
+            </nav>
+            <button class="more-button" aria-label="More" aria-expanded={menu_is_open.to_string()} onclick={press(send, Command::Show((!menu_is_open).then_some(Panel::Menu)))}>
+                { if menu_is_open { Icon::Close.view() } else { Icon::Dots.view() } }
+            </button>
+        </header>
+    }
+}

@@ -1,0 +1,24 @@
+//! The items of `ui::settings` in release 0.1.1.
+
+pub use crate::features::settings::SettingsSummary as ThisRun;
+
+#[cfg(target_arch = "wasm32")]
+pub mod component {
+    pub use crate::features::settings::component::{Props, SettingsPanel};
+}
+
+pub mod form {
+    pub use crate::features::settings::form::{
+        Errors, Field, Form, decimal, parse_decimal as in_parts,
+    };
+}
+
+use crate::features::settings::SettingsSummary as Summary;
+
+impl Summary {
+    #[deprecated(note = "renamed to `rules_summary`")]
+    #[doc(hidden)]
+    pub fn rules_in_words(&self) -> String {
+        self.rules_summary()
+    }
+}

@@ -1,0 +1,116 @@
+//! The items of `ui::story` in release 0.1.1.
+
+use crate::features::sidebar::lesson_player::LessonPlayer;
+use crate::sim::Simulation;
+use crate::trace::EventId;
+
+pub use crate::features::sidebar::{
+    AnswerOption as Bet, AnswerState as BetState, ButtonStyle as WayLook, Check, Claim,
+    Footer as Foot, FooterButton as Way, Narration as Voice, NarrationInput as Scene,
+    Narrator as Teller, PlaybackSpeed as Tempo, Signed, Suggestion as Deed, Tone, claims,
+};
+
+pub mod announce {
+    pub use crate::features::sidebar::announce::since;
+}
+
+pub mod banner {
+    pub use crate::features::sidebar::banner::{Banner, footer as news, refused, urgent};
+}
+
+pub mod deeds {
+    use crate::features::sidebar::{Actions, Claim, Slot, Suggestion};
+    use crate::sim::World;
+    use crate::trace::Trace;
+
+    pub const DEEDS_MAX: usize = 3;
+
+    /// Returns those of the sidebar's three actions that are possible now.
+    pub fn of(world: &World, claim: &Claim, _looks_back: bool) -> Vec<Suggestion> {
+        let actions = Actions::of(world, &Trace::new(1), claim);
+        actions.slots.into_iter().filter_map(Slot::into_suggestion).collect()
+    }
+}
+
+pub mod guest {
+    pub use crate::features::sidebar::imported_run::{ImportedRun as Guest, Origin, warning};
+}
+
+pub mod promise {
+    pub use crate::features::sidebar::violation::{describe as says, first, narration as voice};
+}
+
+pub mod reader {
+    pub use crate::features::sidebar::lesson_player::{
+        LessonPlayer as Reader, Phase, PlaybackRequest as Course,
+    };
+}
+
+pub mod receipt {
+    pub use crate::features::sidebar::receipt::narration as voice;
+}
+
+pub mod trial {
+    pub use crate::features::sidebar::challenge_progress::ChallengeProgress as Trial;
+}
+
+pub mod words {
+    pub use crate::text::prose::{
+        NBSP, block, count_in_words as count, more_copies, number, out_of as share,
+        short_time as moment,
+    };
+    pub use raftbank_text::plural as by;
+}
+
+#[cfg(target_arch = "wasm32")]
+pub mod component {
+    pub use crate::features::sidebar::component::{NarrationView as Speaker, Props};
+}
+
+// Methods that have been renamed since.
+
+impl Teller {
+    #[deprecated(note = "renamed to `narration`")]
+    pub fn voice(&mut self, input: &Scene) -> Voice {
+        self.narration(input)
+    }
+
+    #[deprecated(note = "renamed to `dismiss`")]
+    pub fn hear(&mut self, event: EventId) {
+        self.dismiss(event);
+    }
+}
+
+impl Voice {
+    #[deprecated(note = "renamed to `acts_in_diagram`")]
+    pub fn acts_in_picture(&self) -> bool {
+        self.acts_in_diagram()
+    }
+}
+
+impl LessonPlayer {
+    #[deprecated(note = "renamed to `progress`")]
+    pub fn trial(&self) -> Option<&trial::Trial> {
+        self.progress()
+    }
+
+    #[deprecated(note = "renamed to `step_index`")]
+    pub fn place(&self) -> usize {
+        self.step_index()
+    }
+
+    #[deprecated(note = "renamed to `proceed`")]
+    pub fn go_on(&mut self) -> reader::Course {
+        self.proceed()
+    }
+
+    #[deprecated(note = "renamed to `on_stop_reached`")]
+    pub fn arrive(&mut self) -> reader::Course {
+        self.on_stop_reached()
+    }
+
+    #[deprecated(note = "renamed to `observe`")]
+    pub fn look(&mut self, simulation: &Simulation) -> bool {
+        self.observe(simulation)
+    }
+}

@@ -1,0 +1,101 @@
+//! The description of a bank that the list shows. It is stored beside the bank, so that listing
+//! opens none of them.
+
+use crate::bank::Outcome;
+use crate::base::Index;
+use crate::model::command::BankId;
+use crate::sim::Simulation;
+use raftbank_text::{plural, thousands};
+use serde::{Deserialize, Serialize};
+use std::fmt;
+
+/// The maximum length of a bank's name, in characters.
+const NAME_MAX: usize = 60;
+
+/// A bank's name and a summary of its committed chain.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Entry {
+    pub id: BankId,
+    pub name: String,
+    /// The number of times that the bank was archived. A bank may overwrite its archived copy only
+    /// if that has no higher number, because it is then an earlier state of this one.
+    pub version: u64,
+    /// Whether somebody has done something in the bank. Otherwise it is dropped when it is left.
+    pub is_used: bool,
+    /// The time at which the bank was added, in Unix milliseconds, or 0 if that is unknown.
+    pub created_ms: u64,
+    /// The time at which the bank was left, likewise. The open bank has none.
+    pub used_ms: u64,
+    pub servers: u8,
+    pub rules_off: usize,
+    /// The committed balances. A bank that cannot be read has none.
+    pub balances: Vec<(String, u64)>,
+    pub payments: PaymentCount,
+}
+
+/// The number of committed payments that moved money.
+///
+/// A snapshot does not say how many payments it replaces, so they are counted as they are committed.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct PaymentCount {
+    pub count: u64,
+    /// The index of the last block that was counted.
+    pub up_to: u64,
+    /// Whether some blocks were compacted before they could be counted.
+    pub has_gap: bool,
+}
+
+/// A name that a bank cannot have.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("write a name of 1 to {NAME_MAX} characters, on one line")]
+pub struct NameError;
+
+/// Returns a name without the spaces around it, if a bank can have it.
+pub fn checked_name(typed: &str) -> Result<&str, NameError> {
+    let name = typed.trim();
+    let fits = (1..=NAME_MAX).contains(&name.chars().count());
+    if fits && !name.chars().any(char::is_control) { Ok(name) } else { Err(NameError) }
+}
+
+impl Entry {
+    /// Catches up with the blocks that a bank has committed. Returns whether anything has changed.
+    pub fn update(&mut self, simulation: &Simulation) -> bool {
+        let committed = simulation.checkers().committed();
+        let height = committed.height().0;
+        // Servers that have just restarted may know fewer commits than the entry does.
+        if height <= self.payments.up_to && !self.balances.is_empty() {
+            return false;
+        }
+        let config = simulation.world().config();
+        self.servers = config.servers;
+        self.rules_off = config.rules.off().count();
+        let balances = committed.balances().iter();
+        self.balances = balances.map(|(account, held)| (account.to_string(), *held)).collect();
+
+        let payments = &mut self.payments;
+        let uncounted = payments.up_to.saturating_add(1);
+        payments.has_gap |= uncounted < committed.base().0;
+        let indexes = uncounted.max(committed.base().0)..=height;
+        let blocks = indexes.filter_map(|index| committed.block(Index(index)));
+        let outcomes = blocks.flat_map(|block| &block.body().outcomes);
+        let applied = outcomes.filter(|outcome| **outcome == Outcome::Applied).count();
+        payments.count = payments.count.saturating_add(applied as u64);
+        payments.up_to = payments.up_to.max(height);
+        self.is_used |= payments.count > 0;
+        true
+    }
+}
+
+impl fmt::Display for PaymentCount {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let noun = plural(self.count.min(2) as usize, "payment", "payments");
+        match (self.count, self.has_gap) {
+            (0, false) => f.write_str("no payments"),
+            (0, true) => f.write_str("an unknown number of payments"),
+            (count, false) => write!(f, "{} {noun}", thousands(count)),
+            (count, true) => write!(f, "at least {} {noun}", thousands(count)),
+        }
+    }
+}

@@ -1,0 +1,84 @@
+//! The one status that says whether the browser saves what is shown.
+
+use crate::features::sidebar::banner::Banner;
+use crate::model::command::{Command, Travel};
+use crate::sim::history::BranchId;
+
+/// Whether what is shown is saved, or the reason why it is not.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum SaveStatus {
+    Saved,
+    /// The bank is saved, but this is another of its branches.
+    Branch(BranchId),
+    Lesson,
+    /// A run from a link, a file, Compare or a search, or a bank that runs in memory.
+    Imported,
+    /// The browser's storage does not hold the user's own bank, for this reason.
+    Storage(Banner),
+    /// The page is embedded in another one, and stores nothing.
+    Embed,
+}
+
+impl SaveStatus {
+    pub fn is_saved(&self) -> bool {
+        *self == Self::Saved
+    }
+
+    pub fn word(&self) -> &'static str {
+        if self.is_saved() { "Saved" } else { "Not saved" }
+    }
+
+    /// Returns the reason why what is shown is not saved, and the remedy.
+    pub fn advice(&self) -> Option<&'static str> {
+        Some(match self {
+            Self::Saved => return None,
+            Self::Branch(_) => "This is a branch. Go on with it to save it.",
+            Self::Lesson => "This is a lesson. Leave it to return to your bank.",
+            Self::Imported => "This run is only in memory. Keep it to save it.",
+            Self::Embed => "This page is embedded. Open it in Raftbank.",
+            Self::Storage(reason) => match reason {
+                Banner::Blocked => "This browser blocks storage. Allow site data.",
+                Banner::Elsewhere => "Another tab has your bank. Close that one and reload.",
+                Banner::Superseded => "Another tab has your bank. Reload to continue here.",
+                Banner::NewerFormat => "A newer Raftbank saved your bank. Reload.",
+                Banner::Emptied => "Your saved bank was deleted. Save it again.",
+                Banner::Unreadable { .. } => "Your saved bank can’t be read. Start a new one.",
+                Banner::NoRoom => "The storage is full. Make room, then save this bank.",
+                Banner::NotRestored { .. } | Banner::Unfinished => {
+                    "The storage is full. Make room, then reload."
+                }
+                _ => "The browser refused a write. Reload.",
+            },
+        })
+    }
+
+    /// Returns a longer explanation, for the list of banks.
+    pub fn explanation(&self) -> Option<String> {
+        match self {
+            Self::Storage(reason) => reason.texts().map(|(_, what, why)| format!("{what} {why}")),
+            Self::Branch(_) => Some(
+                "A reload loses this branch. Going on with it adds a bank, and keeps your old one."
+                    .to_owned(),
+            ),
+            Self::Imported => {
+                Some("Keeping this run adds a bank. Your own bank is unchanged.".to_owned())
+            }
+            Self::Saved | Self::Lesson | Self::Embed => None,
+        }
+    }
+
+    /// Returns the button that carries out the remedy, if the page can do that.
+    pub fn remedy(&self) -> Option<(&'static str, Command)> {
+        Some(match self {
+            Self::Saved | Self::Embed | Self::Storage(Banner::Blocked) => return None,
+            Self::Branch(id) => ("Go on with this branch", Command::Travel(Travel::GoOn(*id))),
+            Self::Lesson => ("Leave the lesson", Command::Return),
+            Self::Imported => ("Keep this run", Command::Adopt),
+            Self::Storage(Banner::Emptied | Banner::NoRoom) => {
+                ("Save this bank", Command::KeepAgain)
+            }
+            Self::Storage(Banner::Unreadable { .. }) => ("Start a new bank", Command::StartAnew),
+            Self::Storage(_) => ("Reload", Command::Reload),
+        })
+    }
+}

@@ -1,0 +1,55 @@
+//! Renders a comparison of two branches: both diagrams, and the table of differences in the
+//! sidebar.
+
+use super::{Comparison, short};
+use crate::features::diagram::component::other_diagram;
+use crate::features::workspace::component::request::summary;
+use crate::model::command::{Command, Travel};
+use crate::model::workspace::requests::RequestSummary;
+use crate::widgets::close_button;
+use crate::widgets::press::press;
+use yew::prelude::*;
+
+/// Renders both diagrams. Only the viewed branch's diagram is interactive.
+pub fn diagrams(diagram: Html, comparison: &Comparison, send: &Callback<Command>) -> Html {
+    let other = html! { <div class="diagram-pane other" inert=true>{ other_diagram() }</div> };
+    let mut pair = [diagram, other];
+    if comparison.viewed == 1 {
+        pair.reverse();
+    }
+    let sections = comparison.branches.iter().zip(pair).map(|((branch, name), diagram)| {
+        let continue_here = press(send, Command::Travel(Travel::GoOn(*branch)));
+        html! {
+            <section key={format!("{branch:?}")} aria-label={name.clone()}>
+                <h2>{ name }<button class="button" onclick={continue_here}>{ "Continue this branch" }</button></h2>
+                { diagram }
+            </section>
+        }
+    });
+    html! { <div class="pair">{ for sections }</div> }
+}
+
+fn cell((value, request): (&String, &Option<RequestSummary>)) -> Html {
+    html! { <td>{ request.as_ref().map_or_else(|| html! { { value } }, summary) }</td> }
+}
+
+pub fn differences(comparison: &Comparison, send: &Callback<Command>) -> Html {
+    let close = close_button(press(send, Command::Travel(Travel::Compare(None))));
+    html! {
+        <>
+            <p class="overline"><b>{ "Side by side" }</b>{ close }</p>
+            <h1 class="headline">{ &comparison.says }</h1>
+            if !comparison.rows.is_empty() {
+                <table class="differ">
+                    <thead><tr><th scope="col">{ "What differs" }</th><>{ for comparison.branches.iter().map(|(_, name)| html! { <th scope="col">{ short(name).to_owned() }</th> }) }</></tr></thead>
+                    <tbody>
+                        { for comparison.rows.iter().map(|row| html! {
+                            <tr key={row.what.clone()}><th scope="row">{ &row.what }</th><>{ for row.values.iter().zip(&row.requests).map(cell) }</></tr>
+                        }) }
+                    </tbody>
+                </table>
+                <p class="same">{ "The rest is the same." }</p>
+            }
+        </>
+    }
+}

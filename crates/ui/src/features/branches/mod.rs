@@ -1,0 +1,148 @@
+//! Side-by-side comparison of two branches of a run: two diagrams on one timeline, and a table of
+//! their differences in the sidebar.
+
+#[cfg(target_arch = "wasm32")]
+pub mod component;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+
+use crate::base::{Index, Span, Time, shared_sort};
+use crate::features::workspace::ledger::role;
+use crate::model::queries;
+use crate::model::workspace::requests::{RequestSummary, pending, refused_requests};
+use crate::sim::history::{Branch, BranchId, Branches};
+use crate::sim::{Simulation, World};
+use raftbank_text::count;
+
+/// Minimum extra time without a leader that the summary mentions.
+const LEADERLESS_MIN: Span = Span::ms(10);
+
+/// View model of two branches shown side by side.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Comparison {
+    pub branches: [(BranchId, String); 2],
+    /// Index in `branches` of the viewed branch.
+    pub viewed: usize,
+    /// A summary of the differences, in a sentence or two.
+    pub says: String,
+    pub rows: Vec<ComparisonRow>,
+}
+
+/// A quantity that differs, with its value in each branch.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ComparisonRow {
+    pub what: String,
+    pub values: [String; 2],
+    /// The request that each value describes, if any.
+    pub requests: [Option<RequestSummary>; 2],
+}
+
+impl Comparison {
+    /// Compares the two displayed branches. Returns `None` if only one is displayed.
+    pub fn of(branches: &Branches) -> Option<Self> {
+        let mut pair = [branches.viewed(), branches.compared()?];
+        shared_sort::sort_by_key(&mut pair, |branch| branch.id());
+        let viewed = usize::from(pair[1].id() == branches.viewed().id());
+        let rows = rows(pair.map(Branch::shown));
+        let summary =
+            if rows.is_empty() { "Nothing differs yet.".to_owned() } else { summarize(pair) };
+        Some(Self {
+            branches: pair.map(|it| (it.id(), it.name().to_owned())),
+            viewed,
+            says: summary,
+            rows,
+        })
+    }
+}
+
+/// Summarizes how the forked branch differs from its parent: time without a leader, and committed
+/// blocks.
+fn summarize(pair: [&Branch; 2]) -> String {
+    let [one, other] = pair;
+    let left = |it: &Branch, from: &Branch| it.fork().is_some_and(|fork| fork.parent == from.id());
+    let (new, old) = if left(one, other) { (one, other) } else { (other, one) };
+    let (name, since) = (short(new.name()), new.fork().map_or(Time::ZERO, |fork| fork.at));
+    let pause = without_leader(new, since).0.saturating_sub(without_leader(old, since).0);
+    let [ahead, behind] =
+        [new, old].map(|it| it.shown().checkers().committed().height().0 as usize);
+    let is_long = Span(pause) >= LEADERLESS_MIN;
+    let it = if is_long { "It".to_owned() } else { format!("“{name}”") };
+    let chain = match (ahead.saturating_sub(behind), behind.saturating_sub(ahead)) {
+        (0, 0) => match first_difference(new.shown(), old.shown()) {
+            Some(index) => format!("The committed blocks differ from block\u{a0}{index} on."),
+            None => "Both have the same committed blocks.".to_owned(),
+        },
+        (0, behind) => format!("{it} is {} behind.", count(behind, "block")),
+        (ahead, _) => format!("{it} is {} ahead.", count(ahead, "block")),
+    };
+    if !is_long {
+        return chain;
+    }
+    let longer = if without_leader(old, since) == Span(0) { "" } else { " longer" };
+    let ms = pause / 1000;
+    format!("In “{name}”, the bank had no leader for {ms}\u{a0}ms{longer}. {chain}")
+}
+
+/// Strips the fork time from a branch's name.
+pub fn short(name: &str) -> &str {
+    name.split(" at ").next().unwrap_or(name)
+}
+
+/// Returns a branch's total time without a leader, from `since` to the displayed moment.
+fn without_leader(branch: &Branch, since: Time) -> Span {
+    let now = branch.shown().world().now();
+    let periods = branch.history().leader_spans().iter().map(|period| period.span);
+    let mut periods: Vec<(Time, Time)> =
+        periods.map(|it| (it.from.max(since), it.until.unwrap_or(now).min(now))).collect();
+    shared_sort::sort(&mut periods);
+    let (mut led_until, mut gaps) = (since, 0);
+    for (from, until) in periods.into_iter().chain([(now, now)]) {
+        gaps += from.min(now).0.saturating_sub(led_until.0);
+        led_until = led_until.max(until);
+    }
+    Span(gaps)
+}
+
+fn first_difference(one: &Simulation, other: &Simulation) -> Option<Index> {
+    let (one, other) = (one.checkers().committed(), other.checkers().committed());
+    let low = one.base().max(other.base()).0;
+    let mut indexes = (low..=one.height().min(other.height()).0).map(Index);
+    indexes.find(|index| one.block(*index) != other.block(*index))
+}
+
+/// Builds a table row for each difference in term, committed blocks, balances, requests and server
+/// states.
+fn rows(pair: [&Simulation; 2]) -> Vec<ComparisonRow> {
+    let worlds = pair.map(Simulation::world);
+    let committed = pair.map(|it| it.checkers().committed());
+    let row = |what: &str, values: [String; 2]| ComparisonRow {
+        what: what.to_owned(),
+        values,
+        requests: [None; 2],
+    };
+    let term = |it: &World| it.view().latest_term().map_or("–".to_owned(), |it| it.to_string());
+    let mut rows = vec![
+        row("Term", worlds.map(term)),
+        row("Committed blocks", committed.map(|it| it.height().to_string())),
+    ];
+    for client in queries::client_ids(worlds[0]) {
+        let holds = committed.map(|it| it.balance_at(client.account(), it.height()));
+        let holds = holds.map(|it| it.map_or("–".to_owned(), |it| it.to_string()));
+        rows.push(row(&client.to_string(), holds));
+    }
+    rows.push(row("Pending requests", worlds.map(|world| pending(world).to_string())));
+    let refused = worlds.map(refused_requests);
+    for client in queries::client_ids(worlds[0]) {
+        let requests = refused.each_ref().map(|refused| {
+            let newest = refused.iter().rfind(|(_, it)| it.request.id.client == client);
+            newest.map(|(_, it)| RequestSummary::of(it))
+        });
+        let values = requests.map(|it| it.map_or("–".to_owned(), |it| it.text()));
+        rows.push(ComparisonRow { requests, ..row(&format!("{client}’s last refusal"), values) });
+    }
+    for (id, _) in worlds[0].nodes() {
+        rows.push(row(&id.to_string(), worlds.map(|world| role(world, id))));
+    }
+    rows.retain(|row| row.values[0] != row.values[1]);
+    rows
+}

@@ -1,0 +1,70 @@
+//! Tests of viewing the past and of comparing two branches.
+
+use crate::base::Time;
+use crate::features::branches::Comparison;
+use crate::features::workspace::testing::{self, Bank, act, advance};
+use crate::model::queries::leader_id;
+use crate::model::script_state::state;
+use expect_test::expect;
+
+fn crash_the_leader(bank: &mut Bank) {
+    let leader = leader_id(bank.shown().world()).expect("there is a leader");
+    act(bank, &format!("crash {leader}"));
+}
+
+/// Returns a four-second run of three servers whose leader crashes after three seconds.
+fn bank() -> Bank {
+    let mut bank = testing::bank();
+    advance(&mut bank, 2_000);
+    act(&mut bank, "Alice: transfer Bob 5");
+    advance(&mut bank, 1_000);
+    crash_the_leader(&mut bank);
+    advance(&mut bank, 1_000);
+    bank
+}
+
+#[test]
+fn script_state_reports_the_viewed_past_time() {
+    let mut bank = bank();
+    let main = bank.live().id();
+    bank.look_at(main, Time(1_204_000));
+    let state = state(&bank, true);
+    assert_eq!((&state["now_ms"], &state["looking_at_ms"]), (&1_204.0.into(), &1_204.0.into()));
+}
+
+#[test]
+fn only_differing_values_are_listed() {
+    let mut bank = bank();
+    let main = bank.live().id();
+    bank.look_at(main, Time(1_500_000));
+    act(&mut bank, "Alice: transfer Bob 30");
+    advance(&mut bank, 2_500);
+    bank.compare(main);
+    let comparison = Comparison::of(&bank).expect("two are shown");
+    let row = |what: &str| {
+        let row = comparison.rows.iter().find(|row| row.what == what);
+        row.map(|row| row.values.each_ref().map(String::as_str))
+    };
+    assert_eq!(row("Bob"), Some(["105", "130"]));
+    assert_eq!(row("Carol"), None, "she is not in a bank of two");
+    assert!(comparison.rows.iter().all(|row| row.values[0] != row.values[1]));
+    let crashed = comparison.rows.iter().filter(|row| row.values[0] == "crashed");
+    assert_eq!(crashed.count(), 1);
+    expect!["“Branch 2” is 1 block behind."].assert_eq(&comparison.says);
+}
+
+#[test]
+fn the_summary_reports_time_without_a_leader() {
+    let mut bank = bank();
+    let main = bank.live().id();
+    bank.look_at(main, Time(1_900_000));
+    crash_the_leader(&mut bank);
+    advance(&mut bank, 800);
+    bank.compare(main);
+    bank.look_at(main, Time(2_700_000));
+    let comparison = Comparison::of(&bank).expect("two are shown");
+    expect![
+        "In “Branch 2”, the bank had no leader for 368 ms. The committed blocks differ from block 2 on."
+    ]
+    .assert_eq(&comparison.says);
+}

@@ -1,0 +1,248 @@
+//! The view model of a block's card, which the strip and the workspace's Chain view share.
+
+use super::hash::{ShortHash, target};
+use crate::bank::{Outcome, Transaction};
+use crate::base::{Hash, Index, ServerId, Term, Time};
+use crate::chain::{Block, Body, Header};
+use crate::model::queries::refusals;
+use crate::model::tamper::{BlockStatus, Tampering};
+use crate::server::Server;
+use crate::view::ClusterView;
+
+/// A block as a card: a header, two lines of content, and a foot with its hashes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct BlockCard {
+    pub index: u64,
+    pub term: u64,
+    pub state: CardState,
+    /// The number of voters that have the block, and the number of voters.
+    pub copies: Option<(usize, usize)>,
+    /// At most two lines.
+    pub lines: Vec<Line>,
+    pub parent: ShortHash,
+    /// While the block is mined, the latest nonce that was tried. `hash` belongs to it.
+    pub nonce: u64,
+    pub hash: ShortHash,
+    /// The target that the hash must meet.
+    pub target: String,
+    /// The server whose copy a press opens, if any server has the block.
+    pub holder: Option<ServerId>,
+    pub is_selected: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum CardState {
+    Mining(ServerId),
+    Pending,
+    Committed,
+    /// Its content was changed, and it was not mined again.
+    Tampered,
+    /// It has a valid hash, but is not the block that the leader mined.
+    MinedAgain,
+    /// Its parent hash does not match the block before it.
+    Unlinked,
+    /// Another block took its place.
+    Overwritten,
+    /// A crash lost it before it reached a disk.
+    Lost,
+}
+
+/// A line of a card's content.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Line {
+    /// A payment, and the number of further ones that no line mentions.
+    Payment {
+        parties: String,
+        amount: u64,
+        is_refused: bool,
+        hidden: usize,
+    },
+    /// The field for a payment's amount, while tampering.
+    Field {
+        parties: String,
+        position: usize,
+        typed: String,
+        was: Option<u64>,
+        is_valid: bool,
+    },
+    /// The reason for a refusal, or a failed check.
+    Problem(String),
+    Remark(String),
+}
+
+impl BlockCard {
+    pub fn new(block: &Block, state: CardState) -> Self {
+        Self::from_parts(block.header(), block.hash(), block.body(), state)
+    }
+
+    /// Builds the card of a block that is in some log. `view` must cover its index and the one
+    /// before it.
+    pub fn in_cluster(block: &Block, view: &ClusterView) -> Self {
+        let (index, entry) = (block.height(), block.into());
+        let is_committed = index == Index::ZERO || view.is_committed(index, entry);
+        let state = if is_committed { CardState::Committed } else { CardState::Pending };
+        let tally = view.copies(index, entry).filter(|_| index > Index::ZERO);
+        let copies = tally.map(|it| (it.counted.len(), it.counted.len() + it.absent().len()));
+        let mut holders = view.servers.iter().filter(|it| it.log.entry(index) == Some(entry));
+        let parent = holders.find_map(|server| server.log.entry(index.previous()?));
+        Self { copies, ..Self::new(block, state) }.after_term(parent.map(|parent| parent.term))
+    }
+
+    /// Builds the card of a block in one server's copy, which may have been tampered with.
+    pub fn in_copy(block: &Block, status: BlockStatus, view: &ClusterView) -> Self {
+        match status {
+            BlockStatus::Fits | BlockStatus::After(_) => Self::in_cluster(block, view),
+            BlockStatus::Changed => Self::new(block, CardState::Tampered),
+            BlockStatus::MinedAgain => Self::new(block, CardState::MinedAgain),
+            BlockStatus::ParentGone => {
+                let mut card = Self::new(block, CardState::Unlinked);
+                // The reason for a refusal keeps its line.
+                if matches!(card.lines.last(), Some(Line::Problem(_))) {
+                    return card;
+                }
+                card.lines.truncate(1);
+                if let Some(Line::Payment { hidden, .. }) = card.lines.first_mut() {
+                    *hidden = block.body().transactions.len() - 1;
+                }
+                card.lines.push(Line::Problem("parent does not match".to_owned()));
+                card
+            }
+        }
+    }
+
+    /// Builds the card of the block that a server is mining, at its local time `now`.
+    pub fn mining(server: &Server, now: Time) -> Option<Self> {
+        let (mining, state) = (server.mining()?, CardState::Mining(server.id()));
+        let candidate = mining.candidate();
+        // Nonces count up from 0.
+        let header =
+            Header { nonce: mining.attempts_by(now).saturating_sub(1), ..*candidate.header() };
+        let card = Self::from_parts(&header, header.hash(), candidate.body(), state);
+        Some(Self { holder: Some(server.id()), ..card }.after_term(Some(server.tip().term())))
+    }
+
+    /// Explains a block without payments, if its parent's term shows that it opens a new one.
+    fn after_term(mut self, parent: Option<Term>) -> Self {
+        let leader = match parent {
+            Some(Term(0)) => "the leader",
+            Some(term) if term.0 < self.term => "the new leader",
+            _ => return self,
+        };
+        if matches!(self.lines.as_slice(), [Line::Remark(_)]) {
+            self.lines.push(Line::Remark(format!("{leader}’s first block")));
+        }
+        self
+    }
+
+    fn from_parts(header: &Header, hash: Hash, body: &Body, state: CardState) -> Self {
+        Self {
+            index: header.height.0,
+            term: header.term.0,
+            state,
+            copies: None,
+            lines: lines(header.height, body),
+            parent: ShortHash::new(header.parent, header.difficulty),
+            nonce: header.nonce,
+            hash: ShortHash::new(hash, header.difficulty),
+            target: target(header.difficulty),
+            holder: None,
+            is_selected: false,
+        }
+    }
+
+    /// Replaces the content with the field for the amount that the user is editing.
+    pub fn open_field(&mut self, edit: &Tampering) {
+        let chosen = edit.payments().zip(&edit.amounts).nth(edit.chosen);
+        let Some(((payment, amount), typed)) = chosen else { return };
+        self.lines = vec![Line::Field {
+            parties: parties(payment),
+            position: edit.chosen,
+            typed: typed.clone(),
+            was: Some(payment.amount).filter(|was| amount.as_ref() != Ok(was)),
+            is_valid: amount.is_ok(),
+        }];
+    }
+
+    /// Returns the state as the header words it.
+    pub fn status(&self) -> String {
+        let word = match (self.state, self.copies) {
+            (CardState::Mining(server), _) => return format!("{server} is mining"),
+            (CardState::Pending, Some((some, all))) => return format!("{some} of {all} copies"),
+            (CardState::Pending, None) => "not committed",
+            (CardState::Committed, _) => "committed",
+            (CardState::Tampered, _) => "tampered",
+            (CardState::MinedAgain, _) => "mined again",
+            (CardState::Unlinked, _) => "invalid",
+            (CardState::Overwritten, _) => "overwritten",
+            (CardState::Lost, _) => "lost",
+        };
+        word.to_owned()
+    }
+
+    /// Returns the accessible name. It omits a running nonce, which a screen reader would repeat.
+    pub fn name(&self) -> String {
+        let mut parts = vec![format!("Block {}, term {}", self.index, self.term)];
+        parts.extend((self.state == CardState::Pending).then(|| "pending".to_owned()));
+        parts.push(self.status());
+        let copies = self.copies.filter(|_| self.state == CardState::Committed);
+        parts.extend(copies.map(|(some, all)| format!("{some} of {all} copies")));
+        parts.extend(self.lines.iter().map(Line::spoken));
+        parts.push(format!("parent {}", self.parent));
+        if !matches!(self.state, CardState::Mining(_)) {
+            parts.push(format!("nonce {}, hash {}", self.nonce, self.hash));
+        }
+        parts.join(", ")
+    }
+}
+
+impl Line {
+    fn spoken(&self) -> String {
+        match self {
+            Self::Payment { parties, amount, hidden: 0, .. } => {
+                format!("{} {amount}", parties.replace('→', "to"))
+            }
+            Self::Payment { parties, amount, hidden, .. } => {
+                format!("{} {amount} and {hidden} more", parties.replace('→', "to"))
+            }
+            Self::Field { parties, .. } => parties.replace('→', "to"),
+            Self::Problem(text) | Self::Remark(text) => text.clone(),
+        }
+    }
+}
+
+fn parties(payment: &Transaction) -> String {
+    format!("{} → {}", payment.from(), payment.to)
+}
+
+/// Fits a block's content into two lines. A refusal comes first, because its reason must show.
+fn lines(index: Index, body: &Body) -> Vec<Line> {
+    let remark = |text: &str| Line::Remark(text.to_owned());
+    let line = |payment: &Transaction, is_refused, hidden| Line::Payment {
+        parties: parties(payment),
+        amount: payment.amount,
+        is_refused,
+        hidden,
+    };
+    let refusal =
+        |(payment, outcome): (_, &Outcome)| Some((payment, refusals::of_outcome(*outcome)?));
+    let payments = body.transactions.as_slice();
+    if let Some((payment, reason)) = payments.iter().zip(&body.outcomes).find_map(refusal) {
+        return vec![
+            line(payment, true, payments.len() - 1),
+            Line::Problem(format!("refused: {reason}")),
+        ];
+    }
+    match payments {
+        [] if index == Index::ZERO => {
+            vec![remark("opening balances"), remark("agreed on, not mined")]
+        }
+        [] => {
+            let change = body.membership.as_ref().map(|_| remark("changes the members"));
+            [remark("no payments")].into_iter().chain(change).collect()
+        }
+        [_] | [_, _] => payments.iter().map(|payment| line(payment, false, 0)).collect(),
+        [first, rest @ ..] => {
+            vec![line(first, false, 0), Line::Remark(format!("and {} more", rest.len()))]
+        }
+    }
+}

@@ -1,0 +1,141 @@
+//! Renders the inside of a block's card. The strip and the Chain view supply the element around it.
+
+use crate::features::chain_strip::card::{BlockCard, CardState, Line};
+use crate::features::chain_strip::hash::ShortHash;
+use crate::model::command::Command;
+use crate::model::queries::term_tint;
+use crate::model::tamper::TamperCommand;
+use crate::widgets::Glyph;
+use crate::widgets::press::{on, value_of};
+use raftbank_text::thousands;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+/// Returns the CSS classes of a card's element.
+pub fn class(card: &BlockCard) -> Classes {
+    let state = match card.state {
+        CardState::Mining(_) => "is-mining",
+        CardState::Pending => "is-pending",
+        CardState::Committed => "is-committed",
+        CardState::Tampered | CardState::MinedAgain => "is-invalid",
+        CardState::Unlinked => "is-invalid is-unlinked",
+        CardState::Overwritten | CardState::Lost => "is-overwritten",
+    };
+    let has_problem = matches!(card.lines.last(), Some(Line::Problem(_)));
+    let (selected, problem) =
+        (card.is_selected.then_some("is-selected"), has_problem.then_some("has-problem"));
+    classes!("block-card", term_tint(card.term), state, selected, problem)
+}
+
+pub fn content(card: &BlockCard, send: &Callback<Command>) -> Html {
+    let glyph = match card.state {
+        CardState::Committed => Some(Glyph::Committed),
+        CardState::Tampered | CardState::MinedAgain | CardState::Unlinked => Some(Glyph::Alert),
+        CardState::Mining(_) | CardState::Pending | CardState::Overwritten | CardState::Lost => {
+            None
+        }
+    };
+    let field = |class: Classes, name: &'static str, value: Html| {
+        html! { <span {class}><small>{ name }</small><code>{ value }</code></span> }
+    };
+    let (is_mining, misses) =
+        (matches!(card.state, CardState::Mining(_)), !card.hash.meets_difficulty);
+    html! {
+        <>
+            <p class="block-head">
+                <b>{ format!("Block {}", card.index) }</b>
+                <span>{ format!("term {}", card.term) }</span>
+                <em>{ for glyph.map(Glyph::view) }{ card.status() }</em>
+            </p>
+            <div class="block-lines">{ for card.lines.iter().map(|it| line(it, card.state, send)) }</div>
+            <p class="block-foot">
+                { field(classes!("parent"), "parent", hash(&card.parent)) }
+                { field(classes!("nonce"), "nonce", thousands(card.nonce).into()) }
+                { field(classes!("hash", misses.then_some("misses")), "hash", hash(&card.hash)) }
+                if is_mining {
+                    { field(classes!("target"), "target", html! { <>{ for misses.then(|| Glyph::Unequal.view()) }<b>{ &card.target }</b></> }) }
+                }
+            </p>
+            if card.state == CardState::Unlinked {
+                { Glyph::Unequal.view() }
+            }
+        </>
+    }
+}
+
+fn hash(hash: &ShortHash) -> Html {
+    html! { <><b>{ &hash.zeros }</b>{ &hash.rest }</> }
+}
+
+fn line(line: &Line, state: CardState, send: &Callback<Command>) -> Html {
+    match line {
+        Line::Payment { parties, amount, is_refused, hidden } => {
+            let is_pending = matches!(state, CardState::Mining(_) | CardState::Pending);
+            let glyph = match state {
+                _ if *is_refused => Glyph::Refused,
+                CardState::Mining(_)
+                | CardState::Pending
+                | CardState::Overwritten
+                | CardState::Lost => Glyph::Pending,
+                CardState::Tampered => Glyph::Alert,
+                CardState::Committed | CardState::MinedAgain | CardState::Unlinked => Glyph::Paid,
+            };
+            html! {
+                <p>
+                    { glyph.view() }
+                    <span>{ parties }{ " " }if *is_refused { <s>{ amount }</s> } else { <b>{ amount }</b> }</span>
+                    if *hidden > 0 {
+                        <em>{ format!("+{hidden}") }</em>
+                    } else if is_pending && !is_refused {
+                        <em class="awaited">{ "pending" }</em>
+                    }
+                </p>
+            }
+        }
+        Line::Field { parties, position, typed, was, is_valid } => html! {
+            <p class="amount-field">
+                <span>{ parties }</span>
+                <AmountField key={*position} position={*position} typed={typed.clone()} is_valid={*is_valid} {send} />
+                if let Some(was) = was {
+                    <small>{ format!("was {was}") }</small>
+                }
+            </p>
+        },
+        Line::Problem(text) => html! { <p class="problem">{ text }</p> },
+        Line::Remark(text) => html! { <p class="remark">{ text }</p> },
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct FieldProps {
+    position: usize,
+    typed: AttrValue,
+    is_valid: bool,
+    send: Callback<Command>,
+}
+
+/// The field for an amount. It takes the focus, so that typing replaces the amount at once.
+#[component]
+fn AmountField(props: &FieldProps) -> Html {
+    let field = use_node_ref();
+    use_effect_with(field.clone(), |field| {
+        if let Some(field) = field.cast::<HtmlInputElement>() {
+            let _ = field.focus();
+            field.select();
+        }
+    });
+    let position = props.position;
+    let oninput = props.send.reform(move |event: InputEvent| {
+        Command::Tamper(TamperCommand::Amount(position, value_of(&event)))
+    });
+    let onkeydown = on(props.send.clone(), |send, event: KeyboardEvent| {
+        if event.key() == "Escape" {
+            event.stop_propagation();
+            send.emit(Command::Tamper(TamperCommand::Close));
+        }
+    });
+    html! {
+        <input ref={field} value={props.typed.clone()} inputmode="numeric" autocomplete="off" aria-label="Amount"
+            aria-invalid={(!props.is_valid).to_string()} {oninput} {onkeydown} />
+    }
+}

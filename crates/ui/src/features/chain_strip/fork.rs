@@ -1,0 +1,147 @@
+//! Finds a fork: blocks beside the main chain that some servers hold, or have just lost.
+
+use super::main_chain::{MainChain, holds, leader_of};
+use crate::base::{Index, ServerId};
+use crate::chain::Block;
+use crate::model::queries::logs::{Held, Log};
+use crate::model::queries::{actions::is_cut, members};
+use crate::sim::history::{Branches, Dropped, Loss};
+use crate::view::Tally;
+use crate::why::will_or_may;
+use raftbank_text::plural;
+
+/// The number of blocks at the end of each log that are compared with the main chain.
+const DEPTH_MAX: u64 = 64;
+
+/// Consecutive blocks that are not in the main chain.
+pub struct Fork {
+    /// The index at which it leaves the main chain.
+    pub first: Index,
+    pub blocks: Vec<Block>,
+    /// The servers that hold its first block, or that lost it.
+    pub servers: Vec<ServerId>,
+    /// A leader that is mining its next block.
+    pub miner: Option<ServerId>,
+    pub is_overwritten: bool,
+    /// The number of further forks.
+    pub others: usize,
+}
+
+impl Fork {
+    /// Returns the fork that matters most: one that a leader extends, then the one with the most
+    /// copies, then one that was overwritten since the user's last action.
+    pub fn find(branches: &Branches, main: &MainChain) -> Option<Self> {
+        let mut forks: Vec<Self> = Vec::new();
+        for found in main.logs.all.iter().filter_map(|log| Self::in_log(main, log)) {
+            match forks.iter_mut().find(|fork| fork.blocks.first() == found.blocks.first()) {
+                Some(fork) => fork.merge(found),
+                None => forks.push(found),
+            }
+        }
+        let others = forks.len().saturating_sub(1);
+        let best = forks.into_iter().max_by_key(|fork| (fork.miner.is_some(), fork.servers.len()));
+        best.map(|fork| Self { others, ..fork }).or_else(|| Self::overwritten(branches, main))
+    }
+
+    /// Returns the end of a log that differs from the main chain. Once two logs agree at an index,
+    /// they agree at all earlier ones.
+    fn in_log(main: &MainChain, log: &Log) -> Option<Self> {
+        let genesis = &main.logs.world.setup().genesis;
+        let lowest = log.base.0.max(log.last.0.saturating_sub(DEPTH_MAX));
+        let mut blocks = Vec::new();
+        for index in (lowest + 1..=log.last.0).rev().map(Index) {
+            let theirs = main.block(index);
+            let Held::Block(block) = log.at(index, genesis, theirs.as_ref()) else { break };
+            if theirs.map_or(index <= main.tip(), |theirs| theirs == block) {
+                break;
+            }
+            blocks.push(block);
+        }
+        blocks.reverse();
+        let is_main = main.leader().is_some_and(|leader| leader.id() == log.id);
+        let mining = leader_of(log).filter(|_| !is_main).and_then(|leader| leader.mining());
+        let first = blocks.first().map(Block::height).or(mining.map(|it| it.height()))?;
+        let miner = mining.map(|_| log.id);
+        Some(Self { first, blocks, servers: vec![log.id], miner, is_overwritten: false, others: 0 })
+    }
+
+    fn merge(&mut self, other: Self) {
+        self.servers.extend(other.servers);
+        if (other.miner.is_some(), other.blocks.len()) > (self.miner.is_some(), self.blocks.len()) {
+            (self.blocks, self.miner) = (other.blocks, other.miner);
+        }
+    }
+
+    /// Returns the blocks that were overwritten last, until the user acts again.
+    fn overwritten(branches: &Branches, main: &MainChain) -> Option<Self> {
+        let (shown, world) = (branches.shown(), main.logs.world);
+        let is_replaced = |dropped: &&Dropped| {
+            let other = main.block(dropped.block.height());
+            dropped.why != Loss::Crashed && other.as_ref() != Some(&dropped.block)
+        };
+        let dropped = || branches.viewed().history().dropped().up_to(world.turn());
+        let last = dropped().filter(|it| it.why != Loss::Crashed).last().filter(is_replaced)?;
+        let at = shown.trace().get(last.event)?.at;
+        if world.actions().last().is_some_and(|action| action.at > at) {
+            return None;
+        }
+        let lost = dropped().filter(|it| it.event == last.event).filter(is_replaced);
+        let blocks: Vec<Block> = lost.map(|it| it.block.clone()).collect();
+        let first = blocks.first()?;
+        let has_lost = |id: &ServerId| dropped().any(|it| it.server == *id && it.block == *first);
+        let servers = main.logs.all.iter().map(|log| log.id).filter(has_lost).collect();
+        Some(Self {
+            first: first.height(),
+            servers,
+            blocks,
+            miner: None,
+            is_overwritten: true,
+            others: 0,
+        })
+    }
+
+    /// Returns the servers that hold the main chain's block where this fork leaves it.
+    pub fn rivals(&self, main: &MainChain) -> Vec<ServerId> {
+        let Some(block) = main.block(self.first) else {
+            return main.mining().map(|(miner, _)| miner).into_iter().collect();
+        };
+        let logs = main.logs.all.iter();
+        logs.filter(|log| log.base > self.first || holds(main.logs, log, &block))
+            .map(|log| log.id)
+            .collect()
+    }
+
+    /// Explains what becomes of the fork.
+    pub fn fate(&self, main: &MainChain) -> String {
+        let (world, index) = (main.logs.world, self.first);
+        let these = plural(self.blocks.len().max(1), "this one", "these");
+        if self.is_overwritten {
+            return match main.block(index) {
+                Some(other) => {
+                    format!("Block {index} of term {} has overwritten {these}.", other.term())
+                }
+                None => format!("The leader’s log has overwritten {these}."),
+            };
+        }
+        let Some(first) = self.blocks.first() else {
+            return "This leader has not heard of the later term yet.".to_owned();
+        };
+        if main.block(index).is_some_and(|other| other.term() == first.term()) {
+            return format!(
+                "Two versions of block {index} have the same term, but different hashes."
+            );
+        }
+        let rule = match Tally::of(&members(world), |_| false).shares().as_slice() {
+            [share] => format!("Committing takes {} of {} copies. ", share.needed, share.voters),
+            _ => String::new(),
+        };
+        let when = match () {
+            () if is_cut(world) => "After the heal, the",
+            () if self.servers.iter().all(|id| world.server(*id).is_none()) => {
+                "After a restart, the"
+            }
+            () => "The",
+        };
+        format!("{rule}{when} other block {index} {} overwrite {these}.", will_or_may(world, first))
+    }
+}

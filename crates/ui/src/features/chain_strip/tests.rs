@@ -1,0 +1,198 @@
+//! Tests of the strip's view model.
+
+use super::Strip;
+use super::card::{BlockCard, CardState, Line};
+use super::hash::{requirement, target};
+use super::layout::Layout;
+use crate::base::{Index, Rules, ServerId, Time};
+use crate::chain::Header;
+use crate::features::workspace::testing::{Bank, act, advance, from_history, from_scenario};
+use crate::model::selection::UiState;
+use crate::model::workspace::heights::Position;
+use crate::platform::address::Display;
+use crate::sim::history::History;
+use crate::sim::swarm;
+use expect_test::expect;
+
+fn bank() -> Bank {
+    from_scenario(
+        "# A bank with a leader.\ncluster servers=5 leader=S1 Alice=100 Bob=100 Carol=100\nrun until quiet",
+    )
+}
+
+fn strip(bank: &Bank) -> Strip {
+    Strip::of(bank, &UiState::default(), Display::Page).unwrap()
+}
+
+fn text(strip: &Strip) -> String {
+    let row = |cards: &[BlockCard]| -> String {
+        let name = |card: &BlockCard| card.name().split(", parent").next().unwrap().to_owned();
+        cards.iter().map(|card| format!("- {}\n", name(card))).collect()
+    };
+    let Some(fork) = &strip.fork else { return row(&strip.cards) };
+    let [side, main] =
+        [&fork.side, &fork.main_side].map(|it| format!("{} {}", it.servers, it.label));
+    format!(
+        "{side}, column {}: {}\n{}{main}\n{}",
+        fork.column,
+        fork.note,
+        row(&fork.cards),
+        row(&strip.cards)
+    )
+}
+
+#[test]
+fn a_card_shows_payments_and_refusals_in_two_lines() {
+    let mut bank = bank();
+    for payments in [
+        &["Bob: transfer Carol 1"; 6][..],
+        &["Alice: transfer Bob 10"],
+        &["Carol: transfer Alice 150"],
+    ] {
+        payments.iter().for_each(|payment| act(&mut bank, payment));
+        advance(&mut bank, 1_000);
+    }
+    expect![[r#"
+        - Block 3, term 1, committed, 5 of 5 copies, Bob to Carol 1, and 2 more
+        - Block 4, term 1, committed, 5 of 5 copies, Bob to Carol 1, Bob to Carol 1
+        - Block 5, term 1, committed, 5 of 5 copies, Alice to Bob 10
+        - Block 6, term 1, committed, 5 of 5 copies, Carol to Alice 150, refused: insufficient funds
+    "#]]
+    .assert_eq(&text(&strip(&bank)));
+}
+
+#[test]
+fn the_mining_card_has_the_real_attempt_of_each_moment() {
+    let mut bank = bank();
+    act(&mut bank, "Alice: transfer Bob 10");
+    let mut attempts = Vec::new();
+    for _ in 0..400 {
+        advance(&mut bank, 1);
+        let card = strip(&bank).cards.pop().unwrap();
+        if matches!(card.state, CardState::Mining(_)) {
+            attempts.push((bank.shown().world().now(), card));
+        }
+    }
+    let leader = bank.shown().world().server(ServerId::new(1).unwrap()).unwrap();
+    let mined = *leader.block_at(Index(2)).unwrap().header();
+    assert!(attempts.len() > 3 && attempts.is_sorted_by(|a, b| a.1.nonce < b.1.nonce));
+    for (time, card) in attempts {
+        let hash = Header { nonce: card.nonce, ..mined }.hash().to_string();
+        assert!(hash.starts_with(&card.hash.to_string()) && !card.hash.meets_difficulty);
+        assert!(card.nonce < mined.nonce);
+        bank.look_at(bank.viewed().id(), time);
+        assert_eq!(strip(&bank).cards.last(), Some(&card), "the past shows the same attempt");
+    }
+}
+
+#[test]
+fn a_partition_forks_the_chain_and_the_heal_overwrites_the_loser() {
+    let mut bank = bank();
+    act(&mut bank, "partition S1 S2 | S3 S4 S5");
+    act(&mut bank, "Alice: transfer Bob 10 via S1");
+    advance(&mut bank, 200);
+    let mut all = text(&strip(&bank)) + "\n";
+    advance(&mut bank, 3_000);
+    all += &(text(&strip(&bank)) + "\n");
+    act(&mut bank, "heal");
+    advance(&mut bank, 1_000);
+    all += &text(&strip(&bank));
+    expect![[r#"
+        - Block 0, term 0, committed, opening balances, agreed on, not mined
+        - Block 1, term 1, committed, 5 of 5 copies, no payments, the leader’s first block
+        - Block 2, term 1, pending, 2 of 5 copies, Alice to Bob 10
+
+        S1 S2 minority, column 2: Committing takes 3 of 5 copies. After the heal, the other block 2 will overwrite this one.
+        - Block 2, term 1, pending, 2 of 5 copies, Alice to Bob 10
+        S3 S4 S5 majority
+        - Block 0, term 0, committed, opening balances, agreed on, not mined
+        - Block 1, term 1, committed, 5 of 5 copies, no payments, the leader’s first block
+        - Block 2, term 2, committed, 3 of 5 copies, no payments, the new leader’s first block
+        - Block 3, term 2, committed, 3 of 5 copies, Alice to Bob 10
+
+        S1 S2 had this, column 2: Block 2 of term 2 has overwritten this one.
+        - Block 2, term 1, overwritten, Alice to Bob 10
+        S1 S2 S3 S4 S5 majority
+        - Block 0, term 0, committed, opening balances, agreed on, not mined
+        - Block 1, term 1, committed, 5 of 5 copies, no payments, the leader’s first block
+        - Block 2, term 2, committed, 5 of 5 copies, no payments, the new leader’s first block
+        - Block 3, term 2, committed, 5 of 5 copies, Alice to Bob 10
+    "#]].assert_eq(&all);
+    act(&mut bank, "Alice: transfer Bob 1");
+    assert_eq!(strip(&bank).fork, None, "the next action clears the overwritten block");
+}
+
+#[test]
+fn the_chips_page_through_the_whole_chain() {
+    let mut bank = bank();
+    assert_eq!((strip(&bank).cards[0].index, strip(&bank).chips()), (0, [None, None]));
+    for _ in 0..9 {
+        act(&mut bank, "Alice: transfer Bob 1");
+        advance(&mut bank, 500);
+    }
+    let (mut state, mut pages) = (UiState::default(), Vec::new());
+    loop {
+        let [older, newer] = Strip::of(&bank, &state, Display::Page).unwrap().chips();
+        pages.push([&older, &newer].map(|chip| chip.clone().unwrap_or_default().0).join("|"));
+        let Some((_, position)) = older else { break };
+        state.strip.position = position.unwrap();
+    }
+    assert_eq!(pages, ["1–6|", "1–2|7–10", "|5–10"]);
+    state.strip.position = Position::Newest;
+    assert_eq!(Strip::of(&bank, &state, Display::Page).unwrap().indexes.last, 10);
+}
+
+/// The checker's record of commits is the ground truth.
+#[test]
+fn in_random_runs_the_main_row_is_linked_and_claims_only_real_commits() {
+    let mut forks = 0;
+    for seed in 0..12 {
+        let mut replay = History::replay(swarm::sample(seed, Rules::ALL_ON)).unwrap();
+        while !replay.advance(10_000).unwrap() {}
+        let mut bank = from_history(replay.into_history());
+        let end = bank.shown().world().now();
+        for part in 1..=12 {
+            bank.look_at(bank.viewed().id(), Time(end.0 / 12 * part));
+            let (strip, committed) = (strip(&bank), bank.shown().checkers().committed());
+            for pair in strip.cards.windows(2).filter(|pair| pair[0].index > 0) {
+                assert_eq!(pair[0].hash, pair[1].parent, "seed {seed}:\n{}", text(&strip));
+            }
+            let forked = strip.fork.iter().flat_map(|fork| &fork.cards);
+            forks += forked.clone().count();
+            assert!(forked.clone().all(|card| card.state != CardState::Committed), "seed {seed}");
+            for card in strip.cards.iter().chain(forked) {
+                let real =
+                    committed.block(Index(card.index)).map(|it| BlockCard::new(it, card.state));
+                if let Some(real) = real.filter(|_| card.state == CardState::Committed) {
+                    assert_eq!((&real.hash, real.nonce), (&card.hash, card.nonce), "seed {seed}");
+                }
+                assert!((1..=2).contains(&card.lines.len()));
+                let is_refused = matches!(card.lines[0], Line::Payment { is_refused: true, .. });
+                assert_eq!(is_refused, matches!(card.lines.last(), Some(Line::Problem(_))));
+            }
+        }
+    }
+    assert!(forks > 0, "no run had a fork");
+}
+
+#[test]
+fn the_layout_drops_parts_as_the_room_shrinks() {
+    let layout = |room| {
+        let mut state = UiState::default();
+        state.strip.room = room;
+        let it = Layout::new(&state, Display::Page)?;
+        Some((it.cards, it.is_narrow, it.is_low, it.has_room_for_fork))
+    };
+    assert_eq!(layout((1552, 944)), Some((6, false, false, true)), "1920 by 1080");
+    assert_eq!(layout((944, 584)), Some((4, false, false, true)), "1280 by 720");
+    assert_eq!(layout((944, 288)), Some((4, false, true, false)), "with the workspace");
+    assert_eq!(layout((390, 536)), Some((2, true, false, false)), "a phone");
+    assert_eq!(layout((300, 150)), None, "a small embed");
+}
+
+#[test]
+fn a_difficulty_between_whole_digits_is_given_in_bits() {
+    let both = |bits| (requirement(bits).unwrap_or_default(), target(bits));
+    let expected = [("", "…"), ("1 zero bit", "<8"), ("10 zero bits", "<004"), ("`000`", "000…")];
+    assert_eq!([0, 1, 10, 12].map(both), expected.map(|(a, b)| (a.to_owned(), b.to_owned())));
+}

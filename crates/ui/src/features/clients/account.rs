@@ -1,0 +1,174 @@
+//! Reads one client's balance and recent activity from the committed chain and its own requests.
+
+use crate::bank::{MAX_OUTSTANDING, Operation, Request, RequestId, Verdict};
+use crate::base::{AccountId, ClientId, Index, Time, shared_sort};
+use crate::chain::Block;
+use crate::client::{Client, RequestState, Status};
+use crate::model::queries::{most_advanced, refusals};
+use crate::server::Server;
+use crate::sim::Simulation;
+
+/// Maximum number of blocks searched for a client's payments.
+const BLOCKS_MAX: usize = 1024;
+
+/// One client's account at the simulation's current moment.
+pub struct Account<'a> {
+    pub id: ClientId,
+    /// The committed balance.
+    pub balance: Option<u64>,
+    /// The balance on the originally committed chain, if the servers have diverged from that chain.
+    pub was: Option<u64>,
+    pub(super) simulation: &'a Simulation,
+    /// The server whose chain is read instead of the original one, once they have diverged.
+    diverged: Option<&'a Server>,
+    /// The client's pending and recently answered requests, by sequence number.
+    requests: Vec<&'a RequestState>,
+}
+
+/// A payment in a committed block.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Payment {
+    /// The request, which names the payer.
+    pub id: RequestId,
+    pub to: AccountId,
+    pub amount: u64,
+    /// The index and term of its block.
+    pub index: Index,
+    pub term: u64,
+    /// The reason, if the block records it as refused.
+    pub refusal: Option<&'static str>,
+}
+
+/// A completed request that concerns a client.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Activity {
+    Payment(Payment),
+    /// The answer to a balance check, and the index at which it was read.
+    Balance {
+        id: RequestId,
+        balance: u64,
+        index: Index,
+    },
+    /// A request that a server refused without a block.
+    Rejected {
+        request: Request,
+        reason: &'static str,
+    },
+}
+
+impl Activity {
+    pub fn id(&self) -> RequestId {
+        match self {
+            Self::Payment(Payment { id, .. }) | Self::Balance { id, .. } => *id,
+            Self::Rejected { request, .. } => request.id,
+        }
+    }
+
+    /// Returns an answer that no block records, with its time.
+    fn off_chain(state: &RequestState) -> Option<(Time, Self)> {
+        let Status::Done { verdict, at } = state.status else { return None };
+        let request = state.request;
+        let activity = match verdict {
+            Verdict::Committed { .. } | Verdict::Refused { .. } => return None,
+            Verdict::Balance { committed, height, .. } => {
+                Self::Balance { id: request.id, balance: committed, index: height }
+            }
+            _ => Self::Rejected { request, reason: refusals::of_verdict(verdict)? },
+        };
+        Some((at, activity))
+    }
+}
+
+impl<'a> Account<'a> {
+    /// Reads an account from the committed chain. If the servers report a different committed
+    /// chain, which violates an invariant, it follows theirs and keeps the original balance.
+    pub fn of(simulation: &'a Simulation, id: ClientId) -> Self {
+        let (world, checkers) = (simulation.world(), simulation.checkers());
+        let original = |index| checkers.committed().balance_at(id.account(), index);
+        let reported = |server: &Server| server.committed_ledger().balance(id.account());
+        let diverged = most_advanced(world).filter(|server| {
+            !checkers.is_clean()
+                && original(server.applied()).is_some_and(|it| Some(it) != reported(server))
+        });
+        Self {
+            id,
+            balance: diverged.map_or_else(|| original(checkers.committed().height()), reported),
+            was: diverged.and_then(|server| original(server.applied())),
+            simulation,
+            diverged,
+            requests: world.client(id).map(Client::requests).unwrap_or_default(),
+        }
+    }
+
+    /// Returns the committed blocks that are still known, newest first.
+    pub(super) fn blocks(&self) -> impl Iterator<Item = &'a Block> + use<'a> {
+        let (committed, diverged) = (self.simulation.checkers().committed(), self.diverged);
+        let top = diverged.map_or(committed.height(), Server::applied);
+        let block = move |index| match diverged {
+            Some(server) => server.block_at(Index(index)),
+            None => committed.block(Index(index)),
+        };
+        (0..=top.0).rev().take(BLOCKS_MAX).map_while(block)
+    }
+
+    /// Returns the client's payments and those that it received, newest first.
+    pub fn payments(&self) -> impl Iterator<Item = Payment> + use<'a> {
+        let id = self.id;
+        self.blocks().flat_map(move |block| {
+            let body = block.body();
+            let all = body.transactions.iter().zip(&body.outcomes).rev();
+            all.filter_map(move |(transaction, outcome)| {
+                let refusal = refusals::of_outcome(*outcome);
+                let is_received = transaction.to == id.account() && refusal.is_none();
+                (transaction.id.client == id || is_received).then(|| Payment {
+                    id: transaction.id,
+                    to: transaction.to,
+                    amount: transaction.amount,
+                    index: block.height(),
+                    term: block.term().0,
+                    refusal,
+                })
+            })
+        })
+    }
+
+    /// Returns the requests that are neither answered nor committed, oldest first.
+    pub fn pending(&self) -> Vec<&'a RequestState> {
+        let mut pending = self.requests.clone();
+        pending.retain(|state| state.status == Status::Pending);
+        let Some(oldest) = pending.first().map(|state| state.request.id.seq) else {
+            return pending;
+        };
+        // A request a whole window earlier was answered before any of these was sent.
+        let own = self.payments().filter(|payment| payment.id.client == self.id);
+        for payment in own.take_while(|it| it.id.seq.saturating_add(MAX_OUTSTANDING) > oldest) {
+            let operation = Operation::Transfer { to: payment.to, amount: payment.amount };
+            pending.retain(|it| (it.request.id, it.request.operation) != (payment.id, operation));
+        }
+        pending
+    }
+
+    /// Returns the latest `count` completed requests, newest first.
+    pub fn activity(&self, count: usize) -> Vec<Activity> {
+        let answers = self.requests.iter().filter_map(|state| Activity::off_chain(state));
+        let mut answers: Vec<(Time, Activity)> = answers.collect();
+        shared_sort::sort_by_key(&mut answers, |(at, _)| *at);
+        let mut payments = self.payments().peekable();
+        let next = || {
+            let is_newer = |payment: &Payment| {
+                answers.last().is_none_or(|(at, _)| self.is_answered_after(payment.id, *at))
+            };
+            let payment = payments.next_if(is_newer).map(Activity::Payment);
+            payment.or_else(|| answers.pop().map(|(_, answer)| answer))
+        };
+        std::iter::from_fn(next).take(count).collect()
+    }
+
+    /// Whether a request was answered after a time, or has yet to be. One that its client has
+    /// forgotten is older than all that it remembers.
+    fn is_answered_after(&self, id: RequestId, time: Time) -> bool {
+        let requests = self.simulation.world().client(id.client).map(Client::requests);
+        let state = requests.into_iter().flatten().find(|state| state.request.id == id);
+        state.is_some_and(|state| !matches!(state.status, Status::Done { at, .. } if at <= time))
+    }
+}

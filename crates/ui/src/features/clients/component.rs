@@ -1,0 +1,110 @@
+//! Renders a client's statement and the lines of its open card as HTML.
+
+use super::{Line, Row, Statement};
+use crate::bank::{Operation, Request, RequestId};
+use crate::model::command::Command;
+use crate::model::selection::Selection;
+use crate::widgets::Glyph;
+use crate::widgets::entry::term_tint;
+use crate::widgets::press::press;
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub statement: Rc<Statement>,
+    pub send: Callback<Command>,
+}
+
+#[component]
+pub fn StatementTable(Props { statement, send }: &Props) -> Html {
+    let (opening, note) = statement.opening.words();
+    html! {
+        <div class="statement">
+            <table aria-label={format!("{}’s statement", statement.client)}>
+                <thead>
+                    <tr>{ for ["Block", "Payment", "Amount", "Balance"].map(|name| html! { <th scope="col">{ name }</th> }) }</tr>
+                </thead>
+                <tbody>
+                    <tr class="is-opening">
+                        <td />
+                        <td colspan="2">{ opening }if let Some(note) = note { <small>{ note }</small> }</td>
+                        <td>{ statement.opening_balance }</td>
+                    </tr>
+                    <>{ for statement.rows.iter().map(|row| committed(statement, row, send)) }</>
+                    <>{ for statement.pending.iter().map(|request| pending(request, send)) }</>
+                </tbody>
+            </table>
+        </div>
+    }
+}
+
+fn committed(statement: &Statement, row: &Row, send: &Callback<Command>) -> Html {
+    let Row { payment, balance } = *row;
+    let (index, amount) = (payment.index, payment.amount);
+    let is_own = payment.id.client == statement.client;
+    let party = match is_own {
+        true => format!("to {}", payment.to),
+        false => format!("from {}", payment.id.client),
+    };
+    let select = Command::Select(Some(Selection::Block(statement.server, index)));
+    html! {
+        <tr>
+            <td>
+                <button type="button" class={classes!("block-number", term_tint(payment.term))}
+                    aria-label={format!("{index}, select the block")} onclick={press(send, select)}>{ index.0 }</button>
+            </td>
+            <td>
+                { request_button(party, payment.id, send) }
+                if let Some(reason) = payment.refusal {
+                    <small class="is-refused">{ format!("refused: {reason}") }</small>
+                }
+            </td>
+            if payment.refusal.is_some() {
+                <td><s>{ amount }</s></td>
+            } else if is_own {
+                <td>{ format!("−{amount}") }</td>
+            } else {
+                <td class="is-received">{ format!("+{amount}") }</td>
+            }
+            <td>{ balance }</td>
+        </tr>
+    }
+}
+
+fn pending(request: &Request, send: &Callback<Command>) -> Html {
+    let (label, amount) = match request.operation {
+        Operation::Transfer { to, amount } => (format!("to {to}"), format!("−{amount}")),
+        Operation::Balance => ("balance check".to_owned(), String::new()),
+    };
+    html! {
+        <tr class="is-pending">
+            <td>{ Glyph::Pending.view() }</td>
+            <td>{ request_button(label, request.id, send) }</td>
+            <td>{ amount }</td>
+            <td>{ "pending" }</td>
+        </tr>
+    }
+}
+
+/// Renders a button that opens a request in the inspector.
+fn request_button(label: String, id: RequestId, send: &Callback<Command>) -> Html {
+    let onclick = press(send, Command::Select(Some(Selection::Request(id))));
+    html! { <button type="button" class="request-link" {onclick}>{ label }</button> }
+}
+
+/// Renders one line of a card on a single row.
+pub fn line(line: Line) -> Html {
+    let (first, second) = line.parts();
+    html! {
+        <>
+            { line.glyph().view() }
+            <span class={line.class()}>
+                if let Line::Refused(Operation::Transfer { to, amount }, _) = line {
+                    <span class="is-done"><s>{ amount }</s>{ format!(" to {to} ") }</span>
+                }
+                <b>{ first }</b>{ " " }{ second }
+            </span>
+        </>
+    }
+}

@@ -1,0 +1,149 @@
+//! The bank-specific layer of the diagram: clients, payments and proved lies.
+//!
+//! A cluster from a parsed log is drawn without this layer.
+
+use super::captions::CaptionText;
+use super::{BlockState, ClientMark, Emphasis, ServerMark, Tone};
+use crate::base::{ClientId, Endpoint, Index, ServerId, Set};
+use crate::chain::Block;
+use crate::features::clients::Account;
+use crate::model::queries::logs::Log;
+use crate::model::queries::{self, Condition, lies};
+use crate::model::selection::{Selection, ViewState};
+use crate::sim::Simulation;
+use crate::view::ClusterView;
+use crate::why::server_state::ServerStatus;
+
+/// The details of a simulated bank that a [`ClusterView`] lacks.
+pub struct BankLayer<'a> {
+    simulation: &'a Simulation,
+    /// Servers that signed two contradictory statements.
+    liars: Set<ServerId>,
+    /// Blocks of which a lying leader signed two versions.
+    disputed: Vec<&'a Block>,
+}
+
+impl<'a> BankLayer<'a> {
+    pub fn of(simulation: &'a Simulation) -> Self {
+        Self { simulation, liars: lies::liars(simulation), disputed: lies::disputed(simulation) }
+    }
+
+    /// Classifies a server with everything that the world knows about it.
+    pub fn status(&self, view: &ClusterView, id: ServerId) -> Option<ServerStatus> {
+        ServerStatus::in_world(self.simulation.world(), view, id)
+    }
+
+    pub fn clients(&self, view_state: &ViewState, emphasis: &Emphasis) -> Vec<ClientMark> {
+        let clients = self.simulation.world().clients().filter(|_| !emphasis.is_without_clients);
+        clients.map(|it| client(self.simulation, it.id(), view_state, emphasis)).collect()
+    }
+
+    /// Returns the index of the block that a server is mining.
+    pub fn mining(&self, id: ServerId) -> Option<Index> {
+        let node = self.simulation.world().node(id).filter(|node| !node.is_paused())?;
+        Some(node.server()?.mining()?.height())
+    }
+
+    /// Marks the blocks that are disputed or hold the selected payment.
+    pub fn mark_blocks(&self, server: &mut ServerMark, view_state: &ViewState) {
+        let world = self.simulation.world();
+        let is_needed = matches!(view_state.selection, Some(Selection::Request(_)))
+            || !self.disputed.is_empty();
+        let Some(node) = world.node(server.id).filter(|_| is_needed) else { return };
+        let log = Log::of(server.id, node);
+        for mark in &mut server.blocks {
+            if let Some(block) = log.at(Index(mark.height), &world.setup().genesis, None).block() {
+                let mut payments = block.body().transactions.iter();
+                mark.is_selected |=
+                    payments.any(|it| view_state.selection == Some(Selection::Request(it.id)));
+                mark.is_broken |= self.disputed.contains(&&block);
+            }
+        }
+    }
+
+    /// Chooses a server's caption. A proved lie comes first, then `usual`, then the payments in a
+    /// disputed block that the server holds.
+    pub fn caption_text(
+        &self,
+        mark: &ServerMark,
+        usual: Option<CaptionText>,
+    ) -> Option<CaptionText> {
+        let world = self.simulation.world();
+        if self.liars.contains(&mark.id) {
+            let did = if lies::is_accused(world, mark.id) { "lied" } else { "signed twice" };
+            return Some(CaptionText::new(Tone::Broken, [did.to_owned()]));
+        }
+        let mut shown =
+            mark.blocks.iter().filter_map(|it| world.server(mark.id)?.block_at(Index(it.height)));
+        let believed = shown.find(|block| self.disputed.contains(block));
+        usual.or_else(|| Some(CaptionText::new(Tone::Plain, [lies::payments(believed?)])))
+    }
+}
+
+/// Marks the blocks of a tampered copy, and returns its caption if this server holds that copy.
+pub fn mark_tampered(server: &mut ServerMark, emphasis: &Emphasis) -> Option<CaptionText> {
+    let copy = emphasis.tampered.as_deref().filter(|copy| copy.server == server.id)?;
+    for block in server.blocks.iter_mut().filter(|it| copy.blocks.contains(&Index(it.height))) {
+        block.state = BlockState::Tampered;
+    }
+    Some(CaptionText::new(Tone::Broken, ["tampered copy", "tampered"].map(str::to_owned)))
+}
+
+/// Marks the block that a server is mining.
+pub fn mark_mining(server: &mut ServerMark, index: Index) {
+    if let Some(block) = server.blocks.iter_mut().find(|block| block.height == index.0) {
+        (block.state, block.term) = (BlockState::Mining, server.term);
+    }
+}
+
+fn client(
+    simulation: &Simulation,
+    id: ClientId,
+    view_state: &ViewState,
+    emphasis: &Emphasis,
+) -> ClientMark {
+    let account = Account::of(simulation, id);
+    let (balance, was) = (account.balance, account.was);
+    let soon = queries::pending_balance(simulation.world(), id);
+    let selected = match view_state.selection {
+        Some(Selection::Client(client)) => Some(client),
+        Some(Selection::Request(request)) => Some(request.client),
+        _ => view_state.paying,
+    };
+    ClientMark {
+        id,
+        balance,
+        soon: soon.filter(|soon| Some(*soon) != balance && was.is_none()),
+        was,
+        lines: account.lines(emphasis.tampered.as_deref()),
+        is_selected: selected == Some(id),
+        is_dimmed: emphasis.dims(Endpoint::Client(id)),
+        differs: emphasis.clients_that_differ.contains(&id),
+    }
+}
+
+impl Emphasis {
+    /// Highlights the servers whose role, and the clients whose balance, differs between two
+    /// branches.
+    pub fn on_differences(one: &Simulation, other: &Simulation) -> Self {
+        let condition = |simulation: &Simulation, id: ServerId| {
+            let world = simulation.world();
+            world.node(id).map(|node| Condition::of(world, id, node))
+        };
+        let holds = |simulation: &Simulation, id: ClientId| {
+            let committed = simulation.checkers().committed();
+            committed.balance_at(id.account(), committed.height())
+        };
+        let servers = one.world().nodes().map(|(id, _)| id);
+        let clients = queries::client_ids(one.world()).into_iter();
+        Self {
+            servers_that_differ: servers
+                .filter(|id| condition(one, *id) != condition(other, *id))
+                .collect(),
+            clients_that_differ: clients
+                .filter(|id| holds(one, *id) != holds(other, *id))
+                .collect(),
+            ..Self::default()
+        }
+    }
+}

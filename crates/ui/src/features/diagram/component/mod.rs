@@ -1,0 +1,241 @@
+//! The Yew component of the diagram pane: the SVG element, the legend, the open client card, and
+//! pointer and keyboard handling. [`LiveDiagram`] paints the contents of the SVG.
+
+pub mod legend;
+mod live;
+mod paint;
+mod pay;
+
+pub use live::LiveDiagram;
+
+use super::controls::{Ask, Controls};
+use super::geometry::Point;
+use crate::base::{ClientId, Index, ServerId};
+use crate::model::command::Command;
+use crate::model::selection::{Pane, Selection};
+use crate::model::tamper::TamperCommand;
+use crate::platform::browser;
+use crate::text::decimal::whole;
+use pay::PayCard;
+use std::rc::Rc;
+use std::str::FromStr;
+use wasm_bindgen::prelude::*;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// Element ids of the diagram, and of the compared branch's diagram beside it.
+pub const DIAGRAM_ID: &str = "picture";
+pub const OTHER_DIAGRAM_ID: &str = "other-picture";
+
+/// Hit radius around a message, in pixels, for a mouse and for touch.
+const HIT_RADIUS: f64 = 14.0;
+const TOUCH_HIT_RADIUS: f64 = 24.0;
+
+/// Margin around a server's shape within which a touch is meant for the server, not for a block.
+const TOUCH_MARGIN: f64 = 14.0;
+
+/// Distance that the pointer must move before a press becomes a drag.
+const DRAG_THRESHOLD: f64 = 8.0;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub controls: Rc<Controls>,
+    pub send: Callback<Command>,
+}
+
+/// A pointer press on a server, and whether it has become a drag.
+#[derive(Clone, Copy)]
+struct Press {
+    server: ServerId,
+    from: Point,
+    drags: bool,
+}
+
+#[component]
+pub fn DiagramPane(props: &Props) -> Html {
+    let svg = use_node_ref();
+    let pressed_server = use_mut_ref(|| None::<Press>);
+    // The browser fires a click after each drag, which must be ignored.
+    let dragged = use_mut_ref(|| false);
+    let pressed_block = use_mut_ref(|| None::<Index>);
+    // On a phone, the stylesheet swaps the cards and the blockchain strip by their heights.
+    use_effect_with(props.controls.cards_height as u32, |height| {
+        browser::set_root_property("--cards-height", &format!("{height}px"));
+    });
+    use_effect_with(svg.clone(), {
+        let send = props.send.clone();
+        move |svg| {
+            let resizing = svg.cast::<Element>().and_then(|svg| svg.parent_element()).map(|pane| {
+                browser::on_resize(&pane, move |width, height| {
+                    let (width, height) = (width as u32, height as u32);
+                    if width > 0 && height > 0 {
+                        send.emit(Command::Pane(Pane::new(width, height)));
+                    }
+                })
+            });
+            move || drop(resizing)
+        }
+    });
+    let ask = |ask: Ask| Command::Stage(ask);
+    let onpointerdown = {
+        let (pressed_server, dragged, svg) = (pressed_server.clone(), dragged.clone(), svg.clone());
+        let pressed_block = pressed_block.clone();
+        Callback::from(move |event: PointerEvent| {
+            *dragged.borrow_mut() = false;
+            *pressed_block.borrow_mut() = block_at(&event);
+            let server = named(&event, "data-server").filter(|_| event.button() == 0);
+            *pressed_server.borrow_mut() =
+                server.map(|server| Press { server, from: place(&svg, &event), drags: false });
+        })
+    };
+    let onpointermove = {
+        let (pressed_server, svg, send) = (pressed_server.clone(), svg.clone(), props.send.clone());
+        Callback::from(move |event: PointerEvent| {
+            let Some(pressed_server) = &mut *pressed_server.borrow_mut() else { return };
+            let at = place(&svg, &event);
+            if !pressed_server.drags && pressed_server.from.distance(at) > DRAG_THRESHOLD {
+                pressed_server.drags = true;
+                if let Some(svg) = svg.cast::<Element>() {
+                    let _ = svg.set_pointer_capture(event.pointer_id());
+                }
+            }
+            if pressed_server.drags {
+                send.emit(ask(Ask::Drag { server: pressed_server.server, at }));
+            }
+        })
+    };
+    let release = |last: Ask| {
+        let (pressed_server, dragged, send) =
+            (pressed_server.clone(), dragged.clone(), props.send.clone());
+        Callback::from(move |_: PointerEvent| {
+            let held = pressed_server.borrow_mut().take();
+            if held.is_some_and(|pressed_server| pressed_server.drags) {
+                *dragged.borrow_mut() = true;
+                send.emit(ask(last));
+            }
+        })
+    };
+    let onclick = {
+        let (dragged, svg, send) = (dragged.clone(), svg.clone(), props.send.clone());
+        Callback::from(move |event: MouseEvent| {
+            let block = pressed_block.take();
+            if std::mem::take(&mut *dragged.borrow_mut()) {
+                return;
+            }
+            send.emit(if let Some(server) = named(&event, "data-server") {
+                match block {
+                    Some(index) => Command::Tamper(TamperCommand::Begin(server, index)),
+                    None => Command::Select(Some(Selection::Server(server))),
+                }
+            } else if let Some(client) = named(&event, "data-client") {
+                Command::Pay(Some(client))
+            } else {
+                let pointer = event.dyn_ref::<PointerEvent>().map(PointerEvent::pointer_type);
+                let is_touch = pointer.is_some_and(|pointer| pointer == "touch");
+                let reach = if is_touch { TOUCH_HIT_RADIUS } else { HIT_RADIUS };
+                ask(Ask::Press { at: place(&svg, &event), reach })
+            });
+        })
+    };
+    let onkeydown = {
+        let send = props.send.clone();
+        Callback::from(move |event: KeyboardEvent| {
+            if let Some(command) = pressed(&event) {
+                event.prevent_default();
+                send.emit(command);
+            }
+        })
+    };
+    html! {
+        <>
+            <svg id={DIAGRAM_ID} ref={svg} role="group" aria-label="Diagram of the cluster" {onpointerdown} {onpointermove}
+                onpointerup={release(Ask::Drop)} onpointercancel={release(Ask::Keep)} {onclick} {onkeydown} />
+            if let Some(form) = &props.controls.form {
+                <PayCard key={form.client.number()} form={form.clone()} statement={props.controls.statement.clone()} send={props.send.clone()} />
+            }
+            if let Some(corner) = props.controls.drag_hint {
+                <p class="corner-hint" ~style={format!("left:{}px", whole(corner.x))}>{ "Drag servers " }<br />{ "apart to partition." }</p>
+            }
+            { legend::view(&props.controls, &props.send) }
+        </>
+    }
+}
+
+/// Renders the SVG element for the compared branch. It is inert, because actions apply only to the
+/// current branch.
+pub fn other_diagram() -> Html {
+    html! { <svg id={OTHER_DIAGRAM_ID} role="img" aria-label="Diagram of the other branch" inert=true /> }
+}
+
+/// Parses the attribute `name` of the event's target or its closest ancestor that has it.
+fn named<T: FromStr>(event: &web_sys::Event, name: &str) -> Option<T> {
+    let target = event.target()?.dyn_into::<Element>().ok()?;
+    let element = target.closest(&format!("[{name}]")).ok()??;
+    element.get_attribute(name)?.parse().ok()
+}
+
+/// Returns the block under the pointer, unless a finger is close enough to mean its server.
+fn block_at(event: &PointerEvent) -> Option<Index> {
+    let index = Index(named(event, "data-block")?);
+    let server = event.target_dyn_into::<Element>()?.closest("[data-server]").ok()??;
+    let shape = server.query_selector(".disc, .hex").ok()??.get_bounding_client_rect();
+    let near_shape = shape.top() - TOUCH_MARGIN..shape.bottom() + TOUCH_MARGIN;
+    let is_for_server =
+        event.pointer_type() == "touch" && near_shape.contains(&f64::from(event.client_y()));
+    (!is_for_server).then_some(index)
+}
+
+/// Returns the event's position in diagram coordinates.
+fn place(svg: &NodeRef, event: &MouseEvent) -> Point {
+    let Some(svg) = svg.cast::<Element>() else { return Point::default() };
+    let pane = svg.get_bounding_client_rect();
+    Point::new(f64::from(event.client_x()) - pane.left(), f64::from(event.client_y()) - pane.top())
+}
+
+/// Handles a key on a focused server or client. Enter and Space activate it, and arrows move the
+/// focus. Shift with Left or Right moves a server to the next group; with Up or Down it isolates
+/// the server.
+fn pressed(event: &KeyboardEvent) -> Option<Command> {
+    if event.ctrl_key() || event.meta_key() || event.alt_key() {
+        return None;
+    }
+    let key = event.key();
+    let server = named::<ServerId>(event, "data-server");
+    if key == "Enter" || key == " " {
+        let client = || Some(Command::Pay(Some(named::<ClientId>(event, "data-client")?)));
+        return server.map(|it| Command::Select(Some(Selection::Server(it)))).or_else(client);
+    }
+    let (forward, is_level) = match key.as_str() {
+        "ArrowRight" => (true, true),
+        "ArrowDown" => (true, false),
+        "ArrowLeft" => (false, true),
+        "ArrowUp" => (false, false),
+        _ => return None,
+    };
+    match (event.shift_key(), server) {
+        (true, Some(server)) if is_level => Some(Command::Stage(Ask::Move { server, forward })),
+        (true, Some(server)) => Some(Command::Stage(Ask::Part { server })),
+        (true, None) => None,
+        (false, _) => {
+            move_focus(event, forward);
+            event.prevent_default();
+            None
+        }
+    }
+}
+
+/// Moves the focus to the next or previous server or client, and makes that server the tab stop.
+fn move_focus(event: &KeyboardEvent, forward: bool) -> Option<()> {
+    let target = event.target()?.dyn_into::<Element>().ok()?;
+    let here = target.closest("[role=button]").ok()??;
+    let all = here.parent_element()?;
+    let next = if forward { here.next_element_sibling() } else { here.previous_element_sibling() };
+    let next =
+        next.or(if forward { all.first_element_child() } else { all.last_element_child() })?;
+    if here.has_attribute("data-server") {
+        let _ = here.set_attribute("tabindex", "-1");
+        let _ = next.set_attribute("tabindex", "0");
+    }
+    browser::focus_on(&next);
+    Some(())
+}

@@ -1,0 +1,320 @@
+//! Updates the diagram's SVG: diffs the static elements and redraws the moving ones.
+//!
+//! The painter owns everything inside the `svg` element. Each server and client keeps one element,
+//! so that it keeps the focus; its contents are patched when they change.
+//!
+//! Moving hundreds of elements per frame would be too slow. So all messages of one style share one
+//! path, and a frame writes about a dozen attributes however many messages are in flight.
+
+use crate::features::diagram::geometry::Point;
+use crate::features::diagram::motion::Dial;
+use crate::features::diagram::shapes::{Digits, Shapes, class};
+use crate::features::diagram::{ClusterDiagram, Motion, Placement, Sizes, draw};
+use crate::model::selection::Pane;
+use crate::text::decimal::tenths;
+use crate::trace::MessageId;
+use crate::widgets::markup::patch;
+use web_sys::{Document, Element};
+
+const SVG: &str = "http://www.w3.org/2000/svg";
+
+/// The tooltips of a server without and with a partition.
+const DRAG_AWAY: &str = "<title>Drag away from the others to partition the network</title>";
+const DRAG_BACK: &str = "<title>Drag into another group to join it</title>";
+
+/// Writes a diagram into the DOM.
+pub struct Painter {
+    /// The id of the `svg` element. The page may show two diagrams.
+    name: &'static str,
+    document: Option<Document>,
+    layers: Option<Layers>,
+    /// The markup last written to the background layer.
+    back: String,
+    servers: Vec<CachedElement>,
+    clients: Vec<CachedElement>,
+    clients_class: &'static str,
+    styles: Vec<PathStyle>,
+    shapes: Shapes,
+    pane: Pane,
+}
+
+/// The SVG's layers.
+struct Layers {
+    svg: Element,
+    back: Element,
+    motion: Element,
+    servers: Element,
+    clients: Element,
+    /// The ring around a selected message.
+    ring: Element,
+    terms: Element,
+    numbers: Element,
+}
+
+/// A server's or client's persistent element, with the values last written to it.
+#[derive(Default)]
+struct CachedElement {
+    element: Option<Element>,
+    class: String,
+    name: String,
+    inside: String,
+    place: String,
+    dial: Option<Element>,
+    /// The dial's dash array and dash offset.
+    dashes: (String, String),
+}
+
+/// The path element shared by all messages of one style.
+#[derive(Default)]
+struct PathStyle {
+    element: Option<Element>,
+    was_empty: bool,
+}
+
+impl Painter {
+    pub fn new(name: &'static str) -> Self {
+        Self {
+            name,
+            document: None,
+            layers: None,
+            back: String::new(),
+            servers: Vec::new(),
+            clients: Vec::new(),
+            clients_class: "",
+            styles: Vec::new(),
+            shapes: Shapes::default(),
+            pane: Pane::default(),
+        }
+    }
+
+    /// Whether the layers are still in the document. If not, looks the `svg` element up again and
+    /// resets the caches, so the caller must repaint.
+    pub fn find(&mut self) -> bool {
+        if self.layers.as_ref().is_some_and(|layers| layers.svg.is_connected()) {
+            return true;
+        }
+        let document = web_sys::window().and_then(|window| window.document());
+        self.layers = document.as_ref().and_then(|document| Layers::new(document, self.name));
+        self.document = document;
+        self.back.clear();
+        self.servers.clear();
+        self.clients.clear();
+        self.clients_class = "";
+        self.styles.clear();
+        self.styles.resize_with(self.shapes.paths.len(), PathStyle::default);
+        self.pane = Pane::new(0, 0);
+        false
+    }
+
+    /// Whether the `svg` element was found.
+    pub fn is_present(&self) -> bool {
+        self.layers.is_some()
+    }
+
+    /// Paints the static elements.
+    pub fn paint(&mut self, diagram: &ClusterDiagram, placements: &[Placement]) {
+        let (Some(document), Some(layers)) = (&self.document, &self.layers) else { return };
+        let pane = diagram.layout.needs.pane;
+        if self.pane != pane {
+            set(&layers.svg, "viewBox", &format!("0 0 {} {}", pane.width, pane.height));
+            self.pane = pane;
+        }
+        let back = draw::background(diagram, placements);
+        if self.back != back {
+            patch(&layers.back, &self.back, &back);
+            self.back = back;
+        }
+        let sizes = &diagram.layout.sizes;
+        let tooltip = match (diagram.servers.len(), diagram.layout.needs.groups.len()) {
+            (1, _) => "",
+            (_, 1) => DRAG_AWAY,
+            _ => DRAG_BACK,
+        };
+        resize(&mut self.servers, diagram.servers.len());
+        for (position, (mark, cached)) in diagram.servers.iter().zip(&mut self.servers).enumerate()
+        {
+            let Placement { spot, .. } = placements[position];
+            let class = draw::server_class(mark);
+            let id = mark.id.to_string();
+            cached.begin(document, &layers.servers, "data-server", &id, position == 0);
+            cached.write(
+                class,
+                mark.name(),
+                draw::server(mark, spot.up, Dial::Still, sizes) + tooltip,
+                spot.at,
+            );
+        }
+        if self.clients_class != draw::clients_class(diagram) {
+            self.clients_class = draw::clients_class(diagram);
+            set(&layers.clients, "class", self.clients_class);
+        }
+        resize(&mut self.clients, diagram.clients.len());
+        for (position, (mark, cached)) in diagram.clients.iter().zip(&mut self.clients).enumerate()
+        {
+            cached.begin(document, &layers.clients, "data-client", &mark.id.to_string(), true);
+            let cards = &diagram.layout.cards;
+            let (inside, at) = match &cards.places[position] {
+                Some(card) => (draw::client(mark, card, cards.lines), Point::new(card.x, card.y)),
+                None => (String::new(), Point::default()),
+            };
+            let hidden = if inside.is_empty() { " gone" } else { "" };
+            cached.write(draw::client_class(mark) + hidden, mark.name(), inside, at);
+        }
+    }
+
+    /// Paints the messages and timers, with a ring around the selected message.
+    pub fn paint_motion(
+        &mut self,
+        diagram: &ClusterDiagram,
+        placements: &[Placement],
+        motion: &Motion,
+        selected: Option<MessageId>,
+    ) {
+        let (Some(document), Some(layers)) = (&self.document, &self.layers) else { return };
+        let had_ring = !self.shapes.ring.is_empty();
+        self.shapes.draw(diagram, placements, motion, selected);
+        for (position, (style, path)) in self.styles.iter_mut().zip(&self.shapes.paths).enumerate()
+        {
+            style.write(path, document, &layers.motion, position);
+        }
+        if had_ring || !self.shapes.ring.is_empty() {
+            set(&layers.ring, "d", &self.shapes.ring);
+        }
+        write_numbers(&layers.terms, &self.shapes.terms, &diagram.layout.sizes);
+        write_numbers(&layers.numbers, &self.shapes.numbers, &diagram.layout.sizes);
+        for (cached, dial) in self.servers.iter_mut().zip(&motion.dials) {
+            cached.turn(*dial);
+        }
+    }
+}
+
+impl Layers {
+    fn new(document: &Document, name: &str) -> Option<Self> {
+        let svg = document.get_element_by_id(name)?;
+        svg.set_inner_html(
+            "<g/><g/><path class=\"focus-ring\"/><text class=\"m-blk-n\"/><text class=\"m-blk-n above\"/>\
+             <g role=\"group\" aria-label=\"Servers\"/><g role=\"region\" aria-label=\"Clients\"/>",
+        );
+        let layer = |position: u32| svg.children().item(position);
+        Some(Self {
+            back: layer(0)?,
+            motion: layer(1)?,
+            ring: layer(2)?,
+            terms: layer(3)?,
+            numbers: layer(4)?,
+            servers: layer(5)?,
+            clients: layer(6)?,
+            svg,
+        })
+    }
+}
+
+/// Resizes the list, removing surplus elements from the DOM.
+fn resize(all: &mut Vec<CachedElement>, count: usize) {
+    for cached in all.drain(count.min(all.len())..) {
+        if let Some(element) = cached.element {
+            element.remove();
+        }
+    }
+    all.resize_with(count, CachedElement::default);
+}
+
+fn set(element: &Element, name: &str, value: &str) {
+    let _ = element.set_attribute(name, value);
+}
+
+impl CachedElement {
+    /// Creates the element if it does not exist yet, with the attribute `data` set to `id`.
+    fn begin(&mut self, document: &Document, layer: &Element, data: &str, id: &str, stop: bool) {
+        if self.element.is_some() {
+            return;
+        }
+        let Ok(element) = document.create_element_ns(Some(SVG), "g") else { return };
+        set(&element, data, id);
+        set(&element, "role", "button");
+        set(&element, "tabindex", if stop { "0" } else { "-1" });
+        let _ = layer.append_child(&element);
+        self.element = Some(element);
+    }
+
+    fn write(&mut self, class: String, name: String, inside: String, at: Point) {
+        let Some(element) = &self.element else { return };
+        if self.class != class {
+            set(element, "class", &class);
+            self.class = class;
+        }
+        if self.name != name {
+            set(element, "aria-label", &name);
+            self.name = name;
+        }
+        if self.inside != inside {
+            patch(element, &self.inside, &inside);
+            self.inside = inside;
+            self.dial = element.query_selector(".arc, .hex-ring").ok().flatten();
+            self.dashes = Default::default();
+        }
+        let position = format!("translate({} {})", tenths(at.x), tenths(at.y));
+        if self.place != position {
+            set(element, "transform", &position);
+            self.place = position;
+        }
+    }
+
+    /// Updates the ring that shows the election timeout or mining.
+    fn turn(&mut self, dial: Dial) {
+        let Some(element) = &self.dial else { return };
+        let (dashes, offset) = dial.dashes(self.class.contains("leader"));
+        if self.dashes.0 != dashes {
+            set(element, "stroke-dasharray", &dashes);
+        }
+        if self.dashes.1 != offset {
+            set(element, "stroke-dashoffset", &offset);
+        }
+        self.dashes = (dashes, offset);
+    }
+}
+
+impl PathStyle {
+    /// Writes the path, unless it was and still is empty.
+    fn write(&mut self, path: &str, document: &Document, layer: &Element, position: usize) {
+        let is_empty = path.is_empty();
+        if is_empty && (self.was_empty || self.element.is_none()) {
+            return;
+        }
+        if self.element.is_none() {
+            // Insert in style order, so that messages are drawn above their trails.
+            let Ok(element) = document.create_element_ns(Some(SVG), "path") else { return };
+            set(&element, "class", &class(position));
+            set(&element, "data-look", &position.to_string());
+            let later = |other: &Element| {
+                let other =
+                    other.get_attribute("data-look").and_then(|it| it.parse::<usize>().ok());
+                other.is_some_and(|other| other > position)
+            };
+            let mut next = layer.first_element_child();
+            while let Some(other) = next.take_if(|other| !later(other)) {
+                next = other.next_element_sibling();
+            }
+            let next = next.as_ref().map(|next| next.as_ref());
+            let _ = layer.insert_before(&element, next);
+            self.element = Some(element);
+        }
+        if let Some(element) = &self.element {
+            set(element, "d", path);
+        }
+        self.was_empty = is_empty;
+    }
+}
+
+fn write_numbers(text: &Element, numbers: &Digits, sizes: &Sizes) {
+    if numbers.text.is_empty() && !text.has_child_nodes() {
+        return;
+    }
+    set(text, "x", &numbers.x);
+    set(text, "y", &numbers.y);
+    set(text, "font-size", &tenths(sizes.message_font()).to_string());
+    match text.first_child().filter(|_| !numbers.text.is_empty()) {
+        Some(node) => node.set_node_value(Some(&numbers.text)),
+        None => text.set_text_content(Some(&numbers.text)),
+    }
+}

@@ -1,0 +1,282 @@
+//! Renders the static part of the diagram as SVG markup, in pixels. The diagram's stylesheet
+//! supplies the colours.
+//!
+//! Servers and clients are drawn relative to their own origin, so their markup stays the same when
+//! they move.
+
+pub use super::client_card::{client, client_class};
+
+use super::backdrop::{Cut, cuts, outline};
+use super::captions::{baseline, blocks_box};
+use super::geometry::Point;
+use super::layout::Spot;
+use super::motion::{ASIDE, Dial};
+use super::sizes::{DISC, LEADER};
+use super::{
+    BlockMark, BlockState, Caption, ClusterDiagram, LinkMark, LinkState, Placement, ServerMark,
+    Sizes, Tone,
+};
+use crate::model::queries::{Condition, term_tint};
+use crate::text::decimal::{hundredths, tenths};
+use crate::text::markup::escaped;
+use crate::widgets::entry::{index_text, term_text};
+use std::fmt::Write as _;
+
+/// Appends formatted text to a `String`, which cannot fail.
+macro_rules! put {
+    ($text:expr, $($what:tt)*) => { let _ = write!($text, $($what)*); };
+}
+
+/// Returns the corners of a pointy-top hexagon.
+fn hexagon(radius: f64) -> String {
+    let (x, y) = (tenths(radius * 0.866), tenths(radius / 2.0));
+    let r = tenths(radius);
+    format!("0,-{r} {x},-{y} {x},{y} 0,{r} -{x},{y} -{x},-{y}")
+}
+
+/// Returns SVG path data through the points.
+fn path(places: &[Point]) -> String {
+    let mut text = String::new();
+    for (position, at) in places.iter().enumerate() {
+        put!(text, "{}{} {}", if position == 0 { 'M' } else { 'L' }, tenths(at.x), tenths(at.y));
+    }
+    text
+}
+
+fn line(class: &str, from: Point, to: Point) -> String {
+    format!("<path class=\"{class}\" d=\"{}\"/>", path(&[from, to]))
+}
+
+/// Draws the background layer: group backdrops, links, votes and partition lines.
+pub fn background(diagram: &ClusterDiagram, placements: &[Placement]) -> String {
+    let (sizes, layout) = (&diagram.layout.sizes, &diagram.layout);
+    let mut text = String::new();
+    let outlines: Vec<_> =
+        diagram.groups.iter().map(|it| outline(it, placements, layout)).collect();
+    let wide = tenths(2.0 * sizes.backdrop_padding());
+    for outline in &outlines {
+        put!(text, "<path class=\"backdrop\" stroke-width=\"{wide}\" d=\"{}Z\"/>", path(outline));
+    }
+    for (one, other) in diagram.wires() {
+        let is_dimmed = diagram.servers[one].is_dimmed || diagram.servers[other].is_dimmed;
+        let class = if is_dimmed { "wire faint" } else { "wire" };
+        text += &line(class, placements[one].spot.at, placements[other].spot.at);
+    }
+    for (voter, candidate) in &diagram.votes {
+        text += &line("tie", placements[*voter].spot.at, placements[*candidate].spot.at);
+    }
+    text.extend(diagram.links.iter().map(|mark| link(mark, placements, sizes)));
+    if outlines.len() > 1 {
+        text.extend(cuts(&outlines, layout).iter().map(|it| cut(it, sizes)));
+    }
+    text
+}
+
+/// Draws a faulty or selected link. A selected link shows both directions; otherwise each fault is
+/// drawn on the receiver's half.
+fn link(mark: &LinkMark, placements: &[Placement], sizes: &Sizes) -> String {
+    let ends = [placements[mark.ends.0].spot.at, placements[mark.ends.1].spot.at];
+    let length = ends[0].distance(ends[1]).max(1.0);
+    let rim = sizes.radius * 1.42 / length;
+    let mut text = String::new();
+    for (position, way) in mark.ways.into_iter().enumerate() {
+        let (from, to) = (ends[position], ends[1 - position]);
+        let (x, y) = ((to.x - from.x) / length, (to.y - from.y) / length);
+        let aside = if mark.is_selected { ASIDE } else { 0.0 };
+        let at = |part: f64| {
+            let at = from.towards(to, part);
+            Point::new(at.x - y * aside, at.y + x * aside)
+        };
+        let class = match way {
+            LinkState::Cut => "off",
+            LinkState::Own => "own",
+            LinkState::Open => "",
+        };
+        let (begin, end) = (at(if mark.is_selected { rim } else { 0.5 }), at(1.0 - rim));
+        if mark.is_selected || way == LinkState::Cut {
+            let head = |side: f64| {
+                Point::new(end.x - 12.0 * x + 6.0 * side * y, end.y - 12.0 * y - 6.0 * side * x)
+            };
+            text += &line(&format!("link-line {class}"), begin, end);
+            let head = path(&[head(1.0), end, head(-1.0)]);
+            put!(text, "<path class=\"link-arrow {class}\" d=\"{head}\"/>");
+        } else {
+            text += &line(&format!("wire {class}"), at(0.5), to);
+        }
+    }
+    text
+}
+
+fn cut(cut: &Cut, sizes: &Sizes) -> String {
+    let Cut { from, to, at } = cut;
+    let long = from.distance(*to).max(1.0);
+    let (cosine, sine) = ((to.x - from.x) / long, (to.y - from.y) / long);
+    let size = (sizes.radius / 38.0).clamp(0.6, 1.1);
+    let (x, y) = (hundredths(size * cosine), hundredths(size * sine));
+    let back = hundredths(-size * sine);
+    format!(
+        "{}<circle class=\"cut-mark\" cx=\"{cx}\" cy=\"{cy}\" r=\"{}\"/>\
+         <g class=\"snip-sign\" transform=\"matrix({x} {y} {back} {x} {cx} {cy}) translate(-9.5 -9)\">\
+         <circle cx=\"4.3\" cy=\"4.6\" r=\"2.5\"/><circle cx=\"4.3\" cy=\"13.4\" r=\"2.5\"/>\
+         <path d=\"M6.4 6.1 17 13.2M6.4 11.9 17 4.8\"/></g>",
+        line("gap", *from, *to),
+        tenths(17.0 * size),
+        cx = tenths(at.x),
+        cy = tenths(at.y),
+    )
+}
+
+fn words(caption: &Caption, y: f64, sizes: &Sizes) -> String {
+    let tone = match caption.tone {
+        Tone::Plain => "",
+        Tone::Open => " no",
+        Tone::Goal => " yours",
+        Tone::Broken => " bad",
+    };
+    text(&format!("role{tone}"), caption.aside, y, sizes.caption, &caption.words)
+}
+
+fn text(class: &str, x: f64, y: f64, size: f64, words: &str) -> String {
+    let (x, y, size, words) = (tenths(x), tenths(y), tenths(size), escaped(words));
+    format!(
+        "<text aria-hidden=\"true\" class=\"{class}\" x=\"{x}\" y=\"{y}\" font-size=\"{size}\">{words}</text>"
+    )
+}
+
+/// Returns the CSS classes of a server's element.
+pub fn server_class(mark: &ServerMark) -> String {
+    let role = match mark.condition {
+        Condition::Leader => "leader",
+        Condition::Unknown => "unknown",
+        it if !it.is_up() => "down",
+        _ => "follower",
+    };
+    let on = if mark.is_selected { " on" } else { "" };
+    format!(
+        "server {} {role}{on}{}",
+        term_tint(mark.term),
+        faint(mark.is_dimmed && !mark.is_selected)
+    )
+}
+
+pub(super) fn faint(is_dimmed: bool) -> &'static str {
+    if is_dimmed { " faint" } else { "" }
+}
+
+/// Returns the CSS classes of the layer that holds the client cards.
+pub fn clients_class(diagram: &ClusterDiagram) -> &'static str {
+    if diagram.layout.cards.is_narrow { "clients below" } else { "clients" }
+}
+
+/// Returns the offset from a server's centre to the line below its name.
+pub fn second_line(sizes: &Sizes) -> f64 {
+    // A small shape has its two lines higher and closer, where it is wider.
+    if sizes.radius < 31.0 { sizes.term * 1.02 } else { sizes.name * 0.1 + sizes.term * 1.25 }
+}
+
+/// Draws a server around the origin.
+pub fn server(mark: &ServerMark, up: bool, dial: Dial, sizes: &Sizes) -> String {
+    let r = sizes.radius;
+    let mut svg = String::new();
+    let hexagon_of = |class: &str, part: f64, thick: f64, more: &str| {
+        let (corners, thick) = (hexagon(r * part), tenths(r * thick));
+        format!("<polygon class=\"{class}\" stroke-width=\"{thick}\" points=\"{corners}\"{more}/>")
+    };
+    let length = " pathLength=\"100\"";
+    let (dashes, offset) = dial.dashes(mark.condition == Condition::Leader);
+    let dial = format!("{length} stroke-dasharray=\"{dashes}\" stroke-dashoffset=\"{offset}\"");
+    let circle = |class: &str, part: f64, thick: f64, more: &str| {
+        let (radius, thick) = (tenths(r * part), tenths(r * thick));
+        format!("<circle class=\"{class}\" r=\"{radius}\" stroke-width=\"{thick}\"{more}/>")
+    };
+    if let Some(reached) = mark.goal {
+        let part = if mark.condition == Condition::Leader { 1.58 } else { 1.42 };
+        svg += &hexagon_of(if reached { "goal won" } else { "goal" }, part, 0.08, "");
+    }
+    if mark.condition == Condition::Leader {
+        svg += &hexagon_of("hex-ring", LEADER, 0.1, &dial);
+        svg += &hexagon_of("hex", 1.03, 0.14, "");
+        svg += &hexagon_of("focus-ring", 1.49, 0.06, "");
+    } else {
+        svg += &circle("disc", 1.0, 0.05, "");
+        svg += &circle("ring", DISC, 0.13, "");
+        svg += &circle("arc", DISC, 0.13, &format!("{dial} transform=\"rotate(-90)\""));
+        let is_wide = mark.won.is_some() || mark.goal.is_some();
+        svg += &circle("focus-ring", if is_wide { 1.56 } else { 1.24 }, 0.06, "");
+    }
+    if let Some(won) = mark.won {
+        let got = format!("{length} stroke-dasharray=\"{} 200\"", tenths(100.0 * won));
+        svg += &hexagon_of("candidate-ring", 1.42, 0.06, "");
+        svg += &hexagon_of("candidate-ring got", 1.42, 0.13, &got);
+    }
+    let (name, term) = (sizes.name, sizes.term);
+    let y = if mark.note.is_some() { second_line(sizes) - 1.22 * term } else { 0.36 * name };
+    svg += &text("name", 0.0, y, name, &mark.label);
+    if let Some(note) = &mark.note {
+        svg += &text("term", 0.0, second_line(sizes), term, note);
+    }
+    let spot = Spot { at: Point::default(), up };
+    let blocks = blocks_box(spot, mark.shape(), sizes);
+    let step = sizes.block.0 + sizes.gap;
+    // Centre the row: a short chain has fewer blocks than slots.
+    let begin = (sizes.gap - step * mark.blocks.len() as f64) / 2.0;
+    for (position, mark) in mark.blocks.iter().enumerate() {
+        svg += &block(mark, begin + position as f64 * step, blocks.bottom() - sizes.block.1, sizes);
+    }
+    if let Some(caption) = &mark.caption {
+        svg += &words(caption, baseline(&blocks, up, sizes), sizes);
+    }
+    if mark.differs {
+        let y = if up { -0.86 } else { 0.86 };
+        svg += &difference_badge(Point::new(r * 0.86, r * y));
+    }
+    svg
+}
+
+fn block(mark: &BlockMark, x: f64, y: f64, sizes: &Sizes) -> String {
+    let (width, height) = sizes.block;
+    let state = match mark.state {
+        BlockState::Final => "",
+        BlockState::Compacted => " kept",
+        BlockState::Open => " p",
+        BlockState::Missing => " e",
+        BlockState::Mining => " m",
+        BlockState::Tampered => " tampered",
+    };
+    let stored = match mark.state {
+        BlockState::Missing | BlockState::Mining => String::new(),
+        _ => format!(" data-block=\"{}\"", mark.height),
+    };
+    let selected = if mark.is_selected { " sel" } else { "" };
+    let broken = if mark.is_broken { " x" } else { "" };
+    let mut svg = format!(
+        "<g class=\"{}\"{stored}><rect class=\"blk{state}{selected}{broken}\" x=\"{}\" y=\"{}\" \
+         width=\"{}\" height=\"{}\" rx=\"{}\"/>",
+        term_tint(mark.term),
+        tenths(x),
+        tenths(y),
+        tenths(width),
+        tenths(height),
+        tenths(height * 0.2),
+    );
+    let (middle, size) = (x + width / 2.0, sizes.number);
+    let inside = y + height / 2.0 + size * 0.36;
+    if sizes.shows_terms {
+        svg += &index_text(mark.height, middle, y - 0.3 * size, size, mark.is_selected);
+        if matches!(mark.state, BlockState::Final | BlockState::Open | BlockState::Tampered) {
+            svg += &term_text(mark.term, middle, inside, size);
+        }
+    } else if mark.state != BlockState::Missing {
+        svg += &text("blk-n", middle, inside, size, &mark.height.to_string());
+    }
+    svg + "</g>"
+}
+
+/// Draws the "≠" badge that marks a difference from the compared branch.
+pub(super) fn difference_badge(at: Point) -> String {
+    let (x, y) = (tenths(at.x), tenths(at.y));
+    format!(
+        "<g class=\"unlike\" transform=\"translate({x} {y})\"><circle r=\"11\"/>\
+         <path d=\"M-4.5-2.2h9m-9 4.4h9M2.6-5.5l-5.2 11\"/></g>"
+    )
+}

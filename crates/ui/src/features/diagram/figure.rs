@@ -1,0 +1,178 @@
+//! Renders the whole diagram as one SVG string, optionally with a legend and a caption below it.
+//!
+//! The markup relies on the page's stylesheet for colours. Code that saves it as a file must inline
+//! them.
+
+use super::controls::{Sign, signs};
+use super::geometry::Point;
+use super::motion::MarkKind;
+use super::shapes::{Shapes, class};
+use super::text_width::width;
+use super::{ClusterDiagram, Emphasis, Motion, draw};
+use crate::model::queries::{most_advanced, term_tint};
+use crate::model::selection::{Pane, ViewState};
+use crate::sim::Simulation;
+use crate::text::decimal::tenths;
+use crate::text::markup::escaped;
+use std::fmt::Write as _;
+
+/// The legend's font size, line height, and gap between entries.
+const LEGEND_FONT: f64 = 13.0;
+const LEGEND_LINE: f64 = 24.0;
+const LEGEND_GAP: f64 = 24.0;
+
+/// The caption's font size and line height.
+const CAPTION: f64 = 17.0;
+const CAPTION_LINE: f64 = 24.0;
+
+/// Margin between text and the figure's edges.
+const EDGE: f64 = 24.0;
+
+/// Options for rendering a figure.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Figure {
+    pub look: ViewState,
+    pub emphasis: Emphasis,
+    pub has_key: bool,
+    /// No caption is drawn if this is empty.
+    pub caption: String,
+}
+
+/// Appends formatted text to a `String`, which cannot fail.
+macro_rules! put {
+    ($text:expr, $($what:tt)*) => { let _ = write!($text, $($what)*); };
+}
+
+impl Figure {
+    /// Renders the simulation's current moment.
+    pub fn svg(&self, simulation: &Simulation) -> String {
+        let (width_px, height_px) = (self.look.pane.width, self.look.pane.height);
+        let (middle, room) = (f64::from(width_px) / 2.0, f64::from(width_px) - 2.0 * EDGE);
+        let words = self.caption.split_whitespace().map(|word| (word, width(word, CAPTION)));
+        let caption = lines(words, width(" ", CAPTION), room);
+        let (mut diagram, mut motion) = self.diagram(simulation, 0.0);
+        let signs =
+            if self.has_key { signs(simulation.world(), &diagram, &motion) } else { Vec::new() };
+        let key = lines(signs.iter().map(|sign| (*sign, sign_width(*sign))), LEGEND_GAP, room);
+        let below = key.len() as f64 * LEGEND_LINE + caption.len() as f64 * CAPTION_LINE;
+        if below > 0.0 {
+            (diagram, motion) = self.diagram(simulation, below + EDGE / 2.0);
+        }
+        let mut svg = format!(
+            "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width_px} {height_px}\">{}",
+            inside(&diagram, &motion)
+        );
+        let mut y = f64::from(height_px) - below - EDGE / 2.0 + LEGEND_LINE / 2.0;
+        let tint = term_tint(most_advanced(simulation.world()).map_or(1, |it| it.raft().term().0));
+        for line in &key {
+            put!(svg, "<g class=\"legend-list {tint}\">{}</g>", legend_line(line, middle, y));
+            y += LEGEND_LINE;
+        }
+        for line in &caption {
+            let line: Vec<&str> = line.iter().map(|(word, _)| *word).collect();
+            put!(
+                svg,
+                "<text class=\"role\" x=\"{}\" y=\"{}\" font-size=\"{CAPTION}\">{}</text>",
+                tenths(middle),
+                tenths(y + 0.35 * CAPTION),
+                escaped(&line.join(" "))
+            );
+            y += CAPTION_LINE;
+        }
+        svg + "</svg>"
+    }
+
+    /// Builds the diagram and its messages, leaving `below` pixels free at the bottom. Crosses for
+    /// lost messages are omitted, because they only make sense in an animation.
+    fn diagram(&self, simulation: &Simulation, below: f64) -> (ClusterDiagram, Motion) {
+        let pane = self.look.pane;
+        let pane = Pane { height: pane.height.saturating_sub(below as u32), ..pane };
+        let view_state = ViewState { pane, ..self.look };
+        let diagram = ClusterDiagram::of(simulation, &view_state, &self.emphasis, None);
+        let mut motion = Motion::of(simulation, &diagram);
+        motion.marks.retain(|mark| mark.kind != MarkKind::Lost);
+        (diagram, motion)
+    }
+}
+
+/// Renders all layers, in the same order as on the page.
+pub fn inside(diagram: &ClusterDiagram, motion: &Motion) -> String {
+    let (placements, sizes) = (diagram.placements(), &diagram.layout.sizes);
+    let mut shapes = Shapes::default();
+    shapes.draw(diagram, &placements, motion, None);
+    let mut svg = draw::background(diagram, &placements);
+    for (position, path) in shapes.paths.iter().enumerate().filter(|(_, path)| !path.is_empty()) {
+        put!(svg, "<path class=\"{}\" d=\"{path}\"/>", class(position));
+    }
+    for (class, digits) in [("m-blk-n", &shapes.terms), ("m-blk-n above", &shapes.numbers)] {
+        let (x, y, size) = (&digits.x, &digits.y, tenths(sizes.message_font()));
+        if !digits.text.is_empty() {
+            put!(
+                svg,
+                "<text class=\"{class}\" x=\"{x}\" y=\"{y}\" font-size=\"{size}\">{}</text>",
+                digits.text
+            );
+        }
+    }
+    let group = |class: String, at: Point, inside: String| {
+        format!(
+            "<g class=\"{class}\" transform=\"translate({} {})\">{inside}</g>",
+            tenths(at.x),
+            tenths(at.y)
+        )
+    };
+    for ((mark, placement), dial) in diagram.servers.iter().zip(&placements).zip(&motion.dials) {
+        let server = draw::server(mark, placement.spot.up, *dial, sizes);
+        svg += &group(draw::server_class(mark), placement.spot.at, server);
+    }
+    let cards = &diagram.layout.cards;
+    put!(svg, "<g class=\"{}\">", draw::clients_class(diagram));
+    for (mark, card) in diagram.clients.iter().zip(&cards.places) {
+        if let Some(card) = card {
+            let client = draw::client(mark, card, cards.lines);
+            svg += &group(draw::client_class(mark), Point::new(card.x, card.y), client);
+        }
+    }
+    svg + "</g>"
+}
+
+fn sign_width(sign: Sign) -> f64 {
+    20.0 + width(&sign.words(), LEGEND_FONT)
+}
+
+/// Wraps items of the given widths into lines.
+fn lines<T>(things: impl Iterator<Item = (T, f64)>, gap: f64, room: f64) -> Vec<Vec<(T, f64)>> {
+    let mut lines: Vec<Vec<(T, f64)>> = Vec::new();
+    let mut left = 0.0;
+    for (thing, width_px) in things {
+        if lines.is_empty() || width_px > left {
+            lines.push(Vec::new());
+            left = room;
+        }
+        left -= width_px + gap;
+        lines.last_mut().expect("a line was just pushed").push((thing, width_px));
+    }
+    lines
+}
+
+/// Renders one centred line of the legend.
+fn legend_line(line: &[(Sign, f64)], middle: f64, y: f64) -> String {
+    let whole: f64 =
+        line.iter().map(|(_, width_px)| width_px + LEGEND_GAP).sum::<f64>() - LEGEND_GAP;
+    let mut x = middle - whole / 2.0;
+    let mut svg = String::new();
+    for (sign, width_px) in line {
+        put!(
+            svg,
+            "<g transform=\"translate({} {})\">{}</g><text class=\"means\" x=\"{}\" y=\"{}\" font-size=\"{LEGEND_FONT}\">{}</text>",
+            tenths(x),
+            tenths(y - 7.0),
+            sign.drawing(),
+            tenths(x + 20.0),
+            tenths(y + 0.35 * LEGEND_FONT),
+            escaped(&sign.words())
+        );
+        x += width_px + LEGEND_GAP;
+    }
+    svg
+}

@@ -1,0 +1,206 @@
+//! The cluster diagram: servers, clients, and the messages between them.
+//!
+//! The diagram is three values that change at different rates. A [`Layout`] changes with the pane
+//! size, the membership and the partition. A [`ClusterDiagram`] changes when something happens,
+//! such as a new role, vote, block or cut link. A [`Motion`] changes with every frame. All three
+//! are plain values, built from a world and tested natively. [`draw`] and [`shapes`] turn them
+//! into SVG text. On the page, a painter patches the DOM with whatever changed; a [`figure`] is
+//! the whole diagram as one SVG string, for export or a preview.
+//!
+//! A server's shape shows its role: a disc is a follower, a black hexagon is the leader, and a
+//! dashed amber hexagon is a candidate, whose outline fills in with each vote. Beside each server
+//! are its last blocks, at the same indexes for all servers, so that gaps stand out. Servers that
+//! can reach each other share a shaded backdrop, and partitioned groups move apart.
+//!
+//! Client cards are part of the SVG, so that exports have them too. Only the open card, with its
+//! form and its statement, is HTML.
+
+mod backdrop;
+mod bank;
+mod blocks;
+mod captions;
+mod cards;
+mod client_card;
+#[cfg(target_arch = "wasm32")]
+pub mod component;
+pub mod controls;
+pub mod draw;
+pub mod figure;
+mod layout;
+pub mod motion;
+mod placement;
+mod regroup;
+pub mod shapes;
+mod sizes;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+mod text_width;
+mod view_model;
+
+pub use crate::model::selection::Emphasis;
+pub use crate::widgets::geometry;
+pub use layout::{Layout, LayoutInput};
+pub use motion::Motion;
+pub use placement::Placement;
+pub use regroup::{Destination, move_server};
+pub use sizes::Sizes;
+
+use crate::base::{ClientId, Index, ServerId};
+use crate::features::clients::Line;
+use crate::model::queries::Condition;
+
+/// The static part of the diagram: everything except messages and timers.
+///
+/// Servers and clients are referred to by their position in `servers` and `clients`.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ClusterDiagram {
+    pub layout: Layout,
+    pub servers: Vec<ServerMark>,
+    pub clients: Vec<ClientMark>,
+    /// Groups of servers that can reach each other. There is one group unless the network is
+    /// partitioned.
+    pub groups: Vec<Vec<usize>>,
+    /// Faulty links within a group, and the selected link.
+    pub links: Vec<LinkMark>,
+    /// Votes that candidates have received, as (voter, candidate).
+    pub votes: Vec<(usize, usize)>,
+}
+
+/// The state of the page that affects a live diagram, but not an exported one.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct PageContext {
+    /// Whether the sidebar is a sheet below the diagram.
+    pub is_phone: bool,
+    /// The block that is being tampered with, which stays in view.
+    pub tampering: Option<Index>,
+}
+
+/// A server as it is drawn.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ServerMark {
+    pub id: ServerId,
+    /// The display name.
+    pub label: String,
+    pub condition: Condition,
+    pub term: u64,
+    /// Its commit index.
+    pub commit: u64,
+    /// The line below its name: its term, its vote or a fault.
+    pub note: Option<String>,
+    pub caption: Option<Caption>,
+    /// A candidate's progress towards a majority, from 0 to 1.
+    pub won: Option<f64>,
+    pub blocks: Vec<BlockMark>,
+    pub is_selected: bool,
+    /// Whether the spotlight is on other servers.
+    pub is_dimmed: bool,
+    /// Whether its role differs in the branch that this one is compared with.
+    pub differs: bool,
+    /// Set if a challenge wants this server to lead; true once it does.
+    pub goal: Option<bool>,
+}
+
+impl ServerMark {
+    /// Returns its accessible name: `Server S1, leader, term 3, commit 7`.
+    pub fn name(&self) -> String {
+        let Self { label, condition, term, commit, .. } = self;
+        format!("Server {label}, {condition}, term {term}, commit {commit}")
+    }
+}
+
+/// A short text beside a server.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Caption {
+    pub words: String,
+    pub tone: Tone,
+    /// Horizontal offset that keeps the caption inside the pane.
+    pub aside: f64,
+}
+
+/// The colour of a caption.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Tone {
+    #[default]
+    Plain,
+    /// Something is undecided or missing.
+    Open,
+    /// The goal of a challenge.
+    Goal,
+    /// A proved lie, or a tampered copy.
+    Broken,
+}
+
+/// A block of a server's log.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct BlockMark {
+    pub height: u64,
+    pub term: u64,
+    pub state: BlockState,
+    pub is_selected: bool,
+    /// Whether the block is marked as faulty: a server reports it committed although another block
+    /// was committed at that index, or a lying leader signed two versions of it.
+    pub is_broken: bool,
+}
+
+/// The state of a block in one server's log.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum BlockState {
+    /// Committed.
+    Final,
+    /// Committed, and replaced by a snapshot.
+    Compacted,
+    /// Not committed, or another block is committed at its index.
+    Open,
+    /// The server does not have it.
+    Missing,
+    /// The server is mining it.
+    Mining,
+    /// The user has changed it or its parent in this server's copy.
+    Tampered,
+}
+
+/// A client as it is drawn.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ClientMark {
+    pub id: ClientId,
+    /// Its committed balance, if any server knows it.
+    pub balance: Option<u64>,
+    /// Its balance once the leader's pending blocks commit, if that differs.
+    pub soon: Option<u64>,
+    /// Its balance on the originally committed chain, if the servers have diverged from that chain.
+    pub was: Option<u64>,
+    /// The lines below its balance, the most important first.
+    pub lines: Vec<Line>,
+    pub is_selected: bool,
+    /// Whether the spotlight is on others.
+    pub is_dimmed: bool,
+    pub differs: bool,
+}
+
+impl ClientMark {
+    /// Returns its accessible name: `Alice, 90, pending: 10 to Bob, paid 10 to Bob`.
+    pub fn name(&self) -> String {
+        let balance = self.balance.map_or("balance unknown".to_owned(), |it| it.to_string());
+        let name = format!("{}, {balance}", self.id);
+        self.lines.iter().fold(name, |name, line| format!("{name}, {line}"))
+    }
+}
+
+/// A link, drawn once for both directions.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct LinkMark {
+    /// Positions of its two servers.
+    pub ends: (usize, usize),
+    /// The direction from the first server to the second, then the reverse.
+    pub ways: [LinkState; 2],
+    pub is_selected: bool,
+}
+
+/// The state of one direction of a link.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LinkState {
+    Open,
+    /// The link has its own delay or loss setting.
+    Own,
+    Cut,
+}

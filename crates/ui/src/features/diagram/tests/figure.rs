@@ -1,0 +1,148 @@
+//! Tests the diagram as a standalone SVG: exported slides, the projector, and the placeholder shown
+//! while the page loads.
+
+use super::overlap::overlaps;
+use super::*;
+use crate::features::diagram::figure::Figure;
+use crate::features::share::{SHAPES, ShareOptions};
+
+/// Extracts every text of an SVG with its font size.
+pub fn texts(svg: &str) -> Vec<(String, f64)> {
+    let texts = svg.split("<text").skip(1).map(|text| {
+        let size = text.split("font-size=\"").nth(1).and_then(|it| it.split('"').next());
+        let words = text.split('>').nth(1).and_then(|it| it.split('<').next());
+        let size = size.and_then(|size| size.parse().ok()).expect("each has a size");
+        (words.unwrap_or_default().to_owned(), size)
+    });
+    texts.collect()
+}
+
+#[test]
+fn slide_text_is_large_enough() {
+    let mut simulation = simulation(5, 42);
+    run_ms(&mut simulation, 2_000);
+    simulation
+        .act(Action::Isolate { server: leader_of(&simulation) })
+        .expect("the action is accepted");
+    run_ms(&mut simulation, 600);
+    let caption = "Two servers lead, but only one of them can commit a payment, since only one has a majority.";
+    for (shape, is) in SHAPES.iter().enumerate() {
+        let options =
+            ShareOptions { shape, has_key: true, has_caption: true, ..Default::default() };
+        let figure = options.figure(caption);
+        let svg = figure.svg(&simulation);
+        let pane = figure.look.pane;
+        let scale = f64::from(is.width) / f64::from(pane.width);
+        for (text, size) in texts(&svg) {
+            assert!(size * scale >= 25.0, "“{text}” has {} pixels in {}", size * scale, is.name);
+        }
+        let labels: Vec<String> = texts(&svg).into_iter().map(|(text, _)| text).collect();
+        assert!(labels.iter().any(|text| text == "election timeout"), "{labels:?}");
+        assert!(caption.ends_with(labels.last().expect("there is text")), "{labels:?}");
+    }
+}
+
+#[test]
+fn nothing_overlaps_on_a_projector() {
+    for seed in 1..20 {
+        let mut simulation = simulation(3 + 2 * (seed % 3) as u8, seed);
+        run_ms(&mut simulation, 1_500 + 37 * seed);
+        if seed % 2 == 0 {
+            let server = server(1 + (seed % 3) as u8);
+            simulation.act(Action::Isolate { server }).expect("the action is accepted");
+            run_ms(&mut simulation, 500);
+        }
+        for (width, height) in [(1920, 1080), (1920, 800), (1280, 720), (1080, 1080)] {
+            let view_state = ViewState {
+                pane: Pane::new(width, height).for_projector(),
+                ..ViewState::default()
+            };
+            let diagram = ClusterDiagram::of(&simulation, &view_state, &Emphasis::default(), None);
+            assert!(diagram.layout.fits, "no room: {:?}", diagram.layout.needs);
+            assert_eq!(
+                overlaps(&diagram),
+                Vec::<String>::new(),
+                "seed {seed}, {width} by {height}"
+            );
+        }
+    }
+}
+
+#[test]
+fn clients_can_be_left_out() {
+    let mut simulation = simulation(5, 42);
+    run_ms(&mut simulation, 2_000);
+    let emphasis = Emphasis { is_without_clients: true, ..Emphasis::default() };
+    let svg = Figure { emphasis, ..Figure::default() }.svg(&simulation);
+    assert!(!svg.contains("Alice") && svg.contains("S5"));
+}
+
+#[test]
+fn placeholder_svgs_match_a_new_bank() {
+    let mut bank = simulation(5, 42);
+    // The page skips most of the time before the first election.
+    run_ms(&mut bank, 282);
+    let still = |width, height| {
+        let view_state = ViewState { pane: Pane::new(width, height), ..ViewState::default() };
+        Figure { look: view_state, ..Figure::default() }.svg(&bank) + "\n"
+    };
+    expect_test::expect_file!["../../../../../../www/icons/still.svg"].assert_eq(&still(944, 448));
+    expect_test::expect_file!["../../../../../../www/icons/still-narrow.svg"]
+        .assert_eq(&still(390, 422));
+}
+
+#[test]
+fn the_spotlight_dims_other_servers_and_clients() {
+    use crate::base::{ClientId, Endpoint};
+    let mut simulation = simulation(3, 42);
+    run_ms(&mut simulation, 2_000);
+    let dimmed = |diagram: ClusterDiagram| {
+        let servers = diagram.servers.iter().filter(|it| it.is_dimmed).map(|it| it.id.to_string());
+        let clients = diagram.clients.iter().filter(|it| it.is_dimmed).map(|it| it.id.to_string());
+        servers.chain(clients).collect::<Vec<_>>().join(" ")
+    };
+    let lit = vec![Endpoint::Server(server(1)), Endpoint::Client(ClientId::new(2).expect("Bob"))];
+    let emphasis = Emphasis { lit, ..Emphasis::default() };
+    assert_eq!(dimmed(diagram(&simulation)), "");
+    assert_eq!(
+        dimmed(ClusterDiagram::of(&simulation, &ViewState::default(), &emphasis, None)),
+        "S2 S3 Alice Carol"
+    );
+
+    step_until(&mut simulation, |it| {
+        it.world().in_flight().any(|(_, it)| it.to == Endpoint::Server(server(3)))
+    });
+    let (message, _) = simulation.world().in_flight().last().expect("one is in flight");
+    let view_state =
+        ViewState { selection: Some(Selection::Message(message)), ..ViewState::default() };
+    assert_eq!(
+        dimmed(ClusterDiagram::of(&simulation, &view_state, &emphasis, None)),
+        "S1 Alice Bob Carol"
+    );
+}
+
+#[test]
+fn blocks_show_their_index_and_in_a_raft_lesson_their_term() {
+    let mut simulation = simulation(3, 42);
+    run_ms(&mut simulation, 2_000);
+    crate::testing::act(&mut simulation, "Alice: transfer Bob 1");
+    step_until(&mut simulation, |it| {
+        Motion::of(it, &diagram(it)).marks.iter().any(|it| it.number == 2)
+    });
+    let labels = texts(&Figure::default().svg(&simulation));
+    assert_eq!(labels[0].0, "22", "two copies are in flight");
+    let count = |label: &str| labels.iter().filter(|(text, _)| text == label).count();
+    assert_eq!((count("1"), count("2"), count("t")), (3, 1, 0), "only the leader has block 2");
+
+    let emphasis = Emphasis { is_about_raft: true, ..Emphasis::default() };
+    let svg = Figure { emphasis, ..Figure::default() }.svg(&simulation);
+    // All three have block 1, and the leader block 2.
+    assert_eq!(svg.matches("t<tspan>1</tspan>").count(), 4);
+    let labels: Vec<String> = texts(&svg).into_iter().map(|(text, _)| text).collect();
+    assert_eq!(
+        labels.iter().filter(|it| *it == "2").count(),
+        3,
+        "a missing block has its index too"
+    );
+    assert_eq!(labels[..2], ["t1t1", "22"], "two copies are in flight");
+}

@@ -1,0 +1,130 @@
+//! The Yew components of the inspector: the sidebar panel, and the compact forms used during a
+//! lesson.
+
+mod forms;
+mod paper;
+mod sections;
+
+use super::Inspector;
+use crate::features::workspace::component::request::summary;
+use crate::model::command::Command;
+use crate::widgets::close_button;
+use crate::widgets::press::press;
+use forms::{DirectionForm, TricksView};
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub inspector: Rc<Inspector>,
+    pub send: Callback<Command>,
+}
+
+/// The full inspector panel.
+#[component]
+pub fn InspectorView(props: &Props) -> Html {
+    let Props { inspector, send } = props;
+    // On a phone, further actions, the paper's fields and the disk are collapsed until requested.
+    let wants = use_state_eq(|| (false, false, false));
+    let want = |next: (bool, bool, bool)| {
+        let wants = wants.clone();
+        Callback::from(move |_: MouseEvent| wants.set(next))
+    };
+    let (all, names, disk) = *wants;
+    use_effect_with(disk, |is_wanted| {
+        if *is_wanted {
+            sections::show_saved_state();
+        }
+    });
+    let ask = inspector.ask.clone().map(|question| press(send, Command::Why(Some(question))));
+    let class = classes!(
+        "inspect",
+        all.then_some("all"),
+        names.then_some("names-too"),
+        disk.then_some("files-too")
+    );
+    html! {
+        <section {class} aria-label="Inspector">
+            { title(inspector, send) }
+            <h1 class="headline">
+                { &inspector.say }
+                if let Some(onclick) = ask {
+                    { " " }<button type="button" class="why" {onclick}>{ "Why?" }</button>
+                }
+            </h1>
+            <>{ for inspector.request.iter().map(summary) }</>
+            { sections::facts(inspector, send) }
+            { sections::logs(inspector, send) }
+            { sections::contrast(inspector) }
+            { sections::copies(inspector) }
+            { sections::causes(inspector, send) }
+            if let Some(next) = &inspector.next {
+                <h2>{ "What happens next" }</h2>
+                <p class="next">{ next }</p>
+            }
+            <>{ for inspector.directions.iter().map(|way| html! {
+                <DirectionForm key={format!("{} {}", way.from, way.to)} way={*way} {send} />
+            }) }</>
+            { sections::buttons(inspector, send) }
+            if !inspector.tricks.is_empty() {
+                <TricksView name={inspector.name.clone()} choices={inspector.tricks.clone()} {send} />
+            }
+            { sections::latency(inspector) }
+            { sections::chain(inspector, send) }
+            if let Some(it) = &inspector.paper {
+                { paper::section(it, inspector.chain.is_none(), send) }
+            }
+            { sections::requests(inspector, send) }
+            if let Some((server, files)) = &inspector.disk {
+                { sections::disk(*server, inspector.saved.as_ref(), files, send) }
+                <p class="footer narrow">
+                    if !all {
+                        <button type="button" class="why" onclick={want((true, names, disk))}>{ "More you can do" }</button>
+                    }
+                    if !names {
+                        <button type="button" class="why" onclick={want((all, true, disk))}>{ "In the paper" }</button>
+                    }
+                    if !disk {
+                        <button type="button" class="why" onclick={want((all, names, true))}>{ "See its disk" }</button>
+                    }
+                </p>
+            }
+        </section>
+    }
+}
+
+fn title(inspector: &Inspector, send: &Callback<Command>) -> Html {
+    let close = close_button(press(send, Command::Select(None)));
+    html! { <p class="overline"><b>{ inspector.kind }</b>{ &inspector.name }{ close }</p> }
+}
+
+/// Renders a message during a lesson: its explanation and its fields as the Raft paper names them.
+pub fn in_lesson(inspector: &Inspector, send: &Callback<Command>) -> Html {
+    html! {
+        <section class="inspect brief" aria-label="Inspector">
+            { title(inspector, send) }
+            <h1 class="headline">{ &inspector.say }</h1>
+            if let Some(it) = &inspector.paper {
+                { paper::section(it, true, send) }
+            }
+        </section>
+    }
+}
+
+/// Renders the small card used during a lesson: the name and the facts, without an explanation.
+pub fn facts_card(inspector: &Inspector, send: &Callback<Command>) -> Html {
+    if inspector.needs_sidebar() {
+        return Html::default();
+    }
+    html! {
+        <section class="inspect facts-card" aria-label="Inspector">
+            { title(inspector, send) }
+            <>{ for inspector.request.iter().map(summary) }</>
+            { sections::facts(inspector, send) }
+            { sections::copies(inspector) }
+            if let Some(it) = &inspector.paper {
+                <details class="in-paper"><summary>{ "In the paper" }</summary>{ paper::tables(it, true) }</details>
+            }
+        </section>
+    }
+}

@@ -1,0 +1,271 @@
+//! The inspector: a sidebar panel with details of the selected object, or the answer to a "Why?"
+//! question.
+//!
+//! Its sections always come in the same order: an explanation in one or two sentences, facts,
+//! actions, history, and what happens next. One [`Inspector`] type serves for servers, links,
+//! messages, clients, blocks, payments and answers; each fills in the sections that apply. During a
+//! lesson, a small card shows only the name and the facts, but a message still opens in the
+//! sidebar.
+//!
+//! Every [`ActionButton`] has been checked against the world, so it can be performed now.
+
+#[cfg(target_arch = "wasm32")]
+pub mod component;
+pub mod json;
+pub mod paper;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod paper_tests;
+pub mod saved_state;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod stuck_tests;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+mod view_model;
+
+#[cfg(target_arch = "wasm32")]
+pub use component::{InspectorView, facts_card, in_lesson};
+
+pub use crate::model::queries::isolation::rejoin;
+pub use crate::model::queries::membership::remove_member;
+
+use crate::bank::RequestId;
+use crate::base::{Endpoint, ServerId};
+use crate::channel::LinkSettings;
+use crate::model::command::Command;
+use crate::model::workspace::requests::RequestSummary;
+use crate::sim::Action;
+use crate::why::{Leg, Question};
+use std::sync::Arc;
+
+/// The view model of the inspector. Sections that do not apply are empty.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Inspector {
+    /// The kind of object: `Server`, `Block`.
+    pub kind: &'static str,
+    /// The object's name: `S2`.
+    pub name: String,
+    /// The explanation, in one or two sentences.
+    pub say: String,
+    /// The question behind the "Why?" button.
+    pub ask: Option<Question>,
+    /// The request that this is about, with its status.
+    pub request: Option<RequestSummary>,
+    pub facts: Vec<Fact>,
+    /// A side-by-side comparison of two conflicting blocks.
+    pub contrast: Option<Contrast>,
+    /// Always `None`, and kept for earlier callers: [`tamper`](super::tamper) has the form.
+    pub edit: Option<Edit>,
+    pub copies: Option<Copies>,
+    /// The events that led here, earliest first.
+    pub causes: Vec<Cause>,
+    /// A prediction of what happens next.
+    pub next: Option<String>,
+    /// The action buttons.
+    pub deeds: Vec<ActionButton>,
+    /// The lies that a server can be made to tell.
+    pub tricks: Vec<TrickChoice>,
+    /// A request's latency, by stage.
+    pub way: Vec<Leg>,
+    pub directions: Vec<Direction>,
+    pub chain: Option<Chain>,
+    pub paper: Option<paper::InPaper>,
+    pub disk: Option<(ServerId, Vec<File>)>,
+    pub saved: Option<saved_state::SavedState>,
+    /// The links that open a log in the workspace.
+    pub logs: Vec<ActionButton>,
+    /// A client's requests, the newest first.
+    pub requests: Vec<Item>,
+}
+
+/// A link to a trace event.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Moment {
+    pub event: u64,
+    /// Its time in seconds: `2.418`.
+    pub when: String,
+}
+
+/// A labelled value, optionally with the moment since which it holds.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Fact {
+    pub what: &'static str,
+    pub at: Option<Moment>,
+    pub value: String,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Contrast {
+    pub names: [String; 2],
+    pub rows: Vec<(&'static str, [String; 2])>,
+}
+
+/// The form for tampering with a block, as release 0.1.1 described it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Edit {
+    pub payments: Vec<EditedPayment>,
+    /// The checks that the edited block fails, one sentence each.
+    pub broken: Vec<String>,
+    /// The cost of hiding the edit by mining again.
+    pub hiding: Option<String>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct EditedPayment {
+    /// `Bob pays Carol`.
+    pub words: String,
+    pub typed: String,
+    pub was: u64,
+    pub problem: Option<String>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Copies {
+    pub height: u64,
+    pub term: u64,
+    pub servers: Vec<(ServerId, bool)>,
+    /// The number of copies and the number needed: `2 of 5, needs 3`.
+    pub count: String,
+    pub is_enough: bool,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Cause {
+    pub at: Option<Moment>,
+    pub text: String,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct ActionButton {
+    /// The visible label: `Crash`.
+    pub words: String,
+    /// The accessible name, which adds the target if the label lacks it: `Crash S2`.
+    pub name: String,
+    pub key: Option<&'static str>,
+    /// The commands to send, in order.
+    pub does: Vec<Command>,
+    /// Whether this is the primary button. At most one is.
+    pub is_best: bool,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct TrickChoice {
+    pub name: &'static str,
+    pub about: &'static str,
+    /// Whether the server currently tells this lie.
+    pub is_told: bool,
+    pub does: Vec<Command>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Direction {
+    pub from: Endpoint,
+    pub to: Endpoint,
+    pub is_cut: bool,
+    /// Whether a partition separates the two ends, so that restoring the link alone would change
+    /// nothing.
+    pub is_apart: bool,
+    pub settings: LinkSettings,
+    /// Whether restoring this direction is the primary action.
+    pub is_best: bool,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Chain {
+    pub server: ServerId,
+    pub blocks: Vec<Cell>,
+    /// The index of the block before the first one shown, if there is one.
+    pub earlier: Option<u64>,
+    /// Whether the newest block is among those shown.
+    pub is_newest: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Cell {
+    pub height: u64,
+    pub term: u64,
+    pub state: CellState,
+    pub is_selected: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum CellState {
+    Committed,
+    Pending,
+    /// The leader has the block, but this server does not.
+    Missing,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct File {
+    pub name: String,
+    /// `28 bytes`, `4.3 KB`.
+    pub size: String,
+    pub texts: Vec<Arc<str>>,
+}
+
+/// A row in a client's list of requests.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Item {
+    pub id: RequestId,
+    /// `Pay Bob 10`.
+    pub what: String,
+    /// The request's status: `committed in block 8`.
+    pub stands: String,
+    /// The status as a CSS class: `pending`, `done` or `refused`.
+    pub state: &'static str,
+}
+
+impl Inspector {
+    /// Whether this needs the sidebar even during a lesson, because it does not fit a card.
+    pub fn needs_sidebar(&self) -> bool {
+        self.kind == "Message"
+    }
+
+    /// Removes the actions that `allows` rejects.
+    pub fn allowed(mut self, allows: impl Fn(&[Action]) -> bool) -> Self {
+        let action = |command: &Command| match command {
+            Command::Act(action) => Some(action.clone()),
+            _ => None,
+        };
+        self.deeds
+            .retain(|button| allows(&button.does.iter().filter_map(action).collect::<Vec<_>>()));
+        if let Some((server, _)) = self.disk
+            && !allows(&[Action::Lie { server, trick: None }])
+        {
+            self.tricks.clear();
+        }
+        self.directions.retain(|Direction { from, to, is_cut, .. }| {
+            let (from, to) = (*from, *to);
+            allows(&[if *is_cut { Action::Mend { from, to } } else { Action::Cut { from, to } }])
+        });
+        self
+    }
+
+    /// Creates an inspector with only a title and an explanation.
+    fn only(kind: &'static str, name: impl Into<String>, explanation: impl Into<String>) -> Self {
+        Self { kind, name: name.into(), say: explanation.into(), ..Self::default() }
+    }
+}
+
+impl ActionButton {
+    fn act(words: impl Into<String>, actions: Vec<Action>) -> Self {
+        Self::show(words, actions.into_iter().map(Command::Act).collect())
+    }
+
+    fn show(words: impl Into<String>, commands: Vec<Command>) -> Self {
+        let words = words.into();
+        Self { name: words.clone(), words, key: None, does: commands, is_best: false }
+    }
+
+    fn named(self, name: impl Into<String>) -> Self {
+        Self { name: name.into(), ..self }
+    }
+
+    fn with_key(self, key: &'static str) -> Self {
+        Self { key: Some(key), ..self }
+    }
+
+    fn best(self) -> Self {
+        Self { is_best: true, ..self }
+    }
+}

@@ -1,0 +1,142 @@
+//! Tests the inspector on a payment that is stuck at a leader without a majority: it must name the
+//! cause throughout, and offer an action that ends it.
+
+use super::Inspector;
+use crate::bank::RequestId;
+use crate::base::ServerId;
+use crate::client::{RequestState, Status};
+use crate::model::command::Command;
+use crate::model::queries::{can_talk, leader_id, voters_reached, votes_needed};
+use crate::model::selection::{Selection, UiState, ViewState};
+use crate::server::Packet;
+use crate::sim::{Config, Simulation, World};
+use crate::testing::{act, new_simulation, run_ms};
+use crate::why::holds;
+
+const STEP_MS: u64 = 5;
+
+#[test]
+fn the_cause_is_named_all_the_time_while_a_payment_is_stuck() {
+    for (seed, followers) in (0..12).flat_map(|seed| [(seed, 0), (seed, 1)]) {
+        let mut simulation = new_simulation(Config::default(), seed);
+        run_ms(&mut simulation, 1_000);
+        while leader_id(simulation.world()).is_none() {
+            run_ms(&mut simulation, STEP_MS);
+        }
+        let leader = leader_id(simulation.world()).expect("somebody leads");
+        let request = pay_in_minority(&mut simulation, leader, followers);
+        let mut stuck_ms = 0;
+        while is_pending(simulation.world(), request) {
+            if is_stuck(simulation.world(), request) {
+                stuck_ms += STEP_MS;
+                let now = simulation.world().now();
+                let at = format!("seed {seed}, {leader} with {followers}, at {now}");
+                check_inspector(&simulation, request, leader, &at);
+            }
+            run_ms(&mut simulation, STEP_MS);
+        }
+        assert!(stuck_ms >= 300, "seed {seed}: it was stuck for {stuck_ms} ms alone");
+    }
+}
+
+/// Partitions the leader off with `followers` others, and sends Alice's payment to it.
+fn pay_in_minority(simulation: &mut Simulation, leader: ServerId, followers: usize) -> RequestId {
+    let others = simulation.world().nodes().map(|(id, _)| id).filter(|id| *id != leader);
+    let others: Vec<String> = others.map(|id| id.to_string()).collect();
+    let (with, without) = others.split_at(followers);
+    act(simulation, &format!("partition {leader} {} | {}", with.join(" "), without.join(" ")));
+    act(simulation, &format!("Alice: transfer Bob 10 via {leader}"));
+    let alice = simulation.world().clients().next().expect("Alice");
+    alice.requests().last().expect("she has asked").request.id
+}
+
+fn state(world: &World, id: RequestId) -> &RequestState {
+    let requests = world.client(id.client).expect("the client is there").requests();
+    requests.into_iter().find(|state| state.request.id == id).expect("it is still recorded")
+}
+
+fn is_pending(world: &World, id: RequestId) -> bool {
+    state(world, id).status == Status::Pending
+}
+
+/// Whether a request is neither in flight nor held by a server that could commit it.
+fn is_stuck(world: &World, id: RequestId) -> bool {
+    let in_flight = world.in_flight().any(|(_, flight)| match &*flight.packet {
+        Packet::Request(request) | Packet::Relay { request, .. } => request.id == id,
+        Packet::Reply(reply, _) => reply.id == id,
+        Packet::Raft(..) => false,
+    });
+    let able = world.nodes().filter_map(|(_, node)| node.server());
+    let mut able = able.filter(|server| voters_reached(world, server.id()) >= votes_needed(world));
+    let is_held = able.any(|server| {
+        let mined = server.mining().map(|it| &it.candidate().body().transactions);
+        let mines = mined.is_some_and(|all| all.iter().any(|one| one.id == id));
+        let logged = server.raft().log().iter().any(|(_, block)| holds(block, id));
+        mines || logged || server.mempool().iter().any(|request| request.id == id)
+    });
+    !in_flight && !is_held
+}
+
+fn check_inspector(simulation: &Simulation, request: RequestId, leader: ServerId, at: &str) {
+    let world = simulation.world();
+    let view_state =
+        ViewState { selection: Some(Selection::Request(request)), ..ViewState::default() };
+    let watch = UiState { look: view_state, ..UiState::default() };
+    let inspector = Inspector::of(simulation, &watch, &|_| None).expect("it was selected");
+    // A retry may reach another server of the leader's group.
+    let is_first = state(world, request).attempts == 1;
+    let group = world.nodes().map(|(id, _)| id);
+    let mut group = group.filter(|id| *id == leader || (!is_first && can_talk(world, leader, *id)));
+    let names = |id| {
+        inspector.say.starts_with(&format!("Alice’s payment is stuck because {id} can reach "))
+    };
+    assert!(group.any(names), "{at}: {inspector:#?}");
+    let cut = inspector
+        .causes
+        .iter()
+        .any(|cause| cause.text.contains("cut off") || cause.text.contains("partitioned"));
+    assert!(cut, "{at}: {inspector:#?}");
+    assert!(inspector.next.is_some_and(|next| next.contains("asks again")), "{at}");
+
+    // The primary action must unblock the payment.
+    let best = inspector.deeds.iter().find(|button| button.is_best).expect("something can be done");
+    let mut after = simulation.clone();
+    for command in &best.does {
+        let Command::Act(action) = command else { panic!("{at}: '{}' does nothing", best.name) };
+        after.act(action.clone()).expect("what is offered can be done");
+    }
+    run_ms(&mut after, 3_000);
+    assert!(!is_pending(after.world(), request), "{at}: '{}' does not help", best.name);
+}
+
+#[test]
+fn a_block_that_may_still_win_gets_a_conditional_prediction() {
+    use crate::testing::sample_random_run;
+    let mut seen = [0, 0];
+    for seed in 0..30 {
+        sample_random_run(seed, 13, |simulation| {
+            let world = simulation.world();
+            let Some(leader) = crate::model::queries::leader(world) else { return };
+            for server in world.nodes().filter_map(|(_, node)| node.server()) {
+                let index = server.raft().last_index();
+                if leader.block_at(index).is_none_or(|theirs| theirs == server.tip()) {
+                    continue;
+                }
+                let mut watch = crate::model::selection::UiState::default();
+                watch.look.selection =
+                    Some(crate::model::selection::Selection::Block(server.id(), index));
+                let inspector =
+                    super::Inspector::of(simulation, &watch, &|_| None).expect("it is selected");
+                let may = inspector.say.contains(" may drop");
+                assert_eq!(
+                    inspector.next.expect("the leader has another").starts_with("If "),
+                    may,
+                    "{}",
+                    inspector.say
+                );
+                seen[usize::from(may)] += 1;
+            }
+        });
+    }
+    assert!(seen.iter().all(|count| *count > 0), "{seen:?}");
+}

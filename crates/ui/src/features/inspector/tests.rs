@@ -1,0 +1,257 @@
+//! Inspects every object and asks every question at random moments of random runs. Each statement
+//! must be true, each offered action must be accepted, and each linked moment must exist.
+
+use super::{Inspector, Moment};
+use crate::bank::RequestId;
+use crate::base::random::stream;
+use crate::base::{ClientId, Index, Rules, ServerId, Set};
+use crate::check::Property;
+use crate::client::Status;
+use crate::model::command::Command;
+use crate::model::queries::{leader, members, votes_needed};
+use crate::model::selection::{Selection, UiState, ViewState};
+use crate::raft::Role;
+use crate::sim::{Action, Simulation, World, swarm};
+use crate::text::prose::number;
+use crate::text::time::format_exact;
+use crate::trace::{EventId, MessageId, Trace};
+use crate::why::Question;
+use rand::RngExt;
+
+/// Number of runs, and approximate number of moments per run.
+const RUNS: u64 = 20;
+const MOMENTS: u64 = 12;
+
+/// Maximum number of words per sentence.
+const WORDS: usize = 20;
+
+#[test]
+fn statements_are_true_and_offered_actions_are_accepted() {
+    let mut kinds = Set::new();
+    for seed in 0..RUNS {
+        let run = swarm::sample(seed, Rules::ALL_ON);
+        let pace = (run.steps / MOMENTS).max(1);
+        let mut rng = stream(seed, "selections");
+        let mut replay = run.replay().expect("a run that was made can be replayed");
+        loop {
+            let is_over =
+                replay.advance(rng.random_range(1..=2 * pace)).expect("the replay advances");
+            let simulation = replay.simulation();
+            let mut tried = Vec::new();
+            for watch in everything(simulation.world()) {
+                let inspector =
+                    Inspector::of(simulation, &watch, &|_| None).expect("it was selected");
+                kinds.insert(inspector.kind);
+                let wrong = wrong(simulation, &watch, &inspector, &mut tried);
+                let now = simulation.world().now();
+                let asked = (watch.look.selection, watch.why);
+                assert_eq!(wrong, None, "seed {seed}, at {now}, {asked:?}: {inspector:#?}");
+            }
+            if is_over {
+                break;
+            }
+        }
+    }
+    let all = [
+        "Server",
+        "Link",
+        "Message",
+        "Client",
+        "Payment",
+        "Balance check",
+        "Block",
+        "Invariant",
+        "Why?",
+    ];
+    assert_eq!(kinds, all.into());
+}
+
+/// Lists every possible selection and question, plus some that refer to nothing.
+fn everything(world: &World) -> Vec<UiState> {
+    let servers: Vec<ServerId> = ServerId::first(world.config().servers + 1).collect();
+    let last = world.nodes().filter_map(|(_, node)| node.server());
+    let last = last.map(|server| server.raft().last_index().0).max().unwrap_or(0);
+    let mut selections: Vec<Selection> = vec![Selection::Message(MessageId(1))];
+    selections.extend(Property::ALL.map(Selection::Promise));
+    for one in &servers {
+        selections.push(Selection::Server(*one));
+        selections.extend(servers.iter().map(|other| Selection::link(*one, *other)));
+        let indexes = last.saturating_sub(2)..=last + 1;
+        selections.extend(indexes.map(|index| Selection::Block(*one, Index(index))));
+    }
+    selections.extend(world.in_flight().step_by(3).map(|(id, _)| Selection::Message(id)));
+    let newest = world.in_flight().last().map_or(0, |(id, _)| id.0);
+    selections
+        .extend((newest.saturating_sub(12)..newest + 2).map(MessageId).map(Selection::Message));
+    for client in ClientId::first(world.config().clients + 1) {
+        selections.push(Selection::Client(client));
+        let requests = world.client(client).map(|it| it.requests()).unwrap_or_default();
+        let ids = requests.into_iter().rev().take(4).map(|state| state.request.id);
+        selections.extend(ids.chain([RequestId { client, seq: 999 }]).map(Selection::Request));
+    }
+    let select = |selection| UiState {
+        look: ViewState { selection: Some(selection), ..ViewState::default() },
+        ..UiState::default()
+    };
+    let mut questions = vec![Question::NoLeader];
+    questions.extend(servers.iter().map(|id| Question::Server(*id)));
+    let voter = |id: &ServerId| Question::Vote { voter: *id, candidate: servers[0] };
+    questions.extend(servers.iter().map(voter));
+    questions.extend(servers.iter().map(|id| Question::Block { server: *id, height: Index(last) }));
+    let ask = |question| UiState { why: Some(question), ..UiState::default() };
+    selections.into_iter().map(select).chain(questions.into_iter().map(ask)).collect()
+}
+
+fn wrong(
+    simulation: &Simulation,
+    watch: &UiState,
+    inspector: &Inspector,
+    tried: &mut Vec<Vec<Action>>,
+) -> Option<String> {
+    let (world, trace) = (simulation.world(), simulation.trace());
+    malformed_sentence(&inspector.say)
+        .or_else(|| inspector.next.as_deref().and_then(malformed_sentence))
+        .or_else(|| moments(inspector).find_map(|moment| dead_link(trace, moment)))
+        .or_else(|| refused(world, inspector, tried))
+        .or_else(|| contradicts_itself(inspector))
+        .or_else(|| match watch.look.selection? {
+            Selection::Server(id) => untrue_of_server(world, id, &inspector.say),
+            Selection::Request(id) => untrue_of_request(world, id, inspector),
+            _ => None,
+        })
+}
+
+/// Checks that a leader's explanation and its history count the same votes.
+fn contradicts_itself(inspector: &Inspector) -> Option<String> {
+    let mut won = inspector.causes.iter().filter_map(|it| it.text.split_once("with the votes of "));
+    let (_, why) = inspector.say.split_once(" leads because ")?;
+    // A second sentence may name votes that had not arrived.
+    let votes = won.next()?.1.split('.').next()?.matches('S').count();
+    let is_true = match why.split_once(" voted for it. With its own vote") {
+        Some((others, _)) => others.matches('S').count() + 1 == votes,
+        None => why.starts_with("a majority") || why.contains(&number(votes)),
+    };
+    (!is_true).then(|| format!("{votes} votes"))
+}
+
+/// Checks that a text consists of short, complete sentences.
+fn malformed_sentence(text: &str) -> Option<String> {
+    let sentences = text.split_inclusive(". ");
+    let long = sentences.into_iter().find(|it| it.split_whitespace().count() > WORDS);
+    let is_whole =
+        text.ends_with('.') && text.starts_with(|first: char| first.is_ascii_uppercase());
+    match long {
+        Some(long) => Some(format!("too long: {long}")),
+        None => (!is_whole).then(|| format!("no sentence: {text}")),
+    }
+}
+
+fn moments(inspector: &Inspector) -> impl Iterator<Item = &Moment> {
+    let facts = inspector.facts.iter().filter_map(|fact| fact.at.as_ref());
+    facts.chain(inspector.causes.iter().filter_map(|cause| cause.at.as_ref()))
+}
+
+fn dead_link(trace: &Trace, moment: &Moment) -> Option<String> {
+    let event = trace.get(EventId(moment.event));
+    let is_true = event.is_some_and(|event| format_exact(event.at).starts_with(&moment.when));
+    (!is_true).then(|| format!("{moment:?} leads nowhere"))
+}
+
+/// Performs each offered action on a copy of the world, and reports any that fails.
+fn refused(world: &World, inspector: &Inspector, tried: &mut Vec<Vec<Action>>) -> Option<String> {
+    let best = inspector.deeds.iter().filter(|button| button.is_best).count();
+    let best = best + inspector.directions.iter().filter(|direction| direction.is_best).count();
+    if best > 1 {
+        return Some(format!("{best} buttons are primary"));
+    }
+    for button in &inspector.deeds {
+        let actions = button.does.iter().filter_map(|command| match command {
+            Command::Act(action) => Some(action.clone()),
+            _ => None,
+        });
+        let actions: Vec<Action> = actions.collect();
+        if button.does.is_empty() {
+            return Some(format!("'{}' does nothing", button.name));
+        }
+        if tried.contains(&actions) {
+            continue;
+        }
+        let mut after = world.clone();
+        let done = actions.iter().try_for_each(|action| after.act(action.clone()));
+        if let Err(error) = done {
+            return Some(format!("'{}' is refused: {error}", button.name));
+        }
+        tried.push(actions);
+    }
+    None
+}
+
+/// Checks the explanation of a server against the world.
+fn untrue_of_server(world: &World, id: ServerId, explanation: &str) -> Option<String> {
+    let name = id.to_string();
+    let Some(node) = world.node(id) else {
+        return (!explanation.contains("There is no")).then(|| "it is not there".to_owned());
+    };
+    let clause = |words: &str| explanation.contains(&format!("{name} {words}"));
+    let Some(server) = node.server() else {
+        let is_told = clause("crashed") || clause("stopped") || clause("was shut down");
+        let is_told =
+            is_told || (world.repair_stage(id).is_some() && explanation.contains(" repair"));
+        return (!is_told).then(|| "it is down".to_owned());
+    };
+    if node.is_paused() {
+        return (!clause("is paused")).then(|| "it is paused".to_owned());
+    }
+    let raft = server.raft();
+    if clause("has lost blocks") || clause("has other blocks") {
+        return (!raft.is_abstaining()).then(|| "it votes".to_owned());
+    }
+    if clause("must catch up") || clause("has caught up") {
+        return world.repair_stage(id).is_none().then(|| "it is not being repaired".to_owned());
+    }
+    let is_newest = leader(world).is_some_and(|leader| leader.id() == id);
+    let is_true = match raft.role() {
+        Role::Leader if !is_newest => clause("still thinks that it leads"),
+        Role::Leader => clause("leads") && majority_is_true(world, explanation),
+        Role::Candidate => {
+            let votes = raft.votes().values().filter(|granted| **granted).count();
+            let votes = if votes == 0 { "none yet".into() } else { number(votes) };
+            clause("asks for votes") && explanation.contains(&format!("It has {votes},"))
+        }
+        Role::PreCandidate => explanation.contains("if it could win"),
+        Role::Follower => match raft.leader() {
+            _ if !raft.membership().contains(id) => clause("is not a member"),
+            Some(leader) => explanation.contains(&leader.to_string()),
+            None => !clause("follows") && !clause("leads"),
+        },
+    };
+    (!is_true).then(|| format!("{:?} in term {}", raft.role(), raft.term()))
+}
+
+/// Checks that `that made three of five` names a majority of the actual voters.
+fn majority_is_true(world: &World, explanation: &str) -> bool {
+    let Some((_, share)) = explanation.split_once("that made ") else { return true };
+    let share = share.trim_end_matches('.');
+    let members = members(world);
+    let voters = members.voters().len();
+    let is_named = |votes| share == format!("{} of {}", number(votes), number(voters));
+    !members.is_joint() && (votes_needed(world)..=9).any(is_named)
+}
+
+fn untrue_of_request(world: &World, id: RequestId, inspector: &Inspector) -> Option<String> {
+    let requests = world.client(id.client)?.requests();
+    let state = requests.into_iter().find(|state| state.request.id == id)?;
+    let waits = state.status == Status::Pending;
+    if inspector.next.is_some() && !waits {
+        return Some("it is answered, and nothing comes next".to_owned());
+    }
+    let copies = inspector.copies.as_ref()?;
+    let members = members(world);
+    let sets = [members.voters(), members.outgoing()].into_iter().filter(|set| !set.is_empty());
+    let shares = sets.map(|set| {
+        let have = copies.servers.iter().filter(|(id, has)| *has && set.contains(id)).count();
+        format!("{have} of {}, needs {}", set.len(), set.len() / 2 + 1)
+    });
+    let clause = shares.collect::<Vec<_>>().join("; old members ");
+    (copies.count != clause).then(|| format!("the copies are {clause}"))
+}

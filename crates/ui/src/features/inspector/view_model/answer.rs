@@ -1,0 +1,102 @@
+//! Builds the inspector for the answer to a "Why?" question.
+
+use super::payment::remedies;
+use super::{block, moment, payment, server};
+use crate::base::{ServerId, shared_sort};
+use crate::features::inspector::{Cause, Inspector};
+use crate::model::queries::{leader, members, voters_up};
+use crate::sim::{Simulation, World};
+use crate::text::prose::{number, quorum_size};
+use crate::trace::Trace;
+use crate::view::Tally;
+use crate::why::{self, Claim, Question, Reason};
+use raftbank_text::{list_or_nobody, plural};
+
+/// Maximum depth of nested reasons, and maximum number of reasons shown.
+const DEPTH: usize = 2;
+const CAUSES_MAX: usize = 8;
+
+pub fn of(simulation: &Simulation, question: &Question) -> Inspector {
+    let (world, trace) = (simulation.world(), simulation.trace());
+    if let Question::Request(id) = question {
+        return payment::of(simulation, *id);
+    }
+    let answer = why::answer(world, trace, question);
+    let (name, explanation) = match question {
+        Question::NoLeader => {
+            let led = leader(world).map(|leader| server::sentence(simulation, leader.id()));
+            ("the leader".to_owned(), led.unwrap_or_else(|| nobody_leads(world)))
+        }
+        Question::Server(id) => (id.to_string(), server::sentence(simulation, *id)),
+        Question::Block { server, height: index } => {
+            let explanation = block::explain(simulation, *server, *index, &answer.claim);
+            (format!("block {index} of {server}"), explanation)
+        }
+        Question::Vote { voter, candidate } => {
+            (format!("{voter}'s vote"), vote(*voter, *candidate, &answer.claim))
+        }
+        Question::Hash(prefix) => (format!("block {prefix}…"), answer.headline.clone()),
+        Question::Request(id) => (id.to_string(), String::new()),
+    };
+    let mut causes = Vec::new();
+    answer.reasons.iter().for_each(|reason| add_causes(reason, trace, DEPTH, &mut causes));
+    causes.truncate(CAUSES_MAX);
+    // Reasons about the present go after past events.
+    shared_sort::sort_by_key(&mut causes, |cause| {
+        cause.at.as_ref().map_or(u64::MAX, |at| at.event)
+    });
+    let buttons = remedies(&answer).collect();
+    Inspector {
+        causes,
+        deeds: buttons,
+        way: answer.path,
+        ..Inspector::only("Why?", name, explanation)
+    }
+}
+
+fn add_causes(reason: &Reason, trace: &Trace, depth: usize, causes: &mut Vec<Cause>) {
+    let at = reason.moments.last().and_then(|last| moment(trace, *last));
+    causes.push(Cause { at, text: reason.text.clone() });
+    if depth > 1 {
+        reason.because.iter().for_each(|inner| add_causes(inner, trace, depth - 1, causes));
+    }
+}
+
+fn vote(voter: ServerId, candidate: ServerId, claim: &Claim) -> String {
+    match claim {
+        Claim::Voted { .. } => format!("{voter} voted for {candidate}."),
+        _ => format!("{voter} has not voted for {candidate}."),
+    }
+}
+
+fn nobody_leads(world: &World) -> String {
+    let (up, members, view) = (voters_up(world), members(world), world.view());
+    if view.sound_voters().is_some_and(|sound| !sound.is_quorum()) {
+        return "Nobody leads because too many disks are damaged.".to_owned();
+    }
+    if let abstaining @ [_, ..] = &view.blocking_abstainers()[..] {
+        return format!(
+            "Nobody leads because {} lost blocks, and no candidate can get enough votes.",
+            list_or_nobody(abstaining)
+        );
+    }
+    if !Tally::of(&members, |id| world.server(id).is_some()).is_quorum() {
+        let (are, needed) = (plural(up.len(), "is", "are"), quorum_size(&members));
+        let up = number(up.len());
+        return format!(
+            "Nobody leads because only {up} of the servers {are} up. It takes {needed}."
+        );
+    }
+    if view.connected_voters().is_empty() {
+        return "Nobody leads because no server can reach a majority.".to_owned();
+    }
+    let candidates = up.iter().filter(|server| !server.raft().votes().is_empty());
+    let candidates: Vec<ServerId> = candidates.map(|server| server.id()).collect();
+    match candidates.as_slice() {
+        [] => "Nobody leads yet. The first server to time out starts an election.".to_owned(),
+        [one] => format!("Nobody leads yet. {one} asks the others for votes."),
+        several => {
+            format!("Nobody leads yet, because {} ask for votes at once.", list_or_nobody(several))
+        }
+    }
+}

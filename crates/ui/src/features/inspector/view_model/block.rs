@@ -1,0 +1,250 @@
+//! Builds the inspector for a block in a server's chain: whether it is committed, and a comparison
+//! with the leader's block if that differs.
+
+use super::payment::{copies_of, receipt, remedies};
+use super::request_history::mined;
+use super::{Moment, fact, server, since};
+use crate::bank::RequestId;
+use crate::base::{Index, Rule, ServerId};
+use crate::chain::Block;
+use crate::features::inspector::{ActionButton, Contrast, Fact, Inspector};
+use crate::model::command::Command;
+use crate::model::queries::logs::{Held, Log};
+use crate::model::queries::{block_copies, can_talk, leader, refusals};
+use crate::model::selection::UiState;
+use crate::model::tamper::TamperCommand;
+use crate::model::workspace::{Tab, WorkspaceCommand};
+use crate::server::Server;
+use crate::sim::{Simulation, World};
+use crate::text::prose::more_copies;
+use crate::why::{self, Claim, Question, will_or_may};
+
+pub fn of(simulation: &Simulation, id: ServerId, index: Index, watch: &UiState) -> Inspector {
+    let (world, trace) = (simulation.world(), simulation.trace());
+    let question = Question::Block { server: id, height: index };
+    let answer = why::answer(world, trace, &question);
+    let log = world.node(id).map(|node| Log::of(id, node));
+    let (genesis, name) = (&world.setup().genesis, format!("{index} of {id}"));
+    let held = log.as_ref().map(|log| log.at(index, genesis, None));
+    if let Some(Held::Damaged(why)) = held {
+        let explanation = format!("{id}'s disk holds no block {index} that can be read.");
+        let facts = vec![fact("Problem", why)];
+        return Inspector { facts, ..Inspector::only("Block", name, explanation) };
+    }
+    let block = held.and_then(Held::block);
+    let leading = leader(world).filter(|leader| leader.id() != id);
+    let other = leading.and_then(|leader| Some((leader.id(), leader.block_at(index)?)));
+    let other = other.filter(|(_, other)| block.as_ref().is_some_and(|own| own != *other));
+    let contrast = block
+        .as_ref()
+        .zip(other)
+        .map(|(own, (leader, theirs))| contrast(simulation, [(id, own), (leader, theirs)]));
+    let is_committed = matches!(answer.claim, Claim::Committed { .. });
+    let shows = |tab: Tab| watch.look.workspace && watch.dock.open.shown().contains(&tab);
+    let is_listed = shows(Tab::Chain) || shows(Tab::Ledger);
+    let own = block.as_ref().zip(log.as_ref());
+    let own =
+        own.map(|(block, log)| buttons(world, block, log, shows(Tab::Chain))).unwrap_or_default();
+    let explanation = explain(simulation, id, index, &answer.claim);
+    let is_empty = block.as_ref().is_some_and(|block| block.body().transactions.is_empty());
+    let invitation = is_empty.then(|| {
+        "This block has no payment to tamper with. Make a payment, and press its block.".to_owned()
+    });
+
+    Inspector {
+        ask: Some(question),
+        facts: match &block {
+            Some(block) if contrast.is_none() => facts(simulation, block, is_committed),
+            _ => Vec::new(),
+        },
+        copies: block
+            .as_ref()
+            .filter(|_| !is_committed && contrast.is_none())
+            .map(|block| copies_of(simulation, block)),
+        next: block
+            .filter(|_| contrast.is_some())
+            .zip(leading)
+            .map(|(block, leader)| next(world, id, &block, leader))
+            .or(invitation),
+        contrast,
+        deeds: remedies(&answer).chain(own).collect(),
+        chain: server::chain(simulation, id, watch.blocks_to, Some(index)).filter(|_| !is_listed),
+        ..Inspector::only("Block", name, explanation)
+    }
+}
+
+/// Returns the actions for a block of this log.
+fn buttons(world: &World, block: &Block, log: &Log, is_in_chain: bool) -> Vec<ActionButton> {
+    let open = Command::Dock(WorkspaceCommand::Open(Tab::Chain));
+    let open = (!is_in_chain).then(|| ActionButton::show("Open it in Chain", vec![open]));
+    let can_change = !block.body().transactions.is_empty() && block.height() > log.base;
+    let begin = Command::Tamper(TamperCommand::Begin(log.id, block.height()));
+    let change = can_change.then(|| ActionButton::show("Tamper with it", vec![begin]));
+    let receipts = block.body().transactions.iter().filter_map(|it| receipt(world, it.id));
+    open.into_iter().chain(change).chain(receipts).collect()
+}
+
+pub fn explain(simulation: &Simulation, id: ServerId, index: Index, claim: &Claim) -> String {
+    let counts_own_term = simulation.world().config().rules.is_on(Rule::CommitCurrentTerm);
+    match claim {
+        Claim::Committed { hash: None, .. } => {
+            format!("Block {index} is committed. {id} keeps a snapshot in its place.")
+        }
+        Claim::Committed { .. } if index == Index::ZERO => {
+            "Block 0 holds the opening balances. Every server begins with it.".to_owned()
+        }
+        Claim::Committed { .. } if !counts_own_term => {
+            format!(
+                "Block {index} is committed: a leader counted its copies. The rule about terms is switched off."
+            )
+        }
+        Claim::Committed { .. } => {
+            format!(
+                "Block {index} is committed: a leader copied it, or a later block, to a majority during that block's term."
+            )
+        }
+        Claim::Mining { .. } => format!("{id} is still mining block {index}."),
+        Claim::Dropped { .. } => {
+            format!("{id} dropped this block {index}: its leader had another.")
+        }
+        Claim::Refused { .. } => {
+            format!("{id} refused block {index}, because it is invalid.")
+        }
+        Claim::NotCommitted { .. } => open(simulation, id, index),
+        _ => match simulation.world().server(id) {
+            Some(_) => format!("{id} does not have block {index}."),
+            None => format!("{id} is down, and block {index} is not on its disk."),
+        },
+    }
+}
+
+fn open(simulation: &Simulation, id: ServerId, index: Index) -> String {
+    let world = simulation.world();
+    let Some(leader) = leader(world) else {
+        return format!("Block {index} is not committed, because nobody leads.");
+    };
+    let own = world
+        .node(id)
+        .and_then(|node| Log::of(id, node).at(index, &world.setup().genesis, None).block());
+    let theirs = leader.block_at(index);
+    let is_same = own.as_ref().zip(theirs).is_none_or(|(own, theirs)| own.hash() == theirs.hash());
+    let Some(block) = theirs.filter(|_| is_same) else {
+        let why = match theirs {
+            Some(_) => format!("has another block {index}"),
+            None => format!("has no block {index}"),
+        };
+        let verb = own.map_or("may", |own| will_or_may(world, &own));
+        return format!("{id} {verb} drop this block, because the leader {why}.");
+    };
+    match block_copies(simulation, block).missing() {
+        0 if block.term() < leader.raft().term() => {
+            format!("Block {index} is from an older term, so copies alone do not commit it.")
+        }
+        0 if !world.view().can_commit(leader.id()) => {
+            format!("Block {index} has enough copies, but {} cannot commit it.", leader.id())
+        }
+        0 => format!("Block {index} has enough copies. {} will soon know.", leader.id()),
+        more => format!("Block {index} is not committed, because it needs {}.", more_copies(more)),
+    }
+}
+
+/// Predicts what happens to a block that conflicts with the leader's.
+fn next(world: &World, id: ServerId, block: &Block, leader: &Server) -> String {
+    let (index, leads) = (block.height(), leader.id());
+    let when = if will_or_may(world, block) == "may" {
+        format!("If {leads} stays leader and reaches it")
+    } else if !world.view().is_running(id) {
+        "Once it runs again".to_owned()
+    } else if can_talk(world, id, leads) {
+        "Soon".to_owned()
+    } else {
+        "Once the network heals".to_owned()
+    };
+    let copies = format!("{when}, {id} copies {leads}'s log from block {index} on.");
+    let payments = block.body().transactions.iter();
+    let found: Option<Vec<Index>> = payments.map(|it| index_of(leader, index, it.id)).collect();
+    let payer = block.body().transactions.first().map(|payment| payment.from());
+    match (found.as_deref(), payer) {
+        (_, None) => format!("{copies} It holds no payment, so nothing is lost."),
+        (Some([at]), Some(payer)) => {
+            format!("{copies} {payer}'s payment is in block {at} already, so nothing is lost.")
+        }
+        (Some(_), _) => format!("{copies} Its payments are there already, so nothing is lost."),
+        (None, _) => format!("{copies} Its clients ask again, so nothing is lost."),
+    }
+}
+
+/// Returns the index at which the leader's log holds a request, searching from `from`.
+fn index_of(leader: &Server, from: Index, id: RequestId) -> Option<Index> {
+    let indexes = (from.0..=leader.raft().last_index().0).map(Index);
+    let mut blocks = indexes.filter_map(|index| leader.block_at(index));
+    let block = blocks.find(|block| block.body().transactions.iter().any(|it| it.id == id))?;
+    Some(block.height())
+}
+
+fn facts(simulation: &Simulation, block: &Block, is_committed: bool) -> Vec<Fact> {
+    let header = block.header();
+    let mut facts = Vec::new();
+    facts.extend(mined(simulation.trace().iter(), block.hash()).map(|event| {
+        let by = event.what.server().map_or(String::new(), |id| format!("by {id}"));
+        since("Mined", event, by)
+    }));
+    facts.push(fact("Term", block.term().to_string()));
+    facts.extend(payments(block).into_iter().map(|payment| fact("Payment", payment)));
+    if let Some(members) = &block.body().membership {
+        facts.push(fact("Members", members.to_string()));
+    }
+    facts.extend(is_committed.then(|| fact("Copies", count(simulation, block))));
+    facts.push(fact("State", state(is_committed)));
+    facts.push(fact("Hash", short_hash(&block.hash().to_string())));
+    facts.push(fact("Parent", short_hash(&header.parent.to_string())));
+    facts.push(fact("Nonce", header.nonce.to_string()));
+    facts
+}
+
+/// Counts the voters that have a block: `3 of 5`.
+fn count(simulation: &Simulation, block: &Block) -> String {
+    let copies = block_copies(simulation, block);
+    format!("{} of {}", copies.counted.len(), copies.counted.len() + copies.absent().len())
+}
+
+/// Shortens a hash to a prefix that is enough to identify it.
+fn short_hash(hash: &str) -> String {
+    format!("{}…", &hash[..hash.len().min(16)])
+}
+
+fn payments(block: &Block) -> Vec<String> {
+    let words = block.receipts().map(|(payment, outcome)| {
+        let refused = refusals::of_outcome(outcome).map(|reason| format!(" (refused: {reason})"));
+        let refused = refused.unwrap_or_default();
+        format!("{} to {}, {}{refused}", payment.from(), payment.to, payment.amount)
+    });
+    words.collect()
+}
+
+fn contrast(simulation: &Simulation, both: [(ServerId, &Block); 2]) -> Contrast {
+    let (world, trace) = (simulation.world(), simulation.trace());
+    const ROWS: [&str; 5] = ["Term", "Payments", "Mined", "Copies", "State"];
+    let values = |(id, block): (ServerId, &Block)| {
+        let payments = payments(block).join("; ");
+        let mined = mined(trace.iter(), block.hash()).map(Moment::from);
+        let commit = world.server(id).map(|server| server.raft().commit());
+        [
+            block.term().to_string(),
+            if payments.is_empty() { "none".to_owned() } else { payments },
+            mined.map_or("earlier".to_owned(), |moment| format!("{} s", moment.when)),
+            count(simulation, block),
+            state(commit >= Some(block.height())).to_owned(),
+        ]
+    };
+    let [own, theirs] = both.map(values);
+    let pairs = own.into_iter().zip(theirs).map(|(own, theirs)| [own, theirs]);
+    Contrast {
+        names: both.map(|(id, block)| format!("{id}'s block {}", block.height())),
+        rows: ROWS.into_iter().zip(pairs).collect(),
+    }
+}
+
+fn state(is_committed: bool) -> &'static str {
+    if is_committed { "committed" } else { "not committed" }
+}

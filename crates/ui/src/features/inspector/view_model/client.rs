@@ -1,0 +1,114 @@
+//! Builds the inspector for a client: its balance, and the same activity as its card and statement.
+
+use super::actions::is_possible;
+use super::fact;
+use super::payment::receipt;
+use crate::bank::{Operation, RequestId};
+use crate::base::ClientId;
+use crate::client::RequestState;
+use crate::features::clients::{Account, Activity};
+use crate::features::inspector::{ActionButton, Inspector, Item};
+use crate::model::command::Command;
+use crate::model::queries::pending_balance;
+use crate::sim::{Action, Simulation};
+use crate::text::prose::number;
+use raftbank_text::capitalize;
+
+const REQUESTS_MAX: usize = 12;
+
+pub fn of(simulation: &Simulation, id: ClientId) -> Inspector {
+    let (world, account) = (simulation.world(), Account::of(simulation, id));
+    let (Some(client), Some(balance)) = (world.client(id), account.balance) else {
+        let explanation = format!("There is no client {id} in this bank.");
+        return Inspector::only("Client", id.to_string(), explanation);
+    };
+    let soon = pending_balance(world, id).filter(|it| *it != balance && account.was.is_none());
+    let mut facts = vec![fact("Balance", balance.to_string())];
+    facts.extend(soon.map(|soon| fact("Pending balance", soon.to_string())));
+    let check = Action::Submit { client: id, operation: Operation::Balance, via: None };
+    let mut buttons = vec![
+        ActionButton::show("Pay", vec![Command::Pay(Some(id))]).with_key("P"),
+        ActionButton::act("Check balance", vec![check]),
+    ];
+    buttons.retain(|button| is_possible(world, button));
+    let (pending, requests) = (account.pending(), client.requests());
+    let explanation = explain(id, balance, soon, pending.len());
+    let pending = pending.iter().rev().map(|state| pending_item(state));
+    let completed = account.activity(REQUESTS_MAX).into_iter().map(|it| completed_item(id, it));
+    let items = pending.chain(completed).take(REQUESTS_MAX);
+    Inspector {
+        facts,
+        deeds: buttons,
+        requests: items.map(|item| with_retries(item, &requests)).collect(),
+        ..Inspector::only("Client", id.to_string(), explanation)
+    }
+}
+
+/// Builds the inspector for a payment that its client has forgotten, if the chain still has it.
+pub fn committed_payment(simulation: &Simulation, id: RequestId) -> Option<Inspector> {
+    let payment = Account::of(simulation, id.client).payments().find(|it| it.id == id)?;
+    let (from, to, amount, index) = (id.client, payment.to, payment.amount, payment.index);
+    let explanation = match payment.refusal {
+        Some(reason) => format!("{from}'s payment was refused in block {index}: {reason}."),
+        None => format!("{from} paid {to} {amount}. The payment is committed in block {index}."),
+    };
+    Some(Inspector {
+        deeds: receipt(simulation.world(), id).into_iter().collect(),
+        ..Inspector::only("Payment", format!("{from} to {to}, {amount}"), explanation)
+    })
+}
+
+fn explain(id: ClientId, balance: u64, soon: Option<u64>, open: usize) -> String {
+    let waits = match open {
+        0 => String::new(),
+        1 => " One request has no answer yet.".to_owned(),
+        more => format!(" {} requests have no answer yet.", capitalize(&number(more))),
+    };
+    match soon {
+        Some(soon) => {
+            format!("{id} has {balance}, and {soon} once the newest payments are committed.{waits}")
+        }
+        None => format!("{id} has {balance}.{waits}"),
+    }
+}
+
+fn label(operation: Operation) -> String {
+    match operation {
+        Operation::Transfer { to, amount } => format!("Pay {to} {amount}"),
+        Operation::Balance => "Check balance".to_owned(),
+    }
+}
+
+fn pending_item(state: &RequestState) -> Item {
+    let (id, what) = (state.request.id, label(state.request.operation));
+    Item { id, what, stands: "pending".to_owned(), state: "pending" }
+}
+
+fn completed_item(client: ClientId, activity: Activity) -> Item {
+    let refused = |reason: &str| (format!("refused: {reason}"), "refused");
+    let (what, (stands, state)) = match activity {
+        Activity::Payment(it) => (
+            match it.id.client == client {
+                true => label(Operation::Transfer { to: it.to, amount: it.amount }),
+                false => format!("Received {} from {}", it.amount, it.id.client),
+            },
+            it.refusal.map_or((format!("committed in block {}", it.index), "done"), refused),
+        ),
+        Activity::Balance { balance, index, .. } => {
+            (label(Operation::Balance), (format!("{balance} at block {index}"), "done"))
+        }
+        Activity::Rejected { request, reason } => (label(request.operation), refused(reason)),
+    };
+    Item { id: activity.id(), what, stands, state }
+}
+
+/// Adds the number of attempts to an item, if it is among `requests` and needed more than one.
+fn with_retries(mut item: Item, requests: &[&RequestState]) -> Item {
+    let state = requests.iter().find(|state| state.request.id == item.id);
+    match state.map_or(0, |state| state.attempts) {
+        0 | 1 => {}
+        2 => item.stands += ", asked twice",
+        more => item.stands += &format!(", asked {} times", number(more as usize)),
+    }
+    item
+}

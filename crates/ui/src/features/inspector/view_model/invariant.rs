@@ -1,0 +1,51 @@
+//! Builds the inspector for an invariant: whether it holds, how often it was checked, and which
+//! rules protect it.
+
+use super::{cause, fact};
+use crate::base::Rule;
+use crate::check::{Property, RuleEffect};
+use crate::features::inspector::{ActionButton, Inspector};
+use crate::features::sidebar::violation::describe;
+use crate::model::command::Command;
+use crate::model::queries::invariants::sentence;
+use crate::model::queries::rules::{demo_lesson, label};
+use crate::sim::Simulation;
+use raftbank_text::thousands;
+
+pub fn of(simulation: &Simulation, property: Property) -> Inspector {
+    let Some(ruling) = simulation.checkers().verdicts().find(|it| it.property == property) else {
+        return Inspector::default();
+    };
+    let broken = ruling.violation;
+    let moment = broken.and_then(|found| simulation.trace().get(found.event));
+    let keeps = |rule: &Rule| RuleEffect::of(*rule) == RuleEffect::Safety(property);
+    let rules: Vec<Rule> = Rule::ALL.into_iter().filter(keeps).collect();
+    let tested = match ruling.checked {
+        0 => "not yet".to_owned(),
+        1 => "once".to_owned(),
+        more => format!("{} times", thousands(more)),
+    };
+    let mut facts = vec![fact("Checked", tested), fact("Stated in", property.source())];
+    if broken.is_some() {
+        facts.insert(0, fact("Statement", sentence(property)));
+    }
+    facts.extend(rules.iter().map(|rule| fact("Protected by", label(*rule))));
+    let go = broken.map(|found| ("Go to the moment", Command::Jump(found.event.0)));
+    let see = || {
+        let lesson = rules.iter().find_map(|rule| demo_lesson(*rule))?;
+        Some(("See it break", Command::Lesson(lesson.name)))
+    };
+    let button =
+        go.or_else(see).map(|(words, commands)| ActionButton::show(words, vec![commands]).best());
+    let explanation =
+        broken.map_or_else(|| sentence(property).into(), |found| describe(simulation, found));
+    Inspector {
+        facts,
+        causes: moment
+            .map(|event| cause(event, "The invariant was violated."))
+            .into_iter()
+            .collect(),
+        deeds: button.into_iter().collect(),
+        ..Inspector::only("Invariant", property.name(), explanation)
+    }
+}

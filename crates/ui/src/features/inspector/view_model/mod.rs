@@ -1,0 +1,80 @@
+//! Builds an [`Inspector`] from the world and its trace, with one submodule per kind of object.
+
+mod actions;
+mod answer;
+mod block;
+mod client;
+mod invariant;
+mod link;
+mod message;
+mod moment;
+mod paper;
+mod payment;
+mod request_history;
+mod server;
+
+use super::paper::InPaper;
+use super::{Cause, Fact, Inspector, Moment};
+use crate::model::selection::{Selection, UiState};
+use crate::sim::Simulation;
+use crate::text::time::format_seconds;
+use crate::text::typeset::typeset;
+use crate::trace::{Event, EventId, Trace};
+
+/// Reads the value that persistent storage holds under a full key.
+type ReadStorage<'a> = &'a dyn Fn(&str) -> Option<String>;
+
+impl Inspector {
+    /// Builds the inspector for the current question or selection, if there is one.
+    pub fn of(simulation: &Simulation, watch: &UiState, stored: ReadStorage) -> Option<Self> {
+        if let Some(question) = &watch.why {
+            return Some(answer::of(simulation, question).typeset());
+        }
+        let selection = watch.look.selection?;
+        let inspector = match selection {
+            Selection::Server(id) => server::of(simulation, id, watch.blocks_to, stored),
+            Selection::Link(one, other) => link::of(simulation.world(), one, other),
+            Selection::Message(id) => message::of(simulation, id),
+            Selection::Client(id) => client::of(simulation, id),
+            Selection::Request(id) => payment::of(simulation, id),
+            Selection::Block(server, index) => block::of(simulation, server, index, watch),
+            Selection::Promise(property) => invariant::of(simulation, property),
+            // A moment needs the whole run's history: see `Inspector::of_moment`.
+            Selection::Moment(_) => return None,
+        };
+        Some(inspector.typeset())
+    }
+
+    /// Applies typographic quotes and non-breaking spaces to all sentences.
+    fn typeset(mut self) -> Self {
+        let causes = self.causes.iter_mut().map(|cause| &mut cause.text);
+        let facts = self.facts.iter_mut().map(|fact| &mut fact.value);
+        let paper = self.paper.iter_mut().flat_map(InPaper::texts);
+        let sentences = causes.chain(facts).chain(paper);
+        let sentences = sentences.chain(&mut self.next).chain([&mut self.say]);
+        sentences.for_each(|sentence| *sentence = typeset(sentence));
+        self
+    }
+}
+
+impl From<&Event> for Moment {
+    fn from(event: &Event) -> Self {
+        Self { event: event.id.0, when: format_seconds(event.at) }
+    }
+}
+
+fn moment(trace: &Trace, event: EventId) -> Option<Moment> {
+    trace.get(event).map(Moment::from)
+}
+
+fn fact(what: &'static str, value: impl Into<String>) -> Fact {
+    Fact { what, at: None, value: value.into() }
+}
+
+fn since(what: &'static str, at: &Event, value: impl Into<String>) -> Fact {
+    Fact { what, at: Some(Moment::from(at)), value: value.into() }
+}
+
+fn cause(at: &Event, text: impl Into<String>) -> Cause {
+    Cause { at: Some(Moment::from(at)), text: text.into() }
+}

@@ -1,0 +1,350 @@
+//! Lists the checks that a message's receiver makes, phrased in the first person and in the
+//! engine's order.
+//!
+//! Nothing is evaluated here. The [`Decision`] names the check that stopped the message, so earlier
+//! checks passed and later ones were skipped.
+
+use super::state::range;
+use crate::base::{Endpoint, Index, Rule, Rules};
+use crate::chain::Block;
+use crate::features::inspector::paper::{Check, CheckState};
+use crate::raft::{AppendEntries, AppendOutcome, InstallSnapshot, Message, RequestVote};
+use crate::server::{Fact, Packet};
+use crate::trace::Envelope;
+use crate::why::{Decision, Handling, Response};
+
+/// Returns the checks for a message; none if they are unknown or the paper has none for it.
+pub fn of(rules: Rules, envelope: &Envelope, handling: &Handling) -> Vec<Check> {
+    let Packet::Raft(message, _) = &*envelope.packet else { return Vec::new() };
+    let is_unverified =
+        matches!(handling.decision, Decision::Invalid(..)) && !rules.is_on(Rule::Verification);
+    if is_unverified
+        || matches!(handling.decision, Decision::Lying | Decision::Ignored | Decision::Unknown)
+    {
+        return Vec::new();
+    }
+    let mut list =
+        CheckList { rules, from: envelope.from, to: envelope.to, handling, checks: Vec::new() };
+    match message {
+        Message::RequestVote(request) => list.vote_request(request),
+        Message::AppendEntries(append) => list.append_request(append),
+        Message::InstallSnapshot(part) => list.snapshot_request(part),
+        Message::RequestVoteReply(reply) => list.vote_result(reply.granted, reply.pre_vote),
+        Message::AppendEntriesReply(reply) => list.append_result(reply.outcome),
+        Message::InstallSnapshotReply(_) => list.snapshot_result(),
+        Message::TimeoutNow(_) | Message::ReadIndex(_) | Message::ReadIndexReply(_) => {}
+    }
+    list.checks
+}
+
+/// Returns the fields that caused a message to be refused.
+pub fn deciding_fields(decision: &Decision) -> &'static [&'static str] {
+    match decision {
+        Decision::StaleTerm(_) | Decision::NewerTerm => &["term"],
+        Decision::AlreadyVoted(_) => &["candidateId"],
+        Decision::LogIsNewer(_) => &["lastLogIndex", "lastLogTerm"],
+        Decision::LogMismatch(_) => &["prevLogIndex", "prevLogTerm"],
+        Decision::Invalid(..) => &["entries[]", "data[]"],
+        _ => &[],
+    }
+}
+
+struct CheckList<'a> {
+    rules: Rules,
+    from: Endpoint,
+    to: Endpoint,
+    handling: &'a Handling,
+    checks: Vec<Check>,
+}
+
+impl CheckList<'_> {
+    fn has_stopped(&self) -> bool {
+        self.checks.iter().any(|check| check.state == CheckState::Deciding && check.answer == "No")
+    }
+
+    /// Adds a step, marked as skipped if an earlier check stopped the message.
+    fn step(&mut self, text: impl Into<String>, answer: impl Into<String>, detail: Option<String>) {
+        let text = text.into();
+        self.checks.push(match self.has_stopped() {
+            true => Check {
+                text,
+                answer: "skipped".to_owned(),
+                detail: None,
+                state: CheckState::Skipped,
+            },
+            false => Check { text, answer: answer.into(), detail, state: CheckState::Passed },
+        });
+    }
+
+    /// Adds a yes-or-no check. A `refusal` stops the message and gives the reason.
+    fn ask(&mut self, text: impl Into<String>, refusal: Option<String>) {
+        self.step(text, if refusal.is_some() { "No" } else { "Yes" }, None);
+        if let Some(refusal) = refusal {
+            self.decide(refusal);
+        }
+    }
+
+    /// Marks the last step as the deciding one, if the message got that far.
+    fn decide(&mut self, detail: String) {
+        if let Some(last) = self.checks.last_mut().filter(|it| it.state == CheckState::Passed) {
+            last.state = CheckState::Deciding;
+            last.detail =
+                Some(last.detail.take().map_or(detail.clone(), |it| format!("{it} {detail}")));
+        }
+    }
+
+    fn explain(&mut self, detail: Option<String>) {
+        if let Some(last) = self.checks.last_mut().filter(|it| it.state == CheckState::Passed) {
+            last.detail = detail;
+        }
+    }
+
+    fn fact<T>(&self, read: impl Fn(&Fact) -> Option<T>) -> Option<T> {
+        self.handling.facts.iter().find_map(read)
+    }
+
+    fn committed(&self) -> Option<Index> {
+        self.fact(|fact| if let Fact::Committed(index) = fact { Some(*index) } else { None })
+    }
+
+    /// Describes the receiver's move to a later term, if the message caused one.
+    fn new_term(&self) -> Option<String> {
+        let term =
+            self.fact(|fact| if let Fact::EnteredTerm(term) = fact { Some(*term) } else { None })?;
+        let follows =
+            self.handling.facts.iter().any(|fact| matches!(fact, Fact::BecameFollower(..)));
+        let role =
+            if follows { " as a follower" } else { ". The rule to step down is switched off" };
+        Some(format!("It is higher, so I move to term {term}{role}."))
+    }
+
+    fn request_term(&mut self) {
+        let refusal = match self.handling.decision {
+            Decision::StaleTerm(own) => {
+                Some(format!("I am in term {own} already, so I stop here."))
+            }
+            _ => None,
+        };
+        self.ask(format!("Is {}'s term at least as high as mine?", self.from), refusal);
+        self.explain(self.new_term());
+    }
+
+    fn vote_request(&mut self, request: &RequestVote) {
+        let (from, decision) = (self.from, &self.handling.decision);
+        self.request_term();
+        if self.rules.is_on(Rule::CheckQuorum) && !request.transfer {
+            let refusal = match *decision {
+                Decision::LeaderIsAlive(id) if Endpoint::Server(id) == self.to => {
+                    Some("I lead, and a majority still answers me.".to_owned())
+                }
+                Decision::LeaderIsAlive(id) => {
+                    Some(format!("I have just heard from {id}, so I stay with it."))
+                }
+                _ => None,
+            };
+            self.ask(
+                "Am I without a working leader? (Not in Figure 2: dissertation §4.2.3.)",
+                refusal,
+            );
+        }
+        if !request.pre_vote {
+            let refusal = match decision {
+                Decision::AlreadyVoted(id) if Endpoint::Server(*id) == self.to => {
+                    Some("I voted for myself.".to_owned())
+                }
+                Decision::AlreadyVoted(id) => Some(format!("I gave it to {id}.")),
+                _ => None,
+            };
+            self.ask(format!("Is my vote in this term still free, or {from}'s already?"), refusal);
+        }
+        let question = format!("Is {from}'s log at least as up to date as mine?");
+        let refusal = match decision {
+            Decision::LogIsNewer(own) if own.term == request.last_log.term => Some(format!(
+                "Both end in term {}, but mine is longer: it ends at index {}.",
+                own.term, own.index
+            )),
+            Decision::LogIsNewer(own) => Some(format!(
+                "Mine ends in term {}, which is later. Length does not matter then.",
+                own.term
+            )),
+            _ => None,
+        };
+        match self.rules.is_on(Rule::ElectionRestriction) {
+            true => self.ask(question, refusal),
+            false => {
+                self.step(question, "not asked", Some("This rule is switched off.".to_owned()))
+            }
+        }
+        if *decision == Decision::Abstains {
+            let refusal = "I lost some, and I cannot be sure that this candidate has them.";
+            self.ask(
+                "Do I have all entries that I saved? (Not in Figure 2.)",
+                Some(refusal.to_owned()),
+            );
+        }
+        if *decision == Decision::Accepted {
+            self.decide(format!(
+                "So I {} for {from}.",
+                if request.pre_vote { "would vote" } else { "vote" }
+            ));
+        }
+    }
+
+    fn append_request(&mut self, append: &AppendEntries<Block>) {
+        let (index, term) = (append.prev_log.index, append.prev_log.term);
+        let decision = &self.handling.decision;
+        self.request_term();
+        let refusal = match decision {
+            Decision::LogMismatch(Some(Some(own))) => {
+                Some(format!("Mine is from term {own}, so I stop here."))
+            }
+            Decision::LogMismatch(Some(None)) => {
+                Some("My log is shorter, so I stop here.".to_owned())
+            }
+            Decision::LogMismatch(None) => Some("So I stop here.".to_owned()),
+            _ => None,
+        };
+        if index == Index::ZERO {
+            self.ask("Do our logs agree before index 1?", refusal);
+            self.explain(Some("All logs do.".to_owned()));
+        } else if self.rules.is_on(Rule::AppendConsistency) {
+            self.ask(format!("Do I have a block {index} from term {term}?"), refusal);
+        } else {
+            self.ask(format!("Do I have any block {index}?"), refusal);
+            self.explain(Some("The rule that compares its term is switched off.".to_owned()));
+        }
+        if *decision == Decision::Accepted {
+            self.decide("So I accept the message.".to_owned());
+        }
+        if self.rules.is_on(Rule::Verification) && !append.is_heartbeat() {
+            self.verify("Are the new blocks valid? (Not in Figure 2: this bank's own check.)");
+        }
+        let dropped =
+            self.fact(|fact| if let Fact::Truncated(from) = fact { Some(*from) } else { None });
+        self.step(
+            "Drop my blocks from any conflict on.",
+            dropped.map_or("none".to_owned(), |from| format!("from {from}")),
+            None,
+        );
+        let added = self.handling.facts.iter().filter_map(|fact| match fact {
+            Fact::Appended(block) => Some(block.height().0),
+            _ => None,
+        });
+        let added = added
+            .clone()
+            .min()
+            .zip(added.max())
+            .map_or("none".to_owned(), |(first, last)| range(first, last));
+        self.step("Add the blocks I'm missing.", added, None);
+        self.step(
+            "Catch up on what is committed.",
+            self.committed().map_or("no change".to_owned(), |index| format!("up to {index}")),
+            None,
+        );
+    }
+
+    fn verify(&mut self, question: &str) {
+        let refusal = match &self.handling.decision {
+            Decision::Invalid(index, why) => Some(format!("At block {index}: {why}.")),
+            _ => None,
+        };
+        self.ask(question, refusal);
+    }
+
+    fn snapshot_request(&mut self, part: &InstallSnapshot) {
+        self.request_term();
+        if matches!(self.handling.decision, Decision::Invalid(..)) {
+            self.verify("Is the snapshot valid? (Not in Figure 13: this bank's own check.)");
+        }
+        let is_installed =
+            self.handling.facts.iter().any(|fact| matches!(fact, Fact::SnapshotInstalled { .. }));
+        let received = match &self.handling.response {
+            Some(Response::Sent(reply) | Response::Due(reply)) => match &*reply.packet {
+                Packet::Raft(Message::InstallSnapshotReply(reply), _) => Some(reply.received),
+                _ => None,
+            },
+            _ => None,
+        };
+        let has_it = !is_installed && received == Some(part.total);
+        let last = part.last.index;
+        self.ask(
+            format!("Do I still lack block {last} from term {}?", part.last.term),
+            has_it.then(|| "I have it, so I keep my log.".to_owned()),
+        );
+        let waits = format!(
+            "I have {} of {} bytes, and wait for more.",
+            received.unwrap_or_default(),
+            part.total
+        );
+        self.ask("Is the snapshot whole with this part?", (!is_installed).then_some(waits));
+        if is_installed {
+            self.decide("So I install it.".to_owned());
+        }
+        self.step("Replace my log and my balances with it.", format!("up to {last}"), None);
+    }
+
+    /// Adds the first two checks for any reply: its term, and whether the receiver still awaits it.
+    fn result_term(&mut self, role: &str) {
+        let refusal = match self.handling.decision {
+            Decision::StaleTerm(own) => {
+                Some(format!("I am in term {own} already, so I ignore it."))
+            }
+            Decision::NewerTerm => self.new_term(),
+            _ => None,
+        };
+        self.ask("Is its term the same as mine?", refusal);
+        let is_late = self.handling.decision == Decision::NotWaiting;
+        self.ask(format!("Am I still {role}?"), is_late.then(|| "So I ignore it.".to_owned()));
+    }
+
+    fn vote_result(&mut self, is_granted: bool, is_pre_vote: bool) {
+        self.result_term(if is_pre_vote { "asking for pre-votes" } else { "a candidate" });
+        self.ask("Is it a yes?", (!is_granted).then(|| "So it does not count for me.".to_owned()));
+        let won = self.handling.facts.iter().rev().find_map(|fact| match fact {
+            Fact::BecameLeader(term) => Some(format!("So I lead term {term}.")),
+            Fact::BecameCandidate(term) => Some(format!("So I start an election in term {term}.")),
+            _ => None,
+        });
+        self.ask(
+            "Do I have a majority now?",
+            won.is_none().then(|| "So I wait for more.".to_owned()),
+        );
+        if let Some(won) = won {
+            self.decide(won);
+        }
+    }
+
+    fn append_result(&mut self, outcome: AppendOutcome) {
+        self.result_term("the leader");
+        let refusal = match (outcome, self.handling.sends_from) {
+            (AppendOutcome::Accepted { .. }, _) => None,
+            (_, Some(next)) => Some(format!("So I go back, and send from nextIndex {next}.")),
+            (_, None) => Some("I send no blocks in return right now.".to_owned()),
+        };
+        self.ask(format!("Did {} accept?", self.from), refusal);
+        if let AppendOutcome::Accepted { match_index } = outcome {
+            self.decide(format!("It says that its log matches mine up to index {match_index}."));
+        }
+        self.commit_more();
+    }
+
+    fn snapshot_result(&mut self) {
+        self.result_term("the leader");
+        if self.handling.decision == Decision::Accepted {
+            self.decide(format!("So I note how much of the snapshot {} has.", self.from));
+        }
+        self.commit_more();
+    }
+
+    fn commit_more(&mut self) {
+        let text = match self.rules.is_on(Rule::CommitCurrentTerm) {
+            true => "Commit up to the last block of my term that a majority has.",
+            false => "Commit what a majority has. The rule about terms is switched off.",
+        };
+        self.step(
+            text,
+            self.committed().map_or("no change".to_owned(), |index| format!("up to {index}")),
+            None,
+        );
+    }
+}

@@ -1,0 +1,142 @@
+//! Builds the inspector's *In the paper* section for a server or a message.
+
+mod checks;
+mod fields;
+mod state;
+
+pub use state::of_server;
+
+use crate::base::Endpoint;
+use crate::features::inspector::paper::{InPaper, Receiver, Reply};
+use crate::model::queries::messages::drop_reason;
+use crate::raft::Message;
+use crate::server::{Fact, Packet};
+use crate::sim::World;
+use crate::trace::Envelope;
+use crate::why::{Decision, Delivery, DeliveryOutcome, Handling, Response};
+
+pub fn of_message(world: &World, delivery: &Delivery) -> InPaper {
+    let mut paper = fields::of(&delivery.passage);
+    if let DeliveryOutcome::Handled(handling) = &delivery.outcome {
+        let deciding = checks::deciding_fields(&handling.decision);
+        let rows = paper.tables.iter_mut().flat_map(|table| &mut table.rows);
+        rows.for_each(|row| row.decides = deciding.contains(&row.name));
+    }
+    InPaper { receiver: receiver(world, delivery), ..paper }
+}
+
+/// Explains in one sentence why the receiver refuses a message, if it does.
+pub fn refusal(delivery: &Delivery) -> Option<String> {
+    let DeliveryOutcome::Handled(Handling { decision, response: Some(_), .. }) = &delivery.outcome
+    else {
+        return None;
+    };
+    let (to, will) = (delivery.passage.to, delivery.is_forecast);
+    let reason = match decision {
+        Decision::StaleTerm(term) => format!("it has reached term {term}"),
+        Decision::LeaderIsAlive(leader) if Endpoint::Server(*leader) == to => "it leads".to_owned(),
+        Decision::LeaderIsAlive(leader) => format!("it has just heard from {leader}"),
+        Decision::AlreadyVoted(other) => format!("its vote went to {other}"),
+        Decision::LogIsNewer(_) => "its own log is more up to date".to_owned(),
+        Decision::Abstains => "it has lost blocks".to_owned(),
+        Decision::LogMismatch(own) => {
+            let Packet::Raft(Message::AppendEntries(append), _) = &*delivery.passage.packet else {
+                return None;
+            };
+            let (index, term) = (append.prev_log.index, append.prev_log.term);
+            match own {
+                Some(Some(own)) => format!("its block {index} is from term {own}, not term {term}"),
+                _ => format!("it lacks the leader's block {index}"),
+            }
+        }
+        Decision::Invalid(index, _) => format!("block {index} is invalid"),
+        _ => return None,
+    };
+    Some(format!("{to} {}: {reason}.", if will { "will refuse" } else { "refuses" }))
+}
+
+fn receiver(world: &World, delivery: &Delivery) -> Option<Receiver> {
+    let (to, will) = (delivery.passage.to, delivery.is_forecast);
+    let title = format!("What {to} {} with it", if will { "will do" } else { "does" });
+    let only = |note: String| {
+        Some(Receiver { title: title.clone(), note: Some(note), ..Receiver::default() })
+    };
+    let handling = match &delivery.outcome {
+        DeliveryOutcome::Handled(handling) => handling,
+        DeliveryOutcome::Lost(reason) if will => {
+            return only(format!(
+                "Nothing. Unless something changes, it will be lost: {}.",
+                drop_reason(to, *reason)
+            ));
+        }
+        DeliveryOutcome::Lost(_) => {
+            return only(
+                "Nothing. It never arrived, so there is no check and no reply.".to_owned(),
+            );
+        }
+        DeliveryOutcome::Paused => {
+            return only(format!(
+                "Nothing yet. {to} is paused, and reads no message until it resumes."
+            ));
+        }
+        _ => return only("Nothing yet. It has not arrived.".to_owned()),
+    };
+    let checks = checks::of(world.config().rules, &delivery.passage, handling);
+    let note = match checks.is_empty() {
+        true => Some(without_checks(to, handling)?),
+        false => None,
+    };
+    let forecast = will.then(|| "A forecast: this happens if nothing intervenes.".to_owned());
+    let note = forecast.into_iter().chain(note).reduce(|one, other| format!("{one} {other}"));
+    let reply = handling.response.as_ref().map(|response| reply(&delivery.passage, response, will));
+    Some(Receiver { title, note, checks, reply })
+}
+
+/// Describes the handling of a message for which no checks can be listed.
+fn without_checks(to: Endpoint, handling: &Handling) -> Option<String> {
+    let effect = handling.facts.iter().find_map(|fact| match fact {
+        Fact::Queued(_) => Some("queues it for the next block".to_owned()),
+        Fact::Relayed(_, leader) => Some(format!("passes it on to the leader, {leader}")),
+        Fact::Held(_) => Some("keeps it until it knows a leader".to_owned()),
+        Fact::Replied(reply) => Some(format!("answers {}", reply.id.client)),
+        Fact::BecameCandidate(term) => Some(format!("starts an election in term {term}")),
+        _ => None,
+    });
+    Some(match &handling.decision {
+        Decision::Lying => {
+            format!("{to} is made to lie, so its checks cannot be told from what it says.")
+        }
+        Decision::Unknown => {
+            format!("Cannot tell: the events that are kept do not show what {to} decided.")
+        }
+        Decision::Ignored => format!(
+            "{to} drops it. It lacks a valid signature, or contradicts what {to} knows for certain."
+        ),
+        Decision::StaleTerm(term) => {
+            format!("{to} ignores it, because it has reached term {term}.")
+        }
+        Decision::Invalid(index, why) => format!("{to} refuses block {index}: {why}."),
+        Decision::NotWaiting => format!("{to} ignores it, because its role has changed."),
+        _ => format!("{to} {}.", effect?),
+    })
+}
+
+fn reply(request: &Envelope, response: &Response, is_forecast: bool) -> Reply {
+    let to = request.to;
+    let note = |note: String| Reply { note: Some(note), ..Reply::default() };
+    let rows = |reply| fields::of(reply).tables.into_iter().flat_map(|table| table.rows).collect();
+    match response {
+        Response::Sent(reply) => {
+            Reply { rows: rows(reply), note: None, message: Some(reply.message) }
+        }
+        Response::Due(reply) if is_forecast => Reply { rows: rows(reply), ..Reply::default() },
+        Response::Due(reply) => Reply {
+            rows: rows(reply),
+            ..note(format!("It leaves once {to}'s disk has saved the state that it reports."))
+        },
+        Response::Pending => note(format!("None yet. Replies wait for {to}'s disk.")),
+        Response::WentDown => note(format!("None: {to} goes down before a reply leaves.")),
+        Response::Nothing => note(format!("None: {to} does not answer.")),
+        _ => note("Cannot tell: the events that would show it are no longer kept.".to_owned()),
+    }
+}

@@ -1,0 +1,204 @@
+//! Builds the inspector for a payment or balance check: why it is waiting, or how it completed.
+
+use super::request_history::{RequestHistory, cut_off};
+use crate::bank::{Invalid, Operation, Refusal, RequestId, Verdict};
+use crate::base::{Index, ServerId};
+use crate::chain::Block;
+use crate::client::{Client, RequestState, Status};
+use crate::features::inspector::{ActionButton, Copies, Inspector};
+use crate::model::command::{Command, Download};
+use crate::model::queries::{block_copies, leader};
+use crate::model::selection::Selection;
+use crate::model::workspace::requests::RequestSummary;
+use crate::model::workspace::{Tab, WorkspaceCommand};
+use crate::server::Server;
+use crate::sim::{Simulation, World};
+use crate::text::prose::more_copies;
+use crate::why::server_state::reach_phrase;
+use crate::why::{self, Answer, Claim, Question, Stage};
+
+pub fn of(simulation: &Simulation, id: RequestId) -> Inspector {
+    let (world, trace) = (simulation.world(), simulation.trace());
+    let requests = world.client(id.client).map(Client::requests).unwrap_or_default();
+    let Some(state) = requests.into_iter().find(|state| state.request.id == id) else {
+        let explanation =
+            format!("This request is no longer recorded. {} may have been reset.", id.client);
+        return super::client::committed_payment(simulation, id)
+            .unwrap_or_else(|| Inspector::only("Payment", id.to_string(), explanation));
+    };
+    let answer = why::answer(world, trace, &Question::Request(id));
+    let (kind, name) = match state.request.operation {
+        Operation::Transfer { to, amount } => {
+            ("Payment", format!("{} to {to}, {amount}", id.client))
+        }
+        Operation::Balance => ("Balance check", format!("{} #{}", id.client, id.seq)),
+    };
+    let history = RequestHistory::of(simulation, id);
+    let block = history.block.as_ref().filter(|_| state.status == Status::Pending);
+    let stuck_at = match answer.claim {
+        Claim::Waits { stuck_at, .. } => stuck_at,
+        _ => None,
+    };
+    let causes = history.causes(stuck_at.and_then(|server| cut_off(simulation, server)));
+    let explanation = explain(simulation, state, &answer);
+    Inspector {
+        request: Some(RequestSummary::of(state)),
+        copies: block.map(|block| copies_of(simulation, block)),
+        causes,
+        next: next(world, state, stuck_at),
+        deeds: remedies(&answer).chain([follow(id)]).chain(receipt(world, id)).collect(),
+        way: answer.path,
+        ..Inspector::only(kind, name, explanation)
+    }
+}
+
+fn follow(id: RequestId) -> ActionButton {
+    let select = Command::Select(Some(Selection::Request(id)));
+    ActionButton::show(
+        "Follow it",
+        vec![select, Command::Dock(WorkspaceCommand::Open(Tab::Follow))],
+    )
+}
+
+/// Returns a button that downloads a payment's signed receipt, if its client has one.
+pub fn receipt(world: &World, id: RequestId) -> Option<ActionButton> {
+    let is_held = world.receipts(id.client).any(|(request, _)| request == id);
+    let words = format!("Save {}’s receipt", id.client);
+    is_held.then(|| ActionButton::show(&words, vec![Command::Download(Download::Receipt(id))]))
+}
+
+/// Turns an answer's remedies into buttons. The first is the primary one.
+pub fn remedies(answer: &Answer) -> impl Iterator<Item = ActionButton> {
+    let remedies = answer.remedies.iter().enumerate();
+    remedies.map(|(position, remedy)| {
+        let words = remedy.text.trim_end_matches('.');
+        let button = ActionButton::act(words, remedy.actions.clone());
+        if position == 0 { button.best() } else { button }
+    })
+}
+
+/// Lists the voters that have a block, and whether they are a quorum.
+pub fn copies_of(simulation: &Simulation, block: &Block) -> Copies {
+    let copies = block_copies(simulation, block);
+    let shares = copies
+        .shares()
+        .into_iter()
+        .map(|it| format!("{} of {}, needs {}", it.counted, it.voters, it.needed));
+    let voters = copies.members.all().filter(|id| copies.members.is_voter(*id));
+    Copies {
+        height: block.height().0,
+        term: block.term().0,
+        count: shares.collect::<Vec<_>>().join("; old members "),
+        is_enough: copies.is_quorum(),
+        servers: voters.map(|id| (id, copies.counted.contains(&id))).collect(),
+    }
+}
+
+fn explain(simulation: &Simulation, state: &RequestState, answer: &Answer) -> String {
+    let client = state.request.id.client;
+    let what = match state.request.operation {
+        Operation::Transfer { .. } => format!("{client}'s payment"),
+        Operation::Balance => format!("{client}'s balance check"),
+    };
+    match (&state.status, &answer.claim) {
+        (Status::Done { verdict, .. }, _) => done(&what, state, verdict),
+        (Status::Pending, Claim::Waits { stuck_at: Some(at), .. }) => {
+            format!("{what} is stuck because {}.", halted(simulation.world(), *at))
+        }
+        (Status::Pending, Claim::Waits { stage, .. }) => waits(simulation, &what, state, *stage),
+        (Status::Pending, _) => format!("{what} waits for an answer."),
+    }
+}
+
+fn done(what: &str, state: &RequestState, verdict: &Verdict) -> String {
+    let client = state.request.id.client;
+    match (verdict, state.request.operation) {
+        (Verdict::Committed { height: index }, Operation::Transfer { to, amount }) => {
+            format!("{client} paid {to} {amount}. A leader committed it in block {index}.")
+        }
+        (Verdict::Refused { refusal: Refusal::InsufficientFunds { balance }, .. }, _) => {
+            format!("{what} was refused for insufficient funds: the balance was {balance}.")
+        }
+        (Verdict::Balance { committed, height: index, .. }, _) => {
+            format!("{client} had {committed} after block {index}. A majority confirmed who leads.")
+        }
+        (Verdict::Invalid { reason: Invalid::AboveSupply }, _) => {
+            format!("{what} was refused at once, without a block: it is more than the bank holds.")
+        }
+        (Verdict::Invalid { reason }, _) => format!("{what} was refused because {reason}."),
+        (Verdict::Stale { .. }, _) => format!("{what} was answered before, so nothing happened."),
+        _ => format!("{what} was answered."),
+    }
+}
+
+fn waits(simulation: &Simulation, what: &str, state: &RequestState, stage: Stage) -> String {
+    let client = state.request.id.client;
+    match stage {
+        Stage::Nowhere => format!("No server has {what}. {client} will ask again."),
+        Stage::OnItsWay(to) => format!("{what} is on its way to {to}."),
+        Stage::SentAway(from) => format!("{from} is too busy for {what}. {client} will ask again."),
+        Stage::Held(at) => format!("{what} waits at {at}, which knows no leader."),
+        Stage::InLine(at) => format!("{what} is queued for {at}'s next block."),
+        Stage::Mining(at, index) => format!("{at} is mining block {index} with {what}."),
+        Stage::Reading(at) => format!("{at} checks who leads before it tells the balance."),
+        Stage::Decided => format!("The bank is done with {what}, but {client} has no answer yet."),
+        Stage::InLog(at, index) => {
+            let leading = leader(simulation.world()).map(Server::id);
+            if leading == Some(at) {
+                copying(simulation, what, at, index)
+            } else if let Some(leader) = leading {
+                format!("{what} is only in {at}'s block {index}. {leader} leads now, without it.")
+            } else {
+                format!("{what} is in block {index}, which waits because nobody leads.")
+            }
+        }
+    }
+}
+
+/// Says why a server cannot commit: it is paused, or reaches too few others.
+fn halted(world: &World, id: ServerId) -> String {
+    if world.node(id).is_some_and(|node| node.is_paused()) {
+        return format!("{id} is paused");
+    }
+    let reach = world.view().reach(id).map(|reach| reach_phrase(id, &reach));
+    format!("{id} can reach {}", reach.as_deref().unwrap_or("no other server"))
+}
+
+/// Describes a payment in a block that the leader is replicating.
+fn copying(simulation: &Simulation, what: &str, leader: ServerId, index: Index) -> String {
+    let server = simulation.world().server(leader);
+    let Some((server, block)) = server.and_then(|it| Some((it, it.block_at(index)?))) else {
+        return format!("{what} is in block {index}.");
+    };
+    match block_copies(simulation, block).missing() {
+        0 if block.term() < server.raft().term() => {
+            format!("{what} is in block {index}, which waits for a block of {leader}'s own term.")
+        }
+        0 => format!(
+            "{what} is in block {index}. Enough servers have it, and {leader} will soon know."
+        ),
+        more => format!("{what} is in block {index}, which needs {}.", more_copies(more)),
+    }
+}
+
+fn next(world: &World, state: &RequestState, stuck_at: Option<ServerId>) -> Option<String> {
+    if state.status != Status::Pending {
+        return None;
+    }
+    let id = state.request.id;
+    let at = world.client(id.client)?.resend_at(id.seq)?;
+    let left = why::took(at.since(world.now()));
+    let able = leader(world).filter(|leader| world.view().can_commit(leader.id()));
+    let again = match able {
+        Some(able) if stuck_at.is_some_and(|at| at != able.id()) => {
+            format!("{} asks again in {left}. By now {} leads a majority.", id.client, able.id())
+        }
+        _ => format!("If no answer comes, {} asks again in {left}.", id.client),
+    };
+    Some(match state.request.operation {
+        Operation::Transfer { to, .. } => {
+            format!("{again} {to} gets the money once, however often {} asks.", id.client)
+        }
+        Operation::Balance => again,
+    })
+}

@@ -1,0 +1,294 @@
+//! Builds the inspector for a server: its state, its chain, its disk, and the lies that it can be
+//! made to tell.
+
+use super::{ReadStorage, actions, fact, paper, since};
+use crate::action::Trick;
+use crate::base::{Endpoint, Index, Rule, ServerId, shared_sort};
+use crate::disk::Image;
+use crate::disk::layout::{Key, ServerKey, server_prefix};
+use raftbank_text::{count, thousands};
+
+use crate::features::inspector::saved_state::SavedState;
+use crate::features::inspector::{Cell, CellState, Chain, Fact, File, Inspector, TrickChoice};
+use crate::model::command::Command;
+use crate::model::queries::{block_copies, leader};
+use crate::raft::Role;
+use crate::server::Server;
+use crate::sim::{Action, Simulation, World};
+use crate::text::link::ms;
+use crate::text::prose::more_copies;
+use crate::trace::{Event, EventKind, Trace};
+use crate::why::Question;
+use crate::why::server_state::{ElectionWin, ServerStatus};
+use std::cmp::Reverse;
+use std::sync::Arc;
+
+const BLOCKS_SHOWN: u64 = 8;
+
+pub fn of(
+    simulation: &Simulation,
+    id: ServerId,
+    newest: Option<u64>,
+    stored: ReadStorage,
+) -> Inspector {
+    let (world, trace) = (simulation.world(), simulation.trace());
+    let Some(node) = world.node(id) else {
+        return Inspector::only("Server", id.to_string(), sentence(simulation, id));
+    };
+    let server = node.server();
+
+    let disk = files(id, node.disk().image(), stored);
+    let explanation = sentence(simulation, id);
+    let mut facts = match server {
+        Some(server) => facts(simulation, server),
+        None => down_since(trace, id).into_iter().collect(),
+    };
+    facts.extend(disk_speed(world, id));
+    Inspector {
+        ask: Some(Question::Server(id)),
+        facts,
+        deeds: actions::of_server(world, id),
+        tricks: tricks(world, id),
+        chain: chain(simulation, id, newest, None),
+        paper: Some(paper::of_server(world, id, node)),
+        disk: Some((id, disk)),
+        saved: Some(saved_state(id, node.disk().image(), stored)),
+        logs: vec![actions::server_log(id), actions::channel_log()],
+        ..Inspector::only("Server", id.to_string(), explanation)
+    }
+}
+
+/// Returns only the explanation of a server's state.
+pub fn sentence(simulation: &Simulation, id: ServerId) -> String {
+    let status = ServerStatus::with_history(simulation.world(), simulation.trace(), id);
+    status.map_or_else(|| format!("There is no {id} in this bank."), |status| status.sentence())
+}
+
+/// Reports the disk's sync time, if it differs from the cluster's default.
+fn disk_speed(world: &World, id: ServerId) -> Option<Fact> {
+    let (own, usual) = (world.disk_sync(id), world.config().disk_sync);
+    (own != usual).then(|| fact("Disk sync", format!("{} ms, normally {} ms", ms(own), ms(usual))))
+}
+
+fn down_since(trace: &Trace, id: ServerId) -> Option<Fact> {
+    let ended = trace.iter().rev().find(|event| match &event.what {
+        EventKind::Crashed { server, .. } | EventKind::Stopped(server, _) => *server == id,
+        _ => false,
+    })?;
+    Some(since("Down since", ended, ""))
+}
+
+fn facts(simulation: &Simulation, server: &Server) -> Vec<Fact> {
+    let (world, trace) = (simulation.world(), simulation.trace());
+    let raft = server.raft();
+    let term = raft.term();
+    let is_leader = raft.role() == Role::Leader;
+    let win = is_leader.then(|| ElectionWin::find(trace, server.id(), term)).flatten();
+    let mut facts = match win.and_then(|win| trace.get(win.event)) {
+        Some(won) => vec![since("Leads since", won, format!("in term {term}"))],
+        None => {
+            let heard = last_contact(trace, server);
+            let heard = heard.map(|(from, at)| since("Last heard", at, format!("from {from}")));
+            heard.into_iter().chain([fact("Term", term.to_string())]).collect()
+        }
+    };
+    let commit = raft.commit();
+    let last =
+        if commit == Index::ZERO { "nothing yet".into() } else { format!("up to block {commit}") };
+    facts.push(fact("Committed", last));
+    facts.extend(waiting(simulation, server));
+    facts.extend(work(world, server));
+    facts
+}
+
+/// Finds the last append or snapshot that a server received from its leader.
+fn last_contact<'a>(trace: &'a Trace, server: &Server) -> Option<(ServerId, &'a Event)> {
+    use crate::raft::Message::{AppendEntries, InstallSnapshot};
+    use crate::server::Packet::Raft;
+    let leader = server.raft().leader()?;
+    let (from, to) = (Endpoint::Server(leader), Endpoint::Server(server.id()));
+    let event = trace.iter().rev().find(|event| match &event.what {
+        EventKind::Arrived(envelope) if (envelope.from, envelope.to) == (from, to) => {
+            matches!(&*envelope.packet, Raft(AppendEntries(_) | InstallSnapshot(_), _))
+        }
+        _ => false,
+    });
+    Some((leader, event?))
+}
+
+/// Reports what the first block after the server's commit index is waiting for.
+fn waiting(simulation: &Simulation, server: &Server) -> Option<Fact> {
+    let (world, raft) = (simulation.world(), server.raft());
+    let next = raft.commit().next();
+    let block = server.block_at(next)?;
+    let is_leader = leader(world).is_some_and(|leader| leader.id() == server.id());
+    let missing = block_copies(simulation, block).missing();
+    let is_committed = simulation.checkers().committed().block(next) == Some(block);
+    let needs = match missing {
+        _ if is_committed => format!("to hear that block {next} is committed"),
+        _ if !is_leader => format!("block {next} is not committed yet"),
+        0 if block.term() < raft.term() => format!("for a block of term {}", raft.term()),
+        0 => format!("block {next} has enough copies"),
+        more => format!("block {next} needs {}", more_copies(more)),
+    };
+    Some(fact("Waiting", needs))
+}
+
+fn work(world: &World, server: &Server) -> Vec<Fact> {
+    let mining = server.mining().map(|mining| {
+        let tries = mining.attempts_by(world.local_time(server.id()));
+        fact("Mining", format!("block {}, {} so far", mining.height(), hash_count(tries)))
+    });
+    let line = server.mempool().iter().count();
+    let line = (line > 0).then(|| fact("Queued", count(line, "request")));
+    mining.into_iter().chain(line).collect()
+}
+
+fn hash_count(tries: u64) -> String {
+    if tries == 1 { "1 hash".to_owned() } else { format!("{} hashes", thousands(tries)) }
+}
+
+/// Builds a window on a server's chain, including the next block if only the leader has it.
+pub fn chain(
+    simulation: &Simulation,
+    id: ServerId,
+    newest: Option<u64>,
+    selected: Option<Index>,
+) -> Option<Chain> {
+    let (world, checkers) = (simulation.world(), simulation.checkers());
+    let server = world.server(id)?;
+    let own = server.raft().last_index().0;
+    let ahead = leader(world).map_or(own, |leader| leader.raft().last_index().0);
+    let end = own.max(ahead.min(own + 1));
+    // Keep the selected block in the window, unless the visitor has paged elsewhere.
+    let far = selected.map(|index| index.0).filter(|index| index + BLOCKS_SHOWN <= end);
+    let last = newest.or(far).map_or(end, |newest| newest.clamp(1, end.max(1)));
+    let first = (server.base().0 + 1).max((last + 1).saturating_sub(BLOCKS_SHOWN));
+    let commit = server.raft().commit().0;
+    let cell = |index: u64| {
+        let block = server.block_at(Index(index));
+        // As in the diagram, a block may be committed before this server learns of it.
+        let agreed = checkers.committed().block(Index(index));
+        Cell {
+            height: index,
+            term: block.map_or(0, |block| block.term().0),
+            state: match block {
+                None => CellState::Missing,
+                Some(own) if agreed.map_or(index <= commit, |it| it == own) => CellState::Committed,
+                Some(_) => CellState::Pending,
+            },
+            is_selected: selected == Some(Index(index)),
+        }
+    };
+    let blocks: Vec<Cell> = (first..=last).map(cell).collect();
+    let is_older = first > server.base().0 + 1;
+    (!blocks.is_empty()).then(|| Chain {
+        server: id,
+        blocks,
+        earlier: is_older.then(|| first - 1),
+        is_newest: last == end,
+    })
+}
+
+fn saved_state(id: ServerId, image: &Image, stored: ReadStorage) -> SavedState {
+    let read = |key: ServerKey| {
+        let simulated = || image.get(key.to_string().as_str()).map(ToString::to_string);
+        stored(&Key::Server(id, key).to_string()).or_else(simulated).unwrap_or_default()
+    };
+    SavedState::of(image.keys().filter_map(|key| key.parse().ok()).collect(), read)
+}
+
+/// Number of older blocks that can be read here. A download has all of them.
+const OLDER_BLOCKS_MAX: usize = 8;
+
+/// A disk key and its value in the simulation.
+type Record<'a> = (&'a Arc<str>, &'a Arc<str>);
+
+/// Lists a disk's records: the state, any snapshot, the newest block, and the older blocks as one
+/// entry.
+///
+/// Values are read from the browser's storage where possible, because the visitor may have edited
+/// them by hand.
+fn files(id: ServerId, image: &Image, stored: ReadStorage) -> Vec<File> {
+    let prefix = server_prefix(id);
+    let file = |name: String, records: &[Record]| {
+        let text = |(key, text): &Record| match stored(&format!("{prefix}{key}")) {
+            Some(changed) => changed.into(),
+            None => Arc::clone(text),
+        };
+        File {
+            name,
+            size: size_of(records.iter().map(|(_, text)| text.len()).sum()),
+            texts: records.iter().take(OLDER_BLOCKS_MAX).map(text).collect(),
+        }
+    };
+    let mut blocks: Vec<(u64, Record)> = Vec::new();
+    let mut files = Vec::new();
+    for record in image.iter() {
+        match record.0.parse() {
+            Ok(ServerKey::Block(index)) => blocks.push((index.0, record)),
+            _ => files.push(file(record.0.to_string(), &[record])),
+        }
+    }
+    shared_sort::sort_by_key(&mut blocks, |(index, _)| Reverse(*index));
+    shared_sort::sort_by_key(&mut files, |file| file.name != "state");
+    let Some(((newest, record), older)) = blocks.split_first() else { return files };
+    files.push(file(format!("block {newest}"), &[*record]));
+    let name = match older {
+        [] => return files,
+        [(only, _)] => format!("block {only}"),
+        [(last, _), .., (first, _)] => format!("blocks {first} to {last}"),
+    };
+    let older: Vec<Record> = older.iter().map(|(_, record)| *record).collect();
+    files.push(file(name, &older));
+    files
+}
+
+fn size_of(bytes: usize) -> String {
+    match bytes {
+        1 => "1 byte".to_owned(),
+        0..1000 => format!("{bytes} bytes"),
+        _ => format!("{}.{} KB", bytes / 1000, bytes / 100 % 10),
+    }
+}
+
+/// Lists the lies to choose from. Without signatures no lie could be proved, so the only choice
+/// then is to rerun with them on.
+fn tricks(world: &World, server: ServerId) -> Vec<TrickChoice> {
+    let Some(node) = world.node(server) else { return Vec::new() };
+    let honest = Action::Lie { server, trick: None };
+    if world.check(&honest).is_err() {
+        let commands = vec![Command::Rules(world.config().rules.with(Rule::Signatures))];
+        let name = "Turn on signatures first";
+        let about = "the same run again, in which lies can be proved";
+        return vec![TrickChoice { name, about, is_told: false, does: commands }];
+    }
+    // Close the inspector, so that the lie's effect is visible in the sidebar.
+    let lie = |trick| vec![Command::Act(Action::Lie { server, trick }), Command::Select(None)];
+    let choice = |trick: Trick| {
+        let (name, about) = words(trick);
+        let commands = lie(Some(trick));
+        TrickChoice { name, about, is_told: node.tricks().contains(&trick), does: commands }
+    };
+    let mut choices: Vec<TrickChoice> = Trick::ALL.into_iter().map(choice).collect();
+    if !node.tricks().is_empty() {
+        let (name, about) = ("Be honest again", "what it has signed can still convict it");
+        choices.push(TrickChoice { name, about, is_told: false, does: lie(None) });
+    }
+    choices
+}
+
+fn words(trick: Trick) -> (&'static str, &'static str) {
+    match trick {
+        Trick::InventPayments => {
+            ("Invent payments", "nobody takes them, because the payer has not signed")
+        }
+        Trick::TwoChains => ("Show two chains", "as leader, it sends one server a different chain"),
+        Trick::VoteForAll => ("Vote for everybody", "two servers may lead at the same time"),
+        Trick::ForgetBlocks => {
+            ("Forget blocks", "it says that it has them, so a payment can get lost")
+        }
+        Trick::ClaimMore => ("Claim a longer chain", "it gets votes, but cannot lead with them"),
+        Trick::IgnorePayments => ("Ignore payments", "the one thing that nobody can prove"),
+    }
+}

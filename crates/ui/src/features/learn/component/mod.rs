@@ -1,0 +1,224 @@
+//! Renders the Learn page: the suggested lesson, the search field, the core path and the chapters.
+
+mod editor;
+mod icon;
+
+use super::progress::Progress;
+use super::{
+    CORE_PATH, CorePath, Learn, Lesson, Resume, State, chapters, found, matches_lab, resume,
+};
+use crate::model::command::Command;
+use crate::model::queries::glossary;
+use crate::model::selection::Panel;
+use crate::scenario::library::TOUR;
+use crate::text::typeset::typeset;
+use crate::widgets::Icon;
+use crate::widgets::press::{on, press, value_of};
+use editor::Editor;
+use std::rc::Rc;
+use yew::prelude::*;
+
+const LAB: (&str, &str) = ("Log lab", "Practise exam questions on your own logs.");
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub learn: Rc<Learn>,
+    pub send: Callback<Command>,
+}
+
+/// Shows the course, or the lesson editor while the user is writing.
+#[component]
+pub fn LearnPage(props: &Props) -> Html {
+    let Props { learn, send } = props;
+    let search = use_state(String::new);
+    // The expanded section. Until the user picks one, it is the first with the suggested lesson.
+    let open = use_state(|| None::<usize>);
+    // Return to the editor if the user's lesson failed to play.
+    let is_editing = use_state(|| learn.problem.is_some());
+    use_effect_with(learn.run_text.clone(), {
+        let is_editing = is_editing.setter();
+        move |text| {
+            if text.is_some() {
+                is_editing.set(true);
+            }
+        }
+    });
+    let write = |on: bool| {
+        let is_editing = is_editing.setter();
+        Callback::from(move |_: MouseEvent| is_editing.set(on))
+    };
+    if *is_editing {
+        return html! { <Editor learn={learn.clone()} {send} on_back={write(false)} /> };
+    }
+    let oninput = on(search.setter(), move |search, event: InputEvent| {
+        search.set(value_of(&event));
+    });
+    let onkeydown = on((send.clone(), learn.clone()), |(send, learn), event: KeyboardEvent| {
+        if event.key() == "Enter"
+            && let Some(lesson) =
+                search_results(learn, &value_of(&event)).unwrap_or_default().first()
+        {
+            send.emit(Command::Lesson(lesson.entry.name));
+        }
+    });
+    let found = search_results(learn, &search);
+    let rows = sections(&learn.progress);
+    let opened = open.unwrap_or(rows.iter().position(|row| row.is_here).unwrap_or(0));
+    let toggle = on(open.setter(), move |open, index: usize| {
+        open.set(Some(if index == opened { usize::MAX } else { index }));
+    });
+    html! {
+        <section class="learn" aria-label="Learn">
+            <header>
+                <h1>{ "Learn" }</h1>
+                <p>{ "Short lessons on a bank that really runs. Each asks you what happens next, then shows you." }</p>
+                if let Some(resume) = resume(&learn.progress) {
+                    { resume_card(&resume, send) }
+                }
+                <div role="search">
+                    <label class="find">
+                        { Icon::Search.view() }
+                        <input type="search" placeholder="Split brain, double spend …" aria-label="Find a lesson" autocomplete="off"
+                            value={(*search).clone()} {oninput} {onkeydown} />
+                    </label>
+                </div>
+                if found.is_none() {
+                    { card(LAB.0, LAB.1, press(send, Command::Lab(None))) }
+                }
+            </header>
+            <div>
+                if let Some(found) = &found {
+                    { definitions(&search, send) }
+                    { results(found, matches_lab(&search), send) }
+                } else {
+                    <ol class="chapters">
+                        { for rows.iter().enumerate().map(|(index, row)| section(row, index, index == opened, &toggle, send)) }
+                    </ol>
+                }
+                <p class="own">
+                    <button type="button" class="why" onclick={press(send, Command::Lesson(TOUR))}>{ "Take the tour" }</button>
+                    <button type="button" class="why" onclick={write(true)}>{ "Write a lesson" }</button>
+                    <button type="button" class="why" onclick={press(send, Command::ShowText)}>{ "Show this run as text" }</button>
+                </p>
+            </div>
+        </section>
+    }
+}
+
+/// Returns the matching lessons, or `None` if the search field is blank.
+fn search_results(learn: &Learn, search: &str) -> Option<Vec<Lesson>> {
+    (!search.trim().is_empty()).then(|| found(&learn.progress, search))
+}
+
+fn resume_card(resume: &Resume, send: &Callback<Command>) -> Html {
+    html! {
+        <button type="button" class="resume" onclick={press(send, Command::Lesson(resume.entry.name))}>
+            <span>{ resume.why }</span><b>{ typeset(resume.entry.title) }</b><span>{ &resume.says }</span>
+        </button>
+    }
+}
+
+/// A list of lessons that can be expanded: the core path or a chapter.
+struct Section {
+    icon: Html,
+    name: &'static str,
+    summary: &'static str,
+    subtitle: String,
+    lessons: Vec<Lesson>,
+    is_here: bool,
+    is_numbered: bool,
+}
+
+fn sections(progress: &Progress) -> Vec<Section> {
+    let path = CorePath::new(progress);
+    let path = Section {
+        icon: icon::core_path(),
+        name: CORE_PATH,
+        summary: "Start here: Raft, the bank and its blockchain, in order.",
+        is_here: path.is_here(),
+        subtitle: path.subtitle,
+        lessons: path.lessons,
+        is_numbered: true,
+    };
+    let chapters = chapters(progress).into_iter().map(|row| Section {
+        icon: icon::of(row.chapter),
+        name: row.chapter.name(),
+        summary: row.chapter.summary(),
+        subtitle: row.says,
+        lessons: row.lessons,
+        is_here: row.is_here,
+        is_numbered: false,
+    });
+    [path].into_iter().chain(chapters).collect()
+}
+
+fn section(
+    row: &Section,
+    index: usize,
+    is_open: bool,
+    toggle: &Callback<usize>,
+    send: &Callback<Command>,
+) -> Html {
+    html! {
+        <li key={index}>
+            <button type="button" class="chapter" aria-expanded={is_open.to_string()} onclick={toggle.reform(move |_: MouseEvent| index)}>
+                { row.icon.clone() }
+                <b>{ row.name }</b>
+                <span>{ typeset(row.summary) }</span>
+                <em>{ &row.subtitle }</em>
+            </button>
+            if is_open {
+                <ul class={classes!("lessons", row.is_numbered.then_some("core-path"))} ~style={format!("--rows:{}", row.lessons.len().div_ceil(2))}>
+                    { for row.lessons.iter().map(|lesson| html! { <li>{ link(lesson, false, send) }</li> }) }
+                </ul>
+            }
+        </li>
+    }
+}
+
+/// Renders cards for the glossary terms that match a search, and for the Log lab if it matches.
+fn definitions(search: &str, send: &Callback<Command>) -> Html {
+    let terms = glossary::look_up(search).into_iter();
+    let terms = terms.map(|it| (it.paper, it.meaning, Command::Show(Some(Panel::Glossary))));
+    let lab = matches_lab(search).then_some((LAB.0, LAB.1, Command::Lab(None)));
+    terms.chain(lab).map(|(name, about, command)| card(name, about, press(send, command))).collect()
+}
+
+fn card(name: &str, about: &str, onclick: Callback<MouseEvent>) -> Html {
+    html! { <button type="button" class="learn-card" {onclick}><b>{ name }</b><span>{ typeset(about) }</span></button> }
+}
+
+fn results(found: &[Lesson], has_other: bool, send: &Callback<Command>) -> Html {
+    let status = match found.len() {
+        0 if has_other => "No lessons".to_owned(),
+        0 => "No results. Try one word, such as vote.".to_owned(),
+        1 => "1 lesson".to_owned(),
+        number => format!("{number} lessons"),
+    };
+    html! {
+        <>
+            <p role="status">{ status }</p>
+            <ul class="found">
+                { for found.iter().map(|lesson| html! { <li key={lesson.entry.name}>{ link(lesson, true, send) }</li> }) }
+            </ul>
+        </>
+    }
+}
+
+/// Renders a button that opens a lesson, optionally with its summary.
+fn link(lesson: &Lesson, with_summary: bool, send: &Callback<Command>) -> Html {
+    let (class, state) = match lesson.state {
+        State::New => ("", ""),
+        State::Here => ("here", ", suggested"),
+        State::Done => ("done", ", done"),
+    };
+    html! {
+        <button type="button" {class} onclick={press(send, Command::Lesson(lesson.entry.name))}>
+            <i>{ if lesson.state == State::Done { Icon::Tick.view() } else { Html::default() } }</i>
+            <b>{ typeset(lesson.entry.title) }</b><span class="sr">{ state }</span>
+            if with_summary {
+                <span>{ typeset(lesson.entry.summary) }</span>
+            }
+        </button>
+    }
+}

@@ -1,0 +1,170 @@
+//! The Learn page: the course's chapters, the user's progress, lesson search and the lesson editor.
+//!
+//! The page replaces the diagram and the sidebar. Lessons themselves are played by
+//! [`sidebar::reader`](crate::features::sidebar::lesson_player).
+
+#[cfg(target_arch = "wasm32")]
+pub mod component;
+pub mod editor;
+pub mod progress;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod vocabulary_tests;
+
+use crate::base::shared_sort;
+use crate::features::palette::rank;
+use crate::model::queries::glossary;
+use crate::scenario::library::{self, Chapter, Entry, LIBRARY, core_path};
+use crate::text::word_search::SearchTerms;
+use editor::Problem;
+use progress::Progress;
+use std::rc::Rc;
+
+/// The heading of the core path.
+const CORE_PATH: &str = "Core path";
+
+/// The page state owned by the runtime. The component keeps the search text and the open chapter.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Learn {
+    pub progress: Progress,
+    /// The error in the custom lesson that the user last tried to play.
+    pub problem: Option<Rc<Problem>>,
+    /// The current run as scenario text, once the user has requested it.
+    pub run_text: Option<Rc<str>>,
+}
+
+/// A chapter with its lessons.
+pub struct Row {
+    pub chapter: Chapter,
+    /// The chapter's progress, such as `Done`, `2 of 10` or `9 lessons`.
+    pub says: String,
+    pub lessons: Vec<Lesson>,
+    /// Whether the chapter contains the suggested lesson.
+    pub is_here: bool,
+}
+
+/// The core path with its lessons, which the page lists above the chapters.
+#[non_exhaustive]
+pub struct CorePath {
+    /// The progress, worded like a chapter's.
+    pub subtitle: String,
+    pub lessons: Vec<Lesson>,
+}
+
+pub struct Lesson {
+    pub entry: &'static Entry,
+    pub state: State,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum State {
+    New,
+    /// The lesson suggested by [`resume`].
+    Here,
+    Done,
+}
+
+/// The lesson to suggest at the top of the page.
+pub struct Resume {
+    /// The card's label: `Continue`, `Next` or `New here?`.
+    pub why: &'static str,
+    pub entry: &'static Entry,
+    /// The card's subtitle, such as `Step 3 of 5` or the chapter's name.
+    pub says: String,
+}
+
+/// Suggests a lesson: the unfinished one, else the next one not done. A user who is on the core
+/// path stays on it, and new users get the tour.
+pub fn resume(progress: &Progress) -> Option<Resume> {
+    let Some(latest) = progress.latest() else {
+        let subtitle = "An election, a mined block, a crash, a partition".to_owned();
+        return Some(Resume {
+            why: "New here?",
+            entry: library::find(library::TOUR)?,
+            says: subtitle,
+        });
+    };
+    if latest.step > 0 || !latest.is_done {
+        let subtitle = format!("Step {} of {}", latest.step + 1, latest.steps);
+        let subtitle = if latest.steps > 0 { subtitle } else { "Challenge".to_owned() };
+        return Some(Resume { why: "Continue", entry: latest.lesson, says: subtitle });
+    }
+    let position = LIBRARY.iter().position(|entry| entry.name == latest.lesson.name)?;
+    let is_new = |entry: &&Entry| !progress.is_done(entry);
+    let mut ahead = core_path().skip_while(|entry| entry.name != latest.lesson.name);
+    if let Some(entry) = ahead.find(is_new) {
+        return Some(Resume { why: "Next", entry, says: CORE_PATH.to_owned() });
+    }
+    let entry = LIBRARY[position..].iter().chain(&LIBRARY[..position]).find(is_new)?;
+    Some(Resume { why: "Next", entry, says: entry.chapter.name().to_owned() })
+}
+
+/// Lists the chapters, except the tour, which has its own buttons.
+pub fn chapters(progress: &Progress) -> Vec<Row> {
+    let rows = Chapter::ALL.into_iter().filter(|chapter| *chapter != Chapter::Tour);
+    rows.map(|chapter| row(chapter, progress)).collect()
+}
+
+fn row(chapter: Chapter, progress: &Progress) -> Row {
+    let lessons = lessons(chapter.lessons(), progress);
+    let noun = if chapter == Chapter::Challenges { "challenges" } else { "lessons" };
+    let is_here = has_suggestion(&lessons);
+    Row { chapter, says: subtitle(&lessons, noun, progress), lessons, is_here }
+}
+
+impl CorePath {
+    pub fn new(progress: &Progress) -> Self {
+        let lessons = lessons(core_path(), progress);
+        Self { subtitle: subtitle(&lessons, "lessons", progress), lessons }
+    }
+
+    /// Whether the suggested lesson is on the path.
+    pub fn is_here(&self) -> bool {
+        has_suggestion(&self.lessons)
+    }
+}
+
+fn has_suggestion(lessons: &[Lesson]) -> bool {
+    lessons.iter().any(|lesson| lesson.state == State::Here)
+}
+
+fn subtitle(lessons: &[Lesson], noun: &str, progress: &Progress) -> String {
+    let done = lessons.iter().filter(|lesson| progress.is_done(lesson.entry)).count();
+    match (done, lessons.len()) {
+        (0, all) => format!("{all} {noun}"),
+        (done, all) if done == all => "Done".to_owned(),
+        (done, all) => format!("{done} of {all}"),
+    }
+}
+
+/// Pairs each lesson with the user's progress in it.
+fn lessons(all: impl Iterator<Item = &'static Entry>, progress: &Progress) -> Vec<Lesson> {
+    let here = resume(progress).map(|resume| resume.entry.name);
+    let state = |entry: &Entry| match here == Some(entry.name) {
+        true => State::Here,
+        false if progress.is_done(entry) => State::Done,
+        false => State::New,
+    };
+    all.map(|entry| Lesson { entry, state: state(entry) }).collect()
+}
+
+/// Searches for lessons that contain every word of the query or a synonym. Lessons on a glossary
+/// term in the query rank first, then those that match by title.
+pub fn found(progress: &Progress, search: &str) -> Vec<Lesson> {
+    let wanted = SearchTerms::new(search);
+    let on_term = glossary::lessons_on(search);
+    let ranked = LIBRARY.iter().filter_map(|entry| {
+        let also = [entry.words, " ", entry.chapter.name()].concat();
+        let position = on_term.iter().position(|it| it.name == entry.name);
+        let by_words = || Some(on_term.len() + rank([entry.title, entry.summary, &also], &wanted)?);
+        Some((position.or_else(by_words)?, entry))
+    });
+    let mut found: Vec<(usize, &Entry)> = ranked.collect();
+    shared_sort::sort_by_key(&mut found, |(rank, _)| *rank);
+    lessons(found.into_iter().map(|(_, entry)| entry), progress)
+}
+
+pub fn matches_lab(search: &str) -> bool {
+    rank(["Log lab", "", glossary::LAB_KEYWORDS], &SearchTerms::new(search)).is_some()
+}

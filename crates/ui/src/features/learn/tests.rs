@@ -1,0 +1,139 @@
+//! Tests of the Learn page's view model: suggestions, stored progress and search.
+
+use super::progress::Progress;
+use super::*;
+use crate::features::sidebar::lesson_player::{LessonPlayer, Source};
+use crate::scenario::library::{LIBRARY, TOUR, find};
+use crate::scenario::{Scenario, prepare_lesson};
+
+fn entry(name: &str) -> &'static Entry {
+    find(name).expect("the lesson is in the library")
+}
+
+fn titles(search: &str) -> Vec<&'static str> {
+    found(&Progress::default(), search).iter().map(|lesson| lesson.entry.title).collect()
+}
+
+#[test]
+fn a_new_user_is_offered_the_tour_and_all_chapters() {
+    let progress = Progress::default();
+    assert_eq!(resume(&progress).map(|it| it.entry.name), Some(TOUR));
+    let rows = chapters(&progress);
+    assert_eq!(rows.len(), 7);
+    assert_eq!(rows.iter().map(|row| row.lessons.len()).sum::<usize>(), LIBRARY.len() - 1);
+    assert_eq!(rows[0].says, "3 lessons");
+}
+
+#[test]
+fn an_unfinished_lesson_is_suggested() {
+    let mut progress = Progress::default();
+    let lesson = entry("two_leaders_at_once");
+    assert!(progress.note(lesson, 2, 4, false));
+    assert!(!progress.note(lesson, 2, 4, false), "the same step changes nothing");
+    let resumed = resume(&progress).expect("a lesson is suggested");
+    assert_eq!((resumed.why, resumed.says.as_str()), ("Continue", "Step 3 of 4"));
+    let rows = chapters(&progress);
+    let here: Vec<_> = rows.iter().filter(|row| row.is_here).map(|row| row.chapter).collect();
+    assert_eq!(here, [Chapter::Failures]);
+}
+
+#[test]
+fn after_a_finished_lesson_the_next_new_one_is_suggested() {
+    let mut progress = Progress::default();
+    for lesson in Chapter::Idea.lessons() {
+        progress.note(lesson, 0, 3, true);
+    }
+    let next = resume(&progress).expect("a lesson is suggested");
+    assert_eq!((next.why, next.entry.chapter), ("Next", Chapter::Elections));
+    assert_eq!(chapters(&progress)[0].says, "Done");
+    // A finished lesson stays done while it is being read again.
+    progress.note(entry("why_more_than_half"), 1, 3, false);
+    assert_eq!(chapters(&progress)[0].says, "Done");
+    assert_eq!(resume(&progress).map(|it| it.why), Some("Continue"));
+}
+
+#[test]
+fn the_suggestions_follow_the_core_path() {
+    let mut progress = Progress::default();
+    assert_eq!(CorePath::new(&progress).subtitle, "12 lessons");
+    progress.note(entry(TOUR), 0, 8, true);
+    for lesson in core_path() {
+        assert_eq!(resume(&progress).map(|it| it.entry), Some(lesson));
+        assert!(CorePath::new(&progress).is_here());
+        progress.note(lesson, 0, 3, true);
+    }
+    let path = CorePath::new(&progress);
+    assert_eq!((path.subtitle.as_str(), path.is_here()), ("Done", false));
+    assert_eq!(resume(&progress).map(|it| it.entry.name), Some("what_the_work_is_for"));
+}
+
+#[test]
+fn progress_round_trips_and_skips_bad_lines() {
+    let mut progress = Progress::default();
+    progress.note(entry("terms"), 0, 5, true);
+    progress.note(entry("a_full_disk"), 2, 3, false);
+    assert_eq!(Progress::parse(&progress.to_text()), progress);
+    let with_others = format!("no_such_lesson 1 2\n{}rubbish\nterms x\n", progress.to_text());
+    assert_eq!(Progress::parse(&with_others), progress);
+}
+
+#[test]
+fn a_stored_step_beyond_the_lessons_end_still_opens() {
+    for lesson in LIBRARY.iter().filter(|it| it.chapter == Chapter::Idea) {
+        let scenario = Scenario::parse(lesson.text()).unwrap();
+        let prepared = Rc::new(prepare_lesson(&scenario).unwrap());
+        for (stored, opens) in [(1, 1), (40, prepared.step_count())] {
+            let progress = Progress::parse(&format!("{} {stored} 41 done\n", lesson.name));
+            let record = progress.of(lesson).expect("the progress is stored");
+            assert!(record.is_done);
+            assert_eq!(
+                LessonPlayer::new(prepared.clone(), Source::Course(lesson), record.step)
+                    .step_index(),
+                opens
+            );
+        }
+    }
+}
+
+#[test]
+fn lessons_are_found_by_the_names_in_the_paper() {
+    for (name, title) in [
+        ("RequestVote", "Nobody is in charge"),
+        ("votedFor", "One vote per term"),
+        ("lastLogTerm", "Who may lead"),
+        ("commitIndex", "A payment's journey"),
+        ("nextIndex", "Repairing a chain"),
+        ("prevLogIndex", "Repairing a chain"),
+        ("InstallSnapshot", "Snapshots"),
+        ("joint consensus", "Changing the members"),
+    ] {
+        assert!(titles(name).contains(&title), "{name}: {:?}", titles(name));
+    }
+}
+
+#[test]
+fn the_terms_of_the_chain_lead_to_their_lessons() {
+    for (terms, lesson) in [
+        ("hash, parent", "what_a_hash_holds_together"),
+        ("nonce, difficulty, mining, hash rate", "nonce_and_difficulty"),
+        ("consensus, double spend", "why_a_bank_needs_consensus"),
+        ("fork, longest chain, reorganization, stale block", "forks_and_the_longest_chain"),
+        ("confirmations, reversed payment, 51% attack", "confirmations_and_the_double_spend"),
+        ("proof of work", "what_the_work_is_for"),
+    ] {
+        for term in terms.split(", ") {
+            assert_eq!(titles(term).first(), Some(&entry(lesson).title), "{term}");
+        }
+    }
+    assert!(!titles("double spend").contains(&"Paid twice?"), "a retry is no double spend");
+}
+
+#[test]
+fn lessons_are_found_by_technical_and_everyday_terms() {
+    assert_eq!(titles("FIGURE 8")[0], "Old blocks do not count");
+    assert_eq!(titles("leader crashes")[0], "The leader crashes");
+    assert_eq!(titles("split brain")[0], "Two leaders at once");
+    assert!(titles("kill leader").contains(&"The leader crashes"));
+    assert!(titles("challenges").len() >= 8);
+    assert_eq!(titles("no such thing"), [""; 0]);
+}

@@ -1,0 +1,90 @@
+//! Lists the palette's entries for controls elsewhere on the page: presets, tampering, playback,
+//! clients and downloads.
+
+use super::view_model::{act, entry};
+use super::{Entry, Group};
+use crate::bank::Operation;
+use crate::base::{ClientId, Index, ServerId, shared_sort};
+use crate::features::settings::preset::Preset;
+use crate::features::timeline::SPEEDS;
+use crate::model::command::{Command, Download};
+use crate::model::queries::{leader, most_advanced};
+use crate::model::tamper::TamperCommand;
+use crate::model::workspace::Query;
+use crate::sim::{Action, Chaos, Config, World};
+use crate::widgets::Icon;
+use std::cmp::Ordering;
+
+/// Real time, and the speeds that are listed first, in virtual microseconds per real millisecond.
+const REAL_TIME: u64 = 1_000;
+const COMMON_SPEEDS: [u64; 4] = [20, 100, REAL_TIME, 10_000];
+
+/// Returns the settings for a new bank: those of this one, with the network as the user left it.
+pub fn current_config(world: &World) -> Config {
+    let config = world.config().clone();
+    match world.chaos() {
+        Chaos::Off => Config { network: *world.channel().settings(), ..config },
+        _ => config,
+    }
+}
+
+pub fn presets(world: &World) -> [Entry; 2] {
+    let config = current_config(world);
+    [Preset::original(&config), Preset::standard(&config)].map(|preset| Entry {
+        also: "setup preset",
+        ..entry(Group::Do, Icon::Restart, preset.name, &preset.summary, preset.command)
+    })
+}
+
+/// Offers the newest block with a payment, on the leader or else on the most advanced server.
+pub fn tamper(world: &World) -> Option<Entry> {
+    let server = leader(world).or_else(|| most_advanced(world))?;
+    let indexes = (server.base().0 + 1..=server.raft().last_index().0).rev();
+    let mut blocks = indexes.filter_map(|index| server.block_at(Index(index)));
+    let index = blocks.find(|block| !block.body().transactions.is_empty())?.height();
+    let (name, id) = (format!("Tamper with block {index}"), server.id());
+    let (about, begin) =
+        (format!("change an amount in {id}’s copy"), TamperCommand::Begin(id, index));
+    let entry = entry(Group::Do, Icon::Code, &name, &about, Command::Tamper(begin));
+    Some(Entry { also: "edit forge hack cheat steal attack", ..entry })
+}
+
+pub fn playback() -> Vec<Entry> {
+    let control = |name: &str, about, also, command| Entry {
+        also,
+        ..entry(Group::Do, Icon::Hold, name, about, command)
+    };
+    let about = "follows what matters, skips the waiting";
+    let mut all = vec![control("Auto speed", about, "automatic", Command::SlowDown(true))];
+    // Only a few results are shown, so those that span the range come first.
+    let mut speeds: Vec<_> = SPEEDS.iter().enumerate().collect();
+    shared_sort::sort_by_key(&mut speeds, |(_, (_, speed))| !COMMON_SPEEDS.contains(speed));
+    all.extend(speeds.into_iter().map(|(index, (label, speed))| {
+        let (about, also) = match speed.cmp(&REAL_TIME) {
+            Ordering::Less => ("slow motion", "slower down"),
+            Ordering::Equal => ("real time", "normal faster"),
+            Ordering::Greater => ("fast forward", "faster up"),
+        };
+        control(&format!("Speed {label}"), about, also, Command::Speed(index))
+    }));
+    all.push(control("Pause", "time stands still", "freeze", Command::Play(false)));
+    all.push(control("Play", "time runs", "resume continue", Command::Play(true)));
+    all
+}
+
+pub fn of_client(client: ClientId) -> [Entry; 2] {
+    let action = Action::Submit { client, operation: Operation::Balance, via: None };
+    let check = act(Icon::Pay, &format!("Check {client}’s balance"), "asks the cluster", action);
+    let (name, open) = (format!("{client}’s statement"), Command::Pay(Some(client)));
+    let statement = entry(Group::Do, Icon::File, &name, "money in and out", open);
+    [check, Entry { also: "account transactions", ..statement }]
+}
+
+/// Lists the entries for what a server has recorded: its saved state and its log.
+pub fn records(server: ServerId) -> [Entry; 2] {
+    let (name, save) = (format!("Download {server}’s saved state"), Download::Persisted(server));
+    let state = entry(Group::Show, Icon::File, &name, "as JSON", Command::Download(save));
+    let (name, open) = (format!("{server}’s log"), Command::SearchLog(Query::server(server)));
+    let log = entry(Group::Show, Icon::Show, &name, "its events", open);
+    [Entry { also: "disk storage persistent", ..state }, Entry { also: "server", ..log }]
+}

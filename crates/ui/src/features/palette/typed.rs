@@ -1,0 +1,101 @@
+//! Builds palette entries from queries that state their own values: a payment, or a cluster's size.
+
+use super::controls::current_config;
+use super::view_model::entry;
+use super::{Entry, Group};
+use crate::bank::Operation;
+use crate::base::{ClientId, MAX_CLIENTS, MAX_SERVERS};
+use crate::model::command::Command;
+use crate::model::queries::client_ids;
+use crate::model::selection::Panel;
+use crate::sim::{Action, Config, World};
+use crate::text::input;
+use crate::text::prose::number;
+use crate::widgets::Icon;
+use raftbank_text::count;
+
+/// The words that a payment may contain besides its clients and its amount.
+const PAYMENT_WORDS: &str = "pay pays paid send sends give gives transfer transfers to from -> →";
+
+/// The words that a cluster's size may contain besides its number and its noun.
+const SIZE_WORDS: &str = "use start again with set to of";
+
+pub fn entries(world: &World, typed: &str) -> Vec<Entry> {
+    let typed = typed.to_lowercase();
+    let words: Vec<&str> = typed.split_whitespace().collect();
+    let found = payment(world, &words).into_iter().chain(cluster_size(world, &words));
+    found.map(|entry| Entry { is_on_term: true, ..entry }).collect()
+}
+
+fn is_among(words: &str, word: &str) -> bool {
+    words.split(' ').any(|it| it == word)
+}
+
+/// Parses `Alice pays Carol 7`, `pay Bob 5` or `send 5 to Bob from Carol`. Without a payer, the
+/// first other client pays. Without an amount, the entry opens the payer's form.
+fn payment(world: &World, words: &[&str]) -> Option<Entry> {
+    let clients = client_ids(world);
+    let (mut named, mut amount, mut has_verb) = (Vec::<ClientId>::new(), None, false);
+    let mut previous = "";
+    for word in words {
+        match clients.iter().find(|client| client.to_string().eq_ignore_ascii_case(word)) {
+            Some(client) if previous == "from" => named.insert(0, *client),
+            Some(client) => named.push(*client),
+            None if is_among(PAYMENT_WORDS, word) => has_verb = true,
+            None if amount.is_none() => amount = Some(input::amount(word).ok()?),
+            None => return None,
+        }
+        previous = word;
+    }
+    let position = words.iter().position(|word| is_among(PAYMENT_WORDS, word));
+    let names_payer = words.contains(&"from") || position.is_some_and(|verb| verb > 0);
+    let (from, to) = match named[..] {
+        [from, to] if from != to => (from, Some(to)),
+        [from] if names_payer && !words.contains(&"to") => (from, None),
+        [to] if has_verb => (*clients.iter().find(|client| **client != to)?, Some(to)),
+        _ => return None,
+    };
+    let Some((to, amount)) = to.zip(amount) else {
+        let (name, form) = (format!("Pay from {from}’s account"), Command::Pay(Some(from)));
+        return Some(entry(Group::Do, Icon::Pay, &name, "opens the pay form", form));
+    };
+    let operation = Operation::Transfer { to: to.account(), amount };
+    let action = Action::Submit { client: from, operation, via: None };
+    world.check(&action).ok()?;
+    let (name, about) = (format!("Pay {to} {amount}"), format!("from {from}"));
+    Some(entry(Group::Do, Icon::Pay, &name, &about, Command::Act(action)))
+}
+
+/// Parses `3 servers` or `eight clients`. A size that is not valid leads to the form instead.
+fn cluster_size(world: &World, words: &[&str]) -> Option<Entry> {
+    let words: Vec<&str> = words.iter().copied().filter(|it| !is_among(SIZE_WORDS, it)).collect();
+    let [one, other] = words[..] else { return None };
+    let (size, noun) = match parse_size(one) {
+        Some(size) => (size, other),
+        // In the singular, `server 3` names a server.
+        None => (parse_size(other).filter(|_| one.ends_with('s'))?, one),
+    };
+    let current = current_config(world);
+    let (config, noun, max) = match noun.trim_end_matches('s') {
+        "server" | "node" | "replica" => {
+            (Config { servers: size, spares: 0, ..current }, "server", MAX_SERVERS)
+        }
+        "client" | "account" => (Config { clients: size, ..current }, "client", MAX_CLIENTS),
+        _ => return None,
+    };
+    if !(1..=max).contains(&size) || !config.validate_new().is_empty() {
+        let (about, form) = (format!("1 to {max} {noun}s"), Command::Show(Some(Panel::Members)));
+        return Some(entry(Group::Do, Icon::Show, "Change the servers and clients", &about, form));
+    }
+    let name = format!("Start again with {}", count(size.into(), noun));
+    let about = "a new bank; Settings can undo it";
+    Some(entry(Group::Do, Icon::Restart, &name, about, Command::ResetWith(Box::new(config))))
+}
+
+/// Parses a number in digits or in words. It saturates, because the maximum is too large anyway.
+fn parse_size(word: &str) -> Option<u8> {
+    if word.bytes().all(|byte| byte.is_ascii_digit()) {
+        return Some(word.parse().unwrap_or(u8::MAX));
+    }
+    (1..=9).find(|size| number(usize::from(*size)) == word)
+}

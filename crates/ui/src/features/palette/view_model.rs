@@ -1,0 +1,184 @@
+//! Lists the palette's entries for the current world: actions, lessons, glossary terms and views.
+
+use super::{Entry, Group, controls, typed, views};
+use crate::base::{Endpoint, ServerId, shared_sort};
+use crate::channel::Groups;
+use crate::model::command::{Command, SearchCommand};
+use crate::model::queries::isolation::is_cut_off;
+use crate::model::queries::{actions, client_ids, glossary, leader_id};
+use crate::model::selection::{Panel, Selection};
+use crate::model::workspace::Query;
+use crate::scenario::library::LIBRARY;
+use crate::sim::{Action, LoadRate, World};
+use crate::text::input;
+use crate::widgets::Icon;
+
+/// The payments per second of a load that is started from the palette.
+const LOAD: u32 = 20;
+
+pub fn entries(world: &World, typed: &str) -> Vec<Entry> {
+    let typed = typed.trim();
+    let mut entries = Vec::new();
+    entries.extend(typed_action(world, typed));
+    entries.extend(typed::entries(world, typed));
+    let is_new = |common: &Entry| entries.iter().all(|typed| typed.command != common.command);
+    let common: Vec<Entry> = common(world).into_iter().filter(is_new).collect();
+    entries.extend(common);
+    for (id, node) in world.nodes() {
+        entries.extend(of_server(world, id, node.server().is_some()));
+    }
+    entries.extend(links(world, typed));
+    entries.extend(controls::tamper(world));
+    entries.extend(controls::playback());
+    entries.extend(controls::presets(world));
+    entries.extend(client_ids(world).into_iter().flat_map(controls::of_client));
+    let mut lessons: Vec<_> = LIBRARY.iter().collect();
+    let on_term = glossary::lessons_on(typed);
+    let position = |name: &str| on_term.iter().position(|it| it.name == name);
+    shared_sort::sort_by_key(&mut lessons, |lesson| position(lesson.name).unwrap_or(usize::MAX));
+    entries.extend(lessons.into_iter().map(|lesson| {
+        let begin = Command::Lesson(lesson.name);
+        let entry = entry(Group::Learn, Icon::Learn, lesson.title, lesson.summary, begin);
+        Entry { also: lesson.words, is_on_term: position(lesson.name).is_some(), ..entry }
+    }));
+    entries.extend(terms(world, typed));
+    entries.extend(views::entries());
+    entries.extend(world.nodes().flat_map(|(id, _)| controls::records(id)));
+    if !typed.is_empty() {
+        let (name, find) = (format!("Find “{typed}” in the log"), Query::find(typed));
+        let about = "every event so far";
+        let entry = entry(Group::Log, Icon::Find, &name, about, Command::SearchLog(find));
+        entries.push(Entry { also: "log", ..entry });
+    }
+    entries
+}
+
+pub fn entry(group: Group, icon: Icon, name: &str, about: &str, command: Command) -> Entry {
+    let (name, about) = (name.to_owned(), about.to_owned());
+    Entry { group, icon, name, about, also: "", key: None, is_on_term: false, command }
+}
+
+pub fn act(icon: Icon, name: &str, about: &str, action: Action) -> Entry {
+    entry(Group::Do, icon, name, about, Command::Act(action))
+}
+
+/// Parses the query as a scenario action, or as a partition such as `S1 S2; S3`.
+fn typed_action(world: &World, typed: &str) -> Option<Entry> {
+    let servers = world.nodes().map(|(id, _)| id);
+    let clients = world.clients().map(|client| client.id());
+    let action = input::action(typed).ok().or_else(|| {
+        let groups = typed.split(';').map(|it| it.split_whitespace().collect::<Vec<_>>().join("-"));
+        let text = groups.collect::<Vec<_>>().join(";");
+        let groups = typed.contains(';').then(|| Groups::parse(&text, servers, clients).ok())??;
+        Some(Action::Partition { groups })
+    })?;
+    // The query is the entry's name, so that it always matches.
+    Some(act(Icon::Run, typed, "run this action", action))
+}
+
+fn common(world: &World) -> Vec<Entry> {
+    let mut all = Vec::new();
+    if let Some((name, action)) = actions::pay(world) {
+        let pay = act(Icon::Pay, &name, "from the first client", action);
+        all.push(Entry { key: Some("P"), also: "money transfer", ..pay });
+    }
+    if let Some(groups) = actions::minority_partition(world) {
+        let about = groups.to_string().replace('-', " ").replace(';', " and ");
+        let cut = act(Icon::Cut, "Partition the network", &about, Action::Partition { groups });
+        all.push(Entry { key: Some("X"), also: "split brain cut", ..cut });
+    }
+    if actions::is_cut(world) {
+        let heal = act(Icon::Heal, "Heal the network", "all links work again", Action::Heal);
+        all.push(Entry { key: Some("H"), ..heal });
+    }
+    let (name, about, rate) = match world.load().is_on() {
+        true => ("Stop the load", "clients stop paying by themselves", LoadRate::OFF),
+        false => ("Start a load", "20 payments a second", LoadRate::per_second(LOAD)),
+    };
+    all.push(act(Icon::Load, name, about, Action::Load { rate }));
+    let reset = Command::Reset { seed: world.seed() };
+    for (icon, name, about, command) in [
+        (Icon::Restart, "Start again", "a new bank with the same seed", reset),
+        (Icon::Run, "Open a run from a file", "or drop it on the page", Command::ChooseFile),
+    ] {
+        all.push(entry(Group::Do, icon, name, about, command));
+    }
+    let (about, search) = ("try random runs with your settings", SearchCommand::Start);
+    let search = entry(Group::Do, Icon::Find, "Find a failure", about, Command::Search(search));
+    all.push(Entry { also: "search swarm fuzz bug counterexample", ..search });
+    all
+}
+
+fn of_server(world: &World, server: ServerId, is_up: bool) -> Vec<Entry> {
+    let leader = leader_id(world);
+    let is_leader = leader == Some(server);
+    let title = if is_leader { format!("{server}, the leader") } else { server.to_string() };
+    let select = Command::Select(Some(Selection::Server(server)));
+    let mut all = vec![entry(Group::Show, Icon::Show, &title, "its chain and its disk", select)];
+    let mut add = |icon, name: String, about, action| all.push(act(icon, &name, about, action));
+    if !is_up {
+        let restart = Action::Restart { server };
+        add(Icon::Restart, format!("Restart {server}"), "from what its disk holds", restart);
+        return all;
+    }
+    let (crash, isolate) = (Action::Crash { server }, Action::Isolate { server });
+    add(Icon::Crash, format!("Crash {title}"), "it keeps what is on its disk", crash);
+    let is_cut_off = is_cut_off(world, server);
+    if !is_cut_off {
+        add(Icon::Cut, format!("Cut off {title}"), "from the other servers", isolate);
+    }
+    if !is_leader && leader.is_some() {
+        let action = Action::TransferLeadership { to: server };
+        let name = format!("Transfer leadership to {server}");
+        all.push(Entry { also: "let", ..act(Icon::Lead, &name, "the leader hands over", action) });
+    }
+    if is_cut_off {
+        all.push(entry(
+            Group::Do,
+            Icon::Heal,
+            &format!("Rejoin {title}"),
+            "it talks to the others again",
+            Command::Rejoin(server),
+        ));
+    }
+    all
+}
+
+/// Lists the entries that cut a link, once the query names two servers. There are too many to list
+/// all.
+fn links(world: &World, typed: &str) -> Vec<Entry> {
+    let words = typed.split_whitespace();
+    let named: Vec<ServerId> =
+        words.filter_map(|word| word.to_ascii_uppercase().parse().ok()).collect();
+    let [one, other] = named[..] else { return Vec::new() };
+    if one == other || world.node(one).is_none() || world.node(other).is_none() {
+        return Vec::new();
+    }
+    let cut = |(from, to): (ServerId, ServerId)| {
+        let name = format!("Cut the link from {from} to {to}");
+        let (from, to) = (Endpoint::Server(from), Endpoint::Server(to));
+        act(Icon::Cut, &name, "one way", Action::Cut { from, to })
+    };
+    [(one, other), (other, one)].map(cut).to_vec()
+}
+
+/// Lists the definitions of the glossary terms in the query, and a link to a term's live value.
+fn terms(world: &World, typed: &str) -> Vec<Entry> {
+    let terms = glossary::look_up(typed);
+    let show = |name: &str, about: &str, command| Entry {
+        is_on_term: true,
+        ..entry(Group::Show, Icon::Show, name, about, command)
+    };
+    let server = leader_id(world).or_else(|| Some(world.nodes().next()?.0));
+    let live = terms.iter().find(|term| term.is_server_state()).zip(server).map(|(term, id)| {
+        show(
+            &format!("{} of {id}", term.paper),
+            "its value now",
+            Command::Select(Some(Selection::Server(id))),
+        )
+    });
+    let meanings = terms
+        .iter()
+        .map(|term| show(term.paper, term.meaning, Command::Show(Some(Panel::Glossary))));
+    meanings.chain(live).collect()
+}

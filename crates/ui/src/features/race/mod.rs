@@ -1,0 +1,82 @@
+//! The race: one double-spend attack to watch, and many to count beside the formula.
+
+pub mod branches;
+#[cfg(target_arch = "wasm32")]
+pub mod component;
+pub mod count;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+pub mod watch;
+
+use crate::base::quote;
+use crate::input::Fragment;
+use crate::nakamoto::RaceSettings;
+use crate::platform::address::RACE;
+use crate::text::decimal::{tenths, whole};
+use std::ops::RangeInclusive;
+
+/// The ranges of the two sliders.
+const PERCENTS: RangeInclusive<u32> = 5..=50;
+const CONFIRMATIONS: RangeInclusive<u32> = 1..=10;
+
+/// The user's choices, which the address holds.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct RaceOptions {
+    /// The attacker's share of the hash rate.
+    percent: u32,
+    confirmations: u32,
+}
+
+/// A value of an address that is not on its slider.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{name} must be a whole number from {} to {}, not '{value}'", range.start(), range.end())]
+pub struct OutOfRange {
+    name: &'static str,
+    range: RangeInclusive<u32>,
+    value: String,
+}
+
+impl Default for RaceOptions {
+    fn default() -> Self {
+        Self { percent: 30, confirmations: 5 }
+    }
+}
+
+impl RaceOptions {
+    /// Reads the pairs of an address, such as `race=30&confirmations=5`.
+    pub fn parse(fragment: &str) -> Result<Self, OutOfRange> {
+        let read = |key, name, range: RangeInclusive<u32>, default| {
+            let Some(text) = Fragment::new(fragment).get(key) else { return Ok(default) };
+            let number = text.parse().ok().filter(|number| range.contains(number));
+            number.ok_or_else(|| OutOfRange { name, range, value: quote(text) })
+        };
+        let Self { percent, confirmations } = Self::default();
+        Ok(Self {
+            percent: read(RACE, "the attacker’s percentage", PERCENTS, percent)?,
+            confirmations: read(
+                "confirmations",
+                "the confirmations",
+                CONFIRMATIONS,
+                confirmations,
+            )?,
+        })
+    }
+
+    pub fn fragment(self) -> String {
+        format!("{RACE}={}&confirmations={}", self.percent, self.confirmations)
+    }
+
+    fn settings(self) -> RaceSettings {
+        let share = f64::from(self.percent) / 100.0;
+        RaceSettings::new(share, self.confirmations).expect("the sliders are within the ranges")
+    }
+}
+
+/// Formats a probability, and never rounds a possible outcome to an impossible one.
+pub fn percent(fraction: f64) -> String {
+    match fraction * 100.0 {
+        percent if percent > 0.0 && percent < 0.05 => "below 0.1%".to_owned(),
+        percent if percent == 0.0 || percent == 100.0 => format!("{}%", whole(percent)),
+        percent => format!("{}%", tenths(percent)),
+    }
+}

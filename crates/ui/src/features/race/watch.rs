@@ -1,0 +1,71 @@
+//! Playing one attack, forwards and backwards.
+
+use super::RaceOptions;
+use crate::base::{Span, Time};
+use crate::features::timeline::Speed;
+use crate::nakamoto::{Attack, AttackStage};
+
+/// Auto speed, in virtual microseconds per real millisecond: slow while the race is close, and fast
+/// once the attacker is more than [`CLOSE`] blocks behind.
+const SLOW: u64 = 1500;
+const FAST: u64 = 10_000;
+const CLOSE: i64 = 4;
+
+/// The steps in which the wait for the attacker's first block is skipped.
+const SKIP: Span = Span::ms(10);
+
+/// An attack, from the moment at which the attacker has its block in advance.
+#[derive(Debug)]
+pub struct Watch {
+    pub options: RaceOptions,
+    pub seed: u64,
+    pub attack: Attack,
+    pub start: Time,
+    /// The latest moment that was shown.
+    pub end: Time,
+}
+
+impl Watch {
+    pub fn new(options: RaceOptions, seed: u64) -> Self {
+        let mut attack = Attack::new(options.settings(), seed);
+        while attack.stage() == AttackStage::Preparing {
+            attack.run_until(attack.now() + SKIP);
+        }
+        Self { options, seed, start: attack.now(), end: attack.now(), attack }
+    }
+
+    pub fn has_ended(&self) -> bool {
+        matches!(self.attack.stage(), AttackStage::Succeeded | AttackStage::Failed)
+    }
+
+    /// Plays for this much real time.
+    pub fn play(&mut self, ms: f64, speed: Speed) {
+        let auto = if self.lead() < -CLOSE { FAST } else { SLOW };
+        self.seek(self.attack.now() + Span((ms * speed.us_per_ms().unwrap_or(auto) as f64) as u64));
+    }
+
+    /// Shows a moment. An earlier one is reached by running the attack again.
+    pub fn seek(&mut self, to: Time) {
+        if to < self.attack.now() {
+            self.attack = Attack::new(self.options.settings(), self.seed);
+        }
+        self.attack.run_until(to.max(self.start));
+        self.end = self.end.max(self.attack.now());
+    }
+
+    /// Returns the newest block of the attacker, and of the honest servers.
+    pub fn tips(&self) -> [usize; 2] {
+        let blocks = self.attack.record().blocks(self.attack.now());
+        let attacker = Some(self.attack.attacker());
+        [true, false].map(|is_secret| {
+            blocks.iter().rposition(|it| (it.miner == attacker) == is_secret).unwrap_or_default()
+        })
+    }
+
+    /// Returns the number of blocks by which the attacker's branch is longer.
+    pub fn lead(&self) -> i64 {
+        let [secret, public] =
+            self.tips().map(|tip| self.attack.record().block(tip).block.height().0 as i64);
+        secret - public
+    }
+}

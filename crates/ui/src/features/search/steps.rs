@@ -1,0 +1,116 @@
+//! Describes a failing run as a list of steps: each action, and the election or commit that
+//! followed.
+
+use crate::base::random::percent;
+use crate::base::{Span, Time};
+use crate::features::sidebar::moves::describe;
+use crate::model::queries::messages;
+use crate::sim::history::{History, MarkKind};
+use crate::sim::{ActError, ActionKind, Stamped};
+use crate::text::prose::{NBSP, block};
+use crate::trace::MessageId;
+use raftbank_text::{capitalize, list_or_nobody};
+
+/// An item in the list of steps.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Step {
+    pub at: Time,
+    pub title: String,
+    /// Sentences on the action's details and consequences.
+    pub about: String,
+    pub is_skipped: bool,
+}
+
+/// Describes each action. `results` holds their outcomes; actions beyond its end were not reached.
+pub fn steps(
+    history: &History,
+    actions: &[Stamped],
+    results: &[Result<(), ActError>],
+) -> Vec<Step> {
+    let step = |(index, stamped): (usize, &Stamped)| {
+        let about = match results.get(index) {
+            Some(Ok(())) => {
+                let until = actions.get(index + 1).map_or(Time(u64::MAX), |next| next.at);
+                let parts = [details(history, stamped), consequences(history, stamped.at, until)];
+                parts.into_iter().flatten().collect::<Vec<_>>().join(" ")
+            }
+            Some(Err(error)) => {
+                // Drop the advice after the semicolon, which is meant for interactive use.
+                let error = error.to_string();
+                format!("Not possible now: {}.", error.split(';').next().unwrap_or_default())
+            }
+            None => "The replay took too long, and ended before this.".to_owned(),
+        };
+        let is_skipped = results.get(index) != Some(&Ok(()));
+        Step { at: stamped.at, title: describe(&stamped.action), about, is_skipped }
+    };
+    actions.iter().enumerate().map(step).collect()
+}
+
+/// Describes the details that an action's title omits.
+fn details(history: &History, Stamped { at, action, .. }: &Stamped) -> Option<String> {
+    match action.kind() {
+        ActionKind::Crash { server }
+        | ActionKind::Isolate { server }
+        | ActionKind::Pause { server }
+        | ActionKind::Stop { server }
+        | ActionKind::FillDisk { server } => {
+            let mut leaders =
+                history.leader_spans().iter().filter(|period| period.leader == server);
+            let leads =
+                leaders.any(|it| it.span.from <= *at && it.span.until.is_none_or(|end| end >= *at));
+            leads.then(|| "It was leading.".to_owned())
+        }
+        ActionKind::Members { membership } => {
+            Some(format!("Only {} should vote.", list_or_nobody(membership.voters())))
+        }
+        ActionKind::Tamper { from, to } => Some(format!("It is the next one from {from} to {to}.")),
+        ActionKind::Clock { rate, .. } => Some(format!("It runs at {} speed.", percent(rate))),
+        ActionKind::Link { settings: None, .. } => Some("It uses the default again.".to_owned()),
+        ActionKind::Link { settings: Some(link), .. } => {
+            Some(format!("Messages take up to {}.", milliseconds(link.delay_max)))
+        }
+        ActionKind::Drop { message } | ActionKind::Duplicate { message } => {
+            Some(format!("{}.", name(history, message)?))
+        }
+        ActionKind::Delay { message, by } => {
+            Some(format!("{}, by {}.", name(history, message)?, milliseconds(by)))
+        }
+        _ => None,
+    }
+}
+
+fn milliseconds(span: Span) -> String {
+    format!("{}{NBSP}ms", span.0 / 1000)
+}
+
+/// Describes a message, such as `A heartbeat from S1 to S2`.
+fn name(history: &History, message: MessageId) -> Option<String> {
+    let mut envelopes = history.tip().trace().iter().filter_map(|event| event.what.envelope());
+    let envelope = envelopes.find(|envelope| envelope.message == message)?;
+    let what = messages::with_article(&messages::name(&envelope.packet));
+    Some(format!("{} from {} to {}", capitalize(&what), envelope.from, envelope.to))
+}
+
+/// Describes the last election and the last commit between two actions, in chronological order.
+fn consequences(history: &History, from: Time, until: Time) -> Option<String> {
+    let (mut elected, mut committed) = (None, None);
+    for mark in history.marks().iter().filter(|mark| from < mark.at && mark.at <= until) {
+        match mark.kind {
+            MarkKind::Elected(server, _) => {
+                elected = Some((mark.turn, format!("{server} is elected")));
+            }
+            MarkKind::Committed(index) => {
+                committed = Some((mark.turn, format!("{} is committed", block(index))));
+            }
+            _ => {}
+        }
+    }
+    match (elected, committed) {
+        (Some(one), Some(other)) => {
+            let (first, second) = if one.0 <= other.0 { (one, other) } else { (other, one) };
+            Some(format!("Then {}, and {}.", first.1, second.1))
+        }
+        (one, other) => one.or(other).map(|(_, text)| format!("Then {text}.")),
+    }
+}

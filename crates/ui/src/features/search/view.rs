@@ -1,0 +1,241 @@
+//! View model of *Find a failure*: the sidebar's text and buttons for each state of a search.
+
+use super::steps::{Step, steps};
+use super::{RUNS, Retry, Search, Status};
+use crate::base::Rule;
+use crate::check::{RuleEffect, Violation};
+use crate::features::sidebar::{ButtonStyle, Footer, FooterButton, violation};
+use crate::model::command::{Command, SearchCommand, SearchTab};
+use crate::model::queries::invariants;
+use crate::sim::history::History;
+use crate::text::prose::{NBSP, number, short_time};
+use raftbank_text::{count, plural, thousands};
+
+/// Number of runs after which the rate is steady enough to estimate the remaining time.
+const ESTIMATE_AFTER_RUNS: u64 = 50;
+
+/// The content of the search panel.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct View {
+    pub headline: String,
+    pub rules_off: Vec<Rule>,
+    /// The command that switches the rule back on, if exactly one is off.
+    pub switch_on: Option<Command>,
+    pub meter: Option<Meter>,
+    pub text: String,
+    /// Heading above the steps.
+    pub heading: String,
+    pub steps: Vec<Step>,
+    /// The violation, shown after the last step.
+    pub violation: Option<Step>,
+    /// Fine print at the bottom.
+    pub note: String,
+    pub foot: Footer,
+}
+
+/// A progress bar with its label.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Meter {
+    pub label: String,
+    pub time_left: String,
+    pub percent: u64,
+}
+
+impl Search {
+    /// Builds the view of a search that is running or has ended without a failure.
+    pub fn view(&self) -> View {
+        let rules = self.config.rules;
+        let view = self.view_with_rules(|rule| Command::Rules(rules.with(rule)));
+        let again = button("Search again", ButtonStyle::Main, SearchCommand::Start);
+        let cancel = button("Cancel", ButtonStyle::Button, SearchCommand::Close);
+        let foot = match self.status.is_running() {
+            true => Footer {
+                says: "Your own run stays as it is.".to_owned(),
+                ways: vec![cancel],
+                steps: None,
+            },
+            false => Footer { ways: vec![again], ..Footer::default() },
+        };
+        let seeds = format!("Seeds {}..{}.", self.first_seed, self.first_seed + RUNS);
+        let (headline, meter, text, note) = match &self.status {
+            Status::Searching(tried) => {
+                let lacking = match view.rules_off.len() {
+                    0 => "if anything breaks with all rules on",
+                    1 => "what breaks without this rule",
+                    _ => "what breaks without these rules",
+                };
+                let headline =
+                    format!("Trying random crashes, partitions and payments to see {lacking}.");
+                let text = "No failure yet. When a run fails, the search shrinks it to the actions that matter.";
+                (headline, Some(self.meter(*tried)), text.to_owned(), String::new())
+            }
+            Status::Shrinking(actions, percent) => {
+                let headline = format!("{} left", count(*actions, "action"));
+                let meter = Meter { label: headline, time_left: String::new(), percent: *percent };
+                let headline = "A run violated an invariant. Now the search shrinks it.".to_owned();
+                let text = "It removes actions, and checks that the violation remains.";
+                (headline, Some(meter), text.to_owned(), String::new())
+            }
+            Status::Nothing(cut_short) => {
+                let headline = format!(
+                    "No failure in {} runs. That doesn’t prove there is none.",
+                    thousands(RUNS)
+                );
+                let note = match cut_short {
+                    0 => seeds,
+                    _ => format!(
+                        "{seeds} With these settings, {} of the runs took too long and ended early.",
+                        thousands(*cut_short)
+                    ),
+                };
+                (headline, None, explain_no_failure(&view.rules_off).to_owned(), note)
+            }
+            Status::Bug(error) => {
+                let headline = "The search stopped on a bug in Raftbank.".to_owned();
+                let text = "It has no result. Your own run is unchanged.".to_owned();
+                (headline, None, text, format!("{seeds} The error: {error}"))
+            }
+            Status::NoWorker => {
+                let headline = "The browser couldn’t run the search.".to_owned();
+                let text = "Check the connection, and load the newest version of this page. Your own run is unchanged.";
+                (headline, None, text.to_owned(), String::new())
+            }
+        };
+        View { headline, meter, text, note, foot, ..view }
+    }
+
+    fn meter(&self, tried: u64) -> Meter {
+        let seconds = self.elapsed_ms as u64 * RUNS.saturating_sub(tried) / tried.max(1) / 1000 + 1;
+        let time_left = match tried {
+            ..ESTIMATE_AFTER_RUNS => String::new(),
+            _ => format!("up to {seconds}{NBSP}s left"),
+        };
+        let headline = format!("{} of {} runs", thousands(tried), thousands(RUNS));
+        Meter { label: headline, time_left, percent: tried * 100 / RUNS }
+    }
+
+    fn view_with_rules(&self, switch_on: impl Fn(Rule) -> Command) -> View {
+        let rules_off: Vec<Rule> = self.config.rules.off().collect();
+        let switch_on =
+            rules_off.first().filter(|_| !self.has_several_off()).map(|it| switch_on(*it));
+        View { rules_off, switch_on, ..View::default() }
+    }
+
+    pub(super) fn view_of_failure(
+        &self,
+        seed: u64,
+        actions_before: usize,
+        history: &History,
+    ) -> View {
+        let retry = SearchCommand::Open(SearchTab::Retry);
+        let view = self.view_with_rules(|_| Command::Search(retry));
+        let (end, world) = (history.tip(), history.tip().world());
+        // Earlier violations may exist. Prefer the one at which the run was stopped.
+        let violation = violation::first(end).filter(|it| it.at == world.now());
+        let violation = violation.or_else(|| end.checkers().violations().max_by_key(|it| it.event));
+        let actions = world.actions();
+        let run = thousands(seed.saturating_sub(self.first_seed) + 1);
+        let heading = match actions.len() {
+            0 => format!("Run {run}, shrunk: it fails without any action"),
+            left if left == actions_before => format!("Run {run}, with {}", count(left, "action")),
+            left => {
+                format!("Run {run}, shrunk from {} to {}", count(actions_before, "action"), left)
+            }
+        };
+        let mut note = format!("Seed {seed}.");
+        if world.config().difficulty != self.config.difficulty {
+            note += " Blocks take as long as in your bank, with fewer hashes.";
+        }
+        if world.config().rules != self.config.rules {
+            note +=
+                " Signatures are off here. With them, these actions didn’t violate this invariant.";
+        }
+        let mut buttons = vec![button("Watch it break", ButtonStyle::Main, SearchCommand::Watch)];
+        let mut text = String::new();
+        match view.rules_off.len() {
+            0 => text += "All the rules are on, so this is a bug in Raftbank.",
+            off => {
+                let name = plural(off, "Try with the rule on", "Try with the rules on");
+                buttons.insert(0, button(name, ButtonStyle::Button, retry));
+            }
+        }
+        View {
+            headline: format!(
+                "Found one. {}",
+                violation.map(|it| violation::describe(end, it)).unwrap_or_default()
+            ),
+            text,
+            heading,
+            steps: steps(history, actions, &vec![Ok(()); actions.len()]),
+            violation: violation.map(violation_step),
+            note,
+            foot: Footer { ways: buttons, ..Footer::default() },
+            ..view
+        }
+    }
+
+    pub(super) fn view_of_retry(&self, retry: &Retry) -> View {
+        let end = retry.history.tip();
+        let violation = violation::first(end);
+        let rules = if self.has_several_off() { "rules" } else { "rule" };
+        let headline = match violation {
+            Some(it) => {
+                format!(
+                    "An invariant is violated with the {rules} on, too. {}",
+                    violation::describe(end, it)
+                )
+            }
+            None => format!("With the {rules} on, every invariant holds in this run."),
+        };
+        let steps = steps(&retry.history, &retry.actions, &retry.results);
+        let heading = match (steps.len(), steps.iter().filter(|step| step.is_skipped).count()) {
+            (0, _) => "The same run, again without any action".to_owned(),
+            (_, 0) => "The same actions at the same times".to_owned(),
+            (_, skipped) => format!(
+                "The same actions, but {} {} skipped",
+                number(skipped),
+                plural(skipped, "was", "were")
+            ),
+        };
+        let note = format!(
+            "Checked up to {}. Servers act differently with the {rules} on, so an action may meet another situation.",
+            short_time(end.world().now())
+        );
+        let buttons = vec![
+            button("Search again", ButtonStyle::Button, SearchCommand::Start),
+            button("Watch it", ButtonStyle::Main, SearchCommand::Watch),
+        ];
+        let foot = Footer { ways: buttons, ..Footer::default() };
+        View {
+            headline,
+            heading,
+            steps,
+            violation: violation.map(violation_step),
+            note,
+            foot,
+            ..View::default()
+        }
+    }
+}
+
+fn explain_no_failure(rules_off: &[Rule]) -> &'static str {
+    match rules_off {
+        [] => "All the rules are on, so no failure was expected. Switch one off and search again.",
+        off if off.iter().any(|rule| matches!(RuleEffect::of(*rule), RuleEffect::Safety(_))) => {
+            "The failure may be rare, or impossible with your settings. Another search tries other runs."
+        }
+        _ => {
+            "You switched off only rules that keep the bank from stalling. The search looks for safety violations, not for stalls."
+        }
+    }
+}
+
+fn violation_step(violation: &Violation) -> Step {
+    let Violation { property, at, .. } = violation;
+    let about = format!("{} ({})", invariants::sentence(*property), property.name());
+    Step { at: *at, title: "An invariant is violated".to_owned(), about, is_skipped: false }
+}
+
+fn button(name: &str, look: ButtonStyle, command: SearchCommand) -> FooterButton {
+    FooterButton { name: name.to_owned(), look, command: Command::Search(command) }
+}

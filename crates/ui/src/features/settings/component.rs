@@ -1,0 +1,173 @@
+//! Renders the Settings panels in the sidebar: the overview and the rule switches.
+
+mod fields;
+
+use super::SettingsSummary;
+use super::form::{Errors, Form};
+use super::preset::Preset;
+use crate::base::{Rule, Rules};
+use crate::model::command::{Command, SearchCommand};
+use crate::model::queries::rules::{demo_lesson, label, risk};
+use crate::model::selection::Panel;
+use crate::sim::{Action, Chaos, Config, LoadRate};
+use crate::text::input;
+use crate::widgets::press::{on, press, value_of};
+use crate::widgets::{Icon, choices, close_button};
+use std::rc::Rc;
+use yew::prelude::*;
+
+const RATES: [(u32, &str); 6] =
+    [(0, "Off"), (1, "1"), (5, "5"), (20, "20"), (60, "60"), (200, "200")];
+
+const FAULTS: [(Chaos, &str); 4] = [
+    (Chaos::Off, "Off"),
+    (Chaos::Calm, "Calm"),
+    (Chaos::Lossy, "Lossy"),
+    (Chaos::Hostile, "Hostile"),
+];
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub panel: Panel,
+    pub run: Rc<SettingsSummary>,
+    pub config: Rc<Config>,
+    pub send: Callback<Command>,
+}
+
+/// One Settings panel. It is keyed by `panel`, so switching panels resets the form.
+#[component]
+pub fn SettingsPanel(props: &Props) -> Html {
+    let Props { panel, run, config, send } = props;
+    let seed = use_state(|| None::<String>);
+    let form = use_state(|| Form::of(config));
+    let errors = use_state(Errors::new);
+    match panel {
+        Panel::Rules => rules_view(run.rules, send),
+        Panel::Members | Panel::Network | Panel::Timing => {
+            fields::view(*panel, &form, &errors, send)
+        }
+        _ => overview(run, config, &seed, send),
+    }
+}
+
+/// Renders a sub-panel's header: a back button, its name and a close button.
+fn head(name: &'static str, send: &Callback<Command>) -> Html {
+    let show = |panel: Option<Panel>| press(send, Command::Show(panel));
+    html! {
+        <p class="overline">
+            <button class="up" onclick={show(Some(Panel::ThisRun))}>{ Icon::Back.view() }{ "Settings" }</button>
+            <b>{ name }</b>
+            { close_button(show(None)) }
+        </p>
+    }
+}
+
+fn overview(
+    run: &SettingsSummary,
+    config: &Config,
+    typed: &UseStateHandle<Option<String>>,
+    send: &Callback<Command>,
+) -> Html {
+    let text = (**typed).clone().unwrap_or_else(|| run.seed.to_string());
+    let seed = input::seed(&text);
+    let show = |panel: Option<Panel>| press(send, Command::Show(panel));
+    let oninput = on(typed.setter(), move |typed, event: InputEvent| {
+        typed.set(Some(value_of(&event)));
+    });
+    let current = run.seed;
+    let start = on((typed.clone(), send.clone()), move |(typed, send), ()| {
+        if let Ok(seed) = typed.as_deref().map_or(Ok(current), input::seed) {
+            typed.set(None);
+            send.emit(Command::Reset { seed });
+        }
+    });
+    let onsubmit = start.reform(|event: SubmitEvent| event.prevent_default());
+    let rate = RATES.iter().find(|(rate, _)| LoadRate::per_second(*rate) == run.load);
+    let set_rate =
+        send.reform(|rate| Command::Act(Action::Load { rate: LoadRate::per_second(rate) }));
+    let set_faults = send.reform(|strength| Command::Act(Action::Chaos { strength }));
+    let line = |panel: Panel, name: &'static str, value: String| {
+        html! {
+            <li><button onclick={show(Some(panel))}>{ name }<span>{ value }</span>{ Icon::Onward.view() }</button></li>
+        }
+    };
+    html! {
+        <>
+            <p class="overline"><b>{ "Settings" }</b>{ close_button(show(None)) }</p>
+            <h1 class="headline">{ run.undo.as_deref().unwrap_or("Start it again, or let it run by itself.") }</h1>
+            <div class="actions">
+                <button class="button" onclick={start.reform(|_: MouseEvent| ())}>{ "Start again" }</button>
+                <button class="button" onclick={show(Some(Panel::Banks))}>{ "Your banks" }</button>
+                if run.undo.is_some() {
+                    <button class="button go" onclick={press(send, Command::Undo)}>{ "Undo" }</button>
+                }
+            </div>
+            <div class="presets">{ for Preset::offered(config).into_iter().enumerate().map(|it| preset(it, send)) }</div>
+            <form class="set" {onsubmit}>
+                <h3>{ "Seed" }</h3>
+                <div>
+                    <input class="field" aria-label="Seed" inputmode="numeric" autocomplete="off" value={text}
+                        aria-invalid={seed.is_err().to_string()} aria-describedby="seed-says" {oninput} />
+                    <span id="seed-says" role={seed.is_err().then_some("alert")}>
+                        { seed.err().unwrap_or_else(|| "The seed sets the timers. Each bank gets its own keys.".to_owned()) }
+                    </span>
+                </div>
+            </form>
+            <div class="set"><h3>{ "Payments per second" }</h3>{ choices("Payments per second", &RATES, rate.map_or(u32::MAX, |(rate, _)| *rate), &set_rate) }</div>
+            <div class="set"><h3>{ "Random faults" }</h3>{ choices("Random faults", &FAULTS, run.chaos, &set_faults) }</div>
+            <ul class="entries">
+                { line(Panel::Members, "Servers and clients", run.members.clone()) }
+                { line(Panel::Network, "Network", run.network.clone()) }
+                { line(Panel::Timing, "Mining and timers", run.timing.to_owned()) }
+                { line(Panel::Rules, "Rules", run.rules_summary()) }
+            </ul>
+        </>
+    }
+}
+
+/// Renders a preset. It has no key, so the focus stays on its button when another takes its place.
+fn preset((position, preset): (usize, Preset), send: &Callback<Command>) -> Html {
+    let id = format!("preset-{position}-says");
+    html! {
+        <div>
+            <button class="button" aria-describedby={id.clone()} onclick={press(send, preset.command)}>{ preset.name }</button>
+            <p {id}>{ preset.about }</p>
+        </div>
+    }
+}
+
+fn rules_view(rules: Rules, send: &Callback<Command>) -> Html {
+    let off: Vec<Rule> = rules.off().collect();
+    let headline = match off.as_slice() {
+        [] => "Switch a rule off, and see what it is for.".to_owned(),
+        [one] => format!("One rule is off. {}", risk(*one)),
+        several => format!("{} rules are off. Any invariant may be violated now.", several.len()),
+    };
+    html! {
+        <>
+            { head("Rules", send) }
+            <h1 class="headline">{ headline }</h1>
+            <ul class="switches all">{ for Rule::ALL.into_iter().map(|rule| switch(rule, rules, send)) }</ul>
+        </>
+    }
+}
+
+fn switch(rule: Rule, rules: Rules, send: &Callback<Command>) -> Html {
+    let is_on = rules.is_on(rule);
+    let switched = if is_on { rules.without(rule) } else { rules.with(rule) };
+    let lesson = demo_lesson(rule).filter(|_| !is_on);
+    html! {
+        <li key={rule.name()} class={(!is_on).then_some("is-off")}>
+            <button role="switch" aria-checked={is_on.to_string()} title={rule.source()}
+                onclick={press(send, Command::Rules(switched))}>
+                <span>{ label(rule) }</span><i></i>
+            </button>
+            if let Some(lesson) = lesson {
+                <button class="why" onclick={press(send, Command::Lesson(lesson.name))}>{ "See it break" }</button>
+            }
+            if !is_on && rule.is_on_by_default() {
+                <button class="why" onclick={press(send, Command::Search(SearchCommand::Start))}>{ "Find a failure" }</button>
+            }
+        </li>
+    }
+}

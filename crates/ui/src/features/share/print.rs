@@ -1,0 +1,171 @@
+//! View model for printing: either a moment of the run with the events that led to it, or a lesson
+//! as a worksheet or with its answers.
+
+use crate::base::{Time, shared_sort};
+use crate::features::diagram::Emphasis;
+use crate::features::diagram::figure::Figure;
+use crate::features::inspector::{Cause, Inspector};
+use crate::features::timeline::action_name;
+use crate::model::selection::{Pane, ViewState};
+use crate::model::workspace::requests::{RequestSummary, refused_requests};
+use crate::scenario::{LessonStep, PreparedLesson};
+use crate::sim::history::{Branches, Mark, MarkKind};
+use crate::text::time::{format_exact, format_time};
+use crate::text::typeset::typeset;
+use raftbank_text::sentence;
+use std::rc::Rc;
+
+/// Number of events listed before a printed moment.
+const EVENTS_MAX: usize = 10;
+
+/// Layout size of the diagram. It is scaled to the page's width, whatever the paper size.
+const PANE: Pane = Pane::new(960, 620);
+
+/// Layout size of a lesson's diagrams, which are printed beside their text.
+const SMALL_PANE: Pane = Pane::new(600, 390);
+
+/// A document to print.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Printout {
+    /// The page header: `At 2.841 s, seed 42`, or the lesson's title.
+    pub about: String,
+    /// The headline.
+    pub says: String,
+    pub scenes: Vec<PrintContext>,
+    /// Time and description of the events that led to this moment, oldest first.
+    pub led_here: Vec<(String, String)>,
+}
+
+/// One printed diagram, with its text and question if it belongs to a lesson.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct PrintContext {
+    pub picture: Rc<str>,
+    /// The step's label, such as `Step 2 of 5`.
+    pub step: String,
+    pub says: String,
+    pub asks: Option<Quiz>,
+}
+
+/// A lesson's multiple-choice question.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Quiz {
+    pub question: String,
+    pub answers: Vec<String>,
+    /// Index of the correct answer, and its explanation. `None` on a worksheet.
+    pub solution: Option<(usize, String)>,
+}
+
+impl Printout {
+    /// Builds the printout of the displayed moment. It explains the selection if there is one, and
+    /// otherwise repeats the sidebar's `headline`.
+    pub fn of(
+        branches: &Branches,
+        look: &ViewState,
+        headline: &str,
+        inspector: Option<&Inspector>,
+    ) -> Self {
+        let shown = branches.shown();
+        let world = shown.world();
+        let look = ViewState { pane: PANE, paying: None, ..*look };
+        let causes = inspector.map_or(&[][..], |it| &it.causes);
+        let led_here = match causes {
+            [] => marks(branches),
+            causes => causes.iter().map(describe_cause).collect(),
+        };
+        Self {
+            about: format!("At {}, seed {}", format_time(world.now()), world.seed()),
+            says: inspector.map_or(headline, |it| &it.say).to_owned(),
+            scenes: vec![PrintContext {
+                picture: Figure { look, has_key: true, ..Figure::default() }.svg(shown).into(),
+                ..PrintContext::default()
+            }],
+            led_here,
+        }
+    }
+
+    /// Builds the printout of a lesson. A worksheet omits the answers, the conclusion and the steps
+    /// that reveal them. Returns `None` for a challenge.
+    pub fn of_lesson(lesson: &PreparedLesson, has_answers: bool) -> Option<Self> {
+        if lesson.challenge().is_some() {
+            return None;
+        }
+        let asks = |it: &LessonStep<'_>| it.step.question.is_some();
+        let first_question = lesson.steps().position(|it| asks(&it)).unwrap_or(usize::MAX);
+        let steps = lesson.steps().enumerate();
+        let printed =
+            steps.filter(|(index, it)| has_answers || *index < first_question || asks(it));
+        let figures = printed.map(|(index, step)| {
+            let step_name = format!("Step {} of {}", index + 1, lesson.step_count());
+            Some(PrintContext { step: step_name, ..step_figure(step, has_answers)? })
+        });
+        let conclusion = lesson.know().unwrap_or(lesson.claim());
+        let (about, headline) = match has_answers {
+            true => (lesson.title(), conclusion),
+            false => ("Worksheet", lesson.title()),
+        };
+        let figures = figures.collect::<Option<_>>()?;
+        Some(Self {
+            about: typeset(about),
+            says: typeset(headline),
+            scenes: figures,
+            led_here: Vec::new(),
+        })
+    }
+}
+
+/// Draws a step at its start, or at its end if the answer to its question is printed.
+fn step_figure(
+    LessonStep { step, playback, .. }: LessonStep<'_>,
+    has_answers: bool,
+) -> Option<PrintContext> {
+    let moment = if has_answers && step.question.is_some() { step.stop } else { step.from };
+    let mut replay = moment.part_of(&playback.run).replay().ok()?;
+    while !replay.advance(u64::MAX).ok()? {}
+    // Paper has no blockchain strip, so the boxes must show the terms.
+    let emphasis =
+        Emphasis { lit: step.spotlight.clone(), is_about_raft: true, ..Emphasis::default() };
+    let look = ViewState { pane: SMALL_PANE, ..ViewState::default() };
+    let figure = Figure { look, emphasis, ..Figure::default() };
+    let asks = step.question.as_ref().map(|question| {
+        let because = question.answers[question.right].because.as_deref().unwrap_or_default();
+        Quiz {
+            question: typeset(&question.text),
+            answers: question.answers.iter().map(|answer| typeset(&answer.text)).collect(),
+            solution: has_answers.then(|| (question.right, typeset(because))),
+        }
+    });
+    Some(PrintContext {
+        picture: figure.svg(&replay.into_simulation()).into(),
+        step: String::new(),
+        says: typeset(&step.sentence),
+        asks,
+    })
+}
+
+fn describe_cause(cause: &Cause) -> (String, String) {
+    let when = cause.at.as_ref().map_or(String::new(), |at| format!("{}\u{a0}s", at.when));
+    (when, cause.text.clone())
+}
+
+/// Lists the last timeline events and refusals before the displayed moment. Without the refusals,
+/// every committed block would read as a payment that went through.
+fn marks(branches: &Branches) -> Vec<(String, String)> {
+    let turn = branches.shown().world().turn();
+    let marks = branches.viewed().history().marks().iter().rev();
+    let before = marks.skip_while(|mark| mark.turn > turn).take(EVENTS_MAX);
+    let describe_event = |mark: &Mark| {
+        let words = match &mark.kind {
+            MarkKind::Network(action) => action_name(action),
+            _ => mark.words.to_string(),
+        };
+        (mark.at, sentence(&words))
+    };
+    let mut events: Vec<(Time, String)> = before.map(describe_event).collect();
+    events.reverse();
+    events.extend(refused_requests(branches.shown().world()).into_iter().map(|(at, it)| {
+        (at, format!("{}: {}.", it.request.id.client, RequestSummary::of(it).text()))
+    }));
+    shared_sort::sort_by_key(&mut events, |(at, _)| *at);
+    let newest = events.split_off(events.len().saturating_sub(EVENTS_MAX));
+    newest.into_iter().map(|(at, text)| (format_exact(at), text)).collect()
+}

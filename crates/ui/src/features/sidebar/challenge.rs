@@ -1,0 +1,271 @@
+//! The sidebar's contents during a challenge: the goal, the permitted actions, and the outcome of
+//! each attempt.
+
+mod faults;
+mod lose_money;
+mod losses;
+pub(super) mod rounds;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+
+use super::challenge_progress::ChallengeProgress;
+use super::lesson::{lesson_button, next_lesson_button};
+use super::lesson_player::{LessonPlayer, Phase};
+use super::moves::Move;
+use super::{ButtonStyle, Footer, FooterButton, Narration, Suggestion, Tone, review};
+use crate::base::{Endpoint, ServerId, Span};
+use crate::model::command::{Command, LessonCommand};
+use crate::model::queries::actions::{is_cut, minority_partition};
+use crate::model::selection::Panel;
+use crate::model::workspace::{Tab, WorkspaceCommand};
+use crate::scenario::{Challenge, Condition, Goal, Outcome, ServerState};
+use crate::sim::{Action, Simulation, World};
+use crate::text::prose::{count_in_words, short_time};
+use crate::text::typeset::typeset;
+use crate::trace::MessageId;
+use crate::widgets::Icon;
+use raftbank_text::{capitalize, list_or_nobody, plural};
+
+const PERMITTED_ACTIONS_MAX: usize = 4;
+
+/// Maximum number of moves listed.
+const MOVES_MAX: usize = 40;
+
+/// Builds the narration for the challenge's current state.
+pub(super) fn narration(
+    player: &LessonPlayer,
+    progress: &ChallengeProgress,
+    simulation: &Simulation,
+) -> Narration {
+    if let Some((round, progress)) = player.round() {
+        return lose_money::narration(player, round, progress, simulation);
+    }
+    let Some(challenge) = &player.playback().challenge else { return Narration::default() };
+    let goal = &challenge.goal;
+    if let Some(grade) = player.grade() {
+        return review::narration(player, grade, goal);
+    }
+    let mut tries: Vec<_> = progress.failures.iter().map(|why| typeset(why)).collect();
+    let status = progress.status(simulation.world()).map(|why| typeset(&why));
+    let feedback = status.or_else(|| tries.pop().map(|why| format!("Last attempt: {why}")));
+    let narration = Narration {
+        who: "Challenge".to_owned(),
+        tone: Tone::Name,
+        says: typeset(&goal.sentence),
+        feedback,
+        tries,
+        goal: who_should_lead(goal).map(|server| (server, progress.is_won())),
+        ..Narration::default()
+    };
+    if progress.shows_solution {
+        return solution(narration, player, goal);
+    }
+    match progress.attempt().map(|attempt| attempt.outcome()) {
+        Some(Outcome::Met(_)) => won(narration, player, progress, challenge),
+        Some(Outcome::Failed(_)) => failed(narration, progress),
+        Some(Outcome::Open) | None => open(narration, goal, progress, simulation.world()),
+    }
+}
+
+fn who_should_lead(goal: &Goal) -> Option<ServerId> {
+    match goal.reach {
+        Condition::Server(server, ServerState::Leads) => Some(server),
+        _ => None,
+    }
+}
+
+fn open(
+    narration: Narration,
+    goal: &Goal,
+    progress: &ChallengeProgress,
+    world: &World,
+) -> Narration {
+    let hint = goal.hint.as_ref().filter(|_| progress.has_hint);
+    let mut buttons = buttons(progress);
+    if is_split(world) {
+        buttons.insert(
+            1,
+            FooterButton::new(
+                "Show links",
+                ButtonStyle::Bare,
+                Command::Dock(WorkspaceCommand::Open(Tab::Links)),
+            ),
+        );
+    }
+    Narration {
+        because: hint.map(|hint| ("", typeset(hint))),
+        deeds: permitted_actions(progress, world),
+        note: switched_off(progress),
+        foot: Footer::new("", buttons),
+        ..narration
+    }
+}
+
+/// Whether the servers form several groups. The diagram draws no links between groups.
+fn is_split(world: &World) -> bool {
+    is_cut(world) && world.view().groups().len() > 1
+}
+
+fn failed(narration: Narration, progress: &ChallengeProgress) -> Narration {
+    let again = lesson_button("Start again", ButtonStyle::Main, LessonCommand::Again);
+    let help = buttons(progress).swap_remove(0);
+    Narration { comes_first: true, foot: Footer::new("", vec![help, again]), ..narration }
+}
+
+fn buttons(progress: &ChallengeProgress) -> Vec<FooterButton> {
+    let help = match progress.has_hint {
+        false => lesson_button("Give me a hint", ButtonStyle::Button, LessonCommand::Hint),
+        true => lesson_button("Show me how", ButtonStyle::Button, LessonCommand::Solve),
+    };
+    vec![help, lesson_button("Start again", ButtonStyle::Bare, LessonCommand::Again)]
+}
+
+fn won(
+    narration: Narration,
+    player: &LessonPlayer,
+    progress: &ChallengeProgress,
+    challenge: &Challenge,
+) -> Narration {
+    let (made, shortest) = (player.moves(&progress.actions), player.solution_moves().len());
+    let note = match made.len() > shortest {
+        true => format!("There is a solution with only {}.", count_in_words(shortest, "move")),
+        false => String::new(),
+    };
+    let again = lesson_button("Start again", ButtonStyle::Button, LessonCommand::Again);
+    let share =
+        FooterButton::new("Share solution", ButtonStyle::Button, Command::Show(Some(Panel::Share)));
+    Narration {
+        comes_first: true,
+        who: "Challenge done".to_owned(),
+        tone: Tone::Done,
+        says: format!("You did it. It took you {}.", count_in_words(made.len(), "move")),
+        because: challenge.goal.success.as_ref().map(|why| ("", typeset(why))),
+        moves: listed("Your moves", &made),
+        note,
+        feedback: None,
+        tries: Vec::new(),
+        foot: Footer::new(
+            "",
+            [again, share].into_iter().chain(next_lesson_button(player)).collect(),
+        ),
+        ..narration
+    }
+}
+
+/// Formats moves as a list under a heading.
+pub(super) fn listed(
+    heading: &'static str,
+    moves: &[Move],
+) -> Option<(&'static str, Vec<(String, String)>)> {
+    let row = |it: &Move| (short_time(it.at), typeset(&it.says));
+    let mut rows: Vec<_> = moves.iter().take(MOVES_MAX).map(row).collect();
+    if moves.len() > MOVES_MAX {
+        rows.push((
+            String::new(),
+            format!("and {}", count_in_words(moves.len() - MOVES_MAX, "more move")),
+        ));
+    }
+    (!rows.is_empty()).then_some((heading, rows))
+}
+
+fn solution(narration: Narration, player: &LessonPlayer, goal: &Goal) -> Narration {
+    let is_over = player.phase() == Phase::Explained;
+    let mut buttons =
+        vec![lesson_button("Try it yourself", ButtonStyle::Main, LessonCommand::Again)];
+    if !is_over {
+        buttons.insert(0, lesson_button("Skip", ButtonStyle::Button, LessonCommand::Next));
+    }
+    Narration {
+        because: goal.success.as_ref().filter(|_| is_over).map(|why| ("", typeset(why))),
+        moves: listed("The moves", &player.solution_moves()),
+        feedback: None,
+        tries: Vec::new(),
+        note: "This is one way to do it.".to_owned(),
+        foot: Footer::new("", buttons),
+        ..narration
+    }
+}
+
+/// Lists the kinds of action that are permitted and useful now, with how to perform each.
+fn permitted_actions(progress: &ChallengeProgress, world: &World) -> Vec<Suggestion> {
+    let servers = || world.nodes().map(|(id, _)| id);
+    let can =
+        |action: &dyn Fn(ServerId) -> Action| servers().any(|id| progress.allows(&action(id)));
+    let can_link = |action: fn(Endpoint, Endpoint) -> Action| {
+        let act = |one, other| action(Endpoint::Server(one), Endpoint::Server(other));
+        let others = |one| servers().filter(move |other| *other != one);
+        servers().any(|one| others(one).any(|other| progress.allows(&act(one, other))))
+    };
+    let cuts = can_link(|from, to| Action::Cut { from, to });
+    let restores = can_link(|from, to| Action::Mend { from, to });
+    let drags = minority_partition(world)
+        .is_some_and(|groups| progress.allows(&Action::Partition { groups }));
+    let is_down = world.nodes().any(|(_, node)| node.server().is_none());
+    let restarts = is_down && can(&|server| Action::Restart { server });
+    let crashes = can(&|server| Action::Crash { server });
+    let holds = progress.allows(&Action::Delay { message: MessageId(0), by: Span::ms(1) });
+    let cut = match drags {
+        true => ("press a link, or drag a server away", Some("X")),
+        false => ("press a link", None),
+    };
+    let restore_hint =
+        if is_split(world) { "choose them under “Show links”" } else { "press a link" };
+    let all = [
+        (is_cut(world) && restores, Icon::Heal, "Restore links", restore_hint, None),
+        (restarts, Icon::Restart, "Restart servers", "press one that is down", None),
+        (cuts, Icon::Cut, "Cut links", cut.0, cut.1),
+        (crashes, Icon::Crash, "Crash servers", "press a server", Some("C")),
+        (true, Icon::Pay, "Pay, or check a balance", "press a client, choose a server", Some("P")),
+        (holds, Icon::Hold, "Hold back a message", "press it in flight", None),
+    ];
+    let possible =
+        all.into_iter().filter(|(is_possible, ..)| *is_possible).take(PERMITTED_ACTIONS_MAX);
+    let suggestion =
+        |(_, icon, name, about, key): (bool, Icon, &str, &str, Option<&'static str>)| Suggestion {
+            icon,
+            name: name.to_owned(),
+            about: about.to_owned(),
+            key,
+            command: None,
+        };
+    possible.map(suggestion).collect()
+}
+
+/// Describes the actions that the challenge forbids or limits.
+fn switched_off(progress: &ChallengeProgress) -> String {
+    const NAMES: [(&str, &str); 5] = [
+        ("crash", "crashing"),
+        ("pause", "pausing"),
+        ("transfer leadership", "transferring leadership"),
+        ("partition", "dragging servers"),
+        ("heal", "healing all at once"),
+    ];
+    let used = || progress.attempt().into_iter().flat_map(|attempt| attempt.used());
+    let is_off = |words: &str| used().any(|(it, _)| it.at_most == 0 && it.words == words);
+    let off = NAMES.iter().filter(|(words, _)| is_off(words)).map(|(_, name)| *name);
+    let off: Vec<&str> = off.collect();
+    let mut text = Vec::new();
+    if !off.is_empty() {
+        let are = plural(off.len(), "is", "are");
+        text.push(capitalize(&format!("{} {are} switched off here.", list_or_nobody(&off))));
+    }
+    let limited = used().filter(|(it, _)| it.at_most > 0);
+    text.extend(limited.map(|(it, used)| remaining(&it.words, it.at_most.saturating_sub(used))));
+    text.join(" ")
+}
+
+/// Says how many actions of a kind are left. A scenario counts each direction of a link, but one
+/// press changes both.
+fn remaining(action: &str, left: usize) -> String {
+    let verb = match action {
+        "cut" => "cut",
+        "mend" => "restore",
+        _ => return format!("You have {} left.", count_in_words(left, action)),
+    };
+    let links = count_in_words(left / 2, "more link");
+    match (left / 2, left % 2) {
+        (0, 1) => format!("You can {verb} one more direction of a link."),
+        (_, 1) => format!("You can {verb} {links}, and one direction of another."),
+        _ => format!("You can {verb} {links}."),
+    }
+}

@@ -1,0 +1,205 @@
+//! The sidebar's contents during the challenge *Try to make the bank lose money*: the running counts
+//! beside the first screen's actions, the choice of a rule, and the report of a loss.
+
+use super::losses::{self, Loss, LossKind};
+use super::rounds::{Round, RoundProgress};
+use super::{faults, listed};
+use crate::base::Rule;
+use crate::check::RuleEffect;
+use crate::features::sidebar::lesson::lesson_button;
+use crate::features::sidebar::lesson_player::{LessonPlayer, Phase};
+use crate::features::sidebar::{
+    Actions, ButtonStyle, Claim, Footer, FooterButton, Narration, PlaybackSpeed, Suggestion, Tone,
+    claims,
+};
+use crate::model::command::{Command, LessonCommand, SearchCommand};
+use crate::model::queries::rules;
+use crate::sim::{Simulation, Stamped};
+use crate::text::prose::{block, count_in_words};
+use crate::text::typeset::typeset;
+use crate::widgets::Icon;
+use raftbank_text::{plural, thousands};
+
+/// Number of faults without a loss after which switching off a rule is recommended.
+const FAULTS_BEFORE_OFFER: usize = 3;
+
+/// Builds the narration for the current round.
+pub(super) fn narration(
+    player: &LessonPlayer,
+    round: Round,
+    progress: &RoundProgress,
+    simulation: &Simulation,
+) -> Narration {
+    let world = simulation.world();
+    let actions = world.actions().get(round.from.actions..).unwrap_or_default();
+    // The past, other branches and the solution are not graded, but they are counted too.
+    let losses = match progress.losses.is_empty() {
+        true => losses::losses(world),
+        false => progress.losses.clone(),
+    };
+    let faults = faults::count(actions);
+    let narration = Narration {
+        who: "Challenge".to_owned(),
+        tone: Tone::Name,
+        says: typeset(round.task),
+        counters: vec![
+            (thousands(faults as u64), plural(faults, "fault", "faults")),
+            (thousands(losses::total(&losses)), "money lost"),
+        ],
+        ..Narration::default()
+    };
+    if progress.is_choosing {
+        return choice(narration, player, round);
+    }
+    let narration = match losses.first() {
+        Some(first) => Narration {
+            says: describe(first, &losses),
+            because: Some(("", cause(first, round, actions, simulation))),
+            ..narration
+        },
+        None => narration,
+    };
+    match player.progress() {
+        Some(progress) if progress.shows_solution => solution(narration, player),
+        _ if losses.is_empty() => open(narration, round, faults, simulation),
+        _ => won(narration, player, round, actions),
+    }
+}
+
+fn open(narration: Narration, round: Round, faults: usize, simulation: &Simulation) -> Narration {
+    let claims = claims(simulation, PlaybackSpeed::STILL);
+    let has_stopped = claims.iter().any(|claim| {
+        matches!(claim, Claim::TooDamaged { .. } | Claim::FewUp { .. } | Claim::AllDown { .. })
+    });
+    let is_offered = round.rule().is_none() && faults >= FAULTS_BEFORE_OFFER;
+    let hint = round.playback.challenge.as_ref().and_then(|it| it.goal.hint.as_deref());
+    let note = match hint {
+        _ if has_stopped => {
+            "The bank has stopped, but that is no loss: every committed payment is still on at \
+             least one server."
+        }
+        _ if is_offered => "Nothing is lost so far. What if one rule were switched off?",
+        Some(hint) => hint,
+        None if round.rule().is_some() => "A message is easier to press while the bank is paused.",
+        None => "Press a block to tamper with it, or drag servers apart.",
+    };
+    let buttons = match round.rule() {
+        None => {
+            let style = if is_offered { ButtonStyle::Main } else { ButtonStyle::Button };
+            vec![start_again(ButtonStyle::Bare), choose_rule(round, style)]
+        }
+        Some(_) => vec![
+            lesson_button("Show me how", ButtonStyle::Button, LessonCommand::Solve),
+            start_again(ButtonStyle::Bare),
+            choose_rule(round, ButtonStyle::Bare),
+        ],
+    };
+    let actions = |claim| Actions::of(simulation.world(), simulation.trace(), claim);
+    Narration {
+        // The note has its own hint.
+        actions: claims.first().map(actions).map(|actions| Actions { hint: None, ..actions }),
+        note: typeset(note),
+        foot: Footer::new("", buttons),
+        ..narration
+    }
+}
+
+fn won(
+    narration: Narration,
+    player: &LessonPlayer,
+    round: Round,
+    actions: &[Stamped],
+) -> Narration {
+    let buttons = vec![start_again(ButtonStyle::Button), choose_rule(round, ButtonStyle::Main)];
+    Narration {
+        who: "Challenge done".to_owned(),
+        tone: Tone::Done,
+        moves: listed("Your moves", &player.moves(actions)),
+        foot: Footer::new("", buttons),
+        comes_first: true,
+        ..narration
+    }
+}
+
+fn solution(narration: Narration, player: &LessonPlayer) -> Narration {
+    let first = match player.phase() {
+        Phase::Explained => {
+            lesson_button("Other rules", ButtonStyle::Button, LessonCommand::ChooseRule(true))
+        }
+        _ => lesson_button("Skip", ButtonStyle::Button, LessonCommand::Next),
+    };
+    let again = lesson_button("Try it yourself", ButtonStyle::Main, LessonCommand::Again);
+    Narration {
+        moves: listed("One way to do it", &player.solution_moves()),
+        foot: Footer::new("", vec![first, again]),
+        ..narration
+    }
+}
+
+/// Offers the rounds that have a rule off.
+fn choice(narration: Narration, player: &LessonPlayer, current: Round) -> Narration {
+    let rounds = Round::all(player.prepared()).enumerate();
+    let suggestion = |(index, round): (usize, Round)| {
+        let (rule, command) = (round.rule()?, Command::Story(LessonCommand::Round(index)));
+        let name = rules::demo_lesson(rule).map_or(rules::label(rule), |lesson| lesson.title);
+        let about = format!("Without it: {}", rules::risk(rule).to_lowercase());
+        Some(Suggestion::new(Icon::Warning, typeset(name), about, command))
+    };
+    let mut buttons =
+        vec![lesson_button("Back", ButtonStyle::Button, LessonCommand::ChooseRule(false))];
+    if current.rule().is_some() {
+        let search = Command::Search(SearchCommand::Start);
+        buttons.push(lesson_button("All rules on", ButtonStyle::Bare, LessonCommand::Round(0)));
+        buttons.push(FooterButton::new("Find a failure", ButtonStyle::Bare, search));
+    }
+    Narration {
+        comes_first: true,
+        says: "Switch off one rule, and find the failure that it prevents.".to_owned(),
+        deeds: rounds.filter_map(suggestion).collect(),
+        note: "The bank starts again without that rule.".to_owned(),
+        foot: Footer::new("", buttons),
+        ..narration
+    }
+}
+
+fn start_again(style: ButtonStyle) -> FooterButton {
+    lesson_button("Start again", style, LessonCommand::Again)
+}
+
+fn choose_rule(round: Round, style: ButtonStyle) -> FooterButton {
+    let name = if round.rule().is_some() { "Other rules" } else { "Switch off a rule" };
+    lesson_button(name, style, LessonCommand::ChooseRule(true))
+}
+
+/// Says who lost how much in the first loss, and how many others there are.
+fn describe(first: &Loss, all: &[Loss]) -> String {
+    let (payment, lost) = (first.payment, thousands(first.amount()));
+    let what = format!("{}’s payment of {}", payment.id.client, thousands(payment.amount));
+    let how = match first.kind {
+        LossKind::Moved(0) => format!("{what} was committed, but the chain no longer has it."),
+        LossKind::Moved(moved) => format!("For {what}, the chain moves {}.", thousands(moved)),
+        LossKind::NoCopy => format!("No server still has {what} in {}.", block(payment.index)),
+    };
+    let others = match all.len() - 1 {
+        0 => String::new(),
+        more => format!(" It also hit {}.", count_in_words(more, "other payment")),
+    };
+    format!("{} lost {lost}. {how}{others}", first.loser())
+}
+
+/// Names the rule that would have prevented a loss, or says why none would have.
+fn cause(loss: &Loss, round: Round, actions: &[Stamped], simulation: &Simulation) -> String {
+    let is_violated = |rule: &Rule| {
+        let mut violations = simulation.checkers().violations();
+        violations.any(|it| RuleEffect::of(*rule) == RuleEffect::Safety(it.property))
+    };
+    let has_edits = faults::edits_a_disk(actions);
+    let blames_edits = has_edits && loss.kind == LossKind::NoCopy;
+    match round.rule().filter(|rule| !has_edits || (is_violated(rule) && !blames_edits)) {
+        Some(rule) => format!("This rule would have prevented it: {}", rules::label(rule)),
+        None if has_edits => "No rule prevents that. Raft counts on disks keeping what was saved, \
+                              and you changed too many of them."
+            .to_owned(),
+        None => "All the rules are on, so this is a bug in Raftbank.".to_owned(),
+    }
+}

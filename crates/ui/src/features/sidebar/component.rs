@@ -1,0 +1,281 @@
+//! The Yew component that renders a [`Narration`] in the sidebar.
+
+use super::{
+    Actions, AnswerOption, AnswerState, ButtonStyle, Check, Footer, FooterButton, Narration,
+    Signed, Slot, Suggestion, Tone,
+};
+use crate::model::command::{Command, LessonCommand};
+use crate::model::queries::rules;
+use crate::scenario::prose;
+use crate::widgets::press::press;
+use crate::widgets::{self, Icon};
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub voice: Rc<Narration>,
+    pub send: Callback<Command>,
+}
+
+#[component]
+pub fn NarrationView(props: &Props) -> Html {
+    let (narration, send) = (&*props.voice, &props.send);
+    let note =
+        || html! { if !narration.note.is_empty() { <p class="barred">{ &narration.note }</p> } };
+    html! {
+        <>
+            { title(narration, send) }
+            <h1 class={classes!("headline", narration.actions.is_some().then_some("steady"))}>
+                if let Some(short) = &narration.short {
+                    <span class="long-wording">{ words(&narration.says) }</span>
+                    <span class="short-wording">{ words(short) }</span>
+                } else {
+                    { words(&narration.says) }
+                }
+                if let Some(question) = &narration.why {
+                    { " " }<button type="button" class="why" onclick={press(send, Command::Why(Some(question.clone())))}>{ "Why?" }</button>
+                }
+            </h1>
+            { feedback(narration, send) }
+            if let Some((rule, again)) = &narration.rule {
+                <div class="rule">
+                    <p id="rule-off">{ "This rule is still off:" }</p>
+                    <button type="button" role="switch" aria-checked="false" aria-describedby="rule-off" onclick={press(send, again.clone())}>
+                        <b>{ rules::label(*rule) }</b><i></i>
+                    </button>
+                </div>
+            }
+            if !narration.signed.is_empty() {
+                { proof(&narration.signed) }
+            }
+            if let Some((question, options)) = &narration.ask {
+                <p class="ask" id="question">{ question }</p>
+                <ul class="answer-options" aria-labelledby="question">
+                    { for options.iter().enumerate().map(|(position, option)| answer_button(position, option, send)) }
+                </ul>
+            }
+            if let Some((verdict, why)) = &narration.because {
+                <p class="because" role="status">
+                    if !verdict.is_empty() {
+                        <b class={classes!((*verdict != "Right.").then_some("not"))}>{ *verdict }</b>{ " " }
+                    }
+                    { words(why) }
+                </p>
+            }
+            if let Some(offer) = &narration.offer {
+                <div class="offer">
+                    <p>{ offer.text }</p>
+                    <>{ for offer.buttons.iter().map(|button| footer_button(button, send)) }</>
+                </div>
+            }
+            if !narration.counters.is_empty() {
+                <ul class="counters" aria-label="Score">
+                    { for narration.counters.iter().map(|(number, label)| html! { <li><b>{ number }</b>{ " " }{ *label }</li> }) }
+                </ul>
+            }
+            if let Some(actions) = &narration.actions {
+                { fixed_actions(actions, send) }
+            }
+            // A challenge's limits matter more than the end of its list of actions.
+            if narration.acts_in_diagram() { { note() } }
+            if !narration.deeds.is_empty() {
+                <ul class={classes!("suggestions", narration.acts_in_diagram().then_some("means"))}>{ for narration.deeds.iter().map(|suggestion| suggestion_item(suggestion, send)) }</ul>
+            }
+            if let Some((heading, moves)) = &narration.moves {
+                <p class="ask" id="moves">{ *heading }</p>
+                <ol class="moves" aria-labelledby="moves">
+                    { for moves.iter().map(|(when, what)| html! { <li><span>{ when }</span><span>{ what }</span></li> }) }
+                </ol>
+            }
+            if !narration.acts_in_diagram() { { note() } }
+            if !narration.tries.is_empty() {
+                <p class="ask" id="tries">{ "Earlier attempts" }</p>
+                <ol class="tries" aria-labelledby="tries">
+                    { for narration.tries.iter().enumerate().map(|(position, text)| html! { <li><span>{ position + 1 }</span><span>{ text }</span></li> }) }
+                </ol>
+            }
+            { footer(&narration.foot, send) }
+        </>
+    }
+}
+
+/// Renders the state of an attempt at a challenge, with a button if the clock is paused.
+pub fn feedback(narration: &Narration, send: &Callback<Command>) -> Html {
+    html! {
+        if let Some(text) = &narration.feedback {
+            <p class="feedback">
+                <span role="status">{ text }if narration.asks_for_play { { " The clock is paused." } }</span>
+                if narration.asks_for_play {
+                    <button type="button" class="button go" onclick={press(send, Command::Play(true))}>{ Icon::Play.view() }{ "Continue" }</button>
+                }
+            </p>
+        }
+    }
+}
+
+fn title(narration: &Narration, send: &Callback<Command>) -> Html {
+    let name = html! { <b>{ &narration.who }</b> };
+    let (class, name) = match narration.tone {
+        Tone::Plain => ("overline plain", html! { &narration.who }),
+        Tone::Live => ("overline plain live", html! { &narration.who }),
+        Tone::Name => ("overline", name),
+        Tone::Done => {
+            ("overline", html! { <><i class="won-sign">{ Icon::Tick.view() }</i>{ name }</> })
+        }
+        Tone::Alarm => ("overline bad", html! { <>{ Icon::Warning.view() }{ name }</> }),
+    };
+    html! {
+        <p {class}>
+            { name }
+            if let Some((name, command)) = &narration.leave {
+                if *name == "Close" {
+                    { widgets::close_button(press(send, command.clone())) }
+                } else {
+                    <button type="button" class="out" onclick={press(send, command.clone())}>{ *name }</button>
+                }
+            }
+        </p>
+    }
+}
+
+fn proof(texts: &[Signed]) -> Html {
+    let differs = |row: &(&'static str, String)| !texts.iter().all(|text| text.rows.contains(row));
+    let card = |text: &Signed| {
+        html! {
+            <li class={classes!((text.check == Check::Now).then_some("on"))}>
+                <p>{ &text.to }</p>
+                <b>{ &text.says }</b>
+                <dl>{ for text.rows.iter().map(|row| html! {
+                    <><dt>{ row.0 }</dt><dd class={classes!(differs(row).then_some("bad"))}>{ &row.1 }</dd></>
+                }) }</dl>
+                if text.check == Check::Waits {
+                    <p class="signer waits">{ "not checked yet" }</p>
+                } else if text.check == Check::Failed {
+                    <p class="signer waits">{ format!("not signed by {}", text.signer) }</p>
+                } else {
+                    <p class="signer">{ Icon::Tick.view() }{ format!("signed by {}", text.signer) }</p>
+                }
+            </li>
+        }
+    };
+    html! { <ul class="proof" aria-label="The proof">{ for texts.iter().map(card) }</ul> }
+}
+
+fn answer_button(position: usize, option: &AnswerOption, send: &Callback<Command>) -> Html {
+    let state = match option.state {
+        AnswerState::Open => None,
+        AnswerState::Right => Some("right"),
+        AnswerState::Past => Some("past"),
+    };
+    let chosen = option.is_chosen.then_some("chosen");
+    html! {
+        <li key={option.words.clone()}>
+            <button type="button" class={classes!("answer-option", state, chosen)} aria-pressed={option.is_chosen.to_string()}
+                aria-disabled={(option.state != AnswerState::Open).to_string()} onclick={press(send, Command::Story(LessonCommand::Answer(position)))}>
+                <i>{ if option.state == AnswerState::Right { Icon::Tick.view() } else { Html::default() } }</i>{ &option.words }
+            </button>
+        </li>
+    }
+}
+
+fn fixed_actions(actions: &Actions, send: &Callback<Command>) -> Html {
+    html! {
+        <>
+            <ul class="suggestions slots">{ for actions.slots.iter().map(|it| slot(it, send)) }</ul>
+            if let Some(hint) = actions.hint {
+                <p class="drag-hint">{ Icon::Drag.view() }<span>{ hint }</span></p>
+            }
+            if let Some(Suggestion { icon, name, about, command: Some(command), .. }) = &actions.extra {
+                <p class="extra-action">
+                    { icon.view() }
+                    <button type="button" key={name.clone()} class="why" title={(!about.is_empty()).then(|| about.clone())} onclick={press(send, command.clone())}>{ name }</button>
+                </p>
+            }
+        </>
+    }
+}
+
+/// Renders a fixed action. It has no key, so that the focus stays when the action is replaced.
+fn slot(slot: &Slot, send: &Callback<Command>) -> Html {
+    let (start, end) = slot.split_name();
+    let onclick = slot.command.clone().map(|command| press(send, command));
+    html! {
+        <li>
+            <button type="button" class="suggestion" aria-disabled={slot.command.is_none().then_some("true")} {onclick}>
+                { slot.icon.view() }
+                <b>{ start.to_owned() }<i>{ end.to_owned() }</i></b>
+                if let Some(key) = slot.key {
+                    <kbd aria-hidden="true">{ key }</kbd>
+                }
+                <span>{ &slot.about }</span>
+            </button>
+        </li>
+    }
+}
+
+fn suggestion_item(suggestion: &Suggestion, send: &Callback<Command>) -> Html {
+    let Suggestion { icon, name, about, key, command } = suggestion;
+    if let Some(command) = command {
+        return widgets::suggestion_button(*icon, name, about, *key, press(send, command.clone()));
+    }
+    html! {
+        <li class="suggestion">
+            { icon.view() }
+            <b>{ name }</b>
+            if let Some(key) = key {
+                <kbd aria-hidden="true">{ *key }</kbd>
+            }
+            <span>{ about }</span>
+        </li>
+    }
+}
+
+/// Renders a sentence, with newly introduced terms in italics.
+fn words(text: &str) -> Html {
+    let part = |(part, is_term): (&str, bool)| match is_term {
+        true => html! { <em>{ part.to_owned() }</em> },
+        false => html! { part.to_owned() },
+    };
+    prose::parts(text).map(part).collect()
+}
+
+pub fn footer(footer: &Footer, send: &Callback<Command>) -> Html {
+    if footer.says.is_empty() && footer.ways.is_empty() {
+        return Html::default();
+    }
+    html! {
+        <div class="footer">
+            if let Some((done, of)) = footer.steps {
+                { steps(done, of) }
+            } else if !footer.says.is_empty() {
+                <span>{ &footer.says }</span>
+            }
+            <>{ for footer.ways.iter().map(|button| footer_button(button, send)) }</>
+        </div>
+    }
+}
+
+fn steps(done: usize, of: usize) -> Html {
+    let dot = |position: usize| match position {
+        _ if position < done => html! { <i class="done"></i> },
+        _ if position == done => html! { <i class="here"></i> },
+        _ => html! { <i></i> },
+    };
+    let label = format!("Step {} of {of}", (done + 1).min(of));
+    html! { <span class="steps" role="img" aria-label={label}>{ for (0..of).map(dot) }</span> }
+}
+
+fn footer_button(button: &FooterButton, send: &Callback<Command>) -> Html {
+    let class = match button.look {
+        ButtonStyle::Main => "button go",
+        ButtonStyle::Button => "button",
+        ButtonStyle::Bare => "button bare",
+        ButtonStyle::Link => "why",
+    };
+    html! {
+        <button type="button" key={button.name.clone()} {class} onclick={press(send, button.command.clone())}>
+            { &button.name }
+        </button>
+    }
+}

@@ -1,0 +1,159 @@
+//! The sidebar's contents during a lesson: the current step, its question, and the closing summary.
+
+mod comparison;
+mod onward;
+mod topic;
+
+use super::lesson_player::{LessonPlayer, Phase};
+use super::{
+    AnswerOption, AnswerState, ButtonStyle, Footer, FooterButton, Narration, Suggestion, Tone,
+    challenge, rules,
+};
+use crate::base::Rule;
+use crate::model::command::{Command, LessonCommand};
+use crate::scenario::{Answer, Question, Step};
+use crate::sim::Simulation;
+use crate::text::typeset::typeset;
+use crate::widgets::Icon;
+
+/// Builds the narration for the lesson's current step. Returns `None` once the visitor has left the
+/// script by acting.
+pub fn narration(player: &LessonPlayer, simulation: &Simulation) -> Option<Narration> {
+    if player.is_away() {
+        return None;
+    }
+    let narration = match (player.step(), player.progress()) {
+        (Some(step), _) => of_step(player, step),
+        (None, Some(progress)) => challenge::narration(player, progress, simulation),
+        (None, None) => summary(player),
+    };
+    let leave = Some(("Leave", Command::Return));
+    Some(Narration { leave, is_about_raft: player.is_about_raft(), ..narration })
+}
+
+impl LessonPlayer {
+    /// Whether this is a lesson of the course about Raft alone. It is the same at every step.
+    pub fn is_about_raft(&self) -> bool {
+        self.source().course().or_else(|| self.lesson()).is_some_and(topic::is_about_raft)
+    }
+}
+
+/// Builds the projector's version: a short caption and the question, without buttons.
+pub fn caption(player: &LessonPlayer, simulation: &Simulation) -> Option<Narration> {
+    let caption = player.step().and_then(|step| step.caption.clone());
+    let narration = narration(player, simulation)?;
+    let text = caption.map_or(narration.says, |caption| typeset(&caption));
+    let Narration { ask, counters, lit, goal, is_about_raft, .. } = narration;
+    let kept = Narration { ask, counters, lit, goal, is_about_raft, ..Narration::default() };
+    Some(Narration { comes_first: true, says: text, ..kept })
+}
+
+fn of_step(player: &LessonPlayer, step: &Step) -> Narration {
+    let is_explained = player.phase() == Phase::Explained;
+    let ask = step.question.as_ref().map(|question| ask(player, question));
+    let because = step.question.as_ref().filter(|_| is_explained);
+    let is_unanswered = step.question.is_some() && player.chosen().is_none();
+    let is_reading = player.phase() == Phase::Reading;
+    let next = match (is_reading && !is_unanswered) || is_explained {
+        true => lesson_button("Next", ButtonStyle::Main, LessonCommand::Next),
+        false => lesson_button("Skip", ButtonStyle::Button, LessonCommand::Next),
+    };
+    let can_go_back = player.step_index() > 0 || !is_reading;
+    let back = can_go_back.then(|| lesson_button("Back", ButtonStyle::Button, LessonCommand::Back));
+    Narration {
+        comes_first: true,
+        who: typeset(player.prepared().title()),
+        tone: Tone::Name,
+        says: typeset(&step.sentence),
+        ask,
+        because: because.map(|question| because_of(question, player.chosen())),
+        foot: Footer {
+            steps: Some((player.step_index(), player.prepared().step_count())),
+            ways: back.into_iter().chain([next]).collect(),
+            ..Footer::default()
+        },
+        lit: step.spotlight.clone(),
+        ..Narration::default()
+    }
+}
+
+fn ask(player: &LessonPlayer, question: &Question) -> (String, Vec<AnswerOption>) {
+    let option = |(position, answer): (usize, &Answer)| AnswerOption {
+        words: typeset(&answer.text),
+        state: match player.phase() {
+            Phase::Reading => AnswerState::Open,
+            Phase::Explained | Phase::Preparing if question.right == position => AnswerState::Right,
+            _ => AnswerState::Past,
+        },
+        is_chosen: player.chosen() == Some(position),
+    };
+    (typeset(&question.text), question.answers.iter().enumerate().map(option).collect())
+}
+
+fn because_of(question: &Question, chosen: Option<usize>) -> (&'static str, String) {
+    let verdict = match chosen {
+        Some(chosen) if chosen == question.right => "Right.",
+        Some(_) => "Not quite.",
+        None => "",
+    };
+    let answer = &question.answers[chosen.unwrap_or(question.right)];
+    (verdict, typeset(answer.because.as_deref().unwrap_or_default()))
+}
+
+/// Builds the closing summary, with buttons for where to go next.
+fn summary(player: &LessonPlayer) -> Narration {
+    let playback = player.playback();
+    let back = lesson_button("Back", ButtonStyle::Button, LessonCommand::Back);
+    let buttons =
+        [back, lesson_button("Try it yourself", ButtonStyle::Button, LessonCommand::Free)];
+    // Offer to rerun with the missing rule on, unless another run of the lesson already showed
+    // that.
+    let shown = playback.run.config.rules;
+    let runs = player.prepared().runs();
+    let is_never_on = |rule: &Rule| runs.iter().all(|it| !it.run.config.rules.is_on(*rule));
+    let rule = rules::missing(shown).find(is_never_on);
+    let rule = rule.map(|rule| (rule, Command::Rules(shown.with(rule))));
+    let offer = player.source().course().and_then(comparison::offer);
+    let place = player.lesson().and_then(onward::place).unwrap_or_default();
+    // A page has one main button.
+    let look = if offer.is_some() { ButtonStyle::Button } else { ButtonStyle::Main };
+    let next = next_lesson_button(player).map(|button| FooterButton { look, ..button });
+    Narration {
+        comes_first: true,
+        who: typeset(player.prepared().title()),
+        tone: Tone::Done,
+        says: typeset(playback.know.as_ref().unwrap_or(&playback.claim)),
+        rule,
+        offer,
+        deeds: detour(player).into_iter().collect(),
+        note: place,
+        foot: Footer::new("", buttons.into_iter().chain(next).collect()),
+        ..Narration::default()
+    }
+}
+
+/// Suggests the lesson that *Next* skips to stay on the core path.
+fn detour(player: &LessonPlayer) -> Option<Suggestion> {
+    let lesson = player.lesson().and_then(onward::skipped)?;
+    let open = Command::Lesson(lesson.name);
+    Some(Suggestion::new(Icon::Learn, format!("Optional: {}", typeset(lesson.title)), "", open))
+}
+
+pub(super) fn next_lesson_button(player: &LessonPlayer) -> Option<FooterButton> {
+    let lesson = player.lesson().and_then(onward::next)?;
+    let name = format!("Next: {}", typeset(lesson.title));
+    Some(FooterButton::new(name, ButtonStyle::Main, Command::Lesson(lesson.name)))
+}
+
+pub(super) fn lesson_button(
+    name: &str,
+    style: ButtonStyle,
+    lesson_button: LessonCommand,
+) -> FooterButton {
+    FooterButton::new(name, style, Command::Story(lesson_button))
+}
+
+pub fn return_footer() -> Footer {
+    let back = lesson_button("Back to the lesson", ButtonStyle::Button, LessonCommand::Back);
+    Footer::new("This bank is yours now. Break it as you like.", vec![back])
+}

@@ -1,0 +1,152 @@
+//! Tests that Compare and the race show what the lessons announce.
+
+use super::ENDINGS;
+use crate::base::{ServerId, Time};
+use crate::features::race::RaceOptions;
+use crate::features::sidebar::lesson_player::{LessonPlayer, Source};
+use crate::features::sidebar::{ButtonStyle, Narration, lesson};
+use crate::model::command::{Command, CompareCommand};
+use crate::nakamoto::{BlockNumber, Comparison, Protocol, RaceSettings, Record, Settings, Status};
+use crate::scenario::library::find;
+use crate::scenario::{Scenario, prepare_lesson};
+use crate::sim::{Action, Simulation};
+use std::rc::Rc;
+
+const CONFIRMATIONS: &str = "confirmations_and_the_double_spend";
+
+/// Returns a lesson's last page, and the run that is shown beside it.
+fn last_page(name: &str, source: Source) -> (Narration, Simulation) {
+    let scenario = Scenario::parse(find(name).unwrap().text()).unwrap();
+    let player = LessonPlayer::new(Rc::new(prepare_lesson(&scenario).unwrap()), source, usize::MAX);
+    let mut replay = player.from().part_of(&player.playback().run).replay().unwrap();
+    while !replay.advance(10_000).unwrap() {}
+    let run = replay.into_simulation();
+    (lesson::narration(&player, &run).unwrap(), run)
+}
+
+fn course(name: &str) -> Source {
+    Source::Course(find(name).unwrap())
+}
+
+/// Returns the comparison that a lesson's main button opens.
+fn replayed(name: &str) -> Comparison {
+    let (page, run) = last_page(name, course(name));
+    let button = page.offer.unwrap().buttons.remove(0);
+    let Command::Compare(CompareCommand::Replay(settings)) = button.command else {
+        panic!("{name}: the first button opens Compare")
+    };
+    let comparison = Comparison::of(&run, settings).unwrap();
+    assert!(comparison.violations().is_empty());
+    assert!(comparison.skipped().is_empty(), "both sides get every action");
+    let raft = comparison.raft().summary(comparison.now());
+    assert_eq!((raft.reversed, raft.pending, raft.servers_agree), (0, 0, true));
+    comparison
+}
+
+/// The two branches of a partition, at the moment when it heals.
+struct Fork {
+    healed: Time,
+    /// The blocks that only S1's side has, and those that only S5's side has, newest first.
+    branches: [Vec<BlockNumber>; 2],
+}
+
+impl Fork {
+    fn of(comparison: &Comparison) -> Self {
+        let (healed, _) = comparison.faults().find(|it| *it.1 == Action::Heal).unwrap();
+        let record = comparison.other();
+        let tip = |number| {
+            record.servers(healed).find(|it| Some(it.0) == ServerId::new(number)).unwrap().1.tip
+        };
+        Self { healed, branches: record.difference(tip(1), tip(5)) }
+    }
+
+    /// Asserts that one of two branches is the longer one, and that all servers end up on it.
+    fn assert_winner(&self, side: usize, record: &Record, end: Time) {
+        let (winner, loser) = (&self.branches[side], &self.branches[1 - side]);
+        assert!(winner.len() > loser.len() && !loser.is_empty(), "{:?}", self.branches);
+        assert!(record.servers(end).all(|(_, state)| record.is_ancestor(winner[0], state.tip)));
+    }
+}
+
+#[test]
+fn without_consensus_both_payments_are_made_and_the_servers_disagree() {
+    let comparison = replayed("why_a_bank_needs_consensus");
+    let summary = comparison.other().summary(comparison.now());
+    assert_eq!((summary.confirmed, summary.reversed, summary.servers_agree), (2, 0, false));
+    assert_eq!(comparison.faults().count(), 0, "it takes no fault");
+}
+
+#[test]
+fn the_fork_resolves_to_the_longer_branch_and_the_payment_is_mined_again() {
+    let comparison = replayed("forks_and_the_longest_chain");
+    let (record, end, fork) = (comparison.other(), comparison.now(), Fork::of(&comparison));
+    fork.assert_winner(1, record, end);
+    let mut stale = fork.branches[0].iter().map(|it| record.block(*it).block.body());
+    assert!(stale.any(|body| !body.transactions.is_empty()), "a stale block has the payment");
+    let summary = record.summary(end);
+    assert_eq!((summary.confirmed, summary.reversed, summary.at_risk), (1, 0, 0));
+}
+
+#[test]
+fn both_payments_are_confirmed_and_bobs_is_reversed() {
+    let comparison = replayed(CONFIRMATIONS);
+    assert_eq!(comparison.settings().confirmations(), 3, "the lesson says three");
+    let (record, end, fork) = (comparison.other(), comparison.now(), Fork::of(&comparison));
+    fork.assert_winner(1, record, end);
+    let [to_bob, to_carol] = record.requests(end) else { panic!("Alice pays twice") };
+    assert!([to_bob, to_carol].iter().all(|it| it.status(fork.healed).is_confirmed()));
+    assert!(to_bob.reversed(end).is_some() && to_carol.reversed(end).is_none());
+    assert!(matches!(to_bob.status(end), it @ Status::Answered(_) if !it.is_confirmed()));
+}
+
+#[test]
+fn without_consensus_both_sides_of_the_partition_keep_their_payment() {
+    let (_, run) = last_page(CONFIRMATIONS, course(CONFIRMATIONS));
+    let default = Settings::default();
+    let settings =
+        Settings::new(Protocol::NoConsensus, default.interval(), default.confirmations());
+    let comparison = Comparison::of(&run, settings.unwrap()).unwrap();
+    let summary = comparison.other().summary(comparison.now());
+    assert_eq!((summary.confirmed, summary.reversed, summary.servers_agree), (2, 0, false));
+}
+
+#[test]
+fn the_minority_with_more_work_wins_only_under_the_longest_chain() {
+    let comparison = replayed("what_the_work_is_for");
+    let (record, end) = (comparison.other(), comparison.now());
+    Fork::of(&comparison).assert_winner(0, record, end);
+    let summary = record.summary(end);
+    assert_eq!((summary.confirmed, summary.reversed), (3, 0));
+}
+
+#[test]
+fn the_quoted_chances_are_those_of_the_formula() {
+    let chance = |share, confirmations| RaceSettings::new(share, confirmations).unwrap().formula();
+    let [five, ten] = [5, 10].map(|it| format!("{:.0}%", 100.0 * chance(0.3, it)));
+    let text = find(CONFIRMATIONS).unwrap().text();
+    let quotes = [
+        "With 30% of the hash rate".to_owned(),
+        format!("5 confirmations {five} of the time"),
+        format!("30% of the hash rate: a {five} chance"),
+        format!("At 10 confirmations, her chance is {ten}."),
+    ];
+    assert!(quotes.iter().all(|it| text.contains(it)), "{quotes:?}");
+    assert_eq!(text.matches('%').count(), quotes.concat().matches('%').count(), "all are tested");
+    assert_eq!(chance(0.51, 30), 1.0);
+
+    let offer = last_page(CONFIRMATIONS, course(CONFIRMATIONS)).0.offer.unwrap();
+    assert_eq!(offer.buttons[1].command, Command::Race(None));
+    assert_eq!(RaceOptions::parse("race=30&confirmations=5").ok(), Some(RaceOptions::default()));
+}
+
+/// An edited copy may have another run, in which the announced outcome does not happen.
+#[test]
+fn only_the_courses_own_text_has_the_offer_and_it_is_the_main_button() {
+    for ending in &ENDINGS {
+        let (page, _) = last_page(ending.lesson, course(ending.lesson));
+        assert_eq!(page.offer.unwrap().buttons[0].look, ButtonStyle::Main);
+        assert!(page.foot.ways.iter().all(|it| it.look != ButtonStyle::Main));
+    }
+    assert_eq!(last_page(CONFIRMATIONS, Source::Text(String::new())).0.offer, None);
+    assert_eq!(last_page("terms", course("terms")).0.offer, None);
+}

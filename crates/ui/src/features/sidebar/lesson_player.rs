@@ -1,0 +1,410 @@
+//! The state machine of an open lesson: the current step, the visitor's answers, and progress in a
+//! challenge.
+//!
+//! The simulation is paused while a step is read. Continuing plays it up to the point where the
+//! step's question is answered. Any setup for the next step is then fast-forwarded.
+//!
+//! The player never changes the world. Each command returns a [`PlaybackRequest`], which the
+//! runtime carries out.
+
+use super::challenge::rounds::{Round, RoundProgress};
+use super::challenge_progress::ChallengeProgress;
+use super::moves::{Move, moves};
+use crate::base::Span;
+use crate::features::timeline::{SPEED_DEFAULT, SPEEDS};
+use crate::model::workspace::Tab;
+use crate::scenario::library::{Entry, LIBRARY, LOSE_MONEY};
+use crate::scenario::{
+    Difference, Grade, LessonStep, Moment, Playback, PreparedLesson, Step, Submission, View,
+};
+use crate::sim::{Simulation, Stamped};
+use std::rc::Rc;
+
+/// Longest real time that a step plays for, in milliseconds, unless the visitor chose a speed.
+const STEP_MS: u64 = 4_000;
+
+/// The playback that the player asks the runtime for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PlaybackRequest {
+    /// Stay paused: the visitor is reading, or the lesson is over.
+    Stay,
+    /// Play up to [`LessonPlayer::stop`].
+    Play,
+    /// Jump straight to [`LessonPlayer::stop`].
+    Rush,
+    /// Restart the lesson's run and jump to this moment.
+    From(Moment),
+}
+
+/// The progress within one step.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Phase {
+    /// Paused at the start of the step.
+    Reading,
+    /// The step is playing.
+    Watching,
+    /// The step's question is answered, and the explanation is shown.
+    Explained,
+    /// The setup for the next step is being fast-forwarded.
+    Preparing,
+}
+
+/// The origin of a lesson's text.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Source {
+    /// The built-in course.
+    Course(&'static Entry),
+    /// A link, a file or the editor, with the text's fingerprint.
+    Text(String),
+    /// Like `Text`, but it has the name of a built-in challenge from which it differs.
+    Altered(Difference, String),
+}
+
+impl Source {
+    pub fn course(&self) -> Option<&'static Entry> {
+        if let Self::Course(entry) = self { Some(entry) } else { None }
+    }
+
+    pub fn fingerprint(&self) -> Option<&str> {
+        match self {
+            Self::Course(_) => None,
+            Self::Text(fingerprint) | Self::Altered(_, fingerprint) => Some(fingerprint),
+        }
+    }
+}
+
+/// An open lesson and the visitor's position in it.
+#[derive(Clone, Debug)]
+pub struct LessonPlayer {
+    source: Source,
+    /// A shared solution and its grade, while it is under review.
+    review: Option<Rc<(Submission, Grade)>>,
+    prepared: Rc<PreparedLesson>,
+    /// The step index across all runs. One past the last step is the summary or the challenge.
+    step_index: usize,
+    phase: Phase,
+    chosen: Vec<Option<usize>>,
+    progress: ChallengeProgress,
+    /// The progress in the current round, if the steps are the rounds of [`LOSE_MONEY`].
+    round: Option<RoundProgress>,
+    /// Whether the visitor has acted, so that the run has left the lesson's script.
+    is_away: bool,
+}
+
+impl LessonPlayer {
+    /// Opens a lesson at a step.
+    pub fn new(prepared: Rc<PreparedLesson>, source: Source, step_index: usize) -> Self {
+        let player = Self {
+            source,
+            review: None,
+            step_index: step_index.min(prepared.step_count()),
+            phase: Phase::Reading,
+            chosen: vec![None; prepared.step_count()],
+            progress: ChallengeProgress::default(),
+            round: None,
+            is_away: false,
+            prepared,
+        };
+        let has_rounds = player.lesson().is_some_and(|lesson| lesson.name == LOSE_MONEY)
+            && player.prepared.challenge().is_some();
+        Self { round: has_rounds.then(RoundProgress::default), ..player }
+    }
+
+    /// Switches to reviewing a graded solution, at its end.
+    pub fn reviewing(mut self, submission: Submission, grade: Grade) -> Self {
+        (self.step_index, self.phase) = (self.prepared.step_count(), Phase::Explained);
+        self.progress.shows_solution = true;
+        Self { review: Some(Rc::new((submission, grade))), ..self }
+    }
+
+    pub fn source(&self) -> &Source {
+        &self.source
+    }
+
+    /// Returns the grade of the solution under review.
+    pub fn grade(&self) -> Option<&Grade> {
+        self.review.as_deref().map(|(_, grade)| grade)
+    }
+
+    /// Returns the solution under review, or the visitor's own once the challenge is won.
+    pub fn submission(&self) -> Option<Submission> {
+        let own = || self.progress.is_won().then(|| Submission::new(self.progress.actions.clone()));
+        self.review.as_deref().map(|(submission, _)| submission.clone()).or_else(own)
+    }
+
+    /// Groups actions of this run into moves.
+    pub(super) fn moves(&self, actions: &[Stamped]) -> Vec<Move> {
+        moves(actions, self.playback().run.config.servers.into())
+    }
+
+    /// Returns the moves of the solution under review, or else of the challenge's own solution.
+    pub(super) fn solution_moves(&self) -> Vec<Move> {
+        let actions = &self.playback().run.actions;
+        self.moves(self.handover().map_or(&[], |from| &actions[from.actions..]))
+    }
+
+    /// Returns the moment at which the visitor takes over this run, if it has a challenge.
+    fn handover(&self) -> Option<Moment> {
+        let challenge = || self.playback().challenge.as_ref().map(|challenge| challenge.from);
+        self.round().map(|(round, _)| round.from).or_else(challenge)
+    }
+
+    /// Returns the current round and the progress in it, unless a solution is under review.
+    pub(super) fn round(&self) -> Option<(Round<'_>, &RoundProgress)> {
+        let progress = self.round.as_ref().filter(|_| self.review.is_none())?;
+        Some((Round::all(&self.prepared).nth(self.step_index)?, progress))
+    }
+
+    /// Whether the steps are rounds of one challenge. A round plays as soon as it opens.
+    pub fn has_rounds(&self) -> bool {
+        self.round().is_some()
+    }
+
+    /// Records whether a branch other than the graded one is shown.
+    pub fn see_branch(&mut self, is_other: bool) {
+        self.progress.is_on_other_branch = is_other;
+    }
+
+    /// Returns the whole lesson.
+    pub fn prepared(&self) -> &Rc<PreparedLesson> {
+        &self.prepared
+    }
+
+    /// Returns the run that is shown.
+    pub fn playback(&self) -> &Playback {
+        self.grade().map_or(&self.prepared.runs()[self.run_index()], |grade| &grade.playback)
+    }
+
+    fn run_index(&self) -> usize {
+        let step = self.prepared.steps().nth(self.step_index);
+        step.map_or(self.prepared.runs().len() - 1, |step| step.run)
+    }
+
+    fn lesson_step(&self) -> Option<LessonStep<'_>> {
+        self.prepared.steps().nth(self.step_index).filter(|_| self.round.is_none())
+    }
+
+    /// Returns the workspace view that this step opens.
+    pub fn view(&self) -> Option<Tab> {
+        match self.lesson_step().filter(|_| !self.is_away)?.view? {
+            View::Ledger => Some(Tab::Ledger),
+            View::Chain => Some(Tab::Chain),
+            _ => None,
+        }
+    }
+
+    /// Returns the matching entry of the built-in course, if there is one.
+    pub fn lesson(&self) -> Option<&'static Entry> {
+        let (title, claim) = (self.prepared.title(), self.prepared.claim());
+        let found = LIBRARY.iter().find(|entry| entry.title == title && entry.summary == claim);
+        found.filter(|_| !matches!(self.source, Source::Altered(..)))
+    }
+
+    /// Returns the step index, from 0. The summary and the challenge come after the last step.
+    pub fn step_index(&self) -> usize {
+        self.step_index
+    }
+
+    pub fn phase(&self) -> Phase {
+        self.phase
+    }
+
+    /// Returns the current step, or `None` at the summary and in a challenge.
+    pub fn step(&self) -> Option<&Step> {
+        self.lesson_step().map(|it| it.step)
+    }
+
+    pub fn chosen(&self) -> Option<usize> {
+        self.chosen.get(self.step_index).copied().flatten()
+    }
+
+    /// Whether a question is shown, and its answer is not yet.
+    pub fn is_asking(&self) -> bool {
+        let has_question = self.step().is_some_and(|step| step.question.is_some());
+        has_question && !self.is_away && self.phase == Phase::Reading
+    }
+
+    /// Whether the visitor has left the lesson's script by acting.
+    pub fn is_away(&self) -> bool {
+        self.is_away
+    }
+
+    /// Returns the visitor's attempts, if the challenge has been reached.
+    pub fn progress(&self) -> Option<&ChallengeProgress> {
+        self.is_challenged().then_some(&self.progress)
+    }
+
+    fn is_challenged(&self) -> bool {
+        self.step().is_none() && self.handover().is_some()
+    }
+
+    /// Whether the lesson is finished, or its challenge won.
+    pub fn is_done(&self) -> bool {
+        match (self.round(), self.progress()) {
+            (Some((_, progress)), _) => !progress.losses.is_empty(),
+            (None, Some(progress)) => progress.is_won(),
+            (None, None) => self.step().is_none(),
+        }
+    }
+
+    /// Returns the moment at which the current step or challenge starts.
+    pub fn from(&self) -> Moment {
+        let step = self.step().map(|step| step.from);
+        step.or_else(|| self.handover()).unwrap_or(self.playback().end)
+    }
+
+    /// Returns the moment at which playback must pause, or `None` while the visitor is in control.
+    pub fn stop(&self) -> Option<Moment> {
+        match self.step() {
+            _ if self.is_away => None,
+            Some(step) if self.phase == Phase::Preparing => Some(step.to),
+            Some(step) => Some(step.stop),
+            None => (self.progress.shows_solution && self.phase == Phase::Watching)
+                .then_some(self.playback().end),
+        }
+    }
+
+    /// Returns the lesson's scripted actions from a moment on, up to where the visitor takes over.
+    pub fn script(&self, from: Moment) -> &[Stamped] {
+        let actions = &self.playback().run.actions;
+        let end = match self.handover() {
+            Some(handover) if !self.progress.shows_solution => handover.actions,
+            _ => actions.len(),
+        };
+        &actions[from.actions.min(end)..end]
+    }
+
+    /// Returns the index of the slowest speed, from the default up, at which this step is not too
+    /// long.
+    pub fn pace(&self) -> usize {
+        let end = match self.step() {
+            Some(step) => Some(step.stop),
+            None => self.stop(),
+        };
+        let span = end.map_or(Span::ZERO, |end| end.at.since(self.from().at));
+        let quick = |(_, us_each_ms): &(&str, u64)| span.0 / us_each_ms <= STEP_MS;
+        let speed = SPEEDS.iter().position(quick).unwrap_or(SPEEDS.len() - 1);
+        speed.max(SPEED_DEFAULT)
+    }
+
+    /// Continues: plays the step, skips the rest of it, or moves to the next step.
+    pub fn proceed(&mut self) -> PlaybackRequest {
+        match self.phase {
+            _ if self.is_away || (self.step().is_none() && !self.progress.shows_solution) => {
+                PlaybackRequest::Stay
+            }
+            Phase::Reading => {
+                self.phase = Phase::Watching;
+                PlaybackRequest::Play
+            }
+            Phase::Explained if self.step().is_none() => PlaybackRequest::Stay,
+            Phase::Explained => {
+                self.phase = Phase::Preparing;
+                PlaybackRequest::Rush
+            }
+            Phase::Watching | Phase::Preparing => PlaybackRequest::Rush,
+        }
+    }
+
+    /// Moves to the next phase once playback has reached [`stop`](Self::stop).
+    pub fn on_stop_reached(&mut self) -> PlaybackRequest {
+        let asks = self.step().is_none_or(|step| step.question.is_some());
+        match self.phase {
+            Phase::Watching if asks => self.phase = Phase::Explained,
+            Phase::Watching => {
+                self.phase = Phase::Preparing;
+                return PlaybackRequest::Rush;
+            }
+            Phase::Preparing => {
+                let run = self.run_index();
+                (self.step_index, self.phase) = (self.step_index + 1, Phase::Reading);
+                if self.run_index() != run {
+                    return PlaybackRequest::From(self.from());
+                }
+            }
+            Phase::Reading | Phase::Explained => {}
+        }
+        PlaybackRequest::Stay
+    }
+
+    /// Goes back to the start of this step, or to the previous step if this one has not started.
+    pub fn back(&mut self, simulation: &Simulation) -> PlaybackRequest {
+        if let Some(review) = self.review.take() {
+            let request = self.solve(simulation);
+            self.review = Some(review);
+            return request;
+        }
+        if self.phase == Phase::Reading && !self.is_away && self.round.is_none() {
+            self.step_index = self.step_index.saturating_sub(1);
+        }
+        self.restart(simulation)
+    }
+
+    pub fn restart(&mut self, simulation: &Simulation) -> PlaybackRequest {
+        (self.is_away, self.phase, self.review) = (false, Phase::Reading, None);
+        if let Some(chosen) = self.chosen.get_mut(self.step_index) {
+            *chosen = None;
+        }
+        self.progress.end(simulation);
+        self.round.iter_mut().for_each(|progress| *progress = RoundProgress::default());
+        PlaybackRequest::From(self.from())
+    }
+
+    /// Shows or hides the choice of a rule to switch off.
+    pub fn choose_rule(&mut self, is_choosing: bool) -> PlaybackRequest {
+        self.round.iter_mut().for_each(|progress| progress.is_choosing = is_choosing);
+        PlaybackRequest::Stay
+    }
+
+    /// Starts the round with this index, if there is one.
+    pub fn start_round(&mut self, index: usize, simulation: &Simulation) -> PlaybackRequest {
+        if self.round.is_none() || index > self.prepared.step_count() {
+            return PlaybackRequest::Stay;
+        }
+        self.step_index = index;
+        self.restart(simulation)
+    }
+
+    pub fn solve(&mut self, simulation: &Simulation) -> PlaybackRequest {
+        let request = self.restart(simulation);
+        (self.progress.shows_solution, self.phase) = (true, Phase::Watching);
+        request
+    }
+
+    pub fn hint(&mut self) -> PlaybackRequest {
+        self.progress.has_hint = true;
+        PlaybackRequest::Stay
+    }
+
+    /// Records the answer to the step's question and plays the step. An answer cannot be changed.
+    pub fn answer(&mut self, answer: usize) -> PlaybackRequest {
+        match self.chosen.get_mut(self.step_index) {
+            Some(chosen) if self.phase == Phase::Reading => *chosen = Some(answer),
+            _ => return PlaybackRequest::Stay,
+        }
+        self.proceed()
+    }
+
+    /// Begins an attempt. The simulation must be at the challenge's starting point.
+    pub fn begin_attempt(&mut self, simulation: &Simulation) {
+        if let (true, Some(challenge)) = (self.is_challenged(), self.prepared.challenge()) {
+            self.progress.begin(challenge, simulation);
+        }
+    }
+
+    /// Grades the attempt after the simulation has advanced. Returns true if that decides the
+    /// challenge.
+    pub fn observe(&mut self, simulation: &Simulation) -> bool {
+        match &mut self.round {
+            _ if self.progress.shows_solution => false,
+            Some(round) => round.observe(simulation),
+            None => self.progress.observe(simulation),
+        }
+    }
+
+    /// Records that the visitor acted. A challenge expects that; a lesson is suspended until the
+    /// visitor returns to it.
+    pub fn act(&mut self) {
+        self.is_away = !self.is_challenged() || self.progress.shows_solution;
+    }
+}

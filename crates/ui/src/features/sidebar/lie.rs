@@ -1,0 +1,186 @@
+//! The sidebar's contents when a server is proved to have lied: the two contradictory signed
+//! statements, the possible responses, and a step-by-step check of the signatures.
+
+use super::{ButtonStyle, Check, Footer, FooterButton, Narration, Signed, Suggestion, Tone};
+use crate::audit::{Conviction, Lie};
+use crate::base::Endpoint;
+use crate::model::command::Command;
+use crate::model::queries::lies::{find, payments};
+use crate::model::queries::membership::remove_member;
+use crate::model::queries::{copies, members};
+use crate::sign::{BlockId, Signature, Text};
+use crate::sim::{Simulation, World};
+use crate::text::prose::{block as block_name, number, short_time};
+use crate::text::typeset::typeset;
+use crate::trace::EventId;
+use crate::widgets::Icon;
+use raftbank_text::{capitalize, list_or_nobody};
+use std::cmp::Ordering;
+
+/// Number of characters shown of a hash, key or signature.
+const LETTERS_SHOWN: usize = 8;
+
+/// The steps of a check: the key, the two signatures, and the conclusion.
+const STEPS: usize = 4;
+
+pub fn narration(simulation: &Simulation, proved: EventId, found: &Conviction) -> Narration {
+    let (world, lie) = (simulation.world(), &found.lie);
+    let liar = lie.liar;
+    let take_out = remove_member(world, liar).map(|action| {
+        let others = number(members(world).all().count() - 1);
+        let about = format!("the other {others} continue without it");
+        let name = format!("Remove {liar} from the cluster");
+        Suggestion::new(Icon::Leave, name, about, Command::Act(action))
+    });
+    let go = simulation.trace().get(proved).map(|event| {
+        let about = format!("it was proved at {}", short_time(event.at));
+        Suggestion::new(Icon::Restart, "Go to the lie", about, Command::Jump(proved.0))
+    });
+    let check = Command::CheckLie(Some(0));
+    let check = Suggestion::new(Icon::Find, "Check the signatures", "step by step", check);
+    let only = format!("The keys are simulated. Within this run, only {liar} signs as {liar}.");
+    Narration {
+        comes_first: true,
+        who: "A lie is proved".to_owned(),
+        tone: Tone::Alarm,
+        leave: Some(("Close", Command::HearPromise(proved))),
+        says: typeset(&accusation(lie)),
+        signed: cards(world, found),
+        deeds: take_out.into_iter().chain(go).chain([check]).collect(),
+        foot: Footer::new(only, Vec::new()),
+        ..Narration::default()
+    }
+}
+
+fn accusation(lie: &Lie) -> String {
+    let liar = lie.liar;
+    match &lie.texts {
+        [Text::Block(one), Text::Block(other)] if one.height == other.height => {
+            format!("{liar} lied: it signed two different versions of {}.", block_name(one.height))
+        }
+        [Text::Vote { candidate: one, term, .. }, Text::Vote { candidate: other, .. }]
+            if one != other =>
+        {
+            format!("{liar} lied: it voted for {one} and for {other} in term {term}.")
+        }
+        [Text::Answer(block), Text::Vote { .. }] => format!(
+            "{liar} lied: it said it had {}, then voted for a chain without it.",
+            block_name(block.height)
+        ),
+        _ => format!("{lie}."),
+    }
+}
+
+/// Builds the narration for one step of the signature check. Returns `None` if signatures are off.
+pub fn checked(world: &World, found: &Conviction, step: usize) -> Option<Narration> {
+    let (headline, because) = findings(world, found, step)?;
+    let mut signed = cards(world, found);
+    for (place, card) in signed.iter_mut().enumerate() {
+        card.check = match (place + 1).cmp(&step) {
+            Ordering::Greater => Check::Waits,
+            Ordering::Equal if card.check == Check::Done => Check::Now,
+            Ordering::Equal | Ordering::Less => card.check,
+        };
+    }
+    let next = match step + 1 < STEPS {
+        true => FooterButton::new("Next", ButtonStyle::Main, Command::CheckLie(Some(step + 1))),
+        false => FooterButton::new("Done", ButtonStyle::Main, Command::CheckLie(None)),
+    };
+    Some(Narration {
+        comes_first: true,
+        who: format!("Check {} of {STEPS}", step + 1),
+        tone: Tone::Name,
+        leave: Some(("Close", Command::CheckLie(None))),
+        says: typeset(&headline),
+        because: Some(("", typeset(&because))),
+        signed,
+        foot: Footer::new("", vec![next]),
+        ..Narration::default()
+    })
+}
+
+fn findings(world: &World, found: &Conviction, step: usize) -> Option<(String, String)> {
+    let Conviction { lie, signatures } = found;
+    let fits = |place: usize| is_genuine(world, lie, &lie.texts[place], &signatures[place]);
+    let (liar, owner) = (lie.liar, Endpoint::Server(lie.liar));
+    let keys = world.setup().keys.as_ref()?;
+    let key = shown(&keys.verifier.keys().get(owner)?.to_string()).replace('-', "\u{2011}");
+    Some(match step {
+        0 => (
+            format!("In this run, only {liar} signs as {liar}."),
+            format!(
+                "It signs with a secret key. Its public key, {key}, checks what it signed. That key is \
+                 in the bank's first block, so everybody has it. The keys are simulated: whoever has \
+                 this run can compute them."
+            ),
+        ),
+        1 | 2 => {
+            let which = if step == 1 { "first" } else { "second" };
+            let (verdict, why) = match fits(step - 1) {
+                true => (
+                    "is genuine",
+                    "It is valid for this text alone: changing one letter invalidates it.",
+                ),
+                false => ("is not genuine", "It is not valid for this text."),
+            };
+            let because =
+                format!("Your browser has just checked it with {liar}'s public key. {why}");
+            (format!("The {which} signature {verdict}."), because)
+        }
+        _ if !fits(0) || !fits(1) => (
+            format!("So nothing is proved against {liar}."),
+            "A proof takes two genuine signatures.".to_owned(),
+        ),
+        _ => (
+            format!("So {liar} has signed both, and it lied."),
+            format!("{} Anybody can check that, without trusting anybody.", lie.pair.reason()),
+        ),
+    })
+}
+
+fn is_genuine(world: &World, lie: &Lie, text: &Text, signature: &Signature) -> bool {
+    let keys = world.setup().keys.as_ref();
+    keys.is_some_and(|keys| keys.verifier.verify(Endpoint::Server(lie.liar), text, signature))
+}
+
+pub fn cards(world: &World, Conviction { lie, signatures }: &Conviction) -> Vec<Signed> {
+    let texts = lie.texts.iter().zip(signatures);
+    texts.filter_map(|(text, signature)| signed(world, lie, text, signature)).collect()
+}
+
+fn signed(world: &World, lie: &Lie, text: &Text, signature: &Signature) -> Option<Signed> {
+    let (to, headline, place, id) = match text {
+        Text::Block(id) => {
+            let block = find(world, id);
+            let mut holders = block.map_or(Vec::new(), |block| copies(world, block));
+            holders.retain(|server| *server != lie.liar);
+            let to = match holders.is_empty() {
+                true => "On no other server".to_owned(),
+                false => format!("To {}", list_or_nobody(&holders)),
+            };
+            let headline = block.map_or_else(|| block_name(id.height), payments);
+            (to, capitalize(&headline), "Block", id)
+        }
+        Text::Answer(id) => {
+            let headline = format!("“I have {}”", block_name(id.height));
+            ("To its leader".to_owned(), headline, "Block", id)
+        }
+        Text::Vote { term, candidate, last } => {
+            (format!("In term {term}"), format!("“I vote for {candidate}”"), "Last block", last)
+        }
+        Text::Transfer { .. } => return None,
+    };
+    let BlockId { height, term, hash } = id;
+    let rows = vec![
+        (place, format!("{height}, term {term}")),
+        ("Hash", hash.short()),
+        ("Signature", shown(&signature.to_string())),
+    ];
+    let check = if is_genuine(world, lie, text, signature) { Check::Done } else { Check::Failed };
+    Some(Signed { to, says: typeset(&headline), rows, signer: lie.liar, check })
+}
+
+/// Shortens a long value to its first characters.
+fn shown(text: &str) -> String {
+    text.chars().take(LETTERS_SHOWN).chain(['…']).collect()
+}

@@ -1,0 +1,247 @@
+//! The sidebar, which narrates the simulation.
+//!
+//! The sidebar shows one [`Narration`] at a time, always in four parts: a title, one or two
+//! sentences, up to three actions, and a footer with buttons. A proved lie takes precedence, then a
+//! violated invariant, then a lesson, then the current state of the bank.
+//!
+//! Each statement about the cluster is a [`Claim`] made of names and numbers, so that tests can
+//! check it against the world. The [`Narrator`] picks one, and keeps it on screen long enough to be
+//! read. Each claim has wordings of several lengths, so that it fits its box and the [`Actions`]
+//! below it never move.
+
+mod actions;
+pub mod announce;
+pub mod banner;
+mod challenge;
+pub mod challenge_progress;
+mod claim;
+mod cluster_summary;
+mod commentary;
+mod debounce;
+pub mod imported_run;
+mod leader_work;
+mod lesson;
+pub mod lesson_player;
+mod lie;
+pub mod moves;
+mod narrator;
+mod news;
+mod payments;
+pub mod receipt;
+pub mod recovery;
+mod repair;
+mod review;
+mod rules;
+pub mod start;
+pub mod step_view;
+mod suggestions;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+pub mod violation;
+mod wording;
+
+#[cfg(target_arch = "wasm32")]
+pub mod component;
+
+pub use actions::{Actions, Slot};
+pub use claim::Claim;
+pub use commentary::{PlaybackSpeed, claims};
+pub use narrator::{NarrationInput, Narrator};
+
+use crate::base::{Endpoint, Rule, ServerId};
+use crate::model::command::Command;
+use crate::why::Question;
+use crate::widgets::Icon;
+
+/// The complete contents of the sidebar.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Narration {
+    /// Whether this takes precedence over the inspector, as a proved lie, a violation or a lesson
+    /// does.
+    pub comes_first: bool,
+    /// The title line: `Now`, or a lesson's name.
+    pub who: String,
+    pub tone: Tone,
+    /// The button at the end of the title line, with its command.
+    pub leave: Option<(&'static str, Command)>,
+    /// The main sentence.
+    pub says: String,
+    /// A wording of the main sentence for a phone, if that differs.
+    pub short: Option<String>,
+    /// The question behind the "Why?" button.
+    pub why: Option<Question>,
+    /// A rule that is switched off and allowed a violation, with the command that turns it on.
+    pub rule: Option<(Rule, Command)>,
+    pub signed: Vec<Signed>,
+    /// A lesson's question and its possible answers.
+    pub ask: Option<(String, Vec<AnswerOption>)>,
+    /// An explanation: a bold lead-in, then the text.
+    pub because: Option<(&'static str, String)>,
+    /// The comparison that a lesson ends with.
+    pub offer: Option<Offer>,
+    /// The running counts of a challenge, each as a number and its label.
+    pub counters: Vec<(String, &'static str)>,
+    /// The three fixed actions of the live commentary.
+    pub actions: Option<Actions>,
+    /// The actions that an alarm, a banner or a challenge suggests.
+    pub deeds: Vec<Suggestion>,
+    /// Extra information in small print.
+    pub note: String,
+    /// A heading and a list of moves, each with its time.
+    pub moves: Option<(&'static str, Vec<(String, String)>)>,
+    /// The state of the current attempt at a challenge, or else the outcome of the last one.
+    pub feedback: Option<String>,
+    /// Whether the attempt cannot go on until the visitor presses Play.
+    pub asks_for_play: bool,
+    /// The outcomes of the attempts before that one, oldest first.
+    pub tries: Vec<String>,
+    pub foot: Footer,
+    /// The servers and clients to spotlight in the diagram.
+    pub lit: Vec<Endpoint>,
+    /// The server that a challenge wants as leader, and whether it leads.
+    pub goal: Option<(ServerId, bool)>,
+    /// Number of switched-off rules that the top bar reports.
+    pub rules_off: usize,
+    /// Whether this is a lesson about Raft alone, without the bank's blockchain.
+    pub is_about_raft: bool,
+}
+
+impl Narration {
+    pub fn is_lesson(&self) -> bool {
+        self.tone == Tone::Done
+            || self.foot.steps.is_some()
+            || self.acts_in_diagram()
+            || !self.counters.is_empty()
+    }
+
+    /// Whether the suggestions are instructions for the diagram rather than buttons.
+    pub fn acts_in_diagram(&self) -> bool {
+        self.deeds.first().is_some_and(|suggestion| suggestion.command.is_none())
+    }
+}
+
+/// The style of the title line.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Tone {
+    #[default]
+    Plain,
+    /// Live commentary, which changes often.
+    Live,
+    /// The name of a lesson or run.
+    Name,
+    /// The name of a completed lesson.
+    Done,
+    /// A violated invariant or a proved lie.
+    Alarm,
+}
+
+/// A card that shows a statement signed by a server.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Signed {
+    /// The recipients of the statement, or the term in which it was made.
+    pub to: String,
+    /// The statement in words.
+    pub says: String,
+    /// The signed fields and the signature.
+    pub rows: Vec<(&'static str, String)>,
+    pub signer: ServerId,
+    pub check: Check,
+}
+
+/// The state of a signature in the step-by-step check.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Check {
+    Waits,
+    /// The signature that the current step checks.
+    Now,
+    Done,
+    /// The signature is invalid.
+    Failed,
+}
+
+/// An action that the sidebar suggests.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Suggestion {
+    pub icon: Icon,
+    pub name: String,
+    /// The action's effect, or how to perform it.
+    pub about: String,
+    pub key: Option<&'static str>,
+    /// `None` if the action is performed in the diagram.
+    pub command: Option<Command>,
+}
+
+impl Suggestion {
+    fn new(
+        icon: Icon,
+        name: impl Into<String>,
+        about: impl Into<String>,
+        command: Command,
+    ) -> Self {
+        let (name, about) = (name.into(), about.into());
+        Self { icon, name, about, key: None, command: Some(command) }
+    }
+}
+
+/// An invitation to see a lesson's run under another protocol.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Offer {
+    pub text: &'static str,
+    pub buttons: Vec<FooterButton>,
+}
+
+/// One possible answer to a lesson's question.
+#[derive(Clone, Debug, PartialEq)]
+pub struct AnswerOption {
+    pub words: String,
+    pub state: AnswerState,
+    pub is_chosen: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum AnswerState {
+    Open,
+    Right,
+    /// The answer was wrong, or can no longer be chosen.
+    Past,
+}
+
+/// The sidebar's footer: a remark or a lesson's progress, and buttons.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Footer {
+    /// A lesson's progress: steps done, and steps in total.
+    pub steps: Option<(usize, usize)>,
+    /// The remark.
+    pub says: String,
+    /// The buttons.
+    pub ways: Vec<FooterButton>,
+}
+
+impl Footer {
+    fn new(text: impl Into<String>, buttons: Vec<FooterButton>) -> Self {
+        Self { says: text.into(), ways: buttons, ..Self::default() }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct FooterButton {
+    pub name: String,
+    pub look: ButtonStyle,
+    pub command: Command,
+}
+
+impl FooterButton {
+    fn new(name: impl Into<String>, style: ButtonStyle, command: Command) -> Self {
+        Self { name: name.into(), look: style, command }
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ButtonStyle {
+    /// The primary button.
+    Main,
+    Button,
+    /// A borderless, secondary button.
+    Bare,
+    Link,
+}

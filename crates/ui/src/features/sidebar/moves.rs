@@ -1,0 +1,137 @@
+//! Groups the actions of a challenge solution into moves, one per click. One click can produce
+//! several actions, such as cutting both directions of a link or restoring all links of a server.
+//!
+//! Moves are derived from the actions alone, so the visitor's attempt, a shared link and the
+//! challenge's own solution are all counted alike.
+
+use crate::bank::Operation;
+use crate::base::{Endpoint, Time};
+use crate::features::timeline::action_name;
+use crate::sim::{Action, ActionKind, Stamped};
+use raftbank_text::list_or_nobody;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Move {
+    pub at: Time,
+    /// A description without a full stop.
+    pub says: String,
+}
+
+/// Groups actions into moves. `servers` is the cluster's size.
+pub fn moves(actions: &[Stamped], servers: usize) -> Vec<Move> {
+    let mut moves = Vec::new();
+    for together in
+        actions.chunk_by(|one, next| (one.at, one.after_steps) == (next.at, next.after_steps))
+    {
+        let actions: Vec<&Action> = together.iter().map(|stamped| &stamped.action).collect();
+        let mut rest = &actions[..];
+        while let Some(first) = rest.first() {
+            let several = rejoin(rest, servers).or_else(|| both_ways(rest));
+            let (length, description) = several.unwrap_or_else(|| (1, describe(first)));
+            moves.push(Move { at: together[0].at, says: description });
+            rest = &rest[length..];
+        }
+    }
+    moves
+}
+
+/// Recognizes one server's links being restored by a single click: Rejoin, or a drag into a group.
+/// Returns the number of actions and their description.
+fn rejoin(actions: &[&Action], servers: usize) -> Option<(usize, String)> {
+    let restored_link = |action: &&Action| match action.kind() {
+        ActionKind::Mend { from, to } => Some((from, to)),
+        _ => None,
+    };
+    let links_of = |own: Endpoint| {
+        let restored = actions.iter().map_while(restored_link);
+        (own, restored.take_while(|(from, to)| *from == own || *to == own).collect::<Vec<_>>())
+    };
+    let (one, other) = restored_link(actions.first()?)?;
+    let (own, links) = [one, other].map(links_of).into_iter().max_by_key(|(_, it)| it.len())?;
+    if let Some(regroup) = actions.get(links.len())
+        && matches!(regroup.kind(), ActionKind::Unite | ActionKind::Partition { .. })
+    {
+        return Some((links.len() + 1, describe(regroup)));
+    }
+    // Clicking links one by one gives both directions of each in turn.
+    let is_one_by_one = links.chunks(2).all(|pair| matches!(pair, [a, b] if *a == (b.1, b.0)));
+    let is_symmetric = links.iter().all(|(from, to)| links.contains(&(*to, *from)));
+    let is_every_link = links.len() == 2 * servers.saturating_sub(1);
+    let is_rejoin = links.len() > 2 && is_symmetric && (is_every_link || !is_one_by_one);
+    is_rejoin.then(|| (links.len(), format!("{own} rejoins")))
+}
+
+/// Recognizes the same change to both directions of a link.
+fn both_ways(actions: &[&Action]) -> Option<(usize, String)> {
+    use ActionKind::{Cut, Link, Mend};
+    let (link, back, verb) = match [actions.first()?.kind(), actions.get(1)?.kind()] {
+        [Cut { from, to }, Cut { from: a, to: b }] => ((from, to), (b, a), "is cut"),
+        [Mend { from, to }, Mend { from: a, to: b }] => ((from, to), (b, a), "is restored"),
+        [Link { from, to, .. }, Link { from: a, to: b, .. }] => ((from, to), (b, a), "changes"),
+        _ => return None,
+    };
+    (link == back).then(|| (2, format!("The link {}–{} {verb}", link.0, link.1)))
+}
+
+/// Describes one action, without a full stop.
+pub fn describe(action: &Action) -> String {
+    match action.kind() {
+        ActionKind::Submit { client, operation, via } => {
+            let via = via.map_or(String::new(), |server| format!(" via {server}"));
+            match operation {
+                Operation::Transfer { to, amount } => format!("{client} pays {to} {amount}{via}"),
+                _ => format!("{client} checks the balance{via}"),
+            }
+        }
+        ActionKind::Partition { groups } => {
+            let names = |group| list_or_nobody(Vec::from_iter(group));
+            let groups: Vec<String> = groups.iter().map(names).collect();
+            format!("The network is partitioned: {}", groups.join(" | "))
+        }
+        _ => action_name(action),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::parse_action;
+
+    /// Describes the moves of actions that all happen at the same instant.
+    fn descriptions(servers: usize, actions: &str) -> Vec<String> {
+        let action = |text| parse_action(text).unwrap();
+        let stamp = |text| Stamped { at: Time::ZERO, after_steps: 0, action: action(text) };
+        let actions: Vec<Stamped> = actions.split(", ").map(stamp).collect();
+        moves(&actions, servers).into_iter().map(|it| it.says).collect()
+    }
+
+    #[test]
+    fn one_press_is_one_move() {
+        assert_eq!(descriptions(3, "cut S1 -> S2, cut S2 -> S1"), ["The link S1–S2 is cut"]);
+        assert_eq!(
+            descriptions(5, "mend S1 -> S3, mend S2 -> S3, mend S3 -> S1, mend S3 -> S2"),
+            ["S3 rejoins"]
+        );
+        assert_eq!(
+            descriptions(3, "mend S1 -> S2, mend S2 -> S1, mend S2 -> S3, mend S3 -> S2"),
+            ["S2 rejoins"]
+        );
+        assert_eq!(
+            descriptions(3, "mend S1 -> S2, mend S2 -> S1, partition S1 S2 | S3"),
+            ["The network is partitioned: S1 and S2 | S3"]
+        );
+    }
+
+    #[test]
+    fn separate_presses_at_the_same_instant_stay_separate() {
+        assert_eq!(
+            descriptions(5, "mend S2 -> S3, mend S3 -> S2, mend S2 -> S4, mend S4 -> S2"),
+            ["The link S2–S3 is restored", "The link S2–S4 is restored"]
+        );
+        assert_eq!(descriptions(3, "cut S1 -> S2, cut S1 -> S3").len(), 2);
+        assert_eq!(
+            descriptions(3, "isolate S1, Alice: transfer Bob 10 via S1"),
+            ["S1 is cut off", "Alice pays Bob 10 via S1"]
+        );
+    }
+}

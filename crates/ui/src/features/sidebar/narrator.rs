@@ -1,0 +1,281 @@
+//! Chooses what the sidebar shows: a loading notice, a receipt, an alarm, a lesson, a banner or
+//! live commentary, and the footer below it.
+
+use super::banner::{self, Banner};
+use super::claim::Claim;
+use super::commentary::{PlaybackSpeed, claims_since};
+use super::debounce::Debouncer;
+use super::imported_run::{ImportedRun, Origin};
+use super::lesson_player::LessonPlayer;
+use super::recovery::Recovery;
+use super::{
+    Actions, ButtonStyle, Footer, FooterButton, Narration, Tone, lesson, lie, rules, suggestions,
+    violation,
+};
+use crate::base::Set;
+use crate::check::Accountability;
+use crate::model::command::Command;
+use crate::model::queries::lies::is_accused;
+use crate::scenario::library;
+use crate::sim::{Simulation, World};
+use crate::trace::EventId;
+
+/// The footer's introduction to the page.
+const INTRODUCTION: &str = "A bank on a blockchain, replicated by Raft.";
+
+/// Time for which Undo is offered, in milliseconds.
+const UNDO_MS: f64 = 12_000.0;
+
+/// The state of the page that the narration depends on.
+pub struct NarrationInput<'a> {
+    pub simulation: &'a Simulation,
+    /// Whether the simulation shows a moment in the past.
+    pub looks_back: bool,
+    pub tempo: PlaybackSpeed,
+    /// The real time, in milliseconds.
+    pub at_ms: f64,
+    pub lesson: Option<&'a LessonPlayer>,
+    /// Whether the run is a lesson's, replayed in Compare.
+    pub is_from_lesson: bool,
+    /// Whether the page is in projector mode, where only a few words are legible.
+    pub is_projector: bool,
+    pub banners: &'a [Banner],
+    /// A progress message, while something is loading.
+    pub opening: Option<String>,
+    /// The imported run, if one is shown.
+    pub guest: Option<&'a ImportedRun>,
+    /// A description of the last operation, if it can be undone.
+    pub undone: Option<&'a str>,
+    /// Whether the page is embedded in another one, and so has no saved bank to return to.
+    pub is_frame: bool,
+    /// Whether the sidebar links to the tour and to other lessons.
+    pub offers_tour: bool,
+}
+
+impl NarrationInput<'_> {
+    fn is_from_lab(&self) -> bool {
+        self.guest.is_some_and(|imported| imported.origin == Origin::Lab)
+    }
+
+    fn teaches(&self) -> bool {
+        self.lesson.is_some() || self.is_from_lesson || self.is_from_lab()
+    }
+}
+
+/// Chooses the sidebar's narration, and remembers what the visitor has seen.
+#[derive(Clone, Debug, Default)]
+pub struct Narrator {
+    debouncer: Debouncer,
+    /// The violations and proved lies that the visitor has dismissed.
+    dismissed: Set<EventId>,
+    /// The current step of the signature check for a proved lie.
+    pub checked: Option<usize>,
+    /// The result of checking a receipt, while it is shown.
+    pub receipt: Option<Narration>,
+    /// The undoable operation, with the action count and the time at which it was first offered.
+    undone: Option<(String, usize, f64)>,
+}
+
+impl Narrator {
+    /// Dismisses the alarm for the violation or proved lie at this event.
+    pub fn dismiss(&mut self, event: EventId) {
+        self.dismissed.insert(event);
+        self.checked = None;
+    }
+
+    /// Shows what a bank that has just started has recovered, until it was read or the user acts.
+    pub fn report_recovery(&mut self, recovery: Recovery, world: &World) {
+        self.debouncer = Debouncer::starting_with(Claim::Recovered(recovery), world);
+    }
+
+    pub fn narration(&mut self, input: &NarrationInput) -> Narration {
+        let on = input.simulation.world().config().rules;
+        Narration { rules_off: rules::count_off(on, input.teaches()), ..self.choose(input) }
+    }
+
+    fn choose(&mut self, input: &NarrationInput) -> Narration {
+        if let Some(text) = &input.opening {
+            return loading(text);
+        }
+        if let Some(receipt) = &self.receipt {
+            return receipt.clone();
+        }
+        if let Some(narration) = self.alarm(input).or_else(|| banner::refused(input.banners)) {
+            return narration;
+        }
+        let narrate = if input.is_projector { lesson::caption } else { lesson::narration };
+        if let Some(narration) = input.lesson.and_then(|player| narrate(player, input.simulation)) {
+            let has_acted = input
+                .lesson
+                .and_then(LessonPlayer::progress)
+                .is_some_and(|it| it.has_acted() && !it.is_on_other_branch);
+            let asks_for_play =
+                has_acted && narration.acts_in_diagram() && input.tempo.us_per_ms == 0;
+            // An embedded page has no bank to return to.
+            let leave = narration.leave.clone().filter(|_| !input.is_frame);
+            return Narration { leave, asks_for_play, ..narration };
+        }
+        banner::urgent(input.banners).unwrap_or_else(|| self.now(input))
+    }
+
+    /// Returns the first proved lie or violation that has not been dismissed.
+    fn alarm(&self, input: &NarrationInput) -> Option<Narration> {
+        let simulation = input.simulation;
+        let accountability = simulation.checkers().accountability();
+        let all_honest =
+            accountability.is_none_or(|accountability| accountability.liars().is_empty());
+        let all_well = all_honest && rules::are_safe(simulation.world().config().rules);
+        // A lesson that switches off a safety rule or has lying servers explains the outcome
+        // itself.
+        if input.lesson.is_some() && !all_well {
+            return None;
+        }
+        let lies = accountability.into_iter().flat_map(Accountability::convictions);
+        let lies = lies.filter(|(event, found)| {
+            !self.dismissed.contains(event) && is_accused(simulation.world(), found.lie.liar)
+        });
+        if let Some((event, found)) = lies.min_by_key(|(event, _)| *event) {
+            let checked = self.checked;
+            let checked = checked.and_then(|step| lie::checked(simulation.world(), found, step));
+            return checked.or_else(|| Some(lie::narration(simulation, event, found)));
+        }
+        let broken = violation::first(simulation).filter(|it| !self.dismissed.contains(&it.event));
+        broken.map(|found| violation::narration(simulation, found))
+    }
+
+    /// Returns a footer that offers to undo a recent operation.
+    fn undone(&mut self, input: &NarrationInput) -> Option<Footer> {
+        let text = input.undone?;
+        let action_count = input.simulation.world().actions().len();
+        if self.undone.as_ref().is_none_or(|(previous, ..)| previous != text) {
+            self.undone = Some((text.to_owned(), action_count, input.at_ms));
+        }
+        // Any later action withdraws the offer.
+        let is_new = self.undone.as_ref().is_some_and(|&(_, count_then, since)| {
+            action_count == count_then && input.at_ms - since < UNDO_MS
+        });
+        let undo = FooterButton::new("Undo", ButtonStyle::Main, Command::Undo);
+        is_new.then(|| Footer::new(text, vec![undo]))
+    }
+
+    fn now(&mut self, input: &NarrationInput) -> Narration {
+        let (world, is_playing) = (input.simulation.world(), input.tempo != PlaybackSpeed::STILL);
+        // Automatic speed can pass a recent event between two renders.
+        let seen = self.debouncer.played_from().filter(|_| is_playing).unwrap_or(world.now());
+        let claims = claims_since(input.simulation, input.tempo, seen);
+        let claim = self.debouncer.choose(claims, world, input.at_ms, is_playing);
+        let (who, tone, text, short) = match input.looks_back {
+            true => {
+                ("Looking back", Tone::Plain, claim.at(world.now()), claim.short_at(world.now()))
+            }
+            false => ("Now", Tone::Live, claim.now(), claim.short()),
+        };
+        let offers_lessons = input.offers_tour && input.guest.is_none() && !input.looks_back;
+        let mut actions = Actions::of(world, input.simulation.trace(), &claim);
+        if actions.extra.is_none() && offers_lessons {
+            actions.extra = suggestions::further_reading(world, &claim);
+        }
+        let narration = Narration {
+            who: who.to_owned(),
+            tone,
+            short: Some(short).filter(|short| *short != text),
+            says: text,
+            why: Some(claim.question()),
+            actions: Some(actions),
+            foot: foot(input),
+            ..Narration::default()
+        };
+        let narration = match input.guest {
+            Some(imported) if !input.looks_back => for_imported_run(narration, imported, input),
+            _ => narration,
+        };
+        let has_way_back = narration.comes_first || input.lesson.is_some() || input.is_frame;
+        match self.undone(input).filter(|_| !has_way_back) {
+            Some(footer) => Narration { foot: footer, ..narration },
+            None => narration,
+        }
+    }
+}
+
+impl Narration {
+    /// Builds the cover that introduces a shared run until it is played. Without a name, it shows
+    /// the sentence `says`.
+    pub fn cover(who: &str, name: &str, caption: &str, text: &str) -> Self {
+        let filled = |text: &str| Some(text.trim().to_owned()).filter(|text| !text.is_empty());
+        let watch = FooterButton::new("Watch", ButtonStyle::Main, Command::Play(true));
+        Self {
+            comes_first: true,
+            who: who.to_owned(),
+            tone: Tone::Name,
+            says: filled(name).unwrap_or_else(|| text.to_owned()),
+            because: filled(caption).map(|caption| ("", caption)),
+            foot: Footer::new("", vec![watch]),
+            ..Self::default()
+        }
+    }
+}
+
+fn loading(text: &str) -> Narration {
+    let cancel = FooterButton::new("Cancel", ButtonStyle::Button, Command::Abandon);
+    Narration {
+        who: "One moment".to_owned(),
+        says: text.to_owned(),
+        foot: Footer::new("", vec![cancel]),
+        ..Narration::default()
+    }
+}
+
+/// Adapts the live commentary to an imported run.
+fn for_imported_run(
+    narration: Narration,
+    imported: &ImportedRun,
+    input: &NarrationInput,
+) -> Narration {
+    let (name, caption) = (imported.name.as_deref(), imported.caption.as_deref());
+    let footer = match input.lesson {
+        _ if input.is_frame => Footer::default(),
+        Some(_) => lesson::return_footer(),
+        None if input.is_from_lab() => Footer::new(
+            "",
+            vec![FooterButton::new("Back to the Log lab", ButtonStyle::Button, Command::Lab(None))],
+        ),
+        None => Footer::new(
+            "Your own bank is unchanged.",
+            vec![FooterButton::new("Keep this one", ButtonStyle::Button, Command::Adopt)],
+        ),
+    };
+    let leave = (!input.is_frame).then_some(("Leave", Command::Return));
+    let what = imported.what();
+    let warning = imported.warning.as_ref().map(|why| ("Careful.", why.to_string()));
+    if imported.cover_until == Some(input.simulation.world().turn()) && warning.is_none() {
+        let (name, caption) = (name.unwrap_or_default(), caption.unwrap_or_default());
+        return Narration { leave, ..Narration::cover(what, name, caption, &narration.says) };
+    }
+    Narration {
+        who: name.map_or(what.to_owned(), |name| format!("{what}: {name}")),
+        tone: Tone::Name,
+        leave,
+        because: warning.or(caption.map(|caption| ("", caption.to_owned()))),
+        foot: footer,
+        ..narration
+    }
+}
+
+fn foot(input: &NarrationInput) -> Footer {
+    if input.looks_back {
+        return Footer::new(
+            "What you do here begins a new branch. This one stays as it is.",
+            vec![],
+        );
+    }
+    if let Some(footer) = banner::footer(input.banners) {
+        return footer;
+    }
+    if !input.offers_tour {
+        return Footer::default();
+    }
+    let link = |name, style, lesson| FooterButton::new(name, style, Command::Lesson(lesson));
+    let challenge = link("Try to make the bank lose money", ButtonStyle::Link, library::LOSE_MONEY);
+    let tour = link("Take the tour", ButtonStyle::Main, library::TOUR);
+    Footer::new(INTRODUCTION, vec![challenge, tour])
+}

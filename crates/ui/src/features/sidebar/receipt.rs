@@ -1,0 +1,173 @@
+//! Checks a payment receipt that the visitor opens: what it proves, and whether this bank's chains
+//! agree.
+
+use super::{Footer, Narration, Tone, lie};
+use crate::audit::{Conviction, Excerpt, NoProof, ParseError, Proof, Report};
+use crate::bank::{Outcome, Refusal};
+use crate::base::ServerId;
+use crate::base::verdict::Verdict;
+use crate::input::Kind;
+use crate::model::command::Command;
+use crate::server::excerpt_of_disk;
+use crate::sim::{World, chain_of_file};
+use crate::text::typeset::typeset;
+use raftbank_text::{list_or_nobody, sentence};
+
+/// The result of comparing a receipt with the bank that is shown.
+enum Comparison {
+    /// A server has committed its block.
+    Agrees,
+    Contradicted {
+        by: Vec<ServerId>,
+        conviction: Option<Box<Conviction>>,
+    },
+    NoProof(NoProof),
+    OtherBank,
+    NoDisk,
+    NotReached,
+    Pruned,
+}
+
+/// Builds the narration for a file that claims to be a receipt, or a server's chain or disk.
+pub fn narration(world: &World, text: &str) -> Narration {
+    let checked = parse(text).and_then(|receipt| check(world, &receipt));
+    let (headline, comparison) = checked.unwrap_or_else(|why| {
+        ("This receipt proves nothing.".to_owned(), Comparison::NoProof(why))
+    });
+    let (tone, label) = match comparison.verdict() {
+        Verdict::Holds => (Tone::Name, ""),
+        Verdict::Broken => (Tone::Alarm, ""),
+        _ => (Tone::Name, "Cannot tell."),
+    };
+    let signed = match &comparison {
+        Comparison::Contradicted { conviction: Some(found), .. } => lie::cards(world, found),
+        _ => Vec::new(),
+    };
+    Narration {
+        comes_first: true,
+        who: "A receipt".to_owned(),
+        tone,
+        leave: Some(("Close", Command::CloseReceipt)),
+        says: typeset(&headline),
+        because: Some((label, typeset(&comparison.explanation()))),
+        signed,
+        foot: Footer::new("It did not leave your browser. The keys are simulated.", vec![]),
+        ..Narration::default()
+    }
+}
+
+fn parse(text: &str) -> Result<Excerpt, NoProof> {
+    if Kind::of(text) == Kind::Disk {
+        return chain_of_file(text).map_err(NoProof::Unreadable);
+    }
+    Excerpt::parse(text).map_err(|error| {
+        NoProof::Unreadable(match error {
+            ParseError::Newer(_) => error.to_string(),
+            ParseError::Malformed(_) => "it was altered, or a part of it is missing".to_owned(),
+        })
+    })
+}
+
+/// Audits a receipt together with this bank's chains. Returns what it proves, and how it compares.
+fn check(world: &World, receipt: &Excerpt) -> Result<(String, Comparison), NoProof> {
+    let chains = world.nodes().filter_map(|(id, node)| {
+        let chain = match node.server() {
+            Some(server) => server.excerpt(),
+            None => excerpt_of_disk(world.setup(), node.disk()).ok()?,
+        };
+        Some((id, Ok(chain?)))
+    });
+    let (servers, mut files): (Vec<ServerId>, Vec<_>) = chains.unzip();
+    let position = files.len();
+    files.push(Ok(receipt.clone()));
+    let report = Report::trusting(&files, position);
+    let proof = report.files[position].clone()?;
+    let payment = receipt.request.and_then(|request| receipt.find(request).ok());
+    let block =
+        payment.map(|(block, ..)| block.id()).or(proof.committed).ok_or(NoProof::NotCommitted)?;
+
+    // The receipt comes last, and pairs name the earlier file first.
+    let conflicts = report.conflicts.iter().filter(|it| it.excerpts[1] == position);
+    let by: Vec<ServerId> = conflicts.map(|it| servers[it.excerpts[0]]).collect();
+    let has_reached = |chain: &usize| {
+        let committed = report.files[*chain].as_ref().ok().and_then(|it| it.committed);
+        committed.is_some_and(|it| it.height >= block.height)
+    };
+    let reached: Vec<usize> = (0..position).filter(has_reached).collect();
+    let comparison = if receipt.bank.genesis != world.setup().genesis {
+        Comparison::OtherBank
+    } else if !by.is_empty() {
+        Comparison::Contradicted {
+            by,
+            conviction: report.convictions.first().copied().map(Box::new),
+        }
+    } else if servers.is_empty() {
+        Comparison::NoDisk
+    } else if reached.is_empty() {
+        Comparison::NotReached
+    } else if reached.iter().all(|chain| report.apart.contains(&[*chain, position])) {
+        Comparison::Pruned
+    } else {
+        Comparison::Agrees
+    };
+    Ok((headline(receipt, &proof), comparison))
+}
+
+fn headline(receipt: &Excerpt, proof: &Proof) -> String {
+    let Some(Ok((block, payment, outcome))) = receipt.request.map(|it| receipt.find(it)) else {
+        return sentence(&proof.summary);
+    };
+    let (from, to, amount, height) = (payment.from(), payment.to, payment.amount, block.height());
+    let of = if proof.assumes_first_members { " of its bank's first members" } else { "" };
+    match outcome {
+        Outcome::Applied => {
+            format!("{from} paid {to} {amount}. A majority{of} has signed for block {height}.")
+        }
+        Outcome::Refused(Refusal::InsufficientFunds { balance }) => {
+            format!("{from} could not pay {to} {amount}: there were only {balance}.")
+        }
+    }
+}
+
+impl Comparison {
+    fn verdict(&self) -> Verdict {
+        match self {
+            Self::Agrees => Verdict::Holds,
+            Self::Contradicted { .. } => Verdict::Broken,
+            Self::NoProof(_) | Self::OtherBank | Self::NoDisk | Self::NotReached | Self::Pruned => {
+                Verdict::CannotTell
+            }
+        }
+    }
+
+    fn explanation(&self) -> String {
+        match self {
+            Self::Agrees => "This bank agrees.".to_owned(),
+            Self::Contradicted { by, conviction } => {
+                let liar =
+                    conviction.as_ref().map_or("a server".to_owned(), |it| it.lie.liar.to_string());
+                format!(
+                    "The chain of {} contradicts it. Either it is from another run, or {liar} lied. \
+                     Two runs of one seed look the same.",
+                    list_or_nobody(by)
+                )
+            }
+            Self::NoProof(why) => sentence(&why.to_string()),
+            Self::OtherBank => {
+                "It is from another bank, so this bank knows nothing about it.".to_owned()
+            }
+            Self::NoDisk => {
+                "No disk of this bank can be read, so there is nothing to compare.".to_owned()
+            }
+            Self::NotReached => {
+                "This bank has not committed that block. The receipt may come from a \
+                later moment, or from another run with the same keys."
+                    .to_owned()
+            }
+            Self::Pruned => {
+                "This bank has replaced those blocks by a snapshot, so it cannot compare them."
+                    .to_owned()
+            }
+        }
+    }
+}

@@ -1,0 +1,104 @@
+//! Opens the workspace view that a lesson step asks for, and restores the workspace afterwards.
+
+use crate::model::workspace::{OpenViews, Tab};
+
+/// The changes that a lesson has made to the workspace.
+#[derive(Clone, Debug, Default)]
+pub struct StepView {
+    /// The last step applied, and its view.
+    step: Option<(usize, Tab)>,
+    borrowed: Option<Borrowed>,
+}
+
+/// The workspace before the lesson changed it, and the views that the lesson left open.
+#[derive(Clone, Debug)]
+struct Borrowed {
+    was_open: bool,
+    before: String,
+    after: String,
+}
+
+impl StepView {
+    /// Adjusts the workspace to `step`, and returns true if it may have changed. If the visitor
+    /// closes the workspace or chooses other views, it stays as they left it.
+    pub fn follow(
+        &mut self,
+        step: Option<(usize, Tab)>,
+        is_open: &mut bool,
+        views: &mut OpenViews,
+    ) -> bool {
+        self.borrowed.take_if(|borrowed| !*is_open || borrowed.after != views.names());
+        if std::mem::replace(&mut self.step, step) == step {
+            return false;
+        }
+        if let Some(borrowed) = self.borrowed.take() {
+            *is_open = borrowed.was_open;
+            set(views, &borrowed.before);
+        }
+        if let Some((_, tab)) = step {
+            let (was_open, before) = (std::mem::replace(is_open, true), views.names());
+            if was_open {
+                views.show(tab)
+            } else {
+                set(views, tab.name())
+            }
+            self.borrowed = Some(Borrowed { was_open, before, after: views.names() });
+        }
+        true
+    }
+}
+
+fn set(views: &mut OpenViews, names: &str) {
+    let room = views.room;
+    *views = OpenViews::named(names);
+    views.room = room;
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    struct Page(StepView, bool, OpenViews);
+
+    impl Page {
+        fn new(is_open: bool) -> Self {
+            Self(StepView::default(), is_open, OpenViews::named("charts"))
+        }
+
+        /// Applies a step and returns the visible views.
+        fn at(&mut self, step: Option<(usize, Tab)>) -> Vec<Tab> {
+            self.0.follow(step, &mut self.1, &mut self.2);
+            if self.1 { self.2.shown() } else { Vec::new() }
+        }
+    }
+
+    #[test]
+    fn a_view_is_open_for_its_step_only() {
+        let mut page = Page::new(false);
+        assert_eq!(page.at(Some((0, Tab::Ledger))), [Tab::Ledger]);
+        assert_eq!(page.at(Some((1, Tab::Chain))), [Tab::Chain]);
+        assert_eq!(page.at(None), []);
+        assert_eq!(page.2.names(), "charts");
+    }
+
+    #[test]
+    fn a_workspace_that_the_visitor_opened_stays_open() {
+        let mut page = Page::new(true);
+        assert_eq!(page.at(Some((0, Tab::Ledger))), [Tab::Ledger, Tab::Charts]);
+        assert_eq!(page.at(None), [Tab::Charts]);
+
+        let mut page = Page::new(false);
+        page.at(Some((0, Tab::Ledger)));
+        page.2.toggle(Tab::Log);
+        assert_eq!(page.at(None), [Tab::Ledger, Tab::Log]);
+    }
+
+    #[test]
+    fn a_view_that_the_visitor_closed_stays_closed_until_the_next_step() {
+        let mut page = Page::new(false);
+        page.at(Some((0, Tab::Ledger)));
+        page.1 = false;
+        assert_eq!(page.at(Some((0, Tab::Ledger))), []);
+        assert_eq!(page.at(Some((1, Tab::Ledger))), [Tab::Ledger]);
+    }
+}

@@ -1,0 +1,94 @@
+//! Tests the sidebar's narration of violated invariants.
+
+use super::super::violation;
+use crate::base::Rule;
+use crate::check::Property;
+use crate::model::command::Command;
+use crate::scenario::{Scenario, prepare_exactly};
+use crate::sim::Simulation;
+use crate::trace::EventId;
+use expect_test::expect;
+
+/// Plays a scenario to its end.
+pub fn play_to_end(text: &str) -> Simulation {
+    let output = prepare_exactly(&Scenario::parse(text).expect("the scenario parses"))
+        .expect("the scenario plays");
+    let mut replay = output.run.replay().expect("the run replays");
+    while !replay.advance(1_000).expect("the replay advances") {}
+    replay.into_simulation()
+}
+
+/// Returns the narration of the violation that occurs without a rule, with its suggested jump.
+fn narrated(rule: Rule) -> String {
+    let name = rule.name().replace('-', "_");
+    let text =
+        std::fs::read_to_string(format!("tests/data/rules/{name}.txt")).expect("the run exists");
+    let simulation = play_to_end(&text);
+    let found = violation::first(&simulation).expect("an invariant is violated");
+    let narration = violation::narration(&simulation, found);
+    assert_eq!(narration.rule.as_ref().map(|(rule, _)| *rule), Some(rule));
+    let [go, again] = narration.deeds.as_slice() else { panic!("{:?}", narration.deeds) };
+    assert_eq!(again.name, "Run it again with the rule on");
+    let Some(Command::Jump(event)) = go.command else { panic!("{go:?}") };
+    assert!(simulation.trace().get(EventId(event)).is_some(), "the event is not in the trace");
+    format!("{}\n- {}: {}\n  {}\n", narration.says, go.name, go.about, narration.foot.says)
+}
+
+#[test]
+fn a_violation_names_those_affected_and_links_to_its_cause() {
+    let rules = [
+        Rule::ElectionRestriction,
+        Rule::PersistentVote,
+        Rule::ExactlyOnce,
+        Rule::ReadConfirmation,
+        Rule::Verification,
+        Rule::CommitCurrentTerm,
+        Rule::StepDown,
+        Rule::AppendConsistency,
+    ];
+    let output: String = rules.into_iter().map(narrated).collect();
+    expect![[r#"
+        Bob’s 4 are gone. S3 became leader without block 2 and wrote another in its place.
+        - Go to the vote that did it: S2 voted for S3 at 0.885 s
+          15 of 19 invariants still hold.
+        S3 voted twice in term 1: for S1 and for S2.
+        - Go to the moment: at 0.33 s
+          17 of 19 invariants still hold.
+        Alice paid Bob 4 once, but the bank moved the money twice.
+        - Go to the moment: at 1.087 s
+          18 of 19 invariants still hold.
+        S1 told Bob a balance from an outdated chain.
+        - Go one step back: at 0.75 s
+          18 of 19 invariants still hold.
+        S2 has accepted an invalid block.
+        - Go to the moment: at 0.486 s
+          15 of 19 invariants still hold.
+        Bob’s 4 are gone. S5 became leader without block 2.
+        - Go to the vote that did it: S2 voted for S5 at 7.359 s
+          18 of 19 invariants still hold.
+        S2 and S1 were both elected in term 2.
+        - Go to the moment: at 0.777 s
+          18 of 19 invariants still hold.
+        S1 shares a block with another server, but not the blocks before it.
+        - Go to the moment: at 1.268 s
+          13 of 19 invariants still hold.
+    "#]]
+    .assert_eq(&output.replace('\u{a0}', " "));
+}
+
+#[test]
+fn only_an_unrequested_membership_is_worded_as_one() {
+    let says = |text: &str| {
+        let simulation = play_to_end(text);
+        let mut violations = simulation.checkers().violations();
+        let found = violations.find(|found| found.property == Property::ValidChain);
+        violation::describe(&simulation, found.expect("Valid Chain is violated"))
+    };
+    let tampered = include_str!("../../../../../../tests/data/rules/verification.txt");
+    assert_eq!(says(tampered), "S2 has accepted an invalid block.");
+    // The repair of revision 2 undoes a change. With a rule off, a scenario plays past a violation.
+    let undone = include_str!("../../../../../../tests/data/scenarios/repair_undoes_members.txt");
+    let (undone, _) = undone.split_once("expect").expect("the scenario has an expectation");
+    let undone = undone.replace("\ncluster ", "\ncluster revision=2 off=exactly-once ");
+    assert_eq!(says(&undone), "The members have changed, although nobody asked for that.");
+}

@@ -1,0 +1,282 @@
+//! The sidebar's contents when an invariant is violated: what happened to whom, the rule that would
+//! have prevented it, and a jump to the cause.
+//!
+//! The checkers report the invariant and the event. The details come from that event, the trace
+//! before it, and the replies that clients received. Details that cannot be found are left out.
+
+use super::claim::Payment;
+use super::{ButtonStyle, Footer, FooterButton, Narration, Suggestion, Tone, payments};
+use crate::bank::{RequestId, Verdict};
+use crate::base::{Endpoint, Index, Rule, ServerId, Term};
+use crate::check::{Property, RuleEffect, Violation};
+use crate::client::{self, Status};
+use crate::model::command::Command;
+use crate::model::queries::{leader, lies, most_advanced};
+use crate::model::workspace::{Tab, WorkspaceCommand};
+use crate::raft::{Message, Role};
+use crate::server::{Fact, Packet, Server};
+use crate::sim::{Simulation, World};
+use crate::text::prose::{block, short_time};
+use crate::trace::{Event, EventId, EventKind};
+use crate::why::holds;
+use crate::widgets::Icon;
+use raftbank_text::list_or_nobody;
+
+/// Returns the violation to report: preferably one that a switched-off rule would have prevented,
+/// otherwise the earliest.
+pub fn first(simulation: &Simulation) -> Option<&Violation> {
+    let off = simulation.world().config().rules.off();
+    let defended: Vec<RuleEffect> = off.map(RuleEffect::of).collect();
+    let is_defended = |found: &Violation| defended.contains(&RuleEffect::Safety(found.property));
+    let found = simulation.checkers().violations();
+    found.min_by_key(|found| (!is_defended(found), found.event))
+}
+
+pub fn narration(simulation: &Simulation, found: &Violation) -> Narration {
+    let rules = simulation.world().config().rules;
+    let rule =
+        culprit(simulation, found.property).map(|off| (off, Command::Rules(rules.with(off))));
+    let again = rule.clone().map(|(_, command)| {
+        let name = "Run it again with the rule on";
+        Suggestion::new(Icon::Fork, name, "everything else as it was", command)
+    });
+    let all = Property::ALL.len();
+    let held = all - simulation.checkers().violations().count();
+    let see = FooterButton::new(
+        "See them all",
+        ButtonStyle::Link,
+        Command::Dock(WorkspaceCommand::Open(Tab::Safety)),
+    );
+    Narration {
+        comes_first: true,
+        who: "An invariant is violated".to_owned(),
+        tone: Tone::Alarm,
+        leave: Some(("Close", Command::HearPromise(found.event))),
+        says: describe(simulation, found),
+        because: rule.is_none().then(|| ("", blame(simulation))),
+        rule,
+        deeds: jump_to_cause(simulation, found).into_iter().chain(again).collect(),
+        foot: Footer::new(format!("{held} of {all} invariants still hold."), vec![see]),
+        ..Narration::default()
+    }
+}
+
+fn blame(simulation: &Simulation) -> String {
+    let liars: Vec<ServerId> = lies::liars(simulation).into_iter().collect();
+    match liars.as_slice() {
+        [] => "All the rules are on.".to_owned(),
+        liars => format!("{} lied. No rule prevents that.", list_or_nobody(liars)),
+    }
+}
+
+/// Returns the switched-off rule that would have protected the invariant, or else any rule that is
+/// off.
+fn culprit(simulation: &Simulation, property: Property) -> Option<Rule> {
+    let off = || simulation.world().config().rules.off();
+    let defends = |rule: &Rule| RuleEffect::of(*rule) == RuleEffect::Safety(property);
+    off().find(defends).or_else(|| off().next())
+}
+
+/// Describes a violation in one or two sentences.
+pub fn describe(simulation: &Simulation, found: &Violation) -> String {
+    let world = simulation.world();
+    if let Some(lost) = lost(world) {
+        return lost.sentence();
+    }
+    let event = simulation.trace().get(found.event);
+    let in_detail = match (found.property, event) {
+        (Property::ElectionSafety, Some(event)) => two_leaders(simulation, event),
+        (Property::OneVote, Some(event)) => two_votes(simulation, event),
+        (Property::Linearizability, Some(event)) => stale(simulation, event),
+        (Property::ExactlyOnce, _) => twice(world),
+        (Property::ValidChain, _) => unasked_members(simulation, found),
+        _ => None,
+    };
+    in_detail.unwrap_or_else(|| {
+        let server = event.and_then(|event| subject(&event.what));
+        let who = server.map_or_else(|| "A server".to_owned(), |id| id.to_string());
+        in_general(found.property).replace("{who}", &who)
+    })
+}
+
+fn unasked_members(simulation: &Simulation, found: &Violation) -> Option<String> {
+    let is_membership = simulation.checkers().is_unrequested_membership(found);
+    is_membership.then(|| "The members have changed, although nobody asked for that.".to_owned())
+}
+
+/// Returns a general description of a violation, with `{who}` standing for the server.
+fn in_general(property: Property) -> &'static str {
+    match property {
+        Property::ElectionSafety => "{who} leads without enough votes.",
+        Property::OneVote => "{who} voted twice in one term.",
+        Property::ExactlyOnce => "The bank carried out one payment twice.",
+        Property::Linearizability => "Clients can tell that this isn’t one single bank.",
+        Property::LeaderCompleteness => "{who} can lead without a block that is committed.",
+        Property::LeaderAppendOnly => "{who} leads, and yet it changed its own chain.",
+        Property::LogMatching => {
+            "{who} shares a block with another server, but not the blocks before it."
+        }
+        Property::StateMachineSafety => {
+            "{who} committed a different block than the servers before it."
+        }
+        Property::ValidChain => "{who} has accepted an invalid block.",
+        Property::Conservation => "Money has appeared or disappeared.",
+        Property::NoOverdraft => "A payment went through without the money for it.",
+        Property::AcknowledgedStays => "What the bank told a client isn’t true any more.",
+        Property::ReplicaAgreement => {
+            "{who} has the same blocks as the others, but other balances."
+        }
+        Property::NothingGoesBack => "{who} went back to an earlier state.",
+        Property::OrderedHeights => "{who} moved money for a block that isn’t committed.",
+        Property::TrueSnapshot => "{who} has a snapshot with the wrong balances.",
+        Property::NoPhantoms => {
+            "{who} answered a payment before the answer was in a committed block."
+        }
+        Property::SoundDisk => "{who} could not start again from what is on its disk.",
+        Property::Durability => "A block counts as committed, but too few disks have it.",
+    }
+}
+
+/// Returns the server that an event concerns, or the sender of its message.
+fn subject(what: &EventKind) -> Option<ServerId> {
+    let sender = || match what.envelope()?.from {
+        Endpoint::Server(server) => Some(server),
+        Endpoint::Client(_) => None,
+    };
+    what.server().or_else(sender)
+}
+
+/// A payment that was reported to its client as committed, but is no longer in the chain.
+struct Lost {
+    payment: Payment,
+    height: Index,
+    /// The leader that lacks it, and whether that leader has written another block at its index.
+    leader: Option<(ServerId, bool)>,
+}
+
+impl Lost {
+    fn sentence(&self) -> String {
+        let Payment { to, amount, .. } = self.payment;
+        let gone = format!("{to}’s {amount} are gone.");
+        let Some((leader, wrote)) = self.leader else { return gone };
+        let another = if wrote { " and wrote another in its place" } else { "" };
+        format!("{gone} {leader} became leader without {}{another}.", block(self.height))
+    }
+}
+
+fn lost(world: &World) -> Option<Lost> {
+    let leads = leader(world);
+    let reference = leads.or_else(|| most_advanced(world))?;
+    let requests = world.clients().flat_map(|client| client.requests());
+    let acknowledged = requests.filter_map(|state| match state.status {
+        Status::Done { verdict: Verdict::Committed { height }, .. } => {
+            Some((state.request.id, height))
+        }
+        _ => None,
+    });
+    let is_gone = |(id, height): &(RequestId, Index)| {
+        let mut blocks = reference.raft().log().iter();
+        *height > reference.base() && !blocks.any(|(_, block)| holds(block, *id))
+    };
+    let (id, height) = acknowledged.filter(is_gone).min_by_key(|(_, height)| *height)?;
+    let wrote = |leader: &Server| {
+        leader.block_at(height).is_some_and(|it| it.term() == leader.raft().term())
+    };
+    let leader = leads.map(|leader| (leader.id(), wrote(leader)));
+    Some(Lost { payment: payments::find(world, id)?, height, leader })
+}
+
+fn twice(world: &World) -> Option<String> {
+    let reference = leader(world).or_else(|| most_advanced(world))?;
+    let blocks = reference.raft().log().iter();
+    let all: Vec<_> = blocks.flat_map(|(_, block)| &block.body().transactions).collect();
+    let position =
+        (1..all.len()).find(|at| all[..*at].iter().any(|other| other.id == all[*at].id))?;
+    let (from, to, amount) = (all[position].from(), all[position].to, all[position].amount);
+    Some(format!("{from} paid {to} {amount} once, but the bank moved the money twice."))
+}
+
+fn two_leaders(simulation: &Simulation, event: &Event) -> Option<String> {
+    let won = |event: &Event| match event.what {
+        EventKind::Server(server, Fact::BecameLeader(term)) => Some((server, term)),
+        _ => None,
+    };
+    let (now, term) = won(event)?;
+    let mut before = simulation.trace().iter().rev().skip_while(|other| other.id >= event.id);
+    let is_other = |(other, of): &(ServerId, Term)| *of == term && *other != now;
+    let (former, _) = before.find_map(|event| won(event).filter(is_other))?;
+    Some(format!("{former} and {now} were both elected in term\u{a0}{term}."))
+}
+
+/// Returns the voter, the candidate and the term, if the event sends a granted vote.
+fn vote(event: &Event) -> Option<(ServerId, ServerId, Term)> {
+    let EventKind::Sent(envelope) = &event.what else { return None };
+    match (envelope.from, envelope.to, &*envelope.packet) {
+        (
+            Endpoint::Server(voter),
+            Endpoint::Server(candidate),
+            Packet::Raft(Message::RequestVoteReply(reply), _),
+        ) if reply.granted && !reply.pre_vote => Some((voter, candidate, reply.term)),
+        _ => None,
+    }
+}
+
+fn two_votes(simulation: &Simulation, event: &Event) -> Option<String> {
+    let (voter, other, term) = vote(event)?;
+    let mut before = simulation.trace().iter().filter(|other| other.id < event.id).filter_map(vote);
+    let (_, one, _) = before.find(|(by, to, of)| (*by, *of) == (voter, term) && *to != other)?;
+    Some(format!("{voter} voted twice in term\u{a0}{term}: for {one} and for {other}."))
+}
+
+fn stale(simulation: &Simulation, event: &Event) -> Option<String> {
+    use client::Event::Answered;
+    let EventKind::Client(client, Answered { from, verdict: Verdict::Balance { height, .. }, .. }) =
+        &event.what
+    else {
+        return None;
+    };
+    let is_outdated = *height < simulation.checkers().committed().height();
+    is_outdated.then(|| format!("{from} told {client} a balance from an outdated chain."))
+}
+
+/// Suggests jumping to the vote that elected a leader without a committed block, or else to the
+/// violating event.
+fn jump_to_cause(simulation: &Simulation, found: &Violation) -> Option<Suggestion> {
+    let go = |name, about, to: EventId| {
+        Some(Suggestion::new(Icon::Restart, name, about, Command::Jump(to.0)))
+    };
+    if let Some((event, voter, leader)) = wrong_vote(simulation) {
+        let about = format!("{voter} voted for {leader} at {}", short_time(event.at));
+        return go("Go to the vote that did it", about, event.id);
+    }
+    let trace = simulation.trace();
+    let event = trace.get(found.event)?;
+    match event.cause.filter(|_| trace.last_id() == event.id) {
+        Some(cause) => {
+            go("Go one step back", format!("at {}", short_time(trace.get(cause)?.at)), cause)
+        }
+        None => go("Go to the moment", format!("at {}", short_time(event.at)), event.id),
+    }
+}
+
+/// Finds the first vote for a leader that lacks a payment, by a server that had the payment.
+fn wrong_vote(simulation: &Simulation) -> Option<(&Event, ServerId, ServerId)> {
+    let world = simulation.world();
+    let Lost { payment, leader: Some((leader, _)), .. } = lost(world)? else { return None };
+    let leads = world.server(leader).filter(|server| server.raft().role() == Role::Leader)?;
+    let term = leads.raft().term();
+    let trace = simulation.trace();
+    let had = |server: ServerId, by: EventId| {
+        trace.iter().take_while(|event| event.id < by).any(|event| match &event.what {
+            EventKind::Server(who, Fact::Appended(block)) => {
+                *who == server && holds(block, payment.id)
+            }
+            _ => false,
+        })
+    };
+    trace.iter().find_map(|event| {
+        let (voter, candidate, of) = vote(event)?;
+        let is_match = candidate == leader && of == term && had(voter, event.id);
+        is_match.then_some((event, voter, leader))
+    })
+}

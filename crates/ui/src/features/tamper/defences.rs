@@ -1,0 +1,133 @@
+//! Runs the four checks that stand between a tampered block and the bank's balances.
+
+use crate::bank::Transaction;
+use crate::base::{Endpoint, ServerId};
+use crate::chain::Block;
+use crate::features::chain_strip::hash::{ShortHash, requirement};
+use crate::model::queries::logs::{Log, Logs};
+use crate::model::tamper::{BlockStatus, Tampering};
+use raftbank_text::{list, plural};
+
+/// The result of one check.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Defence {
+    pub name: String,
+    pub verdict: Verdict,
+    /// The values that were compared. Hashes are between backticks.
+    pub evidence: String,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Verdict {
+    /// Nothing was changed, so there is nothing to catch.
+    Untested,
+    Catches,
+    Passed,
+    /// This bank lacks the defence: signatures are off, or no other server has the block.
+    Absent,
+}
+
+/// A payment of the edited block: its position, the original, and the edited one.
+pub struct Change {
+    position: usize,
+    pub before: Transaction,
+    pub after: Transaction,
+}
+
+impl Change {
+    /// Returns the first changed payment. If there is none, the chosen one stands in for it.
+    pub fn of(edit: &Tampering) -> Option<Self> {
+        let changes = edit.payments().enumerate().map(|(position, (before, amount))| {
+            let after = Transaction { amount: amount.unwrap_or(before.amount), ..*before };
+            Self { position, before: *before, after }
+        });
+        changes.min_by_key(|it| (it.before == it.after, it.position != edit.chosen))
+    }
+}
+
+/// Checks the copy whose blocks, from the edited one on, are `links`.
+pub fn all(logs: &Logs, edit: &Tampering, links: &[(Block, BlockStatus)]) -> Vec<Defence> {
+    let block = links.first().map_or(&edit.original, |(block, _)| block);
+    let mut defences = vec![proof_of_work(block), parent_hash(block, links)];
+    if let Some(change) = Change::of(edit) {
+        defences.extend([signature(logs, edit, &change), other_copies(logs, edit, &change)]);
+    }
+    for defence in &mut defences {
+        if links.is_empty() && defence.verdict != Verdict::Absent {
+            defence.verdict = Verdict::Untested;
+        }
+    }
+    defences
+}
+
+fn defence(name: &str, is_caught: bool, evidence: String) -> Defence {
+    let verdict = if is_caught { Verdict::Catches } else { Verdict::Passed };
+    Defence { name: name.to_owned(), verdict, evidence }
+}
+
+fn absent(name: &str, evidence: &str) -> Defence {
+    Defence { name: name.to_owned(), verdict: Verdict::Absent, evidence: evidence.to_owned() }
+}
+
+fn proof_of_work(block: &Block) -> Defence {
+    let (name, difficulty) = ("Proof of work", block.header().difficulty);
+    let Some(start) = requirement(difficulty) else {
+        return absent(name, "At difficulty 0, any hash will do.");
+    };
+    let is_caught = block.work_bits() < u32::from(difficulty);
+    let verb = if is_caught { "does not start" } else { "starts" };
+    let hash = ShortHash::new(block.hash(), difficulty);
+    defence(name, is_caught, format!("The hash `{hash}` {verb} with {start}."))
+}
+
+fn parent_hash(block: &Block, links: &[(Block, BlockStatus)]) -> Defence {
+    let orphan = links.iter().find(|(_, status)| *status == BlockStatus::ParentGone);
+    let evidence = match (orphan, links.len()) {
+        (Some((orphan, _)), _) => {
+            let parent = ShortHash::new(orphan.header().parent, orphan.header().difficulty);
+            format!("Block {}’s parent is still `{parent}`.", orphan.height())
+        }
+        (None, 0) => "Each block names the hash of the one before it.".to_owned(),
+        (None, 1) => format!("No block follows block {} yet.", block.height()),
+        (None, _) => "Each block names its parent’s new hash.".to_owned(),
+    };
+    defence("Parent hash", orphan.is_some(), evidence)
+}
+
+fn signature(logs: &Logs, edit: &Tampering, change: &Change) -> Defence {
+    let (payer, signed, claimed) =
+        (change.before.id.client, change.before.amount, change.after.amount);
+    let name = format!("{payer}’s signature");
+    let signature = edit.original.proof().and_then(|proof| proof.transfers.get(change.position));
+    let (Some(keys), Some(signature)) = (&logs.world.setup().keys, signature) else {
+        return absent(&name, "Signatures are off in this bank.");
+    };
+    let is_caught = !keys.verifier.verify(Endpoint::Client(payer), &change.after.text(), signature);
+    let but = if is_caught { format!(", not {claimed}") } else { String::new() };
+    defence(&name, is_caught, format!("{payer} signed {signed}{but}."))
+}
+
+fn other_copies(logs: &Logs, edit: &Tampering, change: &Change) -> Defence {
+    let (name, index) = ("The other servers’ copies", edit.height());
+    let others = || logs.all.iter().filter(|log| log.id != edit.server);
+    let has_block = |log: &&Log| logs.at(log, index).block().as_ref() == Some(&edit.original);
+    let holders: Vec<ServerId> = others().filter(has_block).map(|log| log.id).collect();
+    if !holders.is_empty() {
+        let still = if change.before == change.after { "" } else { "still " };
+        let have = plural(holders.len(), "has", "have");
+        return defence(
+            name,
+            true,
+            format!("{} {still}{have} {}.", list(holders), change.before.amount),
+        );
+    }
+    let is_agreed = logs.agreed(index).as_ref() == Some(&edit.original);
+    let compacted = others().filter(|log| is_agreed && log.base > index).map(|log| log.id);
+    match compacted.collect::<Vec<_>>().as_slice() {
+        [] => absent(name, "No other server has this block."),
+        ids => {
+            let have = plural(ids.len(), "has", "have");
+            defence(name, true, format!("{} {have} the real balances in a snapshot.", list(ids)))
+        }
+    }
+}

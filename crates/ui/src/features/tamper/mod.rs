@@ -1,0 +1,236 @@
+//! The Tamper panel: which defences catch an edited block, and how its server reacts to the edit.
+//!
+//! No verdict is written down. The defences are computed from the edited blocks, and the forecast
+//! comes from restarting the server in a copy of the world ([`Reaction::predict`]).
+
+#[cfg(target_arch = "wasm32")]
+pub mod component;
+pub mod defences;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+
+use crate::base::{Endpoint, Index, ServerId};
+use crate::chain::Block;
+use crate::model::queries::logs::Logs;
+use crate::model::queries::repair::{REPAIR, needs_repair};
+use crate::model::tamper::{BlockStatus, Reaction, TamperCommand, Tampering};
+use crate::sign::Text;
+use crate::sim::{Action, Simulation};
+use crate::text::prose::number;
+use defences::{Change, Defence, Verdict};
+use raftbank_text::{capitalize, plural, thousands};
+
+/// The view model of the panel.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct TamperPanel {
+    pub server: ServerId,
+    pub index: Index,
+    pub headline: String,
+    /// The block's payments and the chosen one, while there is a choice between several.
+    pub payments: Option<(Vec<String>, usize)>,
+    /// The error in a typed amount.
+    pub problem: Option<String>,
+    pub defences: Vec<Defence>,
+    /// The buttons. The first that has a command is the natural next step; one without a command
+    /// is disabled, and keeps the others in their places.
+    pub buttons: Vec<(String, Option<TamperCommand>)>,
+    /// Sentences on what the buttons will do.
+    pub notes: Vec<String>,
+    /// Less common actions.
+    pub links: Vec<(String, TamperCommand)>,
+}
+
+impl TamperPanel {
+    /// Builds the panel. `allows` says whether a challenge permits some actions.
+    pub fn of(
+        simulation: &Simulation,
+        edit: &Tampering,
+        allows: &dyn Fn(&[Action]) -> bool,
+    ) -> Self {
+        let logs = Logs::with_commits(simulation);
+        let links = edit.links(&logs);
+        let payments =
+            edit.payments().map(|(it, _)| format!("{} → {} {}", it.from(), it.to, it.amount));
+        let has_choice = edit.amounts.len() > 1 && !edit.is_written();
+        let mut panel = Self {
+            server: edit.server,
+            index: edit.height(),
+            headline: String::new(),
+            payments: has_choice.then(|| (payments.collect(), edit.chosen)),
+            problem: edit.payments().find_map(|(_, amount)| amount.err()),
+            defences: defences::all(&logs, edit, &links),
+            buttons: Vec::new(),
+            notes: Vec::new(),
+            links: Vec::new(),
+        };
+        if edit.is_written() {
+            panel.describe_written(&logs, edit, &links);
+        } else if links.is_empty() {
+            panel.headline = format!(
+                "Change the amount in block {}, and see which defences catch it.",
+                panel.index
+            );
+        } else {
+            panel.describe_edit(edit, &links);
+            let crash = Action::Crash { server: edit.server };
+            if allows(&edit.writes(logs.world).0) && allows(&[crash]) {
+                panel.offer("Write to disk", TamperCommand::Write);
+                panel.notes.extend(forecast(
+                    &logs,
+                    edit,
+                    &links,
+                    "Restarted with this on its disk",
+                ));
+            }
+            panel.offer("Undo", TamperCommand::Undo);
+        }
+        panel
+    }
+
+    fn offer(&mut self, label: &str, command: TamperCommand) {
+        self.buttons.push((label.to_owned(), Some(command)));
+    }
+
+    /// Describes an edit that is not written yet, and offers to mine it.
+    fn describe_edit(&mut self, edit: &Tampering, links: &[(Block, BlockStatus)]) {
+        let (left, next) = (links.len() - edit.mined.len(), self.index.0 + edit.mined.len() as u64);
+        self.headline = match edit.mining {
+            Some(_) => format!("Mining block {next} again…"),
+            None => format!("{} {}", self.change(edit), self.score()),
+        };
+        let can_mine = edit.can_mine(left.min(1));
+        self.buttons.push(("Mine again".to_owned(), can_mine.then_some(TamperCommand::MineNext)));
+        if edit.exceeds_supply() {
+            let total = edit.before.1.total();
+            self.notes.push(format!(
+                "Mining cannot help: no valid block moves more than the bank’s {total}."
+            ));
+        } else if can_mine {
+            self.notes.push(format!(
+                "Mining block {next} again takes about {} hashes.",
+                thousands(edit.attempts(1))
+            ));
+        }
+        if left > 1 && edit.can_mine(left) {
+            self.links.push((format!("Mine all {left} blocks"), TamperCommand::Mine));
+        }
+    }
+
+    /// Says what the user has done so far.
+    fn change(&self, edit: &Tampering) -> String {
+        let index = self.index;
+        let amounts =
+            Change::of(edit).map(|it| format!("{} to {}", it.before.amount, it.after.amount));
+        let amounts = amounts.unwrap_or_default();
+        let lost_zeros = self.defences.first().is_some_and(|it| it.verdict == Verdict::Catches);
+        match edit.mined.as_slice() {
+            [] if lost_zeros => {
+                format!("You changed {amounts}, and block {index}’s hash lost its zeros.")
+            }
+            [] => format!("You changed {amounts}, and block {index} has another hash."),
+            [_] => format!("You mined block {index} again."),
+            [_, last] => format!("You mined blocks {index} and {} again.", last.height()),
+            [.., last] => format!("You mined blocks {index} to {} again.", last.height()),
+        }
+    }
+
+    /// Counts the defences that catch the change.
+    fn score(&self) -> String {
+        match self.defences.iter().filter(|it| it.verdict == Verdict::Catches).count() {
+            0 => "None of these defences catches the change.".to_owned(),
+            all if all == self.defences.len() => {
+                format!("All {} defences catch the change.", number(all))
+            }
+            some => {
+                let catch = plural(some, "defence catches", "defences catch");
+                format!("{} {catch} the change.", capitalize(&number(some)))
+            }
+        }
+    }
+
+    /// Describes the server's reaction to a written edit, and offers the next step.
+    fn describe_written(&mut self, logs: &Logs, edit: &Tampering, links: &[(Block, BlockStatus)]) {
+        let (server, index) = (self.server, self.index);
+        let is_on_disk = edit.is_on_disk(logs.world);
+        self.headline = match Reaction::of(logs.world, edit) {
+            Reaction::Down if is_on_disk => {
+                self.offer(&format!("Restart {server}"), TamperCommand::Restart);
+                self.notes.extend(forecast(logs, edit, links, "Once restarted"));
+                format!(
+                    "Your edit is on {server}’s disk. {server} is down, and reads it when it restarts."
+                )
+            }
+            Reaction::Down => format!("{server} is down. Your edit is not on its disk."),
+            Reaction::Refuses { block, reason } => {
+                format!("{server} refuses to start: {}.", failed_check(logs, block, &reason, links))
+            }
+            Reaction::Abstains => format!("{server} starts, but {ABSTAINS}."),
+            Reaction::Believes => format!("{server} starts, and believes your block {index}."),
+            Reaction::Lacks => {
+                format!("{server} has no block {index}, and waits for a leader’s copy.")
+            }
+            Reaction::Restored => format!("{server} has the real block {index} again."),
+        };
+        if needs_repair(logs.world, server) {
+            self.offer(REPAIR, TamperCommand::Repair);
+        }
+        if is_on_disk {
+            self.offer("Undo", TamperCommand::Undo);
+            self.links.push(("Close and leave it tampered".to_owned(), TamperCommand::Leave));
+        } else {
+            self.defences.clear();
+            self.offer("Done", TamperCommand::Close);
+        }
+    }
+}
+
+const ABSTAINS: &str = "it sees that its chain was replaced, and stops voting";
+
+/// Says how the server will react to a restart, after the words `when`.
+fn forecast(
+    logs: &Logs,
+    edit: &Tampering,
+    links: &[(Block, BlockStatus)],
+    when: &str,
+) -> Option<String> {
+    let (server, index) = (edit.server, edit.height());
+    let (_, reaction) = edit.forecast.as_ref().filter(|_| edit.mining.is_none())?;
+    let reaction = match reaction.as_ref()? {
+        Reaction::Refuses { block, reason } => {
+            format!("will refuse to start: {}", failed_check(logs, *block, reason, links))
+        }
+        Reaction::Abstains => format!("will start, but {ABSTAINS}"),
+        Reaction::Believes => format!("will believe your block {index}"),
+        Reaction::Lacks | Reaction::Restored => format!("will discard your block {index}"),
+        Reaction::Down => return None,
+    };
+    Some(format!("{when}, {server} {reaction}."))
+}
+
+/// Names the check that a server's recovery failed. `reason` is the server's own message, which is
+/// quoted unless the block fails a check that the panel has words for.
+fn failed_check(
+    logs: &Logs,
+    index: Option<Index>,
+    reason: &str,
+    links: &[(Block, BlockStatus)],
+) -> String {
+    let Some(index) = index else { return reason.to_owned() };
+    match links.iter().find(|(block, _)| block.height() == index) {
+        Some((block, _)) if block.work_bits() < u32::from(block.header().difficulty) => {
+            format!("block {index} fails its proof of work")
+        }
+        Some((_, BlockStatus::ParentGone)) => format!("block {index}’s parent hash does not match"),
+        Some((block, BlockStatus::MinedAgain)) if lacks_leader_signature(logs, block) => {
+            format!("the leader never signed your block {index}")
+        }
+        _ => format!("in block {index}, {reason}"),
+    }
+}
+
+fn lacks_leader_signature(logs: &Logs, block: &Block) -> bool {
+    logs.world.setup().keys.as_ref().zip(block.proof()).is_some_and(|(keys, proof)| {
+        let (leader, text) = (Endpoint::Server(proof.leader), Text::Block(block.id()));
+        !keys.verifier.verify(leader, &text, &proof.signature)
+    })
+}

@@ -1,0 +1,236 @@
+//! Tests of tampering: what the panel says about an edited block, and that its forecasts come true.
+
+use super::TamperPanel;
+use crate::base::{Index, ServerId};
+use crate::features::workspace::chain::chain;
+use crate::features::workspace::testing::{Bank, act, advance, from_scenario};
+use crate::model::queries::logs::Logs;
+use crate::model::selection::UiState;
+use crate::model::tamper::{Reaction, Tampering};
+use crate::sim::Action;
+use expect_test::expect;
+use std::rc::Rc;
+
+/// Builds a bank in which S1 leads, and blocks 2 to 4 hold payments of 5, 6 and 7.
+fn bank_with(settings: &str) -> Bank {
+    let mut bank = from_scenario(&format!(
+        "# A bank with a leader.\ncluster leader=S1 {settings}\nrun until quiet"
+    ));
+    for amount in [5, 6, 7] {
+        act(&mut bank, &format!("Alice: transfer Bob {amount}"));
+        advance(&mut bank, 500);
+    }
+    bank
+}
+
+fn edit(bank: &Bank, server: u8, index: u64, amount: &str) -> Tampering {
+    let server = ServerId::new(server).unwrap();
+    let mut edit = Tampering::begin(bank.shown().world(), server, Index(index)).unwrap();
+    edit.set_amount(0, amount.to_owned());
+    edit
+}
+
+fn mine(bank: &Bank, edit: &mut Tampering, blocks: usize) {
+    let logs = Logs::of(bank.shown().world());
+    let Some(mut forgery) = edit.start_mining(&logs, blocks) else { return };
+    while edit.mining.is_some() {
+        forgery.attempt(1_000);
+        edit.take_mined(&logs, &forgery);
+    }
+}
+
+fn write(bank: &mut Bank, edit: &mut Tampering) {
+    bank.act(Action::Crash { server: edit.server });
+    let (write, restore) = edit.writes(bank.shown().world());
+    write.into_iter().for_each(|action| bank.act(action));
+    (edit.restore, edit.forecast) = (restore, None);
+}
+
+fn panel(bank: &Bank, edit: &mut Tampering) -> TamperPanel {
+    edit.update_forecast(&Logs::of(bank.shown().world()));
+    TamperPanel::of(bank.shown(), edit, &|_| true)
+}
+
+fn text(bank: &Bank, edit: &mut Tampering) -> String {
+    let panel = panel(bank, edit);
+    let mut lines = vec![panel.headline];
+    let defences = panel.defences.iter().filter(|_| !edit.is_written());
+    lines.extend(defences.map(|it| format!("  {}: {:?}. {}", it.name, it.verdict, it.evidence)));
+    lines.extend(panel.problem.iter().chain(&panel.notes).map(|note| format!("  {note}")));
+    let enabled = panel.buttons.iter().filter(|(_, command)| command.is_some()).map(|it| &it.0);
+    let buttons = enabled.chain(panel.links.iter().map(|it| &it.0)).map(|it| format!("  [{it}]"));
+    lines.push(buttons.collect());
+    lines.join("\n").trim_end().to_owned() + "\n"
+}
+
+#[test]
+fn mining_again_beats_the_first_two_defences_only() {
+    let bank = bank_with("servers=3 on=signatures");
+    let mut all = text(&bank, &mut edit(&bank, 2, 3, "much"));
+    let mut edit = edit(&bank, 2, 3, "50");
+    for _ in 0..3 {
+        all += &text(&bank, &mut edit);
+        mine(&bank, &mut edit, 1);
+    }
+    expect![[r#"
+        Change the amount in block 3, and see which defences catch it.
+          Proof of work: Untested. The hash `000a86` starts with `000`.
+          Parent hash: Untested. Each block names the hash of the one before it.
+          Alice’s signature: Untested. Alice signed 6.
+          The other servers’ copies: Untested. S1 and S3 have 6.
+          The amount is not a number: write a whole number, digits only.
+        You changed 6 to 50, and block 3’s hash lost its zeros. All four defences catch the change.
+          Proof of work: Catches. The hash `aa0a68` does not start with `000`.
+          Parent hash: Catches. Block 4’s parent is still `000a86`.
+          Alice’s signature: Catches. Alice signed 6, not 50.
+          The other servers’ copies: Catches. S1 and S3 still have 6.
+          Mining block 3 again takes about 4,096 hashes.
+          Restarted with this on its disk, S2 will refuse to start: block 3 fails its proof of work.
+          [Mine again]  [Write to disk]  [Undo]  [Mine all 2 blocks]
+        You mined block 3 again. Three defences catch the change.
+          Proof of work: Passed. The hash `00031d` starts with `000`.
+          Parent hash: Catches. Block 4’s parent is still `000a86`.
+          Alice’s signature: Catches. Alice signed 6, not 50.
+          The other servers’ copies: Catches. S1 and S3 still have 6.
+          Mining block 4 again takes about 4,096 hashes.
+          Restarted with this on its disk, S2 will refuse to start: the leader never signed your block 3.
+          [Mine again]  [Write to disk]  [Undo]
+        You mined blocks 3 and 4 again. Two defences catch the change.
+          Proof of work: Passed. The hash `00031d` starts with `000`.
+          Parent hash: Passed. Each block names its parent’s new hash.
+          Alice’s signature: Catches. Alice signed 6, not 50.
+          The other servers’ copies: Catches. S1 and S3 still have 6.
+          Restarted with this on its disk, S2 will refuse to start: the leader never signed your block 3.
+          [Write to disk]  [Undo]
+    "#]].assert_eq(&all);
+}
+
+#[test]
+fn a_defence_that_the_bank_lacks_catches_nothing() {
+    let bank = bank_with("servers=1");
+    let mut edit = edit(&bank, 1, 4, "50");
+    mine(&bank, &mut edit, 1);
+    expect![[r#"
+        You mined block 4 again. None of these defences catches the change.
+          Proof of work: Passed. The hash `000d83` starts with `000`.
+          Parent hash: Passed. No block follows block 4 yet.
+          Alice’s signature: Absent. Signatures are off in this bank.
+          The other servers’ copies: Absent. No other server has this block.
+          Restarted with this on its disk, S1 will start, but it sees that its chain was replaced, and stops voting.
+          [Write to disk]  [Undo]
+    "#]].assert_eq(&text(&bank, &mut edit));
+}
+
+#[test]
+fn an_amount_above_the_supply_is_not_mined() {
+    let bank = bank_with("servers=3 on=signatures");
+    let mut edit = edit(&bank, 2, 4, "1000");
+    mine(&bank, &mut edit, 1);
+    assert_eq!(edit.mined, []);
+    expect![[r#"
+        You changed 7 to 1000, and block 4’s hash lost its zeros. Three defences catch the change.
+          Proof of work: Catches. The hash `7f6dff` does not start with `000`.
+          Parent hash: Passed. No block follows block 4 yet.
+          Alice’s signature: Catches. Alice signed 7, not 1000.
+          The other servers’ copies: Catches. S1 and S3 still have 7.
+          Mining cannot help: no valid block moves more than the bank’s 300.
+          Restarted with this on its disk, S2 will refuse to start: block 4 fails its proof of work.
+          [Write to disk]  [Undo]
+    "#]]
+    .assert_eq(&text(&bank, &mut edit));
+}
+
+#[test]
+fn a_written_edit_is_refused_and_repaired() {
+    let mut bank = bank_with("servers=3 on=signatures");
+    let mut edit = edit(&bank, 2, 2, "50");
+    mine(&bank, &mut edit, usize::MAX);
+    write(&mut bank, &mut edit);
+    let rows = |bank: &Bank, edit: &Tampering| {
+        let state = UiState { tampering: Some(Rc::new(edit.clone())), ..UiState::default() };
+        chain(bank, &state).rows.len()
+    };
+    let mut all = text(&bank, &mut edit);
+    act(&mut bank, "restart S2");
+    all += &text(&bank, &mut edit);
+    assert_eq!(rows(&bank, &edit), 2, "the Chain view shows the forged disk");
+    bank.act(Action::repair(edit.server));
+    advance(&mut bank, 3_000);
+    all += &text(&bank, &mut edit);
+    expect![[r#"
+        Your edit is on S2’s disk. S2 is down, and reads it when it restarts.
+          Once restarted, S2 will refuse to start: the leader never signed your block 2.
+          [Restart S2]  [Undo]  [Close and leave it tampered]
+        S2 refuses to start: the leader never signed your block 2.
+          [Repair from the others]  [Undo]  [Close and leave it tampered]
+        S2 has the real block 2 again.
+          [Done]
+    "#]]
+    .assert_eq(&all);
+    assert_eq!(rows(&bank, &edit), 1, "the forged disk is gone from the Chain view");
+    assert_eq!(edit.differences(&Logs::of(bank.shown().world())), None);
+}
+
+#[test]
+fn every_forecast_comes_true() {
+    let mut seen = Vec::new();
+    for settings in ["servers=3 on=signatures", "servers=3", "servers=1 difficulty=0"] {
+        for (index, mined) in [(2, 0), (2, 1), (2, 3), (4, 0), (4, 1)] {
+            let mut bank = bank_with(settings);
+            let mut edit = edit(&bank, 1, index, "50");
+            mine(&bank, &mut edit, mined);
+            let forecast = panel(&bank, &mut edit).notes.pop().unwrap();
+            write(&mut bank, &mut edit);
+            act(&mut bank, "restart S1");
+            let is_up = bank.shown().world().server(edit.server).is_some();
+            assert_eq!(forecast.contains("refuse to start"), !is_up, "{settings}: {forecast}");
+            let reaction = Reaction::of(bank.shown().world(), &edit);
+            assert_eq!(forecast.contains("stops voting"), reaction == Reaction::Abstains);
+            let check = |sentence: &str| sentence.split_once("start: ").map(|it| it.1.to_owned());
+            assert_eq!(check(&forecast), check(&panel(&bank, &mut edit).headline));
+            seen.push(format!("{settings}, block {index}, {mined} mined: {forecast}\n"));
+        }
+    }
+    expect![[r#"
+        servers=3 on=signatures, block 2, 0 mined: Restarted with this on its disk, S1 will refuse to start: block 2 fails its proof of work.
+        servers=3 on=signatures, block 2, 1 mined: Restarted with this on its disk, S1 will refuse to start: the leader never signed your block 2.
+        servers=3 on=signatures, block 2, 3 mined: Restarted with this on its disk, S1 will refuse to start: the leader never signed your block 2.
+        servers=3 on=signatures, block 4, 0 mined: Restarted with this on its disk, S1 will refuse to start: block 4 fails its proof of work.
+        servers=3 on=signatures, block 4, 1 mined: Restarted with this on its disk, S1 will refuse to start: the leader never signed your block 4.
+        servers=3, block 2, 0 mined: Restarted with this on its disk, S1 will refuse to start: block 2 fails its proof of work.
+        servers=3, block 2, 1 mined: Restarted with this on its disk, S1 will refuse to start: block 3’s parent hash does not match.
+        servers=3, block 2, 3 mined: Restarted with this on its disk, S1 will start, but it sees that its chain was replaced, and stops voting.
+        servers=3, block 4, 0 mined: Restarted with this on its disk, S1 will refuse to start: block 4 fails its proof of work.
+        servers=3, block 4, 1 mined: Restarted with this on its disk, S1 will start, but it sees that its chain was replaced, and stops voting.
+        servers=1 difficulty=0, block 2, 0 mined: Restarted with this on its disk, S1 will refuse to start: in block 2, it leads to the state db0312d3, but says that it leads to 60241ee6.
+        servers=1 difficulty=0, block 2, 1 mined: Restarted with this on its disk, S1 will refuse to start: block 3’s parent hash does not match.
+        servers=1 difficulty=0, block 2, 3 mined: Restarted with this on its disk, S1 will start, but it sees that its chain was replaced, and stops voting.
+        servers=1 difficulty=0, block 4, 0 mined: Restarted with this on its disk, S1 will refuse to start: in block 4, it leads to the state f51ee6db, but says that it leads to 56a76df6.
+        servers=1 difficulty=0, block 4, 1 mined: Restarted with this on its disk, S1 will start, but it sees that its chain was replaced, and stops voting.
+    "#]].assert_eq(&seen.concat());
+}
+
+#[test]
+fn the_copy_s_balances_are_those_that_differ() {
+    let bank = bank_with("servers=3");
+    let copy = edit(&bank, 2, 2, "50").differences(&Logs::of(bank.shown().world())).unwrap();
+    assert_eq!(copy.blocks, [Index(2), Index(3)]);
+    let balances: Vec<String> =
+        copy.balances.iter().map(|(who, it)| format!("{who} {it}")).collect();
+    assert_eq!(balances, ["Alice 37", "Bob 163"]);
+}
+
+#[test]
+fn a_challenge_that_forbids_edits_offers_no_write() {
+    let bank = bank_with("servers=3");
+    let panel = TamperPanel::of(bank.shown(), &edit(&bank, 2, 2, "50"), &|_| false);
+    assert!(panel.buttons.iter().map(|(label, _)| label).eq(["Mine again", "Undo"]));
+}
+
+#[test]
+fn only_blocks_with_payments_can_be_changed() {
+    let bank = bank_with("servers=3");
+    let server = ServerId::new(1).unwrap();
+    let begin = |index| Tampering::begin(bank.shown().world(), server, Index(index));
+    assert_eq!([0, 1, 2, 99].map(|index| begin(index).is_some()), [false, false, true, false]);
+}

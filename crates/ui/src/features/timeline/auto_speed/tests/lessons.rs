@@ -1,0 +1,100 @@
+//! The real seconds of every lesson's steps, and of every challenge's solution.
+
+use super::*;
+use crate::features::sidebar::lesson_player::{LessonPlayer, Source};
+use crate::features::timeline::{SPEED_DEFAULT, SPEEDS};
+use crate::runtime::session::Script;
+use crate::scenario::library::{LIBRARY, LOSE_MONEY};
+use crate::scenario::{Moment, Scenario, prepare_lesson};
+use crate::sim::Stamped;
+use std::collections::VecDeque;
+use std::rc::Rc;
+
+const FRAME_MS: f64 = 1000.0 / 60.0;
+
+/// A lesson's run, with its recorded actions applied on time.
+struct Performance {
+    simulation: Simulation,
+    actions: VecDeque<Stamped>,
+    script: Script,
+}
+
+impl Playhead for Performance {
+    fn world(&self) -> &World {
+        self.simulation.world()
+    }
+
+    fn advance(&mut self, limit: Time) -> Advance {
+        let steps = self.world().steps();
+        let advance =
+            match self.actions.pop_front_if(|it| it.after_steps == steps && it.at <= limit) {
+                Some(next) => {
+                    self.simulation.set_clock(next.at);
+                    self.simulation.act(next.action).expect("the recorded action is allowed");
+                    Advance::Stepped
+                }
+                None => self.simulation.advance(limit),
+            };
+        if let Some(reader) = &mut self.script.reader {
+            reader.observe(&self.simulation);
+        }
+        advance
+    }
+}
+
+impl Performance {
+    fn of(mut reader: LessonPlayer) -> Self {
+        let (from, run): (Moment, _) = (reader.from(), &reader.playback().run);
+        let actions = run.actions[from.actions..].to_vec().into();
+        let mut replay = from.part_of(run).replay().expect("the run exists");
+        while !replay.advance(10_000).expect("the replay advances") {}
+        let simulation = replay.into_simulation();
+        reader.begin_attempt(&simulation);
+        Self { simulation, actions, script: Script { reader: Some(reader), ..Script::default() } }
+    }
+
+    /// Plays until `is_over`, and returns the real seconds.
+    fn until(&mut self, is_over: impl Fn(&Self) -> bool) -> f64 {
+        let (mut pacer, mut seconds) = (Pacer::default(), 0.0);
+        while !is_over(self) && seconds < SECONDS_MAX {
+            let demand = self.script.demand(self.world().now(), true);
+            pacer.play(self, FRAME_MS, demand);
+            seconds += FRAME_MS / 1000.0;
+        }
+        seconds
+    }
+}
+
+/// Also prints the seconds at a fixed speed: a step's own pace, and 1/50 in a challenge.
+#[test]
+fn no_lesson_or_challenge_drags_at_auto_speed() {
+    let (mut steps, mut solutions) = (Vec::new(), Vec::new());
+    let seconds_at = |span: Span, speed: usize| span.0 as f64 / SPEEDS[speed].1 as f64 / 1000.0;
+    // Its rounds are free play, without an end to wait for.
+    for entry in LIBRARY.iter().filter(|entry| entry.name != LOSE_MONEY) {
+        let scenario = Scenario::parse(entry.text()).expect("the lesson parses");
+        let lesson = Rc::new(prepare_lesson(&scenario).expect("the lesson plays"));
+        let reader = |step| LessonPlayer::new(lesson.clone(), Source::Course(entry), step);
+        let (mut auto, mut fixed) = (0.0, 0.0);
+        for reader in (0..lesson.step_count()).map(reader) {
+            let stop = reader.stop().expect("a step has an end").at;
+            let paced = seconds_at(stop.since(reader.from().at), reader.pace());
+            fixed += paced;
+            let seconds = Performance::of(reader).until(|it| it.world().now() >= stop);
+            assert!(seconds > paced / 2.0 - 0.1, "{}: a step flashes by", entry.name);
+            auto += seconds;
+            steps.push(seconds);
+        }
+        println!("{}: steps {auto:.0} s, fixed {fixed:.0} s", entry.name);
+        if let Some(challenge) = lesson.challenge() {
+            let mut attempt = Performance::of(reader(lesson.step_count()));
+            let is_won = |it: &Performance| it.script.reader.iter().any(LessonPlayer::is_done);
+            let auto = attempt.until(is_won);
+            let fixed = seconds_at(attempt.world().now().since(challenge.from.at), SPEED_DEFAULT);
+            println!("{}: solution {auto:.0} s, fixed {fixed:.0} s", entry.name);
+            solutions.push(auto);
+        }
+    }
+    assert_seconds("lesson step", steps, 0.0, 11.0);
+    assert_seconds("challenge solution", solutions, 0.0, 40.0);
+}

@@ -1,0 +1,273 @@
+//! The timeline bar: the current time, playback controls, the track, and the branch tabs.
+//!
+//! The track gives an overview of the run. Its bars are the periods of each leader. Below them,
+//! ticks are committed blocks and dashes are partitions. Markers show crashes, violated invariants
+//! and the points where branches fork.
+
+pub mod auto_speed;
+#[cfg(target_arch = "wasm32")]
+pub mod component;
+pub mod lag;
+mod speed;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+mod view_model;
+
+pub use speed::Speed;
+pub use view_model::{gaps, in_rows};
+
+pub use crate::model::command::Seek;
+
+use crate::bank::Operation;
+use crate::base::{Span, Time};
+use crate::model::command::SearchTab;
+use crate::model::workspace::axis::Window;
+use crate::sim::history::BranchId;
+use crate::sim::{Action, ActionKind, World};
+use crate::text::link::ms;
+use std::rc::Rc;
+
+/// The available speeds, as (label, virtual microseconds per real millisecond).
+pub const SPEEDS: [(&str, u64); 12] = [
+    ("1/1000", 1),
+    ("1/500", 2),
+    ("1/200", 5),
+    ("1/100", 10),
+    ("1/50", 20),
+    ("1/20", 50),
+    ("1/10", 100),
+    ("1/5", 200),
+    ("1/2", 500),
+    ("1×", 1_000),
+    ("10×", 10_000),
+    ("100×", 100_000),
+];
+
+/// The index in [`SPEEDS`] of 1/50, the fixed speed at which the default network can be followed.
+pub const SPEED_DEFAULT: usize = 4;
+
+/// Returns the index in [`SPEEDS`] that is closest to a speed in virtual microseconds per real
+/// millisecond.
+pub fn nearest_speed(speed: u64) -> usize {
+    let ratio = |one: u64| (one.max(1) as f64 / speed.max(1) as f64).ln().abs();
+    let indexes = 0..SPEEDS.len();
+    let nearest = indexes.min_by(|a, b| ratio(SPEEDS[*a].1).total_cmp(&ratio(SPEEDS[*b].1)));
+    nearest.unwrap_or(SPEED_DEFAULT)
+}
+
+/// Returns the time from which a bank that has just started is played: shortly before its first
+/// election timeout.
+pub fn start_time(world: &World) -> Time {
+    let servers = world.nodes().filter_map(|(_, node)| node.server());
+    let timers = servers.filter_map(|server| server.raft().election_timer());
+    let first = timers.map(|timer| timer.deadline).min().unwrap_or(Time::ZERO);
+    Time::ZERO + (first.since(Time::ZERO) - world.config().network.delay_max.times(2))
+}
+
+/// The view model of the timeline bar.
+#[derive(Clone, Debug, PartialEq)]
+pub struct TimelineBar {
+    /// The moment that is shown, without its unit: `2.418`.
+    pub now: String,
+    /// `s`, `min` or `h`.
+    pub unit: &'static str,
+    /// Whether that moment is before the end of the branch.
+    pub is_past: bool,
+    /// The track.
+    pub film: Track,
+    pub branches: Rc<Vec<Tab>>,
+    /// The user's own run and a search's results, once there are any.
+    pub runs: Vec<RunTab>,
+    /// Whether two branches are shown side by side.
+    pub is_pair: bool,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct RunTab {
+    pub tab: SearchTab,
+    pub name: &'static str,
+    pub is_shown: bool,
+}
+
+/// The tab of a branch.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Tab {
+    pub id: BranchId,
+    pub name: Rc<str>,
+    pub is_shown: bool,
+    pub is_live: bool,
+}
+
+/// The overview of a run. Positions are fractions of the track's width, from 0 to 1.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Track {
+    /// The periods in which each server was leader.
+    pub reigns: Vec<LeaderSpan>,
+    pub leaderless: Vec<(f64, f64)>,
+    pub commits: Vec<f64>,
+    /// The refused payments. A block that refuses one has no tick in `commits`.
+    pub refusals: Vec<f64>,
+    /// The periods in which the network was partitioned or a link was cut.
+    pub cuts: Vec<(f64, f64)>,
+    pub signs: Vec<(f64, TrackMarker)>,
+    /// Numbered actions, in order.
+    pub pins: Vec<(f64, usize)>,
+    /// The position of the moment that is shown.
+    pub head: f64,
+    pub end: f64,
+    /// The times at the track's left and right edges.
+    pub begin: Time,
+    pub scale: Time,
+    /// The current time, described for screen readers.
+    pub says: String,
+    /// Whether the run began with servers that restarted from their disks.
+    pub is_restart: bool,
+}
+
+/// A segment of a server's time as leader. Simultaneous leaders get a row each.
+#[derive(Clone, Debug, PartialEq)]
+pub struct LeaderSpan {
+    pub from: f64,
+    pub until: f64,
+    pub term: u64,
+    /// The label, such as `S2 leads`. Only a segment that has the full height gets one.
+    pub name: Option<String>,
+    pub row: usize,
+    pub rows: usize,
+}
+
+impl LeaderSpan {
+    /// Creates a full-height span, before rows are assigned.
+    pub fn whole(from: f64, until: f64, term: u64, name: String) -> Self {
+        Self { from, until, term, name: Some(name), row: 0, rows: 1 }
+    }
+}
+
+/// Text on the track. It is omitted where it does not fit.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Label {
+    Time {
+        at: f64,
+        text: String,
+    },
+    /// The label of a period without a leader.
+    Outage {
+        from: f64,
+        until: f64,
+        text: String,
+    },
+}
+
+/// A symbol on the track.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TrackMarker {
+    Crash,
+    /// An invariant was violated, or a lie was proved.
+    BrokenPromise,
+    /// This branch forked from another here, or another forked from it.
+    Fork,
+}
+
+impl Track {
+    /// Returns the time at a position, or `None` at or past the end of the run.
+    pub fn time_at(&self, position: f64) -> Option<Time> {
+        let after = self.scale.since(self.begin).0 as f64 * position.max(0.0);
+        (position < self.end).then(|| self.begin + Span(after as u64))
+    }
+
+    /// Returns the positions of a time range's ends, clamped to the track.
+    pub fn stretch(&self, window: &Window) -> (f64, f64) {
+        (self.place(window.from), self.place(window.to))
+    }
+
+    pub fn place(&self, at: Time) -> f64 {
+        let whole = self.scale.since(self.begin).0.max(1) as f64;
+        (at.since(self.begin).0 as f64 / whole).min(1.0)
+    }
+
+    /// Lays out the pins for a width in pixels. Overlapping pins are merged, such as `2–4`.
+    pub fn pin_labels(&self, width: f64) -> Vec<Pin> {
+        let mut pins: Vec<Pin> = Vec::new();
+        for (position, number) in &self.pins {
+            let mut pin = Pin { x: position * width, first: *number, last: *number };
+            while let Some(before) =
+                pins.pop_if(|before| pin.x - before.x < (before.width() + pin.width()) / 2.0)
+            {
+                pin = Pin { x: (before.x + pin.x) / 2.0, first: before.first, ..pin };
+            }
+            pins.push(pin);
+        }
+        pins
+    }
+}
+
+/// A badge on the track, with the numbers of one or more actions.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Pin {
+    /// The centre, in pixels.
+    pub x: f64,
+    first: usize,
+    last: usize,
+}
+
+impl Pin {
+    pub fn text(&self) -> String {
+        let Self { first, last, .. } = self;
+        if first == last { first.to_string() } else { format!("{first}–{last}") }
+    }
+
+    pub fn width(&self) -> f64 {
+        (8.0 * self.text().chars().count() as f64 + 8.0).max(22.0)
+    }
+}
+
+/// Names a branch after the action that created it: `S2 crashes at 1.2 s`.
+pub fn branch_name(action: &Action, at: Time) -> String {
+    let tenths = at.0 / 100_000;
+    format!("{} at {}.{} s", action_name(action), tenths / 10, tenths % 10)
+}
+
+/// Describes an action as a short sentence without a full stop.
+pub fn action_name(action: &Action) -> String {
+    match action.kind() {
+        ActionKind::Crash { server } => format!("{server} crashes"),
+        ActionKind::Restart { server } => format!("{server} restarts"),
+        ActionKind::Isolate { server } => format!("{server} is cut off"),
+        ActionKind::Partition { .. } => "The network is partitioned".to_owned(),
+        ActionKind::Heal | ActionKind::Unite => "The network heals".to_owned(),
+        ActionKind::Cut { from, to } => format!("{from} to {to} is cut"),
+        ActionKind::Mend { from, to } => format!("{from} to {to} is restored"),
+        ActionKind::Submit { client, operation: Operation::Transfer { .. }, .. } => {
+            format!("{client} pays")
+        }
+        ActionKind::Submit { client, .. } => format!("{client} checks the balance"),
+        ActionKind::Load { .. } => "The load changes".to_owned(),
+        ActionKind::Chaos { .. } => "Random faults change".to_owned(),
+        ActionKind::Network { .. } => "The network changes".to_owned(),
+        ActionKind::Link { from, to, .. } => format!("{from} to {to} changes"),
+        ActionKind::Tamper { .. } => "A block is altered".to_owned(),
+        ActionKind::Pause { server } => format!("{server} pauses"),
+        ActionKind::Resume { server } => format!("{server} resumes"),
+        ActionKind::Clock { server, .. } => format!("{server}’s clock changes"),
+        ActionKind::Members { .. } => "The members change".to_owned(),
+        ActionKind::TransferLeadership { to } => format!("{to} is asked to lead"),
+        ActionKind::Stop { server } => format!("{server} shuts down"),
+        ActionKind::Snapshot { server } => format!("{server} takes a snapshot"),
+        ActionKind::Drop { .. } => "A message is lost".to_owned(),
+        ActionKind::Delay { .. } => "A message is late".to_owned(),
+        ActionKind::Duplicate { .. } => "A message comes twice".to_owned(),
+        ActionKind::Nudge { server } => format!("{server} times out"),
+        ActionKind::Repair { server } | ActionKind::RepairStep { server, .. } => {
+            format!("{server} is repaired")
+        }
+        ActionKind::CancelRepair { server } => format!("{server}’s repair is cancelled"),
+        ActionKind::DiskSync { server, sync } => {
+            format!("{server}’s disk syncs in {} ms", ms(sync))
+        }
+        ActionKind::Edit { server, .. } => format!("{server}’s disk is edited"),
+        ActionKind::FillDisk { server } => format!("{server}’s disk is full"),
+        ActionKind::Lie { server, trick: Some(_) } => format!("{server} lies"),
+        ActionKind::Lie { server, trick: None } => format!("{server} stops lying"),
+        _ => action.to_string(),
+    }
+}

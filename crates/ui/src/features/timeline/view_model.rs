@@ -1,0 +1,233 @@
+//! Builds the timeline's view model from the branches of a run.
+
+use super::{LeaderSpan, Tab, TimelineBar, Track, TrackMarker};
+use crate::base::{Time, shared_sort};
+use crate::model::workspace::requests::refusal_times;
+use crate::sim::history::{self, Branch, Branches, MarkKind, Stretch};
+use crate::text::time::{format_time, format_time_and_unit};
+use std::rc::Rc;
+
+/// The margin at the track's right end while the present is shown, as a fraction of the run.
+const END_MARGIN: f64 = 0.07;
+
+/// The minimum distance between two commit ticks, as a fraction of the width.
+const TICK_GAP_MIN: f64 = 0.004;
+
+/// The minimum distance between two symbols for refusals, as a fraction of the width.
+const REFUSAL_GAP_MIN: f64 = 0.012;
+
+/// The width of a crash's cross, in pixels.
+const MARKER_WIDTH: f64 = 12.0;
+
+/// The space around a leader's name, in pixels.
+const NAME_MARGIN: f64 = 9.0;
+
+impl TimelineBar {
+    /// Whether the branches have tabs. Two compared branches are named above their diagrams
+    /// instead.
+    pub fn has_tabs(&self) -> bool {
+        !(self.is_pair || self.branches.is_empty() && self.runs.is_empty())
+    }
+
+    /// Removes the marks of violated invariants and proved lies.
+    pub fn hide_violations(&mut self) {
+        self.film.signs.retain(|(_, marker)| *marker != TrackMarker::BrokenPromise);
+    }
+
+    /// Builds the timeline of the viewed branch. During a seek it already shows the target time.
+    pub fn of(branches: &Branches, seek_target: Option<Time>) -> Self {
+        let (viewed, shown) = (branches.viewed(), branches.shown());
+        let end = viewed.history().tip().world().now();
+        let now = seek_target.unwrap_or(shown.world().now()).min(end);
+        let is_past = viewed.looks_back() || seek_target.is_some();
+        let (text, unit) = format_time_and_unit(now);
+        Self {
+            now: text,
+            unit,
+            is_past,
+            film: Track::of(branches, now, is_past),
+            branches: Rc::new(tabs(branches)),
+            runs: Vec::new(),
+            is_pair: branches.compared().is_some(),
+        }
+    }
+}
+
+fn tabs(branches: &Branches) -> Vec<Tab> {
+    if branches.iter().len() == 1 {
+        return Vec::new();
+    }
+    let tab = |branch: &Branch| Tab {
+        id: branch.id(),
+        name: branch.name().into(),
+        is_shown: branch.id() == branches.viewed().id(),
+        is_live: branch.id() == branches.live().id(),
+    };
+    branches.iter().map(tab).collect()
+}
+
+impl Track {
+    /// Returns the time at the track's right edge, for a run that ends at `end`.
+    pub fn scale(end: Time, is_past: bool) -> Time {
+        let room = if is_past { 1.0 } else { 1.0 + END_MARGIN };
+        Time(((end.0 as f64 * room) as u64).max(1))
+    }
+
+    fn of(branches: &Branches, now: Time, is_past: bool) -> Self {
+        let viewed = branches.viewed();
+        let run = viewed.history();
+        let end = run.tip().world().now();
+        let scale = Self::scale(end, is_past);
+        let part = |at: Time| at.0 as f64 / scale.0 as f64;
+        let stretch = |span: &Stretch| (part(span.from), part(span.until.unwrap_or(end)));
+        let whole = leader_periods(branches).into_iter().map(|period| {
+            let (from, until) = stretch(&period.span);
+            LeaderSpan::whole(from, until, period.term.0, format!("{} leads", period.leader))
+        });
+        let spans = in_rows(&whole.collect::<Vec<_>>());
+        let mut track = Self {
+            leaderless: gaps(&spans, part(end)),
+            reigns: spans,
+            cuts: run.leader_spans().cuts().map(stretch).collect(),
+            head: part(now),
+            end: part(end),
+            scale,
+            says: match is_past {
+                true => format!("{} of {}", format_time(now), format_time(end)),
+                false => format!("{}, now", format_time(now)),
+            },
+            is_restart: !run.tip().initial_disks().is_empty(),
+            ..Self::default()
+        };
+        let refusals = refusal_times(run);
+        track.refusals = refusals.iter().map(|at| part(*at)).collect();
+        track.refusals.dedup_by(|at, last| *at - *last < REFUSAL_GAP_MIN);
+        for mark in run.marks().iter() {
+            let at = part(mark.at);
+            match mark.kind {
+                MarkKind::Committed(..) if refusals.binary_search(&mark.at).is_ok() => {}
+                // Blocks recovered from disk were committed before the run began.
+                MarkKind::Committed(..) if mark.at == Time::ZERO => {}
+                MarkKind::Committed(..) => {
+                    if track.commits.last().is_none_or(|last| at - last >= TICK_GAP_MIN) {
+                        track.commits.push(at);
+                    }
+                }
+                MarkKind::Crashed(..) => track.signs.push((at, TrackMarker::Crash)),
+                MarkKind::Violated(..) | MarkKind::Convicted(..) => {
+                    track.signs.push((at, TrackMarker::BrokenPromise))
+                }
+                MarkKind::Elected(..) | MarkKind::Recovered(..) | MarkKind::Network(..) => {}
+            }
+        }
+        track.signs.extend(forks(branches, viewed).map(|at| (part(at), TrackMarker::Fork)));
+        track
+    }
+
+    /// Returns the left edge of a leader's name, which is `length` pixels long, on a track that is
+    /// `width` pixels wide. It takes the first stretch of the bar that no marker or pin covers.
+    pub fn name_position(&self, span: &LeaderSpan, length: f64, width: f64) -> Option<f64> {
+        let (from, until) = (span.from * width, span.until * width);
+        let on_bar = self.signs.iter().filter(|(_, it)| *it != TrackMarker::BrokenPromise);
+        let markers = on_bar.map(|(at, _)| (at * width, MARKER_WIDTH));
+        let pins = self.pin_labels(width).into_iter().map(|pin| (pin.x, pin.width()));
+        let covered = markers.chain(pins).map(|(x, wide)| (x - wide / 2.0, x + wide / 2.0));
+        let covered: Vec<_> =
+            covered.filter(|(left, right)| *right > from && *left < until).collect();
+        let is_free = |x: &f64| {
+            x + length + NAME_MARGIN < until
+                && covered.iter().all(|(left, right)| right < x || *left > x + length)
+        };
+        let edges = covered.iter().map(|(_, right)| *right).chain([from]);
+        edges.map(|edge| edge + NAME_MARGIN).filter(is_free).reduce(f64::min)
+    }
+
+    /// Whether the word "restart", `length` pixels long, is shown below the start of the track. It
+    /// gives way to the playhead, ticks and partitions.
+    pub fn shows_restart(&self, length: f64, width: f64) -> bool {
+        let cuts = self.cuts.iter().map(|(from, _)| from);
+        let mut marks = self.commits.iter().chain(cuts).chain([&self.head]);
+        self.is_restart && marks.all(|at| at * width > length)
+    }
+}
+
+/// Returns the times at which the viewed branch forked from its parent, or a child forked from it.
+fn forks<'a>(branches: &'a Branches, viewed: &'a Branch) -> impl Iterator<Item = Time> + 'a {
+    let children = branches.iter().filter_map(|branch| branch.fork());
+    let children = children.filter(|fork| fork.parent == viewed.id()).map(|fork| fork.at);
+    children.chain(viewed.fork().map(|fork| fork.at))
+}
+
+/// Returns the leader periods of the viewed and the compared branch, sorted by start. A period that
+/// both have appears once, with the later end.
+fn leader_periods(branches: &Branches) -> Vec<history::LeaderSpan> {
+    let mut all: Vec<history::LeaderSpan> =
+        branches.viewed().history().leader_spans().iter().copied().collect();
+    let Some(other) = branches.compared() else { return all };
+    for period in other.history().leader_spans().iter() {
+        let is_same_span = |it: &&mut history::LeaderSpan| {
+            (it.leader, it.term, it.span.from) == (period.leader, period.term, period.span.from)
+        };
+        match all.iter_mut().find(is_same_span) {
+            Some(same) => {
+                let until = same.span.until.zip(period.span.until);
+                same.span.until = until.map(|(one, other)| one.max(other));
+            }
+            None => all.push(*period),
+        }
+    }
+    shared_sort::sort_by_key(&mut all, |period| period.span.from);
+    all
+}
+
+/// Splits leader spans wherever one starts or ends, and gives overlapping segments a row each. The
+/// input must be sorted by start.
+pub fn in_rows(all: &[LeaderSpan]) -> Vec<LeaderSpan> {
+    let mut edges: Vec<f64> = all.iter().flat_map(|span| [span.from, span.until]).collect();
+    shared_sort::sort_by(&mut edges, f64::total_cmp);
+    edges.dedup();
+    let mut parts: Vec<LeaderSpan> = Vec::new();
+    // A sweep: `active` holds the spans that cover the current interval.
+    let (mut active, mut next): (Vec<usize>, usize) = (Vec::new(), 0);
+    for edge in edges.windows(2) {
+        let (from, until) = (edge[0], edge[1]);
+        while next < all.len() && all[next].from <= from {
+            active.push(next);
+            next += 1;
+        }
+        active.retain(|index| all[*index].until > from);
+        let rows = active.len();
+        for (row, index) in active.iter().enumerate() {
+            let LeaderSpan { from: began, term, name, .. } = &all[*index];
+            let is_same = |it: &&mut LeaderSpan| {
+                it.until == from && (it.term, it.row, it.rows) == (*term, row, rows)
+            };
+            let before = parts.iter_mut().rev().take(2 * rows + 2).find(is_same);
+            match before.filter(|_| *began < from) {
+                Some(before) => before.until = until,
+                None => {
+                    // A shared row has no room for a name.
+                    let name = name.clone().filter(|_| rows == 1);
+                    parts.push(LeaderSpan { from, until, term: *term, name, row, rows });
+                }
+            }
+        }
+    }
+    parts
+}
+
+/// Returns the periods up to `end` that no span covers. The spans must be sorted by start.
+pub fn gaps(spans: &[LeaderSpan], end: f64) -> Vec<(f64, f64)> {
+    let mut gaps = Vec::new();
+    let mut covered_to = 0.0;
+    for span in spans {
+        if span.from > covered_to {
+            gaps.push((covered_to, span.from));
+        }
+        covered_to = span.until.max(covered_to);
+    }
+    if end > covered_to {
+        gaps.push((covered_to, end));
+    }
+    gaps
+}

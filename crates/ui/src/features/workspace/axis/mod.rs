@@ -1,0 +1,12 @@
+//! Rendering shared by the views with a time axis: Space-time, History and Charts.
+//!
+//! Each view produces a [`Drawing`](drawing::Drawing), which [`svg`] serializes. One component
+//! displays the result and handles mouse, touch and keyboard input.
+
+#[cfg(target_arch = "wasm32")]
+pub mod component;
+pub mod drawing;
+pub mod style;
+pub mod svg;
+
+pub use crate::model::workspace::axis::*;

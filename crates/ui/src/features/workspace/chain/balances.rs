@@ -1,0 +1,93 @@
+//! The Chain view's table of account balances after a given block.
+
+use crate::bank::Outcome;
+use crate::base::{AccountId, Index, Map};
+use crate::chain::Block;
+use crate::model::queries::logs::Logs;
+use crate::model::queries::most_advanced;
+use crate::model::tamper::{Tampering, execute};
+
+/// Balances after a block: one row for the agreed chain, and one for a disk that is being edited.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Balances {
+    pub height: u64,
+    pub accounts: Vec<AccountId>,
+    pub rows: Vec<Row>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Row {
+    /// The row's heading, such as `On S5's disk`.
+    pub name: String,
+    /// Each balance, and whether it differs from the agreed one.
+    pub balances: Vec<(u64, bool)>,
+    pub total: u64,
+}
+
+/// Computes the balances after block `index`, or after the last committed block. The table is empty
+/// if the block is pruned or no server is up.
+pub fn after(
+    logs: &Logs,
+    index: Option<Index>,
+    committed: Index,
+    edit: Option<&Tampering>,
+) -> Balances {
+    let index = index.unwrap_or(committed);
+    let Some(agreed) = agreed_after(logs, index) else {
+        return Balances { height: index.0, ..Balances::default() };
+    };
+    let name = if index <= committed { "Agreed" } else { "If committed" };
+    let edited = edit.and_then(|edit| {
+        let balances = edited_after(logs, edit, index)?;
+        Some(row(format!("On {}’s disk", edit.server), &balances, &agreed))
+    });
+    Balances {
+        height: index.0,
+        accounts: agreed.keys().copied().collect(),
+        rows: std::iter::once(row(name.to_owned(), &agreed, &agreed)).chain(edited).collect(),
+    }
+}
+
+fn row(name: String, balances: &Map<AccountId, u64>, agreed: &Map<AccountId, u64>) -> Row {
+    let each =
+        balances.iter().map(|(account, amount)| (*amount, agreed.get(account) != Some(amount)));
+    Row { name, balances: each.collect(), total: balances.values().sum() }
+}
+
+/// Starts from a server's applied state, and reverts or applies blocks until it reaches `index`.
+fn agreed_after(logs: &Logs, index: Index) -> Option<Map<AccountId, u64>> {
+    let server = logs.reference.or_else(|| most_advanced(logs.world))?;
+    let applied = server.applied();
+    let mut balances = server.committed_ledger().balances().clone();
+    for later in (index.0 + 1..=applied.0).rev() {
+        apply_payments(&mut balances, &logs.agreed(Index(later))?, true);
+    }
+    for next in applied.0 + 1..=index.0 {
+        apply_payments(&mut balances, &logs.agreed(Index(next))?, false);
+    }
+    Some(balances)
+}
+
+/// Applies a block's successful payments, or reverts them.
+fn apply_payments(balances: &mut Map<AccountId, u64>, block: &Block, revert: bool) {
+    for (payment, _) in block.receipts().filter(|(_, outcome)| *outcome == Outcome::Applied) {
+        let (from, to) = (payment.from(), payment.to);
+        let (less, more) = if revert { (to, from) } else { (from, to) };
+        // With rules switched off, an account may have paid more than it had.
+        for (account, change) in [(less, payment.amount.wrapping_neg()), (more, payment.amount)] {
+            if let Some(balance) = balances.get_mut(&account) {
+                *balance = balance.wrapping_add(change);
+            }
+        }
+    }
+}
+
+/// Computes the balances on the edited disk, or `None` for a block before the edited one.
+fn edited_after(logs: &Logs, edit: &Tampering, index: Index) -> Option<Map<AccountId, u64>> {
+    (index >= edit.height()).then_some(())?;
+    let mut ledger = edit.before.1.clone();
+    let links = edit.links(logs);
+    let blocks = links.iter().map(|(block, _)| block).filter(|block| block.height() <= index);
+    blocks.for_each(|block| execute(&mut ledger, block));
+    Some(ledger.balances().clone())
+}

@@ -1,0 +1,258 @@
+//! The Chain view: the chain that the servers agree on, the balances after any block, and dropped
+//! blocks. An edited, damaged or diverged disk gets an extra row below the agreed chain.
+//!
+//! A block's `height` is its index in the Raft log.
+
+pub mod balances;
+#[cfg(target_arch = "wasm32")]
+pub mod component;
+pub mod dropped;
+pub mod search;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+
+pub use search::Search;
+
+use super::heights::IndexRange;
+use crate::base::{Hash, Index, ServerId};
+use crate::chain::Block;
+use crate::features::chain_strip::card::{BlockCard, CardState};
+use crate::model::command::Command;
+use crate::model::queries::logs::Logs;
+use crate::model::selection::{Selection, UiState};
+use crate::model::tamper::{BlockStatus, Tampering, copy};
+use crate::sim::history::Branches;
+use crate::sim::{Down, Simulation};
+use crate::trace::StopReason;
+use crate::view::ClusterView;
+use crate::why::Question;
+use balances::Balances;
+use dropped::Branch;
+
+/// View model of the Chain view.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Chain {
+    /// The range of visible indexes.
+    pub heights: IndexRange,
+    /// The agreed chain, followed by any disk that is edited, damaged or differs at the selected
+    /// block.
+    pub rows: Vec<Row>,
+    pub balances: Balances,
+    pub dropped: Vec<Branch>,
+    /// The result of the last search, such as `1 of 3`.
+    pub answer: String,
+    /// The number of cards that fit into a row.
+    pub columns: u64,
+}
+
+/// The visible part of one chain.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Row {
+    /// The row's heading, such as `On S5's disk`.
+    pub name: String,
+    /// A remark after the heading, such as `edited, not written yet`.
+    pub note: &'static str,
+    pub blocks: Vec<ChainBlock>,
+}
+
+/// A block as the view draws it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ChainBlock {
+    pub height: u64,
+    pub term: u64,
+    pub hash: Hash,
+    pub payments: usize,
+    /// A server that still stores the block, if any.
+    pub holder: Option<ServerId>,
+    /// `p` if not known to be committed, `wrong` if an edit invalidated its hash,
+    /// `loose` if its parent hash does not match, and otherwise empty.
+    pub state: &'static str,
+    /// A remark on the block, such as `mined again`. Usually empty.
+    pub note: String,
+    pub is_selected: bool,
+    pub card: BlockCard,
+}
+
+/// The selected block, as a server and an index in its log.
+type Selected = Option<(ServerId, Index)>;
+
+/// Builds the view model for the displayed moment.
+pub fn chain(branches: &Branches, watch: &UiState) -> Chain {
+    let pane = watch.dock.chain;
+    let logs = Logs::with_commits(branches.shown());
+    let selected = match watch.look.selection {
+        Some(Selection::Block(server, index)) => Some((server, index)),
+        _ => None,
+    };
+    let (lowest, newest) = index_range(branches.shown(), &logs);
+    // A selected block is shown even if the agreed chain ends before it.
+    let held = selected.filter(|(id, index)| logs.get(*id).is_some_and(|log| *index <= log.last));
+    let newest = newest.max(held.map_or(0, |(_, index)| index.0));
+    let index = selected.map(|(_, index)| index.0).filter(|index| *index <= newest);
+    let heights = pane.position.heights((lowest, newest), columns(pane.size.0), index);
+    let view = branches.shown().view(|_| heights.first.saturating_sub(1)..=heights.last);
+    let edit = watch.tampering.as_deref();
+    let edited = edit.and_then(|edit| edited_row(&view, &logs, edit, &heights, selected));
+    let edit = edit.filter(|_| edited.is_some());
+    let differs = selected.filter(|_| edit.is_none());
+    let differs = differs.and_then(|selected| differing_row(&view, &logs, &heights, selected));
+    let excluded =
+        edit.map(|edit| edit.server).or(selected.filter(|_| differs.is_some()).map(|it| it.0));
+    // While a block is being edited, highlight it in the edited row only.
+    let agreed = selected.filter(|(server, _)| edit.is_none_or(|edit| edit.server != *server));
+    let on_disk = edited.or_else(|| damaged_row(&view, &logs, &heights));
+    Chain {
+        balances: balances::after(&logs, index.map(Index), view.commit_index(), edit),
+        rows: [Some(agreed_row(&view, &logs, &heights, agreed)), on_disk, differs]
+            .into_iter()
+            .flatten()
+            .collect(),
+        dropped: dropped::branches(branches, &logs, excluded, selected),
+        answer: watch.dock.search.answer.clone(),
+        heights,
+        columns: columns(pane.size.0),
+    }
+}
+
+/// Returns the lowest index that is still stored, and the leader's last index. Without a leader,
+/// the second is the commit index.
+fn index_range(simulation: &Simulation, logs: &Logs) -> (u64, u64) {
+    let newest = logs
+        .reference
+        .map_or_else(|| simulation.view(|_| 0..=0).commit_index(), |it| it.raft().last_index());
+    (logs.lowest().0.max(1), newest.0)
+}
+
+/// Finds a server that stores this block, preferring `wanted` and then the leader.
+fn holder(logs: &Logs, block: &Block, wanted: Option<ServerId>) -> Option<ServerId> {
+    let has = |id: &ServerId| {
+        let log = logs.get(*id);
+        log.is_some_and(|log| logs.at(log, block.height()).block().as_ref() == Some(block))
+    };
+    let leader = logs.reference.map(|server| server.id());
+    wanted.into_iter().chain(leader).chain(logs.all.iter().map(|log| log.id)).find(has)
+}
+
+fn agreed_row(view: &ClusterView, logs: &Logs, heights: &IndexRange, selected: Selected) -> Row {
+    let blocks = heights.iter().filter_map(|index| {
+        let block = logs.agreed(Index(index))?;
+        let wanted = selected.filter(|(_, at)| at.0 == index).map(|(server, _)| server);
+        let holder = holder(logs, &block, wanted);
+        let is_selected = wanted.is_some() && holder == wanted;
+        Some(ChainBlock::new(&block, BlockCard::in_cluster(&block, view), holder, is_selected))
+    });
+    let blocks: Vec<ChainBlock> = blocks.collect();
+    let has_uncommitted = blocks.iter().any(|block| block.state == "p");
+    let note = if has_uncommitted { "and the leader’s uncommitted blocks" } else { "" };
+    Row { name: "The agreed chain".to_owned(), note, blocks }
+}
+
+/// Builds a row for the selected block's server, if that block is not in the agreed chain.
+fn differing_row(
+    view: &ClusterView,
+    logs: &Logs,
+    heights: &IndexRange,
+    (server, index): (ServerId, Index),
+) -> Option<Row> {
+    let (own, agreed) = (logs.at(logs.get(server)?, index).block()?, logs.agreed(index));
+    let note = if agreed.is_some() { "differs from the agreed chain" } else { "not committed" };
+    let blocks = copy::read(logs, server, None, heights.first..=heights.last);
+    (agreed != Some(own)).then(|| disk_row(view, server, blocks, note, Some((server, index))))
+}
+
+/// Builds a row for the disk that the user is tampering with, while it differs from the real one.
+fn edited_row(
+    view: &ClusterView,
+    logs: &Logs,
+    edit: &Tampering,
+    heights: &IndexRange,
+    selected: Selected,
+) -> Option<Row> {
+    edit.links(logs).first()?;
+    let blocks = copy::read(logs, edit.server, Some(edit), heights.first..=heights.last);
+    let note = if edit.is_written() { "edited" } else { "edited, not written yet" };
+    Some(disk_row(view, edit.server, blocks, note, selected))
+}
+
+/// Builds a row for the first server that refuses to start because its disk fails verification.
+fn damaged_row(view: &ClusterView, logs: &Logs, heights: &IndexRange) -> Option<Row> {
+    let mut nodes = logs.world.nodes();
+    let (server, _) = nodes
+        .find(|(_, node)| matches!(node.down(), Some(Down::Stopped(StopReason::Unreadable(_)))))?;
+    let blocks = copy::read(logs, server, None, heights.first..=heights.last);
+    Some(disk_row(view, server, blocks, "refused at restart", None))
+}
+
+fn disk_row(
+    view: &ClusterView,
+    server: ServerId,
+    blocks: Vec<(Block, BlockStatus)>,
+    note: &'static str,
+    selected: Selected,
+) -> Row {
+    let blocks = blocks.into_iter().map(|(block, status)| {
+        let is_selected = selected == Some((server, block.height()));
+        ChainBlock::new(&block, BlockCard::in_copy(&block, status, view), Some(server), is_selected)
+    });
+    Row { name: format!("On {server}’s disk"), note, blocks: blocks.collect() }
+}
+
+impl ChainBlock {
+    fn new(block: &Block, card: BlockCard, holder: Option<ServerId>, is_selected: bool) -> Self {
+        let (state, note) = match card.state {
+            CardState::Committed => ("", ""),
+            CardState::Mining(_)
+            | CardState::Pending
+            | CardState::Overwritten
+            | CardState::Lost => ("p", ""),
+            CardState::MinedAgain => ("", "mined again"),
+            CardState::Tampered => ("wrong", "tampered"),
+            CardState::Unlinked => ("loose", "parent does not match"),
+        };
+        Self {
+            height: block.height().0,
+            term: block.term().0,
+            hash: block.hash(),
+            payments: block.body().transactions.len(),
+            holder,
+            state,
+            note: note.to_owned(),
+            is_selected,
+            card: BlockCard { holder, is_selected, ..card },
+        }
+    }
+
+    /// Returns the command that selects this block, or explains it if no server stores it any more.
+    pub fn select(&self) -> Command {
+        match self.holder {
+            Some(server) => Command::Select(Some(Selection::Block(server, Index(self.height)))),
+            None => Command::Why(Some(Question::Hash(self.hash.to_string()[..16].to_owned()))),
+        }
+    }
+}
+
+impl Row {
+    /// Returns the command that moves the selection for an arrow key, Home or End.
+    pub fn after_key(&self, key: &str, heights: &IndexRange) -> Option<Command> {
+        let selected = self.blocks.iter().find(|block| block.is_selected);
+        let from = selected.or(self.blocks.last())?;
+        let index = match key {
+            "ArrowLeft" => from.height.saturating_sub(1).max(heights.lowest),
+            "ArrowRight" => (from.height + 1).min(heights.newest),
+            "Home" => heights.lowest,
+            "End" => heights.newest,
+            _ => return None,
+        };
+        let index = if selected.is_none() { from.height } else { index };
+        Some(ChainBlock { height: index, ..from.clone() }.select())
+    }
+}
+
+/// The least width of a card, and the gap between cards, in CSS pixels.
+const CARD: u64 = 192;
+const GAP: u64 = 20;
+
+/// Returns how many blocks fit into a pane of this width.
+pub fn columns(width: u32) -> u64 {
+    ((u64::from(width) + GAP) / (CARD + GAP)).max(1)
+}

@@ -1,0 +1,219 @@
+//! The Charts view: latency, throughput, messages, mining time and disk usage on a shared time
+//! axis.
+
+mod draw;
+mod pending;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+
+use crate::base::{Span, Time};
+use crate::features::workspace::axis::{Axis, TimeBounds, Window, source};
+use crate::features::workspace::faults::Faults;
+use crate::model::selection::{Selection, UiState};
+use crate::model::workspace::requests;
+use crate::sim::Simulation;
+use crate::sim::history::Branches;
+use crate::sim::metrics::Bucket;
+use pending::Levels;
+
+/// View model of the Charts view.
+#[derive(Clone, Debug, Default)]
+pub struct Charts {
+    pub axis: Axis,
+    pub charts: Vec<Chart>,
+    pub faults: Faults,
+    pub selected: Option<Time>,
+}
+
+/// One metric over time.
+#[derive(Clone, Debug, Default)]
+pub struct Chart {
+    pub title: &'static str,
+    /// The subtitle, such as `payments per second`.
+    pub about: &'static str,
+    /// Suffix of the values, such as ` ms`.
+    pub unit: &'static str,
+    pub points: Vec<Point>,
+    /// Whether a point is its interval's highest value, and so only a bound for a moment in it.
+    is_peak: bool,
+    /// The exact values, as far as they are known.
+    levels: Levels,
+    /// The displayed moment and its exact value, for a metric that has a value at every moment.
+    shown: Option<(Time, f64)>,
+    /// The intervals in which requests were refused, each with their number.
+    refusals: Vec<Point>,
+}
+
+/// The measurement for one time interval. `value` is `None` if there was nothing to measure.
+#[derive(Clone, Copy, Debug)]
+pub struct Point {
+    pub from: Time,
+    pub to: Time,
+    pub value: Option<f64>,
+}
+
+impl Charts {
+    /// Counts the refusals in the visible time range.
+    pub fn refused(&self) -> u64 {
+        self.count_refusals(|_| true)
+    }
+
+    /// Counts the refusals in the interval that contains `time`.
+    pub fn refused_near(&self, time: Time) -> u64 {
+        let is_end = time == self.axis.horizon.end;
+        self.count_refusals(|it| it.from <= time && (time < it.to || is_end && time == it.to))
+    }
+
+    fn count_refusals(&self, counts: impl Fn(&Point) -> bool) -> u64 {
+        let all = self.charts.iter().flat_map(|chart| &chart.refusals);
+        all.filter(|it| counts(it)).filter_map(|it| it.value).sum::<f64>() as u64
+    }
+}
+
+impl Chart {
+    /// Returns the exact value at `time` if it is known, and else that of the interval around it.
+    pub fn at(&self, time: Time) -> Option<f64> {
+        self.exactly_at(time).or_else(|| {
+            let next = self.points.partition_point(|point| point.from <= time);
+            self.points.get(next.checked_sub(1)?).filter(|point| time <= point.to)?.value
+        })
+    }
+
+    fn exactly_at(&self, time: Time) -> Option<f64> {
+        let shown = self.shown.filter(|(at, _)| *at == time);
+        shown.map(|(_, value)| value).or_else(|| self.levels.at(time))
+    }
+
+    /// Formats the value at `time` with its unit, or a dash if there is none.
+    pub fn words_at(&self, time: Time) -> String {
+        let Some(value) = self.at(time) else { return "–".to_owned() };
+        let is_bound = self.is_peak && value > 0.0 && self.exactly_at(time).is_none();
+        format!("{}{}{}", if is_bound { "≤ " } else { "" }, value.round(), self.unit)
+    }
+
+    /// Formats the value at `time` as a phrase, such as `18 payments per second`.
+    pub fn fact_at(&self, time: Time) -> String {
+        match self.at(time) {
+            None => "no data".to_owned(),
+            // These titles already say what is measured.
+            Some(_) if matches!(self.title, "Median latency" | "Largest disk") => {
+                self.words_at(time)
+            }
+            Some(_) => format!("{} {}", self.words_at(time), self.about),
+        }
+    }
+}
+
+/// Shortest interval of a point. Rates over shorter intervals are too noisy.
+const STEP_MIN: Span = Span::ms(400);
+
+const POINTS_MAX: u64 = 128;
+
+/// Shortest visible time range, so that a chart always has several points.
+const WINDOW_MIN: Span = Span::secs(4);
+
+/// Builds the charts for the visible time range.
+pub fn charts(branches: &Branches, watch: &UiState) -> Charts {
+    let run = branches.viewed().history().tip();
+    let horizon = TimeBounds { end: run.world().now(), ..TimeBounds::of_run(branches) };
+    let mut axis = Axis::new(watch.dock.axis, horizon, None);
+    if axis.window.span() < WINDOW_MIN && !axis.is_whole() {
+        let from = Time(axis.window.to.0.saturating_sub(WINDOW_MIN.0));
+        axis.window = Window { from, to: from + WINDOW_MIN };
+    }
+    let steps = steps(run, &axis.window);
+    let world = branches.shown().world();
+    let chart = |title, about, unit, read: &dyn Fn(&Step) -> Option<f64>| {
+        let points = steps.iter().map(|it| Point { from: it.from, to: it.to, value: read(it) });
+        Chart { title, about, unit, points: points.collect(), ..Chart::default() }
+    };
+    let refusals = steps.iter().filter(|it| it.bucket.refused > 0);
+    let refusals = refusals.map(|it| Point {
+        from: it.from,
+        to: it.to,
+        value: Some(it.bucket.refused.into()),
+    });
+    let largest_disk = world.nodes().map(|(_, node)| node.disk().used()).max();
+    let charts = vec![
+        chart("Median latency", "of payments", " ms", &|it| {
+            it.bucket.latency.percentile(50).map(Span::as_ms)
+        }),
+        Chart {
+            refusals: refusals.collect(),
+            ..chart("Committed", "payments per second", "", &|it| it.rate(it.bucket.committed))
+        },
+        Chart {
+            is_peak: true,
+            levels: Levels::of_pending(source(branches), axis.window.from),
+            shown: Some((world.now(), requests::pending(world) as f64)),
+            ..chart("Waiting", "pending requests", "", &|it| Some(f64::from(it.bucket.waiting)))
+        },
+        chart("Messages", "per second", "", &|it| it.rate(it.bucket.sent.iter().sum())),
+        chart("Mining", "per block", " ms", &|it| {
+            let mined = it.bucket.mined;
+            (mined > 0).then(|| it.bucket.mining.as_ms() / f64::from(mined))
+        }),
+        Chart {
+            shown: largest_disk.map(|characters| (world.now(), kilobytes(characters as f64))),
+            ..chart("Largest disk", "of any server", " KB", &|it| {
+                it.bucket.disk.iter().max().map(|characters| kilobytes(f64::from(*characters)))
+            })
+        },
+    ];
+    let selected = match watch.look.selection {
+        Some(Selection::Moment(time)) => Some(time),
+        _ => None,
+    };
+    Charts { charts, faults: Faults::of(branches, &axis.window), selected, axis }
+}
+
+/// Converts characters to kilobytes. Browsers count two bytes per character against their quota.
+fn kilobytes(characters: f64) -> f64 {
+    characters * 2.0 / 1000.0
+}
+
+/// The merged metrics behind one chart point.
+struct Step {
+    bucket: Bucket,
+    from: Time,
+    to: Time,
+}
+
+impl Step {
+    fn rate(&self, count: u32) -> Option<f64> {
+        let duration = self.to.since(self.from).0;
+        (duration > 0).then(|| f64::from(count) * 1e6 / duration as f64)
+    }
+}
+
+/// Merges the metrics' buckets into one step per chart point in the window.
+fn steps(run: &Simulation, window: &Window) -> Vec<Step> {
+    let (metrics, end) = (run.metrics(), run.world().now());
+    // The metrics end with the last event, and nothing has changed since.
+    let mut idle = metrics.buckets().last().map(Bucket::following).unwrap_or_default();
+    idle.waiting = u32::try_from(requests::pending(run.world())).unwrap_or(u32::MAX);
+    let mut duration = metrics.width();
+    while duration < STEP_MIN || window.span().0 / duration.0 >= POINTS_MAX {
+        duration = duration.times(2);
+    }
+    let each = (duration.0 / metrics.width().0) as usize;
+    let (first, last) = (window.from.0 / duration.0, window.to.min(end).0.div_ceil(duration.0));
+    let mut buckets = metrics.buckets().skip(first as usize * each);
+    let mut steps: Vec<Step> = Vec::new();
+    for index in first..last {
+        let mut bucket = buckets.next().unwrap_or(&idle).clone();
+        buckets.by_ref().take(each - 1).for_each(|later| bucket.add(later));
+        let from = Time(index * duration.0);
+        let to = (from + duration).min(end);
+        match steps.last_mut() {
+            // A step that has only just begun is too short for a rate, so merge it into the last
+            // one.
+            Some(last) if to.since(from).0 * 2 < duration.0 => {
+                last.bucket.add(&bucket);
+                last.to = to;
+            }
+            _ => steps.push(Step { bucket, from, to }),
+        }
+    }
+    steps
+}

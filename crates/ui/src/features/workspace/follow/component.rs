@@ -1,0 +1,127 @@
+//! Renders the Follow view: the list of requests, and the waterfall chart of the followed one.
+
+use super::{Bar, Follow, FollowState, RequestItem, Row, Waterfall};
+use crate::bank::Operation;
+use crate::features::workspace::WorkspaceCommand;
+use crate::features::workspace::component::request::summary;
+use crate::model::command::Command;
+use crate::model::queries::term_tint;
+use crate::model::selection::Selection;
+use crate::text::decimal::{Decimal, hundredths};
+use crate::widgets::entry::{EntryState, entry};
+use crate::widgets::press::press;
+use yew::prelude::*;
+
+/// CSS class and label of each kind of bar in the legend.
+const LEGEND: [(&str, &str); 5] = [
+    ("sent", "block in flight"),
+    ("disk", "on disk"),
+    ("stored", "acknowledgement"),
+    ("waiting", "waiting"),
+    ("mining", "mining"),
+];
+
+pub fn follow_view(model: &Follow, send: &Callback<Command>) -> Html {
+    let Some(chart) = &model.way else {
+        return html! { <p class="nothing">{ "No requests yet." }</p> };
+    };
+    let state = model.state;
+    let state_of_block =
+        if chart.committed.is_some() { EntryState::Committed } else { EntryState::Unknown };
+    let toggle = |label: &'static str, is_on: bool, next: FollowState| {
+        let onclick = press(send, Command::Dock(WorkspaceCommand::Follow(next)));
+        html! { <button type="button" aria-pressed={is_on.to_string()} {onclick}>{ label }</button> }
+    };
+    html! {
+        <div class={classes!("follow", term_tint(chart.term), format!("of-{}", chart.summary.status.word()))}>
+            <div class="view-filter" role="toolbar" aria-label="Follow">
+                { summary(&chart.summary) }
+                if chart.is_refused_at_once {
+                    <em>{ "refused at once, without a block" }</em>
+                }
+                if let Some(index) = chart.index {
+                    <em>{ entry(index, chart.term, state_of_block) }{ "its block" }</em>
+                }
+                <>{ for LEGEND.iter().filter(|_| !chart.is_refused_at_once).map(|(kind, label)| html! { <em><i class={classes!("bar", *kind)}></i>{ *label }</em> }) }</>
+                <span></span>
+                { toggle("Zoom to replication", state.is_zoomed, FollowState { is_zoomed: !state.is_zoomed, ..state }) }
+                { toggle("Follow the longest wait", state.request.is_none(), FollowState { request: None, ..state }) }
+            </div>
+            <ul class="requests" aria-label="Requests">{ for model.requests.iter().map(|item| request(item, send)) }</ul>
+            { waterfall(chart, send) }
+        </div>
+    }
+}
+
+fn request(item: &RequestItem, send: &Callback<Command>) -> Html {
+    let onclick = press(send, Command::Select(Some(Selection::Request(item.id))));
+    let name = format!("{} {} {}", item.id.client, item.what, item.took);
+    let status = item.summary.status;
+    html! {
+        <li key={item.id.to_string()}>
+            <button type="button" class={item.waits.then_some("waits")} aria-pressed={item.is_followed.to_string()}
+                aria-label={name} {onclick}>
+                { status.glyph().view() }<b>{ item.id.client.to_string() }</b>
+                <span>
+                    if let (true, Operation::Transfer { to, amount }) = (status.is_refused(), item.summary.operation) {
+                        <s>{ amount }</s>{ format!(" to {to}") }
+                    } else {
+                        { &item.what }
+                    }
+                </span>
+                <em>{ &item.took }</em>
+                if status.is_refused() {
+                    <small>{ status.label() }</small>
+                }
+            </button>
+        </li>
+    }
+}
+
+fn waterfall(chart: &Waterfall, send: &Callback<Command>) -> Html {
+    let left = |at: f64| format!("left:{}%", percent(at));
+    html! {
+        <div class="waterfall">
+            <div class="axis" aria-hidden="true">
+                { for chart.ticks.iter().map(|(at, label)| html! { <span ~style={left(*at)}>{ label }</span> }) }
+                if let Some((at, by)) = &chart.committed {
+                    <strong class={classes!((*at > 0.7).then_some("end"), chart.is_refused_in_block.then_some("refusal"))} ~style={left(*at)}>{ by }</strong>
+                }
+                if let Some(at) = chart.now {
+                    <i ~style={left(at)}></i>
+                }
+            </div>
+            <ol aria-label={chart.title.clone()}>{ for chart.rows.iter().map(|it| row(it, send)) }</ol>
+        </div>
+    }
+}
+
+fn row(row: &Row, send: &Callback<Command>) -> Html {
+    let ends = row.bars.iter().map(|bar| bar.to).fold(0.0, f64::max);
+    let waits = row.bars.iter().any(|bar| bar.kind == "waiting");
+    html! {
+        <li>
+            if let Some(event) = row.event {
+                <button type="button" title="Go to the moment it begins" onclick={press(send, Command::Dock(WorkspaceCommand::Jump(event)))}>{ &row.name }</button>
+            } else {
+                <span>{ &row.name }</span>
+            }
+            <b class={waits.then_some("waits")}>{ row.took.as_deref().unwrap_or_default() }</b>
+            <div>
+                { for row.bars.iter().map(bar) }
+                if let Some(note) = &row.note {
+                    <em class={row.is_lost.then_some("lost")} ~style={format!("left:{}%", percent(ends))}>{ note }</em>
+                }
+            </div>
+        </li>
+    }
+}
+
+fn bar(Bar { kind, from, to }: &Bar) -> Html {
+    let style = format!("left:{}%;width:{}%", percent(*from), percent(to - from));
+    html! { <i class={classes!("bar", *kind)} ~style={style}></i> }
+}
+
+fn percent(part: f64) -> Decimal {
+    hundredths(part * 100.0)
+}

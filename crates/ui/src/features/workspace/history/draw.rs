@@ -1,0 +1,150 @@
+//! Draws the History view: a row of bars per client, below the leader periods and faults.
+
+use super::{Client, History, Kind, Operation};
+use crate::features::workspace::axis::Axis;
+use crate::features::workspace::axis::drawing::{
+    Align, DIAMOND, Drawing, Label, Plot, Size, Target, TimeView,
+};
+use crate::features::workspace::axis::style::{Colour, Style};
+use crate::model::selection::Selection;
+use crate::text::time::format_exact;
+
+/// Top and bottom margins in pixels.
+const TOP: f64 = 22.0;
+const BOTTOM: f64 = 8.0;
+
+/// Maximum and minimum height of a row in pixels.
+const ROW: (f64, f64) = (27.0, 23.0);
+
+impl TimeView for History {
+    fn axis(&self) -> &Axis {
+        &self.axis
+    }
+
+    fn title(&self) -> &'static str {
+        "Client operations, and when each took effect"
+    }
+
+    fn name_of(&self, target: Target) -> Option<String> {
+        let mut all = self.clients.iter().flat_map(|client| &client.operations);
+        let it = all.find(|it| Target::Request(it.found.id) == target)?;
+        let (client, description) = (it.found.id.client, it.found.describe("pay"));
+        let mut name = format!("{client}: {description}, asked {}", format_exact(it.asked));
+        if let Some(effect) = it.found.effect {
+            let what = if it.found.refusal.is_some() { "refusal committed" } else { "took effect" };
+            name += &format!(", {what} {}", format_exact(effect));
+        }
+        if it.kind != Kind::Unanswered {
+            name += &format!(", answered {}", format_exact(it.ends));
+        }
+        Some(name)
+    }
+
+    fn draw(&self, size: Size, focus: Option<Target>) -> Drawing {
+        let left = if size.width < 520.0 { 64.0 } else { 92.0 };
+        let mut drawing = Drawing::new(size.width, 0.0);
+        let window = self.axis.window;
+        let mut plot = Plot { window, left, right: size.width - 10.0, top: TOP, bottom: TOP };
+        // Lay out the rows first, because their number determines the drawing's height.
+        let top = self.faults.draw_rows(&mut drawing, &plot, TOP + 6.0);
+        let rows: usize = self.clients.iter().map(|client| client.rows).sum();
+        let gaps = 6.0 * self.clients.len() as f64;
+        let row = (size.height - top - BOTTOM - gaps) / rows.max(1) as f64;
+        let row = row.clamp(ROW.1, ROW.0);
+        plot.bottom = top + rows as f64 * row + gaps;
+        drawing.height = plot.bottom + BOTTOM;
+        let above = std::mem::take(&mut drawing.paths);
+        drawing.add_plot(plot);
+        drawing.paths.extend(above);
+        drawing.next_layer();
+        let mut y = top;
+        for client in &self.clients {
+            self.draw_client(&mut drawing, &plot, client, y, row);
+            y += client.rows as f64 * row + 6.0;
+        }
+        drawing.add_playhead(&plot, &self.axis);
+        drawing.add_focus(focus);
+        drawing
+    }
+}
+
+impl History {
+    fn draw_client(&self, drawing: &mut Drawing, plot: &Plot, client: &Client, top: f64, row: f64) {
+        drawing.path(Style::line(Colour::LINE, 1.0)).line((0.0, top), (plot.right, top));
+        let middle = top + 3.0 + client.rows as f64 * row / 2.0;
+        drawing.write(Label::name(plot.left - 16.0, middle + 4.5, &*client.name));
+        for it in &client.operations {
+            let is_selected = self.selected == Some(Selection::Request(it.found.id));
+            let top = top + 5.0 + it.row as f64 * row;
+            draw_operation(drawing, plot, it, (top, row - 5.0), is_selected);
+            if it.found.is_refused() {
+                name_refusal(drawing, plot, client, it, top + (row - 5.0) / 2.0 + 4.0);
+            }
+        }
+    }
+}
+
+/// Labels a refusal beside its bar, which is usually too short to hold the reason.
+fn name_refusal(drawing: &mut Drawing, plot: &Plot, client: &Client, it: &Operation, y: f64) {
+    let Some((from, to)) = plot.stretch(it.asked, it.ends) else { return };
+    let row = || client.operations.iter().filter(|other| other.row == it.row);
+    let before = row().filter(|other| other.asked < it.asked).map(|other| plot.x(other.ends));
+    let after = row().filter(|other| other.asked > it.asked).map(|other| plot.x(other.asked));
+    let (left, right) = (before.fold(plot.left, f64::max), after.fold(plot.right, f64::min));
+    let sign = plot.x(it.found.effect.unwrap_or(it.ends)).min(to);
+    drawing.write_first_free(it.found.refusal_labels().iter().flat_map(|text| {
+        let inside = Label { has_halo: false, ..Label::refusal(from + 8.0, y, text) };
+        [
+            (inside, (from, sign - 7.0)),
+            (Label::refusal(to + 10.0, y, text), (to, right - 4.0)),
+            (Label::refusal(from - 8.0, y, text).aligned(Align::End), (left + 8.0, from)),
+        ]
+    }));
+}
+
+fn draw_operation(
+    drawing: &mut Drawing,
+    plot: &Plot,
+    it: &Operation,
+    (top, height): (f64, f64),
+    is_selected: bool,
+) {
+    let Some((from, to)) = plot.stretch(it.asked, it.ends) else { return };
+    let answered = if it.found.is_refused() { Colour::BROKEN_SOFT } else { Colour::MONEY_SOFT };
+    let (style, ink) = match it.kind {
+        Kind::Paid | Kind::Refused => (Style::fill(answered), Colour::SOFT),
+        Kind::Read => (Style::fill(Colour::GROUND), Colour::SOFT),
+        Kind::Unanswered => {
+            (Style::fill(Colour::SURFACE).outlined(Colour::OPEN, 1.0).dashed("3 3"), Colour::OPEN)
+        }
+        Kind::Wrong => {
+            (Style::fill(Colour::BROKEN_SOFT).outlined(Colour::BROKEN, 2.0), Colour::BROKEN)
+        }
+        Kind::Witness => (Style::fill(answered).outlined(Colour::BROKEN, 1.0), Colour::SOFT),
+    };
+    let to = to.max(from + 3.0);
+    let (start, end, middle) = ((from, top), (to, top + height), top + height / 2.0);
+    drawing.path(style).rectangle(start, end);
+    if is_selected {
+        drawing.path(Style::line(Colour::ACCENT, 2.0)).rectangle(start, end);
+    }
+    // A refusal without a block has no linearization point, so its answer is marked.
+    let effect = it.found.effect.or(it.found.is_refused().then_some(it.ends));
+    let effect = effect.filter(|at| plot.window.holds(*at)).map(|at| plot.x(at));
+    let is_bold = ink != Colour::SOFT;
+    let label =
+        Label { is_bold, ..Label::new(from + 8.0, middle + 4.0, it.found.describe("pay"), ink) };
+    if !it.found.is_refused() {
+        drawing.write_if_free(label, (from, effect.map_or(to, |x| x - 7.0)));
+    }
+    match (effect, it.kind) {
+        (None, _) => {}
+        (Some(x), _) if it.found.refusal.is_some() => drawing.add_refusal((x, middle)),
+        (Some(x), Kind::Read) => {
+            let hollow = Style::fill(Colour::SURFACE).outlined(Colour::MONEY, 1.5);
+            drawing.path(hollow).sign((x, middle), DIAMOND);
+        }
+        (Some(x), _) => drawing.path(Style::fill(Colour::MONEY)).sign((x, middle), DIAMOND),
+    }
+    drawing.add_spot(Target::Request(it.found.id), (from, middle), (to, middle));
+}

@@ -1,0 +1,160 @@
+//! The History view: the clients' operations over time, and whether they are linearizable.
+//!
+//! Each operation is a bar from request to response, with a marker at its linearization point. For
+//! a payment that is the commit of its block; for a read, a moment at which the returned balance
+//! was current. The history is linearizable if every bar contains such a point.
+
+mod draw;
+pub mod operations;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+
+use crate::bank::{RequestId, Verdict as Answer};
+use crate::base::{Span, Time};
+use crate::check::Property;
+use crate::features::workspace::axis::source;
+use crate::features::workspace::axis::{Axis, TimeBounds, Window};
+use crate::features::workspace::faults::Faults;
+use crate::model::selection::{Selection, UiState};
+use crate::sim::Simulation;
+use crate::sim::history::Branches;
+use operations::{TracedOperation, find};
+use raftbank_text::sentence;
+
+/// Time range shown before the user zooms.
+const DEFAULT_SPAN: Span = Span::secs(1);
+
+/// Maximum number of concurrent operations drawn per client.
+const ROWS_MAX: usize = 6;
+
+/// View model of the History view.
+pub struct History {
+    pub axis: Axis,
+    pub verdict: Verdict,
+    pub clients: Vec<Client>,
+    pub faults: Faults,
+    pub selected: Option<Selection>,
+}
+
+/// The linearizability checker's result so far.
+#[derive(Debug)]
+pub enum Verdict {
+    /// There is no response yet, or the checker cannot tell.
+    Untested,
+    /// All responses so far fit one sequential order. Holds their number.
+    Linearizable(u64),
+    /// The first response that fits no sequential order.
+    Broken { what: String, event: u64, request: Option<RequestId> },
+}
+
+pub struct Client {
+    pub name: String,
+    /// Number of rows needed to draw its concurrent operations without overlap.
+    pub rows: usize,
+    pub operations: Vec<Operation>,
+}
+
+/// An operation with its position in the drawing.
+#[derive(Debug)]
+pub struct Operation {
+    pub found: TracedOperation,
+    pub row: usize,
+    pub asked: Time,
+    /// Time of the response, or the end of the run if there is none.
+    pub ends: Time,
+    pub kind: Kind,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    Paid,
+    Read,
+    Refused,
+    Unanswered,
+    /// The first response that violates linearizability.
+    Wrong,
+    /// Evidence of the violation: it completed before the wrong operation began, yet saw a later
+    /// block.
+    Witness,
+}
+
+/// Builds the view model for the visible time range.
+pub fn history(branches: &Branches, watch: &UiState) -> History {
+    let simulation = source(branches);
+    let axis = Axis::new(watch.dock.axis, TimeBounds::of(branches), Some(DEFAULT_SPAN));
+    let found = find(simulation, &axis.window);
+    let verdict = verdict(simulation);
+    let wrong = match &verdict {
+        Verdict::Broken { request, .. } => *request,
+        _ => None,
+    };
+    let witness = wrong.and_then(|wrong| witness(&found, wrong));
+    let kind = |found: &TracedOperation| match found.answered {
+        _ if wrong == Some(found.id) => Kind::Wrong,
+        _ if witness == Some(found.id) => Kind::Witness,
+        None => Kind::Unanswered,
+        Some((_, Answer::Balance { .. })) => Kind::Read,
+        Some(_) if found.is_refused() => Kind::Refused,
+        Some(_) => Kind::Paid,
+    };
+    let clients = simulation.world().clients().zip(&found).map(|(client, own)| {
+        let operations = lay_out(own, &axis.window, axis.horizon.end, &kind);
+        let rows = operations.iter().map(|it| it.row + 1).max().unwrap_or(1);
+        Client { name: client.id().to_string(), rows, operations }
+    });
+    History {
+        verdict,
+        clients: clients.collect(),
+        faults: Faults::of(branches, &axis.window),
+        axis,
+        selected: watch.look.selection,
+    }
+}
+
+/// Lays out one client's visible operations, each in the first row that is free when it starts.
+fn lay_out(
+    own: &[TracedOperation],
+    window: &Window,
+    end: Time,
+    kind: &dyn Fn(&TracedOperation) -> Kind,
+) -> Vec<Operation> {
+    let mut free_from = [Time::ZERO; ROWS_MAX];
+    let mut operations = Vec::new();
+    for found in own {
+        let asked = found.asked.unwrap_or_default();
+        let ends = found.answered.map_or(end, |(at, _)| at);
+        let row = free_from.iter().position(|free| *free <= asked);
+        if let Some(row) = row.filter(|_| window.sees(asked, ends)) {
+            free_from[row] = ends;
+            operations.push(Operation { found: *found, row, asked, ends, kind: kind(found) });
+        }
+    }
+    operations
+}
+
+fn verdict(simulation: &Simulation) -> Verdict {
+    let mut verdicts = simulation.checkers().verdicts();
+    let result = verdicts.find(|one| one.property == Property::Linearizability);
+    if let Some(first) = result.and_then(|result| result.violation) {
+        let (description, event) = (sentence(&first.what), first.event.0);
+        return Verdict::Broken { what: description, event, request: first.request };
+    }
+    let buckets = simulation.metrics().buckets();
+    let answers = buckets.map(|it| [it.committed, it.refused, it.read].map(u64::from));
+    match answers.flatten().sum::<u64>() {
+        0 => Verdict::Untested,
+        _ if simulation.checkers().is_undecided(Property::Linearizability) => Verdict::Untested,
+        answers => Verdict::Linearizable(answers),
+    }
+}
+
+/// Finds an operation that proves `wrong` stale: one that was answered from a higher index before
+/// `wrong` was submitted.
+fn witness(found: &[Vec<TracedOperation>], wrong: RequestId) -> Option<RequestId> {
+    let all = || found.iter().flatten();
+    let wrong = all().find(|one| one.id == wrong)?;
+    let (asked, index) = (wrong.asked?, wrong.height()?);
+    let earlier = all().filter(|one| one.answered.is_some_and(|(at, _)| at <= asked));
+    let known = earlier.filter_map(|one| Some((one.height()?, one.id)));
+    known.filter(|(its, _)| *its > index).max().map(|(_, id)| id)
+}

@@ -1,0 +1,438 @@
+//! The Ledger view: every server's Raft log as a row of blocks, aligned by index and drawn as SVG.
+//!
+//! Blocks have a fixed size, so a smaller pane shows fewer of them. A cell's markup does not change
+//! when new blocks arrive, which keeps DOM updates small. `height` means log index in released
+//! names.
+
+#[cfg(target_arch = "wasm32")]
+pub mod component;
+mod layout;
+mod payments;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+
+pub use payments::draw_payments;
+
+use super::heights::{BlocksPane, IndexRange, block_id};
+use crate::base::{Endpoint, Index, ServerId};
+use crate::model::queries::logs::Logs;
+use crate::model::queries::{Condition, term_tint};
+use crate::model::selection::{Emphasis, Selection};
+use crate::raft::{Message, Role};
+use crate::server::Packet;
+use crate::sim::history::Branches;
+use crate::sim::{Simulation, World};
+use crate::text::markup::escaped;
+use crate::trace::MessageId;
+use crate::view::{ClusterView, ServerView, Slot, Status};
+use crate::widgets::entry::{index_text, term_text};
+use layout::Layout;
+use payments::Payments;
+
+/// View model of the Ledger view.
+#[derive(Debug, PartialEq)]
+pub struct Ledger {
+    /// The range of visible indexes.
+    pub heights: IndexRange,
+    /// Each server with its last log index.
+    pub logs: Vec<(ServerId, u64)>,
+    /// The selected block, as a position in `logs` and a log index.
+    pub selected: Option<(usize, u64)>,
+    /// The header with the indexes, then one line per server.
+    pub lines: Vec<Line>,
+    /// Height of the SVG in pixels.
+    pub high: u64,
+    /// The term whose tint the legend uses: that of the newest visible block.
+    pub term: u64,
+}
+
+/// One row of the grid, as SVG fragments.
+#[derive(Debug, PartialEq)]
+pub struct Line {
+    /// SVG that does not scroll with the blocks.
+    pub fixed: String,
+    /// The SVG transform that scrolls the cells into view.
+    pub shift: String,
+    /// The log index and SVG of each cell.
+    pub cells: Vec<(u64, String)>,
+    /// SVG drawn over the cells: the leader's matchIndex and nextIndex for this server.
+    pub pointers: String,
+    /// Whether a lesson's spotlight is on other servers.
+    pub is_dimmed: bool,
+}
+
+/// Width in pixels of the text `matchIndex 123, nextIndex 124`.
+const PROGRESS_WIDTH: u64 = 190;
+
+/// CSS class of the ≠ on a block that conflicts with the leader's.
+const CONFLICT_CLASS: &str = "ne";
+
+/// Builds the view model for the displayed moment.
+pub fn ledger(branches: &Branches, pane: BlocksPane, selection: Option<Selection>) -> Ledger {
+    let checked = match selection {
+        Some(Selection::Message(message)) => prev_log_index(branches.shown(), message),
+        _ => None,
+    };
+    let view = branches.shown().view(|view| {
+        let heights = Painter::new(view, pane, selection, checked).heights;
+        heights.first..=heights.last
+    });
+    let logs = Logs::of(branches.shown().world());
+    Ledger::paint(&Painter { logs: Some(&logs), ..Painter::new(&view, pane, selection, checked) })
+}
+
+/// Returns the prevLogIndex of a message, if it is an AppendEntries.
+fn prev_log_index(simulation: &Simulation, message: MessageId) -> Option<u64> {
+    let in_flight = simulation.world().flight(message).map(|flight| &flight.packet);
+    let mut envelopes = simulation.trace().iter().rev().filter_map(|event| event.what.envelope());
+    match &**in_flight.or_else(|| Some(&envelopes.find(|it| it.message == message)?.packet))? {
+        Packet::Raft(Message::AppendEntries(append), _) => Some(append.prev_log.index.0),
+        _ => None,
+    }
+}
+
+struct Painter<'a> {
+    view: &'a ClusterView,
+    /// The blocks behind the entries, which hold the payments' outcomes.
+    logs: Option<&'a Logs<'a>>,
+    layout: &'static Layout,
+    width: u64,
+    heights: IndexRange,
+    selected: Option<(usize, u64)>,
+    /// The highlighted index: the selected block's, or the selected message's prevLogIndex.
+    column: Option<u64>,
+    /// Whether the view comes from parsed log files, where an unlisted entry may still exist.
+    is_partial: bool,
+}
+
+impl<'a> Painter<'a> {
+    fn new(
+        view: &'a ClusterView,
+        pane: BlocksPane,
+        selection: Option<Selection>,
+        checked: Option<u64>,
+    ) -> Self {
+        let selected = match selection {
+            Some(Selection::Block(id, height)) => view
+                .servers
+                .iter()
+                .position(|it| it.id == id)
+                .map(|row_index| (row_index, height.0)),
+            _ => None,
+        };
+        let layout = Layout::of(pane.size, view.servers.len());
+        let column = selected.map(|(_, height)| height).or(checked.filter(|index| *index > 0));
+        let heights =
+            pane.position.heights((1, view.last_index().0), layout.columns(pane.size.0), column);
+        Self {
+            view,
+            logs: None,
+            layout,
+            width: pane.size.0.into(),
+            heights,
+            selected,
+            column,
+            is_partial: false,
+        }
+    }
+
+    /// Returns a block's x within the scrolled group, which stays the same as new blocks arrive.
+    /// The origin moves every 1,000 blocks, because browsers lose precision at large coordinates.
+    fn x(&self, height: u64) -> u64 {
+        (height - self.heights.first / 1000 * 1000) * self.layout.step
+    }
+
+    /// Returns a block's x within the pane.
+    fn x_in(&self, height: u64) -> u64 {
+        self.layout.left + (height - self.heights.first) * self.layout.step
+    }
+
+    fn line(&self, fixed: String, cells: Vec<(u64, String)>) -> Line {
+        let shift = self.layout.left as i64 - self.x(self.heights.first) as i64;
+        Line {
+            fixed,
+            shift: format!("translate({shift})"),
+            cells,
+            pointers: String::new(),
+            is_dimmed: false,
+        }
+    }
+
+    fn columns(&self, high: u64) -> Line {
+        let (width, y) = (self.layout.block.0, self.layout.top / 2 + 2);
+        let selected = self.column.filter(|height| self.heights.contains(*height));
+        let column = selected.map(|selected| {
+            let (x, width) = (self.x_in(selected) - 3, width + 6);
+            format!(
+                "<rect class=\"column\" x=\"{x}\" width=\"{width}\" height=\"{high}\" rx=\"6\"/>"
+            )
+        });
+        // Also number the slot after the newest block, where nextIndex may point.
+        let cells = self.heights.iter().chain([self.heights.last + 1]).map(|height| {
+            let x = self.x(height) + width / 2;
+            (height, index_text(height, x as f64, y as f64, 12.0, selected == Some(height)))
+        });
+        let label = format!("<text x=\"2\" y=\"{y}\">index</text>");
+        self.line(column.unwrap_or_default() + &label, cells.collect())
+    }
+
+    fn row(&self, row_index: usize, server: &ServerView) -> Line {
+        let y = self.layout.top + row_index as u64 * self.layout.row;
+        let cells =
+            self.heights.iter().filter_map(|at| Some((at, self.cell((row_index, y), server, at)?)));
+        let mut fixed = self.header(server, y + self.layout.block.1 / 2);
+        if self.layout.status.is_some() {
+            fixed += &self.committed(server, y + self.layout.block.1);
+        }
+        Line { pointers: self.pointers(server, y), ..self.line(fixed, cells.collect()) }
+    }
+
+    fn header(&self, server: &ServerView, middle: u64) -> String {
+        let (id, role) = match server.status {
+            Some(Status::Down) if self.is_partial => (escaped(&server.name), "stopped".to_owned()),
+            _ => (escaped(&server.name), activity(self.view, server)),
+        };
+        let leads = server.role == Some(Role::Leader);
+        let (is, class) = match leads {
+            true => (format!("<path class=\"hex\" d=\"{}\"/>", self.layout.hexagon()), "id lead"),
+            false => (String::new(), "id"),
+        };
+        let progress =
+            self.progress(server).map_or(String::new(), |it| format!(", {}", progress_text(it)));
+        let mut svg = format!(
+            "<g role=\"rowheader\" aria-label=\"{id} {role}{progress}\" transform=\"translate(17 {middle})\">{is}\
+             <text class=\"{class}\" y=\"4.5\">{id}</text>"
+        );
+        if let Some([(role_x, role_y), (x, y)]) = self.layout.status {
+            let state = match (server.commit, server.log.last) {
+                (Some(commit), _) => format!("committed {commit}"),
+                (None, Some(last)) if self.is_partial => format!("ends at {last}"),
+                (None, Some(last)) => format!("has {last} on disk"),
+                (None, None) => String::new(),
+            };
+            svg += &format!(
+                "<text class=\"role\" x=\"{role_x}\" y=\"{role_y}\">{role}</text>\
+                 <text x=\"{x}\" y=\"{y}\">{state}</text>"
+            );
+        }
+        svg + "</g>"
+    }
+
+    /// Draws the line under a log that extends to its commit index.
+    fn committed(&self, server: &ServerView, below: u64) -> String {
+        let Layout { left, row, block: (width, height), .. } = self.layout;
+        let committed = server.commit.unwrap_or_default().0.min(self.heights.last);
+        if server.commit.is_none() || committed < self.heights.first {
+            return String::new();
+        }
+        let (y, right) = (below + ((row - height) / 6).max(2), self.x_in(committed) + width);
+        format!("<path class=\"commit-line\" d=\"M{left} {y}H{right}\"/>")
+    }
+
+    /// Returns the leader's matchIndex and nextIndex for a server.
+    fn progress(&self, server: &ServerView) -> Option<(u64, u64)> {
+        let (matched, next) = self.view.leader()?.progress.get(&server.id)?;
+        Some((matched.0, next.0))
+    }
+
+    /// Draws a dot after the block at matchIndex, an arrow at nextIndex, and both values as text if
+    /// there is space.
+    fn pointers(&self, server: &ServerView, top: u64) -> String {
+        let Some((matched, next)) = self.progress(server) else { return String::new() };
+        let (Layout { step, block: (width, height), .. }, heights) = (self.layout, self.heights);
+        let (y, mut svg) = (top + height / 2, String::new());
+        let visible = heights.first..=heights.last + 1;
+        if visible.contains(&(matched + 1)) {
+            let x = self.x_in(matched + 1) - (step - width);
+            svg += &format!("<circle class=\"matched\" cx=\"{x}\" cy=\"{y}\" r=\"4.5\"/>");
+        }
+        if visible.contains(&next) {
+            // Inside a block, the arrow goes beside the term.
+            let is_taken = server.log.last >= Some(Index(next)) && next <= heights.last;
+            let x = self.x_in(next) + if is_taken { width - 18 } else { width / 2 - 10 };
+            svg += &format!("<path class=\"pointer\" d=\"M{x} {y}h12m-4.5-4.5 4.5 4.5-4.5 4.5\"/>");
+        }
+        let x = self.x_in((heights.last + 2).max(heights.first));
+        if x + PROGRESS_WIDTH <= self.width {
+            svg += &format!(
+                "<text x=\"{x}\" y=\"{}\">{}</text>",
+                y + 4,
+                progress_text((matched, next))
+            );
+        }
+        svg
+    }
+
+    /// Draws a server's entry at an index, if it has one. A ≠ marks a conflict with the leader's
+    /// log.
+    fn cell(&self, (row_index, y): (usize, u64), server: &ServerView, at: u64) -> Option<String> {
+        let (view, index) = (self.view, Index(at));
+        let entry = server.log.entry(index);
+        // A stopped server has no commit index, so fall back on the cluster's.
+        let is_committed =
+            |entry| server.commit.map_or(view.is_committed(index, entry), |it| index <= it);
+        let (class, is, shown) = match server.log.slot(index) {
+            Slot::Entry(own) if is_committed(own) => ("", "committed", entry),
+            Slot::Entry(_) => (" p", "not known to be committed", entry),
+            Slot::Compacted => (" kept", "in its snapshot", None),
+            Slot::Damaged => (" wrong", "cannot be read", None),
+            Slot::Unknown if self.is_partial && server.log.last.is_none_or(|it| index <= it) => {
+                (" hatched", "unknown", None)
+            }
+            _ => return None,
+        };
+        let differs = entry.is_some_and(|entry| view.conflicts_with_leader(index, entry));
+        let term = shown.map_or(0, |entry| entry.term.0);
+        let payments = entry.and_then(|entry| {
+            Some(Payments::of(self.logs, (server.id, index), entry.commands?, is_committed(entry)))
+        });
+        let name = entry.map_or(is.to_owned(), |_| {
+            let differs = if differs { ", not the leader's" } else { "" };
+            let payments = payments.as_ref().map_or(String::new(), |it| it.name() + ", ");
+            format!("term {term}, {payments}{is}{differs}")
+        });
+        let (x, (width, height)) = (self.x(at), self.layout.block);
+        let is_compacted = |at| matches!(server.log.slot(Index(at)), Slot::Compacted);
+        // The entries that a snapshot has replaced are joined into one band.
+        let joint = if is_compacted(at) && is_compacted(at + 1) { self.layout.step / 2 } else { 0 };
+        let is_selected = self.selected == Some((row_index, at));
+        let mut svg = format!(
+            "<g id=\"{}\" role=\"gridcell\" class=\"{}\" aria-selected=\"{is_selected}\" \
+             aria-label=\"{}, block {at}: {name}\">\
+             <rect class=\"blk{class}{}\" x=\"{x}\" y=\"{y}\" width=\"{}\" height=\"{height}\" rx=\"5\"/>",
+            block_id("log", row_index, at),
+            term_tint(term),
+            escaped(&server.name),
+            if is_selected { " sel" } else { "" },
+            if is_selected { width } else { width + joint },
+        );
+        let line = y + height / 2 + 5;
+        let has_arrow = self.progress(server).is_some_and(|(_, next)| next == at);
+        let is_left_aligned = self.layout.status.is_some() || payments.is_some() || has_arrow;
+        let digits = if term > 9 { 7 } else { 0 };
+        let middle = x + if is_left_aligned { 12 + digits / 2 } else { width / 2 };
+        if class == " wrong" {
+            svg += &format!("<text class=\"n mid\" x=\"{middle}\" y=\"{line}\">?</text>");
+        }
+        if is_compacted(at) && !is_compacted(at + 1) {
+            let is_alone = at == self.heights.first;
+            let (middle, word) = if is_alone { (x + width / 2, "snap") } else { (x, "snapshot") };
+            svg += &format!("<text class=\"n mid\" x=\"{middle}\" y=\"{line}\">{word}</text>");
+        }
+        svg += &term_text(term, middle as f64, line as f64, 12.0);
+        if let Some(payments) = payments.filter(|_| !has_arrow) {
+            let max = if term > 9 { 1 } else { 2 };
+            payments.draw(&mut svg, (x + 26 + digits, y + height / 2), max);
+        }
+        if differs {
+            let (x, y) = (x + width - 10, y - 1);
+            svg += &format!(
+                "<path class=\"{CONFLICT_CLASS}\" d=\"M{x} {y}h10m-10 4h10m-2.5-7-5 10\"/>"
+            );
+        }
+        Some(svg + "</g>")
+    }
+}
+
+fn progress_text((matched, next): (u64, u64)) -> String {
+    format!("matchIndex {matched}, nextIndex {next}")
+}
+
+/// Describes a server's state in two or three words.
+pub fn role(world: &World, id: ServerId) -> String {
+    let view = world.view();
+    view.server(id).map(|server| activity(&view, server)).unwrap_or_default()
+}
+
+fn activity(view: &ClusterView, server: &ServerView) -> String {
+    let is_apart = view.leader().is_some_and(|leader| view.is_cut(server.id, leader.id));
+    let text = match (Condition::in_view(view, server), server.term) {
+        (Condition::Leader, Some(term)) => return format!("leads term {term}"),
+        (Condition::Candidate, _) => "asks for votes",
+        (Condition::Down, _) => "crashed",
+        _ if server.status == Some(Status::Paused) => "paused",
+        (Condition::Follower | Condition::Learner, _) if view.is_cut_off(server.id) => "cut off",
+        (Condition::Follower | Condition::Learner, _) if is_apart => "no link to leader",
+        (Condition::Follower, _) if server.leader == Some(None) => "has no leader",
+        (Condition::Follower, _) => "follows",
+        (Condition::Learner, _) => "learns",
+        (condition, _) => condition.word(),
+    };
+    text.to_owned()
+}
+
+impl Ledger {
+    /// Draws the logs of any cluster view.
+    pub fn draw(view: &ClusterView, pane: BlocksPane, selection: Option<Selection>) -> Self {
+        Self::paint(&Painter::new(view, pane, selection, None))
+    }
+
+    /// Draws the newest entries of a cluster parsed from log files. Unlisted entries appear as
+    /// unknown.
+    pub fn draw_partial(view: &ClusterView, size: (u32, u32)) -> Self {
+        let pane = BlocksPane { size, ..BlocksPane::default() };
+        let mut painter = Painter { is_partial: true, ..Painter::new(view, pane, None, None) };
+        let is_zero_based = view.servers.iter().any(|it| it.log.entry(Index(0)).is_some());
+        let chain = (u64::from(!is_zero_based), view.last_index().max(view.commit_index()).0);
+        painter.heights = pane.position.heights(chain, painter.layout.columns(size.0), None);
+        Self::paint(&painter)
+    }
+
+    fn paint(painter: &Painter) -> Self {
+        let Painter { view, layout, heights, selected, .. } = *painter;
+        let high = layout.top + layout.row * view.servers.len() as u64;
+        let rows = view
+            .servers
+            .iter()
+            .enumerate()
+            .map(|(row_index, server)| painter.row(row_index, server));
+        let lines = std::iter::once(painter.columns(high)).chain(rows).collect();
+        let logs =
+            view.servers.iter().map(|it| (it.id, it.log.last.unwrap_or_default().0)).collect();
+        let newest = heights.iter().filter_map(|at| {
+            view.servers.iter().filter_map(|it| Some(it.log.entry(Index(at))?.term.0)).max()
+        });
+        Self { lines, logs, heights, selected, high, term: newest.last().unwrap_or(1) }
+    }
+
+    /// Whether a visible block has a refused payment.
+    pub fn shows_refusal(&self) -> bool {
+        self.shows(payments::REFUSED.0)
+    }
+
+    /// Whether a visible block conflicts with the leader's log.
+    pub fn shows_conflict(&self) -> bool {
+        self.shows(CONFLICT_CLASS)
+    }
+
+    fn shows(&self, class: &str) -> bool {
+        let attribute = format!("class=\"{class}\"");
+        self.lines.iter().flat_map(|line| &line.cells).any(|(_, cell)| cell.contains(&attribute))
+    }
+
+    /// Dims the logs outside a lesson's spotlight, unless the spotlight is on clients only.
+    pub fn with_spotlight(mut self, emphasis: &Emphasis) -> Self {
+        let is_on_server = emphasis.lit.iter().any(|it| matches!(it, Endpoint::Server(_)));
+        for (line, (id, _)) in self.lines.iter_mut().skip(1).zip(&self.logs) {
+            line.is_dimmed = is_on_server && emphasis.dims(Endpoint::Server(*id));
+        }
+        self
+    }
+
+    /// Returns the block to select after an arrow key, Home or End.
+    pub fn after_key(&self, key: &str) -> Option<Selection> {
+        let newest = self.heights.newest;
+        let (row, height) = self.selected.unwrap_or((0, newest + 1));
+        let (row, height) = match key {
+            "ArrowLeft" => (row, height.saturating_sub(1)),
+            "ArrowRight" => (row, height + 1),
+            "ArrowUp" => (row.saturating_sub(1), height),
+            "ArrowDown" => (row + 1, height),
+            "Home" => (row, 1),
+            "End" => (row, newest),
+            _ => return None,
+        };
+        let (server, last) = self.logs.get(row).or(self.logs.last())?;
+        Some(Selection::Block(*server, Index(height.clamp(1, (*last).max(1)))))
+    }
+}

@@ -1,0 +1,223 @@
+//! The Log view: a searchable list of the run's events, one line each.
+
+#[cfg(target_arch = "wasm32")]
+pub mod component;
+mod describe;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+
+pub use crate::model::workspace::Query;
+
+use crate::bank::{Operation, RequestId};
+use crate::base::{Endpoint, Hash, ServerId, Set};
+use crate::chain::Block;
+use crate::client;
+use crate::model::queries::refusals;
+use crate::model::selection::{Selection, UiState};
+use crate::model::workspace::requests::refused_requests;
+use crate::raft::Message;
+use crate::server::{Fact, Packet};
+use crate::sim::{ActionKind, Simulation};
+use crate::text::time::format_seconds;
+use crate::text::word_search::SearchTerms;
+use crate::trace::{Event, EventKind, Trace};
+use crate::why;
+use describe::describe;
+use std::ops::Range;
+
+/// Lines per page, and the maximum number of events scanned to fill a page.
+const PAGE_LINES: usize = 80;
+const PAGE_EVENTS_MAX: usize = 5_000;
+
+/// View model of the Log view.
+#[derive(Debug, Default, PartialEq)]
+pub struct Log {
+    /// Matching events, oldest first.
+    pub lines: Vec<Line>,
+    pub before: Before,
+    pub query: Query,
+    pub servers: Vec<ServerId>,
+}
+
+/// Availability of events older than the first line.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Before {
+    #[default]
+    Nothing,
+    /// Another page may hold more lines.
+    Older,
+    /// Older events are no longer in memory.
+    Forgotten,
+}
+
+#[derive(Debug, PartialEq)]
+pub struct Line {
+    pub event: u64,
+    /// Time in seconds, such as `2.310`.
+    pub time: String,
+    pub who: String,
+    pub what: String,
+    /// Whether the line is highlighted as an election or network change.
+    pub is_open: bool,
+    /// Whether the line reports a refusal.
+    pub is_refusal: bool,
+    /// The bytes of `what` that are struck out: the amount of a payment that was refused later.
+    pub struck: Option<Range<usize>>,
+    pub is_selected: bool,
+    /// Whether the user jumped to this event.
+    pub is_here: bool,
+}
+
+/// Builds the list of the newest events that match the query.
+pub fn log(simulation: &Simulation, watch: &UiState) -> Log {
+    let (trace, query) = (simulation.trace(), &watch.dock.query);
+    let wanted = SearchTerms::new(&query.text);
+    let selection = watch.look.selection;
+    let block = match selection {
+        Some(Selection::Block(server, height)) => {
+            let server = simulation.world().server(server);
+            server.and_then(|server| server.block_at(height)).map(Block::hash)
+        }
+        _ => None,
+    };
+    let is_here = |event: &Event| watch.jumped == Some(event.id.0);
+    let mut log = Log {
+        before: if trace.forgotten() > 0 { Before::Forgotten } else { Before::Nothing },
+        query: query.clone(),
+        servers: simulation.world().nodes().map(|(id, _)| id).collect(),
+        ..Log::default()
+    };
+    let refused = refused_requests(simulation.world());
+    let mut refused: Set<RequestId> = refused.iter().map(|(_, it)| it.request.id).collect();
+    let newest_first = trace.iter().rev();
+    let shown = newest_first.filter(|it| query.everything || is_notable(trace, it) || is_here(it));
+    for (searched, event) in shown.enumerate() {
+        if log.lines.len() == PAGE_LINES * query.pages || searched == PAGE_EVENTS_MAX * query.pages
+        {
+            log.before = Before::Older;
+            break;
+        }
+        let (who, what) = describe(event);
+        // Clients remember only their newest requests, but an answer comes before its request here.
+        let refusal = refused_by(&event.what);
+        refused.extend(refusal);
+        let channel = event.what.envelope().map_or("", |_| Query::CHANNEL);
+        if is_here(event) || wanted.is_in(&format!("{who} {what} {channel}")) {
+            log.lines.push(Line {
+                event: event.id.0,
+                time: format_seconds(event.at),
+                is_refusal: refusal.is_some(),
+                struck: refused_amount(&event.what, &what, &refused),
+                who,
+                what,
+                is_open: is_open(&event.what),
+                is_selected: selection.is_some_and(|it| is_about(event, it, block)),
+                is_here: is_here(event),
+            });
+        }
+    }
+    log.lines.reverse();
+    log
+}
+
+/// Returns the request that an event's reply refuses, if any.
+fn refused_by(what: &EventKind) -> Option<RequestId> {
+    let (id, verdict) = match what {
+        EventKind::Client(_, client::Event::Answered { id, verdict, .. }) => (*id, *verdict),
+        EventKind::Server(_, Fact::Replied(reply)) => (reply.id, reply.verdict),
+        _ => return None,
+    };
+    refusals::of_verdict(verdict).map(|_| id)
+}
+
+/// Locates the amount in the description of a submitted payment, if that payment is `refused`.
+fn refused_amount(what: &EventKind, text: &str, refused: &Set<RequestId>) -> Option<Range<usize>> {
+    let EventKind::Client(_, client::Event::Submitted { request, .. }) = what else { return None };
+    let Operation::Transfer { amount, .. } = request.operation else { return None };
+    let start = text.find(&format!(" {amount} "))? + 1;
+    refused.contains(&request.id).then(|| start..start + amount.to_string().len())
+}
+
+/// Whether an event involves the selection. `selected` is the selected block's hash, if any.
+fn is_about(event: &Event, selection: Selection, selected: Option<Hash>) -> bool {
+    let what = &event.what;
+    let block = match what {
+        EventKind::Server(
+            _,
+            Fact::Mined { block, .. } | Fact::Appended(block) | Fact::Applied { block, .. },
+        ) => Some(block),
+        _ => None,
+    };
+    match selection {
+        Selection::Server(id) => concerns(what, Endpoint::Server(id)),
+        Selection::Client(id) => concerns(what, Endpoint::Client(id)),
+        Selection::Link(one, other) => concerns(what, one) && concerns(what, other),
+        Selection::Message(id) => what.envelope().is_some_and(|envelope| envelope.message == id),
+        Selection::Request(id) => {
+            why::is_about(event, id) || block.is_some_and(|block| why::holds(block, id))
+        }
+        Selection::Block(..) => block.is_some_and(|block| Some(block.hash()) == selected),
+        Selection::Promise(_) | Selection::Moment(_) => false,
+    }
+}
+
+/// Whether an endpoint is the event's actor, sender or receiver.
+fn concerns(what: &EventKind, end: Endpoint) -> bool {
+    match what {
+        EventKind::Client(client, _) => Endpoint::Client(*client) == end,
+        what => {
+            let own = what.server().is_some_and(|server| Endpoint::Server(server) == end);
+            own || what
+                .envelope()
+                .is_some_and(|envelope| envelope.from == end || envelope.to == end)
+        }
+    }
+}
+
+/// Whether an event is listed while "Every event" is off.
+fn is_notable(trace: &Trace, event: &Event) -> bool {
+    match &event.what {
+        // A submission is already listed as the client's event.
+        EventKind::Acted(action) => !matches!(action.kind(), ActionKind::Submit { .. }),
+        EventKind::Tampered(_) | EventKind::Crashed { .. } | EventKind::Stopped(..) => true,
+        EventKind::Server(_, Fact::Appended(_)) => is_from_leader(trace, event),
+        // A candidate's vote for itself is implied.
+        EventKind::Server(id, Fact::Voted(_, candidate)) => id != candidate,
+        EventKind::Server(_, Fact::Committed(_)) => !is_from_leader(trace, event),
+        EventKind::Server(_, fact) => !matches!(
+            fact,
+            Fact::EnteredTerm(_)
+                | Fact::BecameFollower(..)
+                | Fact::BecamePreCandidate(_)
+                | Fact::MiningBegan { .. }
+                | Fact::MiningDropped { .. }
+                | Fact::Applied { .. }
+                | Fact::Queued(_)
+                | Fact::Relayed(..)
+                | Fact::Replied(_)
+        ),
+        EventKind::Client(_, client_event) => {
+            !matches!(client_event, client::Event::Ignored { .. })
+        }
+        _ => false,
+    }
+}
+
+/// Whether an event was caused by an AppendEntries.
+fn is_from_leader(trace: &Trace, event: &Event) -> bool {
+    let cause = event.cause.and_then(|cause| trace.get(cause));
+    let envelope = cause.and_then(|cause| cause.what.envelope());
+    envelope.is_some_and(|envelope| {
+        matches!(&*envelope.packet, Packet::Raft(Message::AppendEntries(_), _))
+    })
+}
+
+fn is_open(what: &EventKind) -> bool {
+    match what {
+        EventKind::Acted(action) => action.changes_network(),
+        EventKind::Server(_, fact) => {
+            matches!(fact, Fact::BecamePreCandidate(_) | Fact::BecameCandidate(_) | Fact::Voted(..))
+        }
+        _ => false,
+    }
+}

@@ -1,0 +1,97 @@
+//! The workspace: a tabbed panel below the cluster diagram, with detailed views of the run.
+//!
+//! Each view has a folder with its view model, the code that builds it from the run, and its
+//! component. To add a view, add a folder, a [`Tab`], and an entry in [`Tab::ENTRIES`] and in
+//! [`ViewModel::of`]. One or two views are open at a time, and only their models are built.
+//!
+//! The views share the page's selection
+//! ([`ViewState::selection`](crate::model::selection::ViewState)) and the visible time range
+//! ([`axis`]).
+
+pub mod axis;
+pub mod chain;
+pub mod charts;
+#[cfg(target_arch = "wasm32")]
+pub mod component;
+pub mod faults;
+pub mod follow;
+pub mod history;
+pub mod ledger;
+pub mod links;
+pub mod log;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod refusal_tests;
+pub mod safety;
+pub mod spacetime;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+pub(crate) mod testing;
+
+pub use crate::model::workspace::{OpenViews, Tab, WorkspaceCommand, WorkspaceState, heights};
+
+use crate::model::selection;
+use crate::sim::history::Branches;
+use axis::drawing::TimeView;
+use std::rc::Rc;
+
+/// The view model of one open tab.
+#[derive(Clone)]
+pub enum ViewModel {
+    Ledger(Rc<ledger::Ledger>),
+    Chain(Rc<chain::Chain>),
+    Follow(Rc<follow::Follow>),
+    SpaceTime(Rc<spacetime::Diagram>),
+    History(Rc<history::History>),
+    Charts(Rc<charts::Charts>),
+    Links(Rc<links::Links>),
+    Log(Rc<log::Log>),
+    Safety(Rc<safety::Safety>),
+}
+
+impl ViewModel {
+    /// Builds the view model of a tab for the displayed moment.
+    pub fn of(tab: Tab, branches: &Branches, all: &selection::UiState) -> Self {
+        let (shown, selection) = (branches.shown(), all.look.selection);
+        match tab {
+            Tab::Ledger => {
+                let ledger = ledger::ledger(branches, all.dock.ledger, selection);
+                Self::Ledger(ledger.with_spotlight(&all.emphasis).into())
+            }
+            Tab::Chain => Self::Chain(chain::chain(branches, all).into()),
+            Tab::Follow => Self::Follow(follow::view_model::view(shown, all.dock.follow).into()),
+            Tab::SpaceTime => Self::SpaceTime(spacetime::view_model::diagram(branches, all).into()),
+            Tab::History => Self::History(history::history(branches, all).into()),
+            Tab::Charts => Self::Charts(charts::charts(branches, all).into()),
+            Tab::Links => Self::Links(links::links(shown.world(), selection).into()),
+            Tab::Log => Self::Log(log::log(shown, all).into()),
+            Tab::Safety => Self::Safety(safety::Safety::of(shown, selection).into()),
+        }
+    }
+
+    /// Returns the model's address, which its clones share.
+    #[cfg(target_arch = "wasm32")]
+    fn address(&self) -> *const () {
+        match self {
+            Self::Ledger(model) => Rc::as_ptr(model).cast(),
+            Self::Chain(model) => Rc::as_ptr(model).cast(),
+            Self::Follow(model) => Rc::as_ptr(model).cast(),
+            Self::SpaceTime(model) => Rc::as_ptr(model).cast(),
+            Self::History(model) => Rc::as_ptr(model).cast(),
+            Self::Charts(model) => Rc::as_ptr(model).cast(),
+            Self::Links(model) => Rc::as_ptr(model).cast(),
+            Self::Log(model) => Rc::as_ptr(model).cast(),
+            Self::Safety(model) => Rc::as_ptr(model).cast(),
+        }
+    }
+
+    /// Returns the visible time range, or `None` if the view shows the whole run or has no time
+    /// axis.
+    pub fn window(&self) -> Option<axis::Window> {
+        let axis = match self {
+            Self::SpaceTime(diagram) => diagram.axis(),
+            Self::History(history) => history.axis(),
+            Self::Charts(charts) => charts.axis(),
+            _ => return None,
+        };
+        (!axis.is_whole()).then_some(axis.window)
+    }
+}

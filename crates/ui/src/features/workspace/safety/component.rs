@@ -1,0 +1,56 @@
+//! Renders the Safety view: a summary line, and the invariants in three columns.
+
+use super::{InvariantRow, Safety};
+use crate::model::command::Command;
+use crate::model::queries::invariants::sentence;
+use crate::model::selection::Selection;
+use crate::widgets::Icon;
+use crate::widgets::press::press;
+use raftbank_text::{plural, thousands};
+use yew::prelude::*;
+
+pub fn safety_view(safety: &Safety, send: &Callback<Command>) -> Html {
+    let (holds, violated) = (safety.count("holds"), safety.count("broken"));
+    let untested = match safety.count("untested") {
+        0 => None,
+        1 => Some("1 is untested".to_owned()),
+        more => Some(format!("{more} are untested")),
+    };
+    let invariants = |number: usize| plural(number, "invariant", "invariants");
+    html! {
+        <>
+            <div class="view-filter">
+                if violated > 0 {
+                    <strong class="broken">{ Icon::Warning.view() }{ format!("{violated} {} violated", invariants(violated)) }</strong>
+                }
+                <strong class="holds"><i>{ Icon::Tick.view() }</i>{ format!("{holds} {}", plural(holds, "invariant holds", "invariants hold")) }</strong>
+                <em>{ untested }</em>
+                <em class="last">{ format!("checked after each of {} events", thousands(safety.events)) }</em>
+            </div>
+            <div class="invariants">
+                { for safety.groups.iter().map(|(name, all)| html! {
+                    <section key={*name}>
+                        <header><h2>{ *name }</h2><p>{ "Times checked" }</p></header>
+                        <ul>{ for all.iter().map(|row| view(row, send)) }</ul>
+                    </section>
+                }) }
+            </div>
+        </>
+    }
+}
+
+fn view(row: &InvariantRow, send: &Callback<Command>) -> Html {
+    let property = row.property;
+    let (icon, tested) = match row.state {
+        "holds" => (Icon::Tick.view(), thousands(row.checked)),
+        "broken" => (Icon::Warning.view(), "violated".to_owned()),
+        state => (Html::default(), state.to_owned()),
+    };
+    html! {
+        <li key={property.name()} class={row.state}>
+            <button type="button" aria-pressed={row.is_selected.to_string()} onclick={press(send, Command::Select(Some(Selection::Promise(property))))}>
+                <i>{ icon }</i><b>{ property.name() }</b><em>{ tested }</em><span>{ sentence(property) }</span>
+            </button>
+        </li>
+    }
+}

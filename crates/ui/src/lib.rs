@@ -1,0 +1,47 @@
+//! The page: Yew components over view models. This is Raftbank's own code, not a library API.
+//!
+//! The folders are layers. Each imports only from those listed before it:
+//!
+//! | layer | contains |
+//! |---|---|
+//! | [`platform`] | browser APIs, compression, the crash journal, the page's address |
+//! | [`text`] | formatting and parsing of numbers, times and names |
+//! | [`widgets`] | buttons, icons and geometry |
+//! | [`model`] | commands, the selection, queries about a bank, shortcuts, the render schedule |
+//! | [`features`] | one folder for each part of the page |
+//! | [`runtime`] | the session, which is plain Rust, and the driver that runs it in a browser |
+//! | `app` | the root component and `window.raftbank` |
+//!
+//! Data flows one way. A component sends a [`Command`](model::command::Command) and decides nothing.
+//! The runtime, which owns the simulation, executes it. Pure functions then build new view models,
+//! and components render them. Each animation frame advances virtual time within a budget, and
+//! writes moving shapes straight to the SVG.
+//!
+//! A feature's components are in its `component` module and compile for the browser only. Its view
+//! models are plain structs, which are tested natively.
+
+#[cfg(target_arch = "wasm32")]
+pub mod app;
+#[doc(hidden)]
+pub mod compat;
+pub mod features;
+pub mod model;
+pub mod platform;
+pub mod runtime;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod testing;
+pub mod text;
+pub mod widgets;
+
+#[cfg(target_arch = "wasm32")]
+pub use runtime::driver::prepare;
+
+use raftbank_engine::{
+    action, audit, bank, base, chain, channel, check, client, disk, scenario, server, sign, sim,
+    trace, why,
+};
+use raftbank_input as input;
+use raftbank_logs as logs;
+use raftbank_nakamoto as nakamoto;
+use raftbank_raft as raft;
+use raftbank_view as view;

@@ -1,0 +1,256 @@
+//! The commands that components send. Only the runtime executes them, so components hold no logic.
+
+mod banks;
+mod compare;
+mod lesson;
+
+pub use banks::{BankId, BanksCommand};
+pub use compare::CompareCommand;
+pub use lesson::LessonCommand;
+
+use super::selection::{Pane, Panel, Selection};
+use super::shortcuts::Shortcut;
+use crate::bank::RequestId;
+use crate::base::{ClientId, Rules, ServerId, Time};
+use crate::model::share_options::ShareEdit;
+use crate::model::strip::StripCommand;
+use crate::model::tamper::TamperCommand;
+use crate::model::workspace::{self, Query};
+use crate::platform::address::Display;
+use crate::sim::history::BranchId;
+use crate::sim::{Action, Config};
+use crate::trace::EventId;
+use crate::why::Question;
+use crate::widgets::geometry::Point;
+use raftbank_lab::Logs;
+use std::rc::Rc;
+
+/// A request from a component, a shortcut or a browser event to the runtime.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Command {
+    /// Applies an action to the simulation, as scripts can.
+    Act(Action),
+    /// Handles a keyboard shortcut, with the server whose number was pressed, if any.
+    Press(Shortcut, Option<ServerId>),
+    Play(bool),
+    /// Runs up to the next event, and pauses.
+    Step,
+    /// Plays up to the next event on the timeline. Sent again meanwhile, it skips there.
+    Beat,
+    Travel(Travel),
+    /// Sets the speed, by its index in the list of speeds.
+    Speed(usize),
+    /// Switches automatic speed on or off: time passes faster while only heartbeats are in flight.
+    SlowDown(bool),
+    Reset {
+        seed: u64,
+    },
+    /// Starts a new bank with these settings and the same seed. Undo brings back the old settings.
+    ResetWith(Box<Config>),
+    /// Replays the current run with other rules.
+    Rules(Rules),
+    Search(SearchCommand),
+    /// Undoes the last change that can be undone.
+    Undo,
+    /// Dismisses the violation, or the proved lie, that this event reported.
+    HearPromise(EventId),
+    /// Shows a step of checking the signatures that prove a lie. `None` ends the check.
+    CheckLie(Option<usize>),
+    /// Changes the settings: the network's at once, the cluster's at the next reset.
+    Configure(Box<Config>),
+    /// Restores a server's links to the other servers.
+    Rejoin(ServerId),
+    /// Sets or clears the page-wide selection.
+    Select(Option<Selection>),
+    /// Opens a panel in the sidebar, or closes it.
+    Show(Option<Panel>),
+    /// Opens a client's payment form, or closes it.
+    Pay(Option<ClientId>),
+    /// Opens the workspace's event log with this query.
+    SearchLog(Query),
+    ChooseFile,
+    /// Opens the log viewer in place of the bank.
+    OwnRaft,
+    Compare(CompareCommand),
+    /// Opens the race, with these pairs of an address or with its defaults.
+    Race(Option<Rc<str>>),
+    /// Opens the Log lab with the exercise in this URL fragment, or as it was left.
+    Lab(Option<Rc<str>>),
+    /// Starts a cluster from these logs. The given server times out first.
+    PlayLogs(Box<LabStart>),
+    /// Opens or closes the workspace.
+    Work(bool),
+    /// Reports the diagram's new size.
+    Pane(Pane),
+    /// Shows blocks up to this index in the inspector. `None` follows the tip.
+    Blocks(Option<u64>),
+    Tamper(TamperCommand),
+    /// Changes what the blockchain strip shows.
+    Strip(StripCommand),
+    /// Changes the state of the workspace.
+    Dock(workspace::WorkspaceCommand),
+    /// Handles a click or a drag in the diagram.
+    Stage(DiagramCommand),
+    /// Seeks to an event, and shows it in the event log.
+    Jump(u64),
+    /// Asks for an explanation, or closes it.
+    Why(Option<Question>),
+    Download(Download),
+    EditShare(ShareEdit),
+    /// Copies the Share panel's result: the link, the embed code or the image.
+    CopyShared,
+    SendLink,
+    /// Cancels the loading of a run.
+    Abandon,
+    Display(Display),
+    /// Opens a run from its text, or checks a receipt.
+    Import(String),
+    /// Closes the result of a receipt check.
+    CloseReceipt,
+    /// Opens or closes the list of lessons.
+    Learn,
+    /// Starts a lesson of the course by name, or resumes it where it was left.
+    Lesson(&'static str),
+    Scenario(Rc<str>),
+    /// Navigates in the current lesson, or answers its question.
+    Story(LessonCommand),
+    /// Shows the current run as scenario text.
+    ShowText,
+    /// Starts the bank of a first visit. A saved bank that cannot be read moves to the list.
+    StartAnew,
+    /// Tries to save a bank that lives in memory.
+    KeepAgain,
+    Banks(BanksCommand),
+    /// Asks for the file of a downloaded bank.
+    ChooseBankFile,
+    /// Reloads the page, which opens the saved bank.
+    Reload,
+    /// Announces that a newer version of the page is available.
+    OfferNewVersion,
+    /// Reports that the tab is being closed or reloaded.
+    Leave,
+    LoadNewVersion,
+    /// Dismisses the banner at this index.
+    Dismiss(usize),
+    /// Returns from an imported run to the user's own bank.
+    Return,
+    /// Adds the imported run to the user's banks, and makes it the open one.
+    Adopt,
+    AddressChanged,
+    /// Reports that printing is about to start (`true`) or has ended.
+    Print(bool),
+    /// Reports that the window was resized.
+    Resized,
+}
+
+/// A command for *Find a failure*, the random search for a violation.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SearchCommand {
+    Start,
+    /// Cancels the search, or drops its result.
+    Close,
+    Open(SearchTab),
+    /// Plays the shown result from its start.
+    Watch,
+}
+
+/// The runs that can be shown once a failure was found.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SearchTab {
+    Own,
+    Failure,
+    /// The same actions with all rules on.
+    Retry,
+}
+
+/// A command that moves through time or between branches. Acting in the past creates a branch.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Travel {
+    To(Time),
+    /// Seeks to just before the last event.
+    StepBack,
+    /// Seeks to the previous event on the timeline.
+    PreviousMark,
+    /// Seeks to the next event on the timeline, or to the end if there is none.
+    NextMark,
+    /// Seeks to the end of the branch.
+    Now,
+    View(BranchId),
+    /// Shows another branch beside this one, or none.
+    Compare(Option<BranchId>),
+    /// Makes this branch the live one. A branch of the user's own bank becomes a new bank.
+    GoOn(BranchId),
+    Delete(BranchId),
+}
+
+/// A pointer or keyboard gesture in the diagram.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum DiagramCommand {
+    /// A click outside all servers and clients. `reach` is the hit tolerance.
+    Press { at: Point, reach: f64 },
+    /// Drags a server to a point.
+    Drag { server: ServerId, at: Point },
+    /// Drops the dragged server.
+    Drop,
+    /// Cancels the drag.
+    Keep,
+    /// Moves a server to the next or the previous group of the partition.
+    Move { server: ServerId, forward: bool },
+    /// Moves a server into a group of its own.
+    Part { server: ServerId },
+}
+
+/// A request from the timeline's track. The log viewer handles these itself, without a [`Command`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Seek {
+    To(Time),
+    End,
+    StepBack,
+    Step,
+    PreviousMark,
+    NextMark,
+}
+
+impl From<Seek> for Command {
+    fn from(seek: Seek) -> Self {
+        Self::Travel(match seek {
+            Seek::To(time) => Travel::To(time),
+            Seek::End => Travel::Now,
+            Seek::StepBack => Travel::StepBack,
+            Seek::Step => return Self::Step,
+            Seek::PreviousMark => Travel::PreviousMark,
+            Seek::NextMark => Travel::NextMark,
+        })
+    }
+}
+
+/// A file that the page can offer for download.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Download {
+    /// The run, as a file that can be imported.
+    Run,
+    ServerLog(ServerId),
+    /// The log of all network messages.
+    ChannelLog,
+    /// The contents of a server's disk.
+    Persisted(ServerId),
+    /// The signed receipt that proves a payment's outcome.
+    Receipt(RequestId),
+    /// The image that is set up in Share, as SVG.
+    Drawing,
+    /// The same image as PNG.
+    Photograph,
+    /// The raw value of a storage key that cannot be parsed.
+    Key(String),
+    /// The space-time diagram, as it is shown.
+    Diagram,
+}
+
+/// The state in which the Log lab starts a real cluster.
+#[derive(Clone, Debug, PartialEq)]
+pub struct LabStart {
+    pub logs: Logs,
+    /// The server that times out first.
+    pub candidate: Option<ServerId>,
+    pub down: Vec<ServerId>,
+}

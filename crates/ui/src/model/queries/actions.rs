@@ -1,0 +1,118 @@
+//! The default actions behind buttons and shortcuts, worked out for the current world.
+
+use super::{client_ids, leader_id, most_advanced};
+use crate::bank::Operation;
+use crate::base::{ClientId, Endpoint, ServerId};
+use crate::channel::Groups;
+use crate::sim::{Action, World};
+
+/// The amount of the default payment.
+const AMOUNT: u64 = 10;
+
+/// Returns the default payment and its label (`Pay Bob 10`): the second client is paid by the first
+/// other client who can afford it. If nobody can, the first one tries. Returns `None` if there is
+/// only one client.
+pub fn pay(world: &World) -> Option<(String, Action)> {
+    let clients = client_ids(world);
+    let [first, to, ..] = clients[..] else { return None };
+    let mut payers = clients.iter().copied().filter(|client| *client != to);
+    let client = payers.find(|client| can_afford(world, *client)).unwrap_or(first);
+    let operation = Operation::Transfer { to: to.account(), amount: AMOUNT };
+    Some((format!("Pay {to} {AMOUNT}"), Action::Submit { client, operation, via: None }))
+}
+
+/// Whether a client's committed balance covers the default payment, or is unknown.
+pub fn can_afford(world: &World, client: ClientId) -> bool {
+    let ledger = most_advanced(world).map(|server| server.committed_ledger());
+    ledger.is_none_or(|ledger| ledger.balance(client.account()).is_some_and(|it| it >= AMOUNT))
+}
+
+pub fn is_cut(world: &World) -> bool {
+    world.channel().groups().is_some() || world.channel().cuts().next().is_some()
+}
+
+/// Splits the servers into a minority with the leader, and the rest. Returns `None` if the network
+/// already has a partition or a cut link, or if there is only one server.
+pub fn minority_partition(world: &World) -> Option<Groups> {
+    let servers: Vec<ServerId> = world.nodes().map(|(id, _)| id).collect();
+    if is_cut(world) || servers.len() < 2 {
+        return None;
+    }
+    let minority = ((servers.len() - 1) / 2).max(1);
+    let leader = leader_id(world).unwrap_or(servers[0]);
+    let position = servers.iter().position(|id| *id == leader).unwrap_or_default();
+    // Servers that are down join the leader first, so that the others can elect a new one. Then its
+    // neighbours in the ring do, so that each group is contiguous in the diagram.
+    let ring =
+        (0..servers.len()).map(|back| servers[(position + servers.len() - back) % servers.len()]);
+    let (first, rest): (Vec<_>, Vec<_>) =
+        ring.partition(|id| *id == leader || world.server(*id).is_none());
+    let with_leader: Vec<ServerId> = first.into_iter().chain(rest).take(minority).collect();
+    let group = |is_minority: bool| {
+        let members = servers.iter().filter(|id| with_leader.contains(id) == is_minority);
+        members.map(|id| Endpoint::Server(*id)).collect::<Vec<_>>()
+    };
+    Groups::new(vec![group(true), group(false)]).ok()
+}
+
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests {
+    use super::*;
+    use crate::sim::Config;
+    use crate::testing::{act, new_simulation, run_ms};
+
+    fn world(servers: u8, clients: u8) -> World {
+        let mut simulation = new_simulation(Config { servers, clients, ..Config::default() }, 7);
+        run_ms(&mut simulation, 2_000);
+        simulation.world().clone()
+    }
+
+    #[test]
+    fn the_partition_leaves_the_leader_without_a_majority() {
+        for servers in 2..=9 {
+            let world = world(servers, 2);
+            let leader = leader_id(&world).expect("there is a leader by now");
+            let groups = minority_partition(&world).expect("the network is not partitioned yet");
+            let with_leader = groups.iter().find(|group| group.contains(&Endpoint::Server(leader)));
+            let minority = with_leader.expect("it is in a group").len();
+            assert!(2 * minority <= usize::from(servers), "{servers}: {groups}");
+            assert!(
+                2 * (minority + 1) > usize::from(servers) || minority == 1 || servers % 2 == 0,
+                "{groups}"
+            );
+        }
+        assert!(minority_partition(&world(1, 2)).is_none());
+    }
+
+    #[test]
+    fn the_other_side_elects_a_leader_although_a_server_is_down() {
+        for down in ServerId::first(5) {
+            let mut simulation = new_simulation(Config::default(), 7);
+            act(&mut simulation, &format!("crash {down}"));
+            run_ms(&mut simulation, 2_000);
+            let old = leader_id(simulation.world()).expect("there is a leader by now");
+            let groups = minority_partition(simulation.world()).expect("nothing is cut");
+            simulation.act(Action::Partition { groups }).expect("the action is accepted");
+            run_ms(&mut simulation, 3_000);
+            assert!(leader_id(simulation.world()).is_some_and(|new| new != old), "{down}");
+        }
+    }
+
+    #[test]
+    fn the_payee_stays_when_the_payer_runs_out_of_money() {
+        let mut simulation = new_simulation(Config::default(), 7);
+        for (spender, payer) in [("Alice", "Carol"), ("Carol", "Alice")] {
+            act(&mut simulation, &format!("{spender}: transfer Bob 95"));
+            run_ms(&mut simulation, 3_000);
+            let (label, action) = pay(simulation.world()).expect("there are three clients");
+            assert_eq!(label, "Pay Bob 10");
+            assert!(matches!(action, Action::Submit { client, .. } if client.to_string() == payer));
+        }
+    }
+
+    #[test]
+    fn a_payment_needs_two_clients() {
+        assert_eq!(pay(&world(3, 2)).expect("there are two clients").0, "Pay Bob 10");
+        assert!(pay(&world(3, 1)).is_none());
+    }
+}

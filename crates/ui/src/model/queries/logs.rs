@@ -1,0 +1,64 @@
+//! Whole blocks from every server's log, for the views that show their content.
+
+pub use crate::sim::view::{Held, Log};
+
+use crate::base::{Index, ServerId};
+use crate::chain::Block;
+use crate::check::Committed;
+use crate::model::queries::leader;
+use crate::raft::Progress;
+use crate::server::Server;
+use crate::sim::{Simulation, World};
+
+/// All servers' logs at one moment.
+pub struct Logs<'a> {
+    pub all: Vec<Log<'a>>,
+    /// The leader, whose log the others are compared with.
+    pub reference: Option<&'a Server>,
+    pub world: &'a World,
+    observed: Option<&'a Committed>,
+}
+
+impl<'a> Logs<'a> {
+    pub fn of(world: &'a World) -> Self {
+        let all = world.nodes().map(|(id, node)| Log::of(id, node)).collect();
+        Self { all, reference: leader(world), world, observed: None }
+    }
+
+    /// Like [`Self::of`], but also knows the commits that the checker saw and all servers have
+    /// forgotten.
+    pub fn with_commits(simulation: &'a Simulation) -> Self {
+        Self { observed: Some(simulation.checkers().committed()), ..Self::of(simulation.world()) }
+    }
+
+    pub fn get(&self, id: ServerId) -> Option<&Log<'a>> {
+        self.all.iter().find(|log| log.id == id)
+    }
+
+    pub fn at(&self, log: &Log, index: Index) -> Held {
+        let like = self.reference.and_then(|server| server.block_at(index));
+        log.at(index, &self.world.setup().genesis, like)
+    }
+
+    /// Returns the leader's block at an index, or else the committed one.
+    pub fn agreed(&self, index: Index) -> Option<Block> {
+        let known = self.reference.and_then(|leader| leader.block_at(index));
+        let mut witnesses = self.all.iter().filter(|log| index <= log.commit());
+        known
+            .or_else(|| self.observed?.block(index))
+            .cloned()
+            .or_else(|| witnesses.find_map(|log| self.at(log, index).block()))
+    }
+
+    pub fn tip(&self) -> Index {
+        self.all.iter().map(|log| log.last).max().unwrap_or_default()
+    }
+
+    pub fn progress(&self, id: ServerId) -> Option<&'a Progress> {
+        self.reference?.raft().progress(id)
+    }
+
+    pub fn lowest(&self) -> Index {
+        self.all.iter().map(|log| log.base).min().unwrap_or_default()
+    }
+}

@@ -1,0 +1,118 @@
+//! Read-only queries about a simulated world that several features need. Those about Raft forward
+//! to [`ClusterView`](crate::view::ClusterView).
+
+pub mod actions;
+mod condition;
+pub mod glossary;
+pub mod invariants;
+pub mod isolation;
+pub mod lies;
+pub mod logs;
+pub mod membership;
+pub mod messages;
+pub mod refusals;
+pub mod repair;
+pub mod rules;
+
+pub use crate::widgets::entry::term_tint;
+pub use condition::{Condition, term_and_commit};
+
+use crate::bank::{Operation, RequestId, Seen};
+use crate::base::{ClientId, Index, Membership, ServerId};
+use crate::chain::Block;
+use crate::client::Status;
+use crate::server::Server;
+use crate::sim::view::with_logs;
+use crate::sim::{Simulation, World};
+use crate::view::Tally;
+
+pub fn leader(world: &World) -> Option<&Server> {
+    world.server(world.view().leader()?.id)
+}
+
+pub fn leader_id(world: &World) -> Option<ServerId> {
+    leader(world).map(Server::id)
+}
+
+/// Returns the running server that has applied the most blocks.
+pub fn most_advanced(world: &World) -> Option<&Server> {
+    let servers = world.nodes().filter_map(|(_, node)| node.server());
+    servers.max_by_key(|server| (server.applied(), server.raft().term()))
+}
+
+pub fn members(world: &World) -> Membership {
+    world.view().members().expect("a world knows its members").clone()
+}
+
+pub fn voters_up(world: &World) -> Vec<&Server> {
+    let members = members(world);
+    let servers = world.nodes().filter_map(|(_, node)| node.server());
+    servers.filter(|server| members.is_voter(server.id())).collect()
+}
+
+/// Counts the voters that hold a block.
+pub fn block_copies(simulation: &Simulation, block: &Block) -> Tally {
+    let index = block.height();
+    let view = simulation.view(|_| index.0..=index.0);
+    view.copies(index, block.into()).expect("a world knows its members")
+}
+
+/// Lists the voters that hold a block, for a caller that has only the world.
+pub fn copies(world: &World, block: &Block) -> Vec<ServerId> {
+    let index = block.height();
+    let copies = with_logs(world, None, |_| index.0..=index.0).copies(index, block.into());
+    copies.into_iter().flat_map(|copies| copies.counted).collect()
+}
+
+/// Returns the size of the smallest quorum.
+pub fn votes_needed(world: &World) -> usize {
+    Tally::of(&members(world), |_| false).missing()
+}
+
+pub fn voters_reached(world: &World, id: ServerId) -> usize {
+    world.view().reach(id).map_or(0, |reach| reach.counted.len())
+}
+
+/// Predicts a client's balance once the newest blocks are committed. Its unanswered payments that
+/// are only in another log, such as a partitioned leader's, are subtracted too.
+pub fn pending_balance(world: &World, id: ClientId) -> Option<u64> {
+    // Without a leader, the server with the most up-to-date log is the likeliest next one.
+    let servers = world.nodes().filter_map(|(_, node)| node.server());
+    let last = |server: &&Server| (server.tip().term(), server.tip().height());
+    let ahead = leader(world).or_else(|| servers.max_by_key(last))?;
+    let ledger = ahead.pending_ledger();
+    let open = world.client(id)?.requests().into_iter().filter(|it| it.status == Status::Pending);
+    let amounts = open.filter_map(|state| match state.request.operation {
+        Operation::Transfer { amount, .. } => {
+            let id = state.request.id;
+            (ledger.seen(id) == Seen::Fresh && is_in_a_block(world, id)).then_some(amount)
+        }
+        Operation::Balance => None,
+    });
+    let balance = ledger.balance(id.account())?;
+    Some(balance.checked_sub(amounts.sum()).unwrap_or(balance))
+}
+
+/// Whether any server has the request in a block that it does not know to be committed.
+fn is_in_a_block(world: &World, id: RequestId) -> bool {
+    let mut servers = world.nodes().filter_map(|(_, node)| node.server());
+    servers.any(|server| {
+        let raft = server.raft();
+        let blocks = (raft.commit().0 + 1..=raft.last_index().0).map(Index);
+        blocks
+            .filter_map(|index| server.block_at(index))
+            .any(|block| block.body().transactions.iter().any(|transaction| transaction.id == id))
+    })
+}
+
+pub fn can_talk(world: &World, one: ServerId, other: ServerId) -> bool {
+    !world.view().is_cut(one, other)
+}
+
+pub fn client_ids(world: &World) -> Vec<ClientId> {
+    world.clients().map(|client| client.id()).collect()
+}
+
+pub fn groups(world: &World) -> Vec<Vec<ServerId>> {
+    world.view().groups()
+}

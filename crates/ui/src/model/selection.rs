@@ -1,0 +1,188 @@
+//! The state of the user interface: the selection, the open panel and the highlights.
+//!
+//! There is one selection for the whole page. Every view highlights the selected item, and the
+//! inspector describes it.
+
+use super::strip::StripState;
+use super::tamper::{TamperedCopy, Tampering};
+use super::workspace;
+use crate::bank::RequestId;
+use crate::base::{ClientId, Endpoint, Index, ServerId, Time};
+use crate::check::Property;
+use crate::platform::screen_size::ScreenSize;
+use crate::trace::MessageId;
+use crate::why::Question;
+use std::rc::Rc;
+
+/// The item that the inspector describes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Selection {
+    Server(ServerId),
+    /// Both directions of a link. The direction from the first endpoint to the second is listed
+    /// first.
+    Link(Endpoint, Endpoint),
+    Message(MessageId),
+    Client(ClientId),
+    /// A payment or a balance check.
+    Request(RequestId),
+    /// A server's block at an index.
+    Block(ServerId, Index),
+    /// A moment of the run, in the charts.
+    Moment(Time),
+    /// An invariant.
+    Promise(Property),
+}
+
+impl Selection {
+    pub fn link(one: ServerId, other: ServerId) -> Self {
+        Self::Link(Endpoint::Server(one), Endpoint::Server(other))
+    }
+
+    /// Swaps the ends of a link. Other selections are unchanged.
+    pub fn reversed(self) -> Self {
+        match self {
+            Self::Link(one, other) => Self::Link(other, one),
+            other => other,
+        }
+    }
+}
+
+/// A panel that replaces the narration in the sidebar.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Panel {
+    /// The Settings overview: seed, load, random faults, and links to the next four panels.
+    ThisRun,
+    /// The numbers of servers and clients.
+    Members,
+    Network,
+    /// Mining and timers.
+    Timing,
+    Rules,
+    Share,
+    Keys,
+    /// The legend of the diagram.
+    Help,
+    Glossary,
+    /// The menu. It is in the sidebar only on a phone.
+    Menu,
+    /// The list of lessons, which also covers the diagram.
+    Learn,
+    About,
+    /// The list of the user's banks.
+    Banks,
+}
+
+/// The layout size of the diagram, in CSS pixels unless `is_far` is set.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Pane {
+    pub width: u32,
+    pub height: u32,
+    /// Whether the diagram is laid out small and scaled up, to be read from a distance.
+    pub is_far: bool,
+}
+
+/// The layout width on a projector. Scaled to 1920 pixels, the smallest text is 27 pixels high.
+const FAR_WIDTH: u32 = 914;
+
+impl Pane {
+    pub const fn new(width: u32, height: u32) -> Self {
+        Self { width, height, is_far: false }
+    }
+
+    /// Returns this pane as it is laid out on a projector.
+    pub fn for_projector(self) -> Self {
+        self.enlarged(FAR_WIDTH)
+    }
+
+    /// Returns a pane with the same aspect ratio that is laid out at this width, then scaled up.
+    pub fn enlarged(self, width: u32) -> Self {
+        let height = u64::from(self.height) * u64::from(width) / u64::from(self.width.max(1));
+        Self { width, height: height as u32, is_far: true }
+    }
+}
+
+impl Default for Pane {
+    /// The pane in a window of 1440 by 900 pixels, used until the real one is measured.
+    fn default() -> Self {
+        Self::new(1072, 764)
+    }
+}
+
+/// The selection, and the parts of the page that are open.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct ViewState {
+    pub selection: Option<Selection>,
+    pub panel: Option<Panel>,
+    /// The client whose payment form is open.
+    pub paying: Option<ClientId>,
+    pub pane: Pane,
+    /// Whether the workspace is open.
+    pub workspace: bool,
+}
+
+impl ViewState {
+    /// Clears the selection and the payment form, for when another run is shown.
+    pub fn for_new_run(self) -> Self {
+        Self { pane: self.pane, workspace: self.workspace, panel: self.panel, ..Self::default() }
+    }
+}
+
+/// Highlights in the diagram: the subject of a lesson step, the goal of a challenge, or the
+/// differences between two branches.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Emphasis {
+    /// The highlighted servers and clients. If there are any, the others are dimmed.
+    pub lit: Vec<Endpoint>,
+    /// The server that a challenge is about, and whether its goal is reached.
+    pub goal: Option<(ServerId, bool)>,
+    /// The servers whose state differs in the compared branch.
+    pub servers_that_differ: Vec<ServerId>,
+    pub clients_that_differ: Vec<ClientId>,
+    /// Whether clients and their balances are hidden.
+    pub is_without_clients: bool,
+    /// Whether a lesson is about Raft alone. The boxes beside a server then show each block's term,
+    /// and the blockchain strip is hidden.
+    pub is_about_raft: bool,
+    /// The copy of the chain that the user is tampering with, once it differs from the real one.
+    pub tampered: Option<Rc<TamperedCopy>>,
+}
+
+impl Emphasis {
+    /// Whether an endpoint is dimmed, because only others are highlighted.
+    pub fn dims(&self, who: Endpoint) -> bool {
+        !self.lit.is_empty() && !self.lit.contains(&who)
+    }
+}
+
+/// All user-interface state that view models are built from.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct UiState {
+    /// The selection and the open panels.
+    pub look: ViewState,
+    pub emphasis: Emphasis,
+    /// The size class of the screen.
+    pub form: ScreenSize,
+    /// The newest block in the inspector; `None` follows the tip.
+    pub blocks_to: Option<u64>,
+    /// The event that the user jumped to, which the event log highlights.
+    pub jumped: Option<u64>,
+    pub why: Option<Question>,
+    /// The state of the workspace.
+    pub dock: workspace::WorkspaceState,
+    pub tampering: Option<Rc<Tampering>>,
+    pub strip: StripState,
+}
+
+impl UiState {
+    /// Keeps the layout and clears everything that refers to the run, for when another run is
+    /// shown.
+    pub fn for_new_run(self) -> Self {
+        Self {
+            form: self.form,
+            look: self.look.for_new_run(),
+            dock: self.dock.for_new_run(),
+            strip: self.strip.rewound(),
+            ..Self::default()
+        }
+    }
+}

@@ -1,0 +1,84 @@
+//! Reads one server's copy of the chain, and checks each block against the one before it.
+//!
+//! An edit that is not written yet is laid over the copy. A written one is read back from the
+//! server, so the result follows an undo or a repair.
+
+use super::{BlockStatus, Tampering};
+use crate::bank::Transaction;
+use crate::base::{Index, ServerId};
+use crate::chain::{Block, forge};
+use crate::disk::layout::ServerKey;
+use crate::model::queries::logs::{Held, Log, Logs};
+use serde::Deserialize;
+use std::ops::RangeInclusive;
+
+/// Returns a server's blocks in a range of indexes. They end before the first missing one.
+pub fn read(
+    logs: &Logs,
+    server: ServerId,
+    edit: Option<&Tampering>,
+    indexes: RangeInclusive<u64>,
+) -> Vec<(Block, BlockStatus)> {
+    let Some(log) = logs.get(server) else { return Vec::new() };
+    let edit = edit.filter(|edit| edit.server == server);
+    let changed = edit.map(Tampering::changed).unwrap_or_default();
+    let is_laid_over = edit.is_some_and(|edit| !edit.is_written());
+    let block_at = |index: Index| {
+        let forged = changed.iter().find(|block| block.height() == index);
+        match forged {
+            Some(forged) if is_laid_over => Some((forged.clone(), false)),
+            _ => stored(logs, log, index, forged),
+        }
+    };
+    let first = (*indexes.start()).max(log.base.0);
+    let mut parent = Index(first).previous().and_then(block_at).map(|(block, _)| block.hash());
+    let (mut blocks, mut first_orphan) = (Vec::new(), None);
+    for index in first..=*indexes.end() {
+        let Some((block, is_damaged)) = block_at(Index(index)) else { break };
+        let is_edit = changed.contains(&block);
+        let is_mined = edit.is_some_and(|edit| edit.mined.contains(&block));
+        // One leader mines one block at each index, so a second one was made by somebody else.
+        let is_second_version =
+            logs.agreed(Index(index)).is_some_and(|it| it.term() == block.term() && it != block);
+        let status = match first_orphan {
+            _ if is_damaged || (is_edit && !is_mined) => BlockStatus::Changed,
+            _ if parent.is_some_and(|hash| hash != block.header().parent) => {
+                first_orphan.get_or_insert(index);
+                BlockStatus::ParentGone
+            }
+            _ if is_mined || is_second_version => BlockStatus::MinedAgain,
+            Some(orphan) => BlockStatus::After(orphan),
+            None => BlockStatus::Fits,
+        };
+        parent = Some(block.hash());
+        blocks.push((block, status));
+    }
+    blocks
+}
+
+/// Returns the block that a server holds at an index, and whether its text fails to parse.
+fn stored(logs: &Logs, log: &Log, index: Index, forged: Option<&Block>) -> Option<(Block, bool)> {
+    match logs.at(log, index) {
+        Held::Block(block) => Some((block, false)),
+        Held::Pruned | Held::Nothing => None,
+        Held::Damaged(_) => {
+            let key = ServerKey::Block(index).to_string();
+            let text = logs.world.node(log.id)?.disk().image().get(key.as_str())?;
+            let known = forged.filter(|forged| forged.text() == *text).cloned();
+            Some((known.or_else(|| Some(with_payments_of(logs.agreed(index)?, text)))?, true))
+        }
+    }
+}
+
+/// Puts the payments of a damaged block's text into the real block. Damage elsewhere in the text
+/// leaves the real block as it is.
+fn with_payments_of(real: Block, text: &str) -> Block {
+    #[derive(Deserialize)]
+    struct Payments {
+        transactions: Vec<Transaction>,
+    }
+    let payments = serde_json::from_str::<Payments>(text).map(|it| it.transactions);
+    let payments = payments.unwrap_or_default().into_iter().enumerate();
+    let edited = payments.fold(real, |block, (at, payment)| forge::edit(&block, at, payment));
+    forge::recompute_body_root(&edited)
+}

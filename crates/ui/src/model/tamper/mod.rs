@@ -1,0 +1,309 @@
+//! Tampering: the user edits an amount in a block on a server's disk, sees which checks fail, and
+//! may mine the chain again to hide the edit.
+//!
+//! Nothing is written until the user asks, and a write can be undone. The
+//! [`tamper`](crate::features::tamper) panel runs the checks, the
+//! [`chain_strip`](crate::features::chain_strip) draws the copy, and the runtime's `tamper`
+//! module executes the commands.
+
+pub mod copy;
+mod forecast;
+
+pub use forecast::Reaction;
+
+use crate::bank::{Ledger, Transaction};
+use crate::base::{ClientId, Index, ServerId};
+use crate::chain::Block;
+use crate::chain::forge::{self, Forgery};
+use crate::disk::Disk;
+use crate::disk::layout::ServerKey;
+use crate::model::queries::logs::{Log, Logs};
+use crate::sim::{Action, World};
+use crate::text::input;
+
+/// The limit on the expected number of hashes for mining again. More would take minutes.
+const ATTEMPTS_MAX: u64 = 1 << 24;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum TamperCommand {
+    /// Pauses, and starts editing a server's block. A block that cannot be edited is selected.
+    Begin(ServerId, Index),
+    /// Sets the amount, as typed, of the block's payment at this index.
+    Amount(usize, String),
+    /// Chooses the payment whose amount the block's card offers for editing.
+    Choose(usize),
+    /// Mines the first invalid block again.
+    MineNext,
+    /// Mines the first invalid block and all later ones again.
+    Mine,
+    /// Writes the changed blocks to the disk. A running server is crashed first.
+    Write,
+    Restart,
+    /// Repairs the server from the others, and plays so that it can copy their blocks.
+    Repair,
+    /// Discards the edit, and restores the disk if it was written.
+    Undo,
+    /// Undoes the edit, and ends tampering.
+    Close,
+    /// Ends tampering, and leaves a written edit on the disk.
+    Leave,
+}
+
+/// An edit of one stored block that is in progress.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Tampering {
+    pub server: ServerId,
+    /// The block before the edit.
+    pub original: Block,
+    /// Its parent block, and the ledger after that parent.
+    pub before: (Block, Ledger),
+    /// The amount of each payment, as typed.
+    pub amounts: Vec<String>,
+    /// The blocks that were mined again, starting with the edited one.
+    pub mined: Vec<Block>,
+    /// While mining is in progress: the length that `mined` will reach.
+    pub mining: Option<usize>,
+    /// The actions that restore the disk. Empty until the edit is written.
+    pub restore: Vec<Action>,
+    /// The position of the payment that the block's card offers for editing.
+    pub chosen: usize,
+    /// The predicted reaction to a restart, and the server's last index when it was predicted.
+    pub forecast: Option<(Index, Option<Reaction>)>,
+    /// Whether the simulation was playing when tampering began.
+    pub was_playing: bool,
+}
+
+/// The differences between a tampered copy of the chain and the real one.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct TamperedCopy {
+    pub server: ServerId,
+    /// The blocks that were changed, or no longer fit their parent.
+    pub blocks: Vec<Index>,
+    /// The balances according to the copy, for the clients whose real balance is another.
+    pub balances: Vec<(ClientId, u64)>,
+}
+
+/// The status of a block in the edited chain.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum BlockStatus {
+    /// Its parent hash matches.
+    Fits,
+    /// The block was edited, and not mined again.
+    Changed,
+    MinedAgain,
+    /// Its parent hash matches no block any more.
+    ParentGone,
+    /// A descendant of the block at this index, which has lost its parent.
+    After(u64),
+}
+
+impl Tampering {
+    /// Starts editing a block. Returns `None` unless it has a payment and the server still has its
+    /// parent.
+    pub fn begin(world: &World, server: ServerId, index: Index) -> Option<Self> {
+        let logs = Logs::of(world);
+        let log = logs.get(server)?;
+        let original = logs.at(log, index).block().filter(|_| index > log.base)?;
+        let amounts = original.body().transactions.iter().map(|it| it.amount.to_string());
+        let amounts: Vec<String> = amounts.collect();
+        (!amounts.is_empty()).then_some(())?;
+        let before = state_at(world, &logs, log, index.previous()?)?;
+        Some(Self {
+            server,
+            original,
+            before,
+            amounts,
+            mined: Vec::new(),
+            mining: None,
+            restore: Vec::new(),
+            chosen: 0,
+            forecast: None,
+            was_playing: false,
+        })
+    }
+
+    /// Sets a payment's amount, as typed. Blocks that were mined for the old amount are discarded.
+    pub fn set_amount(&mut self, payment: usize, typed: String) {
+        if let Some(amount) = self.amounts.get_mut(payment) {
+            *amount = typed;
+            (self.mined, self.mining, self.forecast) = (Vec::new(), None, None);
+        }
+    }
+
+    /// Whether the server still holds the block that this unwritten edit is about.
+    pub fn has_original(&self, logs: &Logs) -> bool {
+        let log = logs.get(self.server).filter(|log| self.height() > log.base);
+        log.and_then(|log| logs.at(log, self.height()).block()).as_ref() == Some(&self.original)
+    }
+
+    /// Whether the edit was written and is still on the disk.
+    pub fn is_on_disk(&self, world: &World) -> bool {
+        let key = ServerKey::Block(self.height()).to_string();
+        let stored = world.node(self.server).and_then(|it| it.disk().image().get(key.as_str()));
+        self.is_written() && stored.cloned() == self.changed().first().map(Block::text)
+    }
+
+    pub fn height(&self) -> Index {
+        self.original.height()
+    }
+
+    pub fn is_written(&self) -> bool {
+        !self.restore.is_empty()
+    }
+
+    /// Returns the original payments, each with its new amount or the error in the typed text.
+    pub fn payments(&self) -> impl Iterator<Item = (&Transaction, Result<u64, String>)> {
+        let amounts = self.amounts.iter().map(|typed| input::amount(typed));
+        self.original.body().transactions.iter().zip(amounts)
+    }
+
+    /// Returns the block with its new amounts and nothing else changed. Returns `None` if no amount
+    /// has changed or one is invalid.
+    pub fn edited(&self) -> Option<Block> {
+        let mut block = self.original.clone();
+        for (position, (payment, amount)) in self.payments().enumerate() {
+            let changed = Transaction { amount: amount.ok()?, ..*payment };
+            if changed != *payment {
+                block = forge::edit(&block, position, changed);
+            }
+        }
+        (block.body() != self.original.body()).then_some(block)
+    }
+
+    /// Returns the blocks that a write puts on the disk. They keep their old signatures, because a
+    /// forger cannot make new ones.
+    pub fn changed(&self) -> Vec<Block> {
+        if !self.mined.is_empty() {
+            return self.mined.clone();
+        }
+        let edited = self.edited().map(|block| forge::recompute_body_root(&block));
+        edited.map(|block| signed_like(block, &self.original)).into_iter().collect()
+    }
+
+    /// Returns the blocks from the edited one to the tip, each with its status. There are none
+    /// unless the server's copy, with the edit, differs from the original.
+    pub fn links(&self, logs: &Logs) -> Vec<(Block, BlockStatus)> {
+        let blocks = copy::read(logs, self.server, Some(self), self.height().0..=u64::MAX);
+        let is_tampered = blocks.first().is_some_and(|(block, _)| self.changed().contains(block));
+        if is_tampered { blocks } else { Vec::new() }
+    }
+
+    /// Compares the tampered copy with the real one. Returns `None` while they are the same.
+    pub fn differences(&self, logs: &Logs) -> Option<TamperedCopy> {
+        let links = self.links(logs);
+        links.first()?;
+        let (mut forged, mut real) = (self.before.1.clone(), self.before.1.clone());
+        for (block, _) in &links {
+            execute(&mut forged, block);
+            let is_edited = block.height() == self.height();
+            execute(&mut real, if is_edited { &self.original } else { block });
+        }
+        let balance = |client: ClientId| {
+            let claimed = forged.balance(client.account())?;
+            (Some(claimed) != real.balance(client.account())).then_some((client, claimed))
+        };
+        let is_marked = |status| !matches!(status, BlockStatus::Fits | BlockStatus::After(_));
+        let marked = links.iter().filter(|(_, status)| is_marked(*status));
+        Some(TamperedCopy {
+            server: self.server,
+            blocks: marked.map(|(block, _)| block.height()).collect(),
+            balances: logs.world.clients().filter_map(|client| balance(client.id())).collect(),
+        })
+    }
+
+    /// Returns the expected number of hashes needed to mine this many blocks.
+    pub fn attempts(&self, blocks: usize) -> u64 {
+        (blocks as u64).saturating_mul(1 << self.original.header().difficulty)
+    }
+
+    /// Returns the blocks that are not mined again yet, from the first invalid one to the tip.
+    pub fn unmined(&self, logs: &Logs) -> Vec<Block> {
+        self.links(logs).into_iter().skip(self.mined.len()).map(|(block, _)| block).collect()
+    }
+
+    /// Returns all blocks that remain to be mined, unless there are none or too many.
+    pub fn to_mine(&self, logs: &Logs) -> Option<Vec<Block>> {
+        Some(self.unmined(logs)).filter(|blocks| self.can_mine(blocks.len()))
+    }
+
+    /// Whether this many blocks can be mined in reasonable time, and would keep the new amounts.
+    pub fn can_mine(&self, blocks: usize) -> bool {
+        blocks > 0 && self.attempts(blocks) <= ATTEMPTS_MAX && !self.exceeds_supply()
+    }
+
+    /// Whether an amount is more than all the money in the bank, which no mined block can hold.
+    pub fn exceeds_supply(&self) -> bool {
+        self.payments().any(|(_, amount)| amount.is_ok_and(|it| it > self.before.1.total()))
+    }
+
+    /// Starts mining at most `limit` blocks, from the first invalid one on.
+    pub fn start_mining(&mut self, logs: &Logs, limit: usize) -> Option<Forgery> {
+        let mut blocks = self.unmined(logs);
+        blocks.truncate(limit);
+        self.can_mine(blocks.len()).then_some(())?;
+        let (parent, mut ledger) = self.before.clone();
+        self.mined.iter().for_each(|block| execute(&mut ledger, block));
+        self.mining = Some(self.mined.len() + blocks.len());
+        Some(Forgery::begin(self.mined.last().unwrap_or(&parent), &ledger, blocks))
+    }
+
+    /// Takes the blocks that a job of [`Self::start_mining`] has finished since the last call.
+    pub fn take_mined(&mut self, logs: &Logs, forgery: &Forgery) {
+        let next = self.height().0 + self.mined.len() as u64;
+        for block in forgery.blocks().iter().filter(|block| block.height().0 >= next) {
+            let old = logs.get(self.server).and_then(|log| logs.at(log, block.height()).block());
+            self.mined.push(signed_like(block.clone(), old.as_ref().unwrap_or(block)));
+        }
+        if forgery.is_done() {
+            (self.mining, self.forecast) = (None, None);
+        }
+    }
+
+    /// Predicts the reaction to a restart, unless the last prediction still holds.
+    pub fn update_forecast(&mut self, logs: &Logs) {
+        let last = logs.get(self.server).map(|log| log.last).unwrap_or_default();
+        let is_current = self.forecast.as_ref().is_some_and(|(made_at, _)| *made_at == last);
+        let is_restarted = self.is_written() && Reaction::of(logs.world, self) != Reaction::Down;
+        if !is_current && !is_restarted && self.mining.is_none() {
+            self.forecast = Some((last, Reaction::predict(logs.world, self)));
+        }
+    }
+
+    /// Returns the actions that write the changed blocks to the disk, and those that undo them.
+    pub fn writes(&self, world: &World) -> (Vec<Action>, Vec<Action>) {
+        let (server, disk) = (self.server, world.node(self.server).map(|node| node.disk()));
+        let write = |block: &Block| {
+            let key = ServerKey::Block(block.height()).to_string();
+            let before = disk.and_then(|disk| disk.read(&key).ok().flatten());
+            let before = before.map(|text| text.to_string());
+            let write = |value| Action::Edit { server, key: key.clone(), value };
+            (write(Some(block.text().to_string())), write(before))
+        };
+        self.changed().iter().map(write).unzip()
+    }
+}
+
+/// Attaches the signatures of `old` to a block.
+fn signed_like(block: Block, old: &Block) -> Block {
+    match old.proof() {
+        Some(proof) => block.with_proof(proof.clone()),
+        None => block,
+    }
+}
+
+/// Returns the block at an index and the ledger after it, by executing the log from its start.
+fn state_at(world: &World, logs: &Logs, log: &Log, index: Index) -> Option<(Block, Ledger)> {
+    let (mut block, mut ledger) = log.beginning(world);
+    for at in log.base.0 + 1..=index.0 {
+        block = logs.at(log, Index(at)).block()?;
+        execute(&mut ledger, &block);
+    }
+    Some((block, ledger))
+}
+
+/// Executes a block's transactions. Invalid ones are skipped.
+pub fn execute(ledger: &mut Ledger, block: &Block) {
+    for transaction in &block.body().transactions {
+        let _ = ledger.execute(transaction, block.height());
+    }
+}

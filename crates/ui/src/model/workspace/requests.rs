@@ -1,0 +1,137 @@
+//! The state of a client's request in the words and symbols that all views share, so that a refused
+//! or pending payment never looks paid.
+
+use crate::bank::{Operation, Verdict};
+use crate::base::{Index, Time, shared_sort};
+use crate::client::{RequestState, Status};
+use crate::model::queries::refusals;
+use crate::sim::World;
+use crate::sim::history::{History, MarkKind};
+use crate::widgets::Glyph;
+
+/// The state of a request, as far as its client knows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RequestStatus {
+    Pending,
+    Paid,
+    /// An answered balance check.
+    Read,
+    /// A refusal and its reason, whether or not a block records it.
+    Refused(&'static str),
+}
+
+impl RequestStatus {
+    pub fn of(request: &RequestState) -> Self {
+        let Status::Done { verdict, .. } = request.status else { return Self::Pending };
+        match (refusals::of_verdict(verdict), verdict) {
+            (Some(reason), _) => Self::Refused(reason),
+            (None, Verdict::Balance { .. }) => Self::Read,
+            (None, _) => Self::Paid,
+        }
+    }
+
+    pub fn is_refused(self) -> bool {
+        matches!(self, Self::Refused(_))
+    }
+
+    pub fn glyph(self) -> Glyph {
+        match self {
+            Self::Pending => Glyph::Pending,
+            Self::Paid => Glyph::Paid,
+            Self::Read => Glyph::Balance,
+            Self::Refused(_) => Glyph::Refused,
+        }
+    }
+
+    /// Returns the status in one word, which is also its CSS class.
+    pub fn word(self) -> &'static str {
+        match self {
+            Self::Pending => "pending",
+            Self::Paid => "paid",
+            Self::Read => "answered",
+            Self::Refused(_) => "refused",
+        }
+    }
+
+    /// Returns the status with its reason, such as `refused: insufficient funds`.
+    pub fn label(self) -> String {
+        match self {
+            Self::Refused(reason) => refused(reason),
+            status => status.word().to_owned(),
+        }
+    }
+}
+
+/// Words a refusal: `refused: insufficient funds`.
+pub fn refused(reason: &str) -> String {
+    format!("refused: {reason}")
+}
+
+/// A request in one line, such as `150 to Alice, refused: insufficient funds`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct RequestSummary {
+    pub operation: Operation,
+    pub status: RequestStatus,
+}
+
+impl RequestSummary {
+    pub fn of(request: &RequestState) -> Self {
+        Self { operation: request.request.operation, status: RequestStatus::of(request) }
+    }
+
+    pub fn text(&self) -> String {
+        let status = self.status.label();
+        match self.operation {
+            Operation::Transfer { to, amount } => format!("{amount} to {to}, {status}"),
+            Operation::Balance => format!("balance check, {status}"),
+        }
+    }
+}
+
+/// Counts the requests that have no answer.
+pub fn pending(world: &World) -> usize {
+    world.clients().map(|client| client.unanswered()).sum()
+}
+
+/// Returns the refused requests that the clients remember, with the time of each answer, oldest
+/// first.
+pub fn refused_requests(world: &World) -> Vec<(Time, &RequestState)> {
+    let all = world.clients().flat_map(|client| client.requests());
+    let refused = all.filter_map(|request| match request.status {
+        Status::Done { verdict, at } => refusals::of_verdict(verdict).map(|_| (at, request)),
+        Status::Pending => None,
+    });
+    let mut refused: Vec<_> = refused.collect();
+    shared_sort::sort_by_key(&mut refused, |(at, _)| *at);
+    refused
+}
+
+/// Returns the times of a run's refusals, in order: the commit of each block that refuses a
+/// payment, and the answer to each request that was refused without a block.
+pub fn refusal_times(run: &History) -> Vec<Time> {
+    let committed = run.tip().checkers().committed();
+    let refuses = |index: u64| {
+        let block = committed.block(Index(index));
+        block.is_some_and(|it| it.receipts().any(|(_, it)| refusals::of_outcome(it).is_some()))
+    };
+    let (mut times, mut previous) = (Vec::new(), None);
+    for mark in run.marks().iter() {
+        if let MarkKind::Committed(Index(last)) = mark.kind {
+            // After a reload, the first mark also covers the blocks of earlier visits.
+            let first = previous.replace(last).map_or(last, |previous| previous + 1);
+            times.extend((first.max(committed.base().0)..=last).any(refuses).then_some(mark.at));
+        }
+    }
+    let answers = refused_requests(run.tip().world()).into_iter();
+    times.extend(answers.filter(|(_, request)| is_refused_at_once(request)).map(|(at, _)| at));
+    shared_sort::sort(&mut times);
+    times
+}
+
+/// Whether a server refused the request without putting it into a block.
+pub fn is_refused_at_once(request: &RequestState) -> bool {
+    matches!(
+        request.status,
+        Status::Done { verdict: Verdict::Invalid { .. } | Verdict::Stale { .. }, .. }
+    )
+}

@@ -1,0 +1,244 @@
+//! Parses and writes the URL fragment: the part of the page's address after `#`.
+//!
+//! The fragment is a list of `key=value` pairs in any order, separated by `&`. Unknown keys are
+//! ignored. So are words without a value, such as section anchors, except `learn`, `lab`,
+//! `compare`, `race`, `own-raft` (the log viewer) and `guest` (an imported run or a lesson that has
+//! no link).
+//!
+//! | key | value |
+//! |---|---|
+//! | `run` | a run to open: see [`crate::sim::run::link`] |
+//! | `lesson` | the name of a lesson to open |
+//! | `lab` | the logs of an exercise, with `ask` and the facts that it gives: see [`crate::features::lab::Lab`] |
+//! | `compare` | the protocol to compare with, with `interval`, `confirmations` and `example`: see [`crate::features::compare::CompareOptions`] |
+//! | `race` | the attacker's percentage of the hash rate, with `confirmations` |
+//! | `view` | `lecture` for a projector, `embed` for an iframe; otherwise the full page |
+//! | `with` | parts of an embed besides the diagram: `nothing`, `clock` (timeline) or `story` (timeline and sidebar) |
+//! | `theme` | `light` or `dark`; otherwise the user's choice. `www/js/theme.js` reads it |
+
+use crate::input::Fragment;
+use crate::sim::run::link;
+use crate::sim::run::link::parameter;
+use std::rc::Rc;
+
+/// The display mode of the page.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Display {
+    /// The full page.
+    #[default]
+    Page,
+    /// Large text and few controls, for a projector.
+    Lecture,
+    /// A compact layout for an iframe. Nothing is saved.
+    Embed,
+}
+
+/// The parts that an embed shows besides the diagram.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum EmbedParts {
+    Nothing,
+    Clock,
+    /// The timeline and the sidebar.
+    #[default]
+    Story,
+}
+
+impl EmbedParts {
+    pub fn word(self) -> &'static str {
+        match self {
+            Self::Nothing => "nothing",
+            Self::Clock => "clock",
+            Self::Story => "story",
+        }
+    }
+
+    pub fn of(address: &str) -> Self {
+        let value = parameter(address, "with");
+        let all = [Self::Nothing, Self::Clock];
+        all.into_iter().find(|one| value == Some(one.word())).unwrap_or_default()
+    }
+}
+
+const VIEW: &str = "view";
+
+impl Display {
+    /// Returns the value of `view` in an address, or `None` for the full page.
+    pub fn word(self) -> Option<&'static str> {
+        match self {
+            Self::Page => None,
+            Self::Lecture => Some("lecture"),
+            Self::Embed => Some("embed"),
+        }
+    }
+
+    pub fn of(address: &str) -> Self {
+        let value = parameter(address, VIEW);
+        let all = [Self::Lecture, Self::Embed];
+        all.into_iter().find(|one| value == one.word()).unwrap_or_default()
+    }
+}
+
+const LESSON: &str = "lesson";
+
+/// The run (as a link code) or lesson (by name) that an address links to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LinkTarget<'a> {
+    Run(&'a str),
+    Lesson(&'a str),
+}
+
+impl<'a> LinkTarget<'a> {
+    pub fn of(address: &'a str) -> Option<Self> {
+        let run = parameter(address, link::KEY).map(Self::Run);
+        run.or_else(|| parameter(address, LESSON).map(Self::Lesson))
+    }
+
+    pub fn pair(self) -> String {
+        match self {
+            Self::Run(code) => format!("{}={code}", link::KEY),
+            Self::Lesson(name) => format!("{LESSON}={name}"),
+        }
+    }
+}
+
+pub const LAB: &str = "lab";
+pub const COMPARE: &str = "compare";
+pub const RACE: &str = "race";
+const LEARN: &str = "learn";
+const LOG_VIEWER: &str = "own-raft";
+const IMPORTED: &str = "guest";
+
+/// A full-page tool that is shown instead of the bank.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Tool {
+    /// The Log lab, with the fragment that describes its exercise.
+    Lab(Rc<str>),
+    LogViewer,
+    /// The race, with the fragment that holds its options.
+    Race(Rc<str>),
+}
+
+/// The part of the page that an address leads to.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Destination {
+    Bank,
+    Learn,
+    /// A lesson or an imported run.
+    Imported,
+    /// Compare, with a prepared run or a copy of the bank, and the fragment that holds its options.
+    Compare(Rc<str>),
+    Tool(Tool),
+}
+
+impl Destination {
+    pub fn of(address: &str) -> Self {
+        let has = |key| Fragment::of(address).has(key);
+        let fragment = || pairs(address).collect::<Vec<_>>().join("&").into();
+        if LinkTarget::of(address).is_some() || has(IMPORTED) {
+            Self::Imported
+        } else if has(LAB) {
+            Self::Tool(Tool::Lab(fragment()))
+        } else if has(RACE) {
+            Self::Tool(Tool::Race(fragment()))
+        } else if has(COMPARE) || has("example") {
+            Self::Compare(fragment())
+        } else if has(LOG_VIEWER) {
+            Self::Tool(Tool::LogViewer)
+        } else if has(LEARN) {
+            Self::Learn
+        } else {
+            Self::Bank
+        }
+    }
+
+    pub fn write(&self, address: &str, display: Display) -> String {
+        let fragment = match self {
+            Self::Bank => None,
+            Self::Learn => Some(LEARN),
+            Self::Imported => Some(IMPORTED),
+            Self::Compare(pairs) | Self::Tool(Tool::Lab(pairs) | Tool::Race(pairs)) => {
+                Some(&**pairs)
+            }
+            Self::Tool(Tool::LogViewer) => Some(LOG_VIEWER),
+        };
+        join(address, fragment.into_iter(), display)
+    }
+}
+
+/// Returns the pairs of the fragment, except the display mode.
+fn pairs(address: &str) -> impl Iterator<Item = &str> {
+    Fragment::of(address).pairs().filter(|pair| pair.key != VIEW).map(|pair| pair.text)
+}
+
+/// Returns the same address with another display mode.
+pub fn with_display(address: &str, display: Display) -> String {
+    join(address, pairs(address), display)
+}
+
+/// Returns the address without its fragment.
+pub fn base(address: &str) -> &str {
+    Fragment::split(address).0
+}
+
+/// Builds the address for a run or lesson, if any, in a display mode.
+pub fn write(address: &str, wanted: Option<LinkTarget>, display: Display) -> String {
+    join(address, wanted.map(LinkTarget::pair).as_deref().into_iter(), display)
+}
+
+fn join<'a>(address: &str, pairs: impl Iterator<Item = &'a str>, display: Display) -> String {
+    let view = display.word().map(|word| format!("{VIEW}={word}"));
+    let pairs = pairs.map(str::to_owned).chain(view);
+    let fragment = pairs.collect::<Vec<_>>().join("&");
+    let mark = if fragment.is_empty() { "" } else { "#" };
+    format!("{}{mark}{fragment}", base(address))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const PAGE: &str = "https://example.org/bank/?term=7";
+
+    #[test]
+    fn written_addresses_parse_back() {
+        for display in [Display::Page, Display::Lecture, Display::Embed] {
+            for wanted in
+                [None, Some(LinkTarget::Run("2.abc-_")), Some(LinkTarget::Lesson("terms"))]
+            {
+                let address = write(&format!("{PAGE}#run=old"), wanted, display);
+                assert!(address.starts_with(PAGE), "{address}");
+                assert_eq!(Display::of(&address), display, "{address}");
+                assert_eq!(LinkTarget::of(&address), wanted, "{address}");
+            }
+        }
+        assert_eq!(write(PAGE, None, Display::Page), PAGE);
+        let lecture = write(PAGE, Some(LinkTarget::Run("2.x")), Display::Lecture);
+        assert_eq!(lecture, format!("{PAGE}#run=2.x&view=lecture"));
+    }
+
+    #[test]
+    fn every_destination_has_an_address() {
+        let lab = Destination::Tool(Tool::Lab("lab=1.2-1&ask=safe".into()));
+        let own = Destination::Tool(Tool::LogViewer);
+        for destination in [Destination::Bank, Destination::Learn, Destination::Imported, lab, own]
+        {
+            let address = destination.write(&format!("{PAGE}#run=old"), Display::Lecture);
+            assert_eq!(Destination::of(&address), destination, "{address}");
+            assert_eq!(
+                with_display(&address, Display::Page),
+                destination.write(PAGE, Display::Page)
+            );
+        }
+        assert_eq!(Destination::of("#lesson=terms&step=2"), Destination::Imported);
+        assert_eq!(Destination::of("#label=learn"), Destination::Bank);
+    }
+
+    #[test]
+    fn unknown_keys_and_values_are_ignored() {
+        for address in [PAGE, "#cluster", "#view=cinema", "#view", "#view=", "#=lecture", "#&&"] {
+            assert_eq!(Display::of(address), Display::Page, "{address}");
+            assert_eq!(LinkTarget::of(address), None, "{address}");
+        }
+        assert_eq!(Display::of("#later=1&view=embed"), Display::Embed);
+    }
+}

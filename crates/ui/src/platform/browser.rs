@@ -1,0 +1,396 @@
+//! Thin wrappers around browser APIs: files, the clipboard, storage, focus and the window.
+
+mod history;
+
+pub use history::{address, reload, set_address, visit, was_visited};
+
+use crate::input;
+use crate::platform::address::Display;
+use crate::platform::screen_size::ScreenSize;
+use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+use web_sys::{
+    Blob, Document, Element, Event, File, HtmlAnchorElement, HtmlElement, HtmlInputElement,
+    Storage, Url, Window,
+};
+
+/// The window event with which `updates.js` announces a newer version of the page.
+pub const NEW_VERSION: &str = "raftbank-new-version";
+
+/// The window event that asks `updates.js` to load the newer version.
+pub const LOAD_NEW_VERSION: &str = "raftbank-load-new-version";
+
+pub fn window() -> Window {
+    web_sys::window().expect("a page has a window")
+}
+
+fn document() -> Document {
+    window().document().expect("a window has a document")
+}
+
+pub fn download(name: &str, text: &str) -> Result<(), JsValue> {
+    save_blob(&Blob::new_with_str_sequence(&js_sys::Array::of1(&text.into()))?, name)
+}
+
+pub fn save_blob(blob: &Blob, name: &str) -> Result<(), JsValue> {
+    let address = Url::create_object_url_with_blob(blob)?;
+    let link: HtmlAnchorElement = document().create_element("a")?.dyn_into()?;
+    link.set_href(&address);
+    link.set_download(name);
+    link.click();
+    Url::revoke_object_url(&address)
+}
+
+/// Opens a file picker for runs and scenarios, and reads the chosen file.
+pub fn choose_file(done: impl Fn(Vec<u8>) + 'static) {
+    pick(".json,.txt,.raftbank,.link,.url", false, move |files| read_file(&files[0], done));
+}
+
+/// Opens a file picker for one or more files of any type.
+pub fn pick_files(done: impl FnOnce(Vec<File>) + 'static) {
+    pick("", true, done);
+}
+
+fn pick(kinds: &str, takes_several: bool, done: impl FnOnce(Vec<File>) + 'static) {
+    let input = document().create_element("input").ok().and_then(|it| it.dyn_into().ok());
+    let Some(input): Option<HtmlInputElement> = input else { return };
+    input.set_type("file");
+    input.set_accept(kinds);
+    input.set_multiple(takes_several);
+    let chooser = input.clone();
+    let chosen = Closure::once_into_js(move || {
+        if let Some(files) = files(chooser.files()) {
+            done(files);
+        }
+    });
+    input.set_onchange(Some(chosen.unchecked_ref()));
+    input.click();
+}
+
+/// Collects a `FileList`, or returns `None` if it is empty.
+pub fn files(list: Option<web_sys::FileList>) -> Option<Vec<File>> {
+    let list = list.filter(|list| list.length() > 0)?;
+    (0..list.length()).map(|index| list.get(index)).collect()
+}
+
+/// Reads a file, up to one byte past the size limit: enough to tell that it is too large.
+pub fn read_file(file: &File, done: impl FnOnce(Vec<u8>) + 'static) {
+    let Ok(start) = file.slice_with_f64_and_f64(0.0, input::MAX_BYTES as f64 + 1.0) else { return };
+    let bytes = start.array_buffer();
+    spawn_local(async move {
+        if let Ok(bytes) = JsFuture::from(bytes).await {
+            done(js_sys::Uint8Array::new(&bytes).to_vec());
+        }
+    });
+}
+
+/// Whether `navigator` has this API. Over plain HTTP it has no `clipboard`, `locks` or `storage`.
+pub fn navigator_has(name: &str) -> bool {
+    js_sys::Reflect::get(&window().navigator(), &name.into()).is_ok_and(|it| it.is_object())
+}
+
+pub fn random() -> u64 {
+    getrandom::u64().expect("every browser with WebAssembly has crypto.getRandomValues")
+}
+
+/// Returns the time in Unix milliseconds. It must never reach the simulation.
+pub fn unix_ms() -> u64 {
+    js_sys::Date::now() as u64
+}
+
+/// Adds a window event listener that is never removed.
+pub fn listen_forever(event: &str, listener: impl Fn() + 'static) {
+    let listener = Closure::<dyn Fn()>::new(listener).into_js_value();
+    let _ = window().add_event_listener_with_callback(event, listener.unchecked_ref());
+}
+
+pub fn copy(text: String, done: impl FnOnce(bool) + 'static) {
+    spawn_local(async move {
+        let is_copied = navigator_has("clipboard")
+            && JsFuture::from(window().navigator().clipboard().write_text(&text)).await.is_ok();
+        done(is_copied || copy_by_selection(&text) == Ok(true));
+    });
+}
+
+/// Copies with `execCommand`, which also works over plain HTTP.
+fn copy_by_selection(text: &str) -> Result<bool, JsValue> {
+    let had_focus = focused();
+    let field: web_sys::HtmlTextAreaElement = document().create_element("textarea")?.dyn_into()?;
+    field.set_value(text);
+    field.style().set_css_text("position: fixed; top: 0; opacity: 0");
+    document().body().ok_or("no body")?.append_child(&field)?;
+    field.select();
+    let is_copied = document().unchecked_into::<web_sys::HtmlDocument>().exec_command("copy");
+    field.remove();
+    had_focus.iter().for_each(|element| focus_on(element));
+    is_copied
+}
+
+/// Shares an address through the Web Share API. Does nothing if the browser lacks it.
+pub fn share(title: &str, address: &str) {
+    let data = js_sys::Object::new();
+    let navigator = window().navigator();
+    let _ = js_sys::Reflect::set(&data, &"title".into(), &title.into());
+    let _ = js_sys::Reflect::set(&data, &"url".into(), &address.into());
+    if let Ok(share) = js_sys::Reflect::get(&navigator, &"share".into())
+        && let Some(share) = share.dyn_ref::<js_sys::Function>()
+    {
+        let _ = share.call1(&navigator, &data);
+    }
+}
+
+/// Returns `performance.now()`. Only for pacing: it must never reach the simulation.
+pub fn clock_ms() -> f64 {
+    window().performance().map_or(0.0, |performance| performance.now())
+}
+
+fn matches_media(media_query: &str) -> bool {
+    let query = window().match_media(media_query);
+    query.ok().flatten().is_some_and(|query| query.matches())
+}
+
+pub fn prefers_reduced_motion() -> bool {
+    matches_media("(prefers-reduced-motion: reduce)")
+}
+
+/// Returns the size class to lay out for. A projector and an embed count as narrow, because they
+/// need a phone's fewer, larger labels. The breakpoint matches the stylesheets.
+pub fn screen_size(display: Display) -> ScreenSize {
+    let is_narrow = display != Display::Page || matches_media("(max-width: 48rem)");
+    if is_narrow { ScreenSize::Narrow } else { ScreenSize::Wide }
+}
+
+/// Returns the number of workspace views that fit side by side.
+pub fn max_open_views() -> usize {
+    if matches_media("(min-width: 100rem)") { 2 } else { 1 }
+}
+
+/// Sets an attribute of the root element. An empty value removes it.
+pub fn set_root_attribute(name: &str, value: &str) {
+    if let Some(root) = document().document_element() {
+        let _ = match value {
+            "" => root.remove_attribute(name),
+            value => root.set_attribute(name, value),
+        };
+    }
+}
+
+/// Sets a CSS property on the root element.
+pub fn set_root_property(name: &str, value: &str) {
+    if let Some(root) = document().document_element() {
+        let _ = root.unchecked_ref::<HtmlElement>().style().set_property(name, value);
+    }
+}
+
+fn storage() -> Option<Storage> {
+    thread_local! {
+        static STORAGE: Option<Storage> = window().local_storage().ok().flatten();
+    }
+    STORAGE.with(Clone::clone)
+}
+
+/// Reads a key of `localStorage`.
+pub fn storage_get(key: &str) -> Option<String> {
+    storage()?.get_item(key).ok()?
+}
+
+/// Writes a key of `localStorage`, unless that is read-only. Failures are ignored.
+pub fn storage_set(key: &str, text: &str) {
+    try_storage_set(key, text);
+}
+
+/// Like [`storage_set`], and returns whether the value was stored.
+pub fn try_storage_set(key: &str, text: &str) -> bool {
+    !element_exists(":root[data-read-only]")
+        && storage().is_some_and(|storage| storage.set_item(key, text).is_ok())
+}
+
+/// Stops both [`storage_set`] and the scripts in `www/js` from writing to `localStorage`.
+pub fn make_storage_read_only() {
+    set_root_attribute("data-read-only", "true");
+}
+
+/// Asks the browser not to evict this site's data. It may refuse, and the data is kept as before.
+pub fn request_persistence() {
+    if navigator_has("storage")
+        && let Ok(answer) = window().navigator().storage().persist()
+    {
+        spawn_local(async move { drop(JsFuture::from(answer).await) });
+    }
+}
+
+pub fn storage_remove(key: &str) {
+    let _ = storage().map(|storage| storage.remove_item(key));
+}
+
+pub fn storage_len() -> u32 {
+    storage().and_then(|storage| storage.length().ok()).unwrap_or(0)
+}
+
+fn tab_storage() -> Option<Storage> {
+    window().session_storage().ok()?
+}
+
+/// Reads a key of `sessionStorage`, which lasts until the tab is closed.
+pub fn tab_storage_get(key: &str) -> Option<String> {
+    tab_storage()?.get_item(key).ok()?
+}
+
+/// Writes a key of `sessionStorage`, and returns whether that worked.
+pub fn tab_storage_set(key: &str, text: &str) -> bool {
+    tab_storage().is_some_and(|storage| storage.set_item(key, text).is_ok())
+}
+
+pub fn tab_storage_remove(key: &str) {
+    let _ = tab_storage().map(|storage| storage.remove_item(key));
+}
+
+fn find(selector: &str) -> Option<Element> {
+    document().query_selector(selector).ok()?
+}
+
+pub fn element_exists(selector: &str) -> bool {
+    find(selector).is_some()
+}
+
+/// Returns the left, top, width and height of a visible element, relative to the viewport.
+pub fn bounding_box(selector: &str) -> Option<(f64, f64, f64, f64)> {
+    let rect = find(selector)?.get_bounding_client_rect();
+    let is_visible = rect.width() > 0.0 && rect.height() > 0.0;
+    is_visible.then(|| (rect.left(), rect.top(), rect.width(), rect.height()))
+}
+
+/// Scrolls an element into view, if necessary.
+pub fn scroll_into_view(id: &str) {
+    if let Some(element) = document().get_element_by_id(id) {
+        let options = web_sys::ScrollIntoViewOptions::new();
+        options.set_block(web_sys::ScrollLogicalPosition::Nearest);
+        element.scroll_into_view_with_scroll_into_view_options(&options);
+    }
+}
+
+pub fn focused() -> Option<HtmlElement> {
+    // SVG elements can have the focus too, and also have `blur`.
+    document().active_element().map(|element| element.unchecked_into())
+}
+
+/// Removes the focus, and returns the element that had it.
+pub fn blur() -> Option<HtmlElement> {
+    focused().filter(|element| element.blur().is_ok())
+}
+
+pub fn focus(id: &str) {
+    document().get_element_by_id(id).iter().for_each(focus_on);
+}
+
+/// Focuses an element, and leaves its pane scrolled as it is.
+pub fn focus_without_scrolling(id: &str) {
+    if let Some(element) = document().get_element_by_id(id) {
+        let options = web_sys::FocusOptions::new();
+        options.set_prevent_scroll(true);
+        let _ = element.unchecked_ref::<HtmlElement>().focus_with_options(&options);
+    }
+}
+
+pub fn focus_selector(selector: &str) {
+    find(selector).iter().for_each(focus_on);
+}
+
+/// Focuses an element and, if it is an input, selects its text.
+pub fn select_field(selector: &str) {
+    focus_selector(selector);
+    if let Some(field) = find(selector).and_then(|it| it.dyn_into::<HtmlInputElement>().ok()) {
+        field.select();
+    }
+}
+
+/// Focuses an input, with the caret after its text.
+pub fn focus_at_end(selector: &str) {
+    focus_selector(selector);
+    if let Some(field) = find(selector).and_then(|it| it.dyn_into::<HtmlInputElement>().ok()) {
+        let end = field.value().encode_utf16().count() as u32;
+        let _ = field.set_selection_range(end, end);
+    }
+}
+
+/// Returns the clipboard data of a paste event.
+pub fn pasted(event: &Event) -> Option<web_sys::DataTransfer> {
+    js_sys::Reflect::get(event, &"clipboardData".into()).ok()?.dyn_into().ok()
+}
+
+/// Returns the text of a paste event, with the line breaks that an input would drop.
+pub fn pasted_text(event: &Event) -> Option<String> {
+    pasted(event)?.get_data("text/plain").ok()
+}
+
+pub fn focus_on(element: &Element) {
+    // SVG elements are not `HtmlElement`s, but they also have `focus`.
+    let _ = element.unchecked_ref::<HtmlElement>().focus();
+}
+
+/// Returns the event's target, or its nearest ancestor, that matches a selector.
+fn closest(event: &Event, selector: &str) -> Option<Element> {
+    event.target()?.dyn_into::<Element>().ok()?.closest(selector).ok()?
+}
+
+/// Returns the id of the element that [`closest`] finds.
+pub fn closest_id(event: &Event, selector: &str) -> Option<String> {
+    closest(event, selector).map(|element| element.id())
+}
+
+/// Returns the `value` attribute of the element that [`closest`] finds.
+pub fn closest_value(event: &Event, selector: &str) -> Option<String> {
+    closest(event, selector)?.get_attribute("value")
+}
+
+/// Dispatches an event without a payload on the window.
+pub fn dispatch_event(name: &str) {
+    if let Ok(event) = Event::new(name) {
+        let _ = window().dispatch_event(&event);
+    }
+}
+
+pub fn set_title(title: &str) {
+    document().set_title(title);
+}
+
+/// Opens the print dialog after the pending render.
+pub fn print_soon() {
+    let print = || {
+        let _ = window().print();
+    };
+    gloo_timers::callback::Timeout::new(0, print).forget();
+}
+
+/// Lets the page fill the screen, where the browser allows it.
+pub fn request_fullscreen() {
+    let _ = document().document_element().map(|root| root.request_fullscreen());
+}
+
+/// Calls `report` with an element's size in CSS pixels, now and on every change, until the result
+/// is dropped.
+pub fn on_resize(element: &Element, report: impl Fn(f64, f64) + 'static) -> ResizeWatcher {
+    let watched = element.clone();
+    let changed = Closure::<dyn Fn()>::new(move || {
+        report(f64::from(watched.client_width()), f64::from(watched.client_height()));
+    });
+    let observer = web_sys::ResizeObserver::new(changed.as_ref().unchecked_ref());
+    if let Ok(observer) = &observer {
+        observer.observe(element);
+    }
+    ResizeWatcher { observer: observer.ok(), _changed: changed }
+}
+
+/// A `ResizeObserver` that disconnects when it is dropped.
+pub struct ResizeWatcher {
+    observer: Option<web_sys::ResizeObserver>,
+    _changed: Closure<dyn Fn()>,
+}
+
+impl Drop for ResizeWatcher {
+    fn drop(&mut self) {
+        if let Some(observer) = &self.observer {
+            observer.disconnect();
+        }
+    }
+}

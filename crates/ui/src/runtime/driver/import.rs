@@ -1,0 +1,127 @@
+//! Imports files and links: detects whether each is a run, a lesson or a receipt, and opens it.
+
+use super::compare::open_compared;
+use super::lesson_loader::Start;
+use super::open_run::{open_run, report_open_error};
+use super::{Driver, Runtime, course};
+use crate::base::quote;
+use crate::features::compare::OptionsError;
+use crate::features::sidebar::banner::Banner;
+use crate::features::sidebar::imported_run::Origin;
+use crate::features::sidebar::receipt;
+use crate::input::{self, Kind, Link, LinkOptions};
+use crate::model::command::{BanksCommand, Command, CompareCommand};
+use crate::nakamoto::{Example, Settings};
+use crate::platform::{browser, compression};
+use crate::runtime::session::{LoadTicket, OpenMode};
+use crate::scenario::{Submission, SubmissionError};
+use crate::sim::run::link;
+use raftbank_text::sentence;
+use std::error::Error;
+use wasm_bindgen_futures::spawn_local;
+
+/// The error for a file in none of Raftbank's formats.
+const FOREIGN_FILE: &str = "It is not a bank, a run, a lesson or a receipt. If it is the log of your own \
+    Raft, choose “Log viewer” in the menu and drop it there.";
+
+impl Runtime {
+    pub fn open_file(&self, bytes: &[u8]) {
+        match input::decode(bytes) {
+            Ok(text) => self.send(Command::Import(text)),
+            Err(error) => report_open_error(self, sentence(&error.to_string())),
+        }
+    }
+
+    /// Opens a file that the user has chosen in *Your banks*.
+    pub fn open_bank_file(&self, bytes: &[u8]) {
+        // A file that is not text is no bank either, which the session reports.
+        let text = input::decode(bytes).unwrap_or_default();
+        self.send(Command::Banks(BanksCommand::Import(text)));
+    }
+
+    /// Returns whether a load may still show its result.
+    pub(super) fn is_wanted(&self, ticket: LoadTicket) -> bool {
+        self.with(|driver| driver.session.is_wanted(ticket)) == Some(true)
+    }
+}
+
+async fn open_link(
+    runtime: &Runtime,
+    link: Link,
+    options: LinkOptions,
+    ticket: LoadTicket,
+) -> Result<(), Box<dyn Error>> {
+    let (protocol, interval) = (options.compare.as_deref(), options.interval.as_deref());
+    let settings =
+        Settings::default().with_text(protocol, interval, options.confirmations.as_deref())?;
+    let compared = protocol.map(|_| settings);
+    let start = match (options.solution, options.step) {
+        (Some(code), _) => {
+            Start::Solution(Submission::from_json(&compression::decompress(&code).await?)?)
+        }
+        (None, Some(step)) => Start::Linked(step),
+        (None, None) => Start::At(0),
+    };
+    match link {
+        Link::Lesson(name) => course::open_lesson(runtime, &name, start, ticket).await,
+        Link::Run(code) => match (compression::decompress(&code).await?, start) {
+            _ if !runtime.is_wanted(ticket) => {}
+            (text, start) if link::is_scenario(&text) => {
+                course::open_text(runtime, &text, start, ticket).await
+            }
+            (_, Start::Solution(_)) => return Err(SubmissionError::NoChallenge.into()),
+            (text, _) => open_compared(runtime, &text, Origin::Link, compared),
+        },
+        Link::Example(name) => {
+            let example = Example::find(&name).ok_or(OptionsError::Example(quote(&name)))?;
+            runtime.send(Command::Compare(CompareCommand::Run(Some(example))));
+            runtime.send(Command::Compare(CompareCommand::Settings(settings)));
+        }
+        Link::Lab(exercise) => runtime.send(Command::Lab(Some(exercise.into()))),
+        _ => report_open_error(runtime, FOREIGN_FILE.to_owned()),
+    }
+    Ok(())
+}
+
+impl Driver {
+    /// Opens the link in the page's address. If it is invalid, the current bank keeps running.
+    pub(super) fn open_address(&mut self, runtime: &Runtime) {
+        let address = browser::address();
+        if let Some(link) = Link::find(&address) {
+            self.open_link(link, LinkOptions::find(&address), runtime);
+        }
+    }
+
+    fn open_link(&mut self, link: Link, options: LinkOptions, runtime: &Runtime) {
+        let (runtime, ticket) = (runtime.clone(), self.begin_opening());
+        spawn_local(async move {
+            if let Err(why) = open_link(&runtime, link, options, ticket).await
+                && runtime.is_wanted(ticket)
+            {
+                report_open_error(&runtime, format!("The link cannot be read: {why}."));
+            }
+        });
+    }
+
+    pub(super) fn import(&mut self, text: &str, runtime: &Runtime) {
+        self.screen.narrator.receipt = None;
+        match Kind::of(text) {
+            Kind::Scenario => self.begin_scenario(text, 0),
+            Kind::Run => open_run(runtime, text, OpenMode::Import(Origin::File), |_| {}),
+            Kind::Bank => {
+                let command = Command::Banks(BanksCommand::Import(text.to_owned()));
+                self.execute(&command, runtime);
+            }
+            Kind::Excerpt | Kind::Disk => {
+                self.screen.narrator.receipt =
+                    Some(receipt::narration(self.simulation().world(), text));
+            }
+            Kind::Link(link) => self.open_link(link, LinkOptions::find(text), runtime),
+            _ => {
+                self.uncover_banners();
+                let why = FOREIGN_FILE.to_owned();
+                self.session.run.sticky_banners.push(Banner::NotOpened { why });
+            }
+        }
+    }
+}

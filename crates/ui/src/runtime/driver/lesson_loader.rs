@@ -1,0 +1,237 @@
+//! Loads lessons incrementally, one slice per frame.
+//!
+//! A scenario is first played off screen, and jumping to another step replays its run up to that
+//! step. Either can be slow, so both work in slices, as a seek does; a quick load finishes within
+//! the command that started it. The page keeps showing the current run until loading succeeds, so a
+//! failed or cancelled load changes nothing.
+
+use super::Driver;
+use crate::features::learn::editor::Problem;
+use crate::features::sidebar::banner::Banner;
+use crate::features::sidebar::lesson_player::{LessonPlayer, Source};
+use crate::features::sidebar::start::step_index;
+use crate::platform::browser;
+use crate::scenario::{
+    Grading, Moment, Preparation, Scenario, ScenarioError, Submission, SubmissionError,
+};
+use crate::sim::history::{History, HistoryReplay};
+use std::rc::Rc;
+
+/// The step limit for playing a scenario off screen: a few seconds of work.
+const STEPS_MAX: u64 = 2_000_000;
+
+const STEPS_PER_CLOCK_CHECK: u64 = 128;
+
+/// The time for which a load may block before the user notices.
+pub(super) const BLOCKING_MS: f64 = 50.0;
+
+/// The time for which a lesson's next run loads without showing progress.
+const NEXT_RUN_MS: f64 = 400.0;
+
+/// The position at which a lesson opens.
+pub(super) enum Start {
+    /// At the step with this index, or else at the end.
+    At(usize),
+    /// At the step that a link names, if there is such a step.
+    Linked(String),
+    /// At the end of a submitted solution, once that is graded.
+    Solution(Submission),
+}
+
+/// The current phase of loading a lesson.
+pub(super) enum Loading {
+    /// Playing the scenario off screen. `text` is kept for error messages.
+    Preparing { preparation: Box<Preparation>, text: Rc<str>, source: Source, start: Start },
+    /// Grading a solution of the scenario's challenge.
+    Grading {
+        grading: Box<Grading>,
+        text: Rc<str>,
+        reader: Box<LessonPlayer>,
+        submission: Submission,
+    },
+    /// Replaying the run up to the moment `to`. Progress is shown from `shown_from_ms` on.
+    Replaying {
+        replay: Box<HistoryReplay>,
+        reader: Box<LessonPlayer>,
+        to: Moment,
+        shown_from_ms: f64,
+    },
+}
+
+impl Driver {
+    /// Starts loading a scenario at a step. An invalid scenario changes nothing.
+    pub(super) fn begin_scenario(&mut self, text: &str, step: usize) {
+        self.open_scenario(text, None, Start::At(step));
+    }
+
+    /// Like [`Self::begin_scenario`]. Without a `source`, the scenario is not part of the course.
+    pub(super) fn open_scenario(&mut self, text: &str, source: Option<Source>, start: Start) {
+        // Cancel any earlier load.
+        self.cancel_loading();
+        self.lessons.opened_from = None;
+        match Scenario::parse(text) {
+            Ok(scenario) => {
+                let source = source.unwrap_or_else(|| Source::Text(scenario.fingerprint()));
+                let preparation = Box::new(Preparation::new(scenario, STEPS_MAX));
+                let loading = Loading::Preparing { preparation, text: text.into(), source, start };
+                self.lessons.loading = Some(loading);
+                self.lessons.problem = None;
+                self.continue_loading(BLOCKING_MS);
+                // Close Learn, so that the lesson or its loading progress is visible.
+                if self.lessons.problem.is_none() {
+                    self.lessons.opened_from = self.screen.state.look.panel.take();
+                }
+            }
+            Err(error) => self.report_scenario_error(text, &error),
+        }
+    }
+
+    fn report_scenario_error(&mut self, text: &str, error: &ScenarioError) {
+        self.lessons.problem = Some(Rc::new(Problem::new(text, error)));
+        // Reopen the editor, which shows the error's position.
+        if let Some(panel) = self.lessons.opened_from.take() {
+            self.screen.state.look.panel = Some(panel);
+        }
+        self.show_notice(&format!("The scenario cannot be played: {error}"));
+    }
+
+    /// Replays a lesson up to a moment, and continues from there.
+    pub(super) fn return_to(&mut self, reader: LessonPlayer, to: Moment) {
+        self.begin_replay(reader, to, 0.0);
+        self.continue_loading(BLOCKING_MS);
+    }
+
+    /// Loads a lesson's next run in the coming frames: the open run cannot be replaced while it
+    /// steps.
+    pub(super) fn load_next_run(&mut self, reader: LessonPlayer, to: Moment) {
+        self.begin_replay(reader, to, browser::clock_ms() + NEXT_RUN_MS);
+    }
+
+    fn begin_replay(&mut self, reader: LessonPlayer, to: Moment, shown_from_ms: f64) {
+        match History::replay(to.part_of(&reader.playback().run)) {
+            Ok(replay) => {
+                let (replay, reader) = (Box::new(replay), Box::new(reader));
+                let loading = Loading::Replaying { replay, reader, to, shown_from_ms };
+                self.lessons.loading = Some(loading);
+            }
+            Err(error) => self.show_notice(&error.to_string()),
+        }
+    }
+
+    /// Cancels a replay to another step, because the user has continued from the current one.
+    pub(super) fn cancel_replay(&mut self) {
+        self.lessons.loading.take_if(|loading| matches!(loading, Loading::Replaying { .. }));
+    }
+
+    pub(super) fn continue_loading(&mut self, work_ms: f64) {
+        let end = browser::clock_ms() + work_ms;
+        while let Some(loading) = self.lessons.loading.take() {
+            self.load_slice(loading);
+            if browser::clock_ms() >= end {
+                break;
+            }
+        }
+    }
+
+    /// Does one slice of work, and stores the remainder in `lessons.loading`.
+    fn load_slice(&mut self, loading: Loading) {
+        match loading {
+            Loading::Preparing { mut preparation, text, source, start } => {
+                match preparation.advance(STEPS_PER_CLOCK_CHECK) {
+                    Ok(false) => {
+                        let loading = Loading::Preparing { preparation, text, source, start };
+                        self.lessons.loading = Some(loading);
+                    }
+                    Ok(true) => self.open_prepared(*preparation, text, source, start),
+                    Err(error) => self.report_scenario_error(&text, &error),
+                }
+            }
+            Loading::Grading { mut grading, text, reader, submission } => {
+                match grading.advance(STEPS_PER_CLOCK_CHECK) {
+                    Ok(None) => {
+                        let loading = Loading::Grading { grading, text, reader, submission };
+                        self.lessons.loading = Some(loading);
+                    }
+                    Ok(Some(grade)) => {
+                        let end = grade.playback.end;
+                        self.lessons.text = Some(text);
+                        self.return_to(reader.reviewing(submission, grade), end);
+                    }
+                    Err(error) => self.report_grading_error(&error),
+                }
+            }
+            Loading::Replaying { mut replay, reader, to, shown_from_ms } => {
+                match replay.advance(STEPS_PER_CLOCK_CHECK) {
+                    Ok(false) => {
+                        self.lessons.loading =
+                            Some(Loading::Replaying { replay, reader, to, shown_from_ms })
+                    }
+                    Ok(true) => self.show_lesson(replay.into_history(), *reader, to),
+                    Err(error) => self.show_notice(&error.to_string()),
+                }
+            }
+        }
+        if self.lessons.loading.is_none() {
+            // Show the result in this frame.
+            self.screen.schedule.request_full_refresh();
+        }
+    }
+
+    fn open_prepared(
+        &mut self,
+        preparation: Preparation,
+        text: Rc<str>,
+        source: Source,
+        start: Start,
+    ) {
+        self.screen.notice = preparation.engine_note().map(Into::into);
+        let lesson = Rc::new(preparation.into_lesson());
+        let index = match start {
+            Start::At(index) => index,
+            Start::Linked(step) => step_index(&step, lesson.step_count()).unwrap_or_else(|error| {
+                self.show_notice(&error.to_string());
+                0
+            }),
+            Start::Solution(submission) => {
+                return match Grading::new(lesson.last_run(), &submission).map(Box::new) {
+                    Ok(grading) => {
+                        let reader = Box::new(LessonPlayer::new(lesson, source, 0));
+                        let loading = Loading::Grading { grading, text, reader, submission };
+                        self.lessons.loading = Some(loading);
+                    }
+                    Err(error) => self.report_grading_error(&error),
+                };
+            }
+        };
+        let reader = LessonPlayer::new(lesson, source, index);
+        self.lessons.text = Some(text);
+        let from = reader.from();
+        self.return_to(reader, from);
+    }
+
+    fn report_grading_error(&mut self, error: &SubmissionError) {
+        self.session.run.sticky_banners.pop_if(|banner| matches!(banner, Banner::NotOpened { .. }));
+        let why = format!("The link cannot be graded: {error}.");
+        self.session.run.sticky_banners.push(Banner::NotOpened { why });
+    }
+
+    /// Describes the load in progress, with a percentage.
+    pub(super) fn loading_progress(&self) -> Option<String> {
+        let (activity, part) = match &self.lessons.loading {
+            None => ("Replaying the run before it is shown", self.opening_progress()?),
+            Some(Loading::Preparing { preparation, .. }) => {
+                ("Playing the scenario before it is shown", preparation.progress())
+            }
+            Some(Loading::Grading { grading, .. }) => ("Grading the solution", grading.progress()),
+            Some(Loading::Replaying { shown_from_ms, .. })
+                if browser::clock_ms() < *shown_from_ms =>
+            {
+                return None;
+            }
+            Some(Loading::Replaying { replay, .. }) => {
+                ("Replaying the lesson up to this step", replay.progress())
+            }
+        };
+        Some(format!("{activity}: {}\u{a0}%.", (part * 100.0) as u32))
+    }
+}

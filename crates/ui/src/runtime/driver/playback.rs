@@ -1,0 +1,179 @@
+//! Playback speed: advancing time in a frame, the remembered speed, and playing to the next event.
+
+use super::{Driver, STEPS_PER_CLOCK_CHECK, WORK_MS};
+use crate::base::{Span, Time};
+use crate::features::sidebar::lesson_player::PlaybackRequest;
+use crate::features::timeline::auto_speed::{Advance, Pacer, Playhead, Speeds};
+use crate::features::timeline::component::Playback;
+use crate::features::timeline::lag::LagMeter;
+use crate::features::timeline::{SPEED_DEFAULT, Speed};
+use crate::model::command::LessonCommand;
+use crate::platform::address::Display;
+use crate::platform::{browser, crash_journal};
+use crate::sim::World;
+
+/// The `localStorage` key of the chosen speed. It is outside the bank's prefix: see
+/// [`crate::disk::layout`].
+const SPEED_KEY: &str = "raftbank-speed";
+
+/// The step limit for skipping straight to the next timeline event.
+const SKIP_STEPS_MAX: u32 = 5_000;
+
+/// The engine's time budget per frame above real-time speed. Nobody can follow a message at that
+/// speed, but a press must still be answered without a noticeable delay.
+pub(super) const FAST_FORWARD_WORK_MS: f64 = 45.0;
+
+/// Returns the speed that the user chose last. An embed looks the same to everybody, and ignores it.
+pub(super) fn saved_speed(display: Display) -> Speed {
+    let saved = browser::storage_get(SPEED_KEY).filter(|_| display != Display::Embed);
+    saved.and_then(|label| Speed::parse(&label)).unwrap_or_default()
+}
+
+impl Driver {
+    /// Returns the speed at which the narration must be readable, in virtual microseconds per real
+    /// millisecond. At Auto, that is the speed of the messages that matter.
+    pub(super) fn narration_speed(&self) -> u64 {
+        let auto = || (Speeds::of(self.simulation().world()).message as u64).max(1);
+        self.session.run.speed.us_per_ms().unwrap_or_else(auto)
+    }
+
+    /// Sets a fixed speed, by its index in the list of speeds.
+    pub(super) fn choose_speed(&mut self, index: usize) {
+        self.set_speed(Speed::fixed(index));
+    }
+
+    pub(super) fn set_auto_speed(&mut self, is_on: bool) {
+        if is_on {
+            self.set_speed(Speed::Auto);
+        } else if self.session.run.speed == Speed::Auto {
+            self.choose_speed(SPEED_DEFAULT);
+        }
+    }
+
+    /// Applies the user's choice, and remembers it for the next visit.
+    fn set_speed(&mut self, speed: Speed) {
+        self.session.choose_speed(speed);
+        if self.screen.display != Display::Embed {
+            browser::storage_set(SPEED_KEY, speed.label());
+        }
+    }
+
+    /// Starts automatic speed afresh, because a lesson's step begins to play.
+    pub(super) fn apply_lesson_speed(&mut self) {
+        self.session.run.pacer = Pacer::default();
+    }
+
+    /// Describes playback for the timeline.
+    pub(super) fn playback(&self) -> Playback {
+        let run = &self.session.run;
+        Playback {
+            playing: run.playing,
+            reached: run.lag.shortfall().filter(|_| run.playing),
+            speed: run.speed,
+        }
+    }
+
+    /// Advances by one frame, which took `real_ms` and counts for `counted_ms`. Pauses at the run's
+    /// scheduled pause. Returns whether the engine fell behind a speed above real time.
+    pub(super) fn play_frame(&mut self, counted_ms: f64, real_ms: f64) -> bool {
+        let (from, branches) = (self.simulation().world().now(), &self.session.run.branches);
+        let is_live = branches.viewed().id() == branches.live().id();
+        let pause = self.session.run.pauses_at.filter(|at| is_live && from < *at);
+        let until = pause.unwrap_or(Time(u64::MAX));
+        let compared = self.session.run.compare.map(|options| options.auto_speed());
+        let mut is_at_top_speed = false;
+        match self.session.run.speed.us_per_ms().or(compared) {
+            None => self.play_at_auto_speed(counted_ms, until),
+            Some(speed) => {
+                let exact = counted_ms * speed as f64 + self.session.run.remainder;
+                self.session.run.remainder = exact.fract();
+                let is_fast = speed > 1_000;
+                let work_ms = if is_fast { FAST_FORWARD_WORK_MS } else { WORK_MS };
+                let kept_up = self.run_until(until.min(from + Span::us(exact as u64)), work_ms);
+                is_at_top_speed = is_fast && !kept_up;
+                let covered = self.simulation().world().now().since(from);
+                self.session.run.lag.record(speed as f64, real_ms, covered);
+            }
+        }
+        if self.simulation().world().now() >= until {
+            self.play(false);
+        }
+        is_at_top_speed
+    }
+
+    fn play_at_auto_speed(&mut self, ms: f64, until: Time) {
+        let script = &self.session.run.script;
+        let demand = script.demand(self.simulation().world().now(), self.is_in_script());
+        let mut pacer = std::mem::take(&mut self.session.run.pacer);
+        let deadline_ms = browser::clock_ms() + WORK_MS;
+        pacer.play(&mut Frame { driver: self, until, deadline_ms, calls: 0 }, ms, demand);
+        (self.session.run.pacer, self.session.run.lag) = (pacer, LagMeter::default());
+        crash_journal::record(self.tip());
+        self.advance_compared(browser::clock_ms() + WORK_MS);
+    }
+
+    /// Plays up to the next timeline event, or skips there if already doing so. In a lesson, it
+    /// moves to the next step.
+    pub(super) fn play_to_next_event(&mut self) {
+        let reader = self.session.run.script.reader.as_ref().filter(|_| self.is_in_script());
+        if reader.is_some_and(|reader| reader.step().is_some() && !reader.is_away()) {
+            return self.lesson_command(LessonCommand::Next);
+        }
+        let from = self.session.run.pause_after_turn;
+        match self.resume_lesson() {
+            PlaybackRequest::Stay => {}
+            course => return self.apply_course(course),
+        }
+        let turn = from.unwrap_or(self.simulation().world().turn());
+        self.play(true);
+        self.session.run.pause_after_turn = Some(turn);
+        let mut steps_left = if from.is_some() { SKIP_STEPS_MAX } else { 0 };
+        while steps_left > 0 && !self.pause_at_event() && self.step_by(Time(u64::MAX)) {
+            steps_left -= 1;
+        }
+        crash_journal::record(self.tip());
+    }
+
+    /// Pauses if [`Self::play_to_next_event`] has reached its event, and returns whether it has.
+    pub(super) fn pause_at_event(&mut self) -> bool {
+        let Some(from) = self.session.run.pause_after_turn else { return false };
+        let turn = self.simulation().world().turn();
+        let mark = self.session.run.branches.viewed().history().marks().after(from);
+        let is_over = mark.is_some_and(|mark| mark.turn <= turn);
+        if is_over {
+            self.play(false);
+        }
+        is_over
+    }
+}
+
+/// One frame of playback at automatic speed.
+struct Frame<'a> {
+    driver: &'a mut Driver,
+    /// The virtual time at which playback pauses.
+    until: Time,
+    /// The end of the frame's work budget, on the browser's clock.
+    deadline_ms: f64,
+    calls: u32,
+}
+
+impl Playhead for Frame<'_> {
+    fn world(&self) -> &World {
+        self.driver.simulation().world()
+    }
+
+    fn advance(&mut self, limit: Time) -> Advance {
+        self.calls += 1;
+        let is_late = self.calls.is_multiple_of(STEPS_PER_CLOCK_CHECK)
+            && browser::clock_ms() >= self.deadline_ms;
+        if is_late || !self.driver.session.run.playing {
+            return Advance::Stopped;
+        }
+        let limit = limit.min(self.until);
+        if self.driver.step_by(limit) {
+            return Advance::Stepped;
+        }
+        self.driver.idle_until(limit);
+        if limit == self.until { Advance::Stopped } else { Advance::ReachedLimit }
+    }
+}

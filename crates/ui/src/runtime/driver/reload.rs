@@ -1,0 +1,113 @@
+//! Carries what was on screen across a reload.
+//!
+//! An imported run or a lesson step is in `sessionStorage`, and only for the duration of the reload.
+//! The user's own bank restarts from its disks, which do not record crashes and partitions. A note
+//! of those is in `localStorage`, so that it also outlasts a closed tab.
+
+use super::{Driver, Runtime, compare, open_run};
+use crate::features::compare::CompareOptions;
+use crate::features::sidebar::Claim;
+use crate::features::sidebar::imported_run::Origin;
+use crate::features::sidebar::recovery::{Faults, Recovery};
+use crate::input::Fragment;
+use crate::platform::address::COMPARE;
+use crate::platform::browser;
+use crate::runtime::session::OpenMode;
+use serde::{Deserialize, Serialize};
+
+const KEY: &str = "raftbank-on-screen";
+
+/// The key of the [`Faults`] that the saved bank had when the page was left. It is created when
+/// the page opens and never removed, because the journal detects missing keys by their number.
+const FAULTS_KEY: &str = "raftbank-faults";
+
+/// The stored form of the run on screen.
+#[derive(Serialize, Deserialize)]
+enum SavedScreen {
+    /// A run, as JSON.
+    Run(String),
+    /// A run that was started from the Log lab, as JSON.
+    LabRun(String),
+    /// A scenario's text, and the current step.
+    #[serde(rename = "Story")]
+    Lesson(String, usize),
+}
+
+impl Driver {
+    /// Stores the run that is on screen, unless it is the user's own bank.
+    pub(super) fn save_for_reload(&self) {
+        self.save_faults();
+        let lesson = self.session.run.script.reader.as_ref().zip(self.lessons.text.as_ref());
+        let saved = match (lesson, &self.session.run.imported) {
+            (Some((reader, text)), _) => SavedScreen::Lesson(text.to_string(), reader.step_index()),
+            (None, Some(imported)) if imported.origin == Origin::Lab => {
+                SavedScreen::LabRun(self.run_for_export().to_json())
+            }
+            (None, Some(_)) => SavedScreen::Run(self.run_for_export().to_json()),
+            (None, None) => return browser::tab_storage_remove(KEY),
+        };
+        if let Ok(text) = serde_json::to_string(&saved) {
+            browser::tab_storage_set(KEY, &text);
+        }
+    }
+
+    fn save_faults(&self) {
+        let faults = Faults::of(self.branches().live().history().tip().world());
+        if self.session.saves_live_branch()
+            && browser::storage_get(FAULTS_KEY).is_some()
+            && let Ok(text) = serde_json::to_string(&faults)
+        {
+            browser::storage_set(FAULTS_KEY, &text);
+        }
+    }
+
+    /// Empties the note of the saved bank's faults, and returns it. A tab that does not own the bank
+    /// leaves it alone.
+    fn take_faults(&self) -> Option<Faults> {
+        if !self.session.saves_live_branch() {
+            return None;
+        }
+        let text = browser::storage_get(FAULTS_KEY);
+        browser::storage_set(FAULTS_KEY, "{}");
+        serde_json::from_str(&text?).ok()
+    }
+
+    /// Says what the servers of the user's bank have recovered, unless the bank is new.
+    fn report_recovery(&mut self) {
+        let faults = self.take_faults().unwrap_or_default();
+        let simulation = self.session.run.branches.shown();
+        if let Some(recovery) = Recovery::of(simulation.trace(), &faults) {
+            self.screen.announcement = Claim::Recovered(recovery.clone()).now().into();
+            self.screen.narrator.report_recovery(recovery, simulation.world());
+            self.refresh();
+        }
+    }
+}
+
+pub fn has_saved_screen() -> bool {
+    browser::tab_storage_get(KEY).is_some()
+}
+
+/// Opens the run that was on screen before the reload, or reports the own bank's recovery.
+pub fn restore(runtime: &Runtime) {
+    let saved = browser::tab_storage_get(KEY);
+    browser::tab_storage_remove(KEY);
+    let Some(saved) = saved.and_then(|text| serde_json::from_str(&text).ok()) else {
+        runtime.with(Driver::report_recovery);
+        return;
+    };
+    match saved {
+        SavedScreen::Run(run) => {
+            let address = browser::address();
+            let options =
+                CompareOptions::of(&address).ok().filter(|_| Fragment::of(&address).has(COMPARE));
+            compare::open_compared(runtime, &run, Origin::File, options.map(|it| it.settings));
+        }
+        SavedScreen::LabRun(run) => {
+            open_run::open_run(runtime, &run, OpenMode::Import(Origin::Lab), |_| {});
+        }
+        SavedScreen::Lesson(text, step) => {
+            runtime.with(|driver| driver.begin_scenario(&text, step));
+        }
+    }
+}

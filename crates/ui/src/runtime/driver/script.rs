@@ -1,0 +1,93 @@
+//! Plays a scenario's actions while the user watches.
+//!
+//! `lesson_loader` first plays the scenario off screen, which yields its timed actions and the
+//! boundaries of its steps. The page then starts the same run as an imported run, and applies the
+//! same actions at the same moments, at any speed. Playback waits at the end of each step
+//! (`lesson`). If the user acts in between, the run diverges and the rest of the script is dropped.
+
+use super::Driver;
+use crate::base::Time;
+use crate::features::sidebar::lesson_player::LessonPlayer;
+use crate::scenario::Moment;
+use raftbank_text::sentence;
+
+impl Driver {
+    pub(super) fn show_notice(&mut self, why: &str) {
+        self.screen.notice = Some(sentence(why).into());
+    }
+
+    /// Runs the next scripted action or simulation step, if it is due by `limit`. In the past, that
+    /// repeats the recorded run. Returns whether stepping can continue.
+    pub(super) fn step_by(&mut self, limit: Time) -> bool {
+        if !self.is_in_script() {
+            return self.session.run.branches.step_by(limit, &mut self.session.run.mirror);
+        }
+        if self.session.run.script.is_waiting {
+            return false;
+        }
+        if let Some(stop) = self.reached_stop() {
+            if stop.at > limit {
+                return false;
+            }
+            self.session.run.branches.set_clock(stop.at);
+            self.reach_stop();
+            return !self.session.run.script.is_waiting;
+        }
+        let steps = self.simulation().world().steps();
+        let stepped = match self.session.run.script.steps.front() {
+            Some(next) if next.after_steps == steps => {
+                if next.at > limit {
+                    return false;
+                }
+                let next = self.session.run.script.steps.pop_front().expect("it was just seen");
+                self.session.run.branches.set_clock(next.at);
+                if let Err(error) =
+                    self.session.run.branches.act(next.action, &mut self.session.run.mirror)
+                {
+                    self.session.run.script.steps.clear();
+                    self.show_notice(&error.to_string());
+                }
+                true
+            }
+            _ => self.session.run.branches.step_by(limit, &mut self.session.run.mirror),
+        };
+        self.grade();
+        stepped
+    }
+
+    /// Moves the clock forward when nothing more is due, unless a lesson is waiting.
+    pub(super) fn idle_until(&mut self, time: Time) {
+        if !self.is_in_script() || !self.session.run.script.is_waiting {
+            self.session.run.branches.set_clock(time);
+            self.grade();
+        }
+    }
+
+    /// Whether the end of the script's branch is shown.
+    pub(super) fn is_in_script(&self) -> bool {
+        let viewed = self.session.run.branches.viewed();
+        !viewed.looks_back() && self.session.run.script.branch == Some(viewed.id())
+    }
+
+    /// Returns the lesson's next stop, if the simulation has reached it.
+    fn reached_stop(&self) -> Option<Moment> {
+        let stop = self.session.run.script.reader.as_ref().and_then(LessonPlayer::stop);
+        stop.filter(|stop| self.is_at(*stop))
+    }
+
+    /// Whether all steps and actions up to `moment` have run.
+    fn is_at(&self, moment: Moment) -> bool {
+        let world = self.simulation().world();
+        world.steps() >= moment.steps && world.actions().len() >= moment.actions
+    }
+
+    /// Drops the rest of the script, because the user has acted.
+    pub(super) fn abandon_script(&mut self) {
+        self.session.run.script.steps.clear();
+        self.session.run.script.is_waiting = false;
+        self.session.run.script.fast_forward_to = None;
+        if let Some(reader) = &mut self.session.run.script.reader {
+            reader.act();
+        }
+    }
+}

@@ -1,0 +1,123 @@
+//! Translates keyboard shortcuts into commands, depending on the current state.
+
+use super::Driver;
+use crate::base::ServerId;
+use crate::features::workspace::{Tab, WorkspaceCommand};
+use crate::model::command::{Command, LessonCommand, SearchCommand, Travel};
+use crate::model::queries::isolation::is_cut_off;
+use crate::model::queries::{actions, leader_id};
+use crate::model::selection::{Panel, Selection};
+use crate::model::shortcuts::Shortcut;
+use crate::platform::address::Display;
+use crate::sim::Action;
+use crate::why::{self, Question};
+
+impl Driver {
+    /// Returns the command for a shortcut, or `None` if it has no effect now.
+    pub(super) fn command_for(
+        &self,
+        shortcut: Shortcut,
+        server: Option<ServerId>,
+    ) -> Option<Command> {
+        let world = self.simulation().world();
+        Some(match shortcut {
+            Shortcut::PlayOrPause => Command::Play(!self.session.run.playing),
+            Shortcut::Step => Command::Step,
+            Shortcut::StepBack => Command::Travel(Travel::StepBack),
+            Shortcut::PreviousMark => Command::Travel(Travel::PreviousMark),
+            Shortcut::NextMark => Command::Travel(Travel::NextMark),
+            Shortcut::Now => Command::Travel(Travel::Now),
+            Shortcut::Slower => Command::Speed(self.session.run.speed.slower(world)),
+            Shortcut::Faster => Command::Speed(self.session.run.speed.faster(world)),
+            Shortcut::Pay => Command::Act(actions::pay(world)?.1),
+            Shortcut::Cut => {
+                Command::Act(Action::Partition { groups: actions::minority_partition(world)? })
+            }
+            Shortcut::Heal => Command::Act(Action::Heal),
+            Shortcut::Select => {
+                let server = server.filter(|id| world.node(*id).is_some())?;
+                Command::Select(Some(Selection::Server(server)))
+            }
+            Shortcut::Power => {
+                let actions =
+                    self.screen.shown.as_ref().and_then(|it| it.narration.actions.as_ref());
+                let is_selected =
+                    matches!(self.screen.state.look.selection, Some(Selection::Server(_)));
+                if let Some(actions) = actions.filter(|_| !is_selected) {
+                    return actions.command_for_key("C");
+                }
+                let server = self.target_server()?;
+                Command::Act(match world.server(server) {
+                    Some(_) => Action::Crash { server },
+                    None => Action::Restart { server },
+                })
+            }
+            Shortcut::Isolate => {
+                let server = self.target_server()?;
+                if is_cut_off(world, server) {
+                    Command::Rejoin(server)
+                } else {
+                    Command::Act(Action::Isolate { server })
+                }
+            }
+            Shortcut::Why => Command::Why(Some(self.question())),
+            Shortcut::Workspace => Command::Work(!self.screen.state.look.workspace),
+            Shortcut::Log => Command::Dock(WorkspaceCommand::Open(Tab::Log)),
+            Shortcut::Back => self.back_command()?,
+            Shortcut::Keys => Command::Show(Some(Panel::Keys)),
+            Shortcut::Beat => Command::Beat,
+            Shortcut::BeatBack if self.is_in_lesson() => Command::Story(LessonCommand::Back),
+            Shortcut::BeatBack => Command::Travel(Travel::PreviousMark),
+            // The app opens the palette itself.
+            Shortcut::Find => return None,
+        })
+    }
+
+    /// Returns the question behind the sidebar's "Why?" button.
+    fn sidebar_question(&self) -> Option<Question> {
+        self.screen.shown.as_ref()?.narration.why.clone()
+    }
+
+    /// Picks the question for the Why shortcut: about the selection, a stuck payment, or the
+    /// sidebar's subject.
+    fn question(&self) -> Question {
+        let (world, trace) = (self.simulation().world(), self.simulation().trace());
+        match self.screen.state.look.selection {
+            Some(Selection::Server(server)) => Question::Server(server),
+            Some(Selection::Request(id)) => Question::Request(id),
+            Some(Selection::Block(server, height)) => Question::Block { server, height },
+            _ => match why::stuck_request(world, trace) {
+                Some(id) => Question::Request(id),
+                None => self.sidebar_question().unwrap_or(Question::NoLeader),
+            },
+        }
+    }
+
+    fn is_in_lesson(&self) -> bool {
+        self.session.run.script.reader.as_ref().is_some_and(|reader| !reader.is_away())
+    }
+
+    /// Returns the selected server, or else the leader, or else a server that is down.
+    fn target_server(&self) -> Option<ServerId> {
+        if let Some(Selection::Server(server)) = self.screen.state.look.selection {
+            return Some(server);
+        }
+        let world = self.simulation().world();
+        let down = || world.nodes().find(|(_, node)| node.server().is_none()).map(|(id, _)| id);
+        leader_id(world).or_else(down)
+    }
+
+    fn back_command(&self) -> Option<Command> {
+        let view_state = &self.screen.state.look;
+        Some(match () {
+            () if view_state.paying.is_some() => Command::Pay(None),
+            () if view_state.panel.is_some() => Command::Show(None),
+            () if self.screen.state.why.is_some() => Command::Why(None),
+            () if view_state.selection.is_some() => Command::Select(None),
+            () if self.screen.display == Display::Lecture => Command::Display(Display::Page),
+            () if view_state.workspace => Command::Work(false),
+            () if self.search_view().is_some() => Command::Search(SearchCommand::Close),
+            () => return None,
+        })
+    }
+}

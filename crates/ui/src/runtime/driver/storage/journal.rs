@@ -1,0 +1,336 @@
+//! Copies the bank's `localStorage` writes to a journal in IndexedDB, which survives a browser
+//! crash: see [`disk::journal`](crate::disk::journal).
+//!
+//! Nothing waits for the journal. Changed keys are collected for a moment and written as one batch,
+//! while the next batch is being collected.
+
+use super::fence::is_writer;
+use crate::disk::journal::{
+    Batch, BatchBuilder, Journal, JournalStatus, Mark, Next, missing, recover,
+};
+use crate::disk::layout::Key;
+use crate::disk::{DiskError, LocalStorageDisk, Write};
+use crate::features::sidebar::banner::Banner;
+use crate::platform::browser;
+use crate::runtime::driver::playback::FAST_FORWARD_WORK_MS;
+use crate::runtime::session::STEP_KEY;
+use gloo_timers::future::TimeoutFuture;
+use js_sys::{Array, Date, Promise};
+use std::cell::RefCell;
+use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+
+/// The time from a batch's first change until it is written. A frame at top speed takes longer, so
+/// its changes are sent to IndexedDB before it is drawn, unless two batches are still in flight.
+const GATHER_MS: u32 = 40;
+const _: () = assert!((GATHER_MS as f64) < FAST_FORWARD_WORK_MS);
+
+/// The interval between checks for a deleted bank.
+const POLL_INTERVAL_MS: u32 = 1000;
+
+/// The `localStorage` key that records its position in the journal. It is outside the bank's
+/// prefix.
+const MARK: &str = "raftbank-journal";
+
+#[wasm_bindgen]
+extern "C" {
+    /// `raftbankJournal` in `www/js/journal.js`.
+    type Store;
+
+    #[wasm_bindgen(thread_local_v2, js_name = raftbankJournal)]
+    static STORE: Option<Store>;
+
+    #[wasm_bindgen(method)]
+    fn open(this: &Store) -> Promise;
+    #[wasm_bindgen(method)]
+    fn read(this: &Store, after: f64) -> Promise;
+    #[wasm_bindgen(method)]
+    fn write(this: &Store, number: f64, since: f64, keys: Option<Array>) -> Promise;
+}
+
+thread_local! {
+    static WRITER: RefCell<Option<Writer>> = const { RefCell::new(None) };
+    static LISTENER: RefCell<Option<Listener>> = const { RefCell::new(None) };
+}
+
+/// A change that the journal notices while the page runs.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Event {
+    BankDeleted,
+    JournalFailed,
+}
+
+type Listener = Box<dyn Fn(Event)>;
+
+struct Writer {
+    gathering: BatchBuilder,
+    /// When the collected batch is to be written, on the browser's clock.
+    due_ms: f64,
+    /// The time of the bank's first batch, in Unix milliseconds.
+    since: f64,
+    /// Whether a batch is being collected or written.
+    is_busy: bool,
+    /// Whether a bank has been seen in the storage.
+    has_bank: bool,
+    /// The number of batches written since the journal was opened, reset or had an error.
+    written: u64,
+}
+
+/// Opens the journal, and restores any writes that `localStorage` has lost. Returns an optional
+/// banner, or an error if the bank must not be changed.
+pub async fn open() -> Result<Option<Banner>, Banner> {
+    let Some(opened) = STORE.with(|store| store.as_ref().map(Store::open)) else { return Ok(None) };
+    let (newest, since, at) = match JsFuture::from(opened).await {
+        Ok(head) => {
+            let head = Array::from(&head);
+            let number = |at| head.get(at).as_f64().unwrap_or_default();
+            (number(0) as u64, number(1), number(2))
+        }
+        Err(_) => {
+            disable();
+            return Ok(Some(Banner::NoJournal));
+        }
+    };
+    let mark: Option<Mark> = browser::storage_get(MARK).and_then(|text| text.parse().ok());
+    let journal = Journal { newest, age_ms: at - since };
+    let banner = match journal.compare(mark, browser::storage_len(), !bank_exists()) {
+        JournalStatus::Level => None,
+        JournalStatus::Behind { batch } => catch_up(batch).await?,
+        JournalStatus::Fewer => report_missing_keys().await,
+    };
+    let since = match bank_exists() {
+        true => since,
+        false => Date::now(),
+    };
+    let newest = mark.map_or(newest, |mark| newest.max(mark.batch));
+    let (gathering, has_bank) = (BatchBuilder::after(newest), bank_exists());
+    WRITER.set(Some(Writer {
+        gathering,
+        due_ms: 0.0,
+        since,
+        is_busy: false,
+        has_bank,
+        written: 0,
+    }));
+    browser::listen_forever("pagehide", flush);
+    spawn_local(poll_for_deletion());
+    Ok(banner)
+}
+
+/// Sets the listener for a deleted bank and for journal failures.
+pub fn listen(listener: impl Fn(Event) + 'static) {
+    LISTENER.set(Some(Box::new(listener)));
+}
+
+/// Records that keys are about to get these values, or to be removed.
+pub fn note<'a>(changes: impl IntoIterator<Item = (&'a str, Option<&'a str>)>) {
+    let starts_batch = with(|writer| {
+        if writer.gathering.is_empty() {
+            writer.due_ms = browser::clock_ms() + f64::from(GATHER_MS);
+            set_mark(writer.gathering.newest(), None);
+        }
+        for (key, value) in changes {
+            if key == STEP_KEY {
+                // The user may have deleted keys unnoticed, so a replacement starts from a full copy.
+                writer.gathering.begin_anew();
+            }
+            writer.gathering.note(key, key.len() + value.map_or(0, str::len));
+        }
+        !std::mem::replace(&mut writer.is_busy, true)
+    });
+    if starts_batch == Some(true) {
+        spawn_local(write_batches());
+    }
+}
+
+/// Returns whether the journal holds a flushed copy of the bank, which [`atomically`] needs. A batch
+/// is known to be flushed once the next one is written.
+pub fn has_copy() -> bool {
+    with(|writer| writer.written >= 2) == Some(true)
+}
+
+/// Makes writes to `localStorage` of which a part would not be a valid bank. Meanwhile its mark says
+/// that it has no batch, so a page that finds it interrupted restores the whole bank from the journal.
+/// An error leaves that mark, and closes the journal.
+pub fn atomically(write: impl FnOnce() -> Result<(), DiskError>) -> Result<(), DiskError> {
+    let result = with(|writer| {
+        set_mark(0, None);
+        write().map(|()| set_mark(writer.gathering.newest(), None))
+    });
+    let closed = || Err(DiskError::Blocked { why: "the journal is closed".to_owned() });
+    result.unwrap_or_else(closed).inspect_err(|_| WRITER.set(None))
+}
+
+async fn write_batches() {
+    let mut has_failed = false;
+    loop {
+        let left_ms = with(|writer| writer.due_ms - browser::clock_ms()).unwrap_or_default();
+        let delay_ms = if has_failed { GATHER_MS } else { left_ms as u32 };
+        if delay_ms > 0 {
+            TimeoutFuture::new(delay_ms).await;
+        }
+        let Some(written) = write_next() else { return };
+        match JsFuture::from(written).await {
+            Ok(_) => {
+                has_failed = false;
+                let is_idle = with(|writer| {
+                    writer.written += 1;
+                    writer.is_busy = !writer.gathering.is_empty();
+                    !writer.is_busy
+                });
+                if is_idle != Some(false) {
+                    return;
+                }
+            }
+            Err(_) if has_failed => return disable(),
+            Err(_) => {
+                has_failed = true;
+                with(|writer| {
+                    writer.written = 0;
+                    writer.gathering.begin_anew();
+                });
+                // The browser may have closed the database to free space.
+                if let Some(opened) = STORE.with(|store| store.as_ref().map(Store::open)) {
+                    let _ = JsFuture::from(opened).await;
+                }
+            }
+        }
+    }
+}
+
+/// Starts writing the collected batch, unless the bank has been deleted.
+fn write_next() -> Option<Promise> {
+    if detect_deletion() {
+        return None;
+    }
+    let (Next { number, keys }, since) = with(|writer| {
+        writer.has_bank |= bank_exists();
+        (writer.gathering.take(), writer.since)
+    })?;
+    set_mark(number, Some(browser::storage_len()));
+    let keys = keys.map(|keys| keys.iter().map(|key| JsValue::from_str(key)).collect());
+    STORE.with(|store| store.as_ref().map(|store| store.write(number as f64, since, keys)))
+}
+
+/// Writes the last batch without delay, because the page is being unloaded.
+fn flush() {
+    let has_pending = with(|writer| {
+        if writer.is_busy {
+            // The batch in flight may be lost, so write a full copy.
+            writer.gathering.begin_anew();
+        }
+        !writer.gathering.is_empty()
+    });
+    if has_pending == Some(true) {
+        let _ = write_next();
+    } else {
+        detect_deletion();
+    }
+}
+
+/// Polls for a deleted bank, because the browser fires no event for that.
+async fn poll_for_deletion() {
+    while let Some(is_busy) = with(|writer| writer.is_busy) {
+        // Writing a batch includes this check.
+        if !is_busy {
+            detect_deletion();
+        }
+        TimeoutFuture::new(POLL_INTERVAL_MS).await;
+    }
+}
+
+/// Whether the bank has been deleted. If so, resets the journal and notifies the listener.
+fn detect_deletion() -> bool {
+    let deleted = with(|writer| {
+        let is_deleted = writer.has_bank && !bank_exists();
+        if is_deleted {
+            set_mark(writer.gathering.newest(), None);
+            writer.gathering = BatchBuilder::after(writer.gathering.newest());
+            (writer.has_bank, writer.is_busy, writer.since) = (false, false, Date::now());
+            writer.written = 0;
+        }
+        is_deleted
+    });
+    if deleted == Some(true) {
+        notify(Event::BankDeleted);
+    }
+    deleted == Some(true)
+}
+
+fn disable() {
+    WRITER.set(None);
+    if is_writer() {
+        browser::storage_remove(MARK);
+        notify(Event::JournalFailed);
+    }
+}
+
+fn notify(event: Event) {
+    LISTENER.with_borrow(|listener| listener.as_ref().map(|listener| listener(event)));
+}
+
+/// Applies the journal's batches after batch number `after` to `localStorage`.
+async fn catch_up(after: u64) -> Result<Option<Banner>, Banner> {
+    // A blocked storage is reported when the session opens it.
+    let Ok(mut disk) = LocalStorageDisk::open() else { return Ok(None) };
+    let batches = match read(after).await {
+        Ok(batches) => batches,
+        Err(error) => return Ok(Some(Banner::Older { why: error_text(&error) })),
+    };
+    if !is_writer() {
+        return Ok(None);
+    }
+    recover(batches, &mut disk)
+        .map(|()| None)
+        .map_err(|error| Banner::NotRestored { why: error.to_string() })
+}
+
+/// Returns a banner that lists the keys removed since the page was closed, if any.
+async fn report_missing_keys() -> Option<Banner> {
+    let batches = read(0).await.ok()?;
+    let keys = missing(batches, &LocalStorageDisk::open().ok()?).ok()?;
+    // The bank itself reports a missing client session.
+    let keys = keys.iter().filter(|key| !matches!(key.parse(), Ok(Key::Requests(_))));
+    let keys: Vec<String> = keys.map(ToString::to_string).collect();
+    (!keys.is_empty()).then_some(Banner::Removed { keys })
+}
+
+async fn read(after: u64) -> Result<Vec<Batch>, JsValue> {
+    let Some(read) = STORE.with(|store| store.as_ref().map(|store| store.read(after as f64)))
+    else {
+        return Ok(Vec::new());
+    };
+    let records = JsFuture::from(read).await?;
+    Ok(Array::from(&records).iter().map(|record| batch(&Array::from(&record))).collect())
+}
+
+/// Decodes a batch from a `raftbankJournal` record.
+fn batch(record: &Array) -> Batch {
+    let pairs = (1..record.length()).step_by(2).filter_map(|at| {
+        let key = record.get(at).as_string()?;
+        Some(match record.get(at + 1).as_string() {
+            Some(value) => Write::put(key, value),
+            None => Write::remove(key),
+        })
+    });
+    Batch { whole: record.get(0).is_truthy(), writes: pairs.collect() }
+}
+
+/// Every write to the journal and to its mark goes through here, so a superseded tab makes none.
+fn with<T>(operation: impl FnOnce(&mut Writer) -> T) -> Option<T> {
+    WRITER.with_borrow_mut(|writer| writer.as_mut().filter(|_| is_writer()).map(operation))
+}
+
+/// Returns whether the storage holds a bank. During a replacement its settings may be in transit.
+fn bank_exists() -> bool {
+    browser::storage_get(&Key::Cluster.to_string()).is_some()
+        || browser::storage_get(STEP_KEY).is_some()
+}
+
+fn set_mark(batch: u64, keys: Option<u32>) {
+    browser::storage_set(MARK, &Mark { batch, keys }.to_string());
+}
+
+fn error_text(error: &JsValue) -> String {
+    String::from(js_sys::Object::from(error.clone()).to_string())
+}

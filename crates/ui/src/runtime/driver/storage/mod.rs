@@ -1,0 +1,138 @@
+//! The browser's `localStorage`, as a disk for the session.
+//!
+//! [`prepare`] runs before the page is drawn. It finds out whether another tab owns the bank
+//! (`claim`), shuts out earlier writers (`fence`), and recovers writes that were lost in a browser
+//! crash (`journal`). The session then writes without knowing about any of these.
+
+mod claim;
+mod fence;
+mod journal;
+
+pub use fence::is_superseded;
+pub use journal::{Event, listen};
+
+use crate::disk::{Disk, DiskError, LocalStorageDisk, format};
+use crate::features::sidebar::banner::Banner;
+use crate::platform::address::Display;
+use crate::platform::browser;
+use crate::runtime::session::{Access, Storage};
+use crate::runtime::write_buffer::{BatchDisk, Changes, WriteBuffer};
+use claim::is_elsewhere;
+use fence::is_writer;
+use std::cell::RefCell;
+use std::rc::Rc;
+use std::sync::{Arc, Once};
+
+thread_local! {
+    /// The result of [`prepare`]: an optional banner, or an error if the storage must not be
+    /// changed.
+    static PREPARED: RefCell<Result<Option<Banner>, Banner>> = const { RefCell::new(Ok(None)) };
+    /// The session's disk, if this tab may write.
+    static DISK: RefCell<Option<Rc<RefCell<WriteBuffer<JournaledDisk>>>>> = const { RefCell::new(None) };
+}
+
+/// Determines which tab owns the bank and, if this one does, recovers lost writes. An embed stores
+/// nothing.
+pub async fn prepare() {
+    claim::resolve().await;
+    if !is_elsewhere() && !is_newer() && Display::of(&browser::address()) != Display::Embed {
+        fence::acquire().await;
+        PREPARED.set(journal::open().await);
+    }
+    // Recovery may just have restored the format version.
+    if is_newer() {
+        browser::make_storage_read_only();
+        PREPARED.set(Err(Banner::NewerFormat));
+    }
+}
+
+/// Whether a newer Raftbank has written what is stored.
+fn is_newer() -> bool {
+    format::is_newer(browser::storage_get(format::KEY).as_deref())
+}
+
+/// Returns the access that [`prepare`] has obtained, and any banner about the journal.
+pub fn open(display: Display) -> (Access, Option<Banner>) {
+    if display == Display::Embed {
+        return (Access::None(None), None);
+    }
+    match (PREPARED.replace(Ok(None)), LocalStorageDisk::open()) {
+        (Err(reason), _) => (Access::None(Some(reason)), None),
+        (Ok(_), Err(_)) => (Access::None(Some(Banner::Blocked)), None),
+        (Ok(banner), Ok(disk)) if is_writer() => {
+            let disk = Rc::new(RefCell::new(WriteBuffer::new(JournaledDisk(disk))));
+            DISK.set(Some(disk.clone()));
+            (Access::Write(Storage::shared(disk)), banner)
+        }
+        (Ok(_), Ok(disk)) => (Access::Read(Storage::new(disk)), None),
+    }
+}
+
+/// Runs `work` as one batch of the [`WriteBuffer`]. After an error, the session must stop saving.
+pub fn in_batch<T>(work: impl FnOnce() -> T) -> (T, Result<(), DiskError>) {
+    let Some(disk) = DISK.with_borrow(Clone::clone) else { return (work(), Ok(())) };
+    disk.borrow_mut().begin();
+    let result = work();
+    (result, disk.borrow_mut().end())
+}
+
+/// Asks the browser, once, not to evict the bank when it runs short of space.
+pub fn request_persistence() {
+    static REQUESTED: Once = Once::new();
+    REQUESTED.call_once(browser::request_persistence);
+}
+
+/// `localStorage`, with every write checked against the fence and noted for the journal.
+struct JournaledDisk(LocalStorageDisk);
+
+impl JournaledDisk {
+    fn check_fence() -> Result<(), DiskError> {
+        match is_writer() {
+            true => Ok(()),
+            false => Err(DiskError::Blocked { why: "another tab has the bank".to_owned() }),
+        }
+    }
+
+    fn change(&mut self, key: &str, value: Option<&str>) -> Result<(), DiskError> {
+        match value {
+            Some(value) => self.0.write(key, value),
+            None => self.0.remove(key),
+        }
+    }
+
+    fn change_one(&mut self, key: &str, value: Option<&str>) -> Result<(), DiskError> {
+        Self::check_fence()?;
+        journal::note([(key, value)]);
+        self.change(key, value)
+    }
+}
+
+impl BatchDisk for JournaledDisk {
+    fn can_commit(&mut self, key: &str, value: &str) -> bool {
+        journal::has_copy() && self.0.write(key, value).and_then(|()| self.0.remove(key)).is_ok()
+    }
+
+    fn commit(&mut self, changes: &Changes) -> Result<(), DiskError> {
+        let changes = || changes.iter().map(|(key, value)| (&**key, value.as_deref()));
+        journal::note(changes());
+        journal::atomically(|| changes().try_for_each(|(key, value)| self.change(key, value)))
+    }
+}
+
+impl Disk for JournaledDisk {
+    fn keys(&self) -> Result<Vec<Arc<str>>, DiskError> {
+        self.0.keys()
+    }
+
+    fn read(&self, key: &str) -> Result<Option<Arc<str>>, DiskError> {
+        self.0.read(key)
+    }
+
+    fn write(&mut self, key: &str, value: &str) -> Result<(), DiskError> {
+        self.change_one(key, Some(value))
+    }
+
+    fn remove(&mut self, key: &str) -> Result<(), DiskError> {
+        self.change_one(key, None)
+    }
+}

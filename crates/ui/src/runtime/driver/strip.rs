@@ -1,0 +1,71 @@
+//! Builds the blockchain strip, and executes its commands.
+
+use super::Driver;
+use crate::base::Index;
+use crate::features::chain_strip::Strip;
+use crate::model::selection::Panel;
+use crate::model::strip::StripCommand;
+use crate::model::tamper::{TamperCommand, Tampering};
+use crate::model::workspace::heights::{IndexRange, Position};
+use crate::platform::browser;
+
+impl Driver {
+    pub(super) fn strip(&self) -> Option<Strip> {
+        let (state, run) = (&self.screen.state, &self.session.run);
+        // Share's preview and a compared branch need the room.
+        let is_covered =
+            state.look.panel == Some(Panel::Share) || run.branches.compared().is_some();
+        if is_covered || (state.emphasis.is_about_raft && state.tampering.is_none()) {
+            return None;
+        }
+        let mut strip = Strip::of(&run.branches, state, self.screen.display)?;
+        // The note predicts which branch will win, and a lesson may be asking just that.
+        if self.is_asking() {
+            strip.fork.iter_mut().for_each(|fork| fork.note.clear());
+        }
+        strip.second = (browser::clock_ms() / 1000.0) as u64;
+        let before = self.screen.shown.as_ref().and_then(|shown| shown.strip.as_deref());
+        if let Some(before) = before.filter(|before| run.playing && before.second == strip.second)
+            && browser::prefers_reduced_motion()
+        {
+            strip.hold_nonces(before);
+        }
+        Some(strip)
+    }
+
+    pub(super) fn strip_command(&mut self, command: StripCommand) {
+        let state = &mut self.screen.state;
+        match command {
+            StripCommand::Resize(width, height) => state.strip.room = (width, height),
+            StripCommand::Show(position) => state.strip.position = position,
+            StripCommand::ShowFork(shows_fork) => state.strip.shows_fork = shows_fork,
+            StripCommand::ShowCopy(server) => {
+                let Some(edit) = &state.tampering else { return };
+                let (world, index) = (self.session.run.branches.shown().world(), edit.height());
+                // Before anything is changed, tampering moves to the other copy.
+                if edit.edited().is_none() && Tampering::begin(world, server, index).is_some() {
+                    return self.tamper(TamperCommand::Begin(server, index));
+                }
+                state.strip.other_copy = Some(server).filter(|server| *server != edit.server);
+            }
+        }
+    }
+
+    /// Keeps the cards in place if a tampered block and its successor are both visible. Otherwise
+    /// the strip follows the edit.
+    pub(super) fn follow_edit_in_strip(&mut self, index: Index) {
+        let strip = self.screen.shown.as_ref().and_then(|shown| shown.strip.as_ref());
+        let shows_both =
+            |it: &IndexRange| it.contains(index.0) && it.contains(it.newest.min(index.0 + 1));
+        let indexes = strip.map(|strip| strip.indexes).filter(shows_both);
+        self.screen.state.strip.position =
+            indexes.map_or(Position::NearSelected, |it| Position::UpTo(it.last));
+    }
+
+    /// Pages the strip to a block that is about to be selected, unless it is visible.
+    pub(super) fn reveal_in_strip(&mut self, index: Index) {
+        if let Some(strip) = self.screen.shown.as_ref().and_then(|shown| shown.strip.as_ref()) {
+            self.screen.state.strip.position = strip.indexes.position_for(index.0);
+        }
+    }
+}

@@ -1,0 +1,184 @@
+//! Executes tampering commands: mines edited blocks in slices, and writes them to a server's disk.
+
+use super::Driver;
+use crate::base::{Index, ServerId};
+use crate::features::tamper::TamperPanel;
+use crate::model::queries::logs::Logs;
+use crate::model::selection::Selection;
+use crate::model::tamper::{TamperCommand, Tampering};
+use crate::platform::browser;
+use crate::platform::screen_size::ScreenSize;
+use crate::sim::Action;
+use std::rc::Rc;
+
+/// The time budget for mining per frame.
+const SLICE_MS: f64 = 5.0;
+
+const HASHES_PER_CLOCK_CHECK: u64 = 2_000;
+
+impl Driver {
+    pub(super) fn tamper(&mut self, command: TamperCommand) {
+        if let TamperCommand::Begin(server, index) = command {
+            return self.begin_tampering(server, index);
+        }
+        let Some(mut edit) = self.screen.state.tampering.take().map(Rc::unwrap_or_clone) else {
+            return;
+        };
+        (self.session.run.forgery, edit.mining) = (None, None);
+        self.screen.state.strip.other_copy = None;
+        let (server, index) = (edit.server, edit.height());
+        match command {
+            TamperCommand::Begin(..) => {}
+            TamperCommand::Amount(_, _) if edit.is_written() => {}
+            TamperCommand::Amount(payment, typed) => edit.set_amount(payment, typed),
+            TamperCommand::Choose(payment) => edit.chosen = payment,
+            TamperCommand::MineNext => self.mine_again(&mut edit, 1),
+            TamperCommand::Mine => self.mine_again(&mut edit, usize::MAX),
+            TamperCommand::Write => self.write_tampered(&mut edit),
+            TamperCommand::Restart => self.act(Action::Restart { server }),
+            TamperCommand::Repair => {
+                self.act(Action::repair(server));
+                self.play(true);
+            }
+            TamperCommand::Undo => {
+                self.restore_disk(&edit);
+                let again = Tampering::begin(self.simulation().world(), server, index);
+                let Some(again) = again else { return self.close_tampering(&edit) };
+                edit = Tampering { chosen: edit.chosen, was_playing: edit.was_playing, ..again };
+            }
+            TamperCommand::Close => {
+                self.restore_disk(&edit);
+                return self.close_tampering(&edit);
+            }
+            TamperCommand::Leave => return self.close_tampering(&edit),
+        }
+        self.screen.state.tampering = Some(Rc::new(edit));
+    }
+
+    fn begin_tampering(&mut self, server: ServerId, index: Index) {
+        let state = &mut self.screen.state;
+        let is_open = |edit: &&Rc<Tampering>| (edit.server, edit.height()) == (server, index);
+        if state.tampering.as_ref().filter(is_open).is_some() {
+            (state.strip.other_copy, state.look.panel, state.why) = (None, None, None);
+            return;
+        }
+        let before = state.tampering.take();
+        state.strip.other_copy = None;
+        let was_playing = self.session.run.playing || before.is_some_and(|it| it.was_playing);
+        self.select(Some(Selection::Block(server, index)));
+        let Some(edit) = Tampering::begin(self.simulation().world(), server, index) else {
+            return self.resume_after_tampering(was_playing);
+        };
+        self.play(false);
+        self.follow_edit_in_strip(index);
+        let state = &mut self.screen.state;
+        state.look.paying = None;
+        // On a phone, the workspace would hide the panel.
+        state.look.workspace &= state.form != ScreenSize::Narrow;
+        state.tampering = Some(Rc::new(Tampering { was_playing, ..edit }));
+    }
+
+    fn close_tampering(&mut self, edit: &Tampering) {
+        self.screen.state.strip = self.screen.state.strip.rewound();
+        self.select(None);
+        self.resume_after_tampering(edit.was_playing);
+    }
+
+    /// Ends tampering because something else is selected. A written edit stays on the disk.
+    pub(super) fn end_tampering(&mut self) {
+        let state = &mut self.screen.state;
+        self.session.run.forgery = None;
+        if let Some(edit) = state.tampering.take() {
+            state.strip = state.strip.rewound();
+            self.resume_after_tampering(edit.was_playing);
+        }
+    }
+
+    fn resume_after_tampering(&mut self, was_playing: bool) {
+        if was_playing && !self.session.run.playing && !self.session.run.script.is_waiting {
+            self.play(true);
+        }
+    }
+
+    /// Keeps the edit in step with the moment that is shown: ends it if its block is gone, and
+    /// otherwise updates its forecast and its marks in the diagram.
+    pub(super) fn sync_tampering(&mut self) {
+        let state = &mut self.screen.state;
+        state.emphasis.tampered = None;
+        let Some(edit) = &mut state.tampering else { return };
+        let logs = Logs::with_commits(self.session.run.branches.shown());
+        let is_selected =
+            state.look.selection == Some(Selection::Block(edit.server, edit.height()));
+        if !is_selected || !(edit.is_written() || edit.has_original(&logs)) {
+            (state.tampering, self.session.run.forgery) = (None, None);
+            state.strip = state.strip.rewound();
+            return;
+        }
+        Rc::make_mut(edit).update_forecast(&logs);
+        state.emphasis.tampered = edit.differences(&logs).map(Rc::new);
+    }
+
+    pub(super) fn tamper_panel(&self) -> Option<TamperPanel> {
+        let edit = self.screen.state.tampering.as_deref()?;
+        Some(TamperPanel::of(self.simulation(), edit, &|actions| self.allows(actions)))
+    }
+
+    fn mine_again(&mut self, edit: &mut Tampering, limit: usize) {
+        self.follow_edit_in_strip(Index(edit.height().0 + edit.mined.len() as u64));
+        self.session.run.forgery = edit.start_mining(&Logs::of(self.simulation().world()), limit);
+    }
+
+    /// Continues mining for one frame's budget.
+    pub(super) fn continue_mining(&mut self) {
+        let run = &mut self.session.run;
+        let (Some(forgery), Some(edit)) = (&mut run.forgery, &mut self.screen.state.tampering)
+        else {
+            return run.forgery = None;
+        };
+        let end = browser::clock_ms() + SLICE_MS;
+        while !forgery.attempt(HASHES_PER_CLOCK_CHECK) && browser::clock_ms() < end {}
+        Rc::make_mut(edit).take_mined(&Logs::of(run.branches.shown().world()), forgery);
+        if forgery.is_done() {
+            run.forgery = None;
+            self.screen.schedule.request_full_refresh();
+        }
+    }
+
+    fn write_tampered(&mut self, edit: &mut Tampering) {
+        if edit.is_written() || edit.edited().is_none() {
+            return;
+        }
+        let server = edit.server;
+        let was_up = self.simulation().world().server(server).is_some();
+        // A running server would keep writing, and a crash may lose what was not synced yet.
+        if was_up && !self.act_all(vec![Action::Crash { server }]) {
+            return;
+        }
+        let (write, mut restore) = edit.writes(self.simulation().world());
+        restore.extend(was_up.then_some(Action::Restart { server }));
+        if self.act_all(write) {
+            (edit.restore, edit.forecast) = (restore, None);
+        }
+    }
+
+    /// Puts the real blocks back, unless a repair has already done so.
+    fn restore_disk(&mut self, edit: &Tampering) {
+        let (world, server) = (self.simulation().world(), edit.server);
+        if !edit.is_on_disk(world) {
+            return;
+        }
+        let mut actions = edit.restore.clone();
+        if world.server(server).is_some() {
+            actions.retain(|action| *action != Action::Restart { server });
+            actions.insert(0, Action::Crash { server });
+            actions.push(Action::Restart { server });
+        }
+        self.act_all(actions);
+    }
+
+    /// Applies actions until one fails, and returns whether all succeeded.
+    fn act_all(&mut self, actions: Vec<Action>) -> bool {
+        let done = actions.into_iter().try_for_each(|action| self.try_act(action));
+        done.map_err(|error| self.screen.notice = Some(error.message().into())).is_ok()
+    }
+}

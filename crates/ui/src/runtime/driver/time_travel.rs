@@ -1,0 +1,174 @@
+//! Seeking into the past, switching branches, and comparing two branches side by side.
+//!
+//! A short seek finishes within the command that started it; a long one continues over the next
+//! frames, while the page keeps showing the old moment. A new seek replaces one in progress.
+
+use super::{Driver, WORK_MS};
+use crate::base::Time;
+use crate::model::command::Travel;
+use crate::platform::{browser, crash_journal};
+use crate::runtime::session::Seeking;
+use crate::sim::history::{BranchId, Moment};
+
+const TURNS_PER_CLOCK_CHECK: u64 = 128;
+
+impl Driver {
+    pub(super) fn travel(&mut self, travel: Travel) {
+        let turn = self.simulation().world().turn();
+        let marks = self.session.run.branches.viewed().history().marks();
+        match travel {
+            Travel::To(time) => self.start_seek(Moment::Time(time)),
+            Travel::StepBack => {
+                if let Some(before) = self.simulation().event_turn().checked_sub(1) {
+                    self.start_seek(Moment::Turn(before));
+                }
+            }
+            Travel::PreviousMark => {
+                if let Some(mark) = marks.before(turn).map(|mark| mark.turn) {
+                    self.start_seek(Moment::Turn(mark));
+                }
+            }
+            Travel::NextMark => match marks.after(turn).map(|mark| mark.turn) {
+                Some(mark) => self.start_seek(Moment::Turn(mark)),
+                None => self.back_to_now(),
+            },
+            Travel::Now => self.back_to_now(),
+            Travel::Compare(id) => {
+                let compared = self.session.run.branches.compare(id);
+                self.show_error(compared);
+                self.sync_compared();
+            }
+            // The session executes these.
+            Travel::View(_) | Travel::GoOn(_) | Travel::Delete(_) => {}
+        }
+    }
+
+    pub(super) fn show_error(&mut self, done: Result<(), impl ToString>) {
+        if let Err(error) = done {
+            self.show_notice(&error.to_string());
+        }
+    }
+
+    /// Pauses, and starts seeking to a moment of the viewed branch.
+    pub(super) fn start_seek(&mut self, to: Moment) {
+        self.play(false);
+        let viewed = self.session.run.branches.viewed();
+        self.session.run.seeking = Some(Seeking { branch: viewed.id(), seek: viewed.seek(to) });
+        self.continue_seek(WORK_MS);
+    }
+
+    /// Continues a seek for at most `work_ms`. Returns whether no seek is left.
+    pub(super) fn continue_seek(&mut self, work_ms: f64) -> bool {
+        let end = browser::clock_ms() + work_ms;
+        while let Some(seeking) = &mut self.session.run.seeking {
+            let Some(branch) = self.session.run.branches.get(seeking.branch) else {
+                self.session.run.seeking = None;
+                return true;
+            };
+            if seeking.seek.advance(branch.history().tip(), TURNS_PER_CLOCK_CHECK) {
+                self.complete_seek();
+            }
+            if browser::clock_ms() >= end {
+                break;
+            }
+        }
+        self.session.run.seeking.is_none()
+    }
+
+    fn complete_seek(&mut self) {
+        let Some(Seeking { branch, seek }) = self.session.run.seeking.take() else { return };
+        self.session.run.branches.look_at(branch, seek.into_simulation());
+        if branch == self.session.run.branches.viewed().id() {
+            self.reset_after_jump();
+            self.sync_compared();
+        }
+        // Show the result in this frame.
+        self.screen.schedule.request_full_refresh();
+    }
+
+    fn back_to_now(&mut self) {
+        self.session.run.seeking = None;
+        self.session.run.branches.back_to_now();
+        self.screen.state.jumped = None;
+        let axis = &mut self.screen.state.dock.axis;
+        *axis = axis.following();
+        self.reset_after_jump();
+        self.sync_compared();
+    }
+
+    /// Resets playback after a jump, so that earlier events are not announced.
+    fn reset_after_jump(&mut self) {
+        self.screen.announced_up_to = self.simulation().trace().last_id();
+        self.session.run.remainder = 0.0;
+    }
+
+    /// Updates the driver after the viewed branch has changed.
+    pub(super) fn on_branch_switch(&mut self) {
+        self.session.run.seeking = None;
+        crash_journal::begin(self.tip());
+        self.reset_after_jump();
+        self.sync_compared();
+    }
+
+    /// Names and announces the branch that an action in the past has just created.
+    pub(super) fn begin_branch(&mut self, id: BranchId, name: &str) {
+        crash_journal::begin(self.tip());
+        // The branch keeps its number if the name is taken.
+        let _ = self.session.run.branches.rename(id, name);
+        self.screen.announcement =
+            format!("{} begins", self.session.run.branches.viewed().name()).into();
+    }
+
+    /// Seeks the compared branch to the viewed branch's time, or to its own end if that is earlier:
+    /// viewing must not extend a run. A seek of the viewed branch calls this again when it
+    /// finishes.
+    pub(super) fn sync_compared(&mut self) {
+        let viewed = self.session.run.branches.viewed().id();
+        if self.session.run.seeking.as_ref().is_some_and(|seeking| seeking.branch == viewed) {
+            return;
+        }
+        let now = self.simulation().world().now();
+        if let Some(other) = self.session.run.branches.compared()
+            && other.shown().world().now() != now
+        {
+            let seek = other.seek(Moment::Time(now));
+            self.session.run.seeking = Some(Seeking { branch: other.id(), seek });
+            self.continue_seek(WORK_MS);
+        }
+    }
+
+    /// Advances the compared branch during playback, also past its end, until the browser's clock
+    /// reaches `end`. Returns whether both branches are at the same time.
+    pub(super) fn advance_compared(&mut self, end: f64) -> bool {
+        let Some(other) = self.session.run.branches.compared() else { return true };
+        let is_at_end = !other.looks_back();
+        if is_at_end {
+            // If the compared branch panics, the crash journal must hold its run.
+            crash_journal::begin(other.history().tip());
+        }
+        let mut turns = 0_u64;
+        let mut has_caught_up = true;
+        while self.session.run.branches.follow(&mut self.session.run.mirror) {
+            turns += 1;
+            if turns.is_multiple_of(TURNS_PER_CLOCK_CHECK) && browser::clock_ms() >= end {
+                has_caught_up = false;
+                break;
+            }
+        }
+        if is_at_end {
+            crash_journal::begin(self.tip());
+        }
+        has_caught_up
+    }
+
+    /// Returns the target time of a seek in progress on the viewed branch.
+    pub(super) fn seek_target(&self) -> Option<Time> {
+        let seeking = self.session.run.seeking.as_ref()?;
+        match seeking.seek.to() {
+            Moment::Time(time) if seeking.branch == self.session.run.branches.viewed().id() => {
+                Some(time)
+            }
+            _ => None,
+        }
+    }
+}

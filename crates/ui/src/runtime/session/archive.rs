@@ -1,0 +1,175 @@
+//! The archive: the banks that are not open, in IndexedDB.
+//!
+//! IndexedDB answers later, and the session does no I/O. So a method that needs an answer leaves a
+//! [`Request`] for the driver, and stops its caller with [`Stop::Waiting`]. When the [`Reply`] is
+//! there, the caller runs again from its start, and now gets past that call. It sees the session as
+//! it is then, so nothing that happened meanwhile is missed.
+
+use super::SessionError;
+use crate::disk::Image;
+use crate::features::banks::Entry;
+use crate::model::command::BankId;
+
+/// An operation for the driver. It is one transaction, and is answered once that is flushed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Request {
+    List,
+    /// Reads a bank's keys.
+    Read(BankId),
+    /// Writes a bank's entry and, if they are given, its keys. Both are JSON.
+    Put {
+        id: BankId,
+        entry: String,
+        keys: Option<String>,
+    },
+    Remove(BankId),
+}
+
+/// The answer to a [`Request`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Reply {
+    /// Each bank's id and entry.
+    Entries(Vec<(BankId, String)>),
+    /// A bank's keys, if there is such a bank.
+    Keys(Option<String>),
+    Done,
+}
+
+/// A request that IndexedDB did not carry out.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum ArchiveError {
+    #[error("IndexedDB, which holds your other banks, is full")]
+    Full,
+    /// With the browser's own message.
+    #[error("this browser blocks IndexedDB, which holds your other banks ({0})")]
+    Blocked(String),
+}
+
+/// The reason why a job cannot finish now.
+pub(super) enum Stop {
+    /// The archive has to answer first.
+    Waiting,
+    Failed(SessionError),
+}
+
+impl<E: Into<SessionError>> From<E> for Stop {
+    fn from(error: E) -> Self {
+        Self::Failed(error.into())
+    }
+}
+
+#[derive(Default)]
+pub(super) struct Archive {
+    /// The archived banks, as far as they are known.
+    pub entries: Vec<Entry>,
+    /// The reason why the latest request failed.
+    pub problem: Option<ArchiveError>,
+    /// The request that the driver has yet to take.
+    pub outbox: Option<Request>,
+    /// The request that has no reply yet.
+    pending: Option<Request>,
+    /// The current job's requests, with their replies.
+    answered: Vec<(Request, Result<Reply, ArchiveError>)>,
+}
+
+impl Archive {
+    pub fn is_waiting(&self) -> bool {
+        self.pending.is_some()
+    }
+
+    pub fn get(&self, id: &BankId) -> Option<&Entry> {
+        self.entries.iter().find(|entry| entry.id == *id)
+    }
+
+    /// Brings [`Self::entries`] up to date.
+    pub fn list(&mut self) -> Result<(), Stop> {
+        self.ask(Request::List).map(drop)
+    }
+
+    /// Reads the keys of a bank.
+    pub fn read(&mut self, id: &BankId) -> Result<Image, Stop> {
+        let Reply::Keys(Some(keys)) = self.ask(Request::Read(id.clone()))? else {
+            return Err(SessionError::UnknownBank.into());
+        };
+        let damaged = |error: serde_json::Error| SessionError::Damaged(error.to_string());
+        Ok(serde_json::from_str(keys).map_err(damaged)?)
+    }
+
+    /// Returns whether the current job has stored a bank with exactly these keys.
+    pub fn has_stored(&self, bank: &BankId, image: &Image) -> bool {
+        let wanted = Some(to_json(image));
+        let latest = self.answered.iter().rev().find_map(|(request, reply)| match request {
+            Request::Put { id, keys, .. } if id == bank && reply.is_ok() => Some(keys),
+            _ => None,
+        });
+        latest == Some(&wanted)
+    }
+
+    /// Stores an entry, and the bank's keys if they are given.
+    pub fn put(&mut self, entry: &Entry, image: Option<&Image>) -> Result<(), Stop> {
+        let (id, keys) = (entry.id.clone(), image.map(to_json));
+        self.ask(Request::Put { id, entry: to_json(entry), keys }).map(drop)
+    }
+
+    pub fn remove(&mut self, id: &BankId) -> Result<(), Stop> {
+        self.ask(Request::Remove(id.clone())).map(drop)
+    }
+
+    /// Returns the reply to a request, or sends the request if the current job has not yet.
+    fn ask(&mut self, request: Request) -> Result<&Reply, Stop> {
+        match self.answered.iter().find(|(asked, _)| *asked == request) {
+            Some((_, reply)) => reply.as_ref().map_err(|error| error.clone().into()),
+            None => {
+                self.outbox = Some(request.clone());
+                self.pending = Some(request);
+                Err(Stop::Waiting)
+            }
+        }
+    }
+
+    /// Fails if a write of the current job has failed. A job whose writes differ from run to run
+    /// calls this, since it would otherwise try for ever.
+    pub fn check_writes(&self) -> Result<(), ArchiveError> {
+        let failed = self.answered.iter().find_map(|(_, reply)| reply.as_ref().err());
+        failed.cloned().map_or(Ok(()), Err)
+    }
+
+    /// Records the reply to the pending request.
+    pub fn receive(&mut self, reply: Result<Reply, ArchiveError>) {
+        let Some(request) = self.pending.take() else { return };
+        self.problem = reply.as_ref().err().cloned();
+        match (&request, &reply) {
+            (_, Ok(Reply::Entries(entries))) => {
+                self.entries = entries.iter().map(|(id, entry)| parse_entry(id, entry)).collect();
+            }
+            (Request::Put { id, entry, .. }, Ok(_)) => {
+                self.entries.retain(|other| other.id != *id);
+                self.entries.push(parse_entry(id, entry));
+            }
+            (Request::Remove(id), Ok(_)) => self.entries.retain(|other| other.id != *id),
+            _ => {}
+        }
+        self.answered.push((request, reply));
+    }
+
+    /// Forgets the replies of a job that has ended.
+    pub fn end_job(&mut self) {
+        self.answered.clear();
+    }
+}
+
+/// Parses an entry. A bank with a damaged entry is still listed, so that it can be opened.
+fn parse_entry(id: &BankId, text: &str) -> Entry {
+    // The highest version keeps the open bank from overwriting it.
+    let damaged =
+        || Entry { name: "Bank without a name".into(), version: u64::MAX, ..Entry::default() };
+    Entry {
+        id: id.clone(),
+        is_used: true,
+        ..serde_json::from_str(text).unwrap_or_else(|_| damaged())
+    }
+}
+
+pub(super) fn to_json(value: &impl serde::Serialize) -> String {
+    serde_json::to_string(value).expect("texts and numbers can be JSON")
+}

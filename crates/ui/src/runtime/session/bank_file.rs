@@ -1,0 +1,88 @@
+//! The file that holds one bank: its name and its storage keys, exactly as they are stored.
+
+use super::bank::{self, ENTRY_KEY, OpenError};
+use super::run::OpenRun;
+use super::slots::Slot;
+use crate::base::{Index, Rules, quote};
+use crate::disk::Image;
+use crate::features::banks::{Entry, PaymentCount};
+use crate::features::share::file_name;
+use crate::input;
+use serde::{Deserialize, Serialize};
+
+const FORMAT: &str = "raftbank-bank-1";
+
+#[derive(Serialize, Deserialize)]
+struct BankFile {
+    format: String,
+    #[serde(default)]
+    name: String,
+    /// The count, for a bank whose first blocks a snapshot has replaced.
+    #[serde(default)]
+    payments: PaymentCount,
+    keys: Image,
+}
+
+/// A reason why a file does not open as a bank.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum FileError {
+    #[error("this file is not a bank. Choose one that you have downloaded from Your banks")]
+    Foreign,
+    #[error("this bank’s file is damaged: {0}")]
+    Malformed(String),
+    #[error("a newer Raftbank wrote this bank’s file, in the format '{0}'")]
+    NewerFormat(String),
+    #[error("this bank’s file has the key '{0}', which belongs to no bank")]
+    ForeignKey(String),
+    #[error("this bank’s file is empty")]
+    Empty,
+    #[error("the bank in this file can’t be read: {0}")]
+    Unreadable(#[from] OpenError),
+}
+
+/// Returns the name under which a bank is downloaded.
+pub(super) fn name(entry: &Entry) -> String {
+    let name = file_name(Some(&entry.name), Rules::ALL_ON);
+    format!("{}.bank.json", name.trim_end_matches(".json"))
+}
+
+pub(super) fn write(entry: &Entry, image: &Image) -> String {
+    let mut keys = image.clone();
+    keys.remove(ENTRY_KEY);
+    let (format, name) = (FORMAT.to_owned(), entry.name.clone());
+    let file = BankFile { format, name, payments: entry.payments, keys };
+    serde_json::to_string_pretty(&file).expect("texts and numbers can be JSON")
+}
+
+/// Starts the bank in a file. Its entry has no id yet.
+pub(super) fn read(text: &str) -> Result<OpenRun, FileError> {
+    #[derive(Deserialize)]
+    struct Head {
+        format: String,
+    }
+    if input::Kind::of(text) != input::Kind::Bank {
+        return Err(FileError::Foreign);
+    }
+    // The format comes first, because a newer file may have any other fields.
+    let text = input::json(text);
+    let malformed = |error: serde_json::Error| FileError::Malformed(error.to_string());
+    let Head { format } = serde_json::from_str(&text).map_err(malformed)?;
+    if format != FORMAT {
+        return Err(FileError::NewerFormat(quote(&format)));
+    }
+    let BankFile { name, payments, keys, .. } = serde_json::from_str(&text).map_err(malformed)?;
+
+    // These keys are written to the site's storage, where they must touch nothing else.
+    if let Some(key) = keys.keys().find(|key| Slot::of(key) != Some(Slot::Open)) {
+        return Err(FileError::ForeignKey(quote(key)));
+    }
+    let run = bank::open(keys, None)?.ok_or(FileError::Empty)?;
+
+    // The file's own count is used only where the chain cannot tell.
+    let committed = run.branches.shown().checkers().committed();
+    let last_index = run.live_world().nodes().filter_map(|(_, node)| node.server());
+    let last_index = last_index.map(|server| server.tip().height()).max().unwrap_or(Index::ZERO);
+    let is_needed = committed.base() > Index::ZERO && payments.up_to <= last_index.0;
+    let payments = if is_needed { payments } else { PaymentCount::default() };
+    Ok(OpenRun { entry: Entry { name, payments, is_used: true, ..Entry::default() }, ..run })
+}

@@ -1,0 +1,274 @@
+//! The list of banks, and the queue of jobs that change it.
+//!
+//! Jobs run one at a time, in the order of their commands. Most of them wait for the `archive`.
+
+use super::archive::{ArchiveError, Reply, Request, Stop};
+use super::slots::{self, Slot};
+use super::switch::Switch;
+use super::{LoadTicket, Session, SessionError, bank, bank_file};
+use crate::base::Hash;
+use crate::disk::Image;
+use crate::features::banks::{Entry, Listing, checked_name};
+use crate::features::sidebar::banner::Banner;
+use crate::model::command::BankId;
+use raftbank_text::sentence;
+
+pub(super) enum Job {
+    /// Reads the list, and archives the banks that release 0.3.0 left in `localStorage`.
+    List,
+    Switch(Switch),
+    Rename(BankId, String),
+    Download(BankId),
+    Delete(BankId),
+    /// Saves the user's own bank, which lives in memory.
+    Save,
+}
+
+/// A result of the session's work, for the driver.
+#[derive(Debug, PartialEq)]
+pub enum Output {
+    /// The driver must answer this through [`Session::receive`].
+    Request(Request),
+    Download {
+        name: String,
+        text: String,
+    },
+    /// A job has failed, and has changed nothing.
+    Failed(SessionError),
+    /// A job has failed, and a banner says why.
+    Refused,
+}
+
+/// A bank in `localStorage` that is not the user's own: one of release 0.3.0, or one that cannot be
+/// read. It is listed like any other until it has been archived.
+pub(super) struct Stray {
+    pub slot: Slot,
+    pub entry: Entry,
+    pub image: Image,
+}
+
+impl Session {
+    /// Lists the user's banks.
+    pub fn listing(&self) -> Listing {
+        let own = &self.own_run().entry;
+        let strays = self.strays.iter().map(|stray| &stray.entry);
+        let strays = strays.filter(|stray| self.archive.get(&stray.id).is_none());
+        let others = self.archive.entries.iter().chain(strays).filter(|entry| entry.id != own.id);
+        let mut entries: Vec<Entry> = others.chain([own]).cloned().collect();
+        let newest_first = |entry: &Entry| (u64::MAX - entry.created_ms, entry.id.clone());
+        crate::base::shared_sort::sort_by_key(&mut entries, newest_first);
+        let problem = match (self.saver.storage(), &self.archive.problem) {
+            (None, _) => Some(SessionError::NoAccess.to_string()),
+            (Some(_), problem) => problem.as_ref().map(|problem| {
+                format!("{problem}. Until that changes, a bank that you have used can’t be left")
+            }),
+        };
+        Listing { entries, open: own.id.clone(), problem: problem.as_deref().map(sentence) }
+    }
+
+    /// Reads the list of banks again.
+    pub fn refresh_listing(&mut self) {
+        self.start(Job::List);
+    }
+
+    /// Returns whether a job is under way.
+    pub fn is_busy(&self) -> bool {
+        !self.jobs.is_empty()
+    }
+
+    /// Returns how the change of bank with this ticket has ended, or `None` while it is under way.
+    pub fn outcome(&self, ticket: LoadTicket) -> Option<Result<(), SessionError>> {
+        match &self.last_switch {
+            Some((ended, result)) if *ended == ticket => Some(result.clone()),
+            _ if self.is_wanted(ticket) && self.is_switching() => None,
+            _ => Some(Err(SessionError::Cancelled)),
+        }
+    }
+
+    /// Returns whether a change of bank is waiting for the archive. Time should stand still
+    /// meanwhile, because a bank that changes has to be archived again.
+    pub fn is_switching(&self) -> bool {
+        let is_wanted =
+            |job: &Job| matches!(job, Job::Switch(switch) if self.is_wanted(switch.ticket));
+        self.jobs.iter().any(is_wanted)
+    }
+
+    pub fn take_outputs(&mut self) -> Vec<Output> {
+        self.outputs.extend(self.archive.outbox.take().map(Output::Request));
+        std::mem::take(&mut self.outputs)
+    }
+
+    /// Continues with the answer to an [`Output::Request`].
+    pub fn receive(&mut self, reply: Result<Reply, ArchiveError>) {
+        self.archive.receive(reply);
+        self.work();
+    }
+
+    pub(super) fn start(&mut self, job: Job) {
+        self.jobs.push_back(job);
+        self.work();
+    }
+
+    /// Runs jobs until one has to wait.
+    fn work(&mut self) {
+        while !self.archive.is_waiting()
+            && let Some(mut job) = self.jobs.pop_front()
+        {
+            self.find_strays();
+            let result = match self.run_job(&mut job) {
+                Ok(()) => Ok(()),
+                Err(Stop::Failed(error)) => Err(error),
+                Err(Stop::Waiting) => return self.jobs.push_front(job),
+            };
+            self.archive.end_job();
+            self.find_strays();
+            match (job, result) {
+                (Job::Switch(switch), result) => self.end_switch(switch, result),
+                // The list itself shows why it could not be read.
+                (Job::List, _) | (_, Ok(())) => {}
+                (_, Err(error)) => self.outputs.push(Output::Failed(error)),
+            }
+        }
+    }
+
+    fn run_job(&mut self, job: &mut Job) -> Result<(), Stop> {
+        match job {
+            Job::List => self.list(),
+            Job::Switch(switch) => self.switch_banks(switch),
+            Job::Rename(id, name) => self.rename(id, name),
+            Job::Download(id) => {
+                let (entry, image) = self.read_bank(id)?;
+                let (name, text) = (bank_file::name(&entry), bank_file::write(&entry, &image));
+                self.outputs.push(Output::Download { name, text });
+                Ok(())
+            }
+            Job::Delete(id) => self.delete(id),
+            Job::Save if self.saver.is_saved() => Ok(()),
+            Job::Save => {
+                self.saver.storage().ok_or(SessionError::NoAccess)?;
+                self.archive_strays(|slot| slot == Slot::Open)?;
+                Ok(self.save_own()?)
+            }
+        }
+    }
+
+    fn list(&mut self) -> Result<(), Stop> {
+        let mut storage = self.saver.storage().ok_or(SessionError::NoAccess)?;
+        self.archive.list()?;
+        self.separate_from_newer_copy();
+        // A bank that cannot be read stays where it is, so that the user can mend it.
+        let is_of_0_3 = |slot| slot != Slot::Open;
+        self.archive_strays(is_of_0_3)?;
+        for stray in self.strays.iter().filter(|stray| is_of_0_3(stray.slot)) {
+            slots::delete(&mut storage, stray.slot)?;
+        }
+        Ok(())
+    }
+
+    /// Archives the strays in some slots, unless that was done before.
+    pub(super) fn archive_strays(&mut self, is_chosen: fn(Slot) -> bool) -> Result<(), Stop> {
+        for stray in self.strays.iter().filter(|stray| is_chosen(stray.slot)) {
+            self.archive.list()?;
+            if self.archive.get(&stray.entry.id).is_none() {
+                self.archive.put(&stray.entry, Some(&stray.image))?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Updates [`Self::strays`] from the storage.
+    fn find_strays(&mut self) {
+        let known = std::mem::take(&mut self.strays);
+        let Some(storage) = self.saver.storage() else { return };
+        for (slot, name) in [
+            (Slot::Open, "Unreadable bank"),
+            (Slot::Previous, "Previous bank"),
+            (Slot::Older, "Older bank"),
+        ] {
+            let is_candidate = match slot {
+                Slot::Open => !self.saver.is_saved(),
+                _ => slots::has_bank(&storage, slot),
+            };
+            let image = is_candidate.then(|| slots::read(&storage, slot).ok()).flatten();
+            let Some(image) = image.filter(|image| !image.is_empty()) else { continue };
+            // The same keys always get the same id, so an interrupted move makes no second copy.
+            let hash = Hash::of(super::archive::to_json(&image).as_bytes());
+            let id = BankId(hash.to_string().chars().take(16).collect());
+            let entry = match known.iter().find(|stray| stray.entry.id == id) {
+                Some(stray) => stray.entry.clone(),
+                None => Entry { id, name: name.to_owned(), ..bank::describe(image.clone()) },
+            };
+            self.strays.push(Stray { slot, entry, image });
+        }
+    }
+
+    /// Returns a bank's entry and keys, wherever they are.
+    pub(super) fn read_bank(&mut self, id: &BankId) -> Result<(Entry, Image), Stop> {
+        let own = self.own_run();
+        if own.entry.id == *id {
+            return Ok((own.entry.clone(), own.image()?));
+        }
+        self.saver.storage().ok_or(SessionError::NoAccess)?;
+        let stray = self.strays.iter().find(|stray| stray.entry.id == *id);
+        match (self.archive.get(id).cloned(), stray) {
+            (Some(entry), _) => Ok((entry, self.archive.read(id)?)),
+            (None, Some(stray)) => Ok((stray.entry.clone(), stray.image.clone())),
+            (None, None) => Err(SessionError::UnknownBank.into()),
+        }
+    }
+
+    fn rename(&mut self, id: &BankId, typed: &str) -> Result<(), Stop> {
+        let name = checked_name(typed)?.to_owned();
+        let own = self.own_bank();
+        if own.entry.id == *id {
+            let renamed = Entry { name, is_used: true, ..own.entry.clone() };
+            let before = std::mem::replace(&mut own.entry, renamed);
+            return Ok(own.write_entry().inspect_err(|_| own.entry = before)?);
+        }
+        self.saver.storage().ok_or(SessionError::NoAccess)?;
+        self.archive.list()?;
+        self.archive_strays(|_| true)?;
+        let entry = self.archive.get(id).ok_or(SessionError::UnknownBank)?;
+        self.archive.put(&Entry { name, ..entry.clone() }, None)
+    }
+
+    fn delete(&mut self, id: &BankId) -> Result<(), Stop> {
+        let mut storage = self.saver.storage().ok_or(SessionError::NoAccess)?;
+        if self.archive.get(id).is_some() {
+            self.archive.remove(id)?;
+        }
+        self.archive.check_writes()?;
+        self.forget_undo_to(id);
+        if let Some(stray) = self.strays.iter().find(|stray| stray.entry.id == *id) {
+            let slot = stray.slot;
+            slots::delete(&mut storage, slot)?;
+            // That bank was the reason why the user's own one is not saved.
+            if slot == Slot::Open {
+                self.saver.warn(Banner::NoRoom);
+                self.save_own()?;
+            }
+        }
+        if self.own_run().entry.id == *id {
+            self.delete_own()?;
+        }
+        Ok(())
+    }
+
+    /// Deletes the user's own bank, and opens that of a first visit.
+    fn delete_own(&mut self) -> Result<(), SessionError> {
+        let was_saved = self.saver.is_saved();
+        if was_saved {
+            self.store(&Image::new(), None)?;
+            self.saver.warn(Banner::NoRoom);
+        }
+        let mut run = self.first_bank();
+        run.entry = self.new_entry(None, false);
+        self.close_imported();
+        self.show_successor(run);
+        if was_saved {
+            // If there is no room, the status says so.
+            let _ = self.save_own();
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,61 @@
+//! The banners of a session: storage warnings, stopped servers, and those that wait to be dismissed.
+
+use super::{OpenRun, Session};
+use crate::features::sidebar::banner::Banner;
+use crate::model::queries::Condition;
+
+impl Session {
+    /// Lists the banners for the run that is shown.
+    pub fn banners(&self) -> Vec<Banner> {
+        let mut banners = Vec::from_iter(self.save_warning());
+        // That banner says that the bank is saved.
+        let is_true = |banner: &&Banner| **banner != Banner::NoJournal || self.status().is_saved();
+        banners.extend(self.run.sticky_banners.iter().filter(is_true).cloned());
+        let world = self.run.branches.shown().world();
+        for (server, node) in world.nodes() {
+            match Condition::stopped(node) {
+                Condition::DiskFull if self.saves_live_branch() => {
+                    let units: u64 = world.nodes().map(|(_, node)| node.disk().used()).sum();
+                    banners.extend(self.saver.full_banner(units as usize));
+                }
+                Condition::Unreadable => {
+                    banners.push(Banner::Damaged { server, can_repair: world.can_repair(server) });
+                }
+                _ => {}
+            }
+        }
+        banners
+    }
+
+    /// Returns the warning that the own bank is not saved, until it is dismissed.
+    fn save_warning(&self) -> Option<Banner> {
+        let is_shown = self.own.is_none() && !self.saver.is_warning_dismissed;
+        self.saver.reason().filter(|_| is_shown).cloned()
+    }
+
+    /// Dismisses the banner at this index of [`Self::banners`], and returns it.
+    pub fn dismiss(&mut self, index: usize) -> Option<Banner> {
+        let banner = self.banners().into_iter().nth(index)?;
+        match self.run.sticky_banners.iter().position(|it| *it == banner) {
+            Some(place) => drop(self.run.sticky_banners.remove(place)),
+            None => self.saver.is_warning_dismissed = true,
+        }
+        Some(banner)
+    }
+
+    /// Adds a banner about the own bank, to be shown with it.
+    pub fn report(&mut self, banner: Banner) {
+        self.own_bank().sticky_banners.push(banner);
+    }
+}
+
+impl OpenRun {
+    /// Takes over the banners that hold for every bank in this browser.
+    pub(super) fn inherit_banners(&mut self, from: &OpenRun) {
+        for banner in from.sticky_banners.iter().filter(|banner| banner.is_of_the_browser()) {
+            if !self.sticky_banners.contains(banner) {
+                self.sticky_banners.push(banner.clone());
+            }
+        }
+    }
+}

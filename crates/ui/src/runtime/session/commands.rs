@@ -1,0 +1,188 @@
+//! Executes the commands that decide which run is shown and what is stored.
+
+use super::banks::{Job, Output};
+use super::switch::{Change, Target};
+use super::{Load, LoadTicket, OpenMode, OpenRun, Session, SessionError, Undo, bank, bank_file};
+use crate::base::{Identity, Rules};
+use crate::disk::{DiskError, MemoryDisk};
+use crate::features::compare::CompareOptions;
+use crate::features::sidebar::banner::Banner;
+use crate::model::command::{BankId, BanksCommand, Command, Travel};
+use crate::model::selection::Panel;
+use crate::sim::history::{BranchError, BranchId};
+use crate::sim::{Action, ActionKind, Config, Mirror, Run, RunError, World};
+
+/// The effects of an action that the user must learn about.
+#[derive(Debug)]
+pub struct Acted {
+    /// The branch that an action in the past has started.
+    pub branch: Option<BranchId>,
+    /// An error if the storage has refused a new setting, which a reload would then forget.
+    pub settings_saved: Result<(), DiskError>,
+}
+
+impl Session {
+    /// Executes a command, and returns the replay that it has started, if any. Ignores the commands
+    /// that concern only the screen or playback.
+    pub fn execute(&mut self, command: &Command) -> Result<Option<Load>, SessionError> {
+        match command {
+            Command::Reset { seed } => self.start_bank(self.run.config.clone(), *seed)?,
+            Command::ResetWith(config) => {
+                self.start_bank((**config).clone(), self.run.branches.shown().world().seed())?;
+            }
+            Command::StartAnew => {
+                let run = Box::new(self.first_bank());
+                self.begin_switch(Target::Run(run), Change::Started);
+            }
+            Command::Rules(rules) => return self.switch_rules(*rules),
+            Command::Undo => self.undo()?,
+            Command::Adopt if self.own.is_some() && self.run.script.reader.is_none() => {
+                self.begin_switch(Target::Imported, Change::Kept);
+            }
+            Command::Return => {
+                self.begin_load();
+                self.close_imported();
+            }
+            Command::Abandon => drop(self.begin_load()),
+            Command::KeepAgain => self.start(Job::Save),
+            Command::Show(Some(Panel::Banks)) => self.refresh_listing(),
+            Command::Banks(command) => self.execute_for_banks(command)?,
+            Command::Travel(Travel::View(id)) => self.run.branches.view(*id)?,
+            Command::Travel(Travel::GoOn(id)) => self.go_on_with(*id, Change::Kept)?,
+            Command::Travel(Travel::Delete(id)) => {
+                self.undo = Some(Undo::Dropped(Box::new(self.run.branches.remove(*id)?)));
+            }
+            _ => {}
+        }
+        Ok(None)
+    }
+
+    fn execute_for_banks(&mut self, command: &BanksCommand) -> Result<(), SessionError> {
+        match command {
+            BanksCommand::Open(id) => drop(self.open_bank(id.clone())),
+            BanksCommand::Rename(id, name) => self.start(Job::Rename(id.clone(), name.clone())),
+            BanksCommand::Download(id) => self.start(Job::Download(id.clone())),
+            BanksCommand::Delete(id) => self.start(Job::Delete(id.clone())),
+            BanksCommand::Import(text) => {
+                let run = bank_file::read(text)?.starting();
+                let run = Box::new(OpenRun { speed: self.own_run().speed, ..run });
+                self.begin_switch(Target::Run(run), Change::Opened);
+            }
+            BanksCommand::RunInMemory => self.run_in_memory(),
+        }
+        Ok(())
+    }
+
+    /// Starts to open a bank of the list. [`Self::outcome`] tells how that ends.
+    pub fn open_bank(&mut self, id: BankId) -> LoadTicket {
+        self.begin_switch(Target::Listed(id), Change::Opened)
+    }
+
+    /// Applies the user's action at the moment that is shown.
+    pub fn act(&mut self, action: Action) -> Result<Acted, BranchError> {
+        let changes_settings =
+            matches!(action.kind(), ActionKind::Load { .. } | ActionKind::Chaos { .. });
+        let unrepaired = action.repaired().map(|_| Box::new(self.run.branches.shown().clone()));
+        let run = &mut self.run;
+        let branch = run.branches.act(action, &mut run.mirror)?;
+        if let Some(before) = unrepaired {
+            self.undo = Some(Undo::Repaired(run.branches.viewed().id(), before));
+        }
+        // If the storage has no room for these writes, the servers will report that.
+        if run.branches.is_live_now() && !std::mem::replace(&mut run.entry.is_used, true) {
+            let _ = run.write_entry();
+        }
+        let settings_saved = match changes_settings {
+            true => bank::write_records(&mut run.mirror.storage().clone(), run.live_world()),
+            false => Ok(()),
+        };
+        Ok(Acted { branch, settings_saved })
+    }
+
+    /// Cancels whatever is loading, and starts to replay a run.
+    pub fn load(&mut self, run: Run, mode: OpenMode) -> Result<Load, RunError> {
+        Load::new(run, mode, self.begin_load())
+    }
+
+    /// Shows a run whose replay has finished, unless its load was cancelled. If the run is to become
+    /// a bank, returns the ticket for [`Self::outcome`].
+    pub fn show_loaded(&mut self, load: Load) -> Result<Option<LoadTicket>, SessionError> {
+        let (mode, is_wanted) = (load.mode, self.is_wanted(load.ticket));
+        let speed = match mode {
+            OpenMode::Import(_) => self.own_run().speed,
+            _ => self.run.speed,
+        };
+        let mut run = load.into_run(speed).filter(|_| is_wanted).ok_or(SessionError::Cancelled)?;
+        Ok(match mode {
+            OpenMode::Import(_) => {
+                self.show_import(run);
+                None
+            }
+            OpenMode::Successor => self.continue_with(run, Change::Loaded),
+            OpenMode::WithOtherRules => {
+                run.playing = self.run.playing;
+                self.continue_with(run, Change::Replayed)
+            }
+        })
+    }
+
+    fn start_bank(&mut self, config: Config, seed: u64) -> Result<(), SessionError> {
+        let identity = Identity((self.environment.random)());
+        let run = OpenRun::new(bank::create(config, seed, identity)?).starting();
+        self.continue_with(OpenRun { speed: self.run.speed, ..run }, Change::Started);
+        Ok(())
+    }
+
+    /// Lets a run follow the one that is shown. After the user's own bank, it becomes a new bank, and
+    /// the ticket of that switch is returned. After an imported run, it counts as imported too.
+    fn continue_with(&mut self, mut run: OpenRun, change: Change) -> Option<LoadTicket> {
+        if self.own.is_none() {
+            return Some(self.begin_switch(Target::Run(Box::new(run)), change));
+        }
+        run.imported = self.run.imported.clone();
+        run.compare = self.run.compare.map(|options| CompareOptions { example: None, ..options });
+        self.undo = Some(Undo::Replaced(self.show_successor(run)));
+        None
+    }
+
+    /// Starts to replay the run that is shown under other rules, unless they would stop a server.
+    fn switch_rules(&mut self, rules: Rules) -> Result<Option<Load>, SessionError> {
+        let run = self.run.branches.viewed().history().tip().to_run();
+        let config = Config { rules, ..run.config.clone() };
+        // A run that began with a reload starts from disks that were written under the old rules.
+        let started = |config: &Config| {
+            let world = World::new(config.clone(), run.seed, run.disks.clone())?;
+            Ok::<_, SessionError>(world.nodes().filter_map(|(_, node)| node.server()).count())
+        };
+        if !run.disks.is_empty() && started(&config)? < started(&run.config)? {
+            self.begin_load();
+            self.run.sticky_banners.retain(|banner| !matches!(banner, Banner::RulesRefused(_)));
+            self.run.sticky_banners.push(Banner::RulesRefused(Box::new(config)));
+            self.outputs.push(Output::Refused);
+            return Ok(None);
+        }
+        Ok(Some(self.load(Run { config, ..run }, OpenMode::WithOtherRules)?))
+    }
+
+    /// Shows a branch alone, and makes it the live one. A branch of the user's own bank becomes a
+    /// bank of its own.
+    pub(super) fn go_on_with(&mut self, id: BranchId, change: Change) -> Result<(), SessionError> {
+        let branches = &mut self.run.branches;
+        branches.compare(None)?;
+        if branches.viewed().id() != id {
+            branches.view(id)?;
+        }
+        let before = branches.live().id();
+        if before == id {
+            return Ok(());
+        }
+        if self.own.is_none() {
+            self.begin_switch(Target::Branch(id), change);
+            return Ok(());
+        }
+        branches.make_live(id, &mut Mirror::new(MemoryDisk::new()))?;
+        self.run.move_to_memory();
+        self.undo = (change == Change::Kept).then_some(Undo::MadeLive(before));
+        Ok(())
+    }
+}

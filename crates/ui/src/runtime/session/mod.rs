@@ -1,0 +1,319 @@
+//! The runs of one tab: which is shown, which is saved, and the transitions between them.
+//!
+//! A [`Session`] does not depend on a browser. The driver gives it a disk, addresses, commands and
+//! the archive's replies, and draws the result. It shows one [`OpenRun`] at a time. While that is an
+//! imported run (a lesson, or a run from a link or a file), the user's own bank is suspended.
+//!
+//! The user's own bank is one of a list. It lives in `localStorage`, and the others in the `archive`.
+//!
+//! # Invariants
+//!
+//! - Only Delete deletes a bank that somebody has used. Every other command adds a bank or opens
+//!   one, through the one path in `switch`.
+//! - [`Session::status`] says *Saved* only if a reload opens the branch that is shown.
+//! - A load or a switch belongs to the view that started it, and is cancelled when that view ends.
+//!
+//! `tests::random` checks these under seeded sequences of commands, late replies and refused writes.
+
+mod archive;
+mod bank;
+mod bank_file;
+mod banks;
+mod banners;
+mod commands;
+mod load;
+mod navigation;
+mod previous;
+mod run;
+mod saver;
+mod slots;
+mod storage;
+mod switch;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+mod undo;
+
+pub use archive::{ArchiveError, Reply, Request};
+pub use bank::OpenError;
+pub use bank_file::FileError;
+pub use banks::Output;
+pub use commands::Acted;
+pub use load::{Load, OpenMode};
+pub use navigation::{LoadTicket, Place, Route, Visit};
+pub use run::{Arrival, OpenRun, Script, Seeking};
+pub use slots::{PROBE_KEY, STEP_KEY};
+pub use storage::Storage;
+pub use undo::Undo;
+
+use crate::base::Identity;
+use crate::disk::DiskError;
+use crate::features::banks::{Entry, NameError, SaveStatus};
+use crate::features::sidebar::banner::Banner;
+use crate::features::sidebar::imported_run::{ImportedRun, Origin};
+use crate::features::timeline::Speed;
+use crate::model::command::BankId;
+use crate::sim::history::{BranchError, History, MakeLiveError, NAME_MAX, RemoveError};
+use crate::sim::{RunError, WorldError};
+use archive::Archive;
+use banks::{Job, Stray};
+use navigation::Navigation;
+use saver::{Found, Saver};
+use std::collections::VecDeque;
+use switch::{Change, Target};
+
+/// The state of one tab.
+pub struct Session {
+    /// The run that is shown.
+    pub run: OpenRun,
+    /// The last change that can be undone.
+    pub undo: Option<Undo>,
+    /// The user's own bank, while an imported run is shown.
+    own: Option<Box<OpenRun>>,
+    saver: Saver,
+    archive: Archive,
+    strays: Vec<Stray>,
+    jobs: VecDeque<Job>,
+    outputs: Vec<Output>,
+    /// The switch that ended last, unless it was cancelled.
+    last_switch: Option<(LoadTicket, Result<(), SessionError>)>,
+    /// The bank that the storage has refused last, which the user may run in memory.
+    refused: Option<Box<OpenRun>>,
+    navigation: Navigation,
+    environment: Environment,
+    has_switched: bool,
+}
+
+/// The session's sources of randomness and of the date.
+pub struct Environment {
+    pub random: Box<dyn FnMut() -> u64>,
+    /// Returns the time in Unix milliseconds.
+    pub unix_ms: Box<dyn Fn() -> u64>,
+}
+
+/// A tab's access to the browser's storage.
+pub enum Access {
+    Write(Storage),
+    /// Another tab has the bank, so this one shows a copy.
+    Read(Storage),
+    /// No access, with the reason to show, if any.
+    None(Option<Banner>),
+}
+
+/// A reason why the session refused a request.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[non_exhaustive]
+pub enum SessionError {
+    #[error("there is no such bank")]
+    UnknownBank,
+    #[error("that bank can’t be opened: {0}")]
+    Unreadable(#[from] OpenError),
+    #[error("the stored copy of that bank is damaged: {0}")]
+    Damaged(String),
+    #[error("this site’s storage has no room for that bank. Remove other data of this site")]
+    NoRoom,
+    #[error("this tab saves nothing, so it can’t list or change your other banks")]
+    NoAccess,
+    #[error(transparent)]
+    Archive(#[from] ArchiveError),
+    #[error(transparent)]
+    File(#[from] FileError),
+    #[error(transparent)]
+    Name(#[from] NameError),
+    #[error("something else was opened meanwhile")]
+    Cancelled,
+    #[error(transparent)]
+    Settings(#[from] WorldError),
+    #[error(transparent)]
+    Replay(#[from] RunError),
+    #[error(transparent)]
+    Remove(#[from] RemoveError),
+    #[error(transparent)]
+    Storage(#[from] DiskError),
+    #[error(transparent)]
+    Branch(#[from] BranchError),
+    #[error(transparent)]
+    MakeLive(#[from] MakeLiveError),
+}
+
+impl Session {
+    /// Opens the saved bank. If there is none, starts the bank of a first visit.
+    pub fn open(access: Access, mut environment: Environment) -> Self {
+        let (saver, found) = Saver::open(access);
+        let mut first_bank =
+            || OpenRun::new(bank::create_default(Identity((environment.random)())));
+        let (run, is_empty, interrupted) = match found {
+            Found::Bank(run) => (*run, false, None),
+            Found::Nothing(interrupted) => (first_bank(), true, interrupted),
+            Found::Unavailable => (first_bank(), false, None),
+        };
+        let mut session = Self {
+            run,
+            undo: None,
+            own: None,
+            saver,
+            archive: Archive::default(),
+            strays: Vec::new(),
+            jobs: VecDeque::new(),
+            outputs: Vec::new(),
+            last_switch: None,
+            refused: None,
+            navigation: Navigation::default(),
+            environment,
+            has_switched: false,
+        };
+        // A new bank has no entry yet, and neither has one that an earlier release saved.
+        if session.run.entry.id == BankId::default() {
+            session.run.entry =
+                Entry { is_used: session.run.entry.is_used, ..session.new_entry(None, false) };
+        }
+        session.update_entry();
+        if is_empty {
+            session.saver.warn(Banner::NoRoom);
+            // If this fails, the status says so.
+            let _ = session.save_own();
+        }
+        session.refresh_listing();
+        if let Some(id) = interrupted {
+            session.begin_switch(Target::Listed(id), Change::Returned);
+        }
+        session
+    }
+
+    /// Returns whether what is shown is saved, or why it is not.
+    pub fn status(&self) -> SaveStatus {
+        let branches = &self.run.branches;
+        match (&self.run.imported, self.saver.reason()) {
+            (Some(_), _) if self.run.script.reader.is_some() => SaveStatus::Lesson,
+            (_, Some(reason)) if self.own.is_none() || self.saver.storage().is_none() => {
+                SaveStatus::Storage(reason.clone())
+            }
+            (_, None) if !self.saver.is_saved() => SaveStatus::Embed,
+            (Some(_), _) => SaveStatus::Imported,
+            _ if branches.viewed().id() != branches.live().id() => {
+                SaveStatus::Branch(branches.viewed().id())
+            }
+            _ => SaveStatus::Saved,
+        }
+    }
+
+    /// Returns whether the browser saves the live branch of the run that is shown.
+    pub fn saves_live_branch(&self) -> bool {
+        self.own.is_none() && self.saver.is_saved()
+    }
+
+    /// Brings the entry of the user's own bank up to date. The driver calls this after every other
+    /// operation.
+    pub fn update_entry(&mut self) {
+        self.own_bank().update_entry();
+    }
+
+    /// Returns whether the own bank is shown although another tab has taken it over.
+    pub fn is_stale(&self) -> bool {
+        self.own.is_none() && self.saver.is_superseded()
+    }
+
+    /// Returns whether the shown run has been switched since the last call.
+    pub fn take_switch(&mut self) -> bool {
+        std::mem::take(&mut self.has_switched)
+    }
+
+    /// Sets the speed that the user has chosen, for the shown run and for the own bank.
+    pub fn choose_speed(&mut self, speed: Speed) {
+        self.run.speed = speed;
+        self.run.script.has_user_speed = true;
+        self.own_bank().speed = speed;
+    }
+
+    /// Shows an imported run, and suspends the own bank.
+    pub fn show_imported(&mut self, history: History, imported: ImportedRun) {
+        // A speed that the user chose outside a lesson does not carry over into it.
+        let is_chosen_in_lesson =
+            self.run.script.has_user_speed && self.run.script.reader.is_some();
+        let speed = match imported.origin {
+            Origin::Lesson if !is_chosen_in_lesson => Speed::Auto,
+            _ => self.own_bank().speed,
+        };
+        self.show_import(OpenRun { speed, imported: Some(imported), ..OpenRun::new(history) });
+    }
+
+    fn show_import(&mut self, mut run: OpenRun) {
+        // Banners about the own bank stay with it.
+        run.sticky_banners
+            .extend(self.run.sticky_banners.iter().find(|it| **it == Banner::NewVersion).cloned());
+        let name = run.imported.as_ref().and_then(|imported| imported.name.as_deref());
+        let name: String = name.unwrap_or("This run").chars().take(NAME_MAX).collect();
+        // The branch keeps its default name if this one is not allowed.
+        let _ = run.branches.rename(run.branches.live().id(), &name);
+        let before = self.switch_to(run);
+        self.own.get_or_insert(before);
+        self.record_import();
+    }
+
+    /// Returns from an imported run to the own bank.
+    pub fn close_imported(&mut self) {
+        if let Some(own) = self.own.take() {
+            self.undo = Some(Undo::Left(self.switch_to(*own)));
+        }
+    }
+
+    /// Stops saving, because another tab has taken the bank over. Returns false if that was known.
+    pub fn supersede(&mut self) -> bool {
+        if self.saver.is_superseded() {
+            return false;
+        }
+        self.stop_saving(Banner::Superseded);
+        true
+    }
+
+    /// Gives up the storage until the page is loaded again, and pauses the user's own bank.
+    pub(super) fn stop_saving(&mut self, reason: Banner) {
+        self.saver.stop(reason);
+        let own = self.own_bank();
+        own.move_to_memory();
+        own.playing = false;
+    }
+
+    /// Checks whether the saved bank has been deleted, and returns true if so. The driver calls this
+    /// before every other operation.
+    pub fn detect_deletion(&mut self) -> bool {
+        let is_deleted = self.saver.detect_deletion();
+        if is_deleted {
+            self.own_bank().move_to_memory();
+        }
+        is_deleted
+    }
+
+    /// Starts the bank of a first visit.
+    fn first_bank(&mut self) -> OpenRun {
+        let history = bank::create_default(Identity((self.environment.random)()));
+        OpenRun { speed: self.own_run().speed, ..OpenRun::new(history).starting() }
+    }
+
+    fn own_run(&self) -> &OpenRun {
+        self.own.as_deref().unwrap_or(&self.run)
+    }
+
+    fn own_bank(&mut self) -> &mut OpenRun {
+        self.own.as_deref_mut().unwrap_or(&mut self.run)
+    }
+
+    /// Shows a successor of the current run, with its banners, and returns the old run.
+    fn show_successor(&mut self, mut run: OpenRun) -> Box<OpenRun> {
+        run.inherit_banners(&self.run);
+        self.switch_to(run)
+    }
+
+    /// Shows another run, and returns the previous one. Whatever belongs to that one's view ends: its
+    /// loads, its refusals and the offer to undo.
+    fn switch_to(&mut self, run: OpenRun) -> Box<OpenRun> {
+        self.begin_load();
+        self.undo = None;
+        self.refused = None;
+        self.has_switched = true;
+        let mut before = std::mem::replace(&mut self.run, run);
+        before.seeking = None;
+        before.forgery = None;
+        before.sticky_banners.retain(|banner| !banner.ends_with_its_view());
+        Box::new(before)
+    }
+}

@@ -1,0 +1,179 @@
+//! A run with its branches, and the state of its playback.
+
+use super::archive::to_json;
+use super::bank::{self, ENTRY_KEY};
+use super::slots::{self, Slot};
+use super::storage::Storage;
+use crate::base::{ServerId, Time};
+use crate::chain::forge::Forgery;
+use crate::disk::{Disk, DiskError, Image, MemoryDisk};
+use crate::features::banks::Entry;
+use crate::features::compare::CompareOptions;
+use crate::features::sidebar::banner::Banner;
+use crate::features::sidebar::imported_run::ImportedRun;
+use crate::features::sidebar::lesson_player::LessonPlayer;
+use crate::features::timeline::auto_speed::{Demand, Pacer};
+use crate::features::timeline::lag::LagMeter;
+use crate::features::timeline::{SPEEDS, Speed};
+use crate::scenario::Outcome;
+use crate::sim::history::{BranchId, Branches, History, Seek};
+use crate::sim::{Config, Mirror, Stamped, World};
+use std::collections::VecDeque;
+
+/// A run that is open in the tab: the user's own bank, a lesson, or a run from a link or a file.
+pub struct OpenRun {
+    pub branches: Branches,
+    /// Copies the live branch's disks to the browser's storage if this bank is saved, else to memory.
+    pub mirror: Mirror<Storage>,
+    /// The live branch's entry in the list of banks. It has no id until the run becomes a bank.
+    pub(super) entry: Entry,
+    /// The other branches that have been banks, with the entries that they had when they were left.
+    pub(super) former_banks: Vec<(BranchId, Entry)>,
+    /// The settings for the next reset.
+    pub config: Config,
+    /// The description of an imported run. `None` for the user's own bank.
+    pub imported: Option<ImportedRun>,
+    /// The options of Compare, while this run is compared. Only an imported run can be.
+    pub compare: Option<CompareOptions>,
+    /// The name of the lesson whose last page opened this run in Compare.
+    pub from_lesson: Option<&'static str>,
+    pub script: Script,
+    /// Tampered blocks that are being mined again.
+    pub forgery: Option<Forgery>,
+    pub seeking: Option<Seeking>,
+    pub playing: bool,
+    pub speed: Speed,
+    /// The turn after which the next timeline event pauses playback.
+    pub pause_after_turn: Option<u64>,
+    /// The time at which playback pauses: the end of a search's result.
+    pub pauses_at: Option<Time>,
+    /// The state of automatic speed.
+    pub pacer: Pacer,
+    /// The fraction of a virtual microsecond that a fixed speed carries over to the next frame.
+    pub remainder: f64,
+    pub lag: LagMeter,
+    /// Banners that stay until they are dismissed.
+    pub sticky_banners: Vec<Banner>,
+    pub arrival: Arrival,
+}
+
+/// The work that is left to the driver when a run is shown for the first time.
+#[derive(Debug, Default)]
+pub struct Arrival {
+    /// Whether to skip the idle time before the first election timeout.
+    pub skips_idle_time: bool,
+    pub selected: Option<ServerId>,
+    pub notice: Option<String>,
+}
+
+impl OpenRun {
+    /// Creates a paused run that lives in memory.
+    pub(super) fn new(history: History) -> Self {
+        let world = history.tip().world();
+        Self {
+            config: world.config().clone(),
+            mirror: Mirror::new(Storage::memory(bank::image(world))),
+            branches: Branches::new(history),
+            entry: Entry::default(),
+            former_banks: Vec::new(),
+            imported: None,
+            compare: None,
+            from_lesson: None,
+            script: Script::default(),
+            forgery: None,
+            seeking: None,
+            playing: false,
+            speed: Speed::Auto,
+            pause_after_turn: None,
+            pauses_at: None,
+            pacer: Pacer::default(),
+            remainder: 0.0,
+            lag: LagMeter::default(),
+            sticky_banners: Vec::new(),
+            arrival: Arrival::default(),
+        }
+    }
+
+    /// Makes a run whose servers have just started play from its first election.
+    pub(super) fn starting(mut self) -> Self {
+        self.playing = true;
+        self.arrival.skips_idle_time = true;
+        self
+    }
+
+    /// Returns the world at the end of the live branch.
+    pub(super) fn live_world(&self) -> &World {
+        self.branches.live().history().tip().world()
+    }
+
+    /// Returns the keys of the live branch, without its entry. They include the user's edits.
+    pub(super) fn image(&self) -> Result<Image, DiskError> {
+        let mut copy = MemoryDisk::from_image(slots::read(self.mirror.storage(), Slot::Open)?);
+        copy.remove(ENTRY_KEY)?;
+        // A full storage may have refused these.
+        bank::write_records(&mut copy, self.live_world())?;
+        Ok(copy.image().clone())
+    }
+
+    /// Brings the entry up to date with the live branch, and stores it if it has changed.
+    pub(super) fn update_entry(&mut self) {
+        if self.entry.update(self.branches.live().history().tip()) {
+            // An entry that is behind catches up when its bank is opened.
+            let _ = self.write_entry();
+        }
+    }
+
+    pub(super) fn write_entry(&mut self) -> Result<(), DiskError> {
+        self.mirror.storage_mut().write(ENTRY_KEY, &to_json(&self.entry))
+    }
+
+    /// Stops writing to the browser's storage.
+    pub(super) fn move_to_memory(&mut self) {
+        self.mirror = Mirror::new(Storage::memory(bank::image(self.live_world())));
+    }
+}
+
+/// The remaining actions of a lesson or a shared run.
+#[derive(Debug, Default)]
+pub struct Script {
+    pub reader: Option<LessonPlayer>,
+    pub steps: VecDeque<Stamped>,
+    /// Whether the lesson is waiting for the user to continue.
+    pub is_waiting: bool,
+    /// The time to which the engine runs as fast as it can.
+    pub fast_forward_to: Option<Time>,
+    /// Whether the user has chosen a speed.
+    pub has_user_speed: bool,
+    /// The branch in which the script plays.
+    pub branch: Option<BranchId>,
+}
+
+impl Script {
+    /// Creates a script without a lesson.
+    pub fn of(steps: Vec<Stamped>) -> Self {
+        Self { steps: steps.into(), ..Self::default() }
+    }
+
+    /// Returns what the script waits for at `now`. It waits for nothing unless the end of its branch
+    /// `is_shown`.
+    pub fn demand(&self, now: Time, is_shown: bool) -> Demand {
+        let attempt = self.reader.as_ref().and_then(|reader| reader.progress()?.attempt());
+        let attempt = attempt.filter(|attempt| *attempt.outcome() == Outcome::Open);
+        match (&self.reader, attempt) {
+            _ if !is_shown => Demand::Nothing,
+            (Some(reader), _) if reader.stop().is_some() => {
+                Demand::Step(SPEEDS[reader.pace()].1 as f64)
+            }
+            (_, Some(attempt)) if attempt.held(now).is_some() => Demand::Clock,
+            (_, Some(_)) => Demand::Attempt,
+            (None, _) if !self.steps.is_empty() => Demand::Clock,
+            _ => Demand::Nothing,
+        }
+    }
+}
+
+/// A seek into a branch's past that is under way.
+pub struct Seeking {
+    pub branch: BranchId,
+    pub seek: Seek,
+}

@@ -1,0 +1,181 @@
+//! Connects the user's own bank to `localStorage`, and knows why it is not saved.
+
+use super::Access;
+use super::bank::{self, OpenError};
+use super::previous;
+use super::run::OpenRun;
+use super::slots::{self, ExchangeError, HEADROOM, STEP_KEY, Slot};
+use super::storage::Storage;
+use crate::disk::{Disk, DiskError, Image, MemoryDisk, format};
+use crate::features::sidebar::banner::Banner;
+use crate::model::command::BankId;
+use crate::sim::Mirror;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+enum Status {
+    Saved,
+    /// With the reason to show. An embed needs none.
+    Unsaved(Option<Banner>),
+}
+
+/// The only code that connects a run to the browser's storage.
+pub(super) struct Saver {
+    /// The browser's storage, as long as this tab may write to it.
+    storage: Option<Storage>,
+    status: Status,
+    pub is_warning_dismissed: bool,
+}
+
+/// The contents of the storage when the page opens.
+pub(super) enum Found {
+    /// A bank. It is saved, unless it is a copy for a tab that may not write.
+    Bank(Box<OpenRun>),
+    /// No bank. If an exchange was interrupted, this archived bank was open before it.
+    Nothing(Option<BankId>),
+    /// Nothing that this tab can open or may overwrite.
+    Unavailable,
+}
+
+impl Saver {
+    /// Opens the saved bank. A bank that cannot be read is left as it is.
+    pub fn open(access: Access) -> (Self, Found) {
+        let status = Status::Unsaved(None);
+        let mut saver = Self { storage: None, status, is_warning_dismissed: false };
+        let found = match access {
+            Access::Write(storage) => saver.open_for_writing(storage).unwrap_or_else(|reason| {
+                saver.warn(reason);
+                Found::Unavailable
+            }),
+            Access::Read(storage) => {
+                saver.warn(Banner::Elsewhere);
+                open_copy(&storage).unwrap_or(Found::Unavailable)
+            }
+            Access::None(reason) => {
+                saver.status = Status::Unsaved(reason);
+                Found::Unavailable
+            }
+        };
+        (saver, found)
+    }
+
+    fn open_for_writing(&mut self, mut storage: Storage) -> Result<Found, Banner> {
+        check_format(&storage)?;
+        let Ok(interrupted) = settle(&mut storage) else {
+            self.warn(Banner::Unfinished);
+            return Ok(open_copy(&storage).unwrap_or(Found::Unavailable));
+        };
+        let image = slots::read(&storage, Slot::Open).map_err(|_| Banner::Blocked)?;
+        let opened = bank::open(image, Some(storage.clone()));
+        if !matches!(opened, Err(OpenError::NewerFormat)) {
+            self.storage = Some(storage);
+        }
+        let Some(mut run) = opened? else { return Ok(Found::Nothing(interrupted)) };
+        self.status = Status::Saved;
+        self.attach(&mut run);
+        Ok(Found::Bank(Box::new(run)))
+    }
+
+    /// Returns the browser's storage, if this tab may write to it.
+    pub fn storage(&self) -> Option<Storage> {
+        self.storage.clone()
+    }
+
+    /// Puts a bank's keys in place of the open bank's. `left` is that bank, if it is archived. Does
+    /// nothing in a tab that may not write.
+    pub fn store(&mut self, bank: &Image, left: Option<&BankId>) -> Result<(), ExchangeError> {
+        let Some(storage) = &mut self.storage else { return Ok(()) };
+        let exchanged = slots::exchange(storage, bank, left);
+        match &exchanged {
+            Ok(()) => {
+                storage.forget_refusals();
+                self.status = Status::Saved;
+            }
+            Err(ExchangeError::Unfinished(_)) => self.stop(Banner::Unfinished),
+            Err(ExchangeError::Refused(DiskError::Blocked { .. })) => self.stop(Banner::Blocked),
+            Err(ExchangeError::Refused(DiskError::Full { .. })) => {}
+        }
+        exchanged
+    }
+
+    /// Lets a run write to the storage, which holds its bank.
+    pub fn attach(&mut self, run: &mut OpenRun) {
+        let Some(mut storage) = self.storage.clone() else { return };
+        // The bank opens without this update. If the storage is full, its servers will report that.
+        let _ = bank::write_records(&mut storage, run.live_world());
+        run.mirror = Mirror::new(storage);
+    }
+
+    /// Gives up the storage until the page is loaded again.
+    pub fn stop(&mut self, reason: Banner) {
+        self.storage = None;
+        self.warn(reason);
+    }
+
+    /// Checks whether the saved bank has been deleted, and returns true if so.
+    pub fn detect_deletion(&mut self) -> bool {
+        let Some(mut storage) = self.storage.clone().filter(|_| self.is_saved()) else {
+            return false;
+        };
+        if slots::has_bank(&storage, Slot::Open) {
+            return false;
+        }
+        // The remaining keys would open as an unreadable bank.
+        let _ = slots::delete(&mut storage, Slot::Open);
+        self.warn(Banner::Emptied);
+        true
+    }
+
+    pub fn is_saved(&self) -> bool {
+        self.status == Status::Saved
+    }
+
+    pub fn is_superseded(&self) -> bool {
+        self.reason() == Some(&Banner::Superseded)
+    }
+
+    /// Returns the reason why the bank is not saved.
+    pub fn reason(&self) -> Option<&Banner> {
+        match &self.status {
+            Status::Saved => None,
+            Status::Unsaved(reason) => reason.as_ref(),
+        }
+    }
+
+    /// Returns the advice for a saved bank of this size whose servers have run out of room, unless the
+    /// browser's storage is not the cause.
+    pub fn full_banner(&self, bank_units: usize) -> Option<Banner> {
+        self.storage.as_ref().filter(|storage| self.is_saved() && storage.was_full())?;
+        Some(if bank_units > 2 * HEADROOM { Banner::Full } else { Banner::FullOfOtherData })
+    }
+
+    /// Records why the bank is not saved.
+    pub fn warn(&mut self, reason: Banner) {
+        self.status = Status::Unsaved(Some(reason));
+        self.is_warning_dismissed = false;
+    }
+}
+
+fn check_format(disk: &dyn Disk) -> Result<(), OpenError> {
+    let read = |key| disk.read(key).ok().flatten();
+    let is_known = |step: &str| slots::is_exchange(step) || previous::is_step(step);
+    let has_unknown_step = read(STEP_KEY).is_some_and(|step| !is_known(&step));
+    match format::is_newer(read(format::KEY).as_deref()) || has_unknown_step {
+        true => Err(OpenError::NewerFormat),
+        false => Ok(()),
+    }
+}
+
+/// Ends whatever change of the open bank was interrupted. Returns the bank to open again, if any.
+fn settle(disk: &mut dyn Disk) -> Result<Option<BankId>, DiskError> {
+    previous::finish_replacement(disk)?;
+    slots::discard_interrupted(disk)
+}
+
+/// Opens the saved bank without writing.
+fn open_copy(disk: &dyn Disk) -> Option<Found> {
+    check_format(disk).ok()?;
+    let mut copy = MemoryDisk::copy_of(disk).ok()?;
+    settle(&mut copy).ok()?;
+    let run = bank::open(slots::read(&copy, Slot::Open).ok()?, None).ok()??;
+    Some(Found::Bank(Box::new(run)))
+}

@@ -1,0 +1,51 @@
+//! Phrases for the sidebar's sentences: spelled-out numbers, quorums, blocks and times.
+
+use crate::base::{Index, Membership, Time, majority};
+use crate::text::time::format_time;
+use raftbank_text::plural;
+
+/// A no-break space, which keeps a number on the same line as its noun.
+pub const NBSP: char = '\u{a0}';
+
+/// Spells out numbers below ten (zero is "no"), and writes larger ones in digits.
+pub fn number(number: usize) -> String {
+    const WORDS: [&str; 10] =
+        ["no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
+    WORDS.get(number).map_or_else(|| number.to_string(), |word| (*word).to_owned())
+}
+
+/// Writes a spelled-out count with its noun: `one payment`, `three payments`, `12 payments`.
+pub fn count_in_words(of: usize, noun: &str) -> String {
+    let s = plural(of, "", "s");
+    format!("{}{}{noun}{s}", number(of), if of > 9 { NBSP } else { ' ' })
+}
+
+/// Describes the quorum: `three`, or `two majorities` during joint consensus.
+pub fn quorum_size(members: &Membership) -> String {
+    match members.is_joint() {
+        true => "two majorities".to_owned(),
+        false => number(majority(members.voters().len())),
+    }
+}
+
+/// Writes `one more copy` or `three more copies`.
+pub fn more_copies(missing: usize) -> String {
+    format!("{} more {}", number(missing), plural(missing, "copy", "copies"))
+}
+
+/// Writes `three of five`.
+pub fn out_of(some: usize, all: usize) -> String {
+    format!("{} of {}", number(some), number(all))
+}
+
+/// Writes `block 8`.
+pub fn block(index: Index) -> String {
+    format!("block{NBSP}{index}")
+}
+
+/// Formats a time without trailing zeros: `1.9 s`, `2.418 s`.
+pub fn short_time(time: Time) -> String {
+    let text = format_time(time);
+    let short = text.strip_suffix(" s").map(|it| it.trim_end_matches('0').trim_end_matches('.'));
+    short.map_or_else(|| text.replace(' ', "\u{a0}"), |short| format!("{short}{NBSP}s"))
+}

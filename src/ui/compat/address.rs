@@ -1,5 +1,0 @@
-//! The items of `ui::address` in release 0.1.1.
-
-pub use crate::ui::platform::address::{
-    Display, EmbedParts as Beside, LinkTarget as Wanted, base, write,
-};

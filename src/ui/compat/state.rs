@@ -1,3 +1,0 @@
-//! The items of `ui::state` in release 0.1.1.
-
-pub use crate::ui::model::script_state::state;
