@@ -39,7 +39,8 @@ fn build_page(out: &Path) -> Result<PathBuf, Box<dyn Error>> {
     }
     let site = out.join("site");
     let mut cargo = Command::new(env::var("CARGO")?);
-    cargo.args(["run", "--locked", "--package", "xtask", "--", "build", "--local"]).arg(&site);
+    cargo.args(["run", "--locked", "--package", "xtask", "--no-default-features"]);
+    cargo.args(["--", "build", "--local"]).arg(&site);
     // The outer build holds the lock of its own folders.
     cargo
         .env("CARGO_TARGET_DIR", out.join("target"))

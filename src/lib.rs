@@ -18,8 +18,14 @@ pub use raftbank_view as view;
 #[cfg(any(feature = "ui", not(raftbank_without_ui)))]
 #[doc(hidden)]
 pub mod ui {
+    pub use raftbank_tools::own_raft;
     pub use raftbank_ui::compat::*;
     pub use raftbank_ui::*;
+
+    pub mod features {
+        pub use raftbank_tools::{lab, log_viewer};
+        pub use raftbank_ui::features::*;
+    }
 }
 
 #[doc(hidden)]

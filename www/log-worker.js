@@ -1,4 +1,4 @@
-// The Web Worker that reads logs: see crates/log-worker. The build puts wasm-bindgen's glue in front.
+// The Web Worker that reads logs: see crates/log-worker. It runs a second instance of the tools' module.
 //
 // It takes one request and posts numbers from 0 to 1 as it goes, then the reply's bytes or a sentence
 // that says what went wrong. The page ends it, which is the only way to free its memory.
@@ -8,11 +8,12 @@ const PROGRESS_INTERVAL_MS = 150;
 // The share of the time that reading takes. Judging takes the rest.
 const READING = 0.8;
 
-self.onmessage = async ({ data: { module, files, wording } }) => {
+self.onmessage = async ({ data: { glue, module, files, wording } }) => {
   let failure = "The log reader could not be loaded. Check the connection, and load the newest version of this page.";
   try {
-    await wasm_bindgen({ module_or_path: module });
-    const job = new wasm_bindgen.Job(wording);
+    const tools = await import(glue);
+    await tools.default({ module_or_path: module });
+    const job = new tools.Job(wording);
     const total = files.reduce((sum, file) => sum + file.size, 0);
     let [before, posted] = [0, performance.now()];
     for (const file of files) {

@@ -17,8 +17,8 @@ const UNCHECKED = `raftbank ${SCOPE} `;
 const STATE = `${PREFIX}state`;
 // Beside what index.html names, what the browser asks for by itself.
 const BESIDE = ["manifest.webmanifest", "icon.svg", "icon-192.png", "icon-512.png", "icon-maskable.png"];
-// The reader of logs is large and few visitors need it, so it is kept only once it was used.
-const ON_DEMAND = "log-worker";
+// The side tools are large and few visitors need them, so they are kept only once they were used.
+const ON_DEMAND = "raftbank-tools";
 // What is fetched last stands for the rest: a version without it is not whole.
 const HOME = SCOPE;
 // One file has one content here, whatever is asked along with it.
@@ -58,6 +58,9 @@ self.addEventListener("message", (event) => {
   } else if (event.data === "show it") {
     // Without a network, the visitor still gets the version that was offered.
     event.waitUntil(confirmWaiting().then(waiting).then(show).then(() => answer("load it")));
+  } else if (event.data === "keep the tools") {
+    // They work without being kept.
+    event.waitUntil(write("tools", "used").then(keepTools).catch(() => {}));
   }
 });
 
@@ -78,11 +81,18 @@ async function home(event) {
 async function file(request) {
   const version = await shown();
   const cache = version && (await caches.open(PREFIX + version));
-  const kept = (await cache?.match(request, ANY)) ?? (await keptBefore(request));
-  if (kept || !cache || !request.url.startsWith(`${SCOPE}${ON_DEMAND}-`)) return kept ?? fetch(request);
-  const response = await whole(request.url);
-  await cache.put(request.url, response.clone()).catch(() => {}); // It works without being kept.
-  return response;
+  return (await cache?.match(request, ANY)) ?? (await keptBefore(request)) ?? fetch(request);
+}
+
+// Adds the tools to the version that is shown, and to the one that waits.
+async function keepTools() {
+  for (const version of [await shown(), await waiting()].filter(Boolean)) {
+    const cache = await caches.open(PREFIX + version);
+    const names = namesIn(await (await cache.match(HOME)).text());
+    for (const name of names.filter((name) => name.startsWith(ON_DEMAND))) {
+      if (!(await cache.match(SCOPE + name, ANY))) await cache.put(SCOPE + name, await whole(SCOPE + name));
+    }
+  }
 }
 
 async function keptBefore(request) {
@@ -103,9 +113,8 @@ async function confirmWaiting() {
 async function fetchIndex(signal) {
   const response = await fetch(HOME, { cache: "no-cache", signal });
   const text = await response.text();
-  // Written small, an attribute needs no quotes.
-  const named = [...text.matchAll(/["'`=](?:\.\/)?([\w./-]+\.(?:js|wasm|css|json|txt))["'`\s>]/g)];
-  const names = named.map(([, name]) => name).filter((name) => !name.startsWith(ON_DEMAND));
+  const usesTools = await read("tools");
+  const names = namesIn(text).filter((name) => usesTools || !name.startsWith(ON_DEMAND));
   const files = new Set([...names, ...BESIDE]);
   if (!response.ok || ![...files].some((name) => name.endsWith(".wasm"))) {
     throw new Error(`${HOME} is something else at the moment`);
@@ -114,6 +123,12 @@ async function fetchIndex(signal) {
   const newer = await waiting();
   if (newer && newer !== version) await write("waiting", "");
   return { version, text, files };
+}
+
+// The files that index.html names. Written small, an attribute needs no quotes.
+function namesIn(text) {
+  const named = [...text.matchAll(/["'`=](?:\.\/)?([\w./-]+\.(?:js|wasm|css|json|txt))["'`\s>]/g)];
+  return named.map(([, name]) => name);
 }
 
 // Loads what the server has now, if it is not here yet, and says which version that is.

@@ -9,11 +9,11 @@ import { brotliCompressSync } from "node:zlib";
 const LIMIT_KB = 1500;
 
 /**
- * The files that a first visit does not load: the log worker is fetched to open a log, and the
+ * The files that a first visit does not load: the side tools are fetched when one is opened, and the
  * preview by sites that show a link. All others count, because the service worker caches them on
  * that visit. An end-to-end test in hosting.rs checks the same list against a browser.
  */
-const ON_DEMAND = /^(log-worker-|preview\.png$)/;
+const ON_DEMAND = /^(raftbank-tools-|preview\.png$)/;
 
 /** @type {(name: string, kilobytes: number, note?: string) => void} */
 const print = (name, kilobytes, note = "") =>

@@ -23,12 +23,18 @@ interface Window {
     read(after: number): Promise<[isFullCopy: boolean, ...keysAndValues: (string | null)[]][]>;
     write(number: number, since: number, keys?: string[]): Promise<unknown>;
   };
+  raftbankTools: {
+    /** The address of the module's JavaScript glue. */
+    glue: string;
+    /** Resolves with the module's exports, or with null while it is being built. It rejects with a sentence. */
+    load(): Promise<object | null>;
+  };
   raftbankOwnLog: {
     /** The files that the address names, or else those that were kept. It rejects with a sentence. */
     first(): Promise<{ files: File[]; wording: string; isNew: boolean } | undefined>;
     write(files: File[], wording: string): Promise<unknown>;
     /** Starts a worker, and returns what ends it. `hear` gets progress, then a reply or a sentence. */
-    analyze(files: File[], wording: string, hear: (message: number | Uint8Array | string) => void): () => void;
+    analyze(module: WebAssembly.Module, files: File[], wording: string, hear: (message: number | Uint8Array | string) => void): () => void;
   };
   /** Starts a worker, and returns what terminates it. `listener` gets messages, or null if it cannot run. */
   raftbankSearch(module: WebAssembly.Module, entry: string, request: string, listener: (message: string | null) => void): () => void;

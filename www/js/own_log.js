@@ -1,5 +1,5 @@
 // The files of somebody's own Raft: keeps them, has them read, and takes them over from the command
-// line. See crates/ui/src/features/log_viewer.
+// line. See crates/tools/src/log_viewer.
 window.raftbankOwnLog = (() => {
   const { result, connect } = window.raftbankIndexedDb;
   const [FILES, WORDING] = [0, 1];
@@ -68,14 +68,14 @@ window.raftbankOwnLog = (() => {
       return written;
     },
 
-    analyze(files, wording, hear) {
-      const worker = new Worker("log-worker.js");
+    analyze(module, files, wording, hear) {
+      const worker = new Worker("log-worker.js", { type: "module" });
       worker.onmessage = ({ data }) => hear(data);
       worker.onerror = (event) => {
         event.preventDefault();
         hear("The log reader could not be loaded. Check the connection, and load the newest version of this page.");
       };
-      worker.postMessage({ module: new URL("log-worker_bg.wasm", location.href).href, files, wording });
+      worker.postMessage({ glue: window.raftbankTools.glue, module, files, wording });
       return () => {
         worker.onmessage = worker.onerror = null;
         worker.terminate();

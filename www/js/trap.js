@@ -11,7 +11,7 @@
   /** @param {unknown} cause */
   const report = (cause) => {
     if (!(cause instanceof WebAssembly.RuntimeError) || document.querySelector(".bug")) return;
-    document.getElementById("app")?.setAttribute("inert", "");
+    document.querySelectorAll("#app, #tool").forEach((root) => root.setAttribute("inert", ""));
     const banner = document.createElement("div");
     banner.className = "bug";
     banner.setAttribute("role", "alert");

@@ -16,6 +16,7 @@ addEventListener("TrunkApplicationStarted", async () => {
     if (data === "load it") location.reload();
   });
   addEventListener("raftbank-load-new-version", () => ask("show it"));
+  addEventListener("raftbank-tools-loaded", () => ask("keep the tools"));
   document.addEventListener("visibilitychange", askForNewer);
   // A browser that does not allow it opens the page from the server each time.
   await workers.register("worker.js").then(askForNewer, () => {});

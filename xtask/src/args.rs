@@ -19,6 +19,7 @@ use std::path::PathBuf;
 #[command(bin_name = "cargo xtask")]
 pub enum Task {
     /// Builds the page, serves it, and builds it again when a source changes.
+    #[cfg(feature = "serve")]
     Serve(ServeOptions),
     /// Builds the page as it is published.
     Build {
@@ -58,9 +59,9 @@ pub enum Task {
     /// Puts the lessons beside the page that trunk builds.
     #[command(hide = true)]
     Lessons,
-    /// Puts the worker that reads logs beside the page that trunk builds.
-    #[command(hide = true)]
-    LogWorker,
+    /// Puts the side tools beside the page that trunk builds.
+    #[command(hide = true, alias = "log-worker")]
+    SideTools,
 }
 
 #[derive(Debug, Args)]
@@ -76,6 +77,7 @@ pub struct TestOptions {
     pub yes: bool,
 }
 
+#[cfg(feature = "serve")]
 #[derive(Debug, Args)]
 pub struct ServeOptions {
     #[command(flatten)]

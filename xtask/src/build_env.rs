@@ -15,7 +15,7 @@ pub struct BuildEnv {
     /// Chromium and its driver, once they have been found.
     pub browser: Option<crate::browser::Browser>,
     /// The program that generates the JavaScript glue.
-    pub bindgen: &'static str,
+    pub bindgen: PathBuf,
     /// Folders that children search before PATH: the tools that were found in the cache.
     folders: Vec<PathBuf>,
 }
@@ -27,7 +27,7 @@ impl BuildEnv {
         let root = root.parent().expect("xtask is a folder of the clone").to_owned();
         let target = env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into());
         let target = root.join(target);
-        Self { root, target, browser: None, bindgen: "wasm-bindgen", folders: Vec::new() }
+        Self { root, target, browser: None, bindgen: "wasm-bindgen".into(), folders: Vec::new() }
     }
 
     /// Puts a folder ahead of PATH for child processes.

@@ -69,6 +69,10 @@ impl Background {
         Ok(Self { name: shown(command), child, is_forwarding, lines: Some(lines) })
     }
 
+    pub fn has_ended(&mut self) -> bool {
+        !matches!(self.child.try_wait(), Ok(None))
+    }
+
     /// Waits for the process to exit. If it fails, prints the output that was held back.
     pub fn wait(mut self) -> Result<()> {
         self.is_forwarding.store(true, Ordering::SeqCst);

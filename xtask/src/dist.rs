@@ -2,7 +2,7 @@
 
 use crate::build_env::BuildEnv;
 use crate::child::run;
-use crate::page;
+use crate::page::{self, Extent};
 use std::env::consts::{ARCH, EXE_SUFFIX, OS};
 use std::error::Error;
 use std::fs;
@@ -12,7 +12,7 @@ pub fn dist(mut build_env: BuildEnv) -> Result<(), Box<dyn Error>> {
     let out = build_env.target.join("dist");
     let (folder, archive) = (out.join(&name), format!("{name}.tar.gz"));
     let site = folder.join("site");
-    page::build_first(&mut build_env, page::PUBLISHED, &site)?;
+    page::build_first(&mut build_env, page::PUBLISHED, Extent::Whole, &site)?;
 
     let mut cargo = build_env.cargo();
     cargo.args(["build", "--locked", "--release", "--bin", "raftbank", "--features", "page"]);

@@ -5,6 +5,7 @@
 
 // The clock only times the steps. No simulation depends on it.
 #![allow(clippy::disallowed_types)]
+#![cfg_attr(not(feature = "serve"), allow(dead_code, reason = "only `serve` uses some helpers"))]
 
 mod args;
 mod browser;
@@ -18,6 +19,7 @@ mod page;
 mod planted;
 mod quick;
 mod semver;
+#[cfg(feature = "serve")]
 mod serve;
 mod steps;
 mod system_packages;
@@ -29,6 +31,7 @@ use crate::error::{Result, TaskError};
 use args::Task;
 use build_env::BuildEnv;
 use clap::Parser;
+use page::Extent;
 use page::link_preview::SiteUrl;
 use std::error::Error;
 use std::path::PathBuf;
@@ -46,7 +49,7 @@ fn build(
     if is_in_use && !["index.html", "worker.js"].iter().all(|file| dist.join(file).is_file()) {
         return Err(TaskError::FolderInUse(dist));
     }
-    page::build_first(&mut build_env, profile, &dist)?;
+    page::build_first(&mut build_env, profile, Extent::Whole, &dist)?;
     if let Some(url) = site_url {
         url.write_into(&dist)?;
     }
@@ -64,7 +67,8 @@ fn run(task: Task) -> Result<(), Box<dyn Error>> {
         Task::Dist => dist::dist(build_env)?,
         Task::Incidents { arguments } => incidents::incidents(build_env, &arguments)?,
         Task::Lessons => page::lessons::for_trunk(&build_env)?,
-        Task::LogWorker => page::log_worker::for_trunk(build_env)?,
+        Task::SideTools => page::side_tools::for_trunk(build_env)?,
+        #[cfg(feature = "serve")]
         Task::Serve(options) => serve::serve(build_env, &options)?,
         Task::Measure(options) => measure::measure(build_env, &options)?,
         Task::Planted(options) => planted::planted(&build_env, &options)?,

@@ -4,7 +4,7 @@ use crate::args::MeasureOptions;
 use crate::build_env::BuildEnv;
 use crate::child::run;
 use crate::error::Result;
-use crate::page;
+use crate::page::{self, Extent};
 use crate::steps::{check_weight, chromium, test_program};
 use crate::test_counts::TestCounts;
 use crate::tools::{Need, provide_all};
@@ -15,7 +15,7 @@ pub fn measure(mut build_env: BuildEnv, options: &MeasureOptions) -> Result<()> 
     provide_all(&mut build_env, &[Need::Browser, Need::Npm], options.yes)?;
     if !options.built {
         let dist = build_env.dist();
-        page::build_first(&mut build_env, page::PUBLISHED, &dist)?;
+        page::build_first(&mut build_env, page::PUBLISHED, Extent::Whole, &dist)?;
     }
     if let Err(reason) = check_weight(&build_env, &mut TestCounts::default()) {
         println!("{reason}");

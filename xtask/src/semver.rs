@@ -6,7 +6,7 @@ use crate::error::TaskError;
 use crate::tools::{self, Need};
 
 /// The commit of the last release, 0.3.0.
-const BASELINE: &str = "610e3e1bcd14846da9dbd912cb49719f090f5447";
+pub const BASELINE: &str = "610e3e1bcd14846da9dbd912cb49719f090f5447";
 
 /// The library crates of that release.
 pub const CRATES: [&str; 12] = [

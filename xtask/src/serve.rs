@@ -2,7 +2,9 @@
 
 use crate::args::ServeOptions;
 use crate::build_env::BuildEnv;
-use crate::page;
+use crate::error::TaskError;
+use crate::page::{self, Extent, side_tools};
+use crate::tools::{start_fast_bindgen, use_fast_bindgen};
 use notify::{Event, RecommendedWatcher, RecursiveMode, Watcher};
 use raftbank_host::{NO_WORKER, Server, Site};
 use std::error::Error;
@@ -25,20 +27,54 @@ pub fn serve(mut build_env: BuildEnv, options: &ServeOptions) -> Result<(), Box<
     let replace_worker = || fs::write(dist.join(NO_WORKER.0), NO_WORKER.1);
     let (_watcher, changes) = watch(&build_env.root.canonicalize()?)?;
     println!("Building the page (a few minutes the first time).");
-    page::build_first(&mut build_env, profile, &dist)?;
+    page::build_first(&mut build_env, profile, Extent::BankOnly, &dist)?;
     replace_worker()?;
     options.server.notes(&listener).iter().for_each(|note| println!("{note}"));
     let server = Server::start(Site::folder(&dist), listener)?;
     println!("The page is at {} (Ctrl-C stops the server).", server.address());
     options.server.open(server.address());
+
+    // The rest of the first build is not needed to open the bank.
+    let mut interruption = add_side_tools(&build_env, profile, &dist, &changes)?;
+    let _bindgen = start_fast_bindgen(&build_env)?;
     loop {
-        println!("{} changed.", changes.recv()?.display());
+        let changed = interruption.map_or_else(|| changes.recv(), Ok)?;
+        println!("{} changed.", changed.display());
         while changes.recv_timeout(DEBOUNCE).is_ok() {}
-        match page::build(&build_env, profile, &dist) {
-            Ok(()) => replace_worker().map(|()| println!("The page is rebuilt. Reload it."))?,
-            Err(reason) => println!("{reason}. The previous build is still served."),
+        use_fast_bindgen(&mut build_env)?;
+        interruption = match page::build(&build_env, profile, Extent::BankOnly, &dist) {
+            Ok(()) => {
+                replace_worker()?;
+                println!("The page is rebuilt. Reload it.");
+                add_side_tools(&build_env, profile, &dist, &changes)?
+            }
+            Err(reason) => {
+                println!("{reason}. The previous build is still served.");
+                None
+            }
+        };
+    }
+}
+
+/// Builds the side tools into the page that is being served. If a source changes meanwhile, it
+/// gives up and returns that source, so that the bank's page never waits for the tools.
+fn add_side_tools(
+    build_env: &BuildEnv,
+    profile: &str,
+    dist: &Path,
+    changes: &Receiver<PathBuf>,
+) -> Result<Option<PathBuf>, TaskError> {
+    let mut compilation = side_tools::start(build_env, profile)?;
+    while !compilation.has_ended() {
+        if let Ok(changed) = changes.recv_timeout(DEBOUNCE) {
+            return Ok(Some(changed));
         }
     }
+    match side_tools::finish(compilation, build_env, profile, dist) {
+        Ok(()) => println!("The Log lab and the log viewer are built."),
+        Err(reason) => println!("{reason}. The Log lab and the log viewer cannot be opened."),
+    }
+    Ok(None)
 }
 
 /// Chooses the build for a server on this address. Other machines get the small, published one.

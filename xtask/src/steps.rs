@@ -4,7 +4,7 @@ use crate::build_env::BuildEnv;
 use crate::child::{run, run_counting};
 use crate::error::{Result, cannot};
 
-use crate::page;
+use crate::page::{self, Extent};
 use crate::test_counts::TestCounts;
 use crate::tools::{NPM, Need};
 use std::env;
@@ -89,7 +89,9 @@ pub const STEPS: &[Step] = &[
         name: "build",
         about: "the page, optimised",
         needs: &[Need::WasmTarget, Need::WasmBindgen],
-        run: |build_env, _| page::build(build_env, page::PUBLISHED, &build_env.dist()),
+        run: |build_env, _| {
+            page::build(build_env, page::PUBLISHED, Extent::Whole, &build_env.dist())
+        },
     },
     Step {
         name: "weight",
@@ -166,7 +168,7 @@ fn clippy_wasm(build_env: &BuildEnv, _: &mut TestCounts) -> Result<()> {
         "--package",
         "raftbank-ui",
         "--package",
-        page::log_worker::PROGRAM.0,
+        "raftbank-tools",
     ]);
     // Not --tests: unit tests and their dependencies only build natively.
     command.args(["--test", "web", "--", "-D", "warnings"]).env_remove("RUSTFLAGS");

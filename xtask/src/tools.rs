@@ -123,6 +123,8 @@ struct Tool {
     /// The approximate installation time on a small machine.
     duration: &'static str,
     source: Source,
+    /// Most tools run only for seconds, so a quick build matters more than optimisation.
+    is_optimised: bool,
 }
 
 /// The place from which a tool is installed.
@@ -140,6 +142,7 @@ fn trunk() -> Tool {
         programs: &["trunk"],
         duration: "about 4 minutes",
         source: Source::RegistryOrCondaForge,
+        is_optimised: false,
     }
 }
 
@@ -150,6 +153,7 @@ fn geckodriver() -> Tool {
         programs: &["geckodriver"],
         duration: "about a minute",
         source: Source::RegistryOrCondaForge,
+        is_optimised: false,
     }
 }
 
@@ -160,6 +164,7 @@ fn semver_checks() -> Tool {
         programs: &["cargo-semver-checks"],
         duration: "about 3 minutes",
         source: Source::Registry,
+        is_optimised: false,
     }
 }
 
@@ -173,6 +178,7 @@ fn wasm_bindgen(root: &Path) -> Result<Tool> {
         programs: &["wasm-bindgen", "wasm-bindgen-test-runner"],
         duration: "about a minute",
         source: Source::Registry,
+        is_optimised: false,
     })
 }
 
@@ -185,6 +191,11 @@ fn small_bindgen(root: &Path) -> Result<Tool> {
         source: Source::Folder(root.join("xtask").join("bindgen")),
         ..wasm_bindgen(root)?
     })
+}
+
+/// The same, optimised. It takes longer to compile, and then saves most of each rebuild's time.
+fn fast_bindgen(root: &Path) -> Result<Tool> {
+    Ok(Tool { duration: "two minutes", is_optimised: true, ..small_bindgen(root)? })
 }
 
 fn locked_version<'a>(lock: &'a str, package: &str) -> Option<&'a str> {
@@ -206,11 +217,11 @@ pub fn provide_wasm_bindgen_during(
     build_env: &mut BuildEnv,
     meanwhile: impl FnOnce(&BuildEnv) -> Result<()>,
 ) -> Result<()> {
-    if wasm_bindgen(&build_env.root)?.find(build_env)? {
+    if use_fast_bindgen(build_env)? || wasm_bindgen(&build_env.root)?.find(build_env)? {
         return meanwhile(build_env);
     }
     let tool = small_bindgen(&build_env.root)?;
-    build_env.bindgen = tool.package;
+    build_env.bindgen = tool.package.into();
     if tool.find(build_env)? {
         return meanwhile(build_env);
     }
@@ -221,11 +232,32 @@ pub fn provide_wasm_bindgen_during(
     tool.check()
 }
 
+/// Switches to [`fast_bindgen`] and returns true, if that has been compiled.
+pub fn use_fast_bindgen(build_env: &mut BuildEnv) -> Result<bool> {
+    let tool = fast_bindgen(&build_env.root)?;
+    let home = tool.home()?;
+    let is_compiled = tool.is_in(&home);
+    if is_compiled {
+        build_env.bindgen = home.join("bin").join(tool.package);
+    }
+    Ok(is_compiled)
+}
+
+/// Starts compiling [`fast_bindgen`] on idle cores, unless it exists, or the user has installed a
+/// wasm-bindgen of their own.
+pub fn start_fast_bindgen(build_env: &BuildEnv) -> Result<Option<Background>> {
+    let tool = fast_bindgen(&build_env.root)?;
+    if tool.is_in(&tool.home()?) || wasm_bindgen(&build_env.root)?.is_on_path() {
+        return Ok(None);
+    }
+    Background::start(&mut tool.compilation(build_env)?).map(Some)
+}
+
 impl Tool {
     /// Looks on PATH and in the user's cache, then tries to download a prebuilt copy. Returns false
     /// if the tool must be compiled.
     fn find(&self, build_env: &mut BuildEnv) -> Result<bool> {
-        if self.programs.iter().all(|program| self.is_version_of(Path::new(program))) {
+        if self.is_on_path() {
             return Ok(true);
         }
         let home = self.home()?;
@@ -245,7 +277,12 @@ impl Tool {
 
     /// Returns the tool's folder in the user's cache.
     fn home(&self) -> Result<PathBuf> {
-        Ok(cache_folder()?.join("tools").join(format!("{}-{}", self.package, self.version)))
+        let suffix = if self.is_optimised { "-optimised" } else { "" };
+        Ok(cache_folder()?.join("tools").join(format!("{}-{}{suffix}", self.package, self.version)))
+    }
+
+    fn is_on_path(&self) -> bool {
+        self.programs.iter().all(|program| self.is_version_of(Path::new(program)))
     }
 
     fn is_in(&self, home: &Path) -> bool {
@@ -302,11 +339,11 @@ impl Tool {
         for program in self.programs {
             command.args(["--bin", program]);
         }
-        // The tool runs only for seconds, so a quick build matters more than optimisation.
+        let (level, units) = if self.is_optimised { ("1", "16") } else { ("0", "256") };
         command
             .env("CARGO_PROFILE_RELEASE_LTO", "off")
-            .env("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "256")
-            .env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0");
+            .env("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", units)
+            .env("CARGO_PROFILE_RELEASE_OPT_LEVEL", level);
         // A shared target folder would make it wait for the build of the page.
         command.env_remove("CARGO_TARGET_DIR").env_remove("CARGO_BUILD_BUILD_DIR");
         // Away from the clone's .cargo and its pinned toolchain.

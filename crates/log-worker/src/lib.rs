@@ -1,8 +1,7 @@
 //! Runs the log reader for the page, in a Web Worker.
 //!
-//! The page sends files and a [`Wording`], and [`decode`]s the reply. Only the worker's module
-//! links the parsers, so a visit that opens no log never compiles them, and a long log never blocks
-//! the page. `www/log-worker.js` drives a [`Job`].
+//! The page sends files and a [`Wording`], and [`decode`]s the reply. A long log thus never
+//! blocks the page. `www/log-worker.js` drives a [`Job`], which `raftbank-tools` exports.
 
 use raftbank_logs::{Analysis, Examination, FileSet, Options, Pattern};
 use serde::{Deserialize, Serialize};

@@ -10,7 +10,6 @@ pub mod keys;
 pub mod kit;
 pub mod learn;
 pub mod look;
-pub mod own_raft;
 pub mod palette;
 pub mod reading;
 pub mod settings;

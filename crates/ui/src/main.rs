@@ -16,6 +16,24 @@ fn main() {
     });
 }
 
+/// The entry points of the page's Web Workers. Exports of the library would also end up in the
+/// tools' module, with all the code that they call.
+#[cfg(target_arch = "wasm32")]
+mod exports {
+    use raftbank_ui::worker;
+    use wasm_bindgen::prelude::*;
+
+    #[wasm_bindgen(js_name = searchForFailure)]
+    pub fn search_for_failure(request: &str) {
+        worker::search_for_failure(request);
+    }
+
+    #[wasm_bindgen(js_name = countAttacks)]
+    pub fn count_attacks(request: &str) {
+        worker::count_attacks(request);
+    }
+}
+
 #[cfg(not(target_arch = "wasm32"))]
 fn main() {
     println!(

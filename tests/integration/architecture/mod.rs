@@ -35,6 +35,7 @@ fn no_style_searches_the_whole_bank_page() {
 #[test]
 fn the_page_keeps_its_layers() {
     check("crates/ui/src", Part::Page);
+    check("crates/tools/src", Part::Tools);
 }
 
 #[test]

@@ -9,6 +9,8 @@ pub enum Part {
     /// The bank and the simulation.
     Engine,
     Page,
+    /// The pages of the side tools, which have no layers.
+    Tools,
 }
 
 /// The modules of the bank and the simulation, each with those that it may import besides [`EVERYWHERE`].
@@ -37,8 +39,9 @@ const PAGE: [&str; 8] =
 
 /// Path prefixes of the files that may use browser crates, besides components. The page's other
 /// files are tested natively.
-const BROWSER_PATHS: [&str; 10] = [
+const BROWSER_PATHS: [&str; 11] = [
     "main.rs",
+    "root.rs",
     "disk/local_storage.rs",
     "platform/browser",
     "platform/compression.rs",
@@ -63,6 +66,7 @@ pub fn violations(part: Part, file: &str, source: &str) -> Vec<String> {
         _ if !file.contains('/') => {}
         Part::Engine if file.starts_with("legacy/") => {}
         Part::Engine => found.extend(engine_imports(file, &tokens)),
+        Part::Tools => {}
         Part::Page => found.extend(page_imports(file, &tokens)),
     }
     found.extend(browser_crates(file, &tokens));

@@ -6,24 +6,16 @@
 use std::error::Error;
 use wasm_bindgen_cli_support::Bindgen;
 
-const USAGE: &str = "usage: --target web|no-modules --no-typescript --out-dir FOLDER MODULE";
+const USAGE: &str = "usage: --target web --no-typescript --out-dir FOLDER MODULE";
 
 fn main() -> Result<(), Box<dyn Error>> {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
     match arguments.iter().map(String::as_str).collect::<Vec<_>>()[..] {
         ["--version"] => println!("raftbank-bindgen {}", env!("CARGO_PKG_VERSION")),
-        [
-            "--target",
-            target @ ("web" | "no-modules"),
-            "--no-typescript",
-            "--out-dir",
-            out,
-            input,
-        ] => {
+        ["--target", "web", "--no-typescript", "--out-dir", out, input] => {
             Bindgen::new()
                 .input_path(input)
-                .web(target == "web")?
-                .no_modules(target == "no-modules")?
+                .web(true)?
                 .typescript(false)
                 .omit_default_module_path(false)
                 .generate(out)?;

@@ -7,24 +7,22 @@
 mod document;
 pub mod lessons;
 pub mod link_preview;
-pub mod log_worker;
+pub mod module;
 mod policy;
+pub mod side_tools;
 
 use crate::build_env::BuildEnv;
-use crate::child::{Background, run, run_with_progress};
-use crate::error::{Result, TaskError, cannot};
-use crate::tools::{Need, WASM, provide, provide_wasm_bindgen_during};
+use crate::child::Background;
+use crate::error::{Result, cannot};
+use crate::tools::{Need, provide, provide_wasm_bindgen_during};
 use document::{Code, File, assemble};
+use module::{Bound, Module, PAGE, SIDE_TOOLS, compilation, compile};
 use std::fs;
 use std::path::Path;
-use std::process::Command;
 use std::thread;
 
-/// The binary target that contains the page.
-const PROGRAM: &str = "raftbank-page";
-
-/// The script in `www` that runs that program in a Web Worker.
-const SEARCH_WORKER: &str = "search-worker.js";
+/// The scripts in `www` that run a module in a Web Worker, without their extension.
+const WORKERS: [&str; 2] = ["search-worker", "log-worker"];
 
 /// The profile of the published page.
 pub const PUBLISHED: &str = "page";
@@ -32,83 +30,76 @@ pub const PUBLISHED: &str = "page";
 /// The profile of a page that only this machine loads, so that its size does not matter.
 pub const LOCAL: &str = "local";
 
+/// The modules that a build includes.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Extent {
+    Whole,
+    /// Only the bank. [`side_tools`] adds the rest once the page is open.
+    BankOnly,
+}
+
+impl Extent {
+    fn modules(self) -> &'static [Module] {
+        match self {
+            Self::Whole => &[PAGE, SIDE_TOOLS],
+            Self::BankOnly => &[PAGE],
+        }
+    }
+}
+
 /// Builds the page, installing missing tools in parallel.
-pub fn build_first(build_env: &mut BuildEnv, profile: &str, dist: &Path) -> Result<()> {
+pub fn build_first(
+    build_env: &mut BuildEnv,
+    profile: &str,
+    extent: Extent,
+    dist: &Path,
+) -> Result<()> {
     provide(build_env, Need::WasmTarget)?;
-    provide_wasm_bindgen_during(build_env, |build_env| compile(build_env, profile))?;
-    bundle(build_env, profile, dist)
+    provide_wasm_bindgen_during(build_env, |build_env| {
+        compile(build_env, profile, extent.modules())
+    })?;
+    bundle(build_env, profile, extent, dist)
 }
 
 /// Builds the page with the tools that are already installed.
-pub fn build(build_env: &BuildEnv, profile: &str, dist: &Path) -> Result<()> {
-    compile(build_env, profile)?;
-    bundle(build_env, profile, dist)
-}
-
-/// Compiles the page's WebAssembly with the same flags as Trunk, so that the two share build
-/// results.
-pub fn compile(build_env: &BuildEnv, profile: &str) -> Result<()> {
-    run_with_progress(&mut compilation(build_env.cargo(), profile), "the page")
+pub fn build(build_env: &BuildEnv, profile: &str, extent: Extent, dist: &Path) -> Result<()> {
+    compile(build_env, profile, extent.modules())?;
+    bundle(build_env, profile, extent, dist)
 }
 
 /// Starts compiling the published page on the cores that other work leaves idle.
 pub fn compile_in_background(build_env: &BuildEnv) -> Result<Background> {
-    Background::start(&mut compilation(build_env.low_priority_cargo(), PUBLISHED))
-}
-
-/// Adds the arguments that compile the page and its log worker to a cargo command.
-fn compilation(mut command: Command, profile: &str) -> Command {
-    command.args(["build", "--target", WASM, "--profile", profile]);
-    for (package, program) in [("raftbank-ui", PROGRAM), log_worker::PROGRAM] {
-        command.args(["--package", package, "--bin", program]);
-    }
-    // RUSTFLAGS would silently replace the flags in .cargo/config.toml, simd128 with them.
-    command.env_remove("RUSTFLAGS");
-    command
-}
-
-/// Runs wasm-bindgen on a compiled program, and returns the JavaScript glue and the module.
-fn bind(
-    build_env: &BuildEnv,
-    profile: &str,
-    program: &str,
-    target: &str,
-) -> Result<(Vec<u8>, Vec<u8>)> {
-    let built = build_env.target.join(WASM).join(if profile == "dev" { "debug" } else { profile });
-    let glue = build_env.target.join("xtask").join("glue").join(program);
-    empty(&glue)?;
-    let mut command = build_env.command(build_env.bindgen);
-    command.args(["--target", target, "--no-typescript", "--out-dir"]).arg(&glue);
-    run(command.arg(built.join(program).with_extension("wasm")))?;
-    if glue.join("snippets").exists() {
-        return Err(TaskError::Snippets);
-    }
-    let script = read(&glue.join(format!("{program}.js")))?;
-    Ok((script, read(&glue.join(format!("{program}_bg.wasm")))?))
+    let cargo = build_env.low_priority_cargo();
+    Background::start(&mut compilation(cargo, PUBLISHED, Extent::Whole.modules()))
 }
 
 /// Writes the compiled page to `dist`, replacing that folder's content.
-pub fn bundle(build_env: &BuildEnv, profile: &str, dist: &Path) -> Result<()> {
-    let (page_files, worker_files) = thread::scope(|scope| {
-        let worker = scope.spawn(|| log_worker::files(build_env, profile));
-        (bind(build_env, profile, PROGRAM, "web"), worker.join().expect("binding does not panic"))
+fn bundle(build_env: &BuildEnv, profile: &str, extent: Extent, dist: &Path) -> Result<()> {
+    let (page, tools) = thread::scope(|scope| {
+        let tools =
+            (extent == Extent::Whole).then(|| scope.spawn(|| SIDE_TOOLS.bind(build_env, profile)));
+        let page = PAGE.bind(build_env, profile);
+        (page, tools.map(|tools| tools.join().expect("binding does not panic")))
     });
-    let (script, wasm) = page_files?;
-    let code = Code {
-        script: File::named_by_digest(PROGRAM, ".js", script),
-        wasm: File::named_by_digest(PROGRAM, "_bg.wasm", wasm),
+    let named = |module: Module, Bound { script, wasm }| Code {
+        script: File::named_by_digest(module.program, ".js", script),
+        wasm: File::named_by_digest(module.program, "_bg.wasm", wasm),
     };
-    let lessons =
-        File::named_by_digest("lessons", ".json", lessons::texts(build_env)?.into_bytes());
-    let (script, wasm) = worker_files?;
-    let search_worker = read(&build_env.root.join("www").join(SEARCH_WORKER))?;
+    let code = named(PAGE, page?);
+
     // Files that the page's scripts fetch on demand, keyed by the names that the scripts use.
-    let on_demand = [
-        (lessons::FILE, lessons),
-        (SEARCH_WORKER, File::named_by_digest("search-worker", ".js", search_worker)),
-        (log_worker::SCRIPT, File::named_by_digest(log_worker::PROGRAM.1, ".js", script)),
-        (log_worker::WASM, File::named_by_digest(log_worker::PROGRAM.1, "_bg.wasm", wasm)),
-    ];
+    let lessons = File::named_by_digest("lessons", ".json", lessons::texts(build_env)?.into());
+    let mut on_demand = vec![(lessons::FILE.to_owned(), lessons)];
+    for worker in WORKERS {
+        let name = format!("{worker}.js");
+        let script = read(&build_env.root.join("www").join(&name))?;
+        on_demand.push((name, File::named_by_digest(worker, ".js", script)));
+    }
+    if let Some(tools) = tools {
+        let Code { script, wasm } = named(SIDE_TOOLS, tools?);
+        on_demand.push((side_tools::SCRIPT.to_owned(), script));
+        on_demand.push((side_tools::WASM.to_owned(), wasm));
+    }
     let source = |name: &str| -> Result<String> {
         let text = read_text(&build_env.root.join(name))?;
         Ok(on_demand.iter().fold(text, |text, (plain, file)| text.replace(plain, &file.name)))
@@ -118,13 +109,17 @@ pub fn bundle(build_env: &BuildEnv, profile: &str, dist: &Path) -> Result<()> {
     // Build in a new folder, so that the old page can be served until the new one is complete.
     let new = dist.with_extension("new");
     empty(&new)?;
-    // Trunk copies the search worker as it is. Here it has a digest in its name.
-    for name in page.copies.iter().filter(|name| !name.ends_with(SEARCH_WORKER)) {
+    // Trunk copies the workers as they are. Here they have digests in their names.
+    let is_worker = |path: &&String| on_demand.iter().any(|(name, _)| path.ends_with(name));
+    for name in page.copies.iter().filter(|path| !is_worker(path)) {
         let from = build_env.root.join(name);
         write(&new.join(from.file_name().unwrap_or_default()), &read(&from)?)?;
     }
     for file in on_demand.iter().map(|(_, file)| file).chain([&code.script, &code.wasm]) {
         write(&new.join(&file.name), &file.content)?;
+    }
+    if extent == Extent::BankOnly {
+        write(&new.join(side_tools::STATUS), side_tools::BUILDING.as_bytes())?;
     }
     write(&new.join("index.html"), page.html.as_bytes())?;
     if dist.exists() {

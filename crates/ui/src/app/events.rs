@@ -86,7 +86,7 @@ fn focus_of(event: &KeyboardEvent) -> Focus {
     let within = |selector: &str| {
         target.as_ref().is_some_and(|it| it.closest(selector).is_ok_and(|found| found.is_some()))
     };
-    if within(FIELDS) || browser::element_exists("dialog[open], .log-viewer, .lab, .race") {
+    if within(FIELDS) || browser::element_exists("dialog[open], .tool-top, .race") {
         Focus::Field
     } else if within("button, a, summary, input:not([type=range]), [tabindex]") {
         Focus::Control

@@ -11,6 +11,7 @@ mod print;
 mod projector;
 mod script_api;
 mod sidebar;
+mod tool;
 mod top_bar;
 
 use crate::features::branches::component as branches;
@@ -18,9 +19,7 @@ use crate::features::chain_strip::component::WithStrip;
 use crate::features::compare::component::CompareSides;
 use crate::features::diagram::component::DiagramPane;
 use crate::features::inspector::facts_card;
-use crate::features::lab::component::LabPage;
 use crate::features::learn::component::LearnPage;
-use crate::features::log_viewer::component::LogViewer;
 use crate::features::palette::component::use_palette;
 use crate::features::race::component::RacePage;
 use crate::features::share::component as share;
@@ -29,11 +28,13 @@ use crate::features::workspace::ViewModel;
 use crate::features::workspace::component::workspace_view;
 use crate::model::command::Command;
 use crate::model::selection::Panel;
+use crate::model::tool::ToolView;
 use crate::platform::address::{Display, Tool};
 use crate::platform::{browser, crash_journal};
 use crate::runtime::driver::{PageModel, Runtime};
 use crate::widgets::press::{on, press};
 use std::rc::Rc;
+use tool::ToolHost;
 use yew::prelude::*;
 
 #[component]
@@ -85,8 +86,14 @@ pub fn App() -> Html {
     let view_state = page.state.look;
     let is_in_lab = matches!(page.tool, Some(Tool::Lab(_)));
     let menu_is_open = view_state.panel == Some(Panel::Menu);
-    let menu_is_in_sidebar =
-        page.is_phone() && page.tool != Some(Tool::LogViewer) && page.learn.is_none();
+    let menu_is_in_sidebar = page.is_phone() && page.learn.is_none();
+    let tool = match page.tool.clone() {
+        Some(Tool::Lab(fragment)) => {
+            Some(ToolView::Lab { fragment, is_sharing: view_state.panel == Some(Panel::Share) })
+        }
+        Some(Tool::LogViewer) => Some(ToolView::LogViewer),
+        Some(Tool::Race(_)) | None => None,
+    };
     let close_menu = press(&send, Command::Show(None));
     let choose = {
         let (send, find) = (send.clone(), find.clone());
@@ -147,14 +154,15 @@ pub fn App() -> Html {
     html! {
         <>
             <a class="skip" href="#cluster" onclick={skip}>{ "Skip to the cluster" }</a>
-            if let Some(Tool::Lab(fragment)) = &page.tool {
-                <LabPage fragment={fragment.clone()} top={top.clone()} is_sharing={view_state.panel == Some(Panel::Share)}
-                    sidebar={(menu_is_open && menu_is_in_sidebar).then(|| menu::sheet(&choose))} send={&send} />
+            if let Some(view) = tool {
+                <div class="tool-top">{ top.clone() }</div>
+                <ToolHost {view} send={&send} />
+                if menu_is_open && menu_is_in_sidebar {
+                    <section class="sidebar tool-menu" aria-label="More">{ menu::sheet(&choose) }</section>
+                }
             } else if let Some(Tool::Race(fragment)) = &page.tool {
                 <RacePage fragment={fragment.clone()} top={top.clone()}
                     sidebar={(menu_is_open && menu_is_in_sidebar).then(|| menu::sheet(&choose))} send={&send} />
-            } else if page.tool == Some(Tool::LogViewer) {
-                <main class="app log-viewer">{ top.clone() }<LogViewer send={&send} /></main>
             } else if page.display == Display::Lecture {
                 { projector::view(page, &send) }
             } else if let Some(learn) = &page.learn {
@@ -180,7 +188,7 @@ pub fn App() -> Html {
 fn skip(event: MouseEvent) {
     event.prevent_default();
     browser::focus_selector(
-        "main > .top ~ * :is([tabindex='0'], button, input), #cluster [tabindex='0']",
+        ":is(main > .top ~ *, .tool-wait, #tool) :is([tabindex='0'], button, input), #cluster [tabindex='0']",
     );
 }
 

@@ -15,6 +15,7 @@ use crate::base::{ClientId, Rules, ServerId, Time};
 use crate::model::share_options::ShareEdit;
 use crate::model::strip::StripCommand;
 use crate::model::tamper::TamperCommand;
+use crate::model::tool::LabStart;
 use crate::model::workspace::{self, Query};
 use crate::platform::address::Display;
 use crate::sim::history::BranchId;
@@ -22,7 +23,6 @@ use crate::sim::{Action, Config};
 use crate::trace::EventId;
 use crate::why::Question;
 use crate::widgets::geometry::Point;
-use raftbank_lab::Logs;
 use std::rc::Rc;
 
 /// A request from a component, a shortcut or a browser event to the runtime.
@@ -244,13 +244,4 @@ pub enum Download {
     Key(String),
     /// The space-time diagram, as it is shown.
     Diagram,
-}
-
-/// The state in which the Log lab starts a real cluster.
-#[derive(Clone, Debug, PartialEq)]
-pub struct LabStart {
-    pub logs: Logs,
-    /// The server that times out first.
-    pub candidate: Option<ServerId>,
-    pub down: Vec<ServerId>,
 }

@@ -9,4 +9,5 @@ pub mod share_options;
 pub mod shortcuts;
 pub mod strip;
 pub mod tamper;
+pub mod tool;
 pub mod workspace;

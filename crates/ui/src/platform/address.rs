@@ -9,7 +9,7 @@
 //! |---|---|
 //! | `run` | a run to open: see [`crate::sim::run::link`] |
 //! | `lesson` | the name of a lesson to open |
-//! | `lab` | the logs of an exercise, with `ask` and the facts that it gives: see [`crate::features::lab::Lab`] |
+//! | `lab` | the logs of an exercise, with `ask` and the facts that it gives: see `Lab` in `raftbank-tools` |
 //! | `compare` | the protocol to compare with, with `interval`, `confirmations` and `example`: see [`crate::features::compare::CompareOptions`] |
 //! | `race` | the attacker's percentage of the hash rate, with `confirmations` |
 //! | `view` | `lecture` for a projector, `embed` for an iframe; otherwise the full page |

@@ -134,8 +134,8 @@ fn show_banner(message: &str, location: &str) -> Result<(), JsValue> {
     let document = browser::window().document().ok_or("no document")?;
     let body = document.body().ok_or("no body")?;
     // The app no longer responds, so disable its controls.
-    if let Some(app) = document.get_element_by_id("app") {
-        app.set_attribute("inert", "")?;
+    for root in ["app", "tool"].iter().filter_map(|id| document.get_element_by_id(id)) {
+        root.set_attribute("inert", "")?;
     }
     let banner = document.create_element("div")?;
     banner.set_class_name("bug");

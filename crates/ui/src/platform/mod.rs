@@ -2,11 +2,11 @@
 
 pub mod address;
 #[cfg(target_arch = "wasm32")]
-pub(super) mod browser;
+pub mod browser;
 #[cfg(target_arch = "wasm32")]
 pub(super) mod compression;
 #[cfg(target_arch = "wasm32")]
-pub(super) mod crash_journal;
+pub mod crash_journal;
 pub mod screen_size;
 #[cfg(target_arch = "wasm32")]
 pub(super) mod worker;

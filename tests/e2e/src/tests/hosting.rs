@@ -289,7 +289,7 @@ pub async fn a_first_visit_loads_only_what_is_weighed(page: &Page) {
         let name = file.file_name().to_string_lossy().into_owned();
         let is_loaded =
             loaded.contains(&json!(name)) || ["index.html", "worker.js"].contains(&&*name);
-        let is_on_demand = name.starts_with("log-worker-") || name == "preview.png";
+        let is_on_demand = name.starts_with("raftbank-tools-") || name == "preview.png";
         assert_eq!(is_loaded, !is_on_demand, "{name}");
     }
 

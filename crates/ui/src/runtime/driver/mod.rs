@@ -44,7 +44,7 @@ mod strip;
 mod switch;
 mod tamper;
 mod time_travel;
-mod worker;
+pub mod worker;
 mod workspace;
 
 pub use open_run::open_run;

@@ -3,8 +3,9 @@
 
 use super::{Driver, Runtime};
 use crate::features::sidebar::imported_run::{ImportedRun, Origin};
-use crate::model::command::{Command, CompareCommand, LabStart};
+use crate::model::command::{Command, CompareCommand};
 use crate::model::selection::Panel;
+use crate::model::tool::LabStart;
 use crate::platform::address::{self, Tool};
 use crate::platform::browser;
 use crate::runtime::session::{Place, Route};
@@ -93,7 +94,7 @@ impl Driver {
 
     /// Starts a cluster from the lab's logs.
     pub(super) fn play_logs(&mut self, LabStart { logs, candidate, down }: LabStart) {
-        let terms: Vec<_> = logs.iter().map(|(_, log)| log).collect();
+        let terms: Vec<_> = logs.iter().map(Vec::as_slice).collect();
         let simulation = match given_logs::start(&terms, browser::random()) {
             Ok(simulation) => simulation,
             Err(error) => return self.screen.notice = Some(sentence(&error.to_string()).into()),

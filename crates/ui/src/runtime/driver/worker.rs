@@ -4,13 +4,11 @@ use crate::features::race::count;
 use crate::features::search::{Message, Status, work};
 use crate::platform::worker::post_message;
 use js_sys::Date;
-use wasm_bindgen::prelude::*;
 
 /// The minimum time between two progress reports of a search.
 const PROGRESS_INTERVAL_MS: f64 = 100.0;
 
 /// Searches for a failure.
-#[wasm_bindgen(js_name = searchForFailure)]
 pub fn search_for_failure(request: &str) {
     std::panic::set_hook(Box::new(|info| post(&Message::Status(Status::Bug(info.to_string())))));
     let mut posted_at = 0.0;
@@ -24,7 +22,6 @@ pub fn search_for_failure(request: &str) {
 }
 
 /// Counts attacks for the race. If the request is malformed, the page gets a report that is, too.
-#[wasm_bindgen(js_name = countAttacks)]
 pub fn count_attacks(request: &str) {
     count::work(request, count::TRIALS, post_message).unwrap_or_else(|| post_message(""));
 }

@@ -25,9 +25,8 @@ impl TimeView for Diagram {
     }
 
     fn name_of(&self, target: Target) -> Option<String> {
-        if let (Some(analysis), Target::Event(line)) = (&self.source, target) {
-            let (log, line) = (&analysis.report.log, u32::try_from(line).ok()?);
-            return Some(format!("Line {}: {}", log.locate(line)?.1, log.plain_line(line)?));
+        if let (Some(lines), Target::Event(line)) = (&self.source, target) {
+            return lines.quote(line);
         }
         if let Some(mark) = self.marks.iter().find(|mark| mark.target == target) {
             let lane = &self.lanes.get(usize::from(mark.lane))?.name;

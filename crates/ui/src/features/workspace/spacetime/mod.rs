@@ -19,7 +19,7 @@ use crate::base::{Map, Span, Time};
 use crate::features::workspace::axis::Axis;
 use crate::features::workspace::axis::drawing::Target;
 use crate::features::workspace::faults::Faults;
-use crate::logs::Analysis;
+use std::fmt::Debug;
 use std::rc::Rc;
 
 /// Maximum number of messages drawn. Above it, heartbeats are omitted first, then all unselected
@@ -50,7 +50,13 @@ pub struct Diagram {
     pub accuses: bool,
     /// The parsed log behind the diagram, whose lines serve as tooltips. `None` for a simulated
     /// run.
-    pub source: Option<Rc<Analysis>>,
+    pub source: Option<Rc<dyn LogLines>>,
+}
+
+/// The lines of a log, by the numbers that a diagram uses as its events' ids.
+pub trait LogLines: Debug {
+    /// Quotes a line with its number in its file.
+    fn quote(&self, line: u64) -> Option<String>;
 }
 
 /// The horizontal line of one server or client.

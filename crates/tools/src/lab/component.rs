@@ -1,0 +1,231 @@
+//! The Log lab's root component: the editable logs on the left, and the question in the sidebar.
+
+mod givens;
+mod paste;
+mod sidebar;
+mod table;
+mod votes;
+mod worksheet;
+
+use super::{Caret, Cells, Change, Edit, Lab};
+use paste::PasteForm;
+use raftbank_lab::{Logs, Notation, ReadError};
+use raftbank_ui::model::tool::ToolRequest;
+use raftbank_ui::platform::{address, browser};
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    /// The URL fragment that encodes the exercise.
+    pub fragment: Rc<str>,
+    pub is_sharing: bool,
+    pub send: Callback<ToolRequest>,
+}
+
+pub struct LabPage {
+    lab: Lab,
+    /// The Paste form, while it is open.
+    pasted: Option<PasteForm>,
+    /// Whether the link could be copied.
+    copied: Option<bool>,
+    prints_answers: bool,
+    /// Selector of the element to focus after the next render.
+    focus: Option<&'static str>,
+    /// The cell to focus after the next render.
+    caret: Option<Caret>,
+    /// The fragments that were sent to the page, and have not come back as a prop yet.
+    sent: Vec<Rc<str>>,
+}
+
+pub enum Message {
+    Change(Change),
+    Edit(Edit),
+    Random,
+    Pasting(Option<String>),
+    Paste(String),
+    /// Loads the logs in the Paste form, with the reading that the student has just chosen, if any.
+    SubmitPasted(Option<Notation>),
+    Copy,
+    Copied(bool),
+    Print {
+        with_answers: bool,
+    },
+}
+
+impl Component for LabPage {
+    type Message = Message;
+    type Properties = Props;
+
+    fn create(context: &Context<Self>) -> Self {
+        let lab = Lab::open(&context.props().fragment);
+        let focus = Some("#lab-question");
+        Self {
+            lab,
+            pasted: None,
+            copied: None,
+            prints_answers: false,
+            focus,
+            caret: None,
+            sent: Vec::new(),
+        }
+    }
+
+    fn changed(&mut self, context: &Context<Self>, before: &Props) -> bool {
+        let fragment = &context.props().fragment;
+        // The page renders on its own schedule, so a fragment may come back after later keys.
+        let sent = self.sent.iter().position(|sent| sent == fragment);
+        if let Some(position) = sent {
+            self.sent.drain(..=position);
+        }
+        let is_own = sent.is_some() || self.lab.fragment().as_deref() == Some(fragment);
+        if *fragment != before.fragment && !is_own {
+            *self = Component::create(context);
+        }
+        true
+    }
+
+    fn update(&mut self, context: &Context<Self>, message: Message) -> bool {
+        self.copied = None;
+        let before = self.lab.fragment();
+        match message {
+            Message::Change(change) => self.change(change),
+            Message::Edit(edit) => self.edit(edit),
+            Message::Random => self.change(load(&Logs::random(browser::random()))),
+            Message::Pasting(text) => {
+                let field = if text.is_some() { "#lab-paste" } else { "#lab-paste-button" };
+                (self.focus, self.caret) = (Some(field), None);
+                self.pasted = text.map(PasteForm::of);
+            }
+            Message::Paste(text) => self.paste(PasteForm::of(text)),
+            Message::SubmitPasted(choice) => {
+                if let Some(mut form) = self.pasted.take() {
+                    form.choices.extend(choice);
+                    self.paste(form);
+                }
+            }
+            Message::Copy => {
+                let link = context.link().clone();
+                browser::copy(self.link(), move |done| link.send_message(Message::Copied(done)));
+            }
+            Message::Copied(done) => self.copied = Some(done),
+            Message::Print { with_answers } => {
+                self.prints_answers = with_answers;
+                browser::print_soon();
+            }
+        }
+        if let Some(fragment) = self.lab.fragment().filter(|now| Some(now) != before.as_ref()) {
+            let fragment: Rc<str> = fragment.into();
+            self.sent.push(fragment.clone());
+            context.props().send.emit(ToolRequest::Exercise(fragment));
+        }
+        true
+    }
+
+    fn rendered(&mut self, _: &Context<Self>, _: bool) {
+        match (self.caret.take(), self.focus.take()) {
+            (Some(Caret { cell, is_selected }), _) => {
+                let selector = table::selector(&self.lab.cells, cell);
+                if is_selected {
+                    browser::select_field(&selector)
+                } else {
+                    browser::focus_at_end(&selector)
+                }
+            }
+            (None, Some(selector)) => browser::focus_selector(selector),
+            (None, None) => {}
+        }
+    }
+
+    fn view(&self, context: &Context<Self>) -> Html {
+        let link = context.link();
+        html! {
+            <>
+                <main class="app lab">
+                    <section class="lab-editor" aria-label="Logs">
+                        { self.presets(link) }
+                        if let Some(form) = &self.pasted {
+                            { form.view(link) }
+                        } else {
+                            { table::view(&self.lab, link) }
+                        }
+                    </section>
+                    <aside class="sidebar" aria-label="Sidebar">
+                        { sidebar::view(self, context) }
+                    </aside>
+                </main>
+                <worksheet::Worksheet logs={self.lab.logs().cloned()} givens={self.lab.givens.clone()} with_answers={self.prints_answers} />
+            </>
+        }
+    }
+}
+
+impl LabPage {
+    fn change(&mut self, change: Change) {
+        // These changes remove the clicked button, so move the focus.
+        let focus = match change {
+            // The verdict may be below the visible part of the sidebar.
+            Change::Choose(_) if !self.lab.question.is_multi_select() => Some("#lab-verdict"),
+            Change::Check => Some("#lab-verdict"),
+            Change::Ask(_) | Change::TryAgain | Change::Step(None) => Some("#lab-question"),
+            _ => None,
+        };
+        (self.focus, self.caret) = (focus, None);
+        self.pasted.take_if(|_| matches!(change, Change::Load(_)));
+        self.lab.apply(change);
+    }
+
+    fn edit(&mut self, edit: Edit) {
+        let mut cells = self.lab.cells.clone();
+        (self.caret, self.focus) = (cells.edit(edit, self.caret), None);
+        let count = |cells: &Cells| cells.rows().iter().map(Vec::len).sum::<usize>();
+        if let Some(caret) = self.caret.filter(|_| count(&cells) < count(&self.lab.cells)) {
+            // The next render may remove the focused field, and keys can come before `rendered`.
+            browser::select_field(&table::selector(&cells, caret.cell));
+        }
+        self.lab.apply(Change::Logs(cells));
+    }
+
+    fn paste(&mut self, form: PasteForm) {
+        match Lab::paste(&form.text, &form.choices) {
+            Ok(lab) => {
+                self.change(Change::Load(Box::new(lab)));
+                self.focus = Some("#lab-question");
+            }
+            Err(error) => {
+                let asks = matches!(error, ReadError::Ambiguous(_));
+                self.focus = Some(if asks { "#lab-readings button" } else { "#lab-paste" });
+                self.pasted = Some(PasteForm { error: Some(error), ..form });
+            }
+        }
+    }
+
+    fn link(&self) -> String {
+        // Not `browser::address`, which would start a second writer of the history in this module.
+        let address = browser::window().location().href().unwrap_or_default();
+        format!("{}#{}", address::base(&address), self.lab.fragment().unwrap_or_default())
+    }
+
+    fn presets(&self, link: &html::Scope<Self>) -> Html {
+        let figure = |name: &'static str, logs: Logs| {
+            let is_shown = self.lab.logs() == Some(&logs);
+            let onclick = link.callback(move |_| Message::Change(load(&logs)));
+            html! { <button class="button" aria-pressed={is_shown.to_string()} {onclick}>{ name }</button> }
+        };
+        let is_pasting = self.pasted.is_some();
+        let paste = link.callback(move |_| Message::Pasting((!is_pasting).then(String::new)));
+        html! {
+            <div class="lab-presets" role="group" aria-label="Start from">
+                <span>{ "Start from" }</span>
+                { figure("Figure 7", Logs::figure_7()) }
+                { figure("Figure 8", Logs::figure_8()) }
+                <button class="button" onclick={link.callback(|_| Message::Random)}>{ "Random" }</button>
+                <button id="lab-paste-button" class="button" aria-expanded={is_pasting.to_string()} onclick={paste}>{ "Paste" }</button>
+            </div>
+        }
+    }
+}
+
+fn load(logs: &Logs) -> Change {
+    Change::Load(Box::new(Lab::of(logs)))
+}

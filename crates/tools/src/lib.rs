@@ -1,0 +1,22 @@
+//! The pages of the side tools. This is Raftbank's own code, not a library API.
+//!
+//! They are a second WebAssembly module, so that a visitor who came for the bank does not download
+//! them. The module shares widgets with the page at compile time, and no memory at run time: the
+//! page sends a [`ToolView`](raftbank_ui::model::tool::ToolView) as JSON, and gets
+//! [`ToolRequest`](raftbank_ui::model::tool::ToolRequest)s back. The page keeps the top bar, the
+//! menu and the address.
+//!
+//! The tools' logic is in `raftbank-lab` and `raftbank-logs`, which the program uses too.
+
+pub mod lab;
+pub mod log_viewer;
+#[doc(hidden)]
+pub mod own_raft;
+#[cfg(target_arch = "wasm32")]
+pub mod root;
+
+use raftbank_engine::base;
+use raftbank_input as input;
+use raftbank_logs as logs;
+use raftbank_raft as raft;
+use raftbank_view as view;

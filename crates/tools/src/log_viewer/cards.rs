@@ -1,0 +1,117 @@
+//! The text beside each server in the log viewer's diagram: its state, full name and log file.
+
+use super::{cite, harness};
+use crate::base::ServerId;
+use crate::logs::{Detail, Log, Moment, Position, ServerFacts};
+use crate::raft::Role;
+use crate::view::{ServerView, Status};
+use raftbank_text::list_or_nobody;
+use raftbank_ui::text::prose::number;
+
+/// The lines of text beside one server.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Card {
+    pub caption: String,
+    /// Whether the server is a candidate or knows no leader, which highlights the caption.
+    pub is_open: bool,
+    /// A second line, such as `27 rounds, no reply logged`.
+    pub remark: Option<String>,
+    /// The server's full name, if its label abbreviates it.
+    pub name: Option<String>,
+    /// The server's file, if several are open.
+    pub file: Option<String>,
+    pub log_end: Option<Position>,
+}
+
+impl Card {
+    /// Builds the card of one server. `name` is its full name, since `moment` has only the short
+    /// labels.
+    pub fn of(log: &Log, moment: &Moment, position: usize, name: &str) -> Self {
+        let (server, facts) = (&moment.view.servers[position], &moment.facts[position]);
+        let file = facts.latest.or(facts.last).and_then(|it| log.locate(log.events[it].line));
+        let labels = |ids: &[ServerId]| list_or_nobody(ids.iter().map(|id| label(moment, *id)));
+        let is_candidate = server.role == Some(Role::Candidate);
+        let remark = if is_candidate && facts.unanswered_rounds > 1 {
+            Some(format!("{} rounds, no reply logged", facts.unanswered_rounds))
+        } else if !facts.unreachable.is_empty() {
+            Some(format!("cannot reach {}", labels(&facts.unreachable)))
+        } else {
+            leader_by_followers(moment, server).or_else(|| client_remark(log, facts))
+        };
+        Self {
+            caption: caption(log, moment, server, facts),
+            is_open: is_candidate || server.leader == Some(None),
+            remark,
+            name: (name != server.name).then(|| name.to_owned()),
+            file: file.filter(|_| log.files().len() > 1).map(|(file, _)| file.name.clone()),
+            log_end: facts.log_end,
+        }
+    }
+
+    /// Joins the card's text into one line for screen readers.
+    pub fn summary(&self, label: &str) -> String {
+        let more = [&self.remark, &self.name, &self.file].into_iter().flatten();
+        more.fold(format!("{label}: {}", self.caption), |text, part| text + ", " + part)
+    }
+}
+
+fn label(moment: &Moment, id: ServerId) -> &str {
+    moment.view.server(id).map_or("", |server| &server.name)
+}
+
+fn caption(log: &Log, moment: &Moment, server: &ServerView, facts: &ServerFacts) -> String {
+    if server.status == Some(Status::Down) && facts.stopped.is_none() {
+        return "Down".to_owned();
+    }
+    if let Some(event) = facts.silent_since {
+        return format!("Unknown since {}", cite::time(log, event));
+    }
+    if let Some(event) = facts.stopped {
+        let how = match log.contexts()[event].detail {
+            Some(Detail::Shutdown) => "Shut down",
+            Some(Detail::Panic) => "Failed",
+            _ => "Stopped",
+        };
+        return format!("{how} at {}", cite::time(log, event));
+    }
+    match (server.role, server.leader, server.vote) {
+        (None, ..) if facts.last.is_none() => "No lines of its own".to_owned(),
+        (None, ..) if facts.latest.is_none() => "Nothing logged yet".to_owned(),
+        (None, ..) => "Role unknown".to_owned(),
+        (Some(Role::Leader), ..) => {
+            server.term.map_or("Leads".to_owned(), |term| format!("Leads term {term}"))
+        }
+        (Some(Role::Candidate), ..) => campaign(server.votes.len(), facts),
+        (_, Some(Some(leader)), _) => format!("Follows {}", label(moment, leader)),
+        (.., Some(vote)) if vote != server.id => format!("Voted for {}", label(moment, vote)),
+        (_, Some(None), _) => "Has no leader".to_owned(),
+        _ => "Follower".to_owned(),
+    }
+}
+
+fn campaign(votes: usize, facts: &ServerFacts) -> String {
+    let vote = if facts.is_pre_candidate { "pre-vote" } else { "vote" };
+    match (votes, facts.quorum) {
+        (..=1, None) => format!("Asks for {vote}s"),
+        (..=1, Some(needed @ 2..)) => format!("Only its own {vote}, needs {}", number(needed)),
+        (_, Some(needed)) => format!("Has {votes} of {needed} {vote}s"),
+        (_, None) => format!("Has {} {vote}s", number(votes)),
+    }
+}
+
+fn client_remark(log: &Log, facts: &ServerFacts) -> Option<String> {
+    let event = facts.client_event.filter(|_| facts.stopped.is_none())?;
+    let text = harness::client_text(log, event);
+    match log.contexts()[event].detail? {
+        Detail::Request { client } => Some(format!("c{client} asks: {text}")),
+        Detail::Answer { client } => Some(format!("told c{client}: {text}")),
+        _ => None,
+    }
+}
+
+/// Names a follower that treats this server as leader, if the server's own state is unknown.
+fn leader_by_followers(moment: &Moment, server: &ServerView) -> Option<String> {
+    let mut followers = moment.view.up().filter(|it| it.leader == Some(Some(server.id)));
+    let follower = followers.next().filter(|_| server.status.is_none())?;
+    Some(format!("{} treats it as the leader", follower.name))
+}

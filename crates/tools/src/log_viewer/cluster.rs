@@ -1,0 +1,240 @@
+//! Draws the log viewer's cluster diagram, reusing the bank's shapes. Unknown state is hatched.
+//!
+//! If there is space, servers are arranged in rows of two, each with a [`Card`] on its outer side.
+//! Large clusters and phones get the bank's ring layout with short captions.
+
+use super::LoadedLog;
+use super::cards::Card;
+use crate::base::ServerId;
+use crate::logs::{Moment, Position};
+use crate::view::LogView;
+use raftbank_ui::features::diagram::{ClusterDiagram, LinkMark, LinkState, Motion, figure};
+use raftbank_ui::model::queries::Condition;
+use raftbank_ui::model::selection::{Emphasis, Pane, ViewState};
+use raftbank_ui::text::decimal::tenths;
+use raftbank_ui::text::markup::escaped;
+use raftbank_ui::widgets::entry::{index_text, term_text, term_tint};
+use raftbank_ui::widgets::geometry::Point;
+use std::f64::consts::PI;
+
+/// Minimum pane width and row height for showing cards, in pixels.
+const WIDTH_MIN: f64 = 600.0;
+const ROW_MIN: f64 = 52.0;
+
+/// Heights in pixels of a card's text line and of its last log entry.
+const LINE: f64 = 18.0;
+const ENTRY: f64 = 38.0;
+
+const EDGE: f64 = 12.0;
+
+/// The rendered cluster diagram.
+pub struct Cluster {
+    pub svg: String,
+    /// A description of each server for screen readers.
+    pub summaries: Vec<String>,
+    pub has_unknowns: bool,
+}
+
+impl LoadedLog {
+    pub fn cluster(&self, pane: Pane) -> Cluster {
+        let (log, moment) = (self.log(), self.moment());
+        let names = self.names();
+        let cards: Vec<Card> =
+            names.iter().enumerate().map(|(at, name)| Card::of(log, &moment, at, name)).collect();
+        let mut diagram = lay_out(&moment, pane);
+        let row = arrange(&mut diagram, pane);
+        let longest = self.labels.iter().map(|it| it.chars().count()).max().unwrap_or(1);
+        let sizes = &mut diagram.layout.sizes;
+        sizes.name = sizes.name.min(2.6 * sizes.radius / longest as f64);
+
+        let mut svg = requests(&moment, &diagram);
+        svg += &figure::inside(&diagram, &Motion::draw(&moment.view.messages, &diagram));
+        let has_entries = cards.iter().any(|card| card.log_end.is_some());
+        if let Some(row) = row {
+            for (card, spot) in cards.iter().zip(&diagram.layout.servers) {
+                let gap = 1.45 * diagram.layout.sizes.radius + EDGE;
+                svg += &draw_card(card, spot.at, (gap, row), f64::from(pane.width), has_entries);
+            }
+        }
+        let lacks_entry =
+            row.is_some() && has_entries && cards.iter().any(|it| it.log_end.is_none());
+        Cluster {
+            svg,
+            summaries: cards
+                .iter()
+                .zip(&self.labels)
+                .map(|(it, label)| it.summary(label))
+                .collect(),
+            has_unknowns: lacks_entry || moment.view.servers.iter().any(|it| it.status.is_none()),
+        }
+    }
+}
+
+/// Lays out the servers without their log entries. The cards and the Ledger view show those,
+/// because they can mark an entry as unknown.
+fn lay_out(moment: &Moment, pane: Pane) -> ClusterDiagram {
+    let mut view = moment.view.clone();
+    view.servers.iter_mut().for_each(|it| (it.log, it.commit) = (LogView::default(), None));
+    let look = ViewState { pane, ..ViewState::default() };
+    let mut diagram = ClusterDiagram::draw(&view, None, &look, &Emphasis::default(), None);
+    // A group's background would claim that its servers reach each other, which logs cannot prove.
+    diagram.groups.clear();
+    for (position, (server, facts)) in view.servers.iter().zip(&moment.facts).enumerate() {
+        let mark = &mut diagram.servers[position];
+        if let (Some(won), Some(quorum)) = (&mut mark.won, facts.quorum) {
+            *won = (server.votes.len() as f64 / quorum.max(1) as f64).min(1.0);
+        }
+        mark.note = Some(match server.term {
+            _ if mark.condition == Condition::Down => "stopped".to_owned(),
+            Some(term) if term.0 > 999 => format!("t{term}"),
+            Some(term) => format!("term {term}"),
+            None => "term ?".to_owned(),
+        });
+        let cut = facts.unreachable.iter().chain(&facts.cut).map(|peer| (peer, LinkState::Cut));
+        let faulty = cut.chain(facts.degraded.iter().map(|peer| (peer, LinkState::Own)));
+        diagram.links.extend(faulty.map(|(peer, way)| LinkMark {
+            ends: (position, place_of(*peer)),
+            ways: [way, LinkState::Open],
+            is_selected: false,
+        }));
+    }
+    diagram
+}
+
+fn place_of(id: ServerId) -> usize {
+    usize::from(id.number()) - 1
+}
+
+/// Arranges the servers clockwise in rows and returns the row height, or `None` if cards do not
+/// fit.
+fn arrange(diagram: &mut ClusterDiagram, pane: Pane) -> Option<f64> {
+    let (width, height) = (f64::from(pane.width), f64::from(pane.height) - 2.0 * EDGE);
+    let count = diagram.servers.len();
+    let rows = count.div_ceil(2);
+    let row = (height / rows as f64).min(210.0);
+    let has_cards = width >= WIDTH_MIN && row >= ROW_MIN;
+    let sizes = &mut diagram.layout.sizes;
+    if has_cards {
+        sizes.radius = (row / 2.9).min(40.0);
+        (sizes.name, sizes.term) =
+            ((sizes.radius * 0.5).max(12.0), (sizes.radius * 0.32).max(10.5));
+        diagram.servers.iter_mut().for_each(|mark| mark.caption = None);
+    }
+    for mark in &mut diagram.servers {
+        mark.note.take_if(|note| note.len() as f64 * sizes.term * 0.5 > 1.7 * sizes.radius);
+    }
+    if !has_cards {
+        return None;
+    }
+    let spread = (width / 2.0 - 330.0).clamp(2.0 * sizes.radius, 190.0);
+    let (top, odd) = (EDGE + (height - row * rows as f64) / 2.0, count % 2);
+    for (position, spot) in diagram.layout.servers.iter_mut().enumerate() {
+        let (side, level) =
+            if position < rows { (1.0, position) } else { (-1.0, count - 1 + odd - position) };
+        let turn = (level as f64 + 0.5 * (1 - odd) as f64) / count as f64;
+        let out = (2.0 * PI * turn).sin();
+        let x = if out < 0.01 { 0.0 } else { side * (spread * out).max(1.6 * sizes.radius) };
+        spot.at = Point::new(width / 2.0 + x, top + (level as f64 + 0.5) * row);
+    }
+    Some(row)
+}
+
+/// Draws a dotted line for each unanswered vote request, and a line up to the arrow of each faulty
+/// link.
+fn requests(moment: &Moment, diagram: &ClusterDiagram) -> String {
+    let (spots, rim) = (&diagram.layout.servers, 1.2 * diagram.layout.sizes.radius);
+    let asked = moment.facts.iter().enumerate().flat_map(|(position, facts)| {
+        let open = facts.asked.iter().filter(|peer| !facts.unreachable.contains(peer));
+        let faulty = facts.unreachable.iter().chain(&facts.cut).chain(&facts.degraded);
+        let peers = open.map(|it| (it, false)).chain(faulty.map(|it| (it, true)));
+        peers.map(move |(peer, is_cut)| (spots[position].at, spots[place_of(*peer)].at, is_cut))
+    });
+    let line = |(from, to, is_cut): (Point, Point, bool)| {
+        let part = rim / from.distance(to).max(2.0 * rim);
+        let (from, to) =
+            (from.towards(to, part), to.towards(from, if is_cut { 0.5 } else { part }));
+        format!("M{} {}L{} {}", tenths(from.x), tenths(from.y), tenths(to.x), tenths(to.y))
+    };
+    format!("<path class=\"asked\" d=\"{}\"/>", asked.map(line).collect::<String>())
+}
+
+/// Draws a card at distance `gap` from its server, with as many lines as fit into the row.
+fn draw_card(
+    card: &Card,
+    at: Point,
+    (gap, row): (f64, f64),
+    width: f64,
+    has_entry: bool,
+) -> String {
+    let is_left = at.x < width / 2.0 - 1.0;
+    let x = if is_left { at.x - gap } else { at.x + gap };
+    let max_width = if is_left { x } else { width - x } - EDGE;
+    let caption = if card.is_open { "caption open" } else { "caption" };
+    let lines = [
+        (caption, Some(&card.caption), 8.2),
+        ("remark", card.remark.as_ref(), 6.4),
+        ("full-name", card.name.as_ref(), 7.3),
+        ("file-name", card.file.as_ref(), 6.4),
+    ];
+    let lines = lines.into_iter().filter_map(|(class, text, letter)| Some((class, text?, letter)));
+    let lines: Vec<_> = lines.take(((row - 6.0) / LINE) as usize).collect();
+    let text_height = lines.len() as f64 * LINE;
+    let has_entry = has_entry && text_height + ENTRY + 6.0 <= row;
+    let top = at.y - (text_height + if has_entry { ENTRY } else { 0.0 }) / 2.0;
+
+    let mut svg = format!(
+        "<g class=\"beside{}\" transform=\"translate({} {})\">",
+        if is_left { " left" } else { "" },
+        tenths(x),
+        tenths(top)
+    );
+    for (position, (class, text, letter)) in lines.into_iter().enumerate() {
+        let (y, text) =
+            (13 + position * LINE as usize, truncate(text, (max_width / letter) as usize));
+        svg += &format!("<text class=\"{class}\" y=\"{y}\">{}</text>", escaped(&text));
+    }
+    if has_entry {
+        svg += &last_entry(card.log_end, is_left, text_height);
+    }
+    svg + "</g>"
+}
+
+fn truncate(text: &str, length: usize) -> String {
+    match text.chars().count() > length {
+        true => text.chars().take(length.saturating_sub(1)).chain(['…']).collect(),
+        false => text.to_owned(),
+    }
+}
+
+/// Draws a server's last log entry, aligned to the card's left or right edge.
+fn last_entry(end: Option<Position>, is_left: bool, y: f64) -> String {
+    const LABEL: f64 = 64.0;
+    let digits = end.map_or(0, |end| end.term.checked_ilog10().unwrap_or(0) + 1);
+    let width = (f64::from(digits) * 7.5 + 16.0).max(38.0);
+    let middle = LABEL + width / 2.0;
+    let text_at = |y: u8, text: &str| {
+        format!("<text class=\"entry-t\" x=\"{}\" y=\"{y}\">{text}</text>", tenths(middle))
+    };
+    let entry = |class: &str| {
+        let width = tenths(width);
+        format!(
+            "<rect class=\"{class}\" x=\"64\" y=\"15\" width=\"{width}\" height=\"22\" rx=\"5\"/>"
+        )
+    };
+    let index = |index| index_text(index, middle, 11.0, 12.0, false);
+    let inside = match end {
+        Some(Position { index: 0, term: 0 }) => text_at(30, "none"),
+        Some(end @ Position { term: 0, .. }) => {
+            entry("hatched") + &text_at(30, "t?") + &index(end.index)
+        }
+        Some(end) => {
+            let term = end.term.into();
+            entry(&format!("last {}", term_tint(term)))
+                + &term_text(term, middle, 30.0, 12.0)
+                + &index(end.index)
+        }
+        None => entry("hatched") + &text_at(30, "t?") + &text_at(11, "?"),
+    };
+    let (x, y) = (tenths(if is_left { -LABEL - width } else { 0.0 }), tenths(y));
+    format!("<g transform=\"translate({x} {y})\"><text y=\"30\">last entry</text>{inside}</g>")
+}

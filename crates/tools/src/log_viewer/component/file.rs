@@ -1,0 +1,132 @@
+//! Bindings to `www/js/own_log.js`, which stores the open log files in the browser and runs the
+//! worker that analyses them.
+
+use crate::logs::Analysis;
+use js_sys::{Array, Function, Promise, Uint8Array};
+use raftbank_log_worker::{Failure, Wording, decode};
+use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::JsFuture;
+use web_sys::File;
+
+#[wasm_bindgen]
+extern "C" {
+    type Store;
+
+    #[wasm_bindgen(thread_local_v2, js_name = raftbankOwnLog)]
+    static STORE: Store;
+
+    #[wasm_bindgen(method)]
+    fn first(this: &Store) -> Promise;
+    #[wasm_bindgen(method)]
+    fn write(this: &Store, files: &Array, wording: &str) -> Promise;
+    #[wasm_bindgen(method, catch)]
+    fn analyze(
+        this: &Store,
+        module: JsValue,
+        files: &Array,
+        wording: &str,
+        on_message: &JsValue,
+    ) -> Result<Function, JsValue>;
+
+    type First;
+
+    #[wasm_bindgen(method, getter)]
+    fn files(this: &First) -> Array;
+    #[wasm_bindgen(method, getter)]
+    fn wording(this: &First) -> String;
+    #[wasm_bindgen(method, getter, js_name = isNew)]
+    fn is_new(this: &First) -> bool;
+}
+
+/// The worker's input: the log files and the user's words and patterns.
+#[derive(Clone, Default)]
+pub struct Input {
+    pub files: Vec<File>,
+    pub wording: Wording,
+}
+
+/// The input to open when the viewer starts.
+pub enum Initial {
+    Nothing,
+    Stored(Input),
+    /// Files served by `raftbank check --open`.
+    Fetched(Input),
+    /// Fetching those files failed with this message.
+    Failed(String),
+}
+
+pub async fn initial() -> Initial {
+    let first: First = match JsFuture::from(STORE.with(Store::first)).await {
+        Ok(first) if first.is_object() => first.unchecked_into(),
+        Ok(_) => return Initial::Nothing,
+        Err(why) => return why.as_string().map_or(Initial::Nothing, Initial::Failed),
+    };
+    let input = Input {
+        files: first.files().iter().filter_map(|file| file.dyn_into().ok()).collect(),
+        wording: Wording::from_json(&first.wording()).unwrap_or_default(),
+    };
+    if first.is_new() { Initial::Fetched(input) } else { Initial::Stored(input) }
+}
+
+impl Input {
+    /// Stores this input in the browser, replacing the previous one. Returns false if that fails.
+    pub async fn keep(&self) -> bool {
+        let (files, wording) = (self.files.iter().collect(), self.wording.to_json());
+        JsFuture::from(STORE.with(|store| store.write(&files, &wording))).await.is_ok()
+    }
+
+    /// Adds files that are not open yet. Names alone cannot tell, since two servers' files may
+    /// share one.
+    pub fn add(&mut self, files: Vec<File>) {
+        let identity = |file: &File| (file.name(), file.size(), file.last_modified());
+        for file in files {
+            if !self.files.iter().any(|known| identity(known) == identity(&file)) {
+                self.files.push(file);
+            }
+        }
+    }
+}
+
+pub fn of_text(text: &str, name: &str) -> Option<Vec<File>> {
+    Some(vec![File::new_with_str_sequence(&Array::of1(&text.into()), name).ok()?])
+}
+
+/// A message from the worker.
+pub enum WorkerMessage {
+    /// Progress from 0 to 1.
+    Progress(f64),
+    Done(Result<Box<Analysis>, Failure>),
+}
+
+/// A running Web Worker, which is terminated on drop.
+pub struct Worker {
+    terminate: Function,
+    _listener: Closure<dyn Fn(JsValue)>,
+}
+
+impl Worker {
+    pub fn start(
+        input: &Input,
+        on_message: impl Fn(WorkerMessage) + 'static,
+    ) -> Result<Self, Failure> {
+        let listener = Closure::<dyn Fn(JsValue)>::new(move |message: JsValue| {
+            on_message(match (message.as_f64(), message.as_string()) {
+                (Some(done), _) => WorkerMessage::Progress(done),
+                (_, Some(why)) => WorkerMessage::Done(Err(Failure::Unusable(why))),
+                _ => WorkerMessage::Done(decode(&Uint8Array::from(message).to_vec()).map(Box::new)),
+            });
+        });
+        let (files, wording) = (input.files.iter().collect(), input.wording.to_json());
+        let started = STORE.with(|store| {
+            store.analyze(wasm_bindgen::module(), &files, &wording, listener.as_ref())
+        });
+        let refused = |_| Failure::Unusable("The browser did not start the log reader.".to_owned());
+        Ok(Self { terminate: started.map_err(refused)?, _listener: listener })
+    }
+}
+
+impl Drop for Worker {
+    fn drop(&mut self) {
+        let _ = self.terminate.call0(&JsValue::NULL);
+    }
+}

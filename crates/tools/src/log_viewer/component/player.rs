@@ -1,0 +1,49 @@
+//! Playback state of the log viewer: the speed and the animation-frame loop.
+
+use super::{LogViewer, Message};
+use crate::base::Span;
+use gloo_render::{AnimationFrame, request_animation_frame};
+use raftbank_ui::features::timeline::{SPEED_DEFAULT, SPEEDS};
+use yew::html::Scope;
+
+/// Maximum real time in milliseconds that one frame accounts for. Frames are late if the tab was
+/// hidden.
+const FRAME_MS_MAX: f64 = 100.0;
+
+pub struct Player {
+    /// Index into [`SPEEDS`].
+    pub speed: usize,
+    /// The pending frame request while playing. Dropping it cancels the request.
+    next: Option<AnimationFrame>,
+    /// Timestamp of the previous frame, in milliseconds.
+    last: Option<f64>,
+}
+
+impl Default for Player {
+    fn default() -> Self {
+        Self { speed: SPEED_DEFAULT, next: None, last: None }
+    }
+}
+
+impl Player {
+    pub fn is_playing(&self) -> bool {
+        self.next.is_some()
+    }
+
+    pub fn request_frame(&mut self, link: &Scope<LogViewer>) {
+        let link = link.clone();
+        let next = request_animation_frame(move |at| link.send_message(Message::Frame(at)));
+        self.next = Some(next);
+    }
+
+    pub fn pause(&mut self) {
+        (self.next, self.last) = (None, None);
+    }
+
+    /// Returns the log time to advance for a frame with this timestamp.
+    pub fn passed(&mut self, at: f64) -> Span {
+        let before = self.last.replace(at).unwrap_or(at);
+        let ms = (at - before).clamp(0.0, FRAME_MS_MAX);
+        Span((ms * SPEEDS[self.speed].1 as f64) as u64)
+    }
+}

@@ -1,0 +1,147 @@
+//! Renders the log viewer's sidebar. It is re-rendered only when the run or the violation changes.
+
+use super::Message;
+use crate::log_viewer::LoadedLog;
+use crate::log_viewer::sidebar::{Check, Evidence, Section, Sidebar, Tester};
+use crate::logs::Outcome;
+use raftbank_ui::text::typeset::typeset;
+use raftbank_ui::widgets::press::value_of;
+use raftbank_ui::widgets::{Icon, icon_button};
+use std::rc::Rc;
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub sidebar: Rc<Sidebar>,
+    pub send: Callback<Message>,
+}
+
+#[component]
+pub fn Report(Props { sidebar, send }: &Props) -> Html {
+    // After user input a `<select>` ignores the `selected` attribute, so set its value directly.
+    let list = use_node_ref();
+    use_effect_with((list.clone(), sidebar.run), |(list, run)| {
+        if let Some((list, run)) = list.cast::<HtmlSelectElement>().zip(*run) {
+            list.set_value(&run.to_string());
+        }
+    });
+    let next = send.reform(|_| Message::Log(Box::new(LoadedLog::next_finding)));
+    html! {
+        <>
+            <p class="overline">
+                <b>{ "Log viewer" }</b><span>{ &sidebar.about }</span>
+                { icon_button("out", Icon::Close, format!("Close {}", sidebar.about), send.reform(|_| Message::Close)) }
+            </p>
+            <>{ for sidebar.tester.iter().map(tester) }</>
+            { runs(sidebar, list, send) }
+            if let Some((outcome, label)) = &sidebar.outcome {
+                <p class={classes!("outcome", (*outcome == Outcome::Broken).then_some("bad"))}>{ label }</p>
+            }
+            <h1 class="headline" aria-live="polite">{ typeset(&sidebar.headline) }</h1>
+            if sidebar.has_other_finding {
+                <div class="actions"><button class="button" onclick={next}>{ "Next violation" }</button></div>
+            }
+            <>{ for sidebar.sections.iter().map(|it| section(it, send)) }</>
+            if !sidebar.notices.is_empty() {
+                <h2>{ "Parsing notes" }</h2>
+                <>{ for sidebar.notices.iter().map(|notice| html! { <p class="prose">{ notice }</p> }) }</>
+            }
+            <div class="coverage">
+                { checks("These logs are enough to check", &sidebar.checked, true) }
+                { checks(if sidebar.checked.is_empty() { "These logs are not enough to check" } else { "They are not enough to check" }, &sidebar.unchecked, false) }
+                if sidebar.unchecked.iter().any(|it| !it.needs.is_empty()) {
+                    <details>
+                        <summary class="why">{ "What to print" }</summary>
+                        <>{ for sidebar.unchecked.iter().filter(|it| !it.needs.is_empty()).map(|it| html! {
+                            <p class="prose"><b>{ it.name }</b>{ " " }{ it.needs.join(" ") }</p>
+                        }) }</>
+                    </details>
+                }
+                <p class="prose">{ &sidebar.coverage }</p>
+            </div>
+            <p class="footer">
+                <span>{ "Your logs stay in this browser." }</span>
+                <button class="button" onclick={send.reform(|_| Message::Pick { adds: true })}>{ "Add a file" }</button>
+            </p>
+        </>
+    }
+}
+
+fn tester(tester: &Tester) -> Html {
+    html! {
+        <div class={classes!("tester", tester.has_failed.then_some("failed"))} role="group" aria-label="The tester’s verdict">
+            <b>{ &tester.verdict }</b>
+            <>{ for tester.lines.iter().map(|line| html! { <code>{ line }</code> }) }</>
+        </div>
+    }
+}
+
+fn runs(sidebar: &Sidebar, list: NodeRef, send: &Callback<Message>) -> Html {
+    let choose = send.reform(|event: Event| {
+        let run = value_of(&event).parse().unwrap_or(usize::MAX);
+        Message::Log(Box::new(move |log| log.show_run(run)))
+    });
+    html! {
+        if !sidebar.runs.is_empty() {
+            <select ref={list} class="runs" aria-label="Run" onchange={choose}>
+                { for sidebar.runs.iter().map(|(run, name)| html! {
+                    <option value={run.to_string()} selected={sidebar.run == Some(*run)}>{ name }</option>
+                }) }
+            </select>
+        }
+    }
+}
+
+fn section(section: &Section, send: &Callback<Message>) -> Html {
+    html! {
+        <>
+            <h2>{ section.title }</h2>
+            if let Some(text) = &section.text {
+                <p class="prose">{ typeset(text) }</p>
+            }
+            if !section.evidence.is_empty() {
+                <ol class="evidence" aria-label={section.title}>{ for section.evidence.iter().map(|it| evidence(it, send)) }</ol>
+            }
+        </>
+    }
+}
+
+fn evidence(evidence: &Evidence, send: &Callback<Message>) -> Html {
+    let text = html! { <p class={evidence.is_quote.then_some("quote")}>{ &evidence.text }</p> };
+    let Some(source) = &evidence.source else { return html! { <li>{ text }</li> } };
+    let event = source.event;
+    let onclick = send.reform(move |_| Message::Log(Box::new(move |log| log.go_to(event))));
+    html! {
+        <li>
+            <button class="at" aria-label={format!("{}, {}", source.time, source.location)} {onclick}>{ &source.time }</button>
+            { text }
+            <small><code>{ &source.location }</code>{ " read as: " }{ &source.reading }</small>
+        </li>
+    }
+}
+
+fn checks(title: &'static str, checks: &[Check], is_checked: bool) -> Html {
+    let check = |check: &Check| {
+        let (class, sign) = match (is_checked, check.is_broken) {
+            (_, true) => ("broken", html! { "!" }),
+            (true, _) => ("kept", Icon::Tick.view()),
+            (false, _) => ("open", html! { "?" }),
+        };
+        html! {
+            <li {class} title={check.meaning}>
+                <i aria-hidden="true">{ sign }</i>
+                <b>{ check.name }</b>
+                if is_checked {
+                    <span>{ if check.is_broken { "Violated: " } else { "Held: " } }{ check.meaning }</span>
+                }
+            </li>
+        }
+    };
+    html! {
+        if !checks.is_empty() {
+            <h2>{ title }</h2>
+            <ul aria-label={title}>{ for checks.iter().map(check) }</ul>
+        }
+    }
+}

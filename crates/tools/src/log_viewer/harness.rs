@@ -1,0 +1,216 @@
+//! Extracts client requests and injected network faults from a log written by `raftbank test`, and
+//! adds them to the space-time diagram.
+
+use super::LoadedLog;
+use crate::base::{Time, shared_sort};
+use crate::logs::{Detail, EventKind, Log, Server};
+use raftbank_ui::features::workspace::axis::Window;
+use raftbank_ui::features::workspace::axis::drawing::Target;
+use raftbank_ui::features::workspace::faults::{Fault, FaultKind, Faults};
+use raftbank_ui::features::workspace::spacetime::{Diagram, Kind, Lane, Mark, MarkKind, Message};
+use std::collections::BTreeSet;
+use std::ops::Range;
+
+/// Total number of lanes up to which clients are added. Clients in a proof may exceed it.
+const LANES_MAX: usize = 6;
+
+/// The events that the test harness, rather than a server, contributed to a run.
+#[derive(Default)]
+pub(super) struct Harness {
+    /// Client requests, in order.
+    exchanges: Vec<Exchange>,
+    /// Network faults, each with the servers that all its links have in common.
+    faults: Vec<(Fault, Vec<Server>)>,
+    /// The line that sent each lost message and the time of the loss, sorted by line.
+    lost: Vec<(u32, u64)>,
+}
+
+/// A client request and its response, as event indexes.
+struct Exchange {
+    client: u32,
+    request: usize,
+    answer: Option<usize>,
+}
+
+impl Exchange {
+    /// Formats the request and the response, such as `read key=0: value 1`.
+    fn text(&self, log: &Log) -> String {
+        let events = [Some(self.request), self.answer].into_iter().flatten();
+        events.map(|event| client_text(log, event)).collect::<Vec<_>>().join(": ")
+    }
+}
+
+impl Harness {
+    pub fn of(log: &Log, events: Range<usize>) -> Self {
+        let mut harness = Self::default();
+        let mut links: Vec<(Server, Server, FaultKind)> = Vec::new();
+        let mut sent = Vec::new();
+        for position in events {
+            let event = &log.events[position];
+            if let EventKind::Sent(message) = event.what
+                && message.id > 0
+            {
+                sent.push((message.id, event.line));
+            }
+            let (to, kind) = match log.contexts()[position].detail {
+                Some(Detail::LinkCut { to }) => (to, Some(FaultKind::Cut)),
+                Some(Detail::LinkDegraded { to }) => (to, Some(FaultKind::Slow)),
+                Some(Detail::LinkMended { to }) => (to, None),
+                Some(Detail::Lost { message }) => {
+                    let found = sent.binary_search_by_key(&message, |(id, _)| *id).ok();
+                    harness.lost.extend(found.map(|it| (sent[it].1, event.at_us)));
+                    continue;
+                }
+                detail => {
+                    harness.add_client_event(position, detail);
+                    continue;
+                }
+            };
+            links.retain(|link| (link.0, link.1) != (event.server, to));
+            links.extend(kind.map(|kind| (event.server, to, kind)));
+            harness.set_links(&links, Time(event.at_us));
+        }
+        shared_sort::sort(&mut harness.lost);
+        harness
+    }
+
+    fn add_client_event(&mut self, position: usize, detail: Option<Detail>) {
+        match detail {
+            Some(Detail::Request { client }) => {
+                self.exchanges.push(Exchange { client, request: position, answer: None });
+            }
+            Some(Detail::Answer { client }) => {
+                if let Some(open) = self.exchanges.iter_mut().rfind(|it| it.client == client) {
+                    open.answer = Some(position);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// Ends the current faults, and starts one for each kind of fault among `links`.
+    fn set_links(&mut self, links: &[(Server, Server, FaultKind)], now: Time) {
+        const OPEN: Time = Time(u64::MAX);
+        while self.faults.pop_if(|(fault, _)| fault.from == now).is_some() {}
+        self.faults.iter_mut().rev().take(2).for_each(|(fault, _)| fault.to = fault.to.min(now));
+        for kind in [FaultKind::Cut, FaultKind::Slow] {
+            let mut ends = links.iter().filter(|it| it.2 == kind).map(|it| [it.0, it.1]);
+            let Some(first) = ends.next() else { continue };
+            let common = first.into_iter().filter(|it| ends.clone().all(|link| link.contains(it)));
+            let fault = Fault { kind, server: String::new(), from: now, to: OPEN };
+            self.faults.push((fault, common.collect()));
+        }
+    }
+
+    /// Returns when the message sent in this line was lost, if it was.
+    pub fn lost_at(&self, line: u32) -> Option<Time> {
+        let found = self.lost.binary_search_by_key(&line, |(line, _)| *line).ok()?;
+        Some(Time(self.lost[found].1))
+    }
+}
+
+impl LoadedLog {
+    pub fn has_clients(&self) -> bool {
+        !self.harness.exchanges.is_empty()
+    }
+
+    /// Formats the request and response, if this line is a response to a client.
+    pub(super) fn answered_in(&self, line: u32) -> Option<String> {
+        let answer = Some(self.log().event_of_line(line)?);
+        Some(self.harness.exchanges.iter().find(|it| it.answer == answer)?.text(self.log()))
+    }
+
+    pub(super) fn add_harness(&self, diagram: &mut Diagram) {
+        let (window, end) = (diagram.axis.window, diagram.axis.horizon.end);
+        let faults =
+            self.harness.faults.iter().filter(|(it, _)| window.sees(it.from, it.to.min(end)));
+        let faults = faults.map(|(fault, servers)| Fault {
+            server: servers.iter().map(|it| self.label(*it)).collect::<Vec<_>>().join("–"),
+            to: fault.to.min(end),
+            ..fault.clone()
+        });
+        diagram.faults = Faults { faults: faults.collect(), ..Faults::default() };
+        diagram.above_cut = diagram.lanes.len();
+
+        for client in self.clients(&window, LANES_MAX.saturating_sub(diagram.lanes.len()).max(1)) {
+            let lane = diagram.lanes.len() as u8;
+            diagram.lanes.push(Lane {
+                name: format!("c{client}"),
+                is_client: true,
+                ..Lane::default()
+            });
+            for exchange in self.harness.exchanges.iter().filter(|it| it.client == client) {
+                self.add_exchange(diagram, exchange, lane);
+            }
+        }
+        shared_sort::sort_by_key(&mut diagram.messages, |message| message.sent);
+    }
+
+    /// Picks the clients that get a lane: those in the proof, then the most recent ones, up to
+    /// `max`.
+    fn clients(&self, window: &Window, max: usize) -> BTreeSet<u32> {
+        let visible = self.harness.exchanges.iter().rev().filter(|exchange| {
+            let (from, to) = self.times(exchange);
+            window.sees(from, to)
+        });
+        let proving = visible.clone().filter(|it| self.is_event_selected(it.request));
+        let mut clients: BTreeSet<u32> = proving.take(LANES_MAX).map(|it| it.client).collect();
+        for exchange in visible {
+            if clients.len() < max {
+                clients.insert(exchange.client);
+            }
+        }
+        clients
+    }
+
+    fn times(&self, exchange: &Exchange) -> (Time, Time) {
+        let time = |event: usize| Time(self.log().events[event].at_us);
+        (time(exchange.request), time(exchange.answer.unwrap_or(exchange.request)))
+    }
+
+    fn is_event_selected(&self, event: usize) -> bool {
+        self.is_selected(self.log().events[event].line)
+    }
+
+    fn add_exchange(&self, diagram: &mut Diagram, exchange: &Exchange, lane: u8) {
+        let log = self.log();
+        for position in [Some(exchange.request), exchange.answer].into_iter().flatten() {
+            let (event, is_reply) = (&log.events[position], position != exchange.request);
+            let Some(server) = self.lane(event.server) else { continue };
+            let (from, to) = if is_reply { (server, lane) } else { (lane, server) };
+            diagram.messages.push(Message {
+                id: event.line.into(),
+                from,
+                to,
+                sent: Time(event.at_us),
+                ends: Time(event.at_us),
+                is_lost: false,
+                is_loose: false,
+                kind: Kind::Payment,
+                is_reply,
+                term: 0,
+                is_selected: self.is_event_selected(position),
+            });
+        }
+        let ((from, to), is_selected) =
+            (self.times(exchange), self.is_event_selected(exchange.request));
+        let target = Target::Event(log.events[exchange.request].line.into());
+        diagram.marks.push(Mark {
+            lane,
+            from,
+            // A mark without a length is not drawn.
+            to: to.max(Time(from.0.saturating_add(1))),
+            kind: MarkKind::Request,
+            text: exchange.text(log),
+            target,
+            is_selected,
+        });
+    }
+}
+
+/// Returns the payload of a request or response: the text after `000520ms REQUEST c1 -> n0`.
+pub(super) fn client_text(log: &Log, event: usize) -> String {
+    let line = log.plain_line(log.events[event].line).unwrap_or_default();
+    let behind = line.split_once("-> ").and_then(|(_, rest)| rest.split_once(' '));
+    super::cite::excerpt(behind.map_or("", |(_, text)| text))
+}

@@ -1,0 +1,210 @@
+//! Builds the space-time diagram of a parsed log. Only the visible time range is built, so the cost
+//! does not depend on the log's length.
+
+use super::{LoadedLog, cite};
+use crate::base::{Span, Time, shared_sort};
+use crate::logs::{self, Content, Event, EventKind, Point, Role, Stretch};
+use raftbank_ui::features::workspace::axis::Window;
+use raftbank_ui::features::workspace::axis::drawing::Target;
+use raftbank_ui::features::workspace::spacetime::{
+    self, Diagram, Kind, Lane, Mark, MarkKind, Message, RoleSpan,
+};
+use std::rc::Rc;
+
+/// Maximum number of messages in the visible range. Above it, only selected ones are shown.
+const MESSAGES_MAX: usize = 12_000;
+
+/// Default message latency, used when the log gives none.
+const DEFAULT_LATENCY: Span = Span::ms(10);
+
+/// Message latencies of a log, for placing messages that only one side logged.
+pub(super) struct Timing {
+    median: Span,
+    longest: Span,
+    /// Receiver and arrival time of each heartbeat. A reply sent at that time acknowledges the
+    /// heartbeat.
+    heartbeats: Vec<(u8, u64)>,
+}
+
+impl Timing {
+    pub fn of(diagram: &logs::Diagram) -> Self {
+        let whole = diagram.messages.iter().filter_map(|message| {
+            let (sent, received) = message.sent.zip(message.received)?;
+            Some(received.at_us.saturating_sub(sent.at_us))
+        });
+        let mut times: Vec<u64> = whole.collect();
+        shared_sort::sort(&mut times);
+        let median = times.get(times.len() / 2).map_or(DEFAULT_LATENCY, |middle| Span(*middle));
+        let longest = times.last().map_or(median, |longest| Span(*longest));
+        let heartbeats = diagram.messages.iter().filter(|it| kind(it.content) == Kind::Heartbeat);
+        let mut heartbeats: Vec<(u8, u64)> =
+            heartbeats.filter_map(|it| Some((it.to.0, it.received?.at_us))).collect();
+        shared_sort::sort(&mut heartbeats);
+        Self { median, longest, heartbeats }
+    }
+
+    fn message(&self, it: &logs::Message, lanes: (u8, u8), is_selected: bool) -> Option<Message> {
+        let first = it.sent.or(it.received)?;
+        let sent = it.sent.map_or(Time(first.at_us.saturating_sub(self.median.0)), time);
+        let is_reply = !matches!(it.content, Content::Vote { .. } | Content::Append { .. });
+        let answers_beat = matches!(it.content, Content::Ack { .. } | Content::Reject { .. })
+            && self.heartbeats.binary_search(&(it.from.0, sent.0)).is_ok();
+        Some(Message {
+            id: first.line.into(),
+            from: lanes.0,
+            to: lanes.1,
+            sent,
+            ends: it.received.map_or(sent + self.median, time),
+            is_lost: false,
+            is_loose: it.received.is_none(),
+            kind: if answers_beat { Kind::Heartbeat } else { kind(it.content) },
+            is_reply,
+            term: it.content.term().into(),
+            is_selected,
+        })
+    }
+}
+
+impl LoadedLog {
+    pub fn diagram(&self) -> Diagram {
+        let axis = self.axis();
+        let (messages, is_crowded) = self.messages(&axis.window);
+        let mut diagram = Diagram {
+            axis,
+            lanes: self.lanes(&axis.window),
+            messages,
+            longest: self.timing.longest,
+            marks: self.marks(),
+            accuses: self.line.is_none(),
+            hidden: self.hidden,
+            is_crowded,
+            source: Some(Rc::new(Lines(self.analysis.clone()))),
+            ..Diagram::default()
+        };
+        self.add_harness(&mut diagram);
+        diagram
+    }
+
+    fn messages(&self, window: &Window) -> (Vec<Message>, bool) {
+        let all = &self.analysis.report.diagram.messages;
+        let first_seen = |it: &logs::Message| it.sent.or(it.received).map_or(Time::ZERO, time);
+        let Timing { median, longest, .. } = self.timing;
+        let first = all.partition_point(|it| first_seen(it) + longest < window.from);
+        let last = all.partition_point(|it| first_seen(it) <= window.to + median).max(first);
+        let is_crowded = last - first > MESSAGES_MAX;
+        let is_selected_at =
+            |point: Option<Point>| point.is_some_and(|it| self.is_selected(it.line));
+        let messages = all[first..last].iter().filter_map(|it| {
+            // Votes count as received at the winner's line, so a proof with that line must not
+            // select them.
+            let is_selected =
+                is_selected_at(it.sent) || (self.line.is_some() && is_selected_at(it.received));
+            if is_crowded && !is_selected {
+                return None;
+            }
+            let message =
+                self.timing.message(it, self.lane(it.from).zip(self.lane(it.to))?, is_selected)?;
+            let lost_at =
+                it.sent.filter(|_| message.is_loose).and_then(|it| self.harness.lost_at(it.line));
+            Some(lost_at.map_or(message, |ends| Message {
+                ends,
+                is_lost: true,
+                is_loose: false,
+                ..message
+            }))
+        });
+        (messages.collect(), is_crowded)
+    }
+
+    fn lanes(&self, window: &Window) -> Vec<Lane> {
+        let end = self.axis().horizon.end;
+        let last_moment = self.replay.moment(self.log(), usize::MAX, end.0);
+        let lanes = self.replay.servers().zip(last_moment.facts).map(|(server, facts)| {
+            let stretches = &self.analysis.report.diagram.lanes[server.index()];
+            let end = facts.silent_since.map_or(end, |it| Time(self.log().events[it].at_us));
+            let first = stretches.partition_point(|it| time(it.from) <= window.from);
+            let last = stretches.partition_point(|it| time(it.from) <= window.to.min(end));
+            let span_at = |position: usize| {
+                let to = stretches.get(position + 1).map_or(end, |next| time(next.from).min(end));
+                role_span(&stretches[position], to)
+            };
+            let spans = (first.saturating_sub(1)..last).filter_map(span_at).collect();
+            Lane { name: self.label(server).to_owned(), spells: spans, ..Lane::default() }
+        });
+        lanes.collect()
+    }
+
+    /// Builds the annotations for the current violation and its proof.
+    fn marks(&self) -> Vec<Mark> {
+        let Some((last, proof)) = self.proof() else { return Vec::new() };
+        let mark = |line: u32, kind, text| {
+            let event = &self.log().events[self.event_of(line)];
+            let (at, target) = (Time(event.at_us), Target::Event(line.into()));
+            let is_selected = self.line.is_none();
+            let lane = self.lane(event.server)?;
+            Some(Mark { lane, from: at, to: at, kind, text, target, is_selected })
+        };
+        let what = self.finding().map_or("the test fails", |finding| finding.promise.broken());
+        let label = self.answered_in(last);
+        let label =
+            label.unwrap_or_else(|| format!("{what}: {}", cite::location(self.log(), last)));
+        let proof = proof.iter().filter(|_| self.line.is_none());
+        let proof = proof.filter_map(|line| {
+            let event = &self.log().events[self.event_of(*line)];
+            mark(*line, MarkKind::Proof, self.event_label(event)?)
+        });
+        proof.chain(mark(last, MarkKind::BrokenPromise, label)).collect()
+    }
+
+    /// Returns a short label for an event, or `None` if the diagram already shows it.
+    fn event_label(&self, event: &Event) -> Option<String> {
+        let name = |server| self.label(server);
+        let does = match event.what {
+            EventKind::Sent(message) => match message.content {
+                Content::Grant { .. } => format!("votes for {}", name(message.peer)),
+                Content::Vote { .. } => "votes for itself".to_owned(),
+                _ => return None,
+            },
+            EventKind::Store { index, .. } => format!("stores {index}"),
+            EventKind::Truncate { from } => format!("drops {from}"),
+            EventKind::Commit { index, .. } => format!("commits {index}"),
+            EventKind::Apply { index, .. } => format!("applies {index}"),
+            _ => return None,
+        };
+        Some(format!("{} {does}", name(event.server)))
+    }
+}
+
+fn time(point: Point) -> Time {
+    Time(point.at_us)
+}
+
+/// Converts a role interval. Returns `None` for an unknown role, which leaves a gap in the lane.
+fn role_span(stretch: &Stretch, to: Time) -> Option<RoleSpan> {
+    let role = match stretch.role {
+        Role::Unknown => return None,
+        Role::Follower => spacetime::Role::Follower,
+        Role::Down => spacetime::Role::Down,
+        Role::Candidate => spacetime::Role::Candidate,
+        Role::Leader => spacetime::Role::Leader,
+    };
+    Some(RoleSpan { role, term: stretch.term.into(), from: time(stretch.from), to })
+}
+
+fn kind(content: Content) -> Kind {
+    match content {
+        Content::Vote { .. } | Content::Grant { .. } | Content::Deny { .. } => Kind::Vote,
+        Content::Append { is_heartbeat: true, .. } | Content::Other => Kind::Heartbeat,
+        Content::Append { .. } | Content::Ack { .. } | Content::Reject { .. } => Kind::Block,
+    }
+}
+
+#[derive(Debug)]
+struct Lines(Rc<logs::Analysis>);
+
+impl spacetime::LogLines for Lines {
+    fn quote(&self, line: u64) -> Option<String> {
+        let (log, line) = (&self.0.report.log, u32::try_from(line).ok()?);
+        Some(format!("Line {}: {}", log.locate(line)?.1, log.plain_line(line)?))
+    }
+}

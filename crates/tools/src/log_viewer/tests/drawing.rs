@@ -1,0 +1,29 @@
+//! The page's own diagram and ledger, drawn from a parsed log.
+
+use raftbank_ui::features::diagram::motion::Dial;
+use raftbank_ui::features::diagram::{ClusterDiagram, Emphasis, draw};
+use raftbank_ui::features::workspace::heights::BlocksPane;
+use raftbank_ui::features::workspace::ledger::Ledger;
+use raftbank_ui::model::selection::ViewState;
+
+#[test]
+fn a_parsed_log_is_drawn_without_inventing_what_it_omits() {
+    let log = b"10 VOTE S1 -> S2 term=4\n20 LEAD S1 term=4\n30 STORE S1 index=1 term=4\n";
+    let report = crate::logs::examine(log).unwrap();
+    assert_eq!(report.view_at(15_000).leadership(), crate::view::Leadership::Unknown);
+    let mut view = report.view_at(30_000);
+    view.servers[0].name = "<b>".to_owned();
+
+    let diagram =
+        ClusterDiagram::draw(&view, None, &ViewState::default(), &Emphasis::default(), None);
+    let notes: Vec<_> =
+        diagram.servers.iter().map(|it| (it.condition.word(), it.note.as_deref())).collect();
+    assert_eq!(notes, [("leader", Some("term 4")), ("role unknown", None)]);
+    assert!(
+        draw::server(&diagram.servers[0], true, Dial::Still, &diagram.layout.sizes)
+            .contains("&lt;b")
+    );
+    let lines = Ledger::draw(&view, BlocksPane::default(), None).lines;
+    assert!(lines[1].cells[0].1.contains("block 1: term 4, not known to be committed"));
+    assert!(!lines[1].fixed.contains("<b>") && lines[2].cells.is_empty());
+}

@@ -1,0 +1,217 @@
+//! The log viewer's timeline: leader periods, commits, crashes and violations of one run, with
+//! seeking and playback.
+
+use super::{LoadedLog, cite};
+use crate::base::{Span, Time, shared_sort};
+use crate::logs::{self, Property, Role, Server};
+use raftbank_ui::features::timeline::{
+    Label, LeaderSpan, SPEED_DEFAULT, Seek, Track, TrackMarker, in_rows, nearest_speed,
+};
+use raftbank_ui::features::workspace::axis::View;
+use std::rc::Rc;
+
+/// Number of leader bars above which short ones are merged.
+const LEADER_BARS_MAX: usize = 400;
+
+/// Minimum distance between two ticks or markers, as a fraction of the timeline.
+const GAP_MIN: f64 = 0.004;
+
+/// Fractions of the timeline from which a leader's bar is labelled `S1 leads` and `S1 leads term
+/// 2`.
+const NAMED_SHORT: f64 = 0.13;
+const NAMED_IN_FULL: f64 = 0.2;
+
+/// Number of time labels below the timeline.
+const TIME_LABELS: u64 = 5;
+
+/// Target duration of playback at the initial speed, in milliseconds.
+const PLAYBACK_MS: u64 = 60_000;
+
+impl LoadedLog {
+    /// Returns the timeline with its playhead at the current time.
+    pub fn timeline(&self) -> Track {
+        let description =
+            format!("{} of {}", self.printed(self.now), self.printed(self.timeline.scale));
+        let head = self.part(self.now.0);
+        Track { head, says: description, ..self.timeline.clone() }
+    }
+
+    /// Returns the current time as the latest line's server printed it, and its unit or time zone.
+    pub fn clock(&self) -> (String, String) {
+        let text = cite::time_after(self.log(), self.at, self.now);
+        let is_utc =
+            cite::timestamp(self.log(), self.at, self.now).is_some_and(|time| time.is_utc());
+        let (time, unit) = text.split_once(' ').unwrap_or((&text, if is_utc { "UTC" } else { "" }));
+        (time.to_owned(), unit.to_owned())
+    }
+
+    /// Returns the index of the playback speed that suits the run's length.
+    pub fn speed(&self) -> usize {
+        nearest_speed(self.timeline.scale.since(self.timeline.begin).0 / PLAYBACK_MS)
+            .max(SPEED_DEFAULT)
+    }
+
+    fn printed(&self, at: Time) -> String {
+        cite::time_after(self.log(), self.event_at(at), at)
+    }
+
+    /// Returns the run's last event at or before `at`, or else its first event.
+    fn event_at(&self, at: Time) -> usize {
+        let events = self.run().events.clone();
+        let later = self.log().events[events.clone()].partition_point(|it| it.at_us <= at.0);
+        events.start + later.saturating_sub(1)
+    }
+
+    fn times_us(&self) -> (u64, u64) {
+        let (events, run) = (&self.log().events, &self.run().events);
+        (events[run.start].at_us, events[run.end - 1].at_us)
+    }
+
+    /// Returns a time's position on the timeline, from 0 to 1.
+    fn part(&self, at_us: u64) -> f64 {
+        let (begin, end) = self.times_us();
+        (at_us.saturating_sub(begin) as f64 / (end - begin).max(1) as f64).min(1.0)
+    }
+
+    /// Moves to a time, to an adjacent event, or to an adjacent violation.
+    pub fn seek(&mut self, seek: Seek) {
+        let events = self.run().events.clone();
+        let position = match seek {
+            Seek::To(time) => {
+                self.go_to(self.event_at(time));
+                return self.now = time.clamp(self.timeline.begin, self.timeline.scale);
+            }
+            Seek::End => events.end,
+            Seek::StepBack => self.at.saturating_sub(1),
+            Seek::Step => self.at + 1,
+            Seek::PreviousMark | Seek::NextMark => {
+                let mut findings = self.analysis.report.findings.iter();
+                let next = match seek {
+                    Seek::NextMark => findings.position(|it| it.at_us > self.now.0),
+                    _ => findings.rposition(|it| it.at_us < self.now.0),
+                };
+                return next.into_iter().for_each(|position| self.show_finding(position));
+            }
+        };
+        self.go_to(position.clamp(events.start, events.end - 1));
+    }
+
+    /// Rewinds to the start if playback has reached the end.
+    pub fn rewind_at_end(&mut self) {
+        if self.at + 1 == self.run().events.end {
+            self.seek(Seek::To(self.timeline.begin));
+        }
+    }
+
+    /// Advances playback by `span`, with the text and the diagram following. Returns false at the
+    /// end.
+    pub fn play(&mut self, span: Span) -> bool {
+        self.view = View::Latest(self.axis().window.span());
+        self.now = Time(self.now.0.saturating_add(span.0)).min(self.timeline.scale);
+        self.at = self.event_at(self.now);
+        self.line = Some(self.log().events[self.at].line);
+        self.now < self.timeline.scale
+    }
+
+    pub(super) fn build_timeline(&self) -> (Track, Rc<[Label]>) {
+        let report = &self.analysis.report;
+        let (begin, end) = self.times_us();
+        let is_own = |line: u32| self.run().events.contains(&self.event_of(line));
+        let parts = |points: &mut dyn Iterator<Item = logs::Point>| {
+            let own = points.filter(|it| (begin..=end).contains(&it.at_us) && is_own(it.line));
+            thinned(own.map(|it| self.part(it.at_us)).collect())
+        };
+        let downs = report.diagram.lanes.iter().flatten().filter(|it| it.role == Role::Down);
+        let crashes =
+            parts(&mut downs.map(|it| it.from)).into_iter().map(|at| (at, TrackMarker::Crash));
+        let findings = report.findings.iter();
+        let violations =
+            parts(&mut findings.map(|it| logs::Point { at_us: it.at_us, line: it.line }));
+
+        let periods = &self.analysis.diagnoses[self.run].periods;
+        let outages = periods.iter().filter(|it| it.leader.is_none());
+        let outages = outages.map(|it| (self.part(it.from_us), self.part(it.until_us), it));
+        let outages: Vec<_> = outages.filter(|(from, until, _)| until - from >= GAP_MIN).collect();
+        // Production logs only bound an outage, and the period is its certain part.
+        let is_bound = self.log().contexts()[self.run().events.start].format.is_production();
+        let bound = if is_bound { "at least " } else { "" };
+        let lengths = outages.iter().map(|(from, until, it)| {
+            let length = logs::Span(it.until_us.saturating_sub(it.from_us));
+            let length = if is_bound { length.floor() } else { length };
+            Label::Outage {
+                from: *from,
+                until: *until,
+                text: format!("no leader for {bound}{length}"),
+            }
+        });
+        let times = (0..TIME_LABELS).map(|step| begin + (end - begin) / TIME_LABELS * step);
+        let mut times: Vec<_> = times.map(|at| (self.part(at), self.printed(Time(at)))).collect();
+        times.dedup_by(|next, kept| next.1 == kept.1);
+        let times = times.into_iter().map(|(at, text)| Label::Time { at, text });
+
+        let timeline = Track {
+            leaderless: outages.iter().map(|(from, until, _)| (*from, *until)).collect(),
+            reigns: in_rows(&merge_short_bars(self.leader_bars(&is_own))),
+            commits: parts(&mut report.diagram.commits.iter().copied()),
+            signs: crashes
+                .chain(violations.into_iter().map(|at| (at, TrackMarker::BrokenPromise)))
+                .collect(),
+            end: 1.0,
+            begin: Time(begin),
+            scale: Time(end.max(begin.saturating_add(1))),
+            ..Track::default()
+        };
+        (timeline, lengths.chain(times).collect())
+    }
+
+    /// Builds the leader bars. The diagnosis assumes one leader at a time, so if a term had two,
+    /// this uses each server's own log lines instead.
+    fn leader_bars(&self, is_own: &dyn Fn(u32) -> bool) -> Vec<LeaderSpan> {
+        let leader_span = |(leader, term): (Server, u32), from_us, until_us| {
+            let (from, until, label) =
+                (self.part(from_us), self.part(until_us), self.label(leader));
+            let name = match until - from {
+                ..NAMED_SHORT => label.to_owned(),
+                length if length < NAMED_IN_FULL || term == 0 => format!("{label} leads"),
+                _ => format!("{label} leads term {term}"),
+            };
+            LeaderSpan::whole(from, until, term.into(), name)
+        };
+        let (report, periods) = (&self.analysis.report, &self.analysis.diagnoses[self.run].periods);
+        let mut findings = report.findings.iter().zip(&self.finding_runs);
+        let has_two =
+            findings.any(|(it, run)| it.promise == Property::OneLeader && *run == self.run);
+        if has_two || periods.is_empty() {
+            let own = report.diagram.leader_spans().into_iter().filter(|it| is_own(it.from.line));
+            let until_us = |it: &logs::LeaderSpan| it.until_us.unwrap_or(u64::MAX);
+            return own
+                .map(|it| leader_span((it.leader, it.term), it.from.at_us, until_us(&it)))
+                .collect();
+        }
+        periods
+            .iter()
+            .filter_map(|it| Some(leader_span(it.leader?, it.from_us, it.until_us)))
+            .collect()
+    }
+}
+
+/// Merges bars too short to see if there are very many, so that they do not look like a leaderless
+/// gap.
+fn merge_short_bars(mut spans: Vec<LeaderSpan>) -> Vec<LeaderSpan> {
+    if spans.len() > LEADER_BARS_MAX {
+        spans.dedup_by(|next, kept| {
+            let is_joined = next.until - kept.from < 1.0 / LEADER_BARS_MAX as f64;
+            if is_joined {
+                kept.until = kept.until.max(next.until);
+            }
+            is_joined
+        });
+    }
+    spans
+}
+
+fn thinned(mut places: Vec<f64>) -> Vec<f64> {
+    shared_sort::sort_by(&mut places, f64::total_cmp);
+    places.dedup_by(|next, kept| *next - *kept < GAP_MIN);
+    places
+}

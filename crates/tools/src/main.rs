@@ -1,0 +1,53 @@
+//! The exports of the tools' WebAssembly module. The page runs one instance to show a tool, and the
+//! log viewer runs another in a Web Worker to read logs.
+
+#[cfg(target_arch = "wasm32")]
+mod exports {
+    use js_sys::Function;
+    use raftbank_tools::root;
+    use wasm_bindgen::prelude::*;
+
+    /// Shows the `ToolView` in this JSON. `listener` gets each `ToolRequest` as JSON.
+    #[wasm_bindgen]
+    pub fn show(view: &str, listener: Function) -> Result<(), JsError> {
+        let send = move |request| {
+            let request = serde_json::to_string(&request).expect("a request has no map");
+            // The page reports its own failures.
+            let _ = listener.call1(&JsValue::NULL, &request.into());
+        };
+        root::show(serde_json::from_str(view)?, send.into());
+        Ok(())
+    }
+
+    #[wasm_bindgen]
+    pub fn hide() {
+        root::hide();
+    }
+
+    /// The reading of one set of log files.
+    #[wasm_bindgen]
+    pub struct Job(raftbank_log_worker::Job);
+
+    #[wasm_bindgen]
+    impl Job {
+        #[wasm_bindgen(constructor)]
+        pub fn new(wording: &str) -> Self {
+            Self(raftbank_log_worker::Job::new(wording))
+        }
+
+        #[wasm_bindgen(js_name = beginFile)]
+        pub fn begin_file(&mut self, name: &str) {
+            self.0.begin_file(name);
+        }
+
+        pub fn push(&mut self, piece: &[u8]) -> bool {
+            self.0.push(piece)
+        }
+
+        pub fn finish(self) -> Vec<u8> {
+            self.0.finish()
+        }
+    }
+}
+
+fn main() {}

@@ -1,0 +1,54 @@
+//! The root component of the tools, and its lifetime.
+//!
+//! It is mounted beside the page's root, not inside it. Each module has its own copy of Yew, and
+//! a copy would take the other's elements below its root for its own.
+
+use crate::lab::component::LabPage;
+use crate::log_viewer::component::LogViewer;
+use raftbank_ui::model::tool::{ToolRequest, ToolView};
+use raftbank_ui::platform::{browser, crash_journal};
+use std::cell::RefCell;
+use yew::prelude::*;
+use yew::{AppHandle, Renderer};
+
+thread_local! {
+    static MOUNTED: RefCell<Option<AppHandle<Root>>> = const { RefCell::new(None) };
+}
+
+/// Shows a tool, or updates the one that is shown.
+pub fn show(view: ToolView, send: Callback<ToolRequest>) {
+    let props = Props { view, send };
+    MOUNTED.with_borrow_mut(|mounted| match mounted {
+        Some(root) => root.update(props),
+        None => {
+            crash_journal::catch_panics();
+            let element = browser::window()
+                .document()
+                .and_then(|document| document.get_element_by_id("tool"))
+                .expect("index.html has an element for the tools");
+            *mounted = Some(Renderer::with_root_and_props(element, props).render());
+        }
+    });
+}
+
+pub fn hide() {
+    if let Some(root) = MOUNTED.take() {
+        root.destroy();
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct Props {
+    view: ToolView,
+    send: Callback<ToolRequest>,
+}
+
+#[component]
+fn Root(Props { view, send }: &Props) -> Html {
+    match view {
+        ToolView::Lab { fragment, is_sharing } => {
+            html! { <LabPage fragment={fragment.clone()} is_sharing={*is_sharing} {send} /> }
+        }
+        ToolView::LogViewer => html! { <main class="app log-viewer"><LogViewer {send} /></main> },
+    }
+}

@@ -1,0 +1,146 @@
+//! The page's side of the tools' module: loads it through `www/js/tools.js`, says so meanwhile, and
+//! passes views and requests.
+
+use crate::model::command::Command;
+use crate::model::tool::{ToolRequest, ToolView};
+use crate::widgets::close_button;
+use crate::widgets::press::press;
+use gloo_timers::callback::Timeout;
+use js_sys::Promise;
+use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::JsFuture;
+use yew::prelude::*;
+
+/// The time between two looks at a module that is still being built.
+const POLL_INTERVAL_MS: u32 = 1000;
+
+#[wasm_bindgen]
+extern "C" {
+    #[wasm_bindgen(js_namespace = raftbankTools)]
+    fn load() -> Promise;
+
+    /// The exports of the tools' module.
+    type Module;
+
+    #[wasm_bindgen(method)]
+    fn show(this: &Module, view: &str, listener: &JsValue);
+    #[wasm_bindgen(method)]
+    fn hide(this: &Module);
+}
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub view: ToolView,
+    pub send: Callback<Command>,
+}
+
+pub struct ToolHost {
+    state: State,
+    /// The function that receives the tool's requests. JavaScript owns it, because the tool may
+    /// still call it while it is being removed.
+    listener: JsValue,
+}
+
+pub enum State {
+    Fetching,
+    /// `cargo xtask serve` is still building the module. The timer looks again.
+    Building {
+        _timer: Timeout,
+    },
+    Failed(String),
+    Loaded(JsValue),
+}
+
+pub enum Message {
+    Retry,
+    Loaded(Result<JsValue, JsValue>),
+    Request(String),
+}
+
+async fn loaded() -> Message {
+    Message::Loaded(JsFuture::from(load()).await)
+}
+
+impl ToolHost {
+    fn module(&self) -> Option<&Module> {
+        let State::Loaded(module) = &self.state else { return None };
+        Some(module.unchecked_ref())
+    }
+}
+
+impl Component for ToolHost {
+    type Message = Message;
+    type Properties = Props;
+
+    fn create(context: &Context<Self>) -> Self {
+        context.link().send_future(loaded());
+        let link = context.link().clone();
+        let listener = move |request| link.send_message(Message::Request(request));
+        let listener = Closure::<dyn Fn(String)>::new(listener).into_js_value();
+        Self { state: State::Fetching, listener }
+    }
+
+    fn update(&mut self, context: &Context<Self>, message: Message) -> bool {
+        self.state = match message {
+            Message::Request(json) => {
+                let request: ToolRequest =
+                    serde_json::from_str(&json).expect("both modules are of one build");
+                context.props().send.emit(request.into());
+                return false;
+            }
+            Message::Retry => {
+                context.link().send_future(loaded());
+                State::Fetching
+            }
+            Message::Loaded(Ok(module)) if module.is_null() => {
+                let link = context.link().clone();
+                let look_again = move || link.send_future(loaded());
+                State::Building { _timer: Timeout::new(POLL_INTERVAL_MS, look_again) }
+            }
+            Message::Loaded(Ok(module)) => State::Loaded(module),
+            Message::Loaded(Err(reason)) => State::Failed(reason.as_string().unwrap_or_default()),
+        };
+        true
+    }
+
+    fn rendered(&mut self, context: &Context<Self>, _: bool) {
+        if let Some(module) = self.module() {
+            let view = serde_json::to_string(&context.props().view).expect("a view has no map");
+            module.show(&view, &self.listener);
+        }
+    }
+
+    fn destroy(&mut self, _: &Context<Self>) {
+        if let Some(module) = self.module() {
+            module.hide();
+        }
+    }
+
+    fn view(&self, context: &Context<Self>) -> Html {
+        let Props { view, send } = context.props();
+        let name = view.name();
+        let (headline, details) = match &self.state {
+            State::Loaded(_) => return Html::default(),
+            State::Fetching => (format!("Loading the {name}…"), "It is downloaded only once."),
+            State::Building { .. } => {
+                (format!("The {name} is still being built."), "It opens here when it is ready.")
+            }
+            State::Failed(reason) => (format!("The {name} could not be loaded."), &**reason),
+        };
+        let has_failed = matches!(self.state, State::Failed(_));
+        html! {
+            <main class="app tool-wait">
+                <aside class="sidebar" aria-label="Sidebar">
+                    <p class="overline"><b>{ name }</b>{ close_button(press(send, ToolRequest::Close.into())) }</p>
+                    <div role="status">
+                        <h1 class="headline">{ headline }</h1>
+                        <p>{ details }</p>
+                    </div>
+                    if has_failed {
+                        <button class="button go" onclick={context.link().callback(|_| Message::Retry)}>{ "Try again" }</button>
+                    }
+                </aside>
+            </main>
+        }
+    }
+}

@@ -1,0 +1,62 @@
+//! The messages between the page and the side tools, which run in another WebAssembly module.
+
+use super::command::Command;
+use crate::base::{ServerId, Term};
+use crate::platform::address::Display;
+use serde::{Deserialize, Serialize};
+use std::rc::Rc;
+
+/// The tool that the page wants shown.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ToolView {
+    Lab {
+        /// The URL fragment that encodes the exercise.
+        fragment: Rc<str>,
+        is_sharing: bool,
+    },
+    LogViewer,
+}
+
+impl ToolView {
+    pub fn name(&self) -> &'static str {
+        match self {
+            Self::Lab { .. } => "Log lab",
+            Self::LogViewer => "Log viewer",
+        }
+    }
+}
+
+/// A tool's request to the page.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ToolRequest {
+    /// Writes the lab's exercise into the address.
+    Exercise(Rc<str>),
+    PlayLogs(LabStart),
+    CloseShare,
+    /// Leaves the tool for the list of lessons.
+    Learn,
+    /// Leaves the tool for the bank.
+    Close,
+}
+
+impl From<ToolRequest> for Command {
+    fn from(request: ToolRequest) -> Self {
+        match request {
+            ToolRequest::Exercise(fragment) => Self::Lab(Some(fragment)),
+            ToolRequest::PlayLogs(start) => Self::PlayLogs(Box::new(start)),
+            ToolRequest::CloseShare => Self::Show(None),
+            ToolRequest::Learn => Self::Learn,
+            ToolRequest::Close => Self::Display(Display::Page),
+        }
+    }
+}
+
+/// A cluster to start from the Log lab.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LabStart {
+    /// The terms of the entries in each server's log.
+    pub logs: Vec<Vec<Term>>,
+    /// The server that times out first.
+    pub candidate: Option<ServerId>,
+    pub down: Vec<ServerId>,
+}
