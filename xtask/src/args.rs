@@ -2,7 +2,7 @@
 
 use crate::page::link_preview::SiteUrl;
 use crate::steps::STEPS;
-use crate::{planted, semver};
+use crate::{build_times, planted, semver};
 use clap::builder::{PossibleValue, PossibleValuesParser};
 use clap::{Args, Parser, value_parser};
 use std::path::PathBuf;
@@ -41,6 +41,8 @@ pub enum Task {
     Test(TestOptions),
     /// Measures the page's weight, loading time, speed, frames and memory.
     Measure(MeasureOptions),
+    /// Times the builds and the tests in fresh clones of HEAD and of the last release. Linux only.
+    BuildTimes(BuildTimesOptions),
     /// Plants bugs in a copy of the engine, and reports the swarm seed or the test that finds each.
     Planted(PlantedOptions),
     /// Stages incidents on real etcd, Nomad or Vault clusters, and grades the log reader's reports.
@@ -107,6 +109,16 @@ pub struct MeasureOptions {
     /// Installs missing system packages without asking.
     #[arg(long)]
     pub yes: bool,
+}
+
+#[derive(Debug, Args)]
+pub struct BuildTimesOptions {
+    /// The commit to compare with.
+    #[arg(long, value_name = "COMMIT", default_value = semver::BASELINE)]
+    pub peer: String,
+    /// Times only this command. `serve` includes the rebuilds after an edit. Can be given several times.
+    #[arg(long, value_enum)]
+    pub only: Vec<build_times::Part>,
 }
 
 #[derive(Debug, Args)]

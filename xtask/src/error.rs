@@ -46,6 +46,11 @@ pub enum TaskError {
     Snippets,
     #[error("index.html has a directive that xtask/src/page does not understand: {0}")]
     Directive(String),
+
+    #[error("{} no longer contains '{text}', which the benchmark edits", file.display())]
+    MissingText { text: &'static str, file: PathBuf },
+    #[error("`cargo xtask serve` failed before it printed '{0}'")]
+    ServeFailed(&'static str),
 }
 
 /// Returns a function that wraps an I/O error with what was attempted: `cannot read PATH: …`.

@@ -10,6 +10,7 @@
 mod args;
 mod browser;
 mod build_env;
+mod build_times;
 mod child;
 mod dist;
 mod error;
@@ -64,6 +65,7 @@ fn run(task: Task) -> Result<(), Box<dyn Error>> {
             let optimised = if local { page::LOCAL } else { page::PUBLISHED };
             build(build_env, folder, if debug { "dev" } else { optimised }, site_url)?;
         }
+        Task::BuildTimes(options) => build_times::measure(&build_env, &options)?,
         Task::Dist => dist::dist(build_env)?,
         Task::Incidents { arguments } => incidents::incidents(build_env, &arguments)?,
         Task::Lessons => page::lessons::for_trunk(&build_env)?,
