@@ -1,13 +1,14 @@
 //! The items of `ui::story` in release 0.1.1.
 
-use crate::features::sidebar::lesson_player::LessonPlayer;
+use crate::features::lesson::player::LessonPlayer;
 use crate::sim::Simulation;
 use crate::trace::EventId;
 
+pub use crate::features::narrator::{NarrationInput as Scene, Narrator as Teller};
 pub use crate::features::sidebar::{
     AnswerOption as Bet, AnswerState as BetState, ButtonStyle as WayLook, Check, Claim,
-    Footer as Foot, FooterButton as Way, Narration as Voice, NarrationInput as Scene,
-    Narrator as Teller, PlaybackSpeed as Tempo, Signed, Suggestion as Deed, Tone, claims,
+    Footer as Foot, FooterButton as Way, Narration as Voice, PlaybackSpeed as Tempo, Signed,
+    Suggestion as Deed, Tone, claims,
 };
 
 pub mod announce {
@@ -41,7 +42,7 @@ pub mod promise {
 }
 
 pub mod reader {
-    pub use crate::features::sidebar::lesson_player::{
+    pub use crate::features::lesson::player::{
         LessonPlayer as Reader, Phase, PlaybackRequest as Course,
     };
 }
@@ -51,7 +52,7 @@ pub mod receipt {
 }
 
 pub mod trial {
-    pub use crate::features::sidebar::challenge_progress::ChallengeProgress as Trial;
+    pub use crate::features::lesson::challenge_progress::ChallengeProgress as Trial;
 }
 
 pub mod words {

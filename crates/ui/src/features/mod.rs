@@ -8,6 +8,8 @@ pub mod compare;
 pub mod diagram;
 pub mod inspector;
 pub mod learn;
+pub mod lesson;
+pub mod narrator;
 pub mod palette;
 pub mod race;
 pub mod search;

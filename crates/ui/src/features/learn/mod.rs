@@ -1,7 +1,7 @@
 //! The Learn page: the course's chapters, the user's progress, lesson search and the lesson editor.
 //!
 //! The page replaces the diagram and the sidebar. Lessons themselves are played by
-//! [`sidebar::reader`](crate::features::sidebar::lesson_player).
+//! [`lesson::player`](crate::features::lesson::player).
 
 #[cfg(target_arch = "wasm32")]
 pub mod component;

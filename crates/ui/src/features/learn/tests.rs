@@ -2,7 +2,7 @@
 
 use super::progress::Progress;
 use super::*;
-use crate::features::sidebar::lesson_player::{LessonPlayer, Source};
+use crate::features::lesson::player::{LessonPlayer, Source};
 use crate::scenario::library::{LIBRARY, TOUR, find};
 use crate::scenario::{Scenario, prepare_lesson};
 

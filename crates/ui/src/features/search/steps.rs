@@ -3,7 +3,7 @@
 
 use crate::base::random::percent;
 use crate::base::{Span, Time};
-use crate::features::sidebar::moves::describe;
+use crate::features::lesson::moves::describe;
 use crate::model::queries::messages;
 use crate::sim::history::{History, MarkKind};
 use crate::sim::{ActError, ActionKind, Stamped};

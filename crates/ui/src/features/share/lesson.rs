@@ -1,7 +1,7 @@
 //! Sharing a lesson or challenge: the link can point to its start, one of its steps, or a solution.
 
 use super::ShareOptions;
-use crate::features::sidebar::lesson_player::LessonPlayer;
+use crate::features::lesson::player::LessonPlayer;
 use crate::scenario::Submission;
 
 /// The parts of the open lesson that a link can include.

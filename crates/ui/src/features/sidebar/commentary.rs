@@ -55,11 +55,7 @@ pub fn claims(simulation: &Simulation, speed: PlaybackSpeed) -> Vec<Claim> {
 }
 
 /// Like [`claims`], but also counts every event since `seen` as recent.
-pub(super) fn claims_since(
-    simulation: &Simulation,
-    speed: PlaybackSpeed,
-    seen: Time,
-) -> Vec<Claim> {
+pub fn claims_since(simulation: &Simulation, speed: PlaybackSpeed, seen: Time) -> Vec<Claim> {
     let world = simulation.world();
     let cluster = ClusterSummary::of(world);
     let since = seen.min(Time(world.now().0.saturating_sub(speed.news().0)));

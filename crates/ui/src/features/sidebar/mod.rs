@@ -5,36 +5,28 @@
 //! violated invariant, then a lesson, then the current state of the bank.
 //!
 //! Each statement about the cluster is a [`Claim`] made of names and numbers, so that tests can
-//! check it against the world. The [`Narrator`] picks one, and keeps it on screen long enough to be
+//! check it against the world. The [`Narrator`](super::narrator::Narrator) picks one, and keeps it on screen long enough to be
 //! read. Each claim has wordings of several lengths, so that it fits its box and the [`Actions`]
 //! below it never move.
 
 mod actions;
 pub mod announce;
 pub mod banner;
-mod challenge;
-pub mod challenge_progress;
 mod claim;
 mod cluster_summary;
-mod commentary;
-mod debounce;
+pub(super) mod commentary;
+pub(super) mod debounce;
 pub mod imported_run;
 mod leader_work;
-mod lesson;
-pub mod lesson_player;
-mod lie;
-pub mod moves;
-mod narrator;
+pub(super) mod lie;
 mod news;
 mod payments;
 pub mod receipt;
 pub mod recovery;
 mod repair;
-mod review;
-mod rules;
+pub(super) mod rules;
 pub mod start;
-pub mod step_view;
-mod suggestions;
+pub(super) mod suggestions;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 pub mod violation;
@@ -46,7 +38,6 @@ pub mod component;
 pub use actions::{Actions, Slot};
 pub use claim::Claim;
 pub use commentary::{PlaybackSpeed, claims};
-pub use narrator::{NarrationInput, Narrator};
 
 use crate::base::{Endpoint, Rule, ServerId};
 use crate::model::command::Command;
@@ -172,7 +163,7 @@ pub struct Suggestion {
 }
 
 impl Suggestion {
-    fn new(
+    pub(super) fn new(
         icon: Icon,
         name: impl Into<String>,
         about: impl Into<String>,
@@ -218,7 +209,7 @@ pub struct Footer {
 }
 
 impl Footer {
-    fn new(text: impl Into<String>, buttons: Vec<FooterButton>) -> Self {
+    pub(super) fn new(text: impl Into<String>, buttons: Vec<FooterButton>) -> Self {
         Self { says: text.into(), ways: buttons, ..Self::default() }
     }
 }
@@ -231,7 +222,7 @@ pub struct FooterButton {
 }
 
 impl FooterButton {
-    fn new(name: impl Into<String>, style: ButtonStyle, command: Command) -> Self {
+    pub(super) fn new(name: impl Into<String>, style: ButtonStyle, command: Command) -> Self {
         Self { name: name.into(), look: style, command }
     }
 }

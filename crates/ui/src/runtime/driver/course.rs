@@ -3,8 +3,8 @@
 
 use super::lesson_loader::Start;
 use super::{Driver, Runtime};
+use crate::features::lesson::player::Source;
 use crate::features::sidebar::banner::Banner;
-use crate::features::sidebar::lesson_player::Source;
 use crate::runtime::session::LoadTicket;
 use crate::scenario::{Scenario, library};
 use js_sys::Promise;

@@ -3,7 +3,7 @@
 use super::{Driver, Runtime, course, storage};
 use crate::base::{ServerId, Time};
 use crate::features::inspector::rejoin;
-use crate::features::sidebar::lesson_player::PlaybackRequest;
+use crate::features::lesson::player::PlaybackRequest;
 use crate::features::timeline::branch_name;
 use crate::features::workspace::axis::AxisCommand;
 use crate::features::workspace::{Tab, WorkspaceCommand};

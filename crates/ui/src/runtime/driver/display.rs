@@ -2,10 +2,11 @@
 
 use super::{Driver, Runtime};
 use crate::base::Rules;
+use crate::features::narrator::NarrationInput;
 use crate::features::share::window_title;
 use crate::features::sidebar::banner::Banner;
 use crate::features::sidebar::imported_run::Origin;
-use crate::features::sidebar::{Narration, NarrationInput, PlaybackSpeed};
+use crate::features::sidebar::{Narration, PlaybackSpeed};
 use crate::platform::address::{Display, EmbedParts, LinkTarget, Tool};
 use crate::platform::{address, browser};
 use std::rc::Rc;

@@ -3,9 +3,9 @@
 use super::lesson_loader::BLOCKING_MS;
 use super::{Driver, Runtime};
 use crate::features::learn::progress::Progress;
-use crate::features::sidebar::challenge_progress::ChallengeProgress;
+use crate::features::lesson::challenge_progress::ChallengeProgress;
+use crate::features::lesson::player::{LessonPlayer, Phase, PlaybackRequest};
 use crate::features::sidebar::imported_run::{ImportedRun, Origin};
-use crate::features::sidebar::lesson_player::{LessonPlayer, Phase, PlaybackRequest};
 use crate::model::command::{Command, LessonCommand};
 use crate::platform::address::Display;
 use crate::platform::browser;

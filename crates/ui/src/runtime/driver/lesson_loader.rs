@@ -7,8 +7,8 @@
 
 use super::Driver;
 use crate::features::learn::editor::Problem;
+use crate::features::lesson::player::{LessonPlayer, Source};
 use crate::features::sidebar::banner::Banner;
-use crate::features::sidebar::lesson_player::{LessonPlayer, Source};
 use crate::features::sidebar::start::step_index;
 use crate::platform::browser;
 use crate::scenario::{

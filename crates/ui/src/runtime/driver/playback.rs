@@ -2,7 +2,7 @@
 
 use super::{Driver, STEPS_PER_CLOCK_CHECK, WORK_MS};
 use crate::base::{Span, Time};
-use crate::features::sidebar::lesson_player::PlaybackRequest;
+use crate::features::lesson::player::PlaybackRequest;
 use crate::features::timeline::auto_speed::{Advance, Pacer, Playhead, Speeds};
 use crate::features::timeline::component::Playback;
 use crate::features::timeline::lag::LagMeter;

@@ -2,8 +2,8 @@
 
 use super::PageModel;
 use crate::features::diagram::component::{DIAGRAM_ID, LiveDiagram, OTHER_DIAGRAM_ID};
-use crate::features::sidebar::Narrator;
-use crate::features::sidebar::step_view::StepView;
+use crate::features::lesson::step_view::StepView;
+use crate::features::narrator::Narrator;
 use crate::model::render_schedule::RenderSchedule;
 use crate::model::selection::UiState;
 use crate::platform::address::Display;

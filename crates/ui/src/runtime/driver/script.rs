@@ -7,7 +7,7 @@
 
 use super::Driver;
 use crate::base::Time;
-use crate::features::sidebar::lesson_player::LessonPlayer;
+use crate::features::lesson::player::LessonPlayer;
 use crate::scenario::Moment;
 use raftbank_text::sentence;
 

@@ -1,9 +1,10 @@
 //! Tests the sidebar's narration of proved lies and of receipts.
 
-use super::super::narrator::Narrator;
-use super::super::{Check, Narration, NarrationInput, PlaybackSpeed, lie, receipt};
+use super::super::{Check, Narration, PlaybackSpeed, lie, receipt};
 use super::violations::play_to_end;
 use crate::base::ClientId;
+use crate::features::narrator::NarrationInput;
+use crate::features::narrator::Narrator;
 use crate::scenario::{Scenario, play_exactly};
 use crate::sim::Simulation;
 use expect_test::{Expect, expect};

@@ -3,7 +3,6 @@
 mod actions;
 mod agreement;
 mod debounce;
-mod lessons;
 mod lies;
 mod numbers;
 mod payments;

@@ -1,8 +1,9 @@
 //! Tests that the sidebar follows a payment from the press to an outcome that can be read.
 
-use super::super::{Narration, NarrationInput, Narrator, PlaybackSpeed, announce, claims};
+use super::super::{Narration, PlaybackSpeed, announce, claims};
 use super::truth::assert_true;
 use crate::base::Span;
+use crate::features::narrator::{NarrationInput, Narrator};
 use crate::model::queries::actions::minority_partition;
 use crate::model::queries::leader_id;
 use crate::sim::{Action, Simulation};

@@ -1,7 +1,7 @@
 //! The real seconds of every lesson's steps, and of every challenge's solution.
 
 use super::*;
-use crate::features::sidebar::lesson_player::{LessonPlayer, Source};
+use crate::features::lesson::player::{LessonPlayer, Source};
 use crate::features::timeline::{SPEED_DEFAULT, SPEEDS};
 use crate::runtime::session::Script;
 use crate::scenario::library::{LIBRARY, LOSE_MONEY};

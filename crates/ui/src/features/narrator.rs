@@ -1,19 +1,19 @@
 //! Chooses what the sidebar shows: a loading notice, a receipt, an alarm, a lesson, a banner or
 //! live commentary, and the footer below it.
 
-use super::banner::{self, Banner};
-use super::claim::Claim;
-use super::commentary::{PlaybackSpeed, claims_since};
-use super::debounce::Debouncer;
-use super::imported_run::{ImportedRun, Origin};
-use super::lesson_player::LessonPlayer;
-use super::recovery::Recovery;
-use super::{
-    Actions, ButtonStyle, Footer, FooterButton, Narration, Tone, lesson, lie, rules, suggestions,
-    violation,
-};
 use crate::base::Set;
 use crate::check::Accountability;
+use crate::features::lesson::narration as lesson;
+use crate::features::lesson::player::LessonPlayer;
+use crate::features::sidebar::Claim;
+use crate::features::sidebar::banner::{self, Banner};
+use crate::features::sidebar::commentary::{PlaybackSpeed, claims_since};
+use crate::features::sidebar::debounce::Debouncer;
+use crate::features::sidebar::imported_run::{ImportedRun, Origin};
+use crate::features::sidebar::recovery::Recovery;
+use crate::features::sidebar::{
+    Actions, ButtonStyle, Footer, FooterButton, Narration, Tone, lie, rules, suggestions, violation,
+};
 use crate::model::command::Command;
 use crate::model::queries::lies::is_accused;
 use crate::scenario::library;

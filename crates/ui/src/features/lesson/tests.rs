@@ -1,8 +1,9 @@
 //! Tests stepping through a lesson and attempting a challenge.
 
 use crate::base::{Rule, Span};
-use crate::features::sidebar::lesson_player::{LessonPlayer, Phase, PlaybackRequest, Source};
-use crate::features::sidebar::{AnswerState, Narration, Tone, lesson};
+use crate::features::lesson::narration;
+use crate::features::lesson::player::{LessonPlayer, Phase, PlaybackRequest, Source};
+use crate::features::sidebar::{AnswerState, Narration, Tone};
 use crate::features::timeline::{SPEED_DEFAULT, SPEEDS};
 use crate::model::workspace::Tab;
 use crate::scenario::{
@@ -45,7 +46,7 @@ fn world_at(player: &LessonPlayer, moment: Moment) -> Simulation {
 
 fn narration(player: &LessonPlayer) -> Narration {
     let simulation = world_at(player, player.from());
-    lesson::narration(player, &simulation).expect("the lesson is open")
+    narration::narration(player, &simulation).expect("the lesson is open")
 }
 
 fn buttons(narration: &Narration) -> Vec<&str> {
@@ -164,7 +165,7 @@ fn acting_suspends_the_lesson_until_back_is_pressed() {
     player.proceed();
     player.act();
     assert_eq!((player.stop(), player.proceed()), (None, PlaybackRequest::Stay));
-    assert!(lesson::narration(&player, &simulation).is_none());
+    assert!(narration::narration(&player, &simulation).is_none());
     assert_eq!(player.back(&simulation), PlaybackRequest::From(player.playback().steps[0].from));
     assert!(!player.is_away());
 }
@@ -173,7 +174,7 @@ fn acting_suspends_the_lesson_until_back_is_pressed() {
 fn a_projector_shows_a_few_words() {
     let player = reader(LESSON);
     let simulation = world_at(&player, player.from());
-    let narration = lesson::caption(&player, &simulation).expect("the lesson is open");
+    let narration = narration::caption(&player, &simulation).expect("the lesson is open");
     assert_eq!(
         (narration.says.as_str(), narration.lit.len(), buttons(&narration).len()),
         ("A few words.", 2, 0)
@@ -191,7 +192,7 @@ fn a_lesson_on_raft_alone_says_so_at_every_step_and_on_a_projector() {
         let first = reader(text);
         for step in 0..=first.prepared().step_count() {
             let player = LessonPlayer::new(first.prepared().clone(), first.source().clone(), step);
-            let caption = lesson::caption(&player, &world_at(&player, player.from())).unwrap();
+            let caption = narration::caption(&player, &world_at(&player, player.from())).unwrap();
             let shown = [narration(&player).is_about_raft, caption.is_about_raft];
             assert_eq!(shown, [is_about_raft; 2], "{}, step {step}", first.prepared().title());
         }
@@ -225,7 +226,7 @@ fn a_challenge_rejects_forbidden_actions() {
     assert!(!progress.allows(&parse_action("crash S1").unwrap()));
     assert!(progress.allows(&parse_action("crash S2").unwrap()));
     for (cut, left) in [("cut S1 -> S2", "link"), ("cut S1 -> S3", "direction of a link")] {
-        let note = lesson::narration(&player, &simulation).unwrap().note;
+        let note = narration::narration(&player, &simulation).unwrap().note;
         assert_eq!(note, format!("You can cut one more {left}."));
         assert!(player.progress().unwrap().allows(&parse_action(cut).unwrap()));
         simulation.act(parse_action(cut).unwrap()).unwrap();
@@ -234,7 +235,7 @@ fn a_challenge_rejects_forbidden_actions() {
     }
     assert!(!player.is_away(), "a challenge expects actions");
     assert!(!player.progress().unwrap().allows(&parse_action("cut S2 -> S1").unwrap()));
-    let narrate = lesson::narration(&player, &simulation).unwrap().note;
+    let narrate = narration::narration(&player, &simulation).unwrap().note;
     assert_eq!(narrate, "You can cut no more links.");
 }
 
@@ -243,7 +244,7 @@ fn failed_attempts_are_listed_and_success_is_explained() {
     let (mut player, mut simulation) = challenged();
     assert!(run(&mut player, &mut simulation, Span::secs(6)), "its time is up");
     let narrate = |player: &LessonPlayer, simulation: &Simulation| {
-        lesson::narration(player, simulation).unwrap()
+        narration::narration(player, simulation).unwrap()
     };
     assert_eq!(narrate(&player, &simulation).feedback.unwrap(), "Time’s up. S1 still leads.");
     assert_eq!(player.restart(&simulation), PlaybackRequest::From(player.from()));

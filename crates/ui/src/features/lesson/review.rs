@@ -1,9 +1,9 @@
 //! The sidebar's verdict on a shared challenge solution, after it was replayed and graded again.
 
 use super::challenge::listed;
-use super::lesson::lesson_button;
-use super::lesson_player::{LessonPlayer, Phase, Source};
-use super::{ButtonStyle, Footer, Narration, Tone};
+use super::narration::lesson_button;
+use super::player::{LessonPlayer, Phase, Source};
+use crate::features::sidebar::{ButtonStyle, Footer, Narration, Tone};
 use crate::model::command::LessonCommand;
 use crate::scenario::{Goal, Grade};
 use crate::text::typeset::typeset;

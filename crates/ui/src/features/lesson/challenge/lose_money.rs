@@ -6,8 +6,8 @@ use super::rounds::{Round, RoundProgress};
 use super::{faults, listed};
 use crate::base::Rule;
 use crate::check::RuleEffect;
-use crate::features::sidebar::lesson::lesson_button;
-use crate::features::sidebar::lesson_player::{LessonPlayer, Phase};
+use crate::features::lesson::narration::lesson_button;
+use crate::features::lesson::player::{LessonPlayer, Phase};
 use crate::features::sidebar::{
     Actions, ButtonStyle, Claim, Footer, FooterButton, Narration, PlaybackSpeed, Suggestion, Tone,
     claims,

@@ -9,11 +9,12 @@ pub(super) mod rounds;
 mod tests;
 
 use super::challenge_progress::ChallengeProgress;
-use super::lesson::{lesson_button, next_lesson_button};
-use super::lesson_player::{LessonPlayer, Phase};
 use super::moves::Move;
-use super::{ButtonStyle, Footer, FooterButton, Narration, Suggestion, Tone, review};
+use super::narration::{lesson_button, next_lesson_button};
+use super::player::{LessonPlayer, Phase};
+use super::review;
 use crate::base::{Endpoint, ServerId, Span};
+use crate::features::sidebar::{ButtonStyle, Footer, FooterButton, Narration, Suggestion, Tone};
 use crate::model::command::{Command, LessonCommand};
 use crate::model::queries::actions::{is_cut, minority_partition};
 use crate::model::selection::Panel;

@@ -2,9 +2,10 @@
 
 use super::ENDINGS;
 use crate::base::{ServerId, Time};
+use crate::features::lesson::narration;
+use crate::features::lesson::player::{LessonPlayer, Source};
 use crate::features::race::RaceOptions;
-use crate::features::sidebar::lesson_player::{LessonPlayer, Source};
-use crate::features::sidebar::{ButtonStyle, Narration, lesson};
+use crate::features::sidebar::{ButtonStyle, Narration};
 use crate::model::command::{Command, CompareCommand};
 use crate::nakamoto::{BlockNumber, Comparison, Protocol, RaceSettings, Record, Settings, Status};
 use crate::scenario::library::find;
@@ -21,7 +22,7 @@ fn last_page(name: &str, source: Source) -> (Narration, Simulation) {
     let mut replay = player.from().part_of(&player.playback().run).replay().unwrap();
     while !replay.advance(10_000).unwrap() {}
     let run = replay.into_simulation();
-    (lesson::narration(&player, &run).unwrap(), run)
+    (narration::narration(&player, &run).unwrap(), run)
 }
 
 fn course(name: &str) -> Source {

@@ -4,8 +4,9 @@ use super::faults::edits_a_disk;
 use super::losses::{self, LossKind, losses};
 use super::rounds::Round;
 use crate::base::{Index, Rule, Rules, Span};
-use crate::features::sidebar::lesson_player::{LessonPlayer, PlaybackRequest, Source};
-use crate::features::sidebar::{ButtonStyle, Narration, Tone, lesson};
+use crate::features::lesson::narration;
+use crate::features::lesson::player::{LessonPlayer, PlaybackRequest, Source};
+use crate::features::sidebar::{ButtonStyle, Narration, Tone};
 use crate::model::command::{Command, LessonCommand};
 use crate::model::queries::rules;
 use crate::scenario::{Scenario, library, parse_action, prepare_lesson};
@@ -74,7 +75,7 @@ impl Visit {
     }
 
     fn narration(&self) -> Narration {
-        lesson::narration(&self.player, &self.simulation).unwrap()
+        narration::narration(&self.player, &self.simulation).unwrap()
     }
 
     fn counters(&self) -> String {

@@ -1,15 +1,12 @@
 //! The sidebar's contents during a lesson: the current step, its question, and the closing summary.
 
-mod comparison;
-mod onward;
-mod topic;
-
-use super::lesson_player::{LessonPlayer, Phase};
-use super::{
-    AnswerOption, AnswerState, ButtonStyle, Footer, FooterButton, Narration, Suggestion, Tone,
-    challenge, rules,
-};
+use super::player::{LessonPlayer, Phase};
+use super::{challenge, comparison, onward, topic};
 use crate::base::Rule;
+use crate::features::sidebar::{
+    AnswerOption, AnswerState, ButtonStyle, Footer, FooterButton, Narration, Suggestion, Tone,
+    rules,
+};
 use crate::model::command::{Command, LessonCommand};
 use crate::scenario::{Answer, Question, Step};
 use crate::sim::Simulation;
