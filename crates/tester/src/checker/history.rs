@@ -1,15 +1,14 @@
 //! Checks that the answers are linearizable, key by key, and explains the first that is not.
 
+use super::register::{self, Call, Order};
 use crate::protocol::{Answer, Operation};
 use crate::trace::LineId;
 use crate::world::Request;
-use porcupine_rs::{CheckResult, Model};
 use raftbank_engine::sim::shrink::ddmin;
 use std::collections::BTreeMap;
-use std::time::Duration;
 
-/// The time for one key.
-pub(super) const TIME_BOUND: Duration = Duration::from_secs(5);
+/// The size at which the search for one key gives up, which takes a few seconds.
+pub(super) const PREFIXES_MAX: usize = 1_000_000;
 
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum Linearizability {
@@ -19,11 +18,11 @@ pub(super) enum Linearizability {
         text: String,
         proof: Vec<LineId>,
     },
-    /// The time bound ended the search for an order of this key's requests.
+    /// The size limit ended the search for an order of this key's requests.
     Unknown(u32),
 }
 
-pub(super) fn check(history: &[Request], time_bound: Duration) -> Linearizability {
+pub(super) fn check(history: &[Request], prefixes_max: usize) -> Linearizability {
     let mut keys: BTreeMap<u32, Vec<Request>> = BTreeMap::new();
     for request in history {
         keys.entry(request.operation.key()).or_default().push(*request);
@@ -33,16 +32,16 @@ pub(super) fn check(history: &[Request], time_bound: Duration) -> Linearizabilit
         // Each unanswered write doubles the search. An order usually exists in which those that
         // nobody saw never happen.
         let seen = requests.iter().filter(|it| is_seen(it, &requests)).copied().collect();
-        let shorter = KeyHistory { requests: seen, time_bound };
-        if shorter.check(&shorter.answers()) == CheckResult::Ok {
+        let shorter = KeyHistory { requests: seen, prefixes_max };
+        if shorter.check(&shorter.answers()) == Order::Exists {
             continue;
         }
-        let key_history = KeyHistory { requests, time_bound };
+        let key_history = KeyHistory { requests, prefixes_max };
         let answers = key_history.answers();
         match key_history.check(&answers) {
-            CheckResult::Ok => {}
-            CheckResult::Unknown => verdict = Linearizability::Unknown(key),
-            CheckResult::Illegal => return key_history.explain(&answers),
+            Order::Exists => {}
+            Order::Unknown => verdict = Linearizability::Unknown(key),
+            Order::Impossible => return key_history.explain(&answers),
         }
     }
     verdict
@@ -50,7 +49,7 @@ pub(super) fn check(history: &[Request], time_bound: Duration) -> Linearizabilit
 
 struct KeyHistory {
     requests: Vec<Request>,
-    time_bound: Duration,
+    prefixes_max: usize,
 }
 
 /// A successful answer: its line, its request's position, and what it says.
@@ -68,24 +67,20 @@ impl KeyHistory {
     }
 
     /// Checks the history as if only these answers had come. Leaving one out can only add orders.
-    fn check(&self, answers: &[Success]) -> CheckResult {
+    fn check(&self, answers: &[Success]) -> Order {
         let operations = self.requests.iter().enumerate().filter_map(|(position, request)| {
             let answer = answers.iter().find(|(_, it, _)| *it == position);
             let may_write = request.operation.written().is_some() && !has_failed(request);
-            (answer.is_some() || may_write).then(|| porcupine_rs::Operation::<Register> {
-                client_id: None,
-                call_time: request.line as i64,
-                return_time: answer.map_or(i64::MAX, |(line, ..)| *line as i64),
-                op: (request.operation, answer.map(|(.., answer)| *answer)),
-                metadata: None,
-            })
+            let answered = answer.map(|&(line, _, answer)| (line, answer));
+            let call = Call { operation: request.operation, called: request.line, answered };
+            (answer.is_some() || may_write).then_some(call)
         });
-        porcupine_rs::check_operations_timeout(&operations.collect::<Vec<_>>(), self.time_bound)
+        register::search(&operations.collect::<Vec<_>>(), self.prefixes_max)
     }
 
     /// Finds the first answer that no order allows, and the fewest earlier ones that rule it out.
     fn explain(&self, answers: &[Success]) -> Linearizability {
-        let is_illegal = |answers: &[Success]| self.check(answers) == CheckResult::Illegal;
+        let is_illegal = |answers: &[Success]| self.check(answers) == Order::Impossible;
         let first = (0..answers.len()).find(|last| is_illegal(&answers[..=*last]));
         let first = first.unwrap_or(answers.len() - 1);
         let wrong @ (line, position, answer) = answers[first];
@@ -146,33 +141,6 @@ fn describe(request: &Request) -> String {
     format!("{} told c{} that {claim}", answered.by, request.client)
 }
 
-/// One key. An operation without an answer may stand behind all others, where nobody sees it.
-#[derive(Clone, Debug)]
-struct Register;
-
-impl Model for Register {
-    type State = Option<i64>;
-    type Op = (Operation, Option<Answer>);
-    type Metadata = ();
-
-    fn init() -> Self::State {
-        None
-    }
-
-    fn step(state: &Self::State, (operation, answer): &Self::Op) -> (bool, Self::State) {
-        let (right, next) = match *operation {
-            Operation::Read { .. } => (Answer::Value(*state), *state),
-            Operation::Cas { from, .. } if *state != Some(from.into()) => {
-                return (matches!(answer, None | Some(Answer::Mismatch(_))), *state);
-            }
-            Operation::Write { .. } | Operation::Cas { .. } => {
-                (Answer::Written, operation.written())
-            }
-        };
-        (answer.is_none_or(|answer| answer == right), next)
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -196,7 +164,7 @@ mod tests {
     }
 
     fn text(requests: &[(LineId, LineId, Operation, Answer)]) -> Option<String> {
-        match check(&history(requests), TIME_BOUND) {
+        match check(&history(requests), PREFIXES_MAX) {
             Linearizability::Broken { text, .. } => Some(text),
             Linearizability::Holds => None,
             Linearizability::Unknown(_) => panic!("the history is short"),
@@ -213,7 +181,8 @@ mod tests {
             (8, 9, READ, Value(None)),
         ];
         let text = "n0 told c4 that key 0 is 1, although n0 told c3 that key 0 was set to 2.";
-        let Linearizability::Broken { text: found, proof } = check(&history(&requests), TIME_BOUND)
+        let Linearizability::Broken { text: found, proof } =
+            check(&history(&requests), PREFIXES_MAX)
         else {
             panic!("the read is stale")
         };
@@ -276,9 +245,6 @@ mod tests {
         let mut requests: Vec<_> =
             (1..=60).map(|it| (it, 100 + it, write(it as u32), Indefinite(None))).collect();
         requests.push((200, 201, READ, Value(Some(99))));
-        assert_eq!(
-            check(&history(&requests), Duration::from_millis(20)),
-            Linearizability::Unknown(0)
-        );
+        assert_eq!(check(&history(&requests), 10_000), Linearizability::Unknown(0));
     }
 }

@@ -2,6 +2,7 @@
 
 mod history;
 mod invariants;
+mod register;
 mod stall;
 
 use crate::generate::FaultKind;
@@ -10,7 +11,7 @@ use crate::plan::Plan;
 use crate::protocol::Node;
 use crate::trace::{LineId, Source, Trace};
 use crate::world::{NodeFailure, Request};
-use history::{Linearizability, TIME_BOUND};
+use history::{Linearizability, PREFIXES_MAX};
 use raftbank_logs::{self as logs, Span};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -155,16 +156,13 @@ pub(crate) fn check(record: &Record) -> Report {
         Coverage::AnswersOnly(_) => None,
     };
     let (mut findings, mut doubt) = (Vec::from_iter(printed.finding.or(inferred.finding)), None);
-    match history::check(history, TIME_BOUND) {
+    match history::check(history, PREFIXES_MAX) {
         Linearizability::Holds => {}
         Linearizability::Broken { text, proof } => {
             findings.push(Finding { property: Property::Linearizable, text, proof });
         }
         Linearizability::Unknown(key) => {
-            let seconds = TIME_BOUND.as_secs();
-            doubt = Some(format!(
-                "{seconds} seconds were not enough to check the answers about key {key}"
-            ));
+            doubt = Some(format!("the answers about key {key} have too many orders to check"));
         }
     }
     match &record.ending {
