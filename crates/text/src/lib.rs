@@ -1,5 +1,7 @@
 //! Small helpers for writing English sentences, shared by all Raftbank crates.
 
+pub mod time;
+
 use std::fmt::Display;
 
 /// Picks the singular or the plural form for `number`.

@@ -5,24 +5,17 @@ use crate::base::{Index, Membership, ServerId, Set, Span, Term, Time};
 use crate::raft::Position;
 use crate::trace::Event;
 use crate::view::{Share, Tally};
+use raftbank_text::time::{duration, seconds};
 use raftbank_text::{count, list, plural};
 
 /// Formats a duration: `0.4 ms`, `35 ms`, `1.25 s`.
 pub fn took(span: Span) -> String {
-    match span.0 {
-        0 => "0 ms".to_owned(),
-        us if us < 10_000 => format!("{}.{} ms", (us + 50) / 1000, (us + 50) / 100 % 10),
-        us if us < 1_000_000 => format!("{} ms", (us + 500) / 1000),
-        us if us < 100_000_000 => {
-            format!("{}.{:02} s", (us + 5000) / 1_000_000, (us + 5000) / 10_000 % 100)
-        }
-        us => format!("{} s", us / 1_000_000),
-    }
+    duration(span.0, 3)
 }
 
 /// Formats a point in time: `1.234 s`.
 pub fn timestamp(time: Time) -> String {
-    format!("{}.{:03} s", time.0 / 1_000_000, time.0 / 1000 % 1000)
+    seconds(time.0, 3)
 }
 
 /// Formats the age of an event: `35 ms ago`.
@@ -75,7 +68,7 @@ mod tests {
     fn durations_times_and_rates_are_formatted() {
         let spans =
             [0, 450, 9_999, 35_400, 999_499, 1_250_000, 120_000_000].map(|us| took(Span(us)));
-        assert_eq!(spans, ["0 ms", "0.5 ms", "10.0 ms", "35 ms", "999 ms", "1.25 s", "120 s"]);
+        assert_eq!(spans, ["0 ms", "0.5 ms", "10 ms", "35 ms", "999 ms", "1.25 s", "2 min"]);
         assert_eq!(timestamp(Time(1_234_567)), "1.234 s");
         assert_eq!([5, 2_500, 300_000].map(percent), ["0.0005 %", "0.25 %", "30 %"]);
     }

@@ -24,6 +24,7 @@ const ENGINE: &[(&str, &str)] = &[
     ("channel", ""),
     ("client", "sign bank"),
     ("server", "raft sign bank chain audit disk"),
+    ("text", "raft bank chain client server"),
     ("action", "bank disk channel"),
     ("trace", "raft sign bank chain disk channel client server action"),
     ("check", "raft sign bank chain audit disk client server action trace"),
@@ -31,7 +32,7 @@ const ENGINE: &[(&str, &str)] = &[
 ];
 
 /// Modules that any module of the engine may import.
-const EVERYWHERE: [&str; 4] = ["base", "input", "legacy", "text"];
+const EVERYWHERE: [&str; 3] = ["base", "input", "legacy"];
 
 /// The layers of the page. Each imports only from those before it.
 const PAGE: [&str; 8] =

@@ -44,6 +44,8 @@
 mod amount;
 pub mod history;
 mod ledger;
+#[doc(hidden)]
+pub mod refusals;
 mod request;
 mod session;
 mod transaction;

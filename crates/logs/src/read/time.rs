@@ -98,7 +98,7 @@ impl fmt::Display for Timestamp {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (seconds, ms) = (self.us / SECOND_US, self.us / 1000 % 1000);
         if !self.is_wall_clock() {
-            return write!(f, "{seconds}.{ms:03} s");
+            return f.write_str(&raftbank_text::time::seconds(self.us, 3));
         }
         write!(f, "{:02}:{:02}:{:02}", seconds / 3600 % 24, seconds / 60 % 60, seconds % 60)?;
         if f.alternate() && !self.us.is_multiple_of(SECOND_US) {

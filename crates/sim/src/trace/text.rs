@@ -3,10 +3,11 @@
 //! No seal hashes this text, so it may be reworded. Seals of old revisions use a frozen copy in
 //! `legacy`.
 
-use super::{Envelope, Event, EventKind};
+use super::{Envelope, Event, EventKind, StopReason};
+use raftbank_text::count;
 use std::fmt;
 
-/// `12.345ms S1 became leader of term 3`
+/// `12.345ms S1 leads term 3`
 impl fmt::Display for Event {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} {}", self.at, self.what)
@@ -22,17 +23,25 @@ impl fmt::Display for EventKind {
             Self::Arrived(envelope) => write!(f, "{envelope}: arrived"),
             Self::Tampered(envelope) => write!(f, "{envelope}: altered by somebody on the way"),
             Self::Dropped(envelope, reason) => write!(f, "{envelope}: dropped, {reason}"),
-            Self::Timer(owner) => write!(f, "{owner} timer"),
+            Self::Timer(owner) => write!(f, "{owner} timer fired"),
             Self::Server(server, fact) => write!(f, "{server} {fact}"),
             Self::Client(client, event) => write!(f, "{client} {event}"),
             Self::Persisted(server, writes) => {
-                write!(f, "{server} persisted {} writes", writes.len())
+                write!(f, "{server} saved {} to disk", count(writes.len(), "change"))
             }
-            Self::Crashed { server, kept, lost } => {
-                let kept = kept.len();
-                write!(f, "{server} crashed; of its unsynced writes {kept} kept, {lost} lost")
+            Self::Crashed { server, kept, lost } if kept.len() + lost > 0 => {
+                let all = count(kept.len() + lost, "unsaved change");
+                write!(f, "{server} crashed. Of {all}, {} survived", kept.len())
             }
-            Self::Stopped(server, reason) => write!(f, "{server} stopped: {reason}"),
+            Self::Crashed { server, .. } => write!(f, "{server} crashed"),
+            Self::Stopped(server, StopReason::Planned) => write!(f, "{server} stopped, as planned"),
+            Self::Stopped(server, StopReason::DiskFull { .. }) => {
+                write!(f, "{server} stopped: its disk is full")
+            }
+            Self::Stopped(server, StopReason::Unreadable(error)) => {
+                let record = error.key.replace('/', " ");
+                write!(f, "{server} stopped: it can’t trust {record} on its disk ({})", error.why)
+            }
         }
     }
 }

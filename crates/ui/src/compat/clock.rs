@@ -2,8 +2,9 @@
 
 pub use crate::features::timeline::{
     LeaderSpan as Reign, SPEED_DEFAULT, SPEEDS, Seek, Tab, TimelineBar as Clock, Track as Film,
-    TrackMarker as Sign, action_name as deed_name, branch_name, gaps, in_rows, nearest_speed,
+    TrackMarker as Sign, branch_name, gaps, in_rows, nearest_speed,
 };
+pub use crate::model::queries::action_text::name as deed_name;
 
 #[cfg(target_arch = "wasm32")]
 pub mod component {

@@ -15,7 +15,7 @@ use crate::base::{ClientId, Rules, ServerId, Time};
 use crate::model::share_options::ShareEdit;
 use crate::model::strip::StripCommand;
 use crate::model::tamper::TamperCommand;
-use crate::model::tool::LabStart;
+use crate::model::tool::{LabStart, ToolRequest};
 use crate::model::workspace::{self, Query};
 use crate::platform::address::Display;
 use crate::sim::history::BranchId;
@@ -141,6 +141,18 @@ pub enum Command {
     Print(bool),
     /// Reports that the window was resized.
     Resized,
+}
+
+impl From<ToolRequest> for Command {
+    fn from(request: ToolRequest) -> Self {
+        match request {
+            ToolRequest::Exercise(fragment) => Self::Lab(Some(fragment)),
+            ToolRequest::PlayLogs(start) => Self::PlayLogs(Box::new(start)),
+            ToolRequest::CloseShare => Self::Show(None),
+            ToolRequest::Learn => Self::Learn,
+            ToolRequest::Close => Self::Display(Display::Page),
+        }
+    }
 }
 
 /// A command for *Find a failure*, the random search for a violation.

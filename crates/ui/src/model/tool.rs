@@ -1,8 +1,6 @@
 //! The messages between the page and the side tools, which run in another WebAssembly module.
 
-use super::command::Command;
 use crate::base::{ServerId, Term};
-use crate::platform::address::Display;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
@@ -37,18 +35,6 @@ pub enum ToolRequest {
     Learn,
     /// Leaves the tool for the bank.
     Close,
-}
-
-impl From<ToolRequest> for Command {
-    fn from(request: ToolRequest) -> Self {
-        match request {
-            ToolRequest::Exercise(fragment) => Self::Lab(Some(fragment)),
-            ToolRequest::PlayLogs(start) => Self::PlayLogs(Box::new(start)),
-            ToolRequest::CloseShare => Self::Show(None),
-            ToolRequest::Learn => Self::Learn,
-            ToolRequest::Close => Self::Display(Display::Page),
-        }
-    }
 }
 
 /// A cluster to start from the Log lab.

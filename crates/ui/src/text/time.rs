@@ -1,12 +1,13 @@
 //! Formats virtual time. All parts of the page use these functions, so that times look alike.
 
 use crate::base::Time;
+use raftbank_text::time::seconds;
 
 /// Formats a time in a suitable unit: `0.412 s`, `12.050 s`, `3:05.2 min`.
 pub fn format_time(now: Time) -> String {
     let ms = now.0 / 1000;
     match ms {
-        0..60_000 => format!("{}.{:03} s", ms / 1000, ms % 1000),
+        0..60_000 => seconds(now.0, 3),
         60_000..3_600_000 => {
             format!("{}:{:02}.{:01} min", ms / 60_000, ms / 1000 % 60, ms / 100 % 10)
         }

@@ -1,12 +1,13 @@
 //! Describes one side's blocks on cards: their state, and the fate of their payments.
 
+use super::Moment;
 use super::card::{LaneCard, Look, PaymentLine};
-use super::{Moment, seconds};
 use crate::base::Time;
 use crate::model::queries::refusals;
 use crate::nakamoto::{BlockNumber, MinedBlock, Protocol, RequestRecord, Status};
 use crate::widgets::Glyph;
 use raftbank_text::count;
+use raftbank_text::time::seconds;
 
 /// Returns the index of a block, or the lowest and highest of several.
 pub(super) fn indexes(moment: &Moment, blocks: &[BlockNumber]) -> String {
@@ -80,8 +81,7 @@ pub(super) fn card(
         }
         _ => {}
     }
-    let note = confirmed
-        .map(|at| format!("{} told at {}", receipt.0.from(), seconds(at.since(Time::ZERO))));
+    let note = confirmed.map(|at| format!("{} told at {}", receipt.0.from(), seconds(at.0, 1)));
     (LaneCard { status, payment: Some(payment), ..card }, note)
 }
 

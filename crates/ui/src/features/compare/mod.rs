@@ -19,13 +19,12 @@ mod tests;
 
 pub use options::{CompareOptions, OptionsError, example_run};
 
-use crate::base::{ServerId, Span, Time, quote};
+use crate::base::{ServerId, Time, quote};
 use crate::features::sidebar::Slot;
 use crate::model::queries::{groups, members, votes_needed};
 use crate::nakamoto::{BlockNumber, Comparison, Power, Protocol, Record, Summary};
 use crate::sim::World;
 use crate::sim::history::Branch;
-use crate::text::decimal::tenths;
 use crate::text::time::format_time;
 use clients::ClientCard;
 use lane::Lane;
@@ -176,7 +175,9 @@ fn totals(moments: &[Moment; 2]) -> Vec<Total> {
         values: moments.each_ref().map(|moment| value(&moment.summary)),
     };
     vec![
-        row("Median time to confirm", |it| (it.median_wait.map_or("–".to_owned(), seconds), false)),
+        row("Median time to confirm", |it| {
+            (it.median_wait.map_or("–".to_owned(), crate::why::took), false)
+        }),
         row("Payments confirmed", |it| (thousands(it.confirmed as u64), false)),
         row("Confirmed, then reversed", |it| (thousands(it.reversed as u64), it.reversed > 0)),
         row("Payments pending", |it| (thousands(it.pending as u64), false)),
@@ -201,12 +202,4 @@ fn violation(comparison: &Comparison, branch: &Branch, at: Time) -> Option<Strin
         raft.map(|it| format!("Under Raft, {} is violated. Workspace shows how.", it.property));
     let other = comparison.violations().iter().find(|it| it.at <= at);
     raft.or(other.map(|it| format!("This is a bug in Raftbank: {it}.")))
-}
-
-/// Formats a duration to a tenth of a second, and never as zero.
-fn seconds(span: Span) -> String {
-    match span.0 / 1000 {
-        ms @ ..100 => format!("{ms} ms"),
-        _ => format!("{} s", tenths(span.as_ms() / 1000.0)),
-    }
 }

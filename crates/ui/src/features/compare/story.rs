@@ -1,9 +1,10 @@
 //! The sentence that sums up a comparison, and its explanation. Both report what the records show.
 
-use super::{Moment, clients, seconds};
+use super::{Moment, clients};
 use crate::bank::{Operation, Outcome};
 use crate::base::Time;
 use crate::nakamoto::{Power, Protocol, RequestRecord, Settings, Status};
+use raftbank_text::time::{duration, seconds};
 use raftbank_text::{capitalize, count};
 
 const TRADE_OFF: &str = "Raft commits a block once a majority of its members has it. That is fast, and final, but \
@@ -74,8 +75,7 @@ fn reversal(side: &Moment, rival: &Moment, since: Time) -> Option<Story> {
         }
         _ => "It has no new answer yet.",
     };
-    let [confirmed, reversed] =
-        [payment.confirmed(at)?, at].map(|it| seconds(it.since(Time::ZERO)));
+    let [confirmed, reversed] = [payment.confirmed(at)?, at].map(|it| seconds(it.0, 1));
     let why = format!("The payer was told at {confirmed}. By {reversed}, {cause}. {afterwards}");
     (at >= since).then(|| Story { headline, why: vec![why] })
 }
@@ -114,7 +114,7 @@ fn progress(
     let state =
         |side: &Moment| match side.record.request(payment.id).map(|it| (it.status(side.at), it)) {
             Some((status, request)) if status.is_confirmed() => {
-                let wait = request.confirmed(side.at).map(|at| seconds(at.since(request.at)));
+                let wait = request.confirmed(side.at).map(|at| duration(at.since(request.at).0, 2));
                 format!("{} in {}", made(side), wait.unwrap_or_default())
             }
             Some((Status::Answered(_), _)) => "refused".to_owned(),

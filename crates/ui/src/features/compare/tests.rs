@@ -1,5 +1,6 @@
 use super::lane::Placed;
 use super::*;
+use crate::base::Span;
 use crate::base::{Rule, Rules};
 use crate::nakamoto::{Example, Settings};
 use crate::sim::Simulation;
@@ -74,7 +75,7 @@ fn the_other_prepared_runs_show_what_each_protocol_is_good_at() {
     );
     assert_eq!(down.sides[1].ring.caption, "no leader; 2 of 5 mining");
     let calm = example("calm_network", 60_000, Settings::default());
-    assert_eq!(calm.totals[0].values.each_ref().map(|it| it.0.as_str()), ["0.1 s", "1.5 s"]);
+    assert_eq!(calm.totals[0].values.each_ref().map(|it| it.0.as_str()), ["114 ms", "1.46 s"]);
     assert_eq!(balances(&calm.sides[0]), balances(&calm.sides[1]));
 }
 

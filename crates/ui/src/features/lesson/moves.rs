@@ -4,11 +4,9 @@
 //! Moves are derived from the actions alone, so the visitor's attempt, a shared link and the
 //! challenge's own solution are all counted alike.
 
-use crate::bank::Operation;
 use crate::base::{Endpoint, Time};
-use crate::features::timeline::action_name;
+use crate::model::queries::action_text::describe;
 use crate::sim::{Action, ActionKind, Stamped};
-use raftbank_text::list_or_nobody;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Move {
@@ -71,25 +69,6 @@ fn both_ways(actions: &[&Action]) -> Option<(usize, String)> {
         _ => return None,
     };
     (link == back).then(|| (2, format!("The link {}–{} {verb}", link.0, link.1)))
-}
-
-/// Describes one action, without a full stop.
-pub fn describe(action: &Action) -> String {
-    match action.kind() {
-        ActionKind::Submit { client, operation, via } => {
-            let via = via.map_or(String::new(), |server| format!(" via {server}"));
-            match operation {
-                Operation::Transfer { to, amount } => format!("{client} pays {to} {amount}{via}"),
-                _ => format!("{client} checks the balance{via}"),
-            }
-        }
-        ActionKind::Partition { groups } => {
-            let names = |group| list_or_nobody(Vec::from_iter(group));
-            let groups: Vec<String> = groups.iter().map(names).collect();
-            format!("The network is partitioned: {}", groups.join(" | "))
-        }
-        _ => action_name(action),
-    }
 }
 
 #[cfg(test)]

@@ -1,15 +1,14 @@
 //! Describes a failing run as a list of steps: each action, and the election or commit that
 //! followed.
 
-use crate::base::random::percent;
-use crate::base::{Span, Time};
-use crate::features::lesson::moves::describe;
+use crate::base::Time;
+use crate::model::queries::action_text::describe;
 use crate::model::queries::messages;
 use crate::sim::history::{History, MarkKind};
 use crate::sim::{ActError, ActionKind, Stamped};
-use crate::text::prose::{NBSP, block};
+use crate::text::prose::block;
 use crate::trace::MessageId;
-use raftbank_text::{capitalize, list_or_nobody};
+use raftbank_text::capitalize;
 
 /// An item in the list of steps.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -47,7 +46,7 @@ pub fn steps(
     actions.iter().enumerate().map(step).collect()
 }
 
-/// Describes the details that an action's title omits.
+/// Describes the details of an action that only the run's history knows.
 fn details(history: &History, Stamped { at, action, .. }: &Stamped) -> Option<String> {
     match action.kind() {
         ActionKind::Crash { server }
@@ -61,27 +60,11 @@ fn details(history: &History, Stamped { at, action, .. }: &Stamped) -> Option<St
                 leaders.any(|it| it.span.from <= *at && it.span.until.is_none_or(|end| end >= *at));
             leads.then(|| "It was leading.".to_owned())
         }
-        ActionKind::Members { membership } => {
-            Some(format!("Only {} should vote.", list_or_nobody(membership.voters())))
-        }
-        ActionKind::Tamper { from, to } => Some(format!("It is the next one from {from} to {to}.")),
-        ActionKind::Clock { rate, .. } => Some(format!("It runs at {} speed.", percent(rate))),
-        ActionKind::Link { settings: None, .. } => Some("It uses the default again.".to_owned()),
-        ActionKind::Link { settings: Some(link), .. } => {
-            Some(format!("Messages take up to {}.", milliseconds(link.delay_max)))
-        }
-        ActionKind::Drop { message } | ActionKind::Duplicate { message } => {
-            Some(format!("{}.", name(history, message)?))
-        }
-        ActionKind::Delay { message, by } => {
-            Some(format!("{}, by {}.", name(history, message)?, milliseconds(by)))
-        }
+        ActionKind::Drop { message }
+        | ActionKind::Duplicate { message }
+        | ActionKind::Delay { message, .. } => Some(format!("{}.", name(history, message)?)),
         _ => None,
     }
-}
-
-fn milliseconds(span: Span) -> String {
-    format!("{}{NBSP}ms", span.0 / 1000)
 }
 
 /// Describes a message, such as `A heartbeat from S1 to S2`.

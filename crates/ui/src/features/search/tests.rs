@@ -52,7 +52,7 @@ fn a_found_failure_is_listed_and_disappears_with_the_rule_on() {
     assert!(view.headline.ends_with("has accepted an invalid block."), "{}", view.headline);
     assert!(view.heading.starts_with(&format!("Run {},", seed - 499)), "{}", view.heading);
     assert_eq!(view.steps.len(), run.actions.len());
-    assert!(view.steps.iter().any(|step| step.title == "A block is altered"), "{view:?}");
+    assert!(view.steps.iter().any(|step| step.title.starts_with("A block is altered")), "{view:?}");
     assert_eq!(view.violation.as_ref().map(|step| step.at), Some(run.until));
     assert_eq!(button_names(&view), ["Try with the rule on", "Watch it break"]);
 

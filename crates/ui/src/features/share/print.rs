@@ -5,7 +5,7 @@ use crate::base::{Time, shared_sort};
 use crate::features::diagram::Emphasis;
 use crate::features::diagram::figure::Figure;
 use crate::features::inspector::{Cause, Inspector};
-use crate::features::timeline::action_name;
+use crate::model::queries::action_text;
 use crate::model::selection::{Pane, ViewState};
 use crate::model::workspace::requests::{RequestSummary, refused_requests};
 use crate::scenario::{LessonStep, PreparedLesson};
@@ -155,7 +155,7 @@ fn marks(branches: &Branches) -> Vec<(String, String)> {
     let before = marks.skip_while(|mark| mark.turn > turn).take(EVENTS_MAX);
     let describe_event = |mark: &Mark| {
         let words = match &mark.kind {
-            MarkKind::Network(action) => action_name(action),
+            MarkKind::Network(action) => action_text::describe(action),
             _ => mark.words.to_string(),
         };
         (mark.at, sentence(&words))

@@ -123,7 +123,7 @@ fn a_printed_moment_lists_the_events_before_it() {
     let (when, what) = printout.led_here.last().expect("something happened");
     assert!(when == "2.000 s" && what.contains("S2"), "{when}: {what}");
     assert!(
-        printout.led_here.iter().any(|(_, what)| what.contains("leader")),
+        printout.led_here.iter().any(|(_, what)| what.contains("leads term")),
         "{:?}",
         printout.led_here
     );

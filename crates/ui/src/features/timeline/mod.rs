@@ -18,13 +18,13 @@ pub use view_model::{gaps, in_rows};
 
 pub use crate::model::command::Seek;
 
-use crate::bank::Operation;
 use crate::base::{Span, Time};
 use crate::model::command::SearchTab;
+use crate::model::queries::action_text;
 use crate::model::workspace::axis::Window;
 use crate::sim::history::BranchId;
-use crate::sim::{Action, ActionKind, World};
-use crate::text::link::ms;
+use crate::sim::{Action, World};
+use raftbank_text::time::seconds;
 use std::rc::Rc;
 
 /// The available speeds, as (label, virtual microseconds per real millisecond).
@@ -223,51 +223,5 @@ impl Pin {
 
 /// Names a branch after the action that created it: `S2 crashes at 1.2 s`.
 pub fn branch_name(action: &Action, at: Time) -> String {
-    let tenths = at.0 / 100_000;
-    format!("{} at {}.{} s", action_name(action), tenths / 10, tenths % 10)
-}
-
-/// Describes an action as a short sentence without a full stop.
-pub fn action_name(action: &Action) -> String {
-    match action.kind() {
-        ActionKind::Crash { server } => format!("{server} crashes"),
-        ActionKind::Restart { server } => format!("{server} restarts"),
-        ActionKind::Isolate { server } => format!("{server} is cut off"),
-        ActionKind::Partition { .. } => "The network is partitioned".to_owned(),
-        ActionKind::Heal | ActionKind::Unite => "The network heals".to_owned(),
-        ActionKind::Cut { from, to } => format!("{from} to {to} is cut"),
-        ActionKind::Mend { from, to } => format!("{from} to {to} is restored"),
-        ActionKind::Submit { client, operation: Operation::Transfer { .. }, .. } => {
-            format!("{client} pays")
-        }
-        ActionKind::Submit { client, .. } => format!("{client} checks the balance"),
-        ActionKind::Load { .. } => "The load changes".to_owned(),
-        ActionKind::Chaos { .. } => "Random faults change".to_owned(),
-        ActionKind::Network { .. } => "The network changes".to_owned(),
-        ActionKind::Link { from, to, .. } => format!("{from} to {to} changes"),
-        ActionKind::Tamper { .. } => "A block is altered".to_owned(),
-        ActionKind::Pause { server } => format!("{server} pauses"),
-        ActionKind::Resume { server } => format!("{server} resumes"),
-        ActionKind::Clock { server, .. } => format!("{server}’s clock changes"),
-        ActionKind::Members { .. } => "The members change".to_owned(),
-        ActionKind::TransferLeadership { to } => format!("{to} is asked to lead"),
-        ActionKind::Stop { server } => format!("{server} shuts down"),
-        ActionKind::Snapshot { server } => format!("{server} takes a snapshot"),
-        ActionKind::Drop { .. } => "A message is lost".to_owned(),
-        ActionKind::Delay { .. } => "A message is late".to_owned(),
-        ActionKind::Duplicate { .. } => "A message comes twice".to_owned(),
-        ActionKind::Nudge { server } => format!("{server} times out"),
-        ActionKind::Repair { server } | ActionKind::RepairStep { server, .. } => {
-            format!("{server} is repaired")
-        }
-        ActionKind::CancelRepair { server } => format!("{server}’s repair is cancelled"),
-        ActionKind::DiskSync { server, sync } => {
-            format!("{server}’s disk syncs in {} ms", ms(sync))
-        }
-        ActionKind::Edit { server, .. } => format!("{server}’s disk is edited"),
-        ActionKind::FillDisk { server } => format!("{server}’s disk is full"),
-        ActionKind::Lie { server, trick: Some(_) } => format!("{server} lies"),
-        ActionKind::Lie { server, trick: None } => format!("{server} stops lying"),
-        _ => action.to_string(),
-    }
+    format!("{} at {}", action_text::name(action), seconds(at.0, 1))
 }

@@ -1,6 +1,7 @@
 //! Read-only queries about a simulated world that several features need. Those about Raft forward
 //! to [`ClusterView`](crate::view::ClusterView).
 
+pub mod action_text;
 pub mod actions;
 mod condition;
 pub mod glossary;
@@ -10,10 +11,10 @@ pub mod lies;
 pub mod logs;
 pub mod membership;
 pub mod messages;
-pub mod refusals;
 pub mod repair;
 pub mod rules;
 
+pub use crate::bank::refusals;
 pub use crate::widgets::entry::term_tint;
 pub use condition::{Condition, term_and_commit};
 

@@ -221,11 +221,6 @@ impl Tampering {
         self.links(logs).into_iter().skip(self.mined.len()).map(|(block, _)| block).collect()
     }
 
-    /// Returns all blocks that remain to be mined, unless there are none or too many.
-    pub fn to_mine(&self, logs: &Logs) -> Option<Vec<Block>> {
-        Some(self.unmined(logs)).filter(|blocks| self.can_mine(blocks.len()))
-    }
-
     /// Whether this many blocks can be mined in reasonable time, and would keep the new amounts.
     pub fn can_mine(&self, blocks: usize) -> bool {
         blocks > 0 && self.attempts(blocks) <= ATTEMPTS_MAX && !self.exceeds_supply()

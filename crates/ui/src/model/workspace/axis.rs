@@ -223,19 +223,14 @@ const STEPS_S: [u64; 17] =
 
 /// Formats a tick's time with as many digits as the step needs.
 fn tick_label(at: u64, step: u64) -> String {
-    let (seconds, rest) = (at / 1_000_000, at % 1_000_000);
+    let seconds = at / 1_000_000;
     let minutes = |seconds: u64| match seconds / 3600 {
         0 => format!("{}:{:02}", seconds / 60, seconds % 60),
         hours => format!("{hours}:{:02}:{:02}", seconds / 60 % 60, seconds % 60),
     };
     match (step, seconds) {
         (1_000_000.., 60..) => minutes(seconds),
-        (1_000_000.., _) => format!("{seconds} s"),
-        (100_000.., _) => format!("{seconds}.{} s", rest / 100_000),
-        (10_000.., _) => format!("{seconds}.{:02} s", rest / 10_000),
-        (1_000.., _) => format!("{seconds}.{:03} s", rest / 1_000),
-        (100.., _) => format!("{seconds}.{:04} s", rest / 100),
-        _ => format!("{seconds}.{:05} s", rest / 10),
+        _ => raftbank_text::time::seconds(at, 6_u32.saturating_sub(step.max(10).ilog10())),
     }
 }
 

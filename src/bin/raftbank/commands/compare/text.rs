@@ -53,8 +53,7 @@ fn rows(summary: &Summary) -> Vec<(String, String)> {
     ];
     let mut rows: Vec<_> =
         counts.map(|(label, it)| (label.to_owned(), thousands(it as u64))).into();
-    let wait =
-        summary.median_wait.map_or("none".to_owned(), |it| format!("{:.2} s", it.as_ms() / 1000.0));
+    let wait = summary.median_wait.map_or("none".to_owned(), raftbank::why::took);
     rows.push(("median time to confirm".to_owned(), wait));
     rows.push(("hashes computed".to_owned(), thousands(summary.hashes)));
     rows.extend(

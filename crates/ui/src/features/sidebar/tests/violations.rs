@@ -21,8 +21,8 @@ pub fn play_to_end(text: &str) -> Simulation {
 /// Returns the narration of the violation that occurs without a rule, with its suggested jump.
 fn narrated(rule: Rule) -> String {
     let name = rule.name().replace('-', "_");
-    let text =
-        std::fs::read_to_string(format!("tests/data/rules/{name}.txt")).expect("the run exists");
+    let text = std::fs::read_to_string(format!("../../tests/data/rules/{name}.txt"))
+        .expect("the run exists");
     let simulation = play_to_end(&text);
     let found = violation::first(&simulation).expect("an invariant is violated");
     let narration = violation::narration(&simulation, found);

@@ -70,18 +70,18 @@ fn a_payment_is_charted_while_pending_and_once_committed() {
         &bank,
         false,
         expect![[r#"
-        * Alice #1 pays Bob 10, 198 ms
-        Where the 198 ms of Alice’s payment went: 0 at 0, 50 ms at 0.2525, 100 ms at 0.505, 150 ms at 0.7574
-        Alice to S2 34 ms [asked 0-0.1705] through S4
-        S2 mines block 2 105 ms [mining 0.1705-0.7007] 10,499 hashes
-        S1 stores it 50 ms [sent 0.7057-0.8544] [disk 0.8544-0.8594] [stored 0.8594-0.9573]
-        S2 stores it 1.0 ms [disk 0.7007-0.7057]
-        S3 stores it 44 ms [sent 0.7057-0.852] [disk 0.852-0.857] [stored 0.857-0.9291]
-        S4 stores it 40 ms [sent 0.7057-0.7819] [disk 0.7819-0.7869] [stored 0.7869-0.9058]
-        S5 stores it 37 ms [sent 0.7057-0.7817] [disk 0.7817-0.7867] [stored 0.7867-0.8921]
-        S2 to Alice 19 ms [answered 0.9058-1]
-        committed: three of five at 0.9058
-    "#]],
+            * Alice #1 pays Bob 10, 198 ms
+            Where the 198 ms of Alice’s payment went: 0 at 0, 50 ms at 0.2525, 100 ms at 0.505, 150 ms at 0.7574
+            Alice to S2 34 ms [asked 0-0.1705] through S4
+            S2 mines block 2 105 ms [mining 0.1705-0.7007] 10,499 hashes
+            S1 stores it 50 ms [sent 0.7057-0.8544] [disk 0.8544-0.8594] [stored 0.8594-0.9573]
+            S2 stores it 1 ms [disk 0.7007-0.7057]
+            S3 stores it 44 ms [sent 0.7057-0.852] [disk 0.852-0.857] [stored 0.857-0.9291]
+            S4 stores it 40 ms [sent 0.7057-0.7819] [disk 0.7819-0.7869] [stored 0.7869-0.9058]
+            S5 stores it 37 ms [sent 0.7057-0.7817] [disk 0.7817-0.7867] [stored 0.7867-0.8921]
+            S2 to Alice 19 ms [answered 0.9058-1]
+            committed: three of five at 0.9058
+        "#]],
     );
     check(
         &bank,
@@ -90,7 +90,7 @@ fn a_payment_is_charted_while_pending_and_once_committed() {
             * Alice #1 pays Bob 10, 198 ms
             Where the 198 ms of Alice’s payment went: 140 ms at 0.0245, 150 ms at 0.2213, 160 ms at 0.418, 170 ms at 0.6148, 180 ms at 0.8115
             S1 stores it 50 ms [sent 0.0197-0.5989] [disk 0.5989-0.6185] [stored 0.6185-1]
-            S2 stores it 1.0 ms [disk 0-0.0197]
+            S2 stores it 1 ms [disk 0-0.0197]
             S3 stores it 44 ms [sent 0.0197-0.5896] [disk 0.5896-0.6093] [stored 0.6093-0.8901]
             S4 stores it 40 ms [sent 0.0197-0.3163] [disk 0.3163-0.336] [stored 0.336-0.7994]
             S5 stores it 37 ms [sent 0.0197-0.3157] [disk 0.3157-0.3354] [stored 0.3354-0.7458]
@@ -139,7 +139,7 @@ fn an_isolated_leader_waits_for_acknowledgements() {
             Alice to S2 19 ms [asked 0-0.0747]
             S2 mines block 2 105 ms [mining 0.0747-0.4946] 10,499 hashes
             S1 [lost 0.4986-0.4986] cut off
-            S2 stores it 1.0 ms [disk 0.4946-0.4986]
+            S2 stores it 1 ms [disk 0.4946-0.4986]
             S3 [lost 0.4986-0.4986] cut off
             S4 [lost 0.4986-0.4986] cut off
             S5 [lost 0.4986-0.4986] cut off

@@ -105,13 +105,7 @@ fn waterfall(
 
 /// Formats a tick's time without trailing zeros.
 fn tick_label(span: Span) -> String {
-    match span.0 {
-        0 => "0".to_owned(),
-        us if us % 1_000_000 == 0 => format!("{} s", us / 1_000_000),
-        us if us >= 1_000_000 => format!("{}.{} s", us / 1_000_000, us / 100_000 % 10),
-        us if us % 1000 == 0 => format!("{} ms", us / 1000),
-        us => format!("{us} µs"),
-    }
+    if span == Span::ZERO { "0".to_owned() } else { took(span) }
 }
 
 /// Turns the phases (legs) of a followed request into rows of bars.

@@ -1,28 +1,18 @@
-//! Describes trace events for the Log view.
-//!
-//! An event's own `Display` text is hashed into digests and cannot change, so the page words events
-//! here.
+//! Splits an event into the two columns of the Log view.
 
-use crate::bank::{Invalid, Operation, Refusal, Reply, Request, Verdict};
-use crate::base::Term;
-use crate::client;
+use crate::model::queries::action_text;
 use crate::model::queries::messages::{drop_reason, name, with_article};
-use crate::model::queries::refusals;
-use crate::model::workspace::requests::refused;
-use crate::server::{Checkpoint, Fact};
-use crate::sim::{Action, ActionKind};
-use crate::text::time::format_exact;
-use crate::trace::{Envelope, Event, EventKind, StopReason};
-use raftbank_text::{count, list_or_nobody, thousands};
+use crate::trace::{Envelope, Event, EventKind};
 use std::fmt::Display;
 
-/// Returns an event's actor and description, such as `S1` and `leads term 1`.
+/// Returns an event's actor and description, such as `S1` and `leads term 1`. The words are the
+/// trace's, except that an action is described and a message is named, without all its fields.
 pub fn describe(event: &Event) -> (String, String) {
     let (who, what): (&dyn Display, String) = match &event.what {
         EventKind::Acted(action) if event.cause.is_some() => {
-            (&"Automatic", describe_action(action))
+            (&"Automatic", action_text::describe(action))
         }
-        EventKind::Acted(action) => (&"You", describe_action(action)),
+        EventKind::Acted(action) => (&"Action", action_text::describe(action)),
         EventKind::Sent(envelope) => (
             &envelope.from,
             format!("sent {} {}", envelope.to, with_article(&name(&envelope.packet))),
@@ -40,171 +30,12 @@ pub fn describe(event: &Event) -> (String, String) {
         EventKind::Dropped(Envelope { from, to, packet, .. }, reason) => {
             (from, format!("{} to {to} was lost: {}", name(packet), drop_reason(to, *reason)))
         }
-        EventKind::Timer(owner) => (owner, "timer fired".to_owned()),
-        EventKind::Server(server, fact) => (server, describe_fact(fact)),
-        EventKind::Client(client, client_event) => (client, describe_client_event(client_event)),
-        EventKind::Persisted(server, writes) => {
-            (server, format!("saved {} to disk", count(writes.len(), "change")))
+        other => {
+            // The trace's sentence starts with the name of its server or client.
+            let sentence = other.to_string();
+            let (who, what) = sentence.split_once(' ').unwrap_or_default();
+            return (who.to_owned(), what.to_owned());
         }
-        EventKind::Crashed { server, kept, lost } if kept.len() + lost > 0 => {
-            let all = count(kept.len() + lost, "unsaved change");
-            (server, format!("crashed. Of {all}, {} survived", kept.len()))
-        }
-        EventKind::Crashed { server, .. } => (server, "crashed".to_owned()),
-        EventKind::Stopped(server, reason) => (server, stopped(reason)),
     };
     (who.to_string(), what)
-}
-
-fn describe_action(action: &Action) -> String {
-    match action.kind() {
-        ActionKind::Partition { groups } => {
-            format!(
-                "partition the network: {}",
-                groups.to_string().replace('-', " ").replace(';', " | ")
-            )
-        }
-        ActionKind::Cut { from, to } => format!("cut the link from {from} to {to}"),
-        ActionKind::Mend { from, to } => format!("restore the link from {from} to {to}"),
-        _ => action.to_string(),
-    }
-}
-
-fn stopped(reason: &StopReason) -> String {
-    match reason {
-        StopReason::Planned => "stopped, as you asked".to_owned(),
-        StopReason::DiskFull { .. } => "stopped: its disk is full".to_owned(),
-        StopReason::Unreadable(what) => {
-            let record = what.key.replace('/', " ");
-            format!("stopped: it can’t trust {record} on its disk ({})", what.why)
-        }
-    }
-}
-
-fn describe_fact(fact: &Fact) -> String {
-    match fact {
-        Fact::Recovered { term: Term(0), blocks, .. } if blocks.is_empty() => {
-            "started with an empty disk".to_owned()
-        }
-        Fact::Recovered { term, snapshot, blocks, .. } => {
-            let snapshot = snapshot.iter().map(|it| format!("{} and ", snapshot_of(it)));
-            let (snapshot, blocks) = (snapshot.collect::<String>(), count(blocks.len(), "block"));
-            format!("restarted from disk in term {term} with {snapshot}{blocks}")
-        }
-        Fact::EnteredTerm(term) => format!("moved to term {term}"),
-        Fact::BecameFollower(term, Some(leader)) => format!("follows {leader} in term {term}"),
-        Fact::BecameFollower(term, None) => {
-            format!("became a follower in term {term} and knows no leader")
-        }
-        Fact::BecamePreCandidate(_) => "asks if it could win an election (pre-vote)".to_owned(),
-        Fact::BecameCandidate(term) => format!("asks for votes in term {term}"),
-        Fact::BecameLeader(term) => format!("leads term {term}"),
-        Fact::Voted(term, candidate) => format!("voted for {candidate} in term {term}"),
-        Fact::MiningBegan { height, transactions } => {
-            format!("started mining block {height} with {}", count(*transactions, "payment"))
-        }
-        Fact::Mined { block, attempts } => {
-            format!("mined block {} after {}", block.height(), hashes(*attempts))
-        }
-        Fact::MiningDropped { height, attempts } => {
-            format!("stopped mining block {height} after {}", hashes(*attempts))
-        }
-        Fact::Truncated(from) => format!("dropped block {from} and everything after it"),
-        Fact::Appended(block) => format!("added block {} to its log", block.height()),
-        Fact::BlockRefused { from, height, why } => {
-            format!("refused block {height} from {from}: {why}")
-        }
-        Fact::SnapshotTaken(checkpoint) => format!("took {}", snapshot_of(checkpoint)),
-        Fact::SnapshotInstalled { from, checkpoint } => {
-            format!("loaded {from}’s snapshot up to block {}", checkpoint.block.height())
-        }
-        Fact::SnapshotRefused { from, height, why } => {
-            format!("refused {from}’s snapshot up to block {height}: {why}")
-        }
-        Fact::MembershipChanged(members) => {
-            let members: Vec<String> = members.all().map(|id| id.to_string()).collect();
-            format!("now counts {} as members", list_or_nobody(members))
-        }
-        Fact::TransferBegan(to) => format!("transfers leadership to {to}"),
-        Fact::TransferGivenUp(to) => {
-            format!("stays leader, because the transfer to {to} timed out")
-        }
-        Fact::Committed(height) => format!("knows that block {height} is committed"),
-        Fact::Applied { block, balances } => {
-            let balances: Vec<_> =
-                balances.iter().map(|(who, has)| format!("{who} {has}")).collect();
-            let refusals = block.receipts().filter_map(|(transaction, outcome)| {
-                Some(format!("; {} is {}", transaction.id, refused(refusals::of_outcome(outcome)?)))
-            });
-            let refusals: String = refusals.collect();
-            format!("applied block {}: {}{refusals}", block.height(), balances.join(", "))
-        }
-        Fact::Queued(request) => format!("queued {}", request.id),
-        Fact::Relayed(request, leader) => format!("forwarded {request} to {leader}"),
-        Fact::Held(request) => format!("keeps {request} until there is a leader"),
-        Fact::Replied(Reply { id, verdict }) => {
-            format!("told {}: {}", id.client, answer(id.seq, verdict, &id.client.to_string()))
-        }
-    }
-}
-
-fn hashes(attempts: u64) -> String {
-    if attempts == 1 { "1 hash".to_owned() } else { format!("{} hashes", thousands(attempts)) }
-}
-
-fn snapshot_of(checkpoint: &Checkpoint) -> String {
-    format!("a snapshot up to block {}", checkpoint.block.height())
-}
-
-fn describe_client_event(client_event: &client::Event) -> String {
-    match client_event {
-        client::Event::Submitted { request: Request { id, operation, .. }, to: server } => {
-            match operation {
-                Operation::Transfer { to, amount } => {
-                    format!("asked {server} to pay {to} {amount} (#{})", id.seq)
-                }
-                Operation::Balance => format!("asked {server} for the balance (#{})", id.seq),
-            }
-        }
-        client::Event::Resent { id, attempt, to } => {
-            format!("asked again, this time {to} (#{}, attempt {attempt})", id.seq)
-        }
-        client::Event::Busy { id, from, resend_at } => {
-            let at = format_exact(*resend_at);
-            format!("found {from} too busy for #{}, and asks again at {at}", id.seq)
-        }
-        client::Event::Answered { id, from, verdict, attempts } => {
-            let after =
-                if *attempts > 1 { format!(" after {attempts} attempts") } else { String::new() };
-            format!("got a reply from {from}{after}: {}", answer(id.seq, verdict, "the account"))
-        }
-        client::Event::Ignored { id, from, .. } => {
-            format!("ignored a duplicate reply to #{} from {from}", id.seq)
-        }
-    }
-}
-
-/// Describes the reply to request `seq`. `payer` names the account if funds were insufficient.
-fn answer(seq: u64, verdict: &Verdict, payer: &str) -> String {
-    let refusal = refusals::of_verdict(*verdict).map(refused).unwrap_or_default();
-    match verdict {
-        Verdict::Committed { height } => format!("#{seq} is committed in block {height}"),
-        Verdict::Refused { height, refusal: Refusal::InsufficientFunds { balance } } => {
-            format!("#{seq} is {refusal} ({payer} had {balance} at block {height})")
-        }
-        Verdict::Balance { committed, pending, .. } if committed == pending => {
-            format!("the balance is {committed}")
-        }
-        Verdict::Balance { committed, pending, .. } => {
-            format!("the balance is {committed}, and {pending} once everything is committed")
-        }
-        Verdict::Invalid { reason: Invalid::AboveSupply } => {
-            format!("#{seq} is {refusal} (more than the bank holds, so it needs no block)")
-        }
-        Verdict::Invalid { reason } => format!("#{seq} is {refusal} ({reason})"),
-        Verdict::Stale { lowest_accepted } => {
-            format!("#{seq} is {refusal} (the next free one is {lowest_accepted})")
-        }
-        Verdict::Busy => "too busy, please try again".to_owned(),
-    }
 }

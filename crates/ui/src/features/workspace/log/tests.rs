@@ -63,12 +63,12 @@ fn notable_events_are_listed_and_the_selection_is_highlighted() {
         * 1.178 S1: added block 2 to its log
           1.192 S2: knows that block 2 is committed
         * 1.217 Alice: got a reply from S2: #1 is committed in block 2
-          1.500 You: crash S1
+          1.500 Action: S1 crashes
           1.500 S1: crashed
-          1.600 You: restart S1
+          1.600 Action: S1 restarts
           1.600 S1: restarted from disk in term 1 with 2 blocks
           1.600 S1: knows that block 2 is committed
-          2.000 You: partition the network: S1 | S2 S3
+          2.000 Action: The network is partitioned: S1 | S2 and S3
     "#]]
     .assert_eq(&lines(&log));
 }

@@ -1,12 +1,9 @@
-//! Formats requests, packets and the events of servers and clients for people to read.
-//!
-//! No seal hashes this text, so it may be reworded.
+//! Formats packets, requests and replies with all their fields.
 
 use crate::bank::{Operation, Outcome, Reply, Request, Verdict};
 use crate::chain::Block;
-use crate::client;
 use crate::raft::{AppendOutcome, Message};
-use crate::server::{Fact, Packet};
+use crate::server::Packet;
 use std::fmt;
 
 impl fmt::Display for Packet {
@@ -116,96 +113,6 @@ impl fmt::Display for Verdict {
                 "refused: this number was answered before; the next free one is {lowest_accepted}"
             ),
             Self::Busy => f.write_str("busy, try again later"),
-        }
-    }
-}
-
-impl fmt::Display for Fact {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Recovered { term, snapshot, blocks, .. } => {
-                write!(f, "recovered: term {term}, {} blocks", blocks.len())?;
-                match snapshot {
-                    Some(checkpoint) => write!(f, " after {checkpoint}"),
-                    None => Ok(()),
-                }
-            }
-            Self::EnteredTerm(term) => write!(f, "entered term {term}"),
-            Self::BecameFollower(term, Some(leader)) => {
-                write!(f, "follows {leader} in term {term}")
-            }
-            Self::BecameFollower(term, None) => write!(f, "became follower in term {term}"),
-            Self::BecamePreCandidate(term) => {
-                write!(f, "asks in term {term} whether it could win an election")
-            }
-            Self::BecameCandidate(term) => write!(f, "became candidate in term {term}"),
-            Self::BecameLeader(term) => write!(f, "became leader of term {term}"),
-            Self::Voted(term, candidate) => write!(f, "voted for {candidate} in term {term}"),
-            Self::MiningBegan { height, transactions } => {
-                let transactions = Count(*transactions as u64, "transaction");
-                write!(f, "began to mine block {height} with {transactions}")
-            }
-            Self::Mined { block, attempts } => {
-                write!(f, "mined {} in {}", FullBlock(block), Count(*attempts, "attempt"))
-            }
-            Self::MiningDropped { height, attempts } => {
-                write!(f, "gave up mining block {height} after {}", Count(*attempts, "attempt"))
-            }
-            Self::Truncated(from) => write!(f, "dropped its blocks from {from} on"),
-            Self::Appended(block) => write!(f, "appended {}", FullBlock(block)),
-            Self::BlockRefused { from, height, why } => {
-                write!(f, "refused block {height} from {from}: {why}")
-            }
-            Self::SnapshotTaken(checkpoint) => write!(f, "took {checkpoint}"),
-            Self::SnapshotInstalled { from, checkpoint } => {
-                write!(f, "installed {checkpoint} from {from}")
-            }
-            Self::SnapshotRefused { from, height, why } => {
-                write!(f, "refused a snapshot of height {height} from {from}: {why}")
-            }
-            Self::MembershipChanged(membership) => write!(f, "goes by the members {membership}"),
-            Self::TransferBegan(to) => write!(f, "hands its leadership over to {to}"),
-            Self::TransferGivenUp(to) => {
-                write!(f, "keeps its leadership: {to} has not taken it over in time")
-            }
-            Self::Committed(height) => write!(f, "knows blocks up to {height} as committed"),
-            Self::Applied { block, balances } => {
-                write!(f, "applied block {}:", block.height())?;
-                let mut balances = balances.iter();
-                balances.try_for_each(|(account, balance)| write!(f, " {account} {balance}"))
-            }
-            Self::Queued(request) => write!(f, "queued {request}"),
-            Self::Relayed(request, leader) => write!(f, "passed {request} on to {leader}"),
-            Self::Held(request) => write!(f, "holds {request} until it knows a leader"),
-            Self::Replied(reply) => write!(f, "answered {reply}"),
-        }
-    }
-}
-
-/// A number with its noun: `1 attempt`, `2 attempts`. Unlike `raftbank_text::count`, it takes a `u64`.
-struct Count(u64, &'static str);
-
-impl fmt::Display for Count {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} {}{}", self.0, self.1, if self.0 == 1 { "" } else { "s" })
-    }
-}
-
-impl fmt::Display for client::Event {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Submitted { request, to } => write!(f, "submitted {request} to {to}"),
-            Self::Resent { id, attempt, to } => write!(f, "sent {id} to {to}, attempt {attempt}"),
-            Self::Busy { id, from, resend_at } => {
-                write!(f, "heard that {from} is too busy for {id}, asks again at {resend_at}")
-            }
-            Self::Answered { id, from, verdict, attempts } => {
-                let attempts = Count(u64::from(*attempts), "attempt");
-                write!(f, "has the answer to {id} from {from} after {attempts}: {verdict}")
-            }
-            Self::Ignored { id, from, reason } => {
-                write!(f, "ignored an answer to {id} from {from}: {reason}")
-            }
         }
     }
 }
