@@ -12,6 +12,8 @@ mod api_bef1916;
 #[path = "../released/fa2ac1b/api.rs"]
 mod api_fa2ac1b;
 mod command_line;
+#[path = "../released/610e3e1/paths.rs"]
+mod paths_610e3e1;
 #[path = "../released/fa2ac1b/ui_paths.rs"]
 mod ui_paths_fa2ac1b;
 

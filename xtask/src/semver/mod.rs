@@ -1,5 +1,7 @@
 //! `cargo xtask semver`: compares the public API of each library crate with the last release's.
 
+mod split;
+
 use crate::build_env::BuildEnv;
 use crate::child::{output_of, run};
 use crate::error::TaskError;
@@ -8,8 +10,8 @@ use crate::tools::{self, Need};
 /// The commit of the last release, 0.3.0.
 pub const BASELINE: &str = "610e3e1bcd14846da9dbd912cb49719f090f5447";
 
-/// The library crates of that release.
-pub const CRATES: [&str; 12] = [
+/// The library crates of that release, and those that were split from its engine.
+pub const CRATES: [&str; 15] = [
     "raftbank-raft",
     "raftbank-text",
     "raftbank-view",
@@ -17,6 +19,9 @@ pub const CRATES: [&str; 12] = [
     "raftbank-logs",
     "raftbank-log-worker",
     "raftbank-lab",
+    "raftbank-bank",
+    "raftbank-sim",
+    "raftbank-why",
     "raftbank-engine",
     "raftbank-nakamoto",
     "raftbank-tester",
@@ -32,7 +37,7 @@ pub enum SemverError {
     )]
     MissingBaseline(&'static str),
     #[error(transparent)]
-    Install(TaskError),
+    Task(#[from] TaskError),
     #[error("the API check failed for {}; the reasons are above", .0.join(", "))]
     Failed(Vec<&'static str>),
 }
@@ -40,14 +45,18 @@ pub enum SemverError {
 /// Checks the crates in `only`, or all of them. One crate's failure does not stop the others.
 pub fn check(mut build_env: BuildEnv, only: &[String]) -> Result<(), SemverError> {
     require_commit(&build_env, BASELINE)?;
-    tools::provide(&mut build_env, Need::SemverChecks).map_err(SemverError::Install)?;
+    tools::provide(&mut build_env, Need::SemverChecks)?;
     let mut failed = Vec::new();
     for name in
         CRATES.into_iter().filter(|name| only.is_empty() || only.iter().any(|it| it == name))
     {
         // Called directly, because cargo would prefer another version in its own bin folder.
         let mut command = build_env.command("cargo-semver-checks");
-        command.args(["semver-checks", "--package", name, "--baseline-rev", BASELINE]);
+        command.args(["semver-checks", "--package", name]);
+        match split::baseline(&build_env, name)? {
+            Some(file) => command.arg("--baseline-rustdoc").arg(file),
+            None => command.args(["--baseline-rev", BASELINE]),
+        };
         // Otherwise a step from 0.3 to 0.4 would allow every break.
         command.args(["--release-type", "minor"]);
         // The only feature, `page`, adds no public item and would build the whole page.
