@@ -5,8 +5,8 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { brotliCompressSync } from "node:zlib";
 
-/** The limit for a first visit: 1.2 seconds at 10 Mbit/s. */
-const LIMIT_KB = 1500;
+/** The limit for a first visit: about a second at 10 Mbit/s. */
+const LIMIT_KB = 1300;
 
 /**
  * The files that a first visit does not load: the side tools are fetched when one is opened, and the

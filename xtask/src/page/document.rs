@@ -77,9 +77,11 @@ pub fn assemble(source: &str, code: &Code, read: impl Fn(&str) -> Result<String>
                 if styles.is_empty() {
                     html.push_str(STYLES);
                 }
-                styles += &read(href()?)?;
+                styles += &without_comments(&read(href()?)?);
             }
-            (Some("inline"), Some("js")) => html += &format!("<script>{}</script>", read(href()?)?),
+            (Some("inline"), Some("js")) => {
+                html += &format!("<script>{}</script>", without_comments(&read(href()?)?))
+            }
             (Some("inline"), Some("svg")) => html.push_str(read(href()?)?.trim_end()),
             (Some("rust"), _) => html.push_str(&code.tags()),
             _ => return Err(TaskError::Directive(tag.to_owned())),
@@ -90,6 +92,16 @@ pub fn assemble(source: &str, code: &Code, read: impl Fn(&str) -> Result<String>
     let html = html.replace(STYLES, &format!("<style>{styles}</style>"));
     // Browsers normalise line endings before they hash a script.
     Ok(Page { html: with_policy(&html.replace("\r\n", "\n")), copies })
+}
+
+/// Drops the lines of a script or a stylesheet that hold only a comment, 5 KB of each first visit.
+/// No string in `www` spans lines, so such a line cannot be part of one.
+fn without_comments(source: &str) -> String {
+    let is_comment = |line: &str| {
+        let after_block = line.strip_prefix("/*").and_then(|rest| rest.split_once("*/"));
+        line.starts_with("//") || after_block.is_some_and(|(_, after)| after.is_empty())
+    };
+    source.split_inclusive('\n').filter(|line| !is_comment(line.trim())).collect()
 }
 
 fn attribute<'a>(tag: &'a str, name: &str) -> Option<&'a str> {
@@ -120,6 +132,12 @@ mod tests {
         assert!(page.html.contains("import(\"./page-4bf5122f344554c5.js\")"), "{}", page.html);
         assert!(page.html.contains("<body>.c { }</body>"), "{}", page.html);
         assert!(!page.html.contains("data-"), "{}", page.html);
+    }
+
+    #[test]
+    fn only_whole_lines_of_comment_are_dropped() {
+        let code = "a(); // b\n/* c */ d(); /* e */\n/* f\n g */\n";
+        assert_eq!(without_comments(&format!("  // h\n{code}  /** i */\r\n")), code);
     }
 
     #[test]

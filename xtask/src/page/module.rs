@@ -8,15 +8,14 @@ use crate::tools::WASM;
 use std::fs;
 use std::process::Command;
 
-/// A binary target that is built for the browser.
+/// A package whose binary of the same name is built for the browser.
 #[derive(Clone, Copy)]
 pub struct Module {
-    pub package: &'static str,
     pub program: &'static str,
 }
 
-pub const PAGE: Module = Module { package: "raftbank-ui", program: "raftbank-page" };
-pub const SIDE_TOOLS: Module = Module { package: "raftbank-tools", program: "raftbank-tools" };
+pub const PAGE: Module = Module { program: "raftbank-page" };
+pub const SIDE_TOOLS: Module = Module { program: "raftbank-tools" };
 
 /// A module after wasm-bindgen.
 pub struct Bound {
@@ -32,8 +31,8 @@ pub fn compile(build_env: &BuildEnv, profile: &str, modules: &[Module]) -> Resul
 /// Adds the arguments that compile these modules to a cargo command.
 pub fn compilation(mut command: Command, profile: &str, modules: &[Module]) -> Command {
     command.args(["build", "--target", WASM, "--profile", profile]);
-    for Module { package, program } in modules {
-        command.args(["--package", package, "--bin", program]);
+    for Module { program } in modules {
+        command.args(["--package", program, "--bin", program]);
     }
     // RUSTFLAGS would silently replace the flags in .cargo/config.toml, simd128 with them.
     command.env_remove("RUSTFLAGS");

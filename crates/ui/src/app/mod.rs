@@ -31,11 +31,25 @@ use crate::model::selection::Panel;
 use crate::model::tool::ToolView;
 use crate::platform::address::{Display, Tool};
 use crate::platform::{browser, crash_journal};
-use crate::runtime::driver::{PageModel, Runtime};
+use crate::runtime::driver::{PageModel, Runtime, prepare};
 use crate::widgets::press::{on, press};
 use std::rc::Rc;
 use tool::ToolHost;
 use yew::prelude::*;
+
+/// Opens the saved bank, and mounts the page.
+pub fn start() {
+    // The page's workers run this module too, and have no window.
+    let Some(window) = web_sys::window() else { return };
+    let root = window
+        .document()
+        .and_then(|document| document.get_element_by_id("app"))
+        .expect("index.html has an element for the page to mount in");
+    wasm_bindgen_futures::spawn_local(async move {
+        prepare().await;
+        yew::Renderer::<App>::with_root(root).render();
+    });
+}
 
 #[component]
 pub fn App() -> Html {

@@ -20,8 +20,8 @@ const SPEED_KEY: &str = "raftbank-speed";
 const SKIP_STEPS_MAX: u32 = 5_000;
 
 /// The engine's time budget per frame above real-time speed. Nobody can follow a message at that
-/// speed, but a press must still be answered without a noticeable delay.
-pub(super) const FAST_FORWARD_WORK_MS: f64 = 45.0;
+/// speed, but a press must still be answered in about a tenth of a second.
+pub(super) const FAST_FORWARD_WORK_MS: f64 = 100.0;
 
 /// Returns the speed that the user chose last. An embed looks the same to everybody, and ignores it.
 pub(super) fn saved_speed(display: Display) -> Speed {

@@ -4,16 +4,7 @@
 
 #[cfg(target_arch = "wasm32")]
 fn main() {
-    // The page's workers run this module too, and have no window.
-    let Some(window) = web_sys::window() else { return };
-    let app = window
-        .document()
-        .and_then(|document| document.get_element_by_id("app"))
-        .expect("index.html has an element for the page to mount in");
-    wasm_bindgen_futures::spawn_local(async move {
-        raftbank_ui::prepare().await;
-        yew::Renderer::<raftbank_ui::app::App>::with_root(app).render();
-    });
+    raftbank_ui::app::start();
 }
 
 /// The entry points of the page's Web Workers. Exports of the library would also end up in the
