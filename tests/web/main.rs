@@ -6,6 +6,8 @@
 
 mod local_storage;
 mod same_everywhere;
+// Compiling it is the test, which Clippy does with this feature.
+#[cfg(feature = "ui")]
 #[path = "../released/fa2ac1b/ui_paths.rs"]
 mod ui_paths;
 

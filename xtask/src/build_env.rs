@@ -5,6 +5,7 @@ use std::env;
 use std::ffi::{OsStr, OsString};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
+use std::sync::OnceLock;
 
 /// Paths and tools that all child processes share.
 pub struct BuildEnv {
@@ -16,6 +17,8 @@ pub struct BuildEnv {
     pub browser: Option<crate::browser::Browser>,
     /// The program that generates the JavaScript glue.
     pub bindgen: PathBuf,
+    /// The program with the end-to-end tests, once it has been built.
+    pub e2e: OnceLock<PathBuf>,
     /// Folders that children search before PATH: the tools that were found in the cache.
     folders: Vec<PathBuf>,
 }
@@ -27,7 +30,14 @@ impl BuildEnv {
         let root = root.parent().expect("xtask is a folder of the clone").to_owned();
         let target = env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into());
         let target = root.join(target);
-        Self { root, target, browser: None, bindgen: "wasm-bindgen".into(), folders: Vec::new() }
+        Self {
+            root,
+            target,
+            browser: None,
+            bindgen: "wasm-bindgen".into(),
+            e2e: OnceLock::new(),
+            folders: Vec::new(),
+        }
     }
 
     /// Puts a folder ahead of PATH for child processes.

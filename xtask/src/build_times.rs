@@ -1,8 +1,8 @@
 //! `cargo xtask build-times`: times the commands that people wait for, beside another commit.
 //!
 //! Each command runs in a fresh clone, first of the other commit and then of HEAD. `serve` and
-//! `install` also get an empty tool cache. CPU time is that of the command and of the processes that
-//! it has waited for, which Linux reports in `/proc`.
+//! `install` also get an empty tool cache. CPU time is that of the whole machine, which must be
+//! idle otherwise, because browsers and background builds are not charged to their parent.
 
 use crate::args::BuildTimesOptions;
 use crate::build_env::BuildEnv;
@@ -15,7 +15,7 @@ use std::process::{Child, ChildStdout, Command, Stdio};
 use std::time::{Duration, Instant};
 use std::{env, fs, thread};
 
-/// The unit of the times in `/proc`.
+/// The unit of the times in `/proc/stat`.
 const TICKS_PER_SECOND: f64 = 100.0;
 
 /// The edits that are timed: a name, the end of a file's path, and a text in it that gets longer.
@@ -87,18 +87,15 @@ impl<'a> Checkout<'a> {
     }
 
     fn time(&self, part: Part) -> Result<Vec<Timing>> {
-        let own = std::process::id();
         let timing = match part {
             Part::Serve => return self.time_serve(),
             Part::Install => {
                 let mut install = self.cargo_without_tools();
                 install.args(["install", "--locked", "--path", ".", "--features", "page"]);
                 install.arg("--root").arg(self.folder.join("installed"));
-                timed("install", own, || run(&mut install))?
+                timed("install", || run(&mut install))?
             }
-            Part::Test => {
-                timed("test", own, || run(self.command("cargo").args(["xtask", "test"])))?
-            }
+            Part::Test => timed("test", || run(self.command("cargo").args(["xtask", "test"])))?,
         };
         Ok(vec![timing])
     }
@@ -106,8 +103,7 @@ impl<'a> Checkout<'a> {
     fn time_serve(&self) -> Result<Vec<Timing>> {
         let mut serve = self.cargo_without_tools();
         let mut server = Server::start(serve.args(["xtask", "serve", "--no-open", "--port", "0"]))?;
-        let id = server.process.id();
-        let mut timings = vec![timed("serve", id, || server.wait_for("The page is at"))?];
+        let mut timings = vec![timed("serve", || server.wait_for("The page is at"))?];
         for (name, ending, text) in EDITS {
             // A person reads the page before the next edit, so work in the background has ended.
             wait_until_idle()?;
@@ -119,7 +115,7 @@ impl<'a> Checkout<'a> {
             if edited == source {
                 return Err(TaskError::MissingText { text, file });
             }
-            timings.push(timed(name, id, || {
+            timings.push(timed(name, || {
                 fs::write(&file, edited).map_err(cannot("write", &file))?;
                 server.wait_for("The page is rebuilt")
             })?);
@@ -164,33 +160,29 @@ impl Drop for Server {
     }
 }
 
-/// Runs `work`, and measures the CPU time that a process uses meanwhile.
-fn timed(name: &'static str, process: u32, work: impl FnOnce() -> Result<()>) -> Result<Timing> {
-    // The own time and that of the children, each in user mode and in the kernel.
-    let cpu = || ticks(&format!("/proc/{process}/stat"), 13..17);
-    let (start, cpu_before) = (Instant::now(), cpu()?);
+fn timed(name: &'static str, work: impl FnOnce() -> Result<()>) -> Result<Timing> {
+    let (start, cpu_before) = (Instant::now(), cpu_seconds()?);
     work()?;
-    let (wall, cpu) = (start.elapsed().as_secs_f64(), (cpu()? - cpu_before) / TICKS_PER_SECOND);
+    let (wall, cpu) = (start.elapsed().as_secs_f64(), cpu_seconds()? - cpu_before);
     println!("== {name}: {wall:.1} s, and {cpu:.1} s of CPU time");
     Ok((name, wall, cpu))
 }
 
 /// Waits for five seconds in which the machine computes for less than one.
 fn wait_until_idle() -> Result<()> {
-    // The machine's time in user mode, at low priority and in the kernel.
-    let busy = || ticks("/proc/stat", 1..4);
     loop {
-        let before = busy()?;
+        let before = cpu_seconds()?;
         thread::sleep(Duration::from_secs(5));
-        if busy()? - before < TICKS_PER_SECOND {
+        if cpu_seconds()? - before < 1.0 {
             return Ok(());
         }
     }
 }
 
-/// Adds up these fields of a file in `/proc`.
-fn ticks(file: &str, fields: std::ops::Range<usize>) -> Result<f64> {
-    let text = fs::read_to_string(file).map_err(cannot("read", Path::new(file)))?;
-    let numbers = text.split_whitespace().take(fields.end).skip(fields.start);
-    Ok(numbers.filter_map(|number| number.parse::<f64>().ok()).sum())
+/// Returns the machine's time so far in user mode, at low priority and in the kernel.
+fn cpu_seconds() -> Result<f64> {
+    let file = Path::new("/proc/stat");
+    let text = fs::read_to_string(file).map_err(cannot("read", file))?;
+    let ticks = text.split_whitespace().skip(1).take(3).filter_map(|word| word.parse::<f64>().ok());
+    Ok(ticks.sum::<f64>() / TICKS_PER_SECOND)
 }

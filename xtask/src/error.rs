@@ -30,6 +30,8 @@ pub enum TaskError {
     BrokenTool(&'static str),
     #[error("Cargo.lock names no wasm-bindgen")]
     NoWasmBindgen,
+    #[error("cargo did not name the program with the end-to-end tests")]
+    NoHarness,
     #[error("these programs are missing, and only Debian's apt-get can install them for you:\n{0}")]
     MissingPrograms(String),
     #[error(

@@ -3,6 +3,7 @@
 use crate::build_env::BuildEnv;
 use crate::child::run;
 use crate::error::Result;
+use crate::harness;
 use crate::tools::{Need, provide_all};
 
 pub fn incidents(mut build_env: BuildEnv, arguments: &[String]) -> Result<()> {
@@ -11,8 +12,6 @@ pub fn incidents(mut build_env: BuildEnv, arguments: &[String]) -> Result<()> {
 }
 
 pub fn stage(build_env: &BuildEnv, arguments: &[String]) -> Result<()> {
-    // Naming a test keeps the features of the test steps, so no library is rebuilt.
-    let targets = ["--bin", "incidents", "--test", "e2e"];
-    run(build_env.cargo().args(["build", "--quiet", "--workspace"]).args(targets))?;
+    harness::build(build_env)?;
     run(build_env.command(build_env.target.join("debug/incidents")).args(arguments))
 }

@@ -7,6 +7,7 @@
 #![allow(clippy::disallowed_types)]
 #![cfg_attr(not(feature = "serve"), allow(dead_code, reason = "only `serve` uses some helpers"))]
 
+mod ahead;
 mod args;
 mod browser;
 mod build_env;
@@ -14,6 +15,7 @@ mod build_times;
 mod child;
 mod dist;
 mod error;
+mod harness;
 mod incidents;
 mod measure;
 mod page;

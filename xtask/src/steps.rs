@@ -1,12 +1,15 @@
-//! The steps of `cargo xtask test`, cheapest first.
+//! The steps of `cargo xtask test`.
+//!
+//! The steps that wait for browsers and for etcd come early, so that the later ones can compile
+//! meanwhile: see [`crate::ahead`].
 
 use crate::build_env::BuildEnv;
 use crate::child::{run, run_counting};
 use crate::error::{Result, cannot};
-
 use crate::page::{self, Extent};
 use crate::test_counts::TestCounts;
 use crate::tools::{NPM, Need};
+use crate::{ahead, harness};
 use std::env;
 use std::path::Path;
 use std::process::Command;
@@ -14,9 +17,6 @@ use std::time::{SystemTime, UNIX_EPOCH};
 
 /// The number of swarm runs, unless RAFTBANK_SEEDS is set.
 const SWARM_RUNS: u64 = 500;
-
-/// The generator of the page's JavaScript glue, which is outside the workspace.
-const BINDGEN_MANIFEST: &str = "xtask/bindgen/Cargo.toml";
 
 /// One check of the test command.
 pub struct Step {
@@ -35,8 +35,12 @@ pub const FMT: Step = Step {
     needs: &[Need::Components],
     run: fmt,
 };
-pub const CLIPPY: Step =
-    Step { name: "clippy", about: "no warning natively", needs: &[Need::Components], run: clippy };
+pub const CLIPPY: Step = Step {
+    name: "clippy",
+    about: "no warning natively",
+    needs: &[Need::Components],
+    run: |build_env, _| run(&mut ahead::clippy(build_env.cargo())),
+};
 
 /// All steps, in the order in which they run.
 pub const STEPS: &[Step] = &[
@@ -46,44 +50,6 @@ pub const STEPS: &[Step] = &[
         about: "the page's JavaScript passes ESLint and TypeScript",
         needs: &[Need::Npm],
         run: |build_env, _| run(build_env.command(NPM).args(["run", "--silent", "check"])),
-    },
-    CLIPPY,
-    Step {
-        name: "clippy-wasm",
-        about: "no warning in what the browser runs",
-        needs: &[Need::Components, Need::WasmTarget],
-        run: clippy_wasm,
-    },
-    Step {
-        name: "clippy-glue",
-        about: "no warning in the generator of the JavaScript glue",
-        needs: &[Need::Components],
-        run: clippy_bindgen,
-    },
-    Step {
-        name: "native",
-        about: "the tests that need no browser",
-        needs: &[Need::Languages],
-        run: native,
-    },
-    #[cfg(target_os = "linux")]
-    Step {
-        name: "incidents",
-        about: "the log reader is right about incidents on a real etcd cluster",
-        needs: &[Need::Etcd],
-        run: |build_env, _| crate::incidents::stage(build_env, &[]),
-    },
-    Step {
-        name: "docs",
-        about: "the documentation builds, and its links resolve",
-        needs: &[],
-        run: docs,
-    },
-    Step {
-        name: "browser",
-        about: "the tests that run inside a real browser",
-        needs: &[Need::WasmTarget, Need::WasmBindgen, Need::Browser],
-        run: browser,
     },
     Step {
         name: "build",
@@ -98,6 +64,19 @@ pub const STEPS: &[Step] = &[
         about: "a first visit's download stays within its limit",
         needs: &[Need::Npm],
         run: check_weight,
+    },
+    Step {
+        name: "harness",
+        about: "the programs that drive browsers and etcd build",
+        needs: &[],
+        run: |build_env, _| harness::build(build_env).map(drop),
+    },
+    #[cfg(target_os = "linux")]
+    Step {
+        name: "incidents",
+        about: "the log reader is right about incidents on a real etcd cluster",
+        needs: &[Need::Etcd],
+        run: |build_env, _| crate::incidents::stage(build_env, &[]),
     },
     Step {
         name: "e2e",
@@ -118,6 +97,37 @@ pub const STEPS: &[Step] = &[
         about: "the same tests pass in WebKit",
         needs: &[Need::Browser, Need::Npm, Need::WebKit],
         run: |build_env, test_counts| e2e(build_env, &build_env.dist(), "webkit::", test_counts),
+    },
+    Step {
+        name: "native",
+        about: "the tests that need no browser",
+        needs: &[Need::Languages],
+        run: native,
+    },
+    CLIPPY,
+    Step {
+        name: "clippy-wasm",
+        about: "no warning in what the browser runs",
+        needs: &[Need::Components, Need::WasmTarget],
+        run: |build_env, _| run(&mut ahead::clippy_wasm(build_env.cargo())),
+    },
+    Step {
+        name: "clippy-glue",
+        about: "no warning in the generator of the JavaScript glue",
+        needs: &[Need::Components],
+        run: |build_env, _| run(&mut ahead::clippy_glue(build_env.cargo())),
+    },
+    Step {
+        name: "docs",
+        about: "the documentation builds, and its links resolve",
+        needs: &[],
+        run: |build_env, _| run(&mut ahead::docs(build_env.cargo())),
+    },
+    Step {
+        name: "browser",
+        about: "the tests that run inside a real browser",
+        needs: &[Need::WasmTarget, Need::WasmBindgen, Need::Browser],
+        run: browser,
     },
     Step {
         name: "trunk",
@@ -143,36 +153,7 @@ pub const STEPS: &[Step] = &[
 
 fn fmt(build_env: &BuildEnv, _: &mut TestCounts) -> Result<()> {
     run(build_env.cargo().args(["fmt", "--all", "--check"]))?;
-    run(build_env.cargo().args(["fmt", "--check", "--manifest-path", BINDGEN_MANIFEST]))
-}
-
-fn clippy(build_env: &BuildEnv, _: &mut TestCounts) -> Result<()> {
-    run(build_env
-        .cargo()
-        .args(["clippy", "--quiet", "--workspace", "--all-targets"])
-        .args(["--", "-D", "warnings"]))
-}
-
-fn clippy_bindgen(build_env: &BuildEnv, _: &mut TestCounts) -> Result<()> {
-    let mut command = build_env.cargo();
-    command.args(["clippy", "--quiet", "--manifest-path", BINDGEN_MANIFEST, "--target-dir"]);
-    run(command.arg(&build_env.target).args(["--", "-D", "warnings"]))
-}
-
-fn clippy_wasm(build_env: &BuildEnv, _: &mut TestCounts) -> Result<()> {
-    let mut command = build_env.cargo();
-    command.args(["clippy", "--quiet", "--target", "wasm32-unknown-unknown", "--lib", "--bins"]);
-    command.args([
-        "--package",
-        "raftbank",
-        "--package",
-        "raftbank-ui",
-        "--package",
-        "raftbank-tools",
-    ]);
-    // Not --tests: unit tests and their dependencies only build natively.
-    command.args(["--test", "web", "--", "-D", "warnings"]).env_remove("RUSTFLAGS");
-    run(&mut command)
+    run(build_env.cargo().args(["fmt", "--check", "--manifest-path", ahead::BINDGEN_MANIFEST]))
 }
 
 fn native(build_env: &BuildEnv, test_counts: &mut TestCounts) -> Result<()> {
@@ -183,24 +164,13 @@ fn native(build_env: &BuildEnv, test_counts: &mut TestCounts) -> Result<()> {
 }
 
 pub fn cargo_test(build_env: &BuildEnv) -> Command {
-    let mut command = build_env.cargo();
-    command.args(["test", "--quiet", "--no-fail-fast", "--workspace"]);
-    command
-}
-
-fn docs(build_env: &BuildEnv, _: &mut TestCounts) -> Result<()> {
-    run(build_env
-        .cargo()
-        .args(["doc", "--quiet", "--workspace", "--lib", "--no-deps", "--document-private-items"])
-        // These docs are for contributors, so they may link to private modules.
-        .env("RUSTDOCFLAGS", "-D warnings -A rustdoc::private_intra_doc_links"))
+    ahead::native_tests(build_env.cargo())
 }
 
 fn browser(build_env: &BuildEnv, test_counts: &mut TestCounts) -> Result<()> {
-    let mut command = build_env.cargo();
-    command.args(["test", "--target", "wasm32-unknown-unknown", "--test", "web"]);
+    let mut command = ahead::web_tests(build_env.cargo());
     // A slow test would otherwise be reported as one that was never found.
-    command.env("WASM_BINDGEN_TEST_TIMEOUT", "300").env_remove("RUSTFLAGS");
+    command.env("WASM_BINDGEN_TEST_TIMEOUT", "300");
     // With the engine's own frames in it, a failure's message would be hard to find.
     command.env("RUST_BACKTRACE", "0");
     chromium(build_env).pass_to(&mut command);
@@ -248,14 +218,14 @@ fn e2e(
     filter: &str,
     test_counts: &mut TestCounts,
 ) -> Result<()> {
-    run_counting(&mut e2e_command(build_env, dist, filter), test_counts)
+    run_counting(&mut e2e_command(build_env, dist, filter)?, test_counts)
 }
 
-fn e2e_command(build_env: &BuildEnv, dist: &Path, filter: &str) -> Command {
-    let mut command = build_env.cargo();
-    command.args(["test", "--workspace", "--test", "e2e", "--", filter]).env("RAFTBANK_PAGE", dist);
+fn e2e_command(build_env: &BuildEnv, dist: &Path, filter: &str) -> Result<Command> {
+    let mut command = build_env.command(harness::build(build_env)?);
+    command.arg(filter).env("RAFTBANK_PAGE", dist);
     chromium(build_env).pass_to(&mut command);
-    command
+    Ok(command)
 }
 
 fn serve(build_env: &BuildEnv, test_counts: &mut TestCounts) -> Result<()> {
@@ -277,7 +247,7 @@ fn serve(build_env: &BuildEnv, test_counts: &mut TestCounts) -> Result<()> {
         "logs_are_taken_from_the_command_line",
         "a_tests_failure_is_drawn",
     ] {
-        let mut command = e2e_command(build_env, &build_env.dist(), &format!("chromium::{test}"));
+        let mut command = e2e_command(build_env, &build_env.dist(), &format!("chromium::{test}"))?;
         run_counting(command.env("RAFTBANK_PROGRAM", &program), test_counts)?;
     }
     Ok(())

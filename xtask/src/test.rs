@@ -1,9 +1,9 @@
 //! `cargo xtask test`: runs the steps and prints a summary.
 
+use crate::ahead::Ahead;
 use crate::args::TestOptions;
 use crate::build_env::BuildEnv;
 use crate::error::{Result, TaskError};
-use crate::page;
 use crate::quick::QUICK_STEPS;
 use crate::steps::{STEPS, Step};
 use crate::test_counts::TestCounts;
@@ -20,13 +20,10 @@ pub fn test(mut build_env: BuildEnv, options: &TestOptions) -> Result<()> {
     provide_all(&mut build_env, &needs(&steps), *yes)
         .map_err(|error| TaskError::Step { name: "set up", source: error.into() })?;
 
-    // The earlier steps often leave a core idle. The step `build` waits for this, and reports errors.
-    let builds_later = steps.iter().skip(1).any(|step| step.name == "build");
-    let _page = builds_later.then(|| page::compile_in_background(&build_env)).transpose()?;
-
+    let mut ahead = Ahead::default();
     let mut test_counts = TestCounts::default();
     let mut times: Vec<(&str, Duration)> = Vec::new();
-    for step in steps {
+    for step in &steps {
         println!("\n== {}: {}", step.name, step.about);
         let start = Instant::now();
         let result = (step.run)(&build_env, &mut test_counts);
@@ -39,6 +36,9 @@ pub fn test(mut build_env: BuildEnv, options: &TestOptions) -> Result<()> {
         }
         println!("== {} took {:.1} s", step.name, time.as_secs_f64());
         times.push((step.name, time));
+        ahead.advance(&build_env, step.name, &steps).inspect_err(|_| {
+            println!("{}", TestCounts { failed: 1, ..test_counts });
+        })?;
     }
     println!();
     for (name, time) in times {

@@ -15,7 +15,7 @@ mod touch;
 pub use driver::{Browser, Driver};
 pub use files::Download;
 pub use locator::{FINDER, Locator};
-pub use page::{Page, WAIT_TIMEOUT};
+pub use page::{Frames, Page, WAIT_TIMEOUT};
 pub use touch::Point;
 
 /// Returns the root folder of the repository.

@@ -34,6 +34,35 @@ const REPORTED_TEXT_MAX: usize = 6000;
 /// it is not a secure context.
 const PLAIN_HOST: &str = "classroom.test";
 
+/// Delays each animation frame, so that there are about ten a second.
+const TEN_FRAMES_A_SECOND: &str = "{
+    const request = requestAnimationFrame;
+    const waiting = new Map();
+    let [lastId, isScheduled] = [0, false];
+    const frame = (at) => {
+        isScheduled = false;
+        for (const id of [...waiting.keys()]) {
+            const callback = waiting.get(id);
+            if (waiting.delete(id)) callback(at);
+        }
+    };
+    window.requestAnimationFrame = (callback) => {
+        if (!isScheduled) setTimeout(() => request(frame), 75);
+        isScheduled = true;
+        waiting.set(++lastId, callback);
+        return lastId;
+    };
+    window.cancelAnimationFrame = (id) => waiting.delete(id);
+}";
+
+/// The rate at which a browser draws. Drawing without a graphics card takes most of a test's CPU time.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Frames {
+    Full,
+    /// Ten a second, which the page can still keep real time with. WebKit ignores this.
+    Few,
+}
+
 /// A WebDriver session with its own browser, showing the page under test.
 pub struct Page {
     client: Client,
@@ -43,13 +72,18 @@ pub struct Page {
 
 impl Page {
     /// Opens the page at this address in a new browser with a fresh profile.
-    pub async fn open(driver: &Driver, address: &str) -> Self {
+    pub async fn open(driver: &Driver, address: &str, frames: Frames) -> Self {
         let capabilities = match driver.browser() {
             Browser::Chromium => capabilities(),
-            Browser::Firefox => firefox_capabilities(),
+            Browser::Firefox => firefox_capabilities(frames),
             Browser::WebKit => Capabilities::new(),
         };
-        Self::open_with(driver.address(), address, capabilities).await
+        let page = Self::start(driver.address(), address, capabilities).await;
+        if frames == Frames::Few && driver.browser() == Browser::Chromium {
+            page.add_init_script(TEN_FRAMES_A_SECOND).await;
+        }
+        page.go(address).await;
+        page
     }
 
     /// Opens the same address in another Chromium, with this folder as its profile.
@@ -58,10 +92,12 @@ impl Page {
         let arguments = capabilities["goog:chromeOptions"]["args"].as_array_mut();
         let folder = format!("--user-data-dir={}", profile.display());
         arguments.expect("webdriver.json has arguments").push(folder.into());
-        Self::open_with(&self.driver, &self.address, capabilities).await
+        let page = Self::start(&self.driver, &self.address, capabilities).await;
+        page.go(&self.address).await;
+        page
     }
 
-    async fn open_with(driver: &str, address: &str, capabilities: Capabilities) -> Self {
+    async fn start(driver: &str, address: &str, capabilities: Capabilities) -> Self {
         let client = ClientBuilder::new(HttpConnector::new())
             .capabilities(capabilities)
             .connect(driver)
@@ -69,7 +105,6 @@ impl Page {
             .unwrap_or_else(|error| panic!("no browser session: {error}"));
         let page = Self { client, driver: driver.to_owned(), address: address.to_owned() };
         page.resize(WINDOW.0, WINDOW.1).await;
-        page.go(address).await;
         page
     }
 
@@ -307,8 +342,11 @@ fn capabilities() -> Capabilities {
     capabilities
 }
 
-fn firefox_capabilities() -> Capabilities {
-    let prefs = json!({ "network.dns.localDomains": PLAIN_HOST });
+fn firefox_capabilities(frames: Frames) -> Capabilities {
+    let mut prefs = json!({ "network.dns.localDomains": PLAIN_HOST });
+    if frames == Frames::Few {
+        prefs["layout.frame_rate"] = 10.into();
+    }
     let mut options = json!({ "args": ["-headless"], "prefs": prefs });
     if let Ok(firefox) = env::var("FIREFOX") {
         options["binary"] = firefox.into();

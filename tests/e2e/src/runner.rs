@@ -84,7 +84,7 @@ fn run(browser: Browser, test: &Test) -> Result<(), Failed> {
     let address = program.as_ref().map_or(server.address(), |program| &program.address);
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     let driver = Driver::start(browser);
-    let page = run_for(&runtime, TEST_TIMEOUT, Page::open(&driver, address))
+    let page = run_for(&runtime, TEST_TIMEOUT, Page::open(&driver, address, test.frames()))
         .ok_or("the browser did not open the page")?;
     let result = catch_unwind(AssertUnwindSafe(|| {
         let errors = run_for(&runtime, TEST_TIMEOUT, async {

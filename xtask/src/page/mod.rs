@@ -12,11 +12,10 @@ mod policy;
 pub mod side_tools;
 
 use crate::build_env::BuildEnv;
-use crate::child::Background;
 use crate::error::{Result, cannot};
 use crate::tools::{Need, provide, provide_wasm_bindgen_during};
 use document::{Code, File, assemble};
-use module::{Bound, Module, PAGE, SIDE_TOOLS, compilation, compile};
+use module::{Bound, Module, PAGE, SIDE_TOOLS, compile};
 use std::fs;
 use std::path::Path;
 use std::thread;
@@ -65,12 +64,6 @@ pub fn build_first(
 pub fn build(build_env: &BuildEnv, profile: &str, extent: Extent, dist: &Path) -> Result<()> {
     compile(build_env, profile, extent.modules())?;
     bundle(build_env, profile, extent, dist)
-}
-
-/// Starts compiling the published page on the cores that other work leaves idle.
-pub fn compile_in_background(build_env: &BuildEnv) -> Result<Background> {
-    let cargo = build_env.low_priority_cargo();
-    Background::start(&mut compilation(cargo, PUBLISHED, Extent::Whole.modules()))
 }
 
 /// Writes the compiled page to `dist`, replacing that folder's content.

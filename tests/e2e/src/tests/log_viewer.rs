@@ -152,9 +152,9 @@ pub async fn logs_are_taken_from_the_command_line(page: &Page) {
     page.go(&address).await;
     wait_until_cached(page, 1).await;
     assert_eq!(
-        count_cached(page, "log-worker").await,
+        count_cached(page, "raftbank-tools").await,
         0,
-        "a visit alone does not fetch the reader"
+        "a visit alone does not fetch the tools"
     );
 
     for (token, message) in [("dead", "could not be fetched"), ("..%2Fc0de", "is damaged")] {
@@ -165,10 +165,8 @@ pub async fn logs_are_taken_from_the_command_line(page: &Page) {
     page.sidebar().shows("both led term 3").await;
     let rest = page.run("return location.search + location.hash", vec![]).await;
     assert_eq!(rest, json!("#own-raft"));
-    assert_eq!(
-        (count_cached(page, "/logs/").await, count_cached(page, "log-worker").await),
-        (0, 2)
-    );
+    wait_until_tools_are_cached(page, 1).await;
+    assert_eq!(count_cached(page, "/logs/").await, 0);
 
     wait_until_stored(page, 2).await;
     drop(server);
@@ -248,4 +246,10 @@ async fn count_cached(page: &Page, part: &str) -> u64 {
           return all.flat().filter((request) => request.url.includes(arguments[0])).length;
         })()";
     page.run(script, vec![json!(part)]).await.as_u64().expect("it counts")
+}
+
+/// Waits until this many versions of the page have both files of the tools in their cache.
+pub async fn wait_until_tools_are_cached(page: &Page, versions: u64) {
+    let is_cached = async || count_cached(page, "raftbank-tools").await == 2 * versions;
+    page.wait_until("the tools are cached", is_cached).await;
 }

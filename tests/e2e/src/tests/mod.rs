@@ -30,25 +30,35 @@ mod repair;
 mod search;
 mod settings;
 mod share;
+mod side_tools;
 mod sidebar;
 mod single_writer;
 mod slow_machine;
 mod storage;
 mod workspace;
 
-use e2e::Page;
+use e2e::{Frames, Page};
 use std::pin::Pin;
 
 /// An end-to-end test and its name.
 pub struct Test {
+    topic: &'static str,
     pub name: &'static str,
     pub run: for<'a> fn(&'a Page) -> Pin<Box<dyn Future<Output = ()> + 'a>>,
+}
+
+impl Test {
+    /// Returns the full frame rate only for the tests that are about timing.
+    pub fn frames(&self) -> Frames {
+        let is_timed = ["first_minute", "high_speed", "slow_machine"].contains(&self.topic);
+        if is_timed { Frames::Full } else { Frames::Few }
+    }
 }
 
 /// Builds the list of tests, naming each after its function.
 macro_rules! tests {
     ($($topic:ident::$name:ident),* $(,)?) => {
-        &[$(Test { name: stringify!($name), run: |page| Box::pin($topic::$name(page)) }),*]
+        &[$(Test { topic: stringify!($topic), name: stringify!($name), run: |page| Box::pin($topic::$name(page)) }),*]
     };
 }
 
@@ -139,6 +149,8 @@ pub const TESTS: &[Test] = tests![
     lab::a_repair_is_followed_on_a_phone,
     lab::back_and_forward_stay_on_the_site,
     lab::the_address_follows_a_burst_of_edits,
+    side_tools::a_missing_tool_says_why_and_opens_later,
+    side_tools::the_tools_work_offline_after_one_visit,
     slow_machine::a_slow_lab_loses_no_key,
     slow_machine::a_slow_pay_form_pays_what_was_typed,
     slow_machine::slow_settings_take_what_was_typed,

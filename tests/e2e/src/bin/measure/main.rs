@@ -47,7 +47,7 @@ impl Bench {
     /// Runs `work` in a new browser with a fresh profile, starting at `about:blank`.
     fn in_new_browser<T>(&self, work: impl AsyncFnOnce(&Page) -> T) -> T {
         self.runtime.block_on(async {
-            let page = Page::open(&self.driver, "about:blank").await;
+            let page = Page::open(&self.driver, "about:blank", e2e::Frames::Full).await;
             let result = work(&page).await;
             page.close().await;
             result
