@@ -1,4 +1,4 @@
-//! Enforces the import rules between the modules of one crate, which Cargo cannot do.
+//! Enforces the import rules between crates, and between the modules of one crate.
 //!
 //! [`rules`] checks each file against the layers, and [`cycles`] checks the imports within each
 //! layer of the page. Both work on the paths that [`scan`] finds in the source text.
@@ -10,11 +10,41 @@ mod scan;
 use rules::Part;
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 #[test]
 fn the_bank_and_the_simulation_keep_their_layers() {
     check("crates/bank/src", Part::Engine);
     check("crates/sim/src", Part::Engine);
+}
+
+/// Lists the crates that are compiled for a package's product.
+fn dependencies(package: &str, target: &str) -> Vec<String> {
+    let mut cargo = Command::new(env!("CARGO"));
+    cargo.args(["tree", "--locked", "--edges=normal", "--prefix=none", "--package", package]);
+    // These flags would replace the clone's own.
+    cargo.args(["--target", target]).env_remove("RUSTFLAGS").env_remove("CARGO_ENCODED_RUSTFLAGS");
+    let output = cargo.output().unwrap();
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+    let tree = String::from_utf8(output.stdout).unwrap();
+    tree.lines().filter_map(|line| line.split(' ').next()).map(str::to_owned).collect()
+}
+
+#[test]
+fn nobody_compiles_what_they_did_not_come_for() {
+    const LINUX: &str = "x86_64-unknown-linux-gnu";
+    const BROWSER: &str = "wasm32-unknown-unknown";
+    for (package, target, unwanted) in [
+        ("raftbank-bank", LINUX, ["raftbank-sim", "raftbank-ui", "raftbank-logs"]),
+        ("raftbank-page", BROWSER, ["raftbank-tools", "raftbank-lab", "raftbank-logs"]),
+        ("raftbank", LINUX, ["raftbank-ui", "raftbank-tools", "criterion"]),
+    ] {
+        let found = dependencies(package, target);
+        assert!(found.iter().any(|name| name == "raftbank-raft"), "{package}: {found:?}");
+        for name in unwanted {
+            assert!(!found.iter().any(|found| found == name), "{package} depends on {name}");
+        }
+    }
 }
 
 /// A `:has()` on the bank's root makes Chromium restyle much of the page whenever a node is added.

@@ -207,7 +207,7 @@ pub async fn a_one_way_link_cut_shows_in_three_views(page: &Page) {
 
     page.open_tab("Log").await;
     workspace.find("searchbox", "Find in the log").fill("cut link").await;
-    workspace.list("Events").shows(&format!("cut the link from {outgoing}")).await;
+    workspace.list("Events").shows(&format!("The link from {outgoing} is cut")).await;
     page.pay("Alice", "Bob", 5).await;
     page.open_tab("Follow").await;
     workspace.shows("cut off").await;
