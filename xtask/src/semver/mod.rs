@@ -55,12 +55,11 @@ pub fn check(mut build_env: BuildEnv, only: &[String]) -> Result<(), SemverError
         command.args(["semver-checks", "--package", name]);
         match split::baseline(&build_env, name)? {
             Some(file) => command.arg("--baseline-rustdoc").arg(file),
-            None => command.args(["--baseline-rev", BASELINE]),
+            // The features add no documented item, and `page` would build the whole page.
+            None => command.args(["--baseline-rev", BASELINE, "--default-features"]),
         };
         // Otherwise a step from 0.3 to 0.4 would allow every break.
         command.args(["--release-type", "minor"]);
-        // The only feature, `page`, adds no public item and would build the whole page.
-        command.arg("--default-features");
         if let Err(reason) = run(&mut command) {
             eprintln!("{reason}");
             failed.push(name);

@@ -8,7 +8,7 @@ use super::BASELINE;
 use crate::build_env::BuildEnv;
 use crate::child::run;
 use crate::error::{Result, cannot};
-use serde_json::{Value, json};
+use serde_json::Value;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -60,14 +60,29 @@ fn released_engine(build_env: &BuildEnv, folder: &Path) -> Result<Value> {
 
 /// Renames the crate, and makes only these modules reachable from its root.
 fn restrict(api: &mut Value, package: &str, modules: &str) {
+    let is_own = |name: &Value| modules.split(' ').any(|module| name == module);
     let root = api["root"].to_string();
-    let index = &mut api["index"];
-    let items = |module: &Value| module["inner"]["module"]["items"].clone();
-    let mut kept: Vec<Value> = items(&index[&root]).as_array().cloned().unwrap_or_default();
-    kept.retain(|id| modules.split(' ').any(|module| index[id.to_string()]["name"] == module));
+    let mut kept = items(api, &root);
+    kept.retain(|id| is_own(&api["index"][id.to_string()]["name"]));
     assert_eq!(kept.len(), modules.split(' ').count(), "the release has the modules {modules}");
+
+    // A module's re-export of another part's item is checked with that part.
+    for module in kept.iter().map(Value::to_string) {
+        let mut own = items(api, &module);
+        own.retain(|id| {
+            let target = &api["index"][id.to_string()]["inner"]["use"]["id"];
+            let home = &api["paths"][target.to_string()]["path"][1];
+            home.is_null() || home == "legacy" || is_own(home)
+        });
+        api["index"][&module]["inner"]["module"]["items"] = own.into();
+    }
+
     let is_root = package.strip_prefix("raftbank-") == Some(modules);
-    let content = if is_root { items(&index[kept[0].to_string()]) } else { json!(kept) };
-    index[&root]["inner"]["module"]["items"] = content;
-    index[&root]["name"] = package.replace('-', "_").into();
+    let content = if is_root { items(api, &kept[0].to_string()) } else { kept };
+    api["index"][&root]["inner"]["module"]["items"] = content.into();
+    api["index"][&root]["name"] = package.replace('-', "_").into();
+}
+
+fn items(api: &Value, module: &str) -> Vec<Value> {
+    api["index"][module]["inner"]["module"]["items"].as_array().cloned().unwrap_or_default()
 }
