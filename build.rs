@@ -9,6 +9,11 @@ use std::{env, fs};
 
 fn main() -> Result<(), Box<dyn Error>> {
     println!("cargo::rerun-if-changed=build.rs");
+    // The clone's flags reach neither rustdoc nor doctests, but this does. See Cargo.toml.
+    println!("cargo::rustc-check-cfg=cfg(has_ui)");
+    if cfg!(feature = "ui") || env::var_os("CARGO_CFG_RAFTBANK_WITHOUT_UI").is_none() {
+        println!("cargo::rustc-cfg=has_ui");
+    }
     if !cfg!(feature = "page") || env::var("CARGO_CFG_TARGET_ARCH")? == "wasm32" {
         return Ok(());
     }
@@ -45,7 +50,9 @@ fn build_page(out: &Path) -> Result<PathBuf, Box<dyn Error>> {
     cargo
         .env("CARGO_TARGET_DIR", out.join("target"))
         .env("CARGO_BUILD_BUILD_DIR", out.join("target"));
-    // Its settings are for the native program. The flags would replace those in .cargo/config.toml.
+    // Nothing is edited between two builds, so incremental state would only cost time.
+    cargo.env("CARGO_INCREMENTAL", "0");
+    // The outer settings are for the native program. The flags would replace those in .cargo/config.toml.
     for name in ["CARGO_ENCODED_RUSTFLAGS", "CARGO_BUILD_TARGET", "RUSTC_WORKSPACE_WRAPPER"] {
         cargo.env_remove(name);
     }

@@ -15,7 +15,7 @@ pub use raftbank_raft as raft;
 pub use raftbank_view as view;
 
 // The page's own code, under the paths of earlier releases. It is not part of the library's API.
-#[cfg(any(feature = "ui", not(raftbank_without_ui)))]
+#[cfg(has_ui)]
 #[doc(hidden)]
 pub mod ui {
     pub use raftbank_tools::own_raft;

@@ -17,7 +17,7 @@ pub fn dist(mut build_env: BuildEnv) -> Result<(), Box<dyn Error>> {
     let mut cargo = build_env.cargo();
     cargo.args(["build", "--locked", "--release", "--bin", "raftbank", "--features", "page"]);
     // It is built once for many users, so link-time optimisation is worth the wait.
-    for setting in ["lto=true", "codegen-units=1", "package.raftbank.opt-level=3"] {
+    for setting in ["opt-level=3", "lto=true", "codegen-units=1", "package.raftbank.opt-level=3"] {
         cargo.arg("--config").arg(format!("profile.release.{setting}"));
     }
     run(cargo.env("RAFTBANK_PAGE", &site))?;

@@ -121,7 +121,7 @@ impl Component for ToolHost {
         let name = view.name();
         let (headline, details) = match &self.state {
             State::Loaded(_) => return Html::default(),
-            State::Fetching => (format!("Loading the {name}…"), "It is downloaded only once."),
+            State::Fetching => (format!("Loading the {name}…"), "It is a separate download."),
             State::Building { .. } => {
                 (format!("The {name} is still being built."), "It opens here when it is ready.")
             }
