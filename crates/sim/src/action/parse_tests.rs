@@ -356,11 +356,11 @@ fn invalid_action_json_is_rejected() {
         (r#""crash""#, "expected a server, S1 to S9"),
         (r#"{"explode":{"server":"S1"}}"#, "unknown variant `explode`"),
         (r#"{"crash":{}}"#, "missing field `server`"),
-        (r#"{"crash":{"server":"S77"}}"#, "'S77' is no server"),
+        (r#"{"crash":{"server":"S77"}}"#, "server: 'S77' is no server"),
         (r#"{"crash":{"server":"S1","server":"S2"}}"#, "duplicate field `server`"),
         (r#"{"crash":{"server":"S1","gently":true}}"#, "unknown field `gently`"),
         (r#"{"stop":{"server":"S1"},"crash":{"server":"S1"}}"#, "`crash` is one too many"),
-        ("{}", "invalid type: map"),
+        ("{}", "the action is empty"),
         ("[]", "invalid type: sequence, expected an action"),
     ] {
         let error = serde_json::from_str::<Action>(json).unwrap_err().to_string();
