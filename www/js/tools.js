@@ -48,7 +48,7 @@ window.raftbankTools = (() => {
         return tools;
       } catch (reason) {
         loading = undefined;
-        throw typeof reason === "string" ? reason : `Its download is incomplete or damaged (${reason}).`;
+        throw typeof reason === "string" ? reason : `It did not start (${reason}). Its download may be incomplete or damaged.`;
       }
     },
   };

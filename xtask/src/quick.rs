@@ -1,9 +1,10 @@
 //! The steps of `cargo xtask test --quick`, which needs only Rust and skips the slowest tests.
 
+use crate::ahead;
 use crate::build_env::BuildEnv;
 use crate::child::run_counting;
 use crate::error::Result;
-use crate::steps::{CLIPPY, FMT, Step, cargo_test};
+use crate::steps::{CLIPPY, FMT, Step};
 use crate::test_counts::TestCounts;
 
 pub const QUICK_STEPS: &[Step] = &[
@@ -44,7 +45,7 @@ const SLOW_TESTS: &[&str] = &[
 ];
 
 fn fast_tests(build_env: &BuildEnv, test_counts: &mut TestCounts) -> Result<()> {
-    let mut command = cargo_test(build_env);
+    let mut command = ahead::native_tests(build_env.cargo());
     // Not the doctests, which are compiled again in every run.
     command.args(["--tests", "--"]).args(SLOW_TESTS.iter().flat_map(|name| ["--skip", name]));
     run_counting(&mut command, test_counts)

@@ -160,11 +160,8 @@ fn native(build_env: &BuildEnv, test_counts: &mut TestCounts) -> Result<()> {
     // The ignored tests need other programs, except for a long measurement and one that needs 2 GB.
     // Many of them wait for timeouts, so they run among the others.
     let skipped = ["--skip", "most_planted_bugs", "--skip", "an_oversized_snapshot_is_refused"];
-    run_counting(cargo_test(build_env).args(["--", "--include-ignored"]).args(skipped), test_counts)
-}
-
-pub fn cargo_test(build_env: &BuildEnv) -> Command {
-    ahead::native_tests(build_env.cargo())
+    let mut command = ahead::native_tests(build_env.cargo());
+    run_counting(command.args(["--", "--include-ignored"]).args(skipped), test_counts)
 }
 
 fn browser(build_env: &BuildEnv, test_counts: &mut TestCounts) -> Result<()> {

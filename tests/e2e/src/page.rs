@@ -55,7 +55,7 @@ const TEN_FRAMES_A_SECOND: &str = "{
     window.cancelAnimationFrame = (id) => waiting.delete(id);
 }";
 
-/// The rate at which a browser draws. Drawing without a graphics card takes most of a test's CPU time.
+/// The rate at which a browser draws. Without a graphics card, each frame costs CPU time.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Frames {
     Full,

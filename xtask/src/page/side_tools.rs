@@ -1,6 +1,6 @@
 //! Adds the side tools' module to a page that was built without it, for `serve` and for Trunk.
 
-use super::module::{Bound, PAGE, SIDE_TOOLS, compilation, compile};
+use super::module::{Bound, SIDE_TOOLS, compilation, compile};
 use super::{PUBLISHED, write};
 use crate::build_env::BuildEnv;
 use crate::child::Background;
@@ -23,7 +23,7 @@ pub fn for_trunk(mut build_env: BuildEnv) -> Result<()> {
     provide(&mut build_env, Need::WasmBindgen)?;
     let is_release = env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release");
     let profile = if is_release { PUBLISHED } else { "dev" };
-    compile(&build_env, profile, &[PAGE, SIDE_TOOLS])?;
+    compile(&build_env, profile, &[SIDE_TOOLS])?;
     add(&build_env, profile, Path::new(&folder))
 }
 
