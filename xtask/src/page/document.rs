@@ -96,7 +96,7 @@ pub fn assemble(source: &str, code: &Code, read: impl Fn(&str) -> Result<String>
 
 /// Drops the lines of a script or a stylesheet that hold only a comment, 5 KB of each first visit.
 /// No string in `www` spans lines, so such a line cannot be part of one.
-fn without_comments(source: &str) -> String {
+pub fn without_comments(source: &str) -> String {
     let is_comment = |line: &str| {
         let after_block = line.strip_prefix("/*").and_then(|rest| rest.split_once("*/"));
         line.starts_with("//") || after_block.is_some_and(|(_, after)| after.is_empty())

@@ -14,7 +14,7 @@ pub mod side_tools;
 use crate::build_env::BuildEnv;
 use crate::error::{Result, cannot};
 use crate::tools::{Need, provide, provide_wasm_bindgen_during};
-use document::{Code, File, assemble};
+use document::{Code, File, assemble, without_comments};
 use module::{Bound, Module, PAGE, SIDE_TOOLS, compile};
 use std::fs;
 use std::path::Path;
@@ -106,7 +106,11 @@ fn bundle(build_env: &BuildEnv, profile: &str, extent: Extent, dist: &Path) -> R
     let is_worker = |path: &&String| on_demand.iter().any(|(name, _)| path.ends_with(name));
     for name in page.copies.iter().filter(|path| !is_worker(path)) {
         let from = build_env.root.join(name);
-        write(&new.join(from.file_name().unwrap_or_default()), &read(&from)?)?;
+        let content = match name.ends_with(".js") {
+            true => without_comments(&read_text(&from)?).into_bytes(),
+            false => read(&from)?,
+        };
+        write(&new.join(from.file_name().unwrap_or_default()), &content)?;
     }
     for file in on_demand.iter().map(|(_, file)| file).chain([&code.script, &code.wasm]) {
         write(&new.join(&file.name), &file.content)?;
