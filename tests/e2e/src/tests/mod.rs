@@ -152,6 +152,7 @@ pub const TESTS: &[Test] = tests![
     side_tools::a_missing_tool_says_why_and_opens_later,
     side_tools::the_tools_work_offline_after_one_visit,
     slow_machine::a_slow_lab_loses_no_key,
+    slow_machine::commands_start_where_a_slow_seek_ends,
     slow_machine::a_slow_pay_form_pays_what_was_typed,
     slow_machine::slow_settings_take_what_was_typed,
     slow_machine::a_slow_share_form_keeps_every_field,

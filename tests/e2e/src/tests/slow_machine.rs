@@ -1,5 +1,5 @@
-//! Tests that forms lose no input on a slow machine, where keys arrive before the page has rendered
-//! the earlier ones.
+//! Tests that no input is lost on a slow machine, where it arrives before the page has dealt with
+//! earlier input.
 
 use super::lab::wait_for_fragment;
 use e2e::Page;
@@ -52,6 +52,29 @@ pub async fn a_slow_lab_loses_no_key(page: &Page) {
     })
     .await;
     wait_for_fragment(page, "#lab=1.4-1.5&ask=occur").await;
+}
+
+pub async fn commands_start_where_a_slow_seek_ends(page: &Page) {
+    page.state().await;
+    page.pause().await;
+    // Each look at the clock uses up a frame's budget, so no seek ends within its own command.
+    let script = "
+        const now = performance.now.bind(performance);
+        let skipped = 0;
+        const press = (name) => document.querySelector(`button[aria-label='${name}']`).click();
+        return raftbank.run(5000).then(async () => {
+          performance.now = () => now() + (skipped += 200);
+          raftbank.seek(3000);
+          await new Promise(queueMicrotask);
+          press('Step back');
+          press('Step');
+          raftbank.act('Alice: transfer Bob 5');
+          return raftbank.export().actions.map((action) => action.at);
+        })";
+    let times = page.run(script, vec![]).await;
+    let microseconds = times[0].as_u64().expect("the action has a time");
+    assert!((2_900_000..=3_000_000).contains(&microseconds), "{times}");
+    super::banks::expect_status(page, "This is a branch").await;
 }
 
 pub async fn a_slow_pay_form_pays_what_was_typed(page: &Page) {

@@ -76,6 +76,7 @@ impl Driver {
             },
             Command::Play(false) => self.play(false),
             Command::Step => {
+                self.finish_seek();
                 let _ = self.resume_lesson();
                 self.play(false);
                 let seen = self.simulation().trace().last_id();
@@ -263,7 +264,7 @@ impl Driver {
         if !self.allows(std::slice::from_ref(&action)) {
             return Err(ActionError::Forbidden);
         }
-        self.session.run.seeking = None;
+        self.finish_seek();
         let in_script = self.is_in_script();
         crash_journal::record_attempt(self.simulation(), &action);
         let name = branch_name(&action, self.simulation().world().now());

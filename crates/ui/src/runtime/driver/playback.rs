@@ -115,6 +115,7 @@ impl Driver {
     /// Plays up to the next timeline event, or skips there if already doing so. In a lesson, it
     /// moves to the next step.
     pub(super) fn play_to_next_event(&mut self) {
+        self.finish_seek();
         let reader = self.session.run.script.reader.as_ref().filter(|_| self.is_in_script());
         if reader.is_some_and(|reader| reader.step().is_some() && !reader.is_away()) {
             return self.lesson_command(LessonCommand::Next);

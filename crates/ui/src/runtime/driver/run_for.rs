@@ -10,7 +10,7 @@ const SLICE_MS: f64 = 100.0;
 
 impl Runtime {
     /// Waits for a seek or a change of bank to finish, and returns the time that is shown then.
-    async fn finish_seek(&self) -> Option<Time> {
+    async fn wait_for_seek(&self) -> Option<Time> {
         let is_done =
             |driver: &mut Driver| !driver.session.is_switching() && driver.continue_seek(SLICE_MS);
         while self.with(is_done) == Some(false) {
@@ -22,7 +22,7 @@ impl Runtime {
     /// Seeks to a past moment, and resolves when it is shown.
     pub async fn seek_to(&self, time: Time) {
         self.with(|driver| driver.start_seek(Moment::Time(time)));
-        self.finish_seek().await;
+        self.wait_for_seek().await;
         self.with(|driver| {
             driver.refresh();
             driver.screen.needs_paint = true;
@@ -32,7 +32,7 @@ impl Runtime {
 
     /// Advances virtual time by `span` as fast as possible. Playback is not paused.
     pub async fn run_for(&self, span: Span) {
-        let Some(target) = self.finish_seek().await.map(|now| now + span) else { return };
+        let Some(target) = self.wait_for_seek().await.map(|now| now + span) else { return };
         self.with(|driver| {
             driver.lessons.scripted_runs += 1;
             let _ = driver.resume_lesson();

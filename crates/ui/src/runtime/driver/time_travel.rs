@@ -1,7 +1,8 @@
 //! Seeking into the past, switching branches, and comparing two branches side by side.
 //!
 //! A short seek finishes within the command that started it; a long one continues over the next
-//! frames, while the page keeps showing the old moment. A new seek replaces one in progress.
+//! frames, while the page keeps showing the old moment. A new seek replaces one in progress. An
+//! action or a step first finishes it, because the user means the moment that they have moved to.
 
 use super::{Driver, WORK_MS};
 use crate::base::Time;
@@ -14,6 +15,9 @@ const TURNS_PER_CLOCK_CHECK: u64 = 128;
 
 impl Driver {
     pub(super) fn travel(&mut self, travel: Travel) {
+        if matches!(travel, Travel::StepBack | Travel::PreviousMark | Travel::NextMark) {
+            self.finish_seek();
+        }
         let turn = self.simulation().world().turn();
         let marks = self.session.run.branches.viewed().history().marks();
         match travel {
@@ -73,6 +77,11 @@ impl Driver {
             }
         }
         self.session.run.seeking.is_none()
+    }
+
+    /// Finishes a seek in progress, however long that takes.
+    pub(super) fn finish_seek(&mut self) {
+        self.continue_seek(f64::INFINITY);
     }
 
     fn complete_seek(&mut self) {
