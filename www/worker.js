@@ -51,7 +51,8 @@ self.addEventListener("fetch", (event) => {
 });
 
 self.addEventListener("message", (event) => {
-  const answer = (what) => event.source.postMessage(what);
+  // A window that sends a port along can tell the answer from those to its earlier questions.
+  const answer = (what) => [event.source, ...event.ports].forEach((to) => to.postMessage(what));
   if (event.data === "is there a newer version?") {
     const newer = look().catch(() => false);
     event.waitUntil(newer.then((newer) => answer(newer ? "there is" : "there is none")));
@@ -161,16 +162,15 @@ async function whole(address, integrity) {
   return response;
 }
 
-// Brings the newest version; true if it is not the one shown.
-let looking;
+// Brings the newest version; true if it is not the one shown. It waits for an earlier look instead
+// of sharing its result, because the host may have changed since that one began.
+let looking = Promise.resolve();
 function look() {
-  looking ??= bring()
-    .then(async (version) => {
-      if (version === (await shown())) return false;
-      await write("waiting", version);
-      return true;
-    })
-    .finally(() => (looking = undefined));
+  looking = looking.catch(() => {}).then(bring).then(async (version) => {
+    if (version === (await shown())) return false;
+    await write("waiting", version);
+    return true;
+  });
   return looking;
 }
 

@@ -227,9 +227,10 @@ pub async fn a_slow_start_with_site_data_blocked_is_no_failure(page: &Page) {
 /// Asks the service worker whether a newer version exists, and returns its reply.
 async fn newer_version(page: &Page) -> serde_json::Value {
     let ask = "return new Promise(async (answer) => {
-                 const workers = navigator.serviceWorker;
-                 workers.addEventListener('message', ({ data }) => answer(data), { once: true });
-                 (await workers.ready).active.postMessage('is there a newer version?');
+                 const { port1, port2 } = new MessageChannel();
+                 port1.onmessage = ({ data }) => answer(data);
+                 const worker = (await navigator.serviceWorker.ready).active;
+                 worker.postMessage('is there a newer version?', [port2]);
                })";
     page.run(ask, vec![]).await
 }
