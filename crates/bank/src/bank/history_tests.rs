@@ -60,8 +60,7 @@ fn messages_give_the_line_the_problem_and_a_fix() {
     let message = |text| parse(text).expect_err("a bad history").to_string();
     assert_eq!(
         message("\nAlice Bob 1.5"),
-        "line 2 of the history, 'Alice Bob 1.5': the amount has a fraction or a separator: \
-         write whole coins, as in 1000"
+        "line 2 of the history, 'Alice Bob 1.5': enter a whole number using digits only, such as 1000"
     );
     assert_eq!(
         message("Mallory Bob 1"),
