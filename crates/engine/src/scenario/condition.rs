@@ -181,9 +181,11 @@ fn single(cursor: &mut Cursor<'_>) -> Result<Condition, ScenarioError> {
 fn property(cursor: &mut Cursor<'_>) -> Result<Property, ScenarioError> {
     let at = cursor.at();
     let name = cursor.quoted("an invariant in quotes, such as \"Election Safety\"")?;
-    let named = Property::ALL.into_iter().find(|property| property.name() == name);
+    let named = Property::ALL
+        .into_iter()
+        .find(|property| [property.name(), property.title()].contains(&&*name));
     named.ok_or_else(|| {
-        let names = Property::ALL.map(Property::name).join(", ");
+        let names = Property::ALL.map(Property::title).join(", ");
         cursor.error(at, format!("expected one of {names}, found '{name}'"))
     })
 }

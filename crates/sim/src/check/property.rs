@@ -105,7 +105,17 @@ impl Property {
         }
     }
 
-    /// Returns the display name.
+    /// Returns the name that people read. Three of them differ from [`Self::name`], which is released.
+    pub fn title(self) -> &'static str {
+        match self {
+            Self::AcknowledgedStays => "Durable Replies",
+            Self::OneVote => "One Vote per Term",
+            Self::NothingGoesBack => "Monotonic Terms and Indexes",
+            _ => self.name(),
+        }
+    }
+
+    /// Returns the name that JSON and printed scenarios use.
     pub fn name(self) -> &'static str {
         match self {
             Self::ElectionSafety => "Election Safety",

@@ -84,5 +84,5 @@ fn print(found: &Found) {
     for stamped in &run.actions {
         outln!("  {}  {}", stamped.at, stamped.action);
     }
-    outln!("  {}  {} is violated", run.until, property.name());
+    outln!("  {}  {} is violated", run.until, property.title());
 }

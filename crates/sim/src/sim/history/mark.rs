@@ -94,7 +94,7 @@ impl Marks {
             return;
         }
         for found in checkers.violations() {
-            let words = format!("{} is violated", found.property);
+            let words = format!("{} is violated", found.property.title());
             self.add_finding(
                 turn,
                 found.event,
