@@ -7,7 +7,7 @@ pub use log::{Held, Log};
 pub use messages::{message_kind, messages, party};
 
 use super::{Down, Node, Simulation, World};
-use crate::base::{Endpoint, Index, MAX_SERVERS, Map, ServerId, Term};
+use crate::base::{Endpoint, Index, MAX_SERVERS, Map, ServerId, Set, Term};
 use crate::chain::Block;
 use crate::check::Committed;
 use crate::disk::layout::ServerKey;
@@ -49,6 +49,11 @@ impl Simulation {
     pub fn view(&self, window: impl FnOnce(&ClusterView) -> RangeInclusive<u64>) -> ClusterView {
         with_logs(self.world(), Some(self.checkers().committed()), window)
     }
+
+    /// Like [`Self::view`], for indexes that need not be consecutive.
+    pub fn view_of_indexes(&self, indexes: impl FnOnce(&ClusterView) -> Set<Index>) -> ClusterView {
+        with_indexes(self.world(), Some(self.checkers().committed()), indexes)
+    }
 }
 
 /// Like [`Simulation::view`], for a bare world. Without `committed`, only the servers' own commit
@@ -57,6 +62,15 @@ pub fn with_logs(
     world: &World,
     committed: Option<&Committed>,
     window: impl FnOnce(&ClusterView) -> RangeInclusive<u64>,
+) -> ClusterView {
+    with_indexes(world, committed, |view| window(view).map(Index))
+}
+
+/// Builds a view with the logs at these indexes, which must be in ascending order.
+fn with_indexes<I: IntoIterator<Item = Index>>(
+    world: &World,
+    committed: Option<&Committed>,
+    indexes: impl FnOnce(&ClusterView) -> I,
 ) -> ClusterView {
     let logs: Vec<Log> = world.nodes().map(|(id, node)| Log::of(id, node)).collect();
     let mut view = world.view();
@@ -67,7 +81,7 @@ pub fn with_logs(
         server.term = server.term.or_else(|| stored_term(world.node(server.id)?));
     }
     let last = view.last_index().max(view.commit_index());
-    for index in window(&view).map(Index).take_while(|index| *index <= last) {
+    for index in indexes(&view).into_iter().take_while(|index| *index <= last) {
         let known = committed.and_then(|committed| committed.block(index));
         view.observed_commits.window.extend(known.map(|block| (index, Slot::Entry(block.into()))));
         for (server, log) in view.servers.iter_mut().zip(&logs) {
