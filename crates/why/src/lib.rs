@@ -4,7 +4,8 @@
 //! [`Answer`]: a headline, a tree of reasons that cite trace events, and suggested fixes. Every
 //! answer is derived from the servers' states, the messages in flight and the events so far.
 //!
-//! [`delivery()`] reports, as data, how the receiver of one message handled it.
+//! [`delivery()`] reports, as data, how the receiver of one message handled it, and
+//! [`progress()`] how far one request has come.
 //!
 //! # Explaining what did not happen
 //!
@@ -58,6 +59,7 @@ mod loss;
 mod lost_request;
 mod missing_block;
 mod past;
+mod progress;
 mod question;
 mod reach;
 mod read;
@@ -79,6 +81,7 @@ pub use follow::{BlockCopy, LostAppend, Moment, RequestPath, follow};
 
 pub use crate::legacy::*;
 
+pub use progress::{BlockFate, Milestone, MinedBlock, RequestProgress, progress};
 pub use question::Question;
 pub use reply::Response;
 pub use request_history::{holds, is_about};

@@ -5,7 +5,7 @@ use super::context::ExplainContext;
 use super::tracked_message::TrackedMessage;
 
 use crate::bank::{Operation, RequestId};
-use crate::base::{Endpoint, Index, ServerId};
+use crate::base::{Endpoint, Index, ServerId, Time};
 use crate::chain::Block;
 use crate::client;
 use crate::trace::{Envelope, Event, EventId, EventKind};
@@ -36,7 +36,12 @@ struct Origin<'a> {
 
 impl<'a> RequestHistory<'a> {
     pub fn of(context: &ExplainContext<'a>, id: RequestId) -> Self {
-        let events = context.trace.iter().filter(|event| is_about(event, id)).collect();
+        Self::since(context, id, Time::ZERO)
+    }
+
+    /// Like [`Self::of`], but skips the events before a time.
+    pub fn since(context: &ExplainContext<'a>, id: RequestId, time: Time) -> Self {
+        let events = context.trace.since(time).filter(|event| is_about(event, id)).collect();
         Self { context: *context, id, events }
     }
 

@@ -94,8 +94,7 @@ impl Activity {
             }
             Self::Candidate { votes, cause } => candidate(id, votes.as_ref(), *cause),
             Self::PreCandidate { cause } => format!(
-                "{id} wants to lead{}. It first asks if it could win: a pre-vote, an extension of \
-                 Raft.",
+                "{id} wants to lead{}. It first checks whether it could win (a pre-vote).",
                 because(*cause)
             ),
             Self::Follower { leader, link, is_voter } => follower(id, *leader, *link, *is_voter),
@@ -253,7 +252,9 @@ fn follower(id: ServerId, leader: ServerId, link: LeaderLink, is_voter: bool) ->
             format!("{id} still follows {leader}, but the link between them is cut.")
         }
         _ if !is_voter => format!("{id} copies the chain of {leader}, but has no vote."),
-        LeaderLink::UpToDate => format!("{id} follows {leader}, and has its whole chain."),
+        LeaderLink::UpToDate => {
+            format!("{id} is a follower, and is up to date with the leader, {leader}.")
+        }
         LeaderLink::Behind { first, last } if first == last => {
             format!("{id} follows {leader}, and waits for block {last}.")
         }

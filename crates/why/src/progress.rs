@@ -1,0 +1,257 @@
+//! The progress of one request, as data: what has happened to it, and where its blocks are now.
+
+use super::context::ExplainContext;
+use super::request;
+use super::request_history::RequestHistory;
+use crate::bank::{Outcome, Request, RequestId, Verdict};
+use crate::base::{Index, Membership, ServerId, Set, shared_sort};
+use crate::chain::Block;
+use crate::client::{self, Status};
+use crate::sim::World;
+use crate::trace::{DiskRecord, Event, EventId, EventKind, Trace};
+use crate::view::Tally;
+use raftbank_bank::server::{Fact, Server};
+
+/// The progress of a request that its client still remembers.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct RequestProgress {
+    pub request: Request,
+    /// The reply that the client has received, if any.
+    pub reply: Option<Verdict>,
+    /// The events so far, oldest first. The trace may have forgotten the first ones.
+    pub milestones: Vec<(EventId, Milestone)>,
+    /// The server that is mining a block with the request now, and that block's index.
+    pub mining: Option<(ServerId, Index)>,
+}
+
+/// An event in the life of a request.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub enum Milestone {
+    /// The client sent it to this server.
+    Sent(ServerId),
+    /// The client had no reply, and sent it again to this server.
+    SentAgain(ServerId),
+    /// The client learned that this server had no room for it.
+    Busy(ServerId),
+    /// A follower passed it on to this leader.
+    Forwarded(ServerId),
+    Mined(MinedBlock),
+    /// A server wrote a block with the request to its disk, before that block was committed.
+    Stored {
+        server: ServerId,
+        index: Index,
+        /// The voters that had stored it by then. `None` if the trace cannot tell who they were.
+        copies: Option<Tally>,
+    },
+    /// A server was the first to learn that a block with the request is committed.
+    Committed {
+        server: ServerId,
+        index: Index,
+        outcome: Outcome,
+        /// The voters that had stored it by then. `None` if the trace cannot tell.
+        copies: Option<Tally>,
+    },
+    /// A server answered without a block: it read a balance, or refused the request outright.
+    Decided(ServerId, Verdict),
+    /// The client received its reply from this server.
+    Answered(ServerId),
+}
+
+/// A block that contains the request.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct MinedBlock {
+    pub miner: ServerId,
+    pub block: Block,
+    /// The number of nonces that were tried.
+    pub attempts: u64,
+    pub fate: BlockFate,
+}
+
+/// The present state of a mined block.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub enum BlockFate {
+    Committed,
+    /// The latest leader has it, and is not known to be cut off. These voters have it on disk.
+    Replicating(Tally),
+    /// No leader that could commit it has it. These servers do.
+    Stranded(Vec<ServerId>),
+    /// Nobody has it any more, and a server has replaced it with its leader's blocks.
+    Overwritten,
+    /// Nobody has it any more, and the trace does not show that it was replaced.
+    Lost,
+}
+
+/// Returns a request's progress, or `None` if its client does not remember it.
+///
+/// `trace` must belong to `world`.
+pub fn progress(world: &World, trace: &Trace, id: RequestId) -> Option<RequestProgress> {
+    let view = world.view();
+    let context = ExplainContext::new(world, trace, &view);
+    let state = request::state(&context, id)?;
+    let history = RequestHistory::since(&context, id, state.submitted_at);
+    let mut milestones: Vec<(EventId, Milestone)> = Vec::new();
+    let mut committed: Vec<&Block> = Vec::new();
+    for event in history.events.iter().copied() {
+        let milestone = match &event.what {
+            EventKind::Client(_, report) => of_client(report),
+            EventKind::Server(_, Fact::Relayed(_, leader)) => Some(Milestone::Forwarded(*leader)),
+            EventKind::Server(miner, Fact::Mined { block, attempts }) => {
+                milestones.extend(history.storing(event, *miner, block));
+                let fate = history.fate(event, block);
+                let (miner, block, attempts) = (*miner, block.clone(), *attempts);
+                Some(Milestone::Mined(MinedBlock { miner, block, attempts, fate }))
+            }
+            // Every server applies the block, but only the first one is news.
+            EventKind::Server(server, Fact::Applied { block, .. })
+                if !committed.contains(&block) =>
+            {
+                committed.push(block);
+                history.commit(event, *server, block)
+            }
+            EventKind::Server(server, Fact::Replied(reply)) => {
+                let is_blockless =
+                    matches!(reply.verdict, Verdict::Balance { .. } | Verdict::Invalid { .. });
+                is_blockless.then_some(Milestone::Decided(*server, reply.verdict))
+            }
+            _ => None,
+        };
+        milestones.extend(milestone.map(|milestone| (event.id, milestone)));
+    }
+    shared_sort::sort_by_key(&mut milestones, |(event, _)| *event);
+    let reply = match state.status {
+        Status::Done { verdict, .. } => Some(verdict),
+        Status::Pending => None,
+    };
+    Some(RequestProgress { request: state.request, reply, milestones, mining: history.mining() })
+}
+
+fn of_client(report: &client::Event) -> Option<Milestone> {
+    Some(match report {
+        client::Event::Submitted { to, .. } => Milestone::Sent(*to),
+        client::Event::Resent { to, .. } => Milestone::SentAgain(*to),
+        client::Event::Busy { from, .. } => Milestone::Busy(*from),
+        client::Event::Answered { from, .. } => Milestone::Answered(*from),
+        client::Event::Ignored { .. } => return None,
+    })
+}
+
+impl<'a> RequestHistory<'a> {
+    /// Returns the first application of a block.
+    fn application(&self, block: &Block) -> Option<&'a Event> {
+        self.events.iter().copied().find(|event| {
+            matches!(&event.what, EventKind::Server(_, Fact::Applied { block: applied, .. }) if applied == block)
+        })
+    }
+
+    /// Lists each server's first write of a block, from its mining until it is committed.
+    fn writes(&self, mined: &Event, block: &Block) -> Vec<(&'a Event, ServerId)> {
+        let until = self.application(block).map_or(EventId(u64::MAX), |event| event.id);
+        let is_block = |record: &DiskRecord| matches!(record, DiskRecord::Block { hash, .. } if *hash == block.hash());
+        let mut writers = Set::new();
+        let later = self.context.trace.after(mined.id).take_while(|event| event.id < until);
+        let writes = later.filter_map(|event| match &event.what {
+            EventKind::Persisted(server, kept) | EventKind::Crashed { server, kept, .. } => {
+                (kept.iter().any(is_block) && writers.insert(*server)).then_some((event, *server))
+            }
+            _ => None,
+        });
+        writes.collect()
+    }
+
+    fn storing(&self, mined: &Event, miner: ServerId, block: &Block) -> Vec<(EventId, Milestone)> {
+        let mut writers = Set::new();
+        let stored = |(event, server): (&Event, ServerId)| {
+            writers.insert(server);
+            let members = self.members_at(miner, event);
+            let copies = members.map(|members| Tally::of(&members, |id| writers.contains(&id)));
+            (event.id, Milestone::Stored { server, index: block.height(), copies })
+        };
+        self.writes(mined, block).into_iter().map(stored).collect()
+    }
+
+    fn commit(&self, applied: &Event, server: ServerId, block: &Block) -> Option<Milestone> {
+        let body = block.body();
+        let position = body.transactions.iter().position(|payment| payment.id == self.id)?;
+        let mined = self.events.iter().find(|event| {
+            matches!(&event.what, EventKind::Server(_, Fact::Mined { block: mined, .. }) if mined == block)
+        });
+        let copies = mined.zip(self.members_at(server, applied)).map(|(mined, members)| {
+            let writes = self.writes(mined, block);
+            Tally::of(&members, |id| writes.iter().any(|(_, writer)| *writer == id))
+        });
+        let outcome = *body.outcomes.get(position)?;
+        Some(Milestone::Committed { server, index: block.height(), outcome, copies })
+    }
+
+    /// Returns the members that a server counted by at an event, if the trace tells.
+    fn members_at(&self, server: ServerId, event: &Event) -> Option<Membership> {
+        let (context, trace) = (&self.context, self.context.trace);
+        let is_change =
+            |other: &Event| matches!(other.what, EventKind::Server(_, Fact::MembershipChanged(_)));
+        // Usually nothing has changed since, and the server still knows.
+        if !trace.after(event.id).any(is_change) {
+            let own = context.server(server).map(|server| server.raft().membership().clone());
+            return own.or_else(|| Some(context.members()));
+        }
+        // Otherwise its latest change decides. A start without any block leaves the founders.
+        context.before(event.id).find_map(|earlier| match &earlier.what {
+            EventKind::Server(who, Fact::MembershipChanged(members)) if *who == server => {
+                Some(Some(members.clone()))
+            }
+            EventKind::Server(who, Fact::Recovered { snapshot, blocks, .. }) if *who == server => {
+                let is_empty = snapshot.is_none() && blocks.is_empty();
+                Some(is_empty.then(|| context.world.setup().membership.clone()))
+            }
+            _ => None,
+        })?
+    }
+
+    fn fate(&self, mined: &Event, block: &Block) -> BlockFate {
+        if self.application(block).is_some() {
+            return BlockFate::Committed;
+        }
+        let (context, index) = (&self.context, block.height());
+        let is_on_disk = |id: ServerId| context.on_disk(id, index) == Some(block.hash());
+        let is_in_log = |server: &Server| server.block_at(index) == Some(block);
+        if let Some(leader) = context.leader().filter(|leader| is_in_log(leader))
+            && context.view.can_commit(leader.id())
+        {
+            return BlockFate::Replicating(Tally::of(leader.raft().membership(), is_on_disk));
+        }
+        let servers = context.world.nodes().map(|(id, _)| id);
+        let has_it = |id: &ServerId| is_on_disk(*id) || context.server(*id).is_some_and(is_in_log);
+        let holders: Vec<ServerId> = servers.filter(has_it).collect();
+        if !holders.is_empty() {
+            return BlockFate::Stranded(holders);
+        }
+        let is_replacement = |event: &Event| match &event.what {
+            EventKind::Server(_, Fact::Truncated(from)) => *from <= index,
+            EventKind::Server(_, Fact::SnapshotInstalled { .. }) => true,
+            _ => false,
+        };
+        let writers = self.writes(mined, block);
+        let is_by_holder = |event: &&Event| {
+            let server = event.what.server();
+            server == mined.what.server() || writers.iter().any(|(_, id)| server == Some(*id))
+        };
+        match context.trace.after(mined.id).filter(is_by_holder).any(is_replacement) {
+            true => BlockFate::Overwritten,
+            false => BlockFate::Lost,
+        }
+    }
+
+    /// Returns the miner of the latest term that is mining a block with the request.
+    fn mining(&self) -> Option<(ServerId, Index)> {
+        let miners = self.context.up().filter_map(|server| {
+            let mining = server.mining()?;
+            let mut payments = mining.candidate().body().transactions.iter();
+            let has_request = payments.any(|payment| payment.id == self.id);
+            has_request.then(|| (server.raft().term(), server.id(), mining.height()))
+        });
+        miners.max().map(|(_, server, index)| (server, index))
+    }
+}
