@@ -69,7 +69,8 @@ fn every_lesson_is_true_and_complete() {
         for step in lesson.steps().map(|it| it.step).filter(|_| !is_challenge) {
             let question = step.question.as_ref();
             let mut answers = question.into_iter().flat_map(|question| &question.answers);
-            if step.spotlight.is_empty() || step.caption.is_none() {
+            // In the tour, the visitor may act on any server, so none is dimmed.
+            if (step.spotlight.is_empty() && entry.name != "tour") || step.caption.is_none() {
                 return Err(format!("'{}' lacks 'spotlight' or 'caption'", step.sentence));
             }
             if let Some(answer) = answers.find(|answer| answer.because.is_none()) {
@@ -89,6 +90,10 @@ fn sentences_and_captions_stay_within_their_word_limits() {
         let mut texts = vec![(entry.summary, SENTENCE_WORDS)];
         for (_, statement) in scenario.statements() {
             match statement {
+                // A step of the tour has an instruction beside its idea.
+                Statement::Step(words) if entry.name == "tour" => {
+                    texts.extend(words.split_inclusive('.').map(|it| (it, SENTENCE_WORDS)));
+                }
                 // Text shown in large type above the diagram is limited as a whole.
                 Statement::Step(words) | Statement::Know(words) => {
                     texts.push((words, SENTENCE_WORDS));

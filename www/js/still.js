@@ -12,8 +12,8 @@
   if (/[#&](run|lesson|view)=/.test(location.hash)) return show("");
   try {
     const picture = localStorage.getItem(KEY);
-    // Releases up to 0.3.0 used other class names, so their picture would be drawn with wrong styles.
-    if (picture === "" || picture?.includes('class="clients')) show(picture);
+    // Releases up to 0.3.0 drew another picture, which would get wrong styles.
+    if (picture === "" || picture?.includes('class="tray')) show(picture);
   } catch {
     // A browser that keeps nothing shows a new bank.
   }
@@ -21,7 +21,7 @@
     if (document.documentElement.dataset.readOnly) return;
     const picture = /** @type {Element | undefined} */ (document.getElementById("picture")?.cloneNode(true));
     // Messages in flight do not survive a reload, and names are for what can be pressed.
-    picture?.children[1].replaceChildren();
+    for (const layer of [1, 3, 4, 5]) picture?.children[layer].replaceChildren();
     const still = picture?.outerHTML.replace(/ (id|role|tabindex|(aria|data)-[a-z]+)="[^"]*"/g, "");
     try {
       localStorage.setItem(KEY, still ?? "");

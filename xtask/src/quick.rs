@@ -15,7 +15,7 @@ pub const QUICK_STEPS: &[Step] = &[
 
 /// Tests that take more than about four seconds. A name also skips longer names that contain it.
 const SLOW_TESTS: &[&str] = &[
-    "a_payment_after_the_leaders_crash_takes_at_most_fifteen_seconds",
+    "a_payment_after_the_leaders_crash_takes_at_most_eighteen_seconds",
     "a_payment_takes_three_to_six_seconds_and_its_mining_is_seen",
     "a_payment_that_was_shown_as_saved_is_always_in_its_bank",
     "a_run_with_contradictory_timestamps_cannot_be_exported",

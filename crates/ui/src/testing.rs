@@ -1,7 +1,8 @@
 //! Helpers for the unit tests of the UI: building simulations and driving them.
 
 use crate::base::{Rules, Span, Time};
-use crate::scenario::parse_action;
+use crate::scenario::{Scenario, parse_action, prepare_exactly};
+use crate::sim::history::{Branches, History};
 use crate::sim::{Config, Disks, Simulation, swarm};
 
 /// Creates a simulation in which nothing has happened yet.
@@ -29,6 +30,16 @@ pub fn sample_random_run(seed: u64, every: u64, mut inspect: impl FnMut(&Simulat
     while !replay.advance(every).expect("the replay is deterministic") {
         inspect(replay.simulation());
     }
+}
+
+/// Plays a scenario whose statements are separated by `; `.
+pub fn play(statements: &str) -> Branches {
+    let text = format!("# A test.\n{}", statements.replace("; ", "\n"));
+    let scenario = Scenario::parse(&text).expect("the scenario parses");
+    let playback = prepare_exactly(&scenario).expect("the scenario plays");
+    let mut replay = History::replay(playback.run).expect("the run is valid");
+    while !replay.advance(10_000).expect("the replay is deterministic") {}
+    Branches::new(replay.into_history())
 }
 
 /// Returns the time `ms` milliseconds after the start.

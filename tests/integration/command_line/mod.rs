@@ -225,7 +225,7 @@ fn an_unreadable_file_is_named() {
 #[test]
 fn a_scenario_of_the_library_is_played_by_its_name() {
     let list = text(&raftbank(&["run", "--list"]).stdout);
-    assert!(list.starts_with("Tour\n  tour\n    An election"), "{list}");
+    assert!(list.starts_with("Tour\n  tour\n    From one server"), "{list}");
     assert!(list.contains("in this order\n     1. one_bank_five_servers\n"), "{list}");
     let output = raftbank(&["run", "terms"]);
     assert!(output.status.success(), "{}", text(&output.stderr));

@@ -109,8 +109,8 @@ fn step_texts_match_whether_the_rule_is_on() {
 #[test]
 fn a_lesson_names_each_extension_that_it_uses() {
     check_each(|entry, scenario| {
-        // Challenges use the page's default cluster, with all of its extensions.
-        if entry.chapter == Chapter::Challenges {
+        // Challenges and the tour are about the page's bank, with all of its extensions.
+        if matches!(entry.chapter, Chapter::Challenges | Chapter::Tour) {
             return Ok(());
         }
         let text = sentences(scenario).join(" ").to_lowercase();
@@ -169,7 +169,10 @@ fn no_lesson_repeats_a_known_misconception() {
 #[test]
 fn every_server_and_client_in_a_sentence_is_highlighted() {
     check_each(|_, scenario| {
-        for step in prepared(scenario)?.steps().map(|it| it.step) {
+        // Without a spotlight, nothing is dimmed.
+        for step in
+            prepared(scenario)?.steps().map(|it| it.step).filter(|it| !it.spotlight.is_empty())
+        {
             let named = words(&step.sentence).filter(|word| word.starts_with(char::is_uppercase));
             let mut named = named.filter_map(|word| word.parse::<Endpoint>().ok());
             if let Some(dimmed) = named.find(|it| !step.spotlight.contains(it)) {
@@ -293,26 +296,15 @@ fn quoted_hashes_match_the_run_and_the_chain_view_is_open() {
 }
 
 #[test]
-fn the_tour_pauses_where_a_block_is_mined_linked_and_committed() {
+fn the_tour_has_eight_steps_and_each_introduces_at_most_one_term() {
     let lesson = prepared(&scenario(find("tour").unwrap())).unwrap();
-    let Playback { run, steps, .. } = lesson.last_run();
-    // Returns the leader at the step that introduces a term.
-    let leader_at = |term: &str| {
-        let step = steps.iter().find(|it| it.sentence.contains(&format!("*{term}*"))).expect(term);
-        let playback = Playback { run: step.from.part_of(run), ..lesson.last_run().clone() };
-        replayed(&playback).world().leaders().next().expect("a server leads").clone()
+    let term = |sentence: &str| {
+        let terms = prose::parts(sentence).filter(|(_, is_term)| *is_term);
+        terms.map(|(term, _)| term).collect::<Vec<_>>().join(", ")
     };
-    assert!(["mining", "nonce"].into_iter().all(|term| leader_at(term).mining().is_some()));
-    for term in ["hash", "difficulty"] {
-        let leader = leader_at(term);
-        assert!(leader.tip().hash().to_string().starts_with("000"));
-        assert!(leader.raft().commit() < leader.tip().height());
-    }
-    assert_eq!(run.config.difficulty, 12, "three hexadecimal zeros");
-    for term in ["committed", "parent"] {
-        assert_eq!(leader_at(term).raft().commit().0, 2);
-    }
-    assert!(steps.len() >= 7, "released links and saved progress name steps up to 7");
+    let terms: Vec<String> = lesson.steps().map(|it| term(&it.step.sentence)).collect();
+    // Released links and saved progress name steps up to 7.
+    assert_eq!(terms, ["", "", "leader", "commits", "term", "", "", "hash"]);
 }
 
 #[test]
@@ -330,9 +322,7 @@ fn the_course_introduces_the_names_of_the_paper() {
 
 #[test]
 fn the_first_sentence_says_what_raft_is_for() {
-    for entry in &LIBRARY[..2] {
-        let lesson = prepared(&scenario(entry)).unwrap();
-        let first = &lesson.runs()[0].steps[0].sentence;
-        assert!(["Raft", "agree", "fail"].iter().all(|it| first.contains(it)), "{first}");
-    }
+    let lesson = prepared(&scenario(find("one_bank_five_servers").unwrap())).unwrap();
+    let first = &lesson.runs()[0].steps[0].sentence;
+    assert!(["Raft", "agree", "fail"].iter().all(|it| first.contains(it)), "{first}");
 }

@@ -70,7 +70,6 @@ fn a_right_answer_is_not_yet_true_unless_it_says_that_nothing_changes() {
         }
     }
     expect![[r#"
-        tour: Once others save it
         when_is_a_payment_final: No, other servers have it
         why_the_timers_are_random: Nobody
         choosing_the_timeout: Nobody wins

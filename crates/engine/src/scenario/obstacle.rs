@@ -51,9 +51,9 @@ fn leaders(world: &World, only: &str) -> String {
     let leaders: Vec<String> = world.leaders().map(|server| server.id().to_string()).collect();
     match &leaders[..] {
         [] if !has_connected_majority(world) => {
-            "Nobody leads. No majority of the servers is up and connected.".to_owned()
+            "There is no leader. No majority of the servers is up and connected.".to_owned()
         }
-        [] => "Nobody leads.".to_owned(),
+        [] => "There is no leader.".to_owned(),
         [one] => format!("{only}{one} leads."),
         joined => format!("{} lead.", joined.join(" and ")),
     }

@@ -128,7 +128,7 @@ fn a_missed_goal_names_the_obstacle() {
         (drop, &["isolate S1", "Alice: transfer Bob 1 via S2"], "S1 has no block to drop"),
         (drop, &["isolate S1", "Alice: transfer Bob 1 via S1"], "only once it hears from S"),
         (drop, &["crash S1"], "S1 is down"),
-        (pay, &[], "Alice is still waiting. Nobody leads. No majority"),
+        (pay, &[], "Alice is still waiting. There is no leader. No majority"),
     ] {
         let playback = playback(&format!("{cluster}{task}"));
         let message = grade(&playback, &at_once(&playback, actions)).unwrap().result.unwrap_err();

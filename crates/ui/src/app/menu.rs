@@ -18,20 +18,21 @@ const THEMES: [(&str, &str); 3] = [("", "System"), ("light", "Light"), ("dark", 
 /// palette".
 type Item = (&'static str, &'static str, Option<&'static str>, Option<Command>);
 
-fn all_items() -> [Item; 14] {
+fn all_items() -> [Item; 15] {
     let show = |panel| Some(Command::Show(Some(panel)));
     let project = Command::Display(Display::Lecture);
     [
         ("Compare", "with Bitcoin’s rule", None, Some(Command::Compare(CompareCommand::Open))),
-        ("Workspace", "every log and message", None, Some(Command::Work(true))),
+        ("Learn", "lessons and challenges", None, Some(Command::Learn)),
         ("Share", "link, file, picture", None, show(Panel::Share)),
+        ("Workspace", "every log and message", None, Some(Command::Work(true))),
         ("Your banks", "open, rename, delete", None, show(Panel::Banks)),
         ("Settings", "seed, load, rules", None, show(Panel::ThisRun)),
-        ("Search commands", "by name", Some("/"), None),
+        ("Search commands", "", Some("/"), None),
         ("Channel log", "every message", None, Some(Command::SearchLog(Query::channel()))),
         ("Log lab", "exam questions on logs", None, Some(Command::Lab(None))),
         ("Log viewer", "logs of your own Raft", None, Some(Command::OwnRaft)),
-        ("Projector", "for a room full of people", None, Some(project)),
+        ("Presentation mode", "larger text", None, Some(project)),
         ("Print", "this lesson or moment", None, Some(Command::Print(true))),
         ("Keyboard shortcuts", "", Some("?"), show(Panel::Keys)),
         ("Help", "what the symbols mean", None, show(Panel::Help)),
@@ -42,8 +43,8 @@ fn all_items() -> [Item; 14] {
 pub fn menu(choose: &Callback<Option<Command>>) -> Html {
     html! {
         <div id="menu" class="menu" role="menu" aria-label="More">
-            <ul role="none">{ for all_items()[3..5].iter().map(|it| item(it, choose)) }</ul>
-            <ul role="none">{ for all_items()[5..].iter().map(|it| item(it, choose)) }</ul>
+            <ul role="none">{ for all_items()[3..6].iter().map(|it| item(it, choose)) }</ul>
+            <ul role="none">{ for all_items()[6..].iter().map(|it| item(it, choose)) }</ul>
             <ThemeChoice />
         </div>
     }
@@ -52,8 +53,9 @@ pub fn menu(choose: &Callback<Option<Command>>) -> Html {
 /// Renders the menu for a phone's sidebar, without the items that need a desktop.
 pub fn sheet(choose: &Callback<Option<Command>>) -> Html {
     let items = all_items();
-    let items =
-        items.iter().filter(|it| !["Projector", "Print", "Keyboard shortcuts"].contains(&it.0));
+    let items = items
+        .iter()
+        .filter(|it| !["Presentation mode", "Print", "Keyboard shortcuts"].contains(&it.0));
     html! {
         <div class="more">
             <ul>{ for items.map(|it| item(it, choose)) }</ul>

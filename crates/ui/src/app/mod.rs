@@ -23,6 +23,7 @@ use crate::features::learn::component::LearnPage;
 use crate::features::palette::component::use_palette;
 use crate::features::race::component::RacePage;
 use crate::features::share::component as share;
+use crate::features::sidebar::component::actions;
 use crate::features::timeline::component::timeline_bar;
 use crate::features::workspace::ViewModel;
 use crate::features::workspace::component::workspace_view;
@@ -129,6 +130,11 @@ pub fn App() -> Html {
         }
     };
     let has_workspace = view_state.workspace && page.compare.is_none();
+    let three = page
+        .narration
+        .actions
+        .as_ref()
+        .filter(|_| page.compare.is_none() && page.comparison.is_none());
     // With `:has()` instead of these classes, the browser would search the whole page in every
     // frame.
     let class = classes!(
@@ -139,7 +145,12 @@ pub fn App() -> Html {
         sidebar::panel(page).map(|_| "with-panel"),
         page.timeline.has_tabs().then_some("branched"),
         page.timeline.is_pair.then_some("two"),
-        page.timeline.is_past.then_some("in-past")
+        page.timeline.is_past.then_some("in-past"),
+        three.map(|_| "with-actions"),
+        page.narration.has_tracker.then_some("with-tracker"),
+        page.tamper.is_some().then_some("with-tamper"),
+        page.narration.hides_terms.then_some("no-terms"),
+        page.narration.hides_hashes.then_some("no-hashes")
     );
     let bank = || {
         let headline = page.inspector.as_ref().map_or(&page.narration.says, |it| &it.say);
@@ -158,6 +169,7 @@ pub fn App() -> Html {
                     { diagram_and_strip(page, &send) }
                 }
                 { sidebar::view(page, &send, &choose) }
+                <>{ for three.map(|three| actions(three, &send)) }</>
                 if has_workspace {
                     { workspace_view(&page.state, &page.views, headline, &send) }
                 }

@@ -13,8 +13,9 @@ use crate::features::share::component as share;
 use crate::features::sidebar::component::{self, NarrationView};
 use crate::features::sidebar::{Footer, Tone};
 use crate::features::tamper::{self, TamperPanel};
+use crate::features::tracker::component::TrackerView;
 use crate::model::command::Command;
-use crate::model::selection::Panel;
+use crate::model::selection::{Panel, Selection};
 use crate::platform::address::Display;
 use crate::platform::{address, browser};
 use crate::runtime::driver::PageModel;
@@ -82,8 +83,18 @@ fn content(page: &PageModel, send: &Callback<Command>, choose: &Callback<Option<
 
 fn narration(page: &PageModel, send: &Callback<Command>) -> Html {
     if let Some(panel) = tamper_panel(page) {
-        return html! { <>{ score(page) }{ tamper::component::panel(panel, send) }</> };
+        let foot = &page.narration.foot;
+        return html! {
+            <>
+                { score(page) }
+                { tamper::component::panel(panel, send) }
+                if foot.steps.is_some() { { component::footer(foot, send) } }
+            </>
+        };
     }
+    let tracker = || html! { <TrackerView tracker={page.tracker.clone()} {send} /> };
+    let is_request = matches!(page.state.look.selection, Some(Selection::Request(_)))
+        && page.state.why.is_none();
     if let Some(inspector) = page.inspector.as_ref().filter(|_| !page.narration.comes_first) {
         return html! {
             <>
@@ -92,7 +103,9 @@ fn narration(page: &PageModel, send: &Callback<Command>) -> Html {
                     { component::feedback(&page.narration, send) }
                 }
                 { score(page) }
-                <InspectorView key={inspector.name.clone()} inspector={inspector.clone()} {send} />
+                <InspectorView key={inspector.name.clone()} inspector={inspector.clone()} shows_trace={page.state.is_explaining} {send}>
+                    { is_request.then(tracker).unwrap_or_default() }
+                </InspectorView>
             </>
         };
     }
@@ -115,7 +128,14 @@ fn narration(page: &PageModel, send: &Callback<Command>) -> Html {
     }
     html! {
         <>
-            <NarrationView voice={page.narration.clone()} {send} />
+            <NarrationView voice={page.narration.clone()} is_explaining={page.state.is_explaining} {send}>
+                if page.narration.has_tracker {
+                    { tracker() }
+                }
+                if page.narration.why.is_some() {
+                    { component::happened(&page.happened) }
+                }
+            </NarrationView>
             if page.display == Display::Embed && page.narration.foot.steps.is_none() {
                 <a class="button" target="_blank" rel="noopener" href={whole_page()}>{ "Open in Raftbank" }</a>
             }

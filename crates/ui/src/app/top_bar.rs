@@ -1,4 +1,4 @@
-//! The top bar: the logo, warnings about rules and lying servers, the status of saving,
+//! The top bar: the logo, what this is, warnings about rules and lying servers, the status of saving,
 //! navigation, and the menu button.
 
 use crate::features::banks::component::status_button;
@@ -6,10 +6,22 @@ use crate::model::command::{Command, CompareCommand};
 use crate::model::selection::{Panel, Selection};
 use crate::platform::address::Tool;
 use crate::runtime::driver::PageModel;
+use crate::scenario::library::TOUR;
+use crate::text::prose::count_in_words;
 use crate::widgets::Icon;
 use crate::widgets::press::press;
 use raftbank_text::{count, list, plural};
 use yew::prelude::*;
+
+fn introduction(servers: usize) -> String {
+    match servers {
+        1 => "A bank on a blockchain, kept by a single server.".to_owned(),
+        _ => format!(
+            "A bank on a blockchain, replicated on {} with Raft.",
+            count_in_words(servers, "server")
+        ),
+    }
+}
 
 pub fn view(page: &PageModel, menu_is_open: bool, send: &Callback<Command>) -> Html {
     let (view_state, liars) = (page.state.look, &page.settings.liars);
@@ -19,8 +31,6 @@ pub fn view(page: &PageModel, menu_is_open: bool, send: &Callback<Command>) -> H
         Some(tool) => matches!(tool, Tool::Lab(_)),
         None => page.learn.is_some() || page.narration.is_lesson(),
     };
-    let shows_workspace =
-        view_state.workspace && page.learn.is_none() && page.compare.is_none() && shows_bank;
     let is_comparing = page.compare.is_some() || matches!(page.tool, Some(Tool::Race(_)));
     let compare = match page.compare {
         Some(_) => Command::Return,
@@ -33,6 +43,9 @@ pub fn view(page: &PageModel, menu_is_open: bool, send: &Callback<Command>) -> H
     html! {
         <header class="top">
             <p class="brand">{ Icon::Logo.view() }{ "Raftbank" }</p>
+            if shows_bank && page.learn.is_none() && page.compare.is_none() {
+                <p class="what">{ introduction(page.servers) }<b>{ " Try to break it." }</b></p>
+            }
             if off > 0 {
                 <button class="off" onclick={press(send, Command::Show(Some(Panel::Rules)))}>
                     { format!("{} {} off", count(off, "rule"), plural(off, "is", "are")) }
@@ -45,9 +58,9 @@ pub fn view(page: &PageModel, menu_is_open: bool, send: &Callback<Command>) -> H
             }
             { status_button(&page.status, view_state.panel == Some(Panel::Banks), send) }
             <nav aria-label="Main">
+                <button class="tour" onclick={press(send, Command::Lesson(TOUR))}>{ "Take the tour" }</button>
                 { nav_button("Learn", is_learning, Command::Learn) }
                 { nav_button("Compare", is_comparing, compare) }
-                { nav_button("Workspace", shows_workspace, Command::Work(!shows_workspace)) }
                 { nav_button("Share", is_sharing, Command::Show((!is_sharing).then_some(Panel::Share))) }
             </nav>
             <button class="more-button" aria-label="More" aria-expanded={menu_is_open.to_string()} onclick={press(send, Command::Show((!menu_is_open).then_some(Panel::Menu)))}>

@@ -38,7 +38,8 @@ pub mod component {
 }
 
 pub mod controls {
-    pub use crate::features::diagram::controls::{Ask, Controls, PayForm, Sign, sign, signs};
+    pub use crate::features::diagram::controls::{Ask, Controls, PayForm};
+    pub use crate::features::diagram::symbols::{Sign, sign, signs};
 }
 
 pub mod draw {

@@ -8,8 +8,13 @@ pub use crate::features::narrator::{NarrationInput as Scene, Narrator as Teller}
 pub use crate::features::sidebar::{
     AnswerOption as Bet, AnswerState as BetState, ButtonStyle as WayLook, Check, Claim,
     Footer as Foot, FooterButton as Way, Narration as Voice, PlaybackSpeed as Tempo, Signed,
-    Suggestion as Deed, Tone, claims,
+    Suggestion as Deed, Tone,
 };
+
+/// Returns the headline's claim about the cluster's leadership, which is the same at every speed.
+pub fn claims(simulation: &Simulation, _speed: Tempo) -> Vec<Claim> {
+    vec![crate::features::sidebar::Headline::of(simulation.world()).leadership]
+}
 
 pub mod announce {
     pub use crate::features::sidebar::announce::since;
@@ -27,8 +32,8 @@ pub mod deeds {
     pub const DEEDS_MAX: usize = 3;
 
     /// Returns those of the sidebar's three actions that are possible now.
-    pub fn of(world: &World, claim: &Claim, _looks_back: bool) -> Vec<Suggestion> {
-        let actions = Actions::of(world, &Trace::new(1), claim);
+    pub fn of(world: &World, _claim: &Claim, _looks_back: bool) -> Vec<Suggestion> {
+        let actions = Actions::of(world, &Trace::new(1));
         actions.slots.into_iter().filter_map(Slot::into_suggestion).collect()
     }
 }

@@ -7,6 +7,8 @@ pub mod clients;
 pub mod compare;
 pub mod diagram;
 pub mod inspector;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod invariants;
 pub mod learn;
 pub mod lesson;
 pub mod narrator;
@@ -18,4 +20,5 @@ pub mod share;
 pub mod sidebar;
 pub mod tamper;
 pub mod timeline;
+pub mod tracker;
 pub mod workspace;

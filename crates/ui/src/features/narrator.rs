@@ -1,27 +1,21 @@
 //! Chooses what the sidebar shows: a loading notice, a receipt, an alarm, a lesson, a banner or
-//! live commentary, and the footer below it.
+//! the state of the bank, and the footer below it.
 
 use crate::base::Set;
 use crate::check::Accountability;
 use crate::features::lesson::narration as lesson;
 use crate::features::lesson::player::LessonPlayer;
-use crate::features::sidebar::Claim;
+use crate::features::sidebar::actions::way_out;
 use crate::features::sidebar::banner::{self, Banner};
-use crate::features::sidebar::commentary::{PlaybackSpeed, claims_since};
-use crate::features::sidebar::debounce::Debouncer;
 use crate::features::sidebar::imported_run::{ImportedRun, Origin};
-use crate::features::sidebar::recovery::Recovery;
 use crate::features::sidebar::{
-    Actions, ButtonStyle, Footer, FooterButton, Narration, Tone, lie, rules, suggestions, violation,
+    Actions, ButtonStyle, Footer, FooterButton, Headline, Narration, PlaybackSpeed, Tone, lie,
+    rules, violation,
 };
 use crate::model::command::Command;
 use crate::model::queries::lies::is_accused;
-use crate::scenario::library;
-use crate::sim::{Simulation, World};
+use crate::sim::Simulation;
 use crate::trace::EventId;
-
-/// The footer's introduction to the page.
-const INTRODUCTION: &str = "A bank on a blockchain, replicated by Raft.";
 
 /// Time for which Undo is offered, in milliseconds.
 const UNDO_MS: f64 = 12_000.0;
@@ -48,8 +42,6 @@ pub struct NarrationInput<'a> {
     pub undone: Option<&'a str>,
     /// Whether the page is embedded in another one, and so has no saved bank to return to.
     pub is_frame: bool,
-    /// Whether the sidebar links to the tour and to other lessons.
-    pub offers_tour: bool,
 }
 
 impl NarrationInput<'_> {
@@ -65,7 +57,8 @@ impl NarrationInput<'_> {
 /// Chooses the sidebar's narration, and remembers what the visitor has seen.
 #[derive(Clone, Debug, Default)]
 pub struct Narrator {
-    debouncer: Debouncer,
+    /// The report of what the bank has recovered. It is shown until the user acts.
+    pub recovery: Option<String>,
     /// The violations and proved lies that the visitor has dismissed.
     dismissed: Set<EventId>,
     /// The current step of the signature check for a proved lie.
@@ -83,14 +76,17 @@ impl Narrator {
         self.checked = None;
     }
 
-    /// Shows what a bank that has just started has recovered, until it was read or the user acts.
-    pub fn report_recovery(&mut self, recovery: Recovery, world: &World) {
-        self.debouncer = Debouncer::starting_with(Claim::Recovered(recovery), world);
-    }
-
     pub fn narration(&mut self, input: &NarrationInput) -> Narration {
-        let on = input.simulation.world().config().rules;
-        Narration { rules_off: rules::count_off(on, input.teaches()), ..self.choose(input) }
+        let (world, trace) = (input.simulation.world(), input.simulation.trace());
+        let mut narration = self.choose(input);
+        // The actions stay in place under an alarm or a banner. A lesson decides for itself.
+        if input.lesson.is_none_or(LessonPlayer::is_away) {
+            narration.actions = Some(Actions::of(world, trace));
+        }
+        Narration {
+            rules_off: rules::count_off(world.config().rules, input.teaches()),
+            ..narration
+        }
     }
 
     fn choose(&mut self, input: &NarrationInput) -> Narration {
@@ -159,29 +155,15 @@ impl Narrator {
     }
 
     fn now(&mut self, input: &NarrationInput) -> Narration {
-        let (world, is_playing) = (input.simulation.world(), input.tempo != PlaybackSpeed::STILL);
-        // Automatic speed can pass a recent event between two renders.
-        let seen = self.debouncer.played_from().filter(|_| is_playing).unwrap_or(world.now());
-        let claims = claims_since(input.simulation, input.tempo, seen);
-        let claim = self.debouncer.choose(claims, world, input.at_ms, is_playing);
-        let (who, tone, text, short) = match input.looks_back {
-            true => {
-                ("Looking back", Tone::Plain, claim.at(world.now()), claim.short_at(world.now()))
-            }
-            false => ("Now", Tone::Live, claim.now(), claim.short()),
-        };
-        let offers_lessons = input.offers_tour && input.guest.is_none() && !input.looks_back;
-        let mut actions = Actions::of(world, input.simulation.trace(), &claim);
-        if actions.extra.is_none() && offers_lessons {
-            actions.extra = suggestions::further_reading(world, &claim);
-        }
+        let world = input.simulation.world();
+        let headline = Headline::of(world);
         let narration = Narration {
-            who: who.to_owned(),
-            tone,
-            short: Some(short).filter(|short| *short != text),
-            says: text,
-            why: Some(claim.question()),
-            actions: Some(actions),
+            tone: Tone::Live,
+            says: if input.looks_back { headline.at(world.now()) } else { headline.now() },
+            why: Some((headline.reason(world), headline.question())),
+            news: self.recovery.clone().filter(|_| world.actions().is_empty()),
+            has_tracker: true,
+            way_out: way_out(world, &headline),
             foot: foot(input),
             ..Narration::default()
         };
@@ -189,7 +171,8 @@ impl Narrator {
             Some(imported) if !input.looks_back => for_imported_run(narration, imported, input),
             _ => narration,
         };
-        let has_way_back = narration.comes_first || input.lesson.is_some() || input.is_frame;
+        let is_cover = !narration.has_tracker;
+        let has_way_back = is_cover || input.lesson.is_some() || input.is_frame;
         match self.undone(input).filter(|_| !has_way_back) {
             Some(footer) => Narration { foot: footer, ..narration },
             None => narration,
@@ -204,7 +187,6 @@ impl Narration {
         let filled = |text: &str| Some(text.trim().to_owned()).filter(|text| !text.is_empty());
         let watch = FooterButton::new("Watch", ButtonStyle::Main, Command::Play(true));
         Self {
-            comes_first: true,
             who: who.to_owned(),
             tone: Tone::Name,
             says: filled(name).unwrap_or_else(|| text.to_owned()),
@@ -225,7 +207,7 @@ fn loading(text: &str) -> Narration {
     }
 }
 
-/// Adapts the live commentary to an imported run.
+/// Adapts the state of the bank to an imported run.
 fn for_imported_run(
     narration: Narration,
     imported: &ImportedRun,
@@ -263,19 +245,7 @@ fn for_imported_run(
 
 fn foot(input: &NarrationInput) -> Footer {
     if input.looks_back {
-        return Footer::new(
-            "What you do here begins a new branch. This one stays as it is.",
-            vec![],
-        );
+        return Footer::new("What you do here begins a new branch.", vec![]);
     }
-    if let Some(footer) = banner::footer(input.banners) {
-        return footer;
-    }
-    if !input.offers_tour {
-        return Footer::default();
-    }
-    let link = |name, style, lesson| FooterButton::new(name, style, Command::Lesson(lesson));
-    let challenge = link("Try to make the bank lose money", ButtonStyle::Link, library::LOSE_MONEY);
-    let tour = link("Take the tour", ButtonStyle::Main, library::TOUR);
-    Footer::new(INTRODUCTION, vec![challenge, tour])
+    banner::footer(input.banners).unwrap_or_default()
 }

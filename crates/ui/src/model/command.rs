@@ -95,6 +95,10 @@ pub enum Command {
     Jump(u64),
     /// Asks for an explanation, or closes it.
     Why(Option<Question>),
+    /// Shows or hides the short answer to the headline's "Why?".
+    Explain(bool),
+    /// Executes several commands in order.
+    All(Vec<Command>),
     Download(Download),
     EditShare(ShareEdit),
     /// Copies the Share panel's result: the link, the embed code or the image.

@@ -143,6 +143,8 @@ pub struct Emphasis {
     /// Whether a lesson is about Raft alone. The boxes beside a server then show each block's term,
     /// and the blockchain strip is hidden.
     pub is_about_raft: bool,
+    /// Whether the servers' terms are hidden, because the tour has not introduced them yet.
+    pub is_without_terms: bool,
     /// The copy of the chain that the user is tampering with, once it differs from the real one.
     pub tampered: Option<Rc<TamperedCopy>>,
 }
@@ -167,6 +169,8 @@ pub struct UiState {
     /// The event that the user jumped to, which the event log highlights.
     pub jumped: Option<u64>,
     pub why: Option<Question>,
+    /// Whether the headline's "Why?" is answered below it.
+    pub is_explaining: bool,
     /// The state of the workspace.
     pub dock: workspace::WorkspaceState,
     pub tampering: Option<Rc<Tampering>>,

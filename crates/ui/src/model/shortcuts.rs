@@ -91,7 +91,7 @@ pub const GROUPS: [Group; 4] = [
             row(
                 &["c"],
                 Shortcut::Power,
-                "Crash the leader or what is selected; again to restart it",
+                "Crash the leader, or crash or restart the selected server",
             ),
             row(&["x"], Shortcut::Cut, "Partition the network"),
             row(&["h"], Shortcut::Heal, "Heal the network"),

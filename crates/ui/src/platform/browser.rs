@@ -144,6 +144,17 @@ pub fn clock_ms() -> f64 {
     window().performance().map_or(0.0, |performance| performance.now())
 }
 
+/// Returns the root font size as a multiple of 16 pixels. The diagram grows with it.
+pub fn text_zoom() -> f64 {
+    let size = || {
+        let root = window().document()?.document_element()?;
+        let size =
+            window().get_computed_style(&root).ok()??.get_property_value("font-size").ok()?;
+        Some(js_sys::parse_float(&size))
+    };
+    size().filter(|size| *size > 0.0).map_or(1.0, |size| size / 16.0)
+}
+
 fn matches_media(media_query: &str) -> bool {
     let query = window().match_media(media_query);
     query.ok().flatten().is_some_and(|query| query.matches())

@@ -1,6 +1,6 @@
 //! Phrases for the sidebar's sentences: spelled-out numbers, quorums, blocks and times.
 
-use crate::base::{Index, Membership, Time, majority};
+use crate::base::{Index, Membership, ServerId, Time, majority};
 use crate::text::time::format_time;
 use raftbank_text::plural;
 
@@ -48,4 +48,29 @@ pub fn short_time(time: Time) -> String {
     let text = format_time(time);
     let short = text.strip_suffix(" s").map(|it| it.trim_end_matches('0').trim_end_matches('.'));
     short.map_or_else(|| text.replace(' ', "\u{a0}"), |short| format!("{short}{NBSP}s"))
+}
+
+/// Names up to three servers, and counts more: `S1 and S2`, `four servers`.
+pub fn names(servers: &[ServerId]) -> String {
+    match servers.len() {
+        0..=3 => raftbank_text::list_or_nobody(servers),
+        count => count_in_words(count, "server"),
+    }
+}
+
+/// Writes `the only server`, `both servers` or `all five servers`.
+pub fn all_servers(count: usize) -> String {
+    match count {
+        1 => "the only server".to_owned(),
+        2 => "both servers".to_owned(),
+        _ => format!("all {}", count_in_words(count, "server")),
+    }
+}
+
+/// Says in a few letters who has a block that is not committed: `only on S3`, `on 2 servers`.
+pub fn holders(servers: &[ServerId]) -> String {
+    match servers {
+        [only] => format!("only on {only}"),
+        _ => format!("on {} servers", servers.len()),
+    }
 }

@@ -37,6 +37,11 @@ impl Icon {
         r#"<svg viewBox="0 0 12 12" fill="none" stroke="var(--on-ink)" stroke-width="2" stroke-linecap="round" stroke-linejoin="round" aria-hidden="true">"#,
         r#"<path d="m2.5 6.3 2.4 2.4 4.6-5"/>"#,
     );
+    pub const Dash: Self = Self(Self::Tick.0, r#"<path d="M3 6h6"/>"#);
+    pub const Retry: Self = Self(
+        Self::Tick.0,
+        r#"<path stroke-width="1.5" d="M2.6 4.5A3.7 3.7 0 1 1 2.5 7M2.2 2v2.7h2.7"/>"#,
+    );
     pub const Warning: Self = Self(
         r#"<svg viewBox="0 0 14 14" width="14" height="14" aria-hidden="true">"#,
         r#"<path d="M7 1 13.5 12.5H.5z" fill="var(--broken)"/>"#,

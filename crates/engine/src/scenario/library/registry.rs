@@ -22,9 +22,9 @@ pub(super) use lessons;
 /// All lessons and challenges, preceded by the tour.
 pub const LIBRARY: &[Entry] = lessons! {
     Tour "":
-        "tour": "The two-minute tour",
-            "An election, a mined block, a crash, a partition: Raft keeps five servers in agreement on one blockchain.",
-            "introduction start demo what is raft consensus mining nonce hash difficulty parent committed";
+        "tour": "The tour",
+            "From one server to a forgery, one idea at a time.",
+            "introduction start demo what is raft consensus blockchain leader commits term hash";
     Idea "idea/":
         "one_bank_five_servers": "One bank, five servers",
             "One computer can fail. Raft keeps copies on several, and keeps them in agreement.",

@@ -32,7 +32,7 @@ impl SaveStatus {
     pub fn advice(&self) -> Option<&'static str> {
         Some(match self {
             Self::Saved => return None,
-            Self::Branch(_) => "This is a branch. Go on with it to save it.",
+            Self::Branch(_) => "This is a branch. Continue from it to save it.",
             Self::Lesson => "This is a lesson. Leave it to return to your bank.",
             Self::Imported => "This run is only in memory. Keep it to save it.",
             Self::Embed => "This page is embedded. Open it in Raftbank.",
@@ -71,7 +71,7 @@ impl SaveStatus {
     pub fn remedy(&self) -> Option<(&'static str, Command)> {
         Some(match self {
             Self::Saved | Self::Embed | Self::Storage(Banner::Blocked) => return None,
-            Self::Branch(id) => ("Go on with this branch", Command::Travel(Travel::GoOn(*id))),
+            Self::Branch(id) => ("Continue from this branch", Command::Travel(Travel::GoOn(*id))),
             Self::Lesson => ("Leave the lesson", Command::Return),
             Self::Imported => ("Keep this run", Command::Adopt),
             Self::Storage(Banner::Emptied | Banner::NoRoom) => {

@@ -1,13 +1,15 @@
 //! The view model of a block's card, which the strip and the workspace's Chain view share.
 
 use super::hash::{ShortHash, target};
-use crate::bank::{Outcome, Transaction};
+use crate::bank::{Outcome, RequestId, Transaction};
 use crate::base::{Hash, Index, ServerId, Term, Time};
 use crate::chain::{Block, Body, Header};
 use crate::model::queries::refusals;
 use crate::model::tamper::{BlockStatus, Tampering};
 use crate::server::Server;
 use crate::view::ClusterView;
+
+const EMPTY: &str = "No payments";
 
 /// A block as a card: a header, two lines of content, and a foot with its hashes.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,6 +30,12 @@ pub struct BlockCard {
     /// The server whose copy a press opens, if any server has the block.
     pub holder: Option<ServerId>,
     pub is_selected: bool,
+    /// A status that replaces the usual one: `only on S3`, `paid twice`.
+    pub remark: Option<String>,
+    /// The requests in the block.
+    pub requests: Vec<RequestId>,
+    /// Whether another card in view has one of these requests too.
+    pub is_twin: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -123,13 +131,10 @@ impl BlockCard {
 
     /// Explains a block without payments, if its parent's term shows that it opens a new one.
     fn after_term(mut self, parent: Option<Term>) -> Self {
-        let leader = match parent {
-            Some(Term(0)) => "the leader",
-            Some(term) if term.0 < self.term => "the new leader",
-            _ => return self,
-        };
-        if matches!(self.lines.as_slice(), [Line::Remark(_)]) {
-            self.lines.push(Line::Remark(format!("{leader}’s first block")));
+        if parent.is_some_and(|term| term.0 < self.term)
+            && self.lines == [Line::Remark(EMPTY.to_owned())]
+        {
+            self.lines = vec![Line::Remark("New leader, no payments".to_owned())];
         }
         self
     }
@@ -147,6 +152,9 @@ impl BlockCard {
             target: target(header.difficulty),
             holder: None,
             is_selected: false,
+            remark: None,
+            requests: body.transactions.iter().map(|payment| payment.id).collect(),
+            is_twin: false,
         }
     }
 
@@ -165,9 +173,12 @@ impl BlockCard {
 
     /// Returns the state as the header words it.
     pub fn status(&self) -> String {
+        if let Some(remark) = &self.remark {
+            return remark.clone();
+        }
         let word = match (self.state, self.copies) {
             (CardState::Mining(server), _) => return format!("{server} is mining"),
-            (CardState::Pending, Some((some, all))) => return format!("{some} of {all} copies"),
+            (CardState::Pending, Some((some, all))) => return format!("on {some} of {all}"),
             (CardState::Pending, None) => "not committed",
             (CardState::Committed, _) => "committed",
             (CardState::Tampered, _) => "tampered",
@@ -182,7 +193,7 @@ impl BlockCard {
     /// Returns the accessible name. It omits a running nonce, which a screen reader would repeat.
     pub fn name(&self) -> String {
         let mut parts = vec![format!("Block {}, term {}", self.index, self.term)];
-        parts.extend((self.state == CardState::Pending).then(|| "pending".to_owned()));
+        parts.extend((self.state == CardState::Pending).then(|| "not committed".to_owned()));
         parts.push(self.status());
         let copies = self.copies.filter(|_| self.state == CardState::Committed);
         parts.extend(copies.map(|(some, all)| format!("{some} of {all} copies")));
@@ -214,7 +225,7 @@ fn parties(payment: &Transaction) -> String {
     format!("{} → {}", payment.from(), payment.to)
 }
 
-/// Fits a block's content into two lines. A refusal comes first, because its reason must show.
+/// Fits a block's content into one line, and a second for a refusal's reason. A refusal comes first, because its reason must show.
 fn lines(index: Index, body: &Body) -> Vec<Line> {
     let remark = |text: &str| Line::Remark(text.to_owned());
     let line = |payment: &Transaction, is_refused, hidden| Line::Payment {
@@ -233,16 +244,9 @@ fn lines(index: Index, body: &Body) -> Vec<Line> {
         ];
     }
     match payments {
-        [] if index == Index::ZERO => {
-            vec![remark("opening balances"), remark("agreed on, not mined")]
-        }
-        [] => {
-            let change = body.membership.as_ref().map(|_| remark("changes the members"));
-            [remark("no payments")].into_iter().chain(change).collect()
-        }
-        [_] | [_, _] => payments.iter().map(|payment| line(payment, false, 0)).collect(),
-        [first, rest @ ..] => {
-            vec![line(first, false, 0), Line::Remark(format!("and {} more", rest.len()))]
-        }
+        [] if index == Index::ZERO => vec![remark("Opening balances")],
+        [] if body.membership.is_some() => vec![remark("Changes the members")],
+        [] => vec![remark(EMPTY)],
+        [first, rest @ ..] => vec![line(first, false, rest.len())],
     }
 }

@@ -1,12 +1,11 @@
 //! Finds a fork: blocks beside the main chain that some servers hold, or have just lost.
 
-use super::main_chain::{MainChain, holds, leader_of};
+use super::main_chain::{MainChain, leader_of};
 use crate::base::{Index, ServerId};
 use crate::chain::Block;
+use crate::model::queries::actions::is_cut;
 use crate::model::queries::logs::{Held, Log};
-use crate::model::queries::{actions::is_cut, members};
 use crate::sim::history::{Branches, Dropped, Loss};
-use crate::view::Tally;
 use crate::why::will_or_may;
 use raftbank_text::plural;
 
@@ -100,17 +99,6 @@ impl Fork {
         })
     }
 
-    /// Returns the servers that hold the main chain's block where this fork leaves it.
-    pub fn rivals(&self, main: &MainChain) -> Vec<ServerId> {
-        let Some(block) = main.block(self.first) else {
-            return main.mining().map(|(miner, _)| miner).into_iter().collect();
-        };
-        let logs = main.logs.all.iter();
-        logs.filter(|log| log.base > self.first || holds(main.logs, log, &block))
-            .map(|log| log.id)
-            .collect()
-    }
-
     /// Explains what becomes of the fork.
     pub fn fate(&self, main: &MainChain) -> String {
         let (world, index) = (main.logs.world, self.first);
@@ -131,17 +119,28 @@ impl Fork {
                 "Two versions of block {index} have the same term, but different hashes."
             );
         }
-        let rule = match Tally::of(&members(world), |_| false).shares().as_slice() {
-            [share] => format!("Committing takes {} of {} copies. ", share.needed, share.voters),
-            _ => String::new(),
-        };
+        let will = will_or_may(world, first);
+        let payments = first.body().transactions.iter();
+        if let Some(paid) = payments
+            .filter_map(|payment| main.payment_of(payment.id, main.committed_height()))
+            .next()
+        {
+            let copy = match self.servers[..] {
+                [only] => format!("{only}’s copy"),
+                _ => "This block".to_owned(),
+            };
+            return format!(
+                "The same payment is already committed in block {paid}. {copy} {will} be discarded."
+            );
+        }
         let when = match () {
-            () if is_cut(world) => "After the heal, the",
+            () if is_cut(world) => "When the partition heals, the",
             () if self.servers.iter().all(|id| world.server(*id).is_none()) => {
                 "After a restart, the"
             }
             () => "The",
         };
-        format!("{rule}{when} other block {index} {} overwrite {these}.", will_or_may(world, first))
+        let whose = if index <= main.committed_height() { "majority’s" } else { "other" };
+        format!("{when} {whose} block {index} {will} replace {these}.")
     }
 }

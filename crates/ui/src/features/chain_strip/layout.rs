@@ -4,9 +4,8 @@ use crate::model::selection::UiState;
 use crate::platform::address::Display;
 use crate::platform::screen_size::ScreenSize;
 
-/// The widths of a card, of the mining card, and of the chip for older blocks, in CSS pixels.
+/// The widths of a card and of the chip for older blocks, in CSS pixels.
 const CARD: u32 = 192;
-const MINING_CARD: u32 = 224;
 const CHIP: u32 = 36;
 
 /// The horizontal padding of the strip, and the gap between cards, in a laptop's window.
@@ -16,12 +15,12 @@ const GAP: u32 = 16;
 /// The width below which there are two cards, as on a phone.
 const NARROW: u32 = 560;
 
-/// The least heights, for diagram and strip together, that leave room for the strip, for full
-/// cards, for full cards on a phone, and for a fork's row.
+/// The least heights, for diagram and strip together, that leave room for the strip, for its title
+/// on a laptop and on a phone, and for a fork's row.
 const HEIGHT_MIN: u32 = 200;
-const HEIGHT_FOR_FULL_CARDS: u32 = 470;
+const HEIGHT_FOR_FULL_CARDS: u32 = 420;
 const HEIGHT_FOR_NARROW_CARDS: u32 = 400;
-const HEIGHT_FOR_FORK: u32 = 570;
+const HEIGHT_FOR_FORK: u32 = 520;
 
 /// The width at which a projector lays the strip out, before it is scaled to the screen.
 const PROJECTOR_WIDTH: u32 = 842;
@@ -29,9 +28,9 @@ const PROJECTOR_WIDTH: u32 = 842;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Layout {
     pub cards: u64,
-    /// Whether the cards omit the term, the parent and the nonce.
+    /// Whether the cards omit the term and the parent.
     pub is_narrow: bool,
-    /// Whether the cards have one line of content less, and the title is hidden.
+    /// Whether the cards are lower, and the title is hidden.
     pub is_low: bool,
     pub has_room_for_fork: bool,
 }
@@ -51,7 +50,7 @@ impl Layout {
         let is_narrow = is_phone || width < NARROW;
         let full_cards_need =
             if is_narrow { HEIGHT_FOR_NARROW_CARDS } else { HEIGHT_FOR_FULL_CARDS };
-        let spare = width.saturating_sub(PADDING + CHIP + MINING_CARD - CARD);
+        let spare = width.saturating_sub(PADDING + CHIP);
         (is_tampering || height >= HEIGHT_MIN).then(|| Self {
             cards: if is_narrow { 2 } else { u64::from(spare / (CARD + GAP)).max(2) },
             is_narrow,

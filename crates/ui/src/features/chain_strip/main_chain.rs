@@ -1,12 +1,16 @@
 //! Chooses the chain that the strip's main row shows: the committed blocks, followed by those that
 //! are most likely to be committed next.
 
+use crate::bank::{Outcome, RequestId};
 use crate::base::{Index, ServerId, Term};
 use crate::chain::Block;
 use crate::check::Committed;
 use crate::model::queries::logs::{Log, Logs};
 use crate::raft::Role;
 use crate::server::{Mining, Server};
+
+/// The number of blocks that are searched for a payment.
+const SEARCH_MAX: usize = 64;
 
 /// The chain of the server with the most up-to-date log.
 pub struct MainChain<'a> {
@@ -55,6 +59,25 @@ impl<'a> MainChain<'a> {
         known
             .or_else(|| self.logs.at(self.reference?, index).block())
             .or_else(|| self.logs.agreed(index))
+    }
+
+    /// Returns the newest committed block up to `last` in which a request moved money. Only the
+    /// latest blocks are searched.
+    pub fn payment_of(&self, request: RequestId, last: Index) -> Option<Index> {
+        let blocks = (0..=last.0)
+            .rev()
+            .take(SEARCH_MAX)
+            .map_while(|index| self.committed.block(Index(index)));
+        let pays = |block: &&Block| {
+            block
+                .receipts()
+                .any(|(payment, outcome)| payment.id == request && outcome == Outcome::Applied)
+        };
+        blocks.into_iter().find(pays).map(Block::height)
+    }
+
+    pub fn committed_height(&self) -> Index {
+        self.committed.height()
     }
 
     /// Finds a server that stores a block, preferring the one whose chain this is.

@@ -17,15 +17,16 @@ mod main_chain;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
+use crate::bank::RequestId;
 use crate::base::{Index, ServerId};
 use crate::model::queries::logs::Logs;
-use crate::model::queries::members;
 use crate::model::selection::{Selection, UiState};
 use crate::model::tamper::{Tampering, copy};
 use crate::model::workspace::heights::{IndexRange, Position};
 use crate::platform::address::Display;
 use crate::sim::history::Branches;
-use crate::view::{ClusterView, Tally};
+use crate::text::prose::{holders, names};
+use crate::view::ClusterView;
 use card::{BlockCard, CardState};
 use fork::Fork;
 use layout::Layout;
@@ -56,19 +57,8 @@ pub struct ForkRow {
     pub column: usize,
     /// Whether that card's parent is the main row's card to its left.
     pub is_attached: bool,
-    /// The headings of this row and of the main row.
-    pub side: Side,
-    pub main_side: Side,
     /// The explanation of what becomes of these blocks.
     pub note: String,
-}
-
-/// The servers on one side of a fork.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Side {
-    /// Their names: `S1 S2`.
-    pub servers: String,
-    pub label: &'static str,
 }
 
 impl Strip {
@@ -97,6 +87,7 @@ impl Strip {
             difficulty: logs.world.setup().work.difficulty,
             second: 0,
         };
+        strip.mark_twins(&main);
         if let Some(Selection::Block(server, index)) = state.look.selection {
             for card in strip.all_cards().filter(|card| card.index == index.0) {
                 let own = logs.get(server).and_then(|log| logs.at(log, index).block());
@@ -105,6 +96,27 @@ impl Strip {
             }
         }
         Some(strip)
+    }
+
+    /// Highlights the payments that two cards share, and names a block that pays one again.
+    fn mark_twins(&mut self, main: &MainChain) {
+        let requests: Vec<RequestId> =
+            self.all_cards().flat_map(|card| card.requests.clone()).collect();
+        let is_shared = |id: &RequestId| requests.iter().filter(|other| *other == id).count() > 1;
+        self.all_cards().for_each(|card| card.is_twin = card.requests.iter().any(is_shared));
+        if main.logs.world.config().rules.is_on(crate::base::Rule::ExactlyOnce) {
+            return;
+        }
+        for card in self.cards.iter_mut().filter(|card| card.state == CardState::Committed) {
+            let first_payment = |id: &RequestId| main.payment_of(*id, Index(card.index - 1));
+            let is_paid_here = |id: &&RequestId| {
+                main.payment_of(**id, Index(card.index)) == Some(Index(card.index))
+            };
+            if card.requests.iter().filter(is_paid_here).any(|id| first_payment(id).is_some()) {
+                card.remark = Some("paid twice".to_owned());
+                card.is_twin = true;
+            }
+        }
     }
 
     fn all_cards(&mut self) -> impl Iterator<Item = &mut BlockCard> {
@@ -170,7 +182,8 @@ fn main_cards(main: &MainChain, view: &ClusterView, indexes: &IndexRange) -> Vec
         }
         None => mining_card(main.logs, main.mining()?.0).filter(|card| card.index == index),
     };
-    indexes.iter().filter_map(card).collect()
+    // A damaged block leaves a gap, and the card after it would be linked to the wrong parent.
+    indexes.iter().map(card).skip_while(Option::is_none).map_while(|card| card).collect()
 }
 
 fn mining_card(logs: &Logs, server: ServerId) -> Option<BlockCard> {
@@ -215,10 +228,22 @@ fn fork_row(
     };
     let view = branches.shown().view(|_| visible.start - 1..=visible.end - 1);
     let card = |index: u64| match fork.blocks.get((index - fork.first.0) as usize) {
-        Some(block) if fork.is_overwritten => Some(BlockCard::new(block, CardState::Overwritten)),
+        Some(block) if fork.is_overwritten => {
+            let remark = Some(format!(
+                "discarded by {}",
+                if fork.servers.len() == 1 {
+                    names(&fork.servers)
+                } else {
+                    fork.servers.len().to_string()
+                }
+            ));
+            Some(BlockCard { remark, ..BlockCard::new(block, CardState::Overwritten) })
+        }
         Some(block) => {
-            let holder = logs.all.iter().find(|log| holds(logs, log, block)).map(|log| log.id);
-            Some(BlockCard { holder, ..BlockCard::in_cluster(block, &view) })
+            let servers: Vec<ServerId> =
+                logs.all.iter().filter(|log| holds(logs, log, block)).map(|log| log.id).collect();
+            let (holder, remark) = (servers.first().copied(), Some(holders(&servers)));
+            Some(BlockCard { holder, remark, ..BlockCard::in_cluster(block, &view) })
         }
         None => mining_card(logs, fork.miner?),
     };
@@ -226,25 +251,8 @@ fn fork_row(
     let mut note = fork.fate(main);
     let hidden = end - fork.first.0 - cards.len() as u64;
     if hidden > 0 || fork.others > 0 {
-        note += " The Workspace’s Chain lists more forked blocks.";
+        note += " More forked blocks are in the Workspace.";
     }
-    let members = members(logs.world);
-    let side = |servers: &[ServerId], label: Option<&'static str>| {
-        let is_quorum = Tally::of(&members, |id| servers.contains(&id)).is_quorum();
-        let names: Vec<String> = servers.iter().map(ServerId::to_string).collect();
-        Side {
-            servers: names.join(" "),
-            label: label.unwrap_or(if is_quorum { "majority" } else { "minority" }),
-        }
-    };
-    let rivals = fork.rivals(main);
-    let is_copied = Tally::of(&members, |id| rivals.contains(&id)).is_quorum();
-    Some(ForkRow {
-        cards,
-        column,
-        is_attached: column > 0 && visible.start == fork.first.0,
-        side: side(&fork.servers, fork.is_overwritten.then_some("had this")),
-        main_side: side(&rivals, (!is_copied).then_some("so far")),
-        note,
-    })
+    let is_attached = column > 0 && visible.start == fork.first.0;
+    Some(ForkRow { cards, column, is_attached, note })
 }

@@ -30,10 +30,8 @@ fn text(strip: &Strip) -> String {
         cards.iter().map(|card| format!("- {}\n", name(card))).collect()
     };
     let Some(fork) = &strip.fork else { return row(&strip.cards) };
-    let [side, main] =
-        [&fork.side, &fork.main_side].map(|it| format!("{} {}", it.servers, it.label));
     format!(
-        "{side}, column {}: {}\n{}{main}\n{}",
+        "fork at column {}: {}\n{}main chain:\n{}",
         fork.column,
         fork.note,
         row(&fork.cards),
@@ -53,8 +51,8 @@ fn a_card_shows_payments_and_refusals_in_two_lines() {
         advance(&mut bank, 1_000);
     }
     expect![[r#"
-        - Block 3, term 1, committed, 5 of 5 copies, Bob to Carol 1, and 2 more
-        - Block 4, term 1, committed, 5 of 5 copies, Bob to Carol 1, Bob to Carol 1
+        - Block 3, term 1, committed, 5 of 5 copies, Bob to Carol 1 and 2 more
+        - Block 4, term 1, committed, 5 of 5 copies, Bob to Carol 1 and 1 more
         - Block 5, term 1, committed, 5 of 5 copies, Alice to Bob 10
         - Block 6, term 1, committed, 5 of 5 copies, Carol to Alice 150, refused: insufficient funds
     "#]]
@@ -98,24 +96,24 @@ fn a_partition_forks_the_chain_and_the_heal_overwrites_the_loser() {
     advance(&mut bank, 1_000);
     all += &text(&strip(&bank));
     expect![[r#"
-        - Block 0, term 0, committed, opening balances, agreed on, not mined
-        - Block 1, term 1, committed, 5 of 5 copies, no payments, the leader’s first block
-        - Block 2, term 1, pending, 2 of 5 copies, Alice to Bob 10
+        - Block 0, term 0, committed, Opening balances
+        - Block 1, term 1, committed, 5 of 5 copies, New leader, no payments
+        - Block 2, term 1, not committed, on 2 of 5, Alice to Bob 10
 
-        S1 S2 minority, column 2: Committing takes 3 of 5 copies. After the heal, the other block 2 will overwrite this one.
-        - Block 2, term 1, pending, 2 of 5 copies, Alice to Bob 10
-        S3 S4 S5 majority
-        - Block 0, term 0, committed, opening balances, agreed on, not mined
-        - Block 1, term 1, committed, 5 of 5 copies, no payments, the leader’s first block
-        - Block 2, term 2, committed, 3 of 5 copies, no payments, the new leader’s first block
+        fork at column 2: The same payment is already committed in block 3. This block will be discarded.
+        - Block 2, term 1, not committed, on 2 servers, Alice to Bob 10
+        main chain:
+        - Block 0, term 0, committed, Opening balances
+        - Block 1, term 1, committed, 5 of 5 copies, New leader, no payments
+        - Block 2, term 2, committed, 3 of 5 copies, New leader, no payments
         - Block 3, term 2, committed, 3 of 5 copies, Alice to Bob 10
 
-        S1 S2 had this, column 2: Block 2 of term 2 has overwritten this one.
-        - Block 2, term 1, overwritten, Alice to Bob 10
-        S1 S2 S3 S4 S5 majority
-        - Block 0, term 0, committed, opening balances, agreed on, not mined
-        - Block 1, term 1, committed, 5 of 5 copies, no payments, the leader’s first block
-        - Block 2, term 2, committed, 5 of 5 copies, no payments, the new leader’s first block
+        fork at column 2: Block 2 of term 2 has overwritten this one.
+        - Block 2, term 1, discarded by 2, Alice to Bob 10
+        main chain:
+        - Block 0, term 0, committed, Opening balances
+        - Block 1, term 1, committed, 5 of 5 copies, New leader, no payments
+        - Block 2, term 2, committed, 5 of 5 copies, New leader, no payments
         - Block 3, term 2, committed, 5 of 5 copies, Alice to Bob 10
     "#]].assert_eq(&all);
     act(&mut bank, "Alice: transfer Bob 1");
@@ -183,7 +181,7 @@ fn the_layout_drops_parts_as_the_room_shrinks() {
         let it = Layout::new(&state, Display::Page)?;
         Some((it.cards, it.is_narrow, it.is_low, it.has_room_for_fork))
     };
-    assert_eq!(layout((1552, 944)), Some((6, false, false, true)), "1920 by 1080");
+    assert_eq!(layout((1552, 944)), Some((7, false, false, true)), "1920 by 1080");
     assert_eq!(layout((944, 584)), Some((4, false, false, true)), "1280 by 720");
     assert_eq!(layout((944, 288)), Some((4, false, true, false)), "with the workspace");
     assert_eq!(layout((390, 536)), Some((2, true, false, false)), "a phone");

@@ -11,6 +11,9 @@ use crate::sim::Simulation;
 /// Maximum number of blocks searched for a client's payments.
 const BLOCKS_MAX: usize = 1024;
 
+/// Length of the longest chain that is searched to tell that a balance is still the opening one.
+const OPENING_BLOCKS_MAX: u64 = 32;
+
 /// One client's account at the simulation's current moment.
 pub struct Account<'a> {
     pub id: ClientId,
@@ -22,7 +25,7 @@ pub struct Account<'a> {
     /// The server whose chain is read instead of the original one, once they have diverged.
     diverged: Option<&'a Server>,
     /// The client's pending and recently answered requests, by sequence number.
-    requests: Vec<&'a RequestState>,
+    pub(super) requests: Vec<&'a RequestState>,
 }
 
 /// A payment in a committed block.
@@ -98,6 +101,16 @@ impl<'a> Account<'a> {
             diverged,
             requests: world.client(id).map(Client::requests).unwrap_or_default(),
         }
+    }
+
+    /// Returns the index of the block that the balance is from, or `None` for the opening balance.
+    pub fn as_of(&self) -> Option<Index> {
+        let committed = self.simulation.checkers().committed();
+        let top = self.diverged.map_or(committed.height(), Server::applied);
+        let is_whole = || top == Index::ZERO || self.blocks().any(|block| block.height().0 == 1);
+        let is_untouched =
+            top.0 <= OPENING_BLOCKS_MAX && self.payments().next().is_none() && is_whole();
+        (!is_untouched).then_some(top)
     }
 
     /// Returns the committed blocks that are still known, newest first.

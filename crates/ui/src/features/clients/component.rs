@@ -23,12 +23,12 @@ pub fn StatementTable(Props { statement, send }: &Props) -> Html {
         <div class="statement">
             <table aria-label={format!("{}’s statement", statement.client)}>
                 <thead>
-                    <tr>{ for ["Block", "Payment", "Amount", "Balance"].map(|name| html! { <th scope="col">{ name }</th> }) }</tr>
+                    <tr>{ for ["Block", "Payment", "Balance"].map(|name| html! { <th scope="col">{ name }</th> }) }</tr>
                 </thead>
                 <tbody>
                     <tr class="is-opening">
                         <td />
-                        <td colspan="2">{ opening }if let Some(note) = note { <small>{ note }</small> }</td>
+                        <td>{ opening }if let Some(note) = note { <small>{ note }</small> }</td>
                         <td>{ statement.opening_balance }</td>
                     </tr>
                     <>{ for statement.rows.iter().map(|row| committed(statement, row, send)) }</>
@@ -43,9 +43,10 @@ fn committed(statement: &Statement, row: &Row, send: &Callback<Command>) -> Html
     let Row { payment, balance } = *row;
     let (index, amount) = (payment.index, payment.amount);
     let is_own = payment.id.client == statement.client;
-    let party = match is_own {
-        true => format!("to {}", payment.to),
-        false => format!("from {}", payment.id.client),
+    let label = match (is_own, payment.refusal) {
+        (true, Some(_)) => format!("{amount} to {}", payment.to),
+        (true, None) => format!("−{amount} to {}", payment.to),
+        (false, _) => format!("+{amount} from {}", payment.id.client),
     };
     let select = Command::Select(Some(Selection::Block(statement.server, index)));
     html! {
@@ -54,34 +55,26 @@ fn committed(statement: &Statement, row: &Row, send: &Callback<Command>) -> Html
                 <button type="button" class={classes!("block-number", term_tint(payment.term))}
                     aria-label={format!("{index}, select the block")} onclick={press(send, select)}>{ index.0 }</button>
             </td>
-            <td>
-                { request_button(party, payment.id, send) }
+            <td class={classes!((!is_own).then_some("is-received"))}>
+                { request_button(label, payment.id, send) }
                 if let Some(reason) = payment.refusal {
                     <small class="is-refused">{ format!("refused: {reason}") }</small>
                 }
             </td>
-            if payment.refusal.is_some() {
-                <td><s>{ amount }</s></td>
-            } else if is_own {
-                <td>{ format!("−{amount}") }</td>
-            } else {
-                <td class="is-received">{ format!("+{amount}") }</td>
-            }
             <td>{ balance }</td>
         </tr>
     }
 }
 
 fn pending(request: &Request, send: &Callback<Command>) -> Html {
-    let (label, amount) = match request.operation {
-        Operation::Transfer { to, amount } => (format!("to {to}"), format!("−{amount}")),
-        Operation::Balance => ("balance check".to_owned(), String::new()),
+    let label = match request.operation {
+        Operation::Transfer { to, amount } => format!("−{amount} to {to}"),
+        Operation::Balance => "balance check".to_owned(),
     };
     html! {
         <tr class="is-pending">
             <td>{ Glyph::Pending.view() }</td>
             <td>{ request_button(label, request.id, send) }</td>
-            <td>{ amount }</td>
             <td>{ "pending" }</td>
         </tr>
     }
@@ -93,18 +86,7 @@ fn request_button(label: String, id: RequestId, send: &Callback<Command>) -> Htm
     html! { <button type="button" class="request-link" {onclick}>{ label }</button> }
 }
 
-/// Renders one line of a card on a single row.
-pub fn line(line: Line) -> Html {
-    let (first, second) = line.parts();
-    html! {
-        <>
-            { line.glyph().view() }
-            <span class={line.class()}>
-                if let Line::Refused(Operation::Transfer { to, amount }, _) = line {
-                    <span class="is-done"><s>{ amount }</s>{ format!(" to {to} ") }</span>
-                }
-                <b>{ first }</b>{ " " }{ second }
-            </span>
-        </>
-    }
+/// Renders one line of the open card.
+pub fn line(line: &Line) -> Html {
+    html! { <p class={line.class()}>{ line.glyph().view() }<span>{ line.to_string() }</span></p> }
 }

@@ -1,11 +1,8 @@
 //! A client's view of the bank: its balance, the lines on its card, and its statement.
 //!
-//! Payments are read from the committed chain, so they survive a reload and follow time travel.
-//! Only what no block records comes from the client itself: pending requests, answers to balance
-//! checks, and requests that a server rejected outright.
-//!
-//! A payment counts as paid once it is committed, even while the reply is still on its way. The
-//! card's lines therefore always agree with its balance.
+//! The balance and the statement are read from the committed chain, so they survive a reload and
+//! follow time travel. The card's lines say only what the client has been told: a payment that is
+//! committed has "no reply yet" until the reply arrives.
 //!
 //! The [`diagram`](super::diagram) draws the cards and holds the payment form.
 

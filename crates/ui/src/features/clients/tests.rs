@@ -42,25 +42,29 @@ fn reloaded(simulation: &Simulation) -> Simulation {
 }
 
 #[test]
-fn a_payment_is_pending_from_the_press_until_the_balance_changes() {
+fn a_card_says_paid_only_once_its_client_has_been_told() {
     let mut simulation = bank_after(&[]);
     act(&mut simulation, "Alice: transfer Bob 10");
-    while Account::of(&simulation, client("Alice")).balance == Some(100) {
-        assert_eq!(lines(&simulation, "Alice"), ["pending: 10 to Bob"]);
-        assert!(lines(&simulation, "Bob").is_empty());
+    let mut balances = Vec::new();
+    while simulation.world().client(client("Alice")).unwrap().requests()[0].status
+        == Status::Pending
+    {
+        assert_eq!(lines(&simulation, "Alice"), ["10 to Bob: no reply yet"]);
+        let account = Account::of(&simulation, client("Alice"));
+        balances.push((account.balance, account.as_of().map(|index| index.0)));
         assert!(simulation.step());
     }
-    let alice = simulation.world().client(client("Alice")).expect("she exists");
-    assert_eq!(alice.requests()[0].status, Status::Pending, "the reply is still on its way");
-    assert_eq!(lines(&simulation, "Alice"), ["paid 10 to Bob"]);
-    assert_eq!(lines(&simulation, "Bob"), ["received 10 from Alice"]);
+    balances.dedup();
+    assert_eq!(balances, [(Some(100), None), (Some(90), Some(2))]);
+    assert_eq!(lines(&simulation, "Alice"), ["10 to Bob: paid"]);
+    assert!(lines(&simulation, "Bob").is_empty(), "nobody has told him");
 }
 
 #[test]
 fn an_overdraft_is_refused_with_or_without_a_block() {
     for (amount, rows) in [(150, 1), (500, 0), (1000, 0)] {
         let simulation = bank_after(&[&format!("Carol: transfer Alice {amount}")]);
-        let refused = format!("{amount} to Alice refused: insufficient funds");
+        let refused = format!("{amount} to Alice: refused, insufficient funds");
         assert_eq!(lines(&simulation, "Carol"), [refused]);
         assert_eq!(statement(&simulation, "Carol").rows.len(), rows);
         assert!(lines(&simulation, "Alice").is_empty(), "she received nothing");
@@ -68,28 +72,29 @@ fn an_overdraft_is_refused_with_or_without_a_block() {
 }
 
 #[test]
-fn answers_and_payments_are_listed_newest_first() {
-    let mut simulation = bank_after(&["Alice: transfer Bob 15", "Bob: balance"]);
-    assert_eq!(lines(&simulation, "Bob"), ["balance 115 at block 2", "received 15 from Alice"]);
-    complete(&mut simulation, &["Carol: transfer Bob 1"]);
-    assert_eq!(lines(&simulation, "Bob"), ["received 1 from Carol", "balance 115 at block 2"]);
+fn a_balance_stays_first_although_an_earlier_payment_finishes_last() {
+    let mut simulation = bank_after(&["Alice: balance"]);
+    act(&mut simulation, "Alice: transfer Bob 15");
+    complete(&mut simulation, &["Alice: balance"]);
+    let lines = lines(&simulation, "Alice");
+    assert!(lines[0].starts_with("balance") && lines[1] == "15 to Bob: paid", "{lines:?}");
 }
 
 #[test]
-fn pending_requests_share_a_line_below_a_later_answer() {
+fn pending_requests_share_the_first_line() {
     let mut simulation = bank_after(&["Alice: transfer Bob 1"]);
     let leader = leader_id(simulation.world());
     for server in ServerId::first(3).filter(|id| Some(*id) != leader) {
         simulation.act(Action::Crash { server }).expect("it is up");
     }
     complete(&mut simulation, &["Alice: transfer Bob 10"; 3]);
-    assert_eq!(lines(&simulation, "Alice"), ["3 pending", "paid 1 to Bob"]);
+    assert_eq!(lines(&simulation, "Alice"), ["3 requests: no reply yet", "1 to Bob: paid"]);
     assert_eq!(statement(&simulation, "Alice").pending.len(), 3);
     complete(&mut simulation, &["Alice: transfer Bob 500"]);
     run_ms(&mut simulation, 10_000);
     assert_eq!(
         lines(&simulation, "Alice"),
-        ["500 to Bob refused: insufficient funds", "3 pending"]
+        ["3 requests: no reply yet", "500 to Bob: refused, insufficient funds", "1 to Bob: paid"]
     );
 }
 
@@ -98,8 +103,11 @@ fn a_tampered_copy_comes_first_on_the_cards_that_it_changes() {
     let simulation = bank_after(&["Alice: transfer Bob 10"]);
     let server = ServerId::new(2).expect("a valid number");
     let copy = TamperedCopy { server, blocks: vec![], balances: vec![(client("Alice"), 50)] };
-    let first = |name| Account::of(&simulation, client(name)).lines(Some(&copy))[0].to_string();
-    assert_eq!([first("Alice"), first("Bob")], ["S2’s copy says 50", "received 10 from Alice"]);
+    let lines = |name| Account::of(&simulation, client(name)).lines(Some(&copy));
+    assert_eq!(
+        (lines("Alice")[0].to_string().as_str(), lines("Bob").len()),
+        ("S2’s copy says 50", 0)
+    );
 }
 
 #[test]
@@ -113,10 +121,6 @@ fn a_statement_survives_a_reload_and_starts_at_a_snapshot() {
     let expected = (Opening::Genesis, 100, vec![(2, 110), (3, 110), (4, 107)]);
     for simulation in [&simulation, &reloaded(&simulation)] {
         assert_eq!(balances(&statement(simulation, "Bob")), expected);
-        assert_eq!(
-            lines(simulation, "Bob"),
-            ["paid 3 to Alice", "150 to Carol refused: insufficient funds"]
-        );
     }
     complete(&mut simulation, &["snapshot S2", "Carol: transfer Bob 5"]);
     let expected = (Opening::Snapshot(Index(4)), 107, vec![(5, 112)]);

@@ -198,8 +198,8 @@ fn skipped(comparison: &Comparison, at: Time) -> Option<String> {
 
 fn violation(comparison: &Comparison, branch: &Branch, at: Time) -> Option<String> {
     let raft = branch.shown().checkers().violations().next();
-    let raft =
-        raft.map(|it| format!("Under Raft, {} is violated. Workspace shows how.", it.property));
+    let raft = raft
+        .map(|it| format!("Under Raft, {} is violated. Workspace shows how.", it.property.title()));
     let other = comparison.violations().iter().find(|it| it.at <= at);
     raft.or(other.map(|it| format!("This is a bug in Raftbank: {it}.")))
 }

@@ -38,10 +38,14 @@ impl<'a> BankLayer<'a> {
         clients.map(|it| client(self.simulation, it.id(), view_state, emphasis)).collect()
     }
 
-    /// Returns the index of the block that a server is mining.
-    pub fn mining(&self, id: ServerId) -> Option<Index> {
-        let node = self.simulation.world().node(id).filter(|node| !node.is_paused())?;
-        Some(node.server()?.mining()?.height())
+    pub fn is_mining(&self, id: ServerId) -> bool {
+        let node = self.simulation.world().node(id).filter(|node| !node.is_paused());
+        node.and_then(|node| node.server()?.mining()).is_some()
+    }
+
+    /// Whether a button can bring a server back.
+    pub fn has_remedy(&self, id: ServerId) -> bool {
+        queries::actions::remedy(self.simulation.world(), id).is_some()
     }
 
     /// Marks the blocks that are disputed or hold the selected payment.
@@ -89,13 +93,6 @@ pub fn mark_tampered(server: &mut ServerMark, emphasis: &Emphasis) -> Option<Cap
     Some(CaptionText::new(Tone::Broken, ["tampered copy", "tampered"].map(str::to_owned)))
 }
 
-/// Marks the block that a server is mining.
-pub fn mark_mining(server: &mut ServerMark, index: Index) {
-    if let Some(block) = server.blocks.iter_mut().find(|block| block.height == index.0) {
-        (block.state, block.term) = (BlockState::Mining, server.term);
-    }
-}
-
 fn client(
     simulation: &Simulation,
     id: ClientId,
@@ -103,8 +100,6 @@ fn client(
     emphasis: &Emphasis,
 ) -> ClientMark {
     let account = Account::of(simulation, id);
-    let (balance, was) = (account.balance, account.was);
-    let soon = queries::pending_balance(simulation.world(), id);
     let selected = match view_state.selection {
         Some(Selection::Client(client)) => Some(client),
         Some(Selection::Request(request)) => Some(request.client),
@@ -112,9 +107,9 @@ fn client(
     };
     ClientMark {
         id,
-        balance,
-        soon: soon.filter(|soon| Some(*soon) != balance && was.is_none()),
-        was,
+        balance: account.balance,
+        as_of: account.as_of(),
+        was: account.was,
         lines: account.lines(emphasis.tampered.as_deref()),
         is_selected: selected == Some(id),
         is_dimmed: emphasis.dims(Endpoint::Client(id)),

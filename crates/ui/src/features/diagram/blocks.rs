@@ -1,5 +1,4 @@
-//! Chooses which blocks of each server's log the diagram shows, and compares them with the
-//! committed chain.
+//! Chooses which blocks each server's disk shows, and compares them with the committed chain.
 
 use super::{BlockMark, BlockState};
 use crate::base::Index;
@@ -7,24 +6,11 @@ use crate::model::selection::{Selection, ViewState};
 use crate::view::{ClusterView, Entry, ServerView, Slot, Status};
 use std::ops::RangeInclusive;
 
-/// The blocks that decide which indexes are shown, besides those in the logs.
-#[derive(Clone, Copy, Default)]
-pub struct Focus {
-    /// The highest block that is being mined.
-    pub mining: Option<Index>,
-    /// A block that must be among those shown.
-    pub pinned: Option<Index>,
-}
-
-/// Returns the last `count` indexes. If a log has many uncommitted blocks, as an isolated leader's
-/// does, the window ends before them, so that the shared prefix stays in view.
-pub fn window(view: &ClusterView, count: usize, focus: Focus) -> RangeInclusive<u64> {
-    let (count, committed) = (count as u64, view.commit_index().0);
-    let last = view.last_index().max(focus.mining.unwrap_or_default()).0;
-    let mut top = last.clamp(committed, committed + (count / 2).max(1));
-    if let Some(Index(pinned)) = focus.pinned.filter(|it| count > 0 && (1..=last).contains(&it.0)) {
-        top = top.clamp(pinned, pinned + count - 1);
-    }
+/// Returns the indexes of a server's last `count` blocks, or of as many that include `pinned`.
+pub fn window(server: &ServerView, count: usize, pinned: Option<Index>) -> RangeInclusive<u64> {
+    let (count, last) = (count as u64, server.log.last.unwrap_or_default().0);
+    let top = pinned
+        .map_or(last, |pinned| last.min(pinned.0 + count.saturating_sub(1)).max(count.min(last)));
     (top + 1).saturating_sub(count).max(1)..=top
 }
 

@@ -1,13 +1,16 @@
-//! Places captions beside servers so that they overlap nothing.
+//! Places captions and Restart buttons beside servers so that they overlap nothing.
 //!
 //! Each caption has a long form and shorter ones, and the first that fits is used. If none fits,
 //! the caption is left out: the server's shape and colour carry the same information.
 
-use super::geometry::Rect;
-use super::layout::{Layout, Spot, reserved};
-use super::sizes::CANDIDATE;
-use super::text_width::width;
+use super::geometry::{Point, Rect};
+use super::layout::{Layout, Spot, beyond, reserved};
+use super::sizes::{CAPTION_ROOM, LEADER};
+use super::text_width::tight_width;
 use super::{Caption, Sizes, Tone};
+
+/// The width and height of a Restart button.
+const BUTTON: (f64, f64) = (56.0, 24.0);
 
 /// The alternative texts of one caption, longest first.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -22,86 +25,76 @@ impl CaptionText {
     }
 }
 
-/// Returns the bounding box of a server's row of blocks. `shape` is the extent of its shape, in
-/// radii.
-pub fn blocks_box(spot: Spot, shape: f64, sizes: &Sizes) -> Rect {
-    let (near, width) = (sizes.blocks_offset(shape), sizes.blocks_width());
-    let height = sizes.blocks_height();
-    let y = if spot.up { spot.at.y - near - height } else { spot.at.y + near };
-    Rect::new(spot.at.x - width / 2.0, y, width, height)
-}
-
-/// Returns the baseline of a caption on the far side of a server's blocks.
-pub fn baseline(blocks: &Rect, up: bool, sizes: &Sizes) -> f64 {
-    match up {
-        true => blocks.y - 0.5 * sizes.caption,
-        false => blocks.bottom() + 1.25 * sizes.caption,
+/// Returns the bounding box of a caption of this width: beyond the server's disk, or else on the
+/// server's other side.
+pub fn caption_box(spot: Spot, width: f64, sizes: &Sizes) -> Rect {
+    let height = 1.25 * sizes.caption;
+    let near = sizes.reach() - CAPTION_ROOM + 3.0;
+    if sizes.captions {
+        beyond(spot, near, near + height, width)
+    } else {
+        inside(spot, (width, height), sizes)
     }
 }
 
-/// Returns the bounding box of a text centred at `middle` on the baseline `line`.
-fn words(text: &str, middle: f64, line: f64, size: f64) -> Rect {
-    let wide = width(text, size);
-    Rect::new(middle - wide / 2.0, line - 0.8 * size, wide, 1.05 * size)
+/// Returns a box on the side of a server that faces away from its disk.
+fn inside(spot: Spot, (width, height): (f64, f64), sizes: &Sizes) -> Rect {
+    let near = sizes.radius * LEADER + 1.0;
+    beyond(Spot { up: !spot.up, ..spot }, near, near + height, width)
 }
 
-/// Places as many captions as fit, and returns one slot per server. Each request lists the servers
-/// that it may go beside. `shapes` holds the extent of every server's shape.
+/// Returns a free place for a server's Restart button: under the server if possible, or else in
+/// place of its caption, or beside it. `taken` holds the other buttons.
+pub fn button(server: usize, layout: &Layout, taken: &[Rect]) -> Option<Rect> {
+    let (sizes, spot) = (&layout.sizes, layout.servers[server]);
+    let own = inside(spot, BUTTON, sizes);
+    let far = sizes.reach() + 3.0;
+    let for_caption = sizes.captions.then(|| beyond(spot, far - BUTTON.1, far, BUTTON.0));
+    let shifted = [0.0, 14.0, -14.0].map(|dx| Rect { x: own.x + dx, ..own });
+    let reach = sizes.radius * LEADER + 1.0 + BUTTON.0 / 2.0;
+    let beside = [reach, -reach]
+        .map(|dx| Rect::around(Point::new(spot.at.x + dx, spot.at.y), BUTTON.0, BUTTON.1));
+    let is_free = |at: &Rect| {
+        let mut others = layout.servers.iter().enumerate().filter(|(other, _)| *other != server);
+        at.is_within(&layout.cards.area)
+            && others.all(|(_, other)| is_clear_of(at, *other, sizes))
+            && !taken.iter().any(|other| at.is_near(other, 0.0))
+    };
+    let under = Some(own).filter(|own| spot.up && is_free(own));
+    under.or(for_caption).or_else(|| shifted.into_iter().chain(beside).find(is_free))
+}
+
+fn is_clear_of(at: &Rect, server: Spot, sizes: &Sizes) -> bool {
+    at.distance(server.at) > sizes.radius * LEADER && !at.is_near(&reserved(server, sizes), 2.0)
+}
+
+/// Places as many of the servers' captions as fit.
 pub fn beside_servers(
-    requests: &[(Vec<usize>, CaptionText)],
-    shapes: &[f64],
+    wanted: &[Option<CaptionText>],
+    buttons: Vec<Rect>,
     layout: &Layout,
 ) -> Vec<Option<Caption>> {
-    let sizes = &layout.sizes;
-    let block_boxes: Vec<Rect> = layout
-        .servers
-        .iter()
-        .zip(shapes)
-        .map(|(spot, shape)| blocks_box(*spot, *shape, sizes))
-        .collect();
-    let mut placed: Vec<Rect> = Vec::new();
-    let mut captions = vec![None; layout.servers.len()];
-    for (places, caption_text) in requests.iter().filter(|_| sizes.captions) {
-        let ways =
-            caption_text.forms.iter().flat_map(|form| places.iter().map(move |it| (form, *it)));
-        for (form, position) in ways.filter(|(_, position)| captions[*position].is_none()) {
-            let spot = layout.servers[position];
-            let line = baseline(&block_boxes[position], spot.up, sizes);
-            let at = words(form, spot.at.x, line, sizes.caption);
-            let aside = into_view(&at, layout);
+    let (sizes, area) = (&layout.sizes, layout.cards.area);
+    let mut placed = buttons;
+    let mut place = |server: usize, text: &CaptionText| {
+        text.forms.iter().find_map(|form| {
+            let at = caption_box(layout.servers[server], tight_width(form, sizes.caption), sizes);
+            let aside = (area.x + 4.0 - at.x).max(0.0) + (area.right() - 4.0 - at.right()).min(0.0);
             let at = Rect { x: at.x + aside, ..at };
-            if is_free(&at, position, &block_boxes, layout)
-                && !placed.iter().any(|it| at.is_near(it, 6.0))
-            {
-                placed.push(at);
-                captions[position] =
-                    Some(Caption { words: form.clone(), tone: caption_text.tone, aside });
-                break;
-            }
-        }
-    }
-    captions
-}
-
-/// Whether a box is clear of all servers, and of the room for their blocks and captions.
-pub fn is_clear_of_servers(at: &Rect, layout: &Layout) -> bool {
-    let sizes = &layout.sizes;
-    layout.servers.iter().all(|spot| {
-        at.distance(spot.at) > sizes.radius * CANDIDATE && !at.is_near(&reserved(*spot, sizes), 2.0)
-    })
-}
-
-/// Returns the horizontal shift that brings a box fully into view.
-fn into_view(at: &Rect, layout: &Layout) -> f64 {
-    let area = layout.cards.area;
-    (area.x + 4.0 - at.x).max(0.0) + (area.right() - 4.0 - at.right()).min(0.0)
-}
-
-/// Whether a box is clear of all other servers and their blocks.
-fn is_free(at: &Rect, own: usize, block_boxes: &[Rect], layout: &Layout) -> bool {
-    let body = layout.sizes.radius * CANDIDATE + 3.0;
-    let is_clear = |(position, spot): (usize, &Spot)| {
-        position == own || (at.distance(spot.at) > body && !at.is_near(&block_boxes[position], 4.0))
+            let mut others =
+                layout.servers.iter().enumerate().filter(|(other, _)| *other != server);
+            let is_free = others.all(|(_, other)| is_clear_of(&at, *other, sizes))
+                && !placed.iter().any(|other| at.is_near(other, 2.0));
+            placed.extend(is_free.then_some(at));
+            is_free.then(|| Caption { words: form.clone(), tone: text.tone, aside })
+        })
     };
-    at.y >= 2.0 && layout.servers.iter().enumerate().all(is_clear)
+    wanted.iter().enumerate().map(|(server, text)| place(server, text.as_ref()?)).collect()
+}
+
+impl Caption {
+    pub(super) fn bounds(&self, spot: Spot, sizes: &Sizes) -> Rect {
+        let at = caption_box(spot, tight_width(&self.words, sizes.caption), sizes);
+        Rect { x: at.x + self.aside, ..at }
+    }
 }

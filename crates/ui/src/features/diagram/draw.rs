@@ -4,18 +4,19 @@
 //! Servers and clients are drawn relative to their own origin, so their markup stays the same when
 //! they move.
 
-pub use super::client_card::{client, client_class};
+pub use super::client_card::{client, client_class, clients};
 
-use super::backdrop::{Cut, cuts, outline};
-use super::captions::{baseline, blocks_box};
-use super::geometry::Point;
-use super::layout::Spot;
+use super::captions::caption_box;
+use super::geometry::{Point, Rect};
+use super::islands::{Cut, outline};
+use super::layout::{Spot, disk};
 use super::motion::{ASIDE, Dial};
-use super::sizes::{DISC, LEADER};
+use super::sizes::{CANDIDATE, DISC, DISK_PADDING, LEADER};
 use super::{
     BlockMark, BlockState, Caption, ClusterDiagram, LinkMark, LinkState, Placement, ServerMark,
     Sizes, Tone,
 };
+use crate::base::shared_sort;
 use crate::model::queries::{Condition, term_tint};
 use crate::text::decimal::{hundredths, tenths};
 use crate::text::markup::escaped;
@@ -47,15 +48,21 @@ fn line(class: &str, from: Point, to: Point) -> String {
     format!("<path class=\"{class}\" d=\"{}\"/>", path(&[from, to]))
 }
 
-/// Draws the background layer: group backdrops, links, votes and partition lines.
+/// Draws the background layer: islands, links, votes and the line of a partition.
 pub fn background(diagram: &ClusterDiagram, placements: &[Placement]) -> String {
     let (sizes, layout) = (&diagram.layout.sizes, &diagram.layout);
     let mut text = String::new();
-    let outlines: Vec<_> =
-        diagram.groups.iter().map(|it| outline(it, placements, layout)).collect();
-    let wide = tenths(2.0 * sizes.backdrop_padding());
-    for outline in &outlines {
-        put!(text, "<path class=\"backdrop\" stroke-width=\"{wide}\" d=\"{}Z\"/>", path(outline));
+    let mut islands = diagram.islands();
+    // In a tight ring, islands can touch. The smaller ones lie on top, with a margin of their own.
+    shared_sort::sort_by_key(&mut islands, |island| usize::MAX - island.len());
+    for (position, island) in islands.iter().enumerate() {
+        let outline = path(&outline(island, layout));
+        for (class, extra) in
+            [("backdrop moat", 8.0), ("backdrop", 0.0)].into_iter().skip(usize::from(position == 0))
+        {
+            let wide = tenths(2.0 * sizes.backdrop_padding() + extra);
+            put!(text, "<path class=\"{class}\" stroke-width=\"{wide}\" d=\"{outline}Z\"/>");
+        }
     }
     for (one, other) in diagram.wires() {
         let is_dimmed = diagram.servers[one].is_dimmed || diagram.servers[other].is_dimmed;
@@ -66,9 +73,7 @@ pub fn background(diagram: &ClusterDiagram, placements: &[Placement]) -> String 
         text += &line("tie", placements[*voter].spot.at, placements[*candidate].spot.at);
     }
     text.extend(diagram.links.iter().map(|mark| link(mark, placements, sizes)));
-    if outlines.len() > 1 {
-        text.extend(cuts(&outlines, layout).iter().map(|it| cut(it, sizes)));
-    }
+    text.extend(diagram.cut().map(|line| cut(&line, sizes)));
     text
 }
 
@@ -77,7 +82,7 @@ pub fn background(diagram: &ClusterDiagram, placements: &[Placement]) -> String 
 fn link(mark: &LinkMark, placements: &[Placement], sizes: &Sizes) -> String {
     let ends = [placements[mark.ends.0].spot.at, placements[mark.ends.1].spot.at];
     let length = ends[0].distance(ends[1]).max(1.0);
-    let rim = sizes.radius * 1.42 / length;
+    let rim = sizes.radius * CANDIDATE / length;
     let mut text = String::new();
     for (position, way) in mark.ways.into_iter().enumerate() {
         let (from, to) = (ends[position], ends[1 - position]);
@@ -136,7 +141,7 @@ fn words(caption: &Caption, y: f64, sizes: &Sizes) -> String {
     text(&format!("role{tone}"), caption.aside, y, sizes.caption, &caption.words)
 }
 
-fn text(class: &str, x: f64, y: f64, size: f64, words: &str) -> String {
+pub(super) fn text(class: &str, x: f64, y: f64, size: f64, words: &str) -> String {
     let (x, y, size, words) = (tenths(x), tenths(y), tenths(size), escaped(words));
     format!(
         "<text aria-hidden=\"true\" class=\"{class}\" x=\"{x}\" y=\"{y}\" font-size=\"{size}\">{words}</text>"
@@ -163,15 +168,9 @@ pub(super) fn faint(is_dimmed: bool) -> &'static str {
     if is_dimmed { " faint" } else { "" }
 }
 
-/// Returns the CSS classes of the layer that holds the client cards.
-pub fn clients_class(diagram: &ClusterDiagram) -> &'static str {
-    if diagram.layout.cards.is_narrow { "clients below" } else { "clients" }
-}
-
 /// Returns the offset from a server's centre to the line below its name.
 pub fn second_line(sizes: &Sizes) -> f64 {
-    // A small shape has its two lines higher and closer, where it is wider.
-    if sizes.radius < 31.0 { sizes.term * 1.02 } else { sizes.name * 0.1 + sizes.term * 1.25 }
+    if sizes.radius < 28.0 { sizes.term * 1.02 } else { sizes.term * 1.25 }
 }
 
 /// Draws a server around the origin.
@@ -190,45 +189,70 @@ pub fn server(mark: &ServerMark, up: bool, dial: Dial, sizes: &Sizes) -> String 
         format!("<circle class=\"{class}\" r=\"{radius}\" stroke-width=\"{thick}\"{more}/>")
     };
     if let Some(reached) = mark.goal {
-        let part = if mark.condition == Condition::Leader { 1.58 } else { 1.42 };
+        let part = if mark.condition == Condition::Leader { 1.48 } else { CANDIDATE };
         svg += &hexagon_of(if reached { "goal won" } else { "goal" }, part, 0.08, "");
     }
     if mark.condition == Condition::Leader {
         svg += &hexagon_of("hex-ring", LEADER, 0.1, &dial);
-        svg += &hexagon_of("hex", 1.03, 0.14, "");
-        svg += &hexagon_of("focus-ring", 1.49, 0.06, "");
+        svg += &hexagon_of("hex", 0.98, 0.12, "");
+        svg += &hexagon_of("focus-ring", 1.38, 0.06, "");
     } else {
         svg += &circle("disc", 1.0, 0.05, "");
         svg += &circle("ring", DISC, 0.13, "");
         svg += &circle("arc", DISC, 0.13, &format!("{dial} transform=\"rotate(-90)\""));
         let is_wide = mark.won.is_some() || mark.goal.is_some();
-        svg += &circle("focus-ring", if is_wide { 1.56 } else { 1.24 }, 0.06, "");
+        svg += &circle("focus-ring", if is_wide { 1.4 } else { 1.18 }, 0.06, "");
     }
     if let Some(won) = mark.won {
         let got = format!("{length} stroke-dasharray=\"{} 200\"", tenths(100.0 * won));
-        svg += &hexagon_of("candidate-ring", 1.42, 0.06, "");
-        svg += &hexagon_of("candidate-ring got", 1.42, 0.13, &got);
+        svg += &hexagon_of("candidate-ring", CANDIDATE, 0.06, "");
+        svg += &hexagon_of("candidate-ring got", CANDIDATE, 0.13, &got);
     }
     let (name, term) = (sizes.name, sizes.term);
-    let y = if mark.note.is_some() { second_line(sizes) - 1.22 * term } else { 0.36 * name };
+    let y = if mark.note.is_some() { second_line(sizes) - 1.15 * term } else { 0.36 * name };
     svg += &text("name", 0.0, y, name, &mark.label);
     if let Some(note) = &mark.note {
         svg += &text("term", 0.0, second_line(sizes), term, note);
     }
     let spot = Spot { at: Point::default(), up };
-    let blocks = blocks_box(spot, mark.shape(), sizes);
-    let step = sizes.block.0 + sizes.gap;
-    // Centre the row: a short chain has fewer blocks than slots.
-    let begin = (sizes.gap - step * mark.blocks.len() as f64) / 2.0;
-    for (position, mark) in mark.blocks.iter().enumerate() {
-        svg += &block(mark, begin + position as f64 * step, blocks.bottom() - sizes.block.1, sizes);
-    }
+    svg += &disk_with_blocks(&mark.blocks, &disk(spot, sizes), sizes);
     if let Some(caption) = &mark.caption {
-        svg += &words(caption, baseline(&blocks, up, sizes), sizes);
+        svg += &words(caption, caption_box(spot, 0.0, sizes).y + sizes.caption, sizes);
+    }
+    if let Some(letter) = mark.letter {
+        let at = Point::new(r + 5.0, 0.35 * r);
+        put!(
+            svg,
+            "<circle class=\"letter\" cx=\"{}\" cy=\"{}\" r=\"10\"/>",
+            tenths(at.x),
+            tenths(at.y)
+        );
+        svg += &text("letter-name", at.x, at.y + 0.36 * term, term, &letter.to_string());
     }
     if mark.differs {
         let y = if up { -0.86 } else { 0.86 };
         svg += &difference_badge(Point::new(r * 0.86, r * y));
+    }
+    svg
+}
+
+/// Draws a disk with its blocks, from the left. Its name is written where there is room.
+fn disk_with_blocks(blocks: &[BlockMark], at: &Rect, sizes: &Sizes) -> String {
+    if at.width == 0.0 {
+        return String::new();
+    }
+    let [x, y, width, height] = [at.x, at.y, at.width, at.height].map(tenths);
+    let mut svg = format!(
+        "<rect class=\"tray\" x=\"{x}\" y=\"{y}\" width=\"{width}\" height=\"{height}\" rx=\"6\"/>"
+    );
+    let (mut left, top) = (at.x + DISK_PADDING, at.bottom() - DISK_PADDING - sizes.block.1);
+    for mark in blocks {
+        svg += &block(mark, left, top, sizes);
+        left += sizes.block.0 + sizes.gap;
+    }
+    if at.right() - left > 3.0 * sizes.number {
+        let baseline = top + sizes.block.1 / 2.0 + 0.36 * sizes.number;
+        svg += &text("tray-name", at.right() - 7.0, baseline, sizes.number, "disk");
     }
     svg
 }
@@ -240,11 +264,10 @@ fn block(mark: &BlockMark, x: f64, y: f64, sizes: &Sizes) -> String {
         BlockState::Compacted => " kept",
         BlockState::Open => " p",
         BlockState::Missing => " e",
-        BlockState::Mining => " m",
         BlockState::Tampered => " tampered",
     };
     let stored = match mark.state {
-        BlockState::Missing | BlockState::Mining => String::new(),
+        BlockState::Missing => String::new(),
         _ => format!(" data-block=\"{}\"", mark.height),
     };
     let selected = if mark.is_selected { " sel" } else { "" };

@@ -3,10 +3,10 @@
 //! The markup relies on the page's stylesheet for colours. Code that saves it as a file must inline
 //! them.
 
-use super::controls::{Sign, signs};
 use super::geometry::Point;
 use super::motion::MarkKind;
 use super::shapes::{Shapes, class};
+use super::symbols::{Sign, signs};
 use super::text_width::width;
 use super::{ClusterDiagram, Emphasis, Motion, draw};
 use crate::model::queries::{most_advanced, term_tint};
@@ -114,6 +114,7 @@ pub fn inside(diagram: &ClusterDiagram, motion: &Motion) -> String {
             );
         }
     }
+    svg += &shapes.labels;
     let group = |class: String, at: Point, inside: String| {
         format!(
             "<g class=\"{class}\" transform=\"translate({} {})\">{inside}</g>",
@@ -125,15 +126,7 @@ pub fn inside(diagram: &ClusterDiagram, motion: &Motion) -> String {
         let server = draw::server(mark, placement.spot.up, *dial, sizes);
         svg += &group(draw::server_class(mark), placement.spot.at, server);
     }
-    let cards = &diagram.layout.cards;
-    put!(svg, "<g class=\"{}\">", draw::clients_class(diagram));
-    for (mark, card) in diagram.clients.iter().zip(&cards.places) {
-        if let Some(card) = card {
-            let client = draw::client(mark, card, cards.lines);
-            svg += &group(draw::client_class(mark), Point::new(card.x, card.y), client);
-        }
-    }
-    svg + "</g>"
+    svg + &draw::clients(diagram)
 }
 
 fn sign_width(sign: Sign) -> f64 {

@@ -1,7 +1,7 @@
 //! The cluster diagram: servers, clients, and the messages between them.
 //!
 //! The diagram is three values that change at different rates. A [`Layout`] changes with the pane
-//! size, the membership and the partition. A [`ClusterDiagram`] changes when something happens,
+//! size only. A [`ClusterDiagram`] changes when something happens,
 //! such as a new role, vote, block or cut link. A [`Motion`] changes with every frame. All three
 //! are plain values, built from a world and tested natively. [`draw`] and [`shapes`] turn them
 //! into SVG text. On the page, a painter patches the DOM with whatever changed; a [`figure`] is
@@ -9,13 +9,10 @@
 //!
 //! A server's shape shows its role: a disc is a follower, a black hexagon is the leader, and a
 //! dashed amber hexagon is a candidate, whose outline fills in with each vote. Beside each server
-//! are its last blocks, at the same indexes for all servers, so that gaps stand out. Servers that
-//! can reach each other share a shaded backdrop, and partitioned groups move apart.
+//! is its disk, with its own last blocks. Servers never move: a partition is drawn as islands.
 //!
-//! Client cards are part of the SVG, so that exports have them too. Only the open card, with its
-//! form and its statement, is HTML.
+//! On the page, client cards and Restart buttons are HTML, laid over the SVG at the layout's places.
 
-mod backdrop;
 mod bank;
 mod blocks;
 mod captions;
@@ -26,12 +23,15 @@ pub mod component;
 pub mod controls;
 pub mod draw;
 pub mod figure;
+mod islands;
+mod labels;
 mod layout;
 pub mod motion;
 mod placement;
 mod regroup;
 pub mod shapes;
 mod sizes;
+pub mod symbols;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 mod text_width;
@@ -48,6 +48,7 @@ pub use sizes::Sizes;
 use crate::base::{ClientId, Index, ServerId};
 use crate::features::clients::Line;
 use crate::model::queries::Condition;
+use geometry::Rect;
 
 /// The static part of the diagram: everything except messages and timers.
 ///
@@ -69,8 +70,6 @@ pub struct ClusterDiagram {
 /// The state of the page that affects a live diagram, but not an exported one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct PageContext {
-    /// Whether the sidebar is a sheet below the diagram.
-    pub is_phone: bool,
     /// The block that is being tampered with, which stays in view.
     pub tampering: Option<Index>,
 }
@@ -88,6 +87,10 @@ pub struct ServerMark {
     /// The line below its name: its term, its vote or a fault.
     pub note: Option<String>,
     pub caption: Option<Caption>,
+    /// The letter of its group, in a partition that no single line can show.
+    pub letter: Option<char>,
+    /// The place of the button that brings it back, if it needs one and there is room.
+    pub button: Option<Rect>,
     /// A candidate's progress towards a majority, from 0 to 1.
     pub won: Option<f64>,
     pub blocks: Vec<BlockMark>,
@@ -105,6 +108,15 @@ impl ServerMark {
     pub fn name(&self) -> String {
         let Self { label, condition, term, commit, .. } = self;
         format!("Server {label}, {condition}, term {term}, commit {commit}")
+    }
+
+    /// Returns its caption and its group for screen readers.
+    pub fn description(&self) -> String {
+        let caption = self.caption.iter().map(|caption| caption.words.clone());
+        caption
+            .chain(self.letter.map(|letter| format!("group {letter}")))
+            .collect::<Vec<_>>()
+            .join(", ")
     }
 }
 
@@ -153,8 +165,6 @@ pub enum BlockState {
     Open,
     /// The server does not have it.
     Missing,
-    /// The server is mining it.
-    Mining,
     /// The user has changed it or its parent in this server's copy.
     Tampered,
 }
@@ -165,8 +175,8 @@ pub struct ClientMark {
     pub id: ClientId,
     /// Its committed balance, if any server knows it.
     pub balance: Option<u64>,
-    /// Its balance once the leader's pending blocks commit, if that differs.
-    pub soon: Option<u64>,
+    /// The block that the balance is from, or `None` for the opening balance.
+    pub as_of: Option<Index>,
     /// Its balance on the originally committed chain, if the servers have diverged from that chain.
     pub was: Option<u64>,
     /// The lines below its balance, the most important first.
@@ -178,11 +188,11 @@ pub struct ClientMark {
 }
 
 impl ClientMark {
-    /// Returns its accessible name: `Alice, 90, pending: 10 to Bob, paid 10 to Bob`.
+    /// Returns its accessible name: `Alice, 90, 10 to Bob: paid`.
     pub fn name(&self) -> String {
-        let balance = self.balance.map_or("balance unknown".to_owned(), |it| it.to_string());
+        let balance = self.balance.map_or("balance unknown".to_owned(), |coins| coins.to_string());
         let name = format!("{}, {balance}", self.id);
-        self.lines.iter().fold(name, |name, line| format!("{name}, {line}"))
+        self.lines.iter().take(1).fold(name, |name, line| format!("{name}, {line}"))
     }
 }
 

@@ -6,6 +6,7 @@ use super::sizes::LEADER;
 use super::{ClusterDiagram, Placement};
 use crate::base::{Endpoint, Span, Time};
 use crate::channel::DropReason;
+use crate::model::queries::labels;
 use crate::server::{Packet, Server};
 use crate::sim::view::{message_kind, messages, party};
 use crate::sim::{Simulation, World};
@@ -25,6 +26,10 @@ pub struct Motion {
     pub marks: Vec<Mark>,
     /// One for each server, in the diagram's order.
     pub dials: Vec<Dial>,
+    /// The messages that have a label, with its text.
+    pub labels: Vec<(MessageId, String)>,
+    /// Whether time stands still.
+    pub is_still: bool,
 }
 
 /// A message in flight, or the cross that marks where one was lost.
@@ -75,16 +80,41 @@ pub enum Dial {
 }
 
 impl Motion {
-    /// Builds the moving elements of a diagram at the simulation's current time.
+    /// Builds the moving elements of a diagram that stands still, with a label for each kind of
+    /// message.
     pub fn of(simulation: &Simulation, diagram: &ClusterDiagram) -> Self {
+        let labelled = labels::choose(simulation.world(), &[]);
+        Self { is_still: true, ..Self::with_labels(simulation, diagram, &labelled) }
+    }
+
+    /// Builds the moving elements at the simulation's current time, with labels on some messages.
+    pub fn with_labels(
+        simulation: &Simulation,
+        diagram: &ClusterDiagram,
+        labelled: &[MessageId],
+    ) -> Self {
         let world = simulation.world();
-        let mut marks = Self::draw(&messages(world), diagram).marks;
+        let mut messages = messages(world);
+        // Pre-votes are an extension of Raft, and only a lesson about Raft draws them.
+        if !diagram.layout.sizes.shows_terms {
+            let is_pre_vote = |id| world.flight(MessageId(id)).is_some_and(labels::is_pre_vote);
+            let is_vote = |kind| matches!(kind, MessageKind::VoteRequest | MessageKind::VoteReply);
+            messages.retain(|message| !(is_vote(message.kind) && is_pre_vote(message.id)));
+        }
+        let mut marks = Self::draw(&messages, diagram).marks;
+        let label = |id: &MessageId| Some((*id, labels::text(world.flight(*id)?)));
+        let labels = labelled.iter().filter_map(label).collect();
         marks.extend(lost(simulation, diagram));
         let dial = |position: usize| {
             let server = world.server(diagram.servers[position].id);
             server.map_or(Dial::Still, |server| dial(server, world.local_time(server.id())))
         };
-        Self { marks, dials: (0..diagram.servers.len()).map(dial).collect() }
+        Self {
+            marks,
+            dials: (0..diagram.servers.len()).map(dial).collect(),
+            labels,
+            is_still: false,
+        }
     }
 
     /// Builds the moving elements from the messages of any cluster view.
@@ -95,7 +125,7 @@ impl Motion {
             marks = newest_of_each(marks);
         }
         marks.truncate(MARKS_MAX);
-        Self { marks, dials: vec![Dial::Still; diagram.servers.len()] }
+        Self { marks, dials: vec![Dial::Still; diagram.servers.len()], ..Self::default() }
     }
 
     /// Returns the message nearest to a point, if one is within `reach`.

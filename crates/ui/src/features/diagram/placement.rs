@@ -1,53 +1,43 @@
-//! Geometry queries on a diagram: each server's position and extent, where a client's messages
+//! Geometry queries on a diagram: each server's position, where a client's messages
 //! start, and which link is under the pointer.
 
-use super::geometry::Point;
+use super::geometry::{Point, Rect};
 use super::layout::Spot;
-use super::sizes::{CANDIDATE, DISC, LEADER};
-use super::{ClusterDiagram, Layout, ServerMark, Sizes};
+use super::{ClusterDiagram, Layout};
 use crate::base::ServerId;
 use crate::model::queries::Condition;
 
-/// A server's position and extent, which are interpolated while the layout is animated.
+/// A server's position on the screen. It differs from the layout's while the server is dragged, and
+/// while it springs back.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Placement {
     pub spot: Spot,
-    /// Distance from its centre that the backdrop is padded from.
-    pub reach: f64,
 }
 
 impl Placement {
     /// Interpolates towards `other` by `part`, from 0 to 1.
     pub fn towards(self, other: Self, part: f64) -> Self {
-        let at = self.spot.at.towards(other.spot.at, part);
-        let reach = self.reach + (other.reach - self.reach) * part;
-        Self { spot: Spot { at, up: other.spot.up }, reach }
-    }
-}
-
-impl ServerMark {
-    /// Returns the extent of its shape, in radii.
-    pub fn shape(&self) -> f64 {
-        match (self.condition, self.won, self.goal) {
-            (Condition::Leader, _, Some(_)) => 1.58,
-            (Condition::Leader, ..) => LEADER,
-            (_, Some(_), _) | (_, _, Some(_)) => CANDIDATE,
-            _ => DISC,
-        }
-    }
-
-    /// Returns the distance from its centre that the backdrop is padded from.
-    pub fn reach(&self, sizes: &Sizes) -> f64 {
-        sizes.padded_from(self.shape(), self.caption.is_some())
+        Self { spot: Spot { at: self.spot.at.towards(other.spot.at, part), up: other.spot.up } }
     }
 }
 
 impl ClusterDiagram {
-    /// Returns every server's placement at the end of any animation.
+    /// Whether a box touches a server, or its disk, caption or button.
+    pub(super) fn covers_server(&self, at: &Rect) -> bool {
+        let layout = &self.layout;
+        let mut extras = self.servers.iter().zip(&layout.servers).flat_map(|(server, spot)| {
+            server
+                .caption
+                .iter()
+                .map(|caption| caption.bounds(*spot, &layout.sizes))
+                .chain(server.button)
+        });
+        !layout.is_clear(at) || extras.any(|other| at.is_near(&other, 0.0))
+    }
+
+    /// Returns every server's placement at rest.
     pub fn placements(&self) -> Vec<Placement> {
-        let all = self.servers.iter().zip(&self.layout.servers);
-        all.map(|(mark, spot)| Placement { spot: *spot, reach: mark.reach(&self.layout.sizes) })
-            .collect()
+        self.layout.servers.iter().map(|spot| Placement { spot: *spot }).collect()
     }
 }
 
@@ -56,15 +46,14 @@ impl Layout {
     pub fn card_anchor(&self, client: usize) -> Option<Point> {
         let card = (*self.cards.places.get(client)?)?;
         Some(match self.cards.is_narrow {
-            true => Point::new(card.middle().x, card.y),
+            true => Point::new(card.middle().x, card.bottom()),
             false => Point::new(card.right(), card.middle().y),
         })
     }
 }
 
 impl ClusterDiagram {
-    /// Returns the ends of the link nearest to a point, if one is within `reach`. A crowded diagram
-    /// draws no ordinary links, so those are not found.
+    /// Returns the ends of the link nearest to a point, if one is drawn within `reach`.
     pub fn link_at(
         &self,
         at: Point,
@@ -81,25 +70,21 @@ impl ClusterDiagram {
         Some((self.servers[one].id, self.servers[other].id))
     }
 
-    /// Returns the ordinary links: those between servers that are up and can reach each other. A
-    /// crowded diagram has none.
+    /// Returns the ordinary links that are drawn: those between a leader and the servers of its
+    /// group that are up.
     pub fn wires(&self) -> Vec<(usize, usize)> {
-        let mut wires = Vec::new();
-        if !self.layout.sizes.all {
-            return wires;
-        }
-        for group in &self.groups {
-            for (position, one) in group.iter().enumerate() {
-                for other in &group[position + 1..] {
-                    let ends = (*one.min(other), *one.max(other));
-                    let is_up = |position: usize| self.servers[position].condition.is_up();
-                    let is_odd = self.links.iter().any(|link| link.ends == ends);
-                    if is_up(ends.0) && is_up(ends.1) && !is_odd {
-                        wires.push(ends);
-                    }
-                }
-            }
-        }
-        wires
+        let condition = |server: &usize| self.servers[*server].condition;
+        let pairs = self.groups.iter().flat_map(|group| {
+            group.iter().flat_map(move |one| {
+                group.iter().filter(move |other| one < *other).map(move |other| (*one, *other))
+            })
+        });
+        let is_drawn = |ends: &(usize, usize)| {
+            let conditions = [condition(&ends.0), condition(&ends.1)];
+            conditions.contains(&Condition::Leader)
+                && conditions.iter().all(|condition| condition.is_up())
+                && !self.links.iter().any(|link| link.ends == *ends)
+        };
+        pairs.filter(is_drawn).collect()
     }
 }

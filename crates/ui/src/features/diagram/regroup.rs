@@ -1,9 +1,10 @@
 //! Turns dragging a server into network actions: it joins another partition group, or is isolated.
 
-use super::backdrop::outline;
 use super::geometry::{Point, distance};
+use super::islands::outline;
+use super::layout::reserved;
 use super::{ClusterDiagram, Placement};
-use crate::base::{Endpoint, ServerId};
+use crate::base::{Endpoint, ServerId, shared_sort};
 use crate::channel::Groups;
 use crate::sim::{Action, World};
 
@@ -16,29 +17,30 @@ pub enum Destination {
 }
 
 impl ClusterDiagram {
-    /// Returns the destination of a server dropped at a point: the group whose backdrop is there,
-    /// if any.
+    /// Returns the destination of a server dropped at a point: the group of the server or the island
+    /// there, if any. Dropped near its own place, it stays in its group.
     pub fn drop_destination(
         &self,
         server: usize,
         at: Point,
-        placements: &[Placement],
+        _placements: &[Placement],
     ) -> Destination {
-        let backdrop_padding = self.layout.sizes.backdrop_padding();
-        let far = |members: &[usize]| {
-            let others: Vec<usize> =
-                members.iter().copied().filter(|member| *member != server).collect();
-            match others.is_empty() {
-                true => f64::MAX,
-                false => distance(&outline(&others, placements, &self.layout), at),
-            }
+        let (layout, sizes) = (&self.layout, &self.layout.sizes);
+        let is_on = |other: &usize| {
+            let spot = layout.servers[*other];
+            let is_on_disk = *other != server && reserved(spot, sizes).distance(at) == 0.0;
+            is_on_disk || spot.at.distance(at) < 1.5 * sizes.radius
         };
-        let groups = self.groups.iter().map(|group| far(group)).enumerate();
-        let nearest = groups.min_by(|one, other| one.1.total_cmp(&other.1));
-        match nearest {
-            Some((position, far)) if far < backdrop_padding => Destination::To(position),
-            _ => Destination::Alone,
-        }
+        let on_island = || {
+            self.islands().into_iter().find_map(|mut island| {
+                island.retain(|member| *member != server);
+                let first = *island.first()?;
+                (distance(&outline(&island, layout), at) < sizes.backdrop_padding())
+                    .then_some(first)
+            })
+        };
+        let target = (0..self.servers.len()).find(is_on).or_else(on_island);
+        target.and_then(|target| self.group_of(target)).map_or(Destination::Alone, Destination::To)
     }
 
     /// Returns a preview for a drag, with the server in the group that it would join if dropped
@@ -54,13 +56,16 @@ impl ClusterDiagram {
             Destination::Alone => diagram.groups.push(vec![server]),
         }
         diagram.groups.retain(|group| !group.is_empty());
+        diagram.groups.iter_mut().for_each(|group| shared_sort::sort(group));
+        shared_sort::sort(&mut diagram.groups);
+        diagram.assign_letters();
         diagram
     }
 
     /// Returns the group after or before a server's own, or `None` if there is only one.
     pub fn next_group(&self, server: usize, forward: bool) -> Option<Destination> {
         let count = self.groups.len();
-        let own = self.groups.iter().position(|group| group.contains(&server))?;
+        let own = self.group_of(server)?;
         let next = (own + if forward { 1 } else { count - 1 }) % count;
         (next != own).then_some(Destination::To(next))
     }

@@ -1,9 +1,9 @@
 //! The shapes of messages: their SVG paths, and which one is at a point. All messages of one style
 //! share one path, however many there are.
 
-use super::geometry::Point;
+use super::geometry::{Point, Rect};
 use super::motion::{Dial, Mark, MarkKind, endpoints};
-use super::{ClusterDiagram, Motion, Placement, Sizes};
+use super::{ClusterDiagram, Motion, Placement, Sizes, draw, labels};
 use crate::model::queries::term_tint;
 use crate::text::decimal::tenths;
 use crate::trace::MessageId;
@@ -28,6 +28,8 @@ pub struct Shapes {
     pub terms: Digits,
     /// The indexes above blocks, and the labels of dimmed ones, which need dark text.
     pub numbers: Digits,
+    /// The markup of the words beside messages.
+    pub labels: String,
 }
 
 /// Labels merged into one SVG `text` element, with coordinates for each character.
@@ -41,7 +43,8 @@ pub struct Digits {
 impl Default for Shapes {
     fn default() -> Self {
         let paths = vec![String::new(); 2 * STYLES];
-        Self { paths, ring: String::new(), terms: Digits::default(), numbers: Digits::default() }
+        let (ring, labels) = (String::new(), String::new());
+        Self { paths, ring, terms: Digits::default(), numbers: Digits::default(), labels }
     }
 }
 
@@ -56,15 +59,22 @@ impl Shapes {
     ) {
         let digits = [&mut self.terms, &mut self.numbers].into_iter();
         let digits = digits.flat_map(|Digits { text, x, y }| [text, x, y]);
-        for text in self.paths.iter_mut().chain([&mut self.ring]).chain(digits) {
+        for text in self.paths.iter_mut().chain([&mut self.ring, &mut self.labels]).chain(digits) {
             text.clear();
         }
         let sizes = &diagram.layout.sizes;
+        for (text, at) in labels::place(diagram, placements, motion) {
+            self.labels +=
+                &draw::text("tag", at.middle().x, at.y + sizes.caption, sizes.caption, text);
+        }
+        let mut numbered: Vec<Rect> = Vec::new();
         for Placed { mark, from, at, is_dimmed } in place(diagram, placements, motion, selected) {
             let paths = &mut self.paths[if is_dimmed { 0 } else { STYLES }..];
             trail(paths, mark.kind, from, at, sizes);
             Outline::of(mark, sizes).draw(&mut paths[HEADS + head(mark.kind)], at);
-            if let MarkKind::Block(term) = mark.kind {
+            if let MarkKind::Block(term) = mark.kind
+                && claim_room(&mut numbered, at, half(label(term, mark, sizes), sizes), diagram)
+            {
                 if sizes.shows_terms {
                     let above = Point::new(at.x, at.y - sizes.message - 0.6 * sizes.message_font());
                     self.numbers.add("", mark.number, above, sizes);
@@ -78,6 +88,24 @@ impl Shapes {
             }
         }
     }
+}
+
+/// Whether the number of a block in flight has room, which it then takes. Blocks leave their leader
+/// together, and may pass under a disk.
+fn claim_room(taken: &mut Vec<Rect>, at: Point, half_width: f64, diagram: &ClusterDiagram) -> bool {
+    let sizes = &diagram.layout.sizes;
+    let above = if sizes.shows_terms { 1.3 * sizes.message_font() } else { 0.0 };
+    let height = sizes.message_font() + 2.0;
+    let text = Rect::new(
+        at.x - half_width + 2.0,
+        at.y - height / 2.0 - above,
+        2.0 * half_width - 4.0,
+        height + above,
+    );
+    let is_free =
+        !diagram.covers_server(&text) && !taken.iter().any(|other| text.is_near(other, 0.0));
+    taken.extend(is_free.then_some(text));
+    is_free
 }
 
 /// A message's start and current position in the diagram.

@@ -1,8 +1,8 @@
 //! Builds a [`ClusterDiagram`] from a [`ClusterView`], for a simulated bank or a parsed log.
 
-use super::bank::{BankLayer, mark_mining, mark_tampered};
-use super::blocks::{self, Focus};
-use super::captions::{CaptionText, beside_servers};
+use super::bank::{BankLayer, mark_tampered};
+use super::blocks;
+use super::captions::{self, CaptionText};
 use super::draw::second_line;
 use super::layout::MAX_BLOCKS;
 use super::sizes::Sizes;
@@ -41,8 +41,13 @@ impl ClusterDiagram {
         before: Option<&Self>,
     ) -> Self {
         let bank = BankLayer::of(simulation);
-        let view = simulation.view(|view| {
-            blocks::window(view, MAX_BLOCKS, focus(view, Some(&bank), emphasis, page))
+        let view = simulation.view_of_indexes(|view| {
+            // A disk with fewer slots shows other blocks around a pinned one.
+            let counts = if page.tampering.is_some() { 1 } else { MAX_BLOCKS }..=MAX_BLOCKS;
+            let windows = counts.flat_map(|count| {
+                view.servers.iter().map(move |server| blocks::window(server, count, page.tampering))
+            });
+            windows.flatten().map(Index).collect()
         });
         let flight = match view_state.selection {
             Some(Selection::Message(id)) => simulation.world().flight(id),
@@ -77,93 +82,89 @@ impl ClusterDiagram {
         let position = |id: &ServerId| ids.iter().position(|other| other == id).unwrap_or_default();
         let clients = bank.map(|bank| bank.clients(view_state, emphasis)).unwrap_or_default();
         let groups = view.groups();
-        let focus = focus(view, bank, emphasis, page);
         let shows_terms = bank.is_none() || emphasis.is_about_raft;
-        let top =
-            view.last_index().max(view.commit_index()).max(focus.mining.unwrap_or_default()).0;
-        let term = view.servers.iter().filter_map(|it| it.term).max().unwrap_or_default().0;
+        let top = view.last_index().max(view.commit_index()).0;
+        let term = view.servers.iter().filter_map(|server| server.term).max().unwrap_or_default().0;
         let input = LayoutInput {
             pane: view_state.pane,
-            groups: groups.iter().map(|group| group.iter().map(position).collect()).collect(),
+            servers: ids.len(),
             clients: clients.len(),
             paying: clients.iter().position(|client| Some(client.id) == view_state.paying),
             digits: match top {
-                0 => 0,
+                0 if bank.is_none() => 0,
                 _ if shows_terms => digits(top).max(1 + digits(term)),
                 _ => digits(top),
             },
             shows_terms,
-            is_phone: page.is_phone,
         };
         let layout = match before {
             Some(before) if before.layout.needs == input => before.layout.clone(),
             _ => Layout::new(input),
         };
-        let (mut servers, mut requests) = (Vec::new(), Vec::new());
-        let window = blocks::window(view, layout.sizes.blocks, focus);
-        for own in &view.servers {
+        let (mut servers, mut wanted, mut buttons) = (Vec::new(), Vec::new(), Vec::new());
+        for (place, own) in view.servers.iter().enumerate() {
             let status = bank.and_then(|bank| bank.status(view, own.id));
             let status = status.unwrap_or_else(|| ServerStatus::in_view(view, own));
             let mut mark = server(view, own, &status, &layout, view_state, emphasis);
-            let indexes = window.clone().map(Index);
-            mark.blocks = indexes.map(|it| blocks::block(view, own, it, view_state)).collect();
-            let mut caption_text = role_caption(&status, mark.goal, groups.len() > 1);
+            let indexes = blocks::window(own, layout.sizes.blocks, page.tampering).map(Index);
+            mark.blocks =
+                indexes.map(|index| blocks::block(view, own, index, view_state)).collect();
+
+            // A caption names a fault, or else a role, or else the server's side of a partition.
+            let fault = status
+                .fault_caption()
+                .map(|fault| CaptionText::new(Tone::Open, [fault.to_owned()]));
+            let mut caption = fault
+                .or_else(|| role_caption(&status, mark.goal, groups.len() > 1))
+                .or_else(|| minority(view, own.id, &groups));
             if let Some(bank) = bank {
                 bank.mark_blocks(&mut mark, view_state);
-                if let Some(index) = bank.mining(own.id).filter(|_| !shows_terms) {
-                    mark_mining(&mut mark, index);
-                    caption_text = caption_text.map(|usual| while_mining(usual, &layout));
+                if bank.is_mining(own.id) && !shows_terms {
+                    caption = caption.map(while_mining);
                 }
-                caption_text =
-                    mark_tampered(&mut mark, emphasis).or(bank.caption_text(&mark, caption_text));
+                caption = mark_tampered(&mut mark, emphasis).or(bank.caption_text(&mark, caption));
+                if bank.has_remedy(own.id) {
+                    mark.button = captions::button(place, &layout, &buttons);
+                    buttons.extend(mark.button);
+                }
             }
-            // A fault that does not fit inside the shape goes beside it.
-            let fault = status.fault_caption().filter(|_| mark.note.is_none());
-            let caption_text =
-                caption_text.or(fault.map(|it| CaptionText::new(Tone::Open, [it.to_owned()])));
-            requests.extend(caption_text.map(|caption_text| (vec![servers.len()], caption_text)));
+            wanted.push((caption, status.fault_caption()));
             servers.push(mark);
         }
-        let divided = layout.needs.groups.iter().zip(&groups).filter(|(group, _)| group.len() > 1);
-        requests
-            .extend(divided.filter_map(|(group, ids)| Some((group.clone(), minority(view, ids)?))));
-        let shapes: Vec<f64> = servers.iter().map(ServerMark::shape).collect();
-        for (server, caption) in servers.iter_mut().zip(beside_servers(&requests, &shapes, &layout))
-        {
+        let (wanted, faults): (Vec<_>, Vec<_>) = wanted.into_iter().unzip();
+        let placed = captions::beside_servers(&wanted, buttons, &layout);
+        for ((server, caption), fault) in servers.iter_mut().zip(placed).zip(faults) {
+            // A fault that no caption names goes inside the shape.
+            let is_named = caption.as_ref().map(|caption| caption.words.as_str()) == fault;
+            if let Some(fault) = fault.filter(|_| !is_named) {
+                server.note = fitting([fault.to_owned()], server.condition, &layout.sizes);
+            }
             server.caption = caption;
         }
+        let groups: Vec<Vec<usize>> =
+            groups.iter().map(|group| group.iter().map(position).collect()).collect();
         let candidates = view.up().filter(|server| server.role == Some(Role::Candidate));
         let votes = candidates
             .flat_map(|it| it.votes.iter().map(|voter| (position(voter), position(&it.id))));
-        Self {
-            groups: layout.needs.groups.clone(),
+        let mut diagram = Self {
             clients,
-            links: links(view, &ids, &layout.needs.groups, view_state),
+            links: links(view, &ids, &groups, view_state),
             votes: votes.filter(|(voter, candidate)| voter != candidate).collect(),
+            groups,
             servers,
             layout,
-        }
+        };
+        diagram.assign_letters();
+        diagram
     }
-}
-
-fn focus(
-    view: &ClusterView,
-    bank: Option<&BankLayer>,
-    emphasis: &Emphasis,
-    page: PageContext,
-) -> Focus {
-    let bank = bank.filter(|_| !emphasis.is_about_raft);
-    let mining = view.servers.iter().filter_map(|server| bank?.mining(server.id)).max();
-    Focus { mining, pinned: page.tampering }
 }
 
 /// Adds "mining" to a leader's caption, unless that has something more important to say.
-fn while_mining(usual: CaptionText, layout: &Layout) -> CaptionText {
+fn while_mining(usual: CaptionText) -> CaptionText {
     if usual.tone != Tone::Plain || usual.forms.len() > 1 {
         return usual;
     }
-    let forms = ["leader, mining", "mining"].map(str::to_owned);
-    CaptionText::new(Tone::Plain, forms.into_iter().skip(usize::from(layout.cards.is_narrow)))
+    CaptionText::new(Tone::Plain, ["leader, mining", "mining"].map(str::to_owned))
 }
 
 fn digits(number: u64) -> usize {
@@ -186,13 +187,22 @@ fn role_caption(
     (!forms.is_empty()).then(|| CaptionText::new(tone, forms))
 }
 
-/// Returns the caption of a group that lacks a majority, unless a leader in it already says so.
-fn minority(view: &ClusterView, group: &[ServerId]) -> Option<CaptionText> {
-    let shares = Tally::of(view.members()?, |id| group.contains(&id)).shares();
-    let short = shares.into_iter().find(|it| (1..it.needed).contains(&it.counted))?;
-    let is_led = view.up().any(|it| it.role == Some(Role::Leader) && group.contains(&it.id));
-    let count = format!("{} of {}", short.counted, short.voters);
-    (!is_led).then(|| CaptionText::new(Tone::Open, [format!("minority: {count}"), count]))
+/// Returns the caption of a server whose side of a partition lacks a majority.
+fn minority(view: &ClusterView, id: ServerId, groups: &[Vec<ServerId>]) -> Option<CaptionText> {
+    let group = groups.iter().find(|group| group.contains(&id)).filter(|_| groups.len() > 1)?;
+    if Tally::of(view.members()?, |other| group.contains(&other)).is_quorum() {
+        return None;
+    }
+    let is_reached =
+        |other: &&ServerId| **other != id && view.server(**other).is_some_and(ServerView::is_up);
+    let forms = match group.iter().filter(is_reached).collect::<Vec<_>>()[..] {
+        [] => vec!["cut off".to_owned()],
+        [other] if !view.is_cut(id, *other) => {
+            vec![format!("reaches only {}", view.server(*other)?.name), "minority".to_owned()]
+        }
+        _ => vec!["in a minority".to_owned(), "minority".to_owned()],
+    };
+    Some(CaptionText::new(Tone::Open, forms))
 }
 
 fn server(
@@ -212,7 +222,9 @@ fn server(
         condition,
         term: server.term.unwrap_or_default().0,
         commit: server.commit.unwrap_or_default().0,
-        note: note(view, server, status, &layout.sizes),
+        note: note(view, server, condition, &layout.sizes).filter(|_| !emphasis.is_without_terms),
+        letter: None,
+        button: None,
         caption: None,
         won: (condition == Condition::Candidate).then(|| won.unwrap_or_default().min(1.0)),
         blocks: Vec::new(),
@@ -223,26 +235,35 @@ fn server(
     }
 }
 
-/// Returns the line below a server's name: a fault, its vote, or else its term. In a crowded
-/// diagram, followers in the leader's term omit the term. A line that does not fit is shortened,
-/// or else omitted.
+/// Returns the line below the name of a server that is up: its vote, or else its term. In a crowded
+/// diagram, followers in the leader's term omit the term.
 fn note(
     view: &ClusterView,
     server: &ServerView,
-    status: &ServerStatus,
+    condition: Condition,
     sizes: &Sizes,
 ) -> Option<String> {
-    let condition = Condition::from_status(status);
     let chosen = server.vote.filter(|id| *id != server.id).and_then(|id| view.server(id));
     let chosen = chosen.filter(|it| it.role == Some(Role::Candidate) && it.term == server.term);
     let is_plain =
         condition != Condition::Leader && view.leader().is_some_and(|it| it.term == server.term);
     let term = server.term.filter(|_| sizes.all || !is_plain);
-    let forms = match (status.fault_caption(), chosen) {
-        (Some(fault), _) => vec![fault.to_owned()],
-        (_, Some(it)) => vec![format!("voted {}", it.name), format!("for {}", it.name)],
-        _ => vec![format!("term {}", term?), format!("t{}", term?)],
+    let forms = match chosen {
+        Some(candidate) => [format!("voted {}", candidate.name), format!("for {}", candidate.name)],
+        None => [format!("term {}", term?), format!("t{}", term?)],
     };
+    // A short form is for a long term, not for a small server.
+    let has_room = tight_width("term 1", sizes.term) + 4.0 < room(Condition::Follower, sizes)
+        || sizes.shows_terms;
+    fitting(forms, condition, sizes).filter(|_| has_room && condition.is_up())
+}
+
+/// Returns the first text that fits below a server's name.
+fn fitting(
+    forms: impl IntoIterator<Item = String>,
+    condition: Condition,
+    sizes: &Sizes,
+) -> Option<String> {
     forms.into_iter().find(|form| tight_width(form, sizes.term) + 4.0 < room(condition, sizes))
 }
 
@@ -253,7 +274,7 @@ fn room(condition: Condition, sizes: &Sizes) -> f64 {
         return 2.0 * (radius * radius - line * line).max(0.0).sqrt();
     }
     // A pointy-top hexagon narrows below half of its radius.
-    let radius = 1.1 * radius;
+    let radius = 1.05 * radius;
     let low = (2.0 * line / radius - 1.0).clamp(0.0, 1.0);
     1.73 * radius * (1.0 - low)
 }

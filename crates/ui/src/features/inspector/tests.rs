@@ -218,7 +218,7 @@ fn untrue_of_server(world: &World, id: ServerId, explanation: &str) -> Option<St
             let votes = if votes == 0 { "none yet".into() } else { number(votes) };
             clause("asks for votes") && explanation.contains(&format!("It has {votes},"))
         }
-        Role::PreCandidate => explanation.contains("if it could win"),
+        Role::PreCandidate => explanation.contains("whether it could win"),
         Role::Follower => match raft.leader() {
             _ if !raft.membership().contains(id) => clause("is not a member"),
             Some(leader) => explanation.contains(&leader.to_string()),

@@ -13,3 +13,4 @@ pub mod step_view;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 mod topic;
+mod tour;

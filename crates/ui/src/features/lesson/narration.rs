@@ -1,7 +1,7 @@
 //! The sidebar's contents during a lesson: the current step, its question, and the closing summary.
 
 use super::player::{LessonPlayer, Phase};
-use super::{challenge, comparison, onward, topic};
+use super::{challenge, comparison, onward, topic, tour};
 use crate::base::Rule;
 use crate::features::sidebar::{
     AnswerOption, AnswerState, ButtonStyle, Footer, FooterButton, Narration, Suggestion, Tone,
@@ -20,7 +20,10 @@ pub fn narration(player: &LessonPlayer, simulation: &Simulation) -> Option<Narra
         return None;
     }
     let narration = match (player.step(), player.progress()) {
-        (Some(step), _) => of_step(player, step),
+        (Some(step), _) => match player.tour() {
+            Some(progress) => tour::narration(of_step(player, step), player, progress, simulation),
+            None => of_step(player, step),
+        },
         (None, Some(progress)) => challenge::narration(player, progress, simulation),
         (None, None) => summary(player),
     };

@@ -10,10 +10,11 @@
 use super::challenge::rounds::{Round, RoundProgress};
 use super::challenge_progress::ChallengeProgress;
 use super::moves::{Move, moves};
+use super::tour::TourProgress;
 use crate::base::Span;
 use crate::features::timeline::{SPEED_DEFAULT, SPEEDS};
 use crate::model::workspace::Tab;
-use crate::scenario::library::{Entry, LIBRARY, LOSE_MONEY};
+use crate::scenario::library::{Entry, LIBRARY, LOSE_MONEY, TOUR};
 use crate::scenario::{
     Difference, Grade, LessonStep, Moment, Playback, PreparedLesson, Step, Submission, View,
 };
@@ -87,6 +88,8 @@ pub struct LessonPlayer {
     progress: ChallengeProgress,
     /// The progress in the current round, if the steps are the rounds of [`LOSE_MONEY`].
     round: Option<RoundProgress>,
+    /// The progress in the current step, if this is the tour and the visitor makes its moves.
+    tour: Option<TourProgress>,
     /// Whether the visitor has acted, so that the run has left the lesson's script.
     is_away: bool,
 }
@@ -102,12 +105,37 @@ impl LessonPlayer {
             chosen: vec![None; prepared.step_count()],
             progress: ChallengeProgress::default(),
             round: None,
+            tour: None,
             is_away: false,
             prepared,
         };
         let has_rounds = player.lesson().is_some_and(|lesson| lesson.name == LOSE_MONEY)
             && player.prepared.challenge().is_some();
         Self { round: has_rounds.then(RoundProgress::default), ..player }
+    }
+
+    /// Decides who makes the moves of the tour: the visitor, or its script. Other lessons are not
+    /// affected.
+    pub fn let_visitor_move(&mut self, is_visitors: bool) {
+        let is_tour = self.lesson().is_some_and(|lesson| lesson.name == TOUR);
+        self.tour = (is_tour && is_visitors).then(TourProgress::default);
+    }
+
+    /// Returns the progress in a step of the tour whose moves the visitor makes.
+    pub(super) fn tour(&self) -> Option<TourProgress> {
+        self.tour.filter(|_| self.step().is_some())
+    }
+
+    /// Whether time passes as soon as this step or round opens, and the visitor acts freely.
+    pub fn is_hands_on(&self) -> bool {
+        self.has_rounds() || self.tour().is_some()
+    }
+
+    /// Checks the task of the tour's step. `has_forged` says whether a block is being tampered with.
+    pub fn observe_tour(&mut self, simulation: &Simulation, has_forged: bool) {
+        if let Some(progress) = &mut self.tour {
+            progress.observe(self.step_index, simulation.world(), has_forged);
+        }
     }
 
     /// Switches to reviewing a graded solution, at its end.
@@ -155,7 +183,7 @@ impl LessonPlayer {
         Some((Round::all(&self.prepared).nth(self.step_index)?, progress))
     }
 
-    /// Whether the steps are rounds of one challenge. A round plays as soon as it opens.
+    /// Whether the steps are rounds of one challenge.
     pub fn has_rounds(&self) -> bool {
         self.round().is_some()
     }
@@ -256,7 +284,7 @@ impl LessonPlayer {
     /// Returns the moment at which playback must pause, or `None` while the visitor is in control.
     pub fn stop(&self) -> Option<Moment> {
         match self.step() {
-            _ if self.is_away => None,
+            _ if self.is_away || self.tour().is_some() => None,
             Some(step) if self.phase == Phase::Preparing => Some(step.to),
             Some(step) => Some(step.stop),
             None => (self.progress.shows_solution && self.phase == Phase::Watching)
@@ -268,6 +296,7 @@ impl LessonPlayer {
     pub fn script(&self, from: Moment) -> &[Stamped] {
         let actions = &self.playback().run.actions;
         let end = match self.handover() {
+            _ if self.tour().is_some() => from.actions,
             Some(handover) if !self.progress.shows_solution => handover.actions,
             _ => actions.len(),
         };
@@ -292,6 +321,10 @@ impl LessonPlayer {
         match self.phase {
             _ if self.is_away || (self.step().is_none() && !self.progress.shows_solution) => {
                 PlaybackRequest::Stay
+            }
+            _ if self.tour().is_some() => {
+                self.step_index += 1;
+                PlaybackRequest::From(self.from())
             }
             Phase::Reading => {
                 self.phase = Phase::Watching;
@@ -392,9 +425,10 @@ impl LessonPlayer {
         }
     }
 
-    /// Grades the attempt after the simulation has advanced. Returns true if that decides the
-    /// challenge.
+    /// Grades the attempt after the simulation has advanced. Returns true if playback must
+    /// pause: the challenge is decided, or waits for a move.
     pub fn observe(&mut self, simulation: &Simulation) -> bool {
+        self.observe_tour(simulation, false);
         match &mut self.round {
             _ if self.progress.shows_solution => false,
             Some(round) => round.observe(simulation),
@@ -405,6 +439,7 @@ impl LessonPlayer {
     /// Records that the visitor acted. A challenge expects that; a lesson is suspended until the
     /// visitor returns to it.
     pub fn act(&mut self) {
-        self.is_away = !self.is_challenged() || self.progress.shows_solution;
+        let is_expected = self.is_challenged() || self.tour().is_some();
+        self.is_away = !is_expected || self.progress.shows_solution;
     }
 }

@@ -4,16 +4,13 @@ use crate::base::{Rule, Span};
 use crate::features::lesson::narration;
 use crate::features::lesson::player::{LessonPlayer, Phase, PlaybackRequest, Source};
 use crate::features::sidebar::{AnswerState, Narration, Tone};
-use crate::features::timeline::{SPEED_DEFAULT, SPEEDS};
+use crate::model::command::Command;
 use crate::model::workspace::Tab;
 use crate::scenario::{
     Difference, Grading, Moment, Scenario, Submission, library, parse_action, prepare_lesson,
 };
 use crate::sim::{Simulation, Stamped};
 use std::rc::Rc;
-
-/// Longest real time that a step may play for, in milliseconds.
-const STEP_MS: u64 = 4_000;
 
 const LESSON: &str = "# A claim.\ntitle \"A name\"\n\
     cluster servers=3 seed=1 leader=S1 Alice=10 Bob=0\n\
@@ -337,31 +334,47 @@ fn a_solution_can_be_watched() {
 
 /// The tour is for first-time visitors, who will not wait long.
 #[test]
-fn the_tour_takes_two_to_three_minutes() {
-    const WORDS_A_MINUTE: f64 = 130.0;
-    // Time to look at the diagram and decide.
-    const SECONDS_A_STEP: f64 = 8.0;
-    let tour = reader(library::find(library::TOUR).expect("it exists").text());
-    let playback = tour.playback();
-    let mut waited_ms = 0;
-    for (position, step) in playback.steps.iter().enumerate() {
-        let player = LessonPlayer::new(tour.prepared().clone(), tour.source().clone(), position);
-        assert!(player.pace() >= SPEED_DEFAULT);
-        let wait_ms = step.stop.at.since(step.from.at).0 / SPEEDS[player.pace()].1;
-        assert!(wait_ms <= STEP_MS, "{wait_ms} ms: {}", step.sentence);
-        waited_ms += wait_ms;
+fn each_step_of_the_tour_waits_until_its_moves_are_made() {
+    let mut player = reader(library::find(library::TOUR).expect("it exists").text());
+    let mut pressed = Vec::new();
+    for step in 0..8 {
+        player.let_visitor_move(true);
+        let mut replay = player.from().part_of(&player.playback().run).replay().unwrap();
+        while !replay.advance(1_000).unwrap() {}
+        let mut simulation = replay.into_simulation();
+        // The reader takes three seconds before each press.
+        let shown = loop {
+            let until = simulation.world().now() + Span::secs(3);
+            while simulation.step_by(until) {
+                player.observe(&simulation);
+            }
+            let shown = narration::narration(&player, &simulation).unwrap();
+            let Some(prompt) = &shown.prompt else { break shown };
+            assert_eq!(shown.foot.ways.last().unwrap().name, "Skip");
+            pressed.push(format!("{}. {}", step + 1, prompt.name));
+            match &prompt.command {
+                Command::Act(action) => simulation.act(action.clone()).unwrap(),
+                _ => player.observe_tour(&simulation, true),
+            }
+            player.act();
+            player.observe(&simulation);
+        };
+        assert_eq!(shown.foot.ways.last().unwrap().name, "Next", "step {}", step + 1);
+        assert_eq!((shown.hides_terms, shown.hides_hashes), (step < 4, step < 7));
+        assert!(matches!(player.proceed(), PlaybackRequest::From(_)));
     }
-    let questions = playback.steps.iter().filter_map(|step| step.question.as_ref());
-    let asked = questions.flat_map(|question| {
-        let because = question.answers[question.right].because.as_deref();
-        let answers = question.answers.iter().map(|answer| answer.text.as_str());
-        answers.chain([question.text.as_str()]).chain(because)
-    });
-    let verdict = playback.steps.iter().map(|step| step.sentence.as_str());
-    let verdict = verdict.chain(playback.know.as_deref()).chain(asked);
-    let words: usize = verdict.map(|text| text.split_whitespace().count()).sum();
-    let minutes = words as f64 / WORDS_A_MINUTE
-        + playback.steps.len() as f64 * SECONDS_A_STEP / 60.0
-        + waited_ms as f64 / 60_000.0;
-    assert!((2.0..3.0).contains(&minutes), "{minutes} minutes");
+    assert!(player.is_done());
+    expect_test::expect![[r#"
+        1. Pay Bob 10
+        2. Crash S1
+        3. Pay Bob 10
+        4. Crash S5
+        4. Crash S4
+        4. Pay Bob 10
+        5. Crash S1
+        6. Cut S1 off
+        6. Pay Bob 10
+        7. Heal the network
+        8. Open S5’s copy of block 2"#]]
+    .assert_eq(&pressed.join("\n"));
 }

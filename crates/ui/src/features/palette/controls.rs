@@ -30,8 +30,9 @@ pub fn current_config(world: &World) -> Config {
 
 pub fn presets(world: &World) -> [Entry; 2] {
     let config = current_config(world);
-    [Preset::original(&config), Preset::standard(&config)].map(|preset| Entry {
-        also: "setup preset",
+    let original = (Preset::original(&config), "the original’s set-up setup preset");
+    [original, (Preset::standard(&config), "setup preset")].map(|(preset, also)| Entry {
+        also,
         ..entry(Group::Do, Icon::Restart, preset.name, &preset.summary, preset.command)
     })
 }

@@ -153,7 +153,7 @@ fn a_newcomers_words_find_their_part_of_the_page() {
         ("statement, carol's statement, transactions, account carol", "Carol’s statement"),
         ("balance, check balance bob", "Check Bob’s balance"),
         ("about, credits, license, version, authors", "About"),
-        ("original, original setup, the original's set-up", "The original’s set-up"),
+        ("original, original setup, the original's set-up", "Three servers, slow network"),
         ("blockchain, blocks", "Chain"),
         ("channel, channel log", "Channel log"),
         ("s3 log", "S3’s log"),

@@ -55,6 +55,6 @@ pub fn entries() -> Vec<Entry> {
         "bitcoin 51% double spend",
         Command::Race(None),
     );
-    show("Projector", "large, for a room full of people", "fullscreen present", projector);
+    show("Presentation mode", "larger text", "fullscreen projector", projector);
     all
 }

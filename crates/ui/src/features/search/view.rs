@@ -232,7 +232,7 @@ fn explain_no_failure(rules_off: &[Rule]) -> &'static str {
 
 fn violation_step(violation: &Violation) -> Step {
     let Violation { property, at, .. } = violation;
-    let about = format!("{} ({})", invariants::sentence(*property), property.name());
+    let about = format!("{} ({})", invariants::sentence(*property), property.title());
     Step { at: *at, title: "An invariant is violated".to_owned(), about, is_skipped: false }
 }
 

@@ -94,7 +94,7 @@ fn overview(
     html! {
         <>
             <p class="overline"><b>{ "Settings" }</b>{ close_button(show(None)) }</p>
-            <h1 class="headline">{ run.undo.as_deref().unwrap_or("Start it again, or let it run by itself.") }</h1>
+            <h1 class="headline">{ run.undo.as_deref().unwrap_or("Settings") }</h1>
             <div class="actions">
                 <button class="button" onclick={start.reform(|_: MouseEvent| ())}>{ "Start again" }</button>
                 <button class="button" onclick={show(Some(Panel::Banks))}>{ "Your banks" }</button>

@@ -27,7 +27,7 @@ impl Preset {
 
     /// Returns the settings of the original program: three servers, and seconds of delay.
     pub fn original(current: &Config) -> Self {
-        Self::new("The original’s set-up", Config::original(), current)
+        Self::new("Three servers, slow network", Config::original(), current)
     }
 
     /// Returns the settings of a first visit.
@@ -86,7 +86,7 @@ mod tests {
 
     #[test]
     fn only_presets_that_change_something_are_offered() {
-        assert_eq!(names(&Config::default()), ["The original’s set-up"]);
+        assert_eq!(names(&Config::default()), ["Three servers, slow network"]);
         assert_eq!(names(&Config::original()), ["The default set-up"]);
         assert_eq!(names(&Config { servers: 9, ..Config::default() }).len(), 2);
     }

@@ -1,20 +1,19 @@
 //! Screen-reader announcements of important events: answers to the user's requests, elections,
 //! crashes, restarts and violations.
 
-use super::claim::Claim;
-use super::recovery::Restart;
-use super::{news, payments, violation};
+use super::violation;
 use crate::client::{self, RequestState};
+use crate::features::clients::Line;
 use crate::server::Fact;
-use crate::sim::Simulation;
+use crate::sim::{ActionKind, Simulation, World};
 use crate::trace::{Event, EventId, EventKind, StopReason};
-use raftbank_text::plural;
+use raftbank_text::{count, plural};
 
 const ANNOUNCEMENTS_MAX: usize = 3;
 
 /// Returns an announcement of the events after `last_seen`, or `None` if none of them is important.
 pub fn since(simulation: &Simulation, last_seen: EventId) -> Option<String> {
-    let requests = payments::watched(simulation.world());
+    let requests = watched(simulation.world());
     let mut announcements: Vec<String> =
         simulation.trace().after(last_seen).filter_map(|event| of(event, &requests)).collect();
     let fresh = simulation.checkers().violations().filter(|found| found.event > last_seen).count();
@@ -32,15 +31,30 @@ pub fn since(simulation: &Simulation, last_seen: EventId) -> Option<String> {
     (!newest.is_empty()).then(|| newest.join(" "))
 }
 
+/// Returns the requests whose replies are announced: all, or under load only the user's own.
+fn watched(world: &World) -> Vec<&RequestState> {
+    let requests = world.clients().flat_map(|client| client.requests());
+    requests.filter(|state| !world.load().is_on() || is_users(world, state)).collect()
+}
+
+fn is_users(world: &World, state: &RequestState) -> bool {
+    let actions = world.actions();
+    let later = &actions[actions.partition_point(|stamped| stamped.at < state.submitted_at)..];
+    later.iter().take_while(|stamped| stamped.at == state.submitted_at).any(|stamped| {
+        matches!(stamped.action.kind(), ActionKind::Submit { client, operation, .. }
+            if client == state.request.id.client && operation == state.request.operation)
+    })
+}
+
 fn of(event: &Event, requests: &[&RequestState]) -> Option<String> {
     Some(match &event.what {
         EventKind::Server(id, Fact::BecameLeader(term)) => format!("{id} leads term {term}."),
-        EventKind::Server(_, Fact::Recovered { .. }) if event.cause.is_some() => {
-            Claim::Restarted(Restart::of(event)?).now()
+        EventKind::Server(id, Fact::Recovered { blocks, .. }) if event.cause.is_some() => {
+            format!("{id} restarted, with {} on its disk.", count(blocks.len(), "block"))
         }
-        EventKind::Client(_, client::Event::Answered { id, verdict, .. }) => {
+        EventKind::Client(client, client::Event::Answered { id, .. }) => {
             let state = requests.iter().find(|state| state.request.id == *id)?;
-            news::outcome(&state.request, *verdict)?.now()
+            format!("{client}, {}.", Line::of(state))
         }
         EventKind::Crashed { server, .. } => format!("{server} has crashed."),
         EventKind::Stopped(server, why) => match why {

@@ -1,313 +1,142 @@
-//! The statements that the sidebar can make about the bank and the cluster.
+//! The facts behind the headline: who leads, and which servers are missing.
 //!
-//! A claim is plain data: names and numbers that a test can check against the world. Its sentences
-//! (`wording`) are derived from that data alone, so a true claim gives a true sentence.
+//! A claim is plain data that a test can check against the world, and the sentences
+//! ([`wording`](super::wording)) are derived from it alone. Claims leave out everything that lasts
+//! only a moment, such as candidates and messages, so the headline changes seldom.
 
-use super::recovery::{Recovery, Restart};
-use crate::bank::{Invalid, RequestId};
-use crate::base::{AccountId, Index, ServerId};
-use crate::sim::RepairStage;
+use crate::base::ServerId;
+use crate::sim::{Down, World};
+use crate::view::{ClusterView, Status};
 use crate::why::Question;
 
-/// A statement that is true at one moment. [`Claim::now`] gives the meaning of each variant.
+/// The state of the cluster.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Headline {
+    pub leadership: Claim,
+    /// The members that take no part, grouped by the reason. There may be none.
+    pub absent: Vec<(Absence, Vec<ServerId>)>,
+    /// The number of members.
+    pub members: usize,
+}
+
+/// A statement about the cluster's leadership.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Claim {
-    // While no leader has a majority.
-    AllDown {
-        servers: usize,
-        needed: usize,
+    /// This leader can commit blocks.
+    Leads(ServerId),
+    /// Every member is in reach, and none leads, as when they have just started.
+    NoLeaderYet,
+    /// No server leads, but one can be elected.
+    NoLeader,
+    /// A majority can elect a leader and has none. A server outside it may still think that it leads.
+    MajorityWithoutLeader,
+    /// No server reaches enough voters. This one still thinks that it leads.
+    NoMajority {
+        leader: Option<ServerId>,
     },
-    FewUp {
-        up: Vec<ServerId>,
-        needed: usize,
-        of: usize,
-    },
-    NoGroup {
-        needed: usize,
-        of: usize,
-    },
-    Stuck,
-    TooDamaged {
-        servers: Vec<ServerId>,
-    },
-    Abstain {
-        servers: Vec<ServerId>,
-    },
-    Rivals {
-        candidates: Vec<ServerId>,
-        open: Option<ServerId>,
-        nobody_leads: bool,
-    },
-    SplitVote {
-        candidates: Vec<ServerId>,
-    },
-    Candidate {
-        server: ServerId,
-        share: Option<(usize, usize)>,
-        nobody_leads: bool,
-    },
-    Asks {
-        server: ServerId,
-    },
-    Stranded {
-        leader: ServerId,
-        company: Vec<ServerId>,
-        of: usize,
-    },
-    Paused {
-        server: ServerId,
-        leads: bool,
-    },
-    LeaderLost {
-        leader: ServerId,
-    },
-    Timers {
-        first: ServerId,
-        gone: NoLeaderReason,
-    },
-    Leaderless,
-    Unanswered {
-        leader: ServerId,
-    },
-    Outdated {
-        leader: ServerId,
-    },
-    // The leader's work, step by step.
-    HandsOver {
-        from: ServerId,
-        to: ServerId,
-    },
-    // `votes` counts the leader's own vote and those that had arrived when it won.
-    Elected {
-        leader: ServerId,
-        votes: usize,
-        of: usize,
-    },
-    Snapshot {
-        from: ServerId,
-        to: ServerId,
-    },
-    MembersChange,
-    Refill {
-        server: ServerId,
-        leader: ServerId,
-    },
-    Repair {
-        server: ServerId,
-        stage: RepairStage,
-    },
-    // `missing` is the number of further copies needed to commit the block.
-    Copying {
-        leader: ServerId,
-        height: Index,
-        cargo: BlockContents,
-        missing: Option<usize>,
-        quorum: Option<Quorum>,
-    },
-    Mining {
-        leader: ServerId,
-        height: Index,
-        cargo: BlockContents,
-        quorum: Option<Quorum>,
-    },
-    Request {
-        payment: Payment,
-        to: ServerId,
-        then: Handling,
-    },
-    Relay {
-        payment: Payment,
-        from: ServerId,
-        to: ServerId,
-    },
-    Busy {
-        leader: ServerId,
-        rate: u64,
-        cut_off: Vec<ServerId>,
-    },
-    // Conditions that last for a while.
-    TwoLeaders {
-        new: ServerId,
-        old: ServerId,
-        apart: bool,
-    },
-    Behind {
-        server: ServerId,
-        leader: ServerId,
-        blocks: u64,
-    },
-    CutOff {
-        leader: ServerId,
-        servers: Vec<ServerId>,
-    },
-    // `left` is the number of remaining members, if the leader reaches all of them.
-    Without {
-        leader: ServerId,
-        servers: Vec<ServerId>,
-        why: DownReason,
-        left: Option<usize>,
-    },
-    Lossy {
-        leader: ServerId,
-        percent: u32,
-    },
-    Learner {
-        server: ServerId,
-    },
-    Unheard {
-        leader: ServerId,
-        by: ServerId,
-    },
-    Alone {
-        server: ServerId,
-    },
-    Calm {
-        leader: ServerId,
-    },
-    // A payment that waits, with what the cluster does meanwhile.
-    Pending {
-        payment: Payment,
-        during: Option<Box<Claim>>,
-    },
-    // The payment went to `server`, which is cut off from the leader and from any majority.
-    InMinority {
-        payment: Payment,
-        server: ServerId,
-        leader: ServerId,
-    },
-    // News: events that have happened, and so stay true.
-    Paid {
-        payment: Payment,
-        height: Index,
-    },
-    Refused {
-        payment: Payment,
-        balance: u64,
-    },
-    Rejected {
-        payment: Payment,
-        reason: Invalid,
-    },
-    Told {
-        request: RequestId,
-        balance: u64,
-    },
-    // `paid` is a payment of the lost block, with the block that committed it instead.
-    Overwritten {
-        server: ServerId,
-        height: Index,
-        paid: Option<(Payment, Index)>,
-    },
-    Restarted(Restart),
-    Recovered(Recovery),
+    /// No server leads, because these have lost blocks and may not vote.
+    TooDamaged(Vec<ServerId>),
+    AllDown,
 }
 
-/// The number of copies that commit a block, and the number of voters.
+/// The reason why a member takes no part.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Quorum {
-    pub needed: usize,
-    pub of: usize,
-}
-
-/// The reason why there is no leader.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum NoLeaderReason {
-    NotYet,
-    Crashed(ServerId),
-    Otherwise,
-}
-
-/// The reason why a server is down.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum DownReason {
+pub enum Absence {
+    /// It is up, but does not reach the leader, or the servers that can elect one.
+    CutOff,
+    Paused,
     Crashed,
+    ShutDown,
     DiskFull,
-    Unreadable,
-    Stopped,
+    Damaged,
 }
 
-/// The way in which a server will handle a payment that reaches it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Handling {
-    Writes,
-    PassesOn(ServerId),
-    Keeps,
-    Nothing,
+impl Absence {
+    const ALL: [Self; 6] =
+        [Self::CutOff, Self::Paused, Self::Crashed, Self::ShutDown, Self::DiskFull, Self::Damaged];
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Payment {
-    pub id: RequestId,
-    pub to: AccountId,
-    pub amount: u64,
-}
-
-/// A summary of a block's contents.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum BlockContents {
-    /// An empty block that opens a term.
-    Nothing,
-    Members,
-    Payment(Payment),
-    Refusal(Payment),
-    Payments(usize),
-}
-
-impl Claim {
-    /// Whether the claim reports a past event rather than a state.
-    pub fn is_news(&self) -> bool {
-        matches!(
-            self,
-            Self::Paid { .. }
-                | Self::Refused { .. }
-                | Self::Rejected { .. }
-                | Self::Told { .. }
-                | Self::Overwritten { .. }
-                | Self::Restarted(_)
-                | Self::Recovered(_)
-        )
+impl Headline {
+    pub fn of(world: &World) -> Self {
+        Self::in_view(world, &world.view())
     }
 
-    /// Returns the question that the "Why?" button beside the sentence asks.
+    /// Like [`Self::of`], for a caller that already has the world's view.
+    pub fn in_view(world: &World, view: &ClusterView) -> Self {
+        let members: Vec<ServerId> = view.members().into_iter().flat_map(|all| all.all()).collect();
+        let able = world.leaders().map(|leader| leader.id()).filter(|id| view.can_commit(*id));
+        let able = able.max_by_key(|id| view.server(*id).and_then(|server| server.term));
+        // Servers count as cut off from the side that can go on. Without one, nobody does.
+        let anchor = able.or_else(|| view.connected_voters().first().copied());
+        let absence = |id: ServerId| match view.server(id)?.status? {
+            Status::Running => anchor
+                .filter(|anchor| *anchor != id && view.is_cut(*anchor, id))
+                .map(|_| Absence::CutOff),
+            Status::Paused => Some(Absence::Paused),
+            Status::DiskFull => Some(Absence::DiskFull),
+            Status::Unreadable(_) => Some(Absence::Damaged),
+            _ if world.node(id)?.down() == Some(&Down::Crashed) => Some(Absence::Crashed),
+            _ => Some(Absence::ShutDown),
+        };
+        let absences: Vec<_> = members.iter().map(|id| (*id, absence(*id))).collect();
+        let group = |reason: Absence| {
+            let servers = absences.iter().filter(|(_, absence)| *absence == Some(reason));
+            let servers: Vec<ServerId> = servers.map(|(id, _)| *id).collect();
+            (!servers.is_empty()).then_some((reason, servers))
+        };
+        let absent: Vec<_> = Absence::ALL.into_iter().filter_map(group).collect();
+        let leadership = match able {
+            Some(leader) => Claim::Leads(leader),
+            None => without_able_leader(view, anchor.is_some(), &absent),
+        };
+        Self { leadership, absent, members: members.len() }
+    }
+
+    pub fn servers(&self, reason: Absence) -> &[ServerId] {
+        let found = self.absent.iter().find(|(absence, _)| *absence == reason);
+        found.map_or(&[], |(_, servers)| servers)
+    }
+
+    /// Returns the question whose answer has the trace behind this headline.
     pub fn question(&self) -> Question {
-        match self {
-            Self::Candidate { server, .. }
-            | Self::Asks { server }
-            | Self::Paused { server, .. }
-            | Self::Behind { server, .. }
-            | Self::Learner { server }
-            | Self::Refill { server, .. }
-            | Self::Repair { server, .. }
-            | Self::Alone { server }
-            | Self::Overwritten { server, .. }
-            | Self::Restarted(Restart { server, .. })
-            | Self::Recovered(Recovery { example: server, .. })
-            | Self::Stranded { leader: server, .. }
-            | Self::Unanswered { leader: server }
-            | Self::Outdated { leader: server }
-            | Self::Elected { leader: server, .. }
-            | Self::Busy { leader: server, .. }
-            | Self::Lossy { leader: server, .. }
-            | Self::Calm { leader: server }
-            | Self::HandsOver { from: server, .. }
-            | Self::Snapshot { to: server, .. }
-            | Self::TwoLeaders { old: server, .. }
-            | Self::Unheard { by: server, .. } => Question::Server(*server),
-            Self::CutOff { servers, .. } | Self::Without { servers, .. } => {
-                Question::Server(servers[0])
-            }
-            Self::Paid { payment, .. }
-            | Self::Refused { payment, .. }
-            | Self::Rejected { payment, .. }
-            | Self::Pending { payment, .. }
-            | Self::InMinority { payment, .. }
-            | Self::Request { payment, .. }
-            | Self::Relay { payment, .. } => Question::Request(payment.id),
-            Self::Told { request, .. } => Question::Request(*request),
-            Self::Copying { leader, height, .. } | Self::Mining { leader, height, .. } => {
-                Question::Block { server: *leader, height: *height }
-            }
+        let first_absent = self.absent.first().map(|(_, servers)| servers[0]);
+        match self.leadership {
+            Claim::Leads(leader) => Question::Server(first_absent.unwrap_or(leader)),
+            Claim::NoMajority { leader: Some(leader) } => Question::Server(leader),
             _ => Question::NoLeader,
         }
     }
+}
+
+fn without_able_leader(
+    view: &ClusterView,
+    can_elect: bool,
+    absent: &[(Absence, Vec<ServerId>)],
+) -> Claim {
+    let leader = view.leader().map(|leader| leader.id);
+    if let Some(servers) = too_damaged(view).filter(|_| leader.is_none()) {
+        return Claim::TooDamaged(servers);
+    }
+    // A leader that is cut off steps down unseen, so the claim is the same before and after.
+    let is_split = absent.iter().any(|(why, _)| matches!(why, Absence::CutOff | Absence::Paused));
+    if view.up().next().is_none() {
+        Claim::AllDown
+    } else if !can_elect {
+        Claim::NoMajority { leader }
+    } else if is_split || leader.is_some() {
+        Claim::MajorityWithoutLeader
+    } else if absent.is_empty() {
+        Claim::NoLeaderYet
+    } else {
+        Claim::NoLeader
+    }
+}
+
+/// Returns the servers whose lost blocks prevent an election, if they do.
+fn too_damaged(view: &ClusterView) -> Option<Vec<ServerId>> {
+    let sound = view.sound_voters()?;
+    if !sound.is_quorum() {
+        return Some(sound.absent().into_iter().collect());
+    }
+    Some(view.blocking_abstainers()).filter(|servers| !servers.is_empty())
 }

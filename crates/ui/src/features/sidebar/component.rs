@@ -1,5 +1,6 @@
 //! The Yew component that renders a [`Narration`] in the sidebar.
 
+use super::happened::Happening;
 use super::{
     Actions, AnswerOption, AnswerState, ButtonStyle, Check, Footer, FooterButton, Narration,
     Signed, Slot, Suggestion, Tone,
@@ -12,9 +13,18 @@ use crate::widgets::{self, Icon};
 use std::rc::Rc;
 use yew::prelude::*;
 
+/// The number of letters that fit a line of the headline.
+const LINE_LETTERS: usize = 25;
+
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub voice: Rc<Narration>,
+    /// Whether the answer to "Why?" is shown.
+    #[prop_or_default]
+    pub is_explaining: bool,
+    /// The tracker and the list of what happened, which go below the text.
+    #[prop_or_default]
+    pub children: Html,
     pub send: Callback<Command>,
 }
 
@@ -26,18 +36,11 @@ pub fn NarrationView(props: &Props) -> Html {
     html! {
         <>
             { title(narration, send) }
-            <h1 class={classes!("headline", narration.actions.is_some().then_some("steady"))}>
-                if let Some(short) = &narration.short {
-                    <span class="long-wording">{ words(&narration.says) }</span>
-                    <span class="short-wording">{ words(short) }</span>
-                } else {
-                    { words(&narration.says) }
-                }
-                if let Some(question) = &narration.why {
-                    { " " }<button type="button" class="why" onclick={press(send, Command::Why(Some(question.clone())))}>{ "Why?" }</button>
-                }
-            </h1>
+            { headline(narration, props.is_explaining, send) }
             { feedback(narration, send) }
+            if let Some(button) = &narration.prompt {
+                <p class="prompt">{ footer_button(button, send) }</p>
+            }
             if let Some((rule, again)) = &narration.rule {
                 <div class="rule">
                     <p id="rule-off">{ "This rule is still off:" }</p>
@@ -74,9 +77,6 @@ pub fn NarrationView(props: &Props) -> Html {
                     { for narration.counters.iter().map(|(number, label)| html! { <li><b>{ number }</b>{ " " }{ *label }</li> }) }
                 </ul>
             }
-            if let Some(actions) = &narration.actions {
-                { fixed_actions(actions, send) }
-            }
             // A challenge's limits matter more than the end of its list of actions.
             if narration.acts_in_diagram() { { note() } }
             if !narration.deeds.is_empty() {
@@ -95,8 +95,56 @@ pub fn NarrationView(props: &Props) -> Html {
                     { for narration.tries.iter().enumerate().map(|(position, text)| html! { <li><span>{ position + 1 }</span><span>{ text }</span></li> }) }
                 </ol>
             }
+            if let Some(Suggestion { name, command: Some(command), .. }) = &narration.way_out {
+                <p class="way-out"><button type="button" key={name.clone()} class="why" onclick={press(send, command.clone())}>{ name }</button></p>
+            }
+            { props.children.clone() }
             { footer(&narration.foot, send) }
         </>
+    }
+}
+
+/// Renders the main sentence. One about the cluster has a "Why?", with its answer below it.
+fn headline(narration: &Narration, is_explaining: bool, send: &Callback<Command>) -> Html {
+    let Some((reason, question)) = &narration.why else {
+        return html! { <h1 class="headline">{ words(&narration.says) }</h1> };
+    };
+    let (first, second) =
+        narration.says.split_at(narration.says.find(". ").map_or(0, |end| end + 2));
+    html! {
+        <>
+            <h1 class="headline steady">
+                <span>{ first }</span>
+                // A short second sentence gets the second line to itself.
+                <span class={classes!((second.chars().count() <= LINE_LETTERS).then_some("whole"))}>
+                    { second }{ " " }
+                    <button type="button" class="why" aria-expanded={is_explaining.to_string()} onclick={press(send, Command::Explain(!is_explaining))}>{ "Why?" }</button>
+                </span>
+            </h1>
+            if is_explaining {
+                <p class="reason" role="status">
+                    { reason }{ " " }
+                    <button type="button" class="why" onclick={press(send, Command::Why(Some(question.clone())))}>{ "Show the trace" }</button>
+                </p>
+            } else if let Some(news) = &narration.news {
+                <p class="reason">{ news }</p>
+            }
+        </>
+    }
+}
+
+/// Renders the list of what happened.
+pub fn happened(entries: &[Happening]) -> Html {
+    let entry = |entry: &Happening| {
+        html! { <li><time>{ format!("{}.{} s", entry.at.0 / 1_000_000, entry.at.0 / 100_000 % 10) }</time>{ " " }<span>{ &entry.text }</span></li> }
+    };
+    html! {
+        <div class="happened">
+            if !entries.is_empty() {
+                <h2>{ "What happened" }</h2>
+                <ol aria-label="What happened">{ for entries.iter().map(entry) }</ol>
+            }
+        </div>
     }
 }
 
@@ -118,7 +166,7 @@ fn title(narration: &Narration, send: &Callback<Command>) -> Html {
     let name = html! { <b>{ &narration.who }</b> };
     let (class, name) = match narration.tone {
         Tone::Plain => ("overline plain", html! { &narration.who }),
-        Tone::Live => ("overline plain live", html! { &narration.who }),
+        Tone::Live => return Html::default(),
         Tone::Name => ("overline", name),
         Tone::Done => {
             ("overline", html! { <><i class="won-sign">{ Icon::Tick.view() }</i>{ name }</> })
@@ -179,39 +227,20 @@ fn answer_button(position: usize, option: &AnswerOption, send: &Callback<Command
     }
 }
 
-fn fixed_actions(actions: &Actions, send: &Callback<Command>) -> Html {
-    html! {
-        <>
-            <ul class="suggestions slots">{ for actions.slots.iter().map(|it| slot(it, send)) }</ul>
-            if let Some(hint) = actions.hint {
-                <p class="drag-hint">{ Icon::Drag.view() }<span>{ hint }</span></p>
-            }
-            if let Some(Suggestion { icon, name, about, command: Some(command), .. }) = &actions.extra {
-                <p class="extra-action">
-                    { icon.view() }
-                    <button type="button" key={name.clone()} class="why" title={(!about.is_empty()).then(|| about.clone())} onclick={press(send, command.clone())}>{ name }</button>
-                </p>
-            }
-        </>
-    }
-}
-
-/// Renders a fixed action. It has no key, so that the focus stays when the action is replaced.
-fn slot(slot: &Slot, send: &Callback<Command>) -> Html {
-    let (start, end) = slot.split_name();
-    let onclick = slot.command.clone().map(|command| press(send, command));
-    html! {
-        <li>
-            <button type="button" class="suggestion" aria-disabled={slot.command.is_none().then_some("true")} {onclick}>
+/// Renders the three actions. They have no keys, so that the focus stays when one is replaced.
+pub fn actions(actions: &Actions, send: &Callback<Command>) -> Html {
+    let button = |slot: &Slot| {
+        let (verb, object) = slot.name.split_once(' ').unwrap_or((&slot.name, ""));
+        let onclick = slot.command.clone().map(|command| press(send, command));
+        let title = format!("{} ({})", slot.about, slot.key.unwrap_or_default());
+        html! {
+            <button type="button" class="button" aria-label={slot.name.clone()} aria-disabled={onclick.is_none().then_some("true")} {title} {onclick}>
                 { slot.icon.view() }
-                <b>{ start.to_owned() }<i>{ end.to_owned() }</i></b>
-                if let Some(key) = slot.key {
-                    <kbd aria-hidden="true">{ key }</kbd>
-                }
-                <span>{ &slot.about }</span>
+                <span>{ verb.to_owned() }{ " " }<br />{ object.to_owned() }</span>
             </button>
-        </li>
-    }
+        }
+    };
+    html! { <div class="three" role="group" aria-label="Actions">{ for actions.slots.iter().map(button) }</div> }
 }
 
 fn suggestion_item(suggestion: &Suggestion, send: &Callback<Command>) -> Html {

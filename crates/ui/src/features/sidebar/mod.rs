@@ -1,32 +1,20 @@
-//! The sidebar, which narrates the simulation.
+//! The sidebar, which describes the simulation.
 //!
-//! The sidebar shows one [`Narration`] at a time, always in four parts: a title, one or two
-//! sentences, up to three actions, and a footer with buttons. A proved lie takes precedence, then a
-//! violated invariant, then a lesson, then the current state of the bank.
-//!
-//! Each statement about the cluster is a [`Claim`] made of names and numbers, so that tests can
-//! check it against the world. The [`Narrator`](super::narrator::Narrator) picks one, and keeps it on screen long enough to be
-//! read. Each claim has wordings of several lengths, so that it fits its box and the [`Actions`]
-//! below it never move.
+//! The sidebar shows one [`Narration`] at a time. A proved lie takes precedence, then a violated
+//! invariant, then a lesson, then the state of the bank. That state is a [`Headline`] about the
+//! cluster, the [`tracker`](super::tracker) of a payment, and a list of what [`happened`].
 
-mod actions;
+pub mod actions;
 pub mod announce;
 pub mod banner;
 mod claim;
-mod cluster_summary;
-pub(super) mod commentary;
-pub(super) mod debounce;
+pub mod happened;
 pub mod imported_run;
-mod leader_work;
 pub(super) mod lie;
-mod news;
-mod payments;
 pub mod receipt;
 pub mod recovery;
-mod repair;
 pub(super) mod rules;
 pub mod start;
-pub(super) mod suggestions;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 pub mod violation;
@@ -36,8 +24,7 @@ mod wording;
 pub mod component;
 
 pub use actions::{Actions, Slot};
-pub use claim::Claim;
-pub use commentary::{PlaybackSpeed, claims};
+pub use claim::{Absence, Claim, Headline};
 
 use crate::base::{Endpoint, Rule, ServerId};
 use crate::model::command::Command;
@@ -50,17 +37,23 @@ pub struct Narration {
     /// Whether this takes precedence over the inspector, as a proved lie, a violation or a lesson
     /// does.
     pub comes_first: bool,
-    /// The title line: `Now`, or a lesson's name.
+    /// The title line, such as a lesson's name. It may be empty.
     pub who: String,
     pub tone: Tone,
     /// The button at the end of the title line, with its command.
     pub leave: Option<(&'static str, Command)>,
     /// The main sentence.
     pub says: String,
-    /// A wording of the main sentence for a phone, if that differs.
-    pub short: Option<String>,
-    /// The question behind the "Why?" button.
-    pub why: Option<Question>,
+    /// The short answer to "Why?", and the question whose answer has the trace behind it.
+    pub why: Option<(String, Question)>,
+    /// News about the whole bank: what it has recovered.
+    pub news: Option<String>,
+    /// Whether the tracker is shown below the text.
+    pub has_tracker: bool,
+    /// The move that a step of the tour or a challenge is waiting for.
+    pub prompt: Option<FooterButton>,
+    /// An action that is shown as a link.
+    pub way_out: Option<Suggestion>,
     /// A rule that is switched off and allowed a violation, with the command that turns it on.
     pub rule: Option<(Rule, Command)>,
     pub signed: Vec<Signed>,
@@ -72,7 +65,7 @@ pub struct Narration {
     pub offer: Option<Offer>,
     /// The running counts of a challenge, each as a number and its label.
     pub counters: Vec<(String, &'static str)>,
-    /// The three fixed actions of the live commentary.
+    /// The three actions beside the timeline.
     pub actions: Option<Actions>,
     /// The actions that an alarm, a banner or a challenge suggests.
     pub deeds: Vec<Suggestion>,
@@ -95,6 +88,20 @@ pub struct Narration {
     pub rules_off: usize,
     /// Whether this is a lesson about Raft alone, without the bank's blockchain.
     pub is_about_raft: bool,
+    /// Whether terms, and hashes, are hidden because the tour has not introduced them yet.
+    pub hides_terms: bool,
+    pub hides_hashes: bool,
+}
+
+/// The playback speed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct PlaybackSpeed {
+    /// Virtual microseconds per real millisecond; 0 while paused.
+    pub us_per_ms: u64,
+}
+
+impl PlaybackSpeed {
+    pub const STILL: Self = Self { us_per_ms: 0 };
 }
 
 impl Narration {
@@ -116,7 +123,7 @@ impl Narration {
 pub enum Tone {
     #[default]
     Plain,
-    /// Live commentary, which changes often.
+    /// The state of the user's own bank, which needs no title.
     Live,
     /// The name of a lesson or run.
     Name,

@@ -4,10 +4,9 @@
 //! The checkers report the invariant and the event. The details come from that event, the trace
 //! before it, and the replies that clients received. Details that cannot be found are left out.
 
-use super::claim::Payment;
-use super::{ButtonStyle, Footer, FooterButton, Narration, Suggestion, Tone, payments};
-use crate::bank::{RequestId, Verdict};
-use crate::base::{Endpoint, Index, Rule, ServerId, Term};
+use super::{ButtonStyle, Footer, FooterButton, Narration, Suggestion, Tone};
+use crate::bank::{Operation, RequestId, Verdict};
+use crate::base::{AccountId, Endpoint, Index, Rule, ServerId, Term};
 use crate::check::{Property, RuleEffect, Violation};
 use crate::client::{self, Status};
 use crate::model::command::Command;
@@ -146,6 +145,12 @@ fn subject(what: &EventKind) -> Option<ServerId> {
     what.server().or_else(sender)
 }
 
+struct Payment {
+    id: RequestId,
+    to: AccountId,
+    amount: u64,
+}
+
 /// A payment that was reported to its client as committed, but is no longer in the chain.
 struct Lost {
     payment: Payment,
@@ -168,22 +173,23 @@ fn lost(world: &World) -> Option<Lost> {
     let leads = leader(world);
     let reference = leads.or_else(|| most_advanced(world))?;
     let requests = world.clients().flat_map(|client| client.requests());
-    let acknowledged = requests.filter_map(|state| match state.status {
-        Status::Done { verdict: Verdict::Committed { height }, .. } => {
-            Some((state.request.id, height))
-        }
+    let acknowledged = requests.filter_map(|state| match (state.status, state.request.operation) {
+        (
+            Status::Done { verdict: Verdict::Committed { height }, .. },
+            Operation::Transfer { to, amount },
+        ) => Some((Payment { id: state.request.id, to, amount }, height)),
         _ => None,
     });
-    let is_gone = |(id, height): &(RequestId, Index)| {
+    let is_gone = |(payment, height): &(Payment, Index)| {
         let mut blocks = reference.raft().log().iter();
-        *height > reference.base() && !blocks.any(|(_, block)| holds(block, *id))
+        *height > reference.base() && !blocks.any(|(_, block)| holds(block, payment.id))
     };
-    let (id, height) = acknowledged.filter(is_gone).min_by_key(|(_, height)| *height)?;
+    let (payment, height) = acknowledged.filter(is_gone).min_by_key(|(_, height)| *height)?;
     let wrote = |leader: &Server| {
         leader.block_at(height).is_some_and(|it| it.term() == leader.raft().term())
     };
     let leader = leads.map(|leader| (leader.id(), wrote(leader)));
-    Some(Lost { payment: payments::find(world, id)?, height, leader })
+    Some(Lost { payment, height, leader })
 }
 
 fn twice(world: &World) -> Option<String> {

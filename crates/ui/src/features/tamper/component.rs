@@ -70,7 +70,7 @@ fn defence((defence, number): (&Defence, u8)) -> Html {
         Verdict::Catches => {
             html! { <em class="caught">{ Glyph::Alert.view() }{ "catches it" }</em> }
         }
-        Verdict::Passed => html! { <em>{ "passed" }</em> },
+        Verdict::Passed => html! { <em>{ "bypassed" }</em> },
         Verdict::Absent => html! { <em>{ "absent" }</em> },
     };
     html! {

@@ -1,6 +1,6 @@
-//! Runs the four checks that stand between a tampered block and the bank's balances.
+//! Runs the checks that stand between a tampered block and the bank's balances.
 
-use crate::bank::Transaction;
+use crate::bank::{Outcome, Transaction};
 use crate::base::{Endpoint, ServerId};
 use crate::chain::Block;
 use crate::features::chain_strip::hash::{ShortHash, requirement};
@@ -50,7 +50,10 @@ pub fn all(logs: &Logs, edit: &Tampering, links: &[(Block, BlockStatus)]) -> Vec
     let block = links.first().map_or(&edit.original, |(block, _)| block);
     let mut defences = vec![proof_of_work(block), parent_hash(block, links)];
     if let Some(change) = Change::of(edit) {
-        defences.extend([signature(logs, edit, &change), other_copies(logs, edit, &change)]);
+        defences.extend(funds(logs, edit, &change));
+        defences.push(signature(logs, edit, &change));
+        defences.extend(leaders_signature(logs, edit, block));
+        defences.push(other_copies(logs, edit, &change));
     }
     for defence in &mut defences {
         if links.is_empty() && defence.verdict != Verdict::Absent {
@@ -105,6 +108,37 @@ fn signature(logs: &Logs, edit: &Tampering, change: &Change) -> Defence {
     let is_caught = !keys.verifier.verify(Endpoint::Client(payer), &change.after.text(), signature);
     let but = if is_caught { format!(", not {claimed}") } else { String::new() };
     defence(&name, is_caught, format!("{payer} signed {signed}{but}."))
+}
+
+/// Reports an overdraft. Any amount that the payer can afford passes, and needs no row.
+fn funds(logs: &Logs, edit: &Tampering, change: &Change) -> Option<Defence> {
+    let (payer, amount) = (change.before.from(), change.after.amount);
+    let mut balance = logs.balance_at(payer, edit.height().previous()?)?;
+    let mut receipts = edit.original.receipts();
+    for (earlier, outcome) in receipts.by_ref().take(change.position) {
+        if outcome == Outcome::Applied && earlier.from() == payer {
+            balance = balance.saturating_sub(earlier.amount);
+        } else if outcome == Outcome::Applied && earlier.to == payer {
+            balance = balance.saturating_add(earlier.amount);
+        }
+    }
+    let is_overdraft = amount > balance && receipts.next()?.1 == Outcome::Applied;
+    is_overdraft.then(|| {
+        defence("No overdraft", true, format!("{payer} had only {balance}, not {amount}."))
+    })
+}
+
+/// Checks the signature that covers the block's hash, and so everything in it.
+fn leaders_signature(logs: &Logs, edit: &Tampering, block: &Block) -> Option<Defence> {
+    logs.world.setup().keys.as_ref().and(edit.original.proof())?;
+    let short = |block: &Block| ShortHash::new(block.hash(), block.header().difficulty);
+    let is_caught = block.hash() != edit.original.hash();
+    let but = if is_caught { format!(", not `{}`", short(block)) } else { String::new() };
+    Some(defence(
+        "The leader’s signature",
+        is_caught,
+        format!("It signed the hash `{}`{but}.", short(&edit.original)),
+    ))
 }
 
 fn other_copies(logs: &Logs, edit: &Tampering, change: &Change) -> Defence {

@@ -75,12 +75,7 @@ impl TamperPanel {
             let crash = Action::Crash { server: edit.server };
             if allows(&edit.writes(logs.world).0) && allows(&[crash]) {
                 panel.offer("Write to disk", TamperCommand::Write);
-                panel.notes.extend(forecast(
-                    &logs,
-                    edit,
-                    &links,
-                    "Restarted with this on its disk",
-                ));
+                panel.notes.extend(forecast(&logs, edit, &links, "If you write this to disk"));
             }
             panel.offer("Undo", TamperCommand::Undo);
         }
@@ -112,7 +107,12 @@ impl TamperPanel {
             ));
         }
         if left > 1 && edit.can_mine(left) {
-            self.links.push((format!("Mine all {left} blocks"), TamperCommand::Mine));
+            let label = if left == 2 {
+                "Mine both blocks again".to_owned()
+            } else {
+                format!("Mine all {left} blocks again")
+            };
+            self.links.push((label, TamperCommand::Mine));
         }
     }
 
@@ -197,7 +197,7 @@ fn forecast(
     let (_, reaction) = edit.forecast.as_ref().filter(|_| edit.mining.is_none())?;
     let reaction = match reaction.as_ref()? {
         Reaction::Refuses { block, reason } => {
-            format!("will refuse to start: {}", failed_check(logs, *block, reason, links))
+            format!("will refuse to restart: {}", failed_check(logs, *block, reason, links))
         }
         Reaction::Abstains => format!("will start, but {ABSTAINS}"),
         Reaction::Believes => format!("will believe your block {index}"),

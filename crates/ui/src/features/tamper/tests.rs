@@ -77,30 +77,34 @@ fn mining_again_beats_the_first_two_defences_only() {
           Proof of work: Untested. The hash `000a86` starts with `000`.
           Parent hash: Untested. Each block names the hash of the one before it.
           Alice’s signature: Untested. Alice signed 6.
+          The leader’s signature: Untested. It signed the hash `000a86`.
           The other servers’ copies: Untested. S1 and S3 have 6.
           The amount is not a number: write a whole number, digits only.
-        You changed 6 to 50, and block 3’s hash lost its zeros. All four defences catch the change.
+        You changed 6 to 50, and block 3’s hash lost its zeros. All five defences catch the change.
           Proof of work: Catches. The hash `aa0a68` does not start with `000`.
           Parent hash: Catches. Block 4’s parent is still `000a86`.
           Alice’s signature: Catches. Alice signed 6, not 50.
+          The leader’s signature: Catches. It signed the hash `000a86`, not `aa0a68`.
           The other servers’ copies: Catches. S1 and S3 still have 6.
           Mining block 3 again takes about 4,096 hashes.
-          Restarted with this on its disk, S2 will refuse to start: block 3 fails its proof of work.
-          [Mine again]  [Write to disk]  [Undo]  [Mine all 2 blocks]
-        You mined block 3 again. Three defences catch the change.
+          If you write this to disk, S2 will refuse to restart: block 3 fails its proof of work.
+          [Mine again]  [Write to disk]  [Undo]  [Mine both blocks again]
+        You mined block 3 again. Four defences catch the change.
           Proof of work: Passed. The hash `00031d` starts with `000`.
           Parent hash: Catches. Block 4’s parent is still `000a86`.
           Alice’s signature: Catches. Alice signed 6, not 50.
+          The leader’s signature: Catches. It signed the hash `000a86`, not `00031d`.
           The other servers’ copies: Catches. S1 and S3 still have 6.
           Mining block 4 again takes about 4,096 hashes.
-          Restarted with this on its disk, S2 will refuse to start: the leader never signed your block 3.
+          If you write this to disk, S2 will refuse to restart: the leader never signed your block 3.
           [Mine again]  [Write to disk]  [Undo]
-        You mined blocks 3 and 4 again. Two defences catch the change.
+        You mined blocks 3 and 4 again. Three defences catch the change.
           Proof of work: Passed. The hash `00031d` starts with `000`.
           Parent hash: Passed. Each block names its parent’s new hash.
           Alice’s signature: Catches. Alice signed 6, not 50.
+          The leader’s signature: Catches. It signed the hash `000a86`, not `00031d`.
           The other servers’ copies: Catches. S1 and S3 still have 6.
-          Restarted with this on its disk, S2 will refuse to start: the leader never signed your block 3.
+          If you write this to disk, S2 will refuse to restart: the leader never signed your block 3.
           [Write to disk]  [Undo]
     "#]].assert_eq(&all);
 }
@@ -116,7 +120,7 @@ fn a_defence_that_the_bank_lacks_catches_nothing() {
           Parent hash: Passed. No block follows block 4 yet.
           Alice’s signature: Absent. Signatures are off in this bank.
           The other servers’ copies: Absent. No other server has this block.
-          Restarted with this on its disk, S1 will start, but it sees that its chain was replaced, and stops voting.
+          If you write this to disk, S1 will start, but it sees that its chain was replaced, and stops voting.
           [Write to disk]  [Undo]
     "#]].assert_eq(&text(&bank, &mut edit));
 }
@@ -128,13 +132,15 @@ fn an_amount_above_the_supply_is_not_mined() {
     mine(&bank, &mut edit, 1);
     assert_eq!(edit.mined, []);
     expect![[r#"
-        You changed 7 to 1000, and block 4’s hash lost its zeros. Three defences catch the change.
+        You changed 7 to 1000, and block 4’s hash lost its zeros. Five defences catch the change.
           Proof of work: Catches. The hash `7f6dff` does not start with `000`.
           Parent hash: Passed. No block follows block 4 yet.
+          No overdraft: Catches. Alice had only 89, not 1000.
           Alice’s signature: Catches. Alice signed 7, not 1000.
+          The leader’s signature: Catches. It signed the hash `000dbd`, not `7f6dff`.
           The other servers’ copies: Catches. S1 and S3 still have 7.
           Mining cannot help: no valid block moves more than the bank’s 300.
-          Restarted with this on its disk, S2 will refuse to start: block 4 fails its proof of work.
+          If you write this to disk, S2 will refuse to restart: block 4 fails its proof of work.
           [Write to disk]  [Undo]
     "#]]
     .assert_eq(&text(&bank, &mut edit));
@@ -159,7 +165,7 @@ fn a_written_edit_is_refused_and_repaired() {
     all += &text(&bank, &mut edit);
     expect![[r#"
         Your edit is on S2’s disk. S2 is down, and reads it when it restarts.
-          Once restarted, S2 will refuse to start: the leader never signed your block 2.
+          Once restarted, S2 will refuse to restart: the leader never signed your block 2.
           [Restart S2]  [Undo]  [Close and leave it tampered]
         S2 refuses to start: the leader never signed your block 2.
           [Repair from the others]  [Undo]  [Close and leave it tampered]
@@ -183,7 +189,7 @@ fn every_forecast_comes_true() {
             write(&mut bank, &mut edit);
             act(&mut bank, "restart S1");
             let is_up = bank.shown().world().server(edit.server).is_some();
-            assert_eq!(forecast.contains("refuse to start"), !is_up, "{settings}: {forecast}");
+            assert_eq!(forecast.contains("refuse to restart"), !is_up, "{settings}: {forecast}");
             let reaction = Reaction::of(bank.shown().world(), &edit);
             assert_eq!(forecast.contains("stops voting"), reaction == Reaction::Abstains);
             let check = |sentence: &str| sentence.split_once("start: ").map(|it| it.1.to_owned());
@@ -192,21 +198,21 @@ fn every_forecast_comes_true() {
         }
     }
     expect![[r#"
-        servers=3 on=signatures, block 2, 0 mined: Restarted with this on its disk, S1 will refuse to start: block 2 fails its proof of work.
-        servers=3 on=signatures, block 2, 1 mined: Restarted with this on its disk, S1 will refuse to start: the leader never signed your block 2.
-        servers=3 on=signatures, block 2, 3 mined: Restarted with this on its disk, S1 will refuse to start: the leader never signed your block 2.
-        servers=3 on=signatures, block 4, 0 mined: Restarted with this on its disk, S1 will refuse to start: block 4 fails its proof of work.
-        servers=3 on=signatures, block 4, 1 mined: Restarted with this on its disk, S1 will refuse to start: the leader never signed your block 4.
-        servers=3, block 2, 0 mined: Restarted with this on its disk, S1 will refuse to start: block 2 fails its proof of work.
-        servers=3, block 2, 1 mined: Restarted with this on its disk, S1 will refuse to start: block 3’s parent hash does not match.
-        servers=3, block 2, 3 mined: Restarted with this on its disk, S1 will start, but it sees that its chain was replaced, and stops voting.
-        servers=3, block 4, 0 mined: Restarted with this on its disk, S1 will refuse to start: block 4 fails its proof of work.
-        servers=3, block 4, 1 mined: Restarted with this on its disk, S1 will start, but it sees that its chain was replaced, and stops voting.
-        servers=1 difficulty=0, block 2, 0 mined: Restarted with this on its disk, S1 will refuse to start: in block 2, it leads to the state db0312d3, but says that it leads to 60241ee6.
-        servers=1 difficulty=0, block 2, 1 mined: Restarted with this on its disk, S1 will refuse to start: block 3’s parent hash does not match.
-        servers=1 difficulty=0, block 2, 3 mined: Restarted with this on its disk, S1 will start, but it sees that its chain was replaced, and stops voting.
-        servers=1 difficulty=0, block 4, 0 mined: Restarted with this on its disk, S1 will refuse to start: in block 4, it leads to the state f51ee6db, but says that it leads to 56a76df6.
-        servers=1 difficulty=0, block 4, 1 mined: Restarted with this on its disk, S1 will start, but it sees that its chain was replaced, and stops voting.
+        servers=3 on=signatures, block 2, 0 mined: If you write this to disk, S1 will refuse to restart: block 2 fails its proof of work.
+        servers=3 on=signatures, block 2, 1 mined: If you write this to disk, S1 will refuse to restart: the leader never signed your block 2.
+        servers=3 on=signatures, block 2, 3 mined: If you write this to disk, S1 will refuse to restart: the leader never signed your block 2.
+        servers=3 on=signatures, block 4, 0 mined: If you write this to disk, S1 will refuse to restart: block 4 fails its proof of work.
+        servers=3 on=signatures, block 4, 1 mined: If you write this to disk, S1 will refuse to restart: the leader never signed your block 4.
+        servers=3, block 2, 0 mined: If you write this to disk, S1 will refuse to restart: block 2 fails its proof of work.
+        servers=3, block 2, 1 mined: If you write this to disk, S1 will refuse to restart: block 3’s parent hash does not match.
+        servers=3, block 2, 3 mined: If you write this to disk, S1 will start, but it sees that its chain was replaced, and stops voting.
+        servers=3, block 4, 0 mined: If you write this to disk, S1 will refuse to restart: block 4 fails its proof of work.
+        servers=3, block 4, 1 mined: If you write this to disk, S1 will start, but it sees that its chain was replaced, and stops voting.
+        servers=1 difficulty=0, block 2, 0 mined: If you write this to disk, S1 will refuse to restart: in block 2, it leads to the state db0312d3, but says that it leads to 60241ee6.
+        servers=1 difficulty=0, block 2, 1 mined: If you write this to disk, S1 will refuse to restart: block 3’s parent hash does not match.
+        servers=1 difficulty=0, block 2, 3 mined: If you write this to disk, S1 will start, but it sees that its chain was replaced, and stops voting.
+        servers=1 difficulty=0, block 4, 0 mined: If you write this to disk, S1 will refuse to restart: in block 4, it leads to the state f51ee6db, but says that it leads to 56a76df6.
+        servers=1 difficulty=0, block 4, 1 mined: If you write this to disk, S1 will start, but it sees that its chain was replaced, and stops voting.
     "#]].assert_eq(&seen.concat());
 }
 

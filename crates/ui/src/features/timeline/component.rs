@@ -60,11 +60,8 @@ pub fn timeline_bar(
 }
 
 fn lag(reached: f64) -> Html {
-    let speed = match reached {
-        ..1.0 => format!("1/{}", tenths(1.0 / reached.max(1e-4))),
-        _ => format!("{}×", whole(reached)),
-    };
-    html! { <small class="lag">{ format!("Can’t keep up: {speed}") }</small> }
+    let speed = if reached < 10.0 { tenths(reached.max(0.1)) } else { whole(reached) };
+    html! { <small class="lag">{ format!("Running at {speed}×, this device’s limit") }</small> }
 }
 
 fn branches(timeline: &TimelineBar, send: &Callback<Command>) -> Html {
@@ -98,7 +95,7 @@ fn branches(timeline: &TimelineBar, send: &Callback<Command>) -> Html {
                 <button class="beside" onclick={travel(Travel::Compare(other))}>{ "Side by side" }</button>
             }
             if let Some(tab) = shown.filter(|tab| !tab.is_live) {
-                <button class="beside" title="Continue in this branch. In your own bank, that adds a bank" onclick={travel(Travel::GoOn(tab.id))}>{ "Go on with this one" }</button>
+                <button class="beside" title="Continue in this branch. In your own bank, that adds a bank" onclick={travel(Travel::GoOn(tab.id))}>{ "Continue from this branch" }</button>
                 <button class="beside" onclick={travel(Travel::Delete(tab.id))}>{ "Drop it" }</button>
             }
         </div>

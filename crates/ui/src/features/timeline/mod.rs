@@ -105,8 +105,6 @@ pub struct Track {
     pub reigns: Vec<LeaderSpan>,
     pub leaderless: Vec<(f64, f64)>,
     pub commits: Vec<f64>,
-    /// The refused payments. A block that refuses one has no tick in `commits`.
-    pub refusals: Vec<f64>,
     /// The periods in which the network was partitioned or a link was cut.
     pub cuts: Vec<(f64, f64)>,
     pub signs: Vec<(f64, TrackMarker)>,

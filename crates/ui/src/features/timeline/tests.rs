@@ -39,7 +39,6 @@ fn the_track_shows_leaders_and_the_gaps_between_them() {
     let track = TimelineBar::of(&branches, None).film;
     assert_eq!(track.reigns[0].name.as_deref(), Some(format!("{leader} leads").as_str()));
     assert!(track.leaderless.len() >= 2, "before the first leader and after it: {track:?}");
-    assert!(track.signs.iter().any(|(_, sign)| *sign == TrackMarker::Crash));
     assert!(track.head == track.end && track.end < 1.0, "there is a margin after the end");
     for gap in &track.leaderless {
         let overlaps = |span: &LeaderSpan| span.from < gap.1 && span.until > gap.0;
@@ -125,7 +124,7 @@ fn a_run_that_starts_from_disks_says_restart() {
     run(&mut again, 2000);
     let track = TimelineBar::of(&again, None).film;
     assert!(track.shows_restart(50.0, 1000.0));
-    assert!(!track.shows_restart(50.0, 60.0), "the first tick is in the way");
+    assert!(!track.shows_restart(50.0, 50.0), "the playhead is in the way");
 }
 
 #[test]

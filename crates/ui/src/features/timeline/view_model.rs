@@ -2,19 +2,12 @@
 
 use super::{LeaderSpan, Tab, TimelineBar, Track, TrackMarker};
 use crate::base::{Time, shared_sort};
-use crate::model::workspace::requests::refusal_times;
 use crate::sim::history::{self, Branch, Branches, MarkKind, Stretch};
 use crate::text::time::{format_time, format_time_and_unit};
 use std::rc::Rc;
 
 /// The margin at the track's right end while the present is shown, as a fraction of the run.
 const END_MARGIN: f64 = 0.07;
-
-/// The minimum distance between two commit ticks, as a fraction of the width.
-const TICK_GAP_MIN: f64 = 0.004;
-
-/// The minimum distance between two symbols for refusals, as a fraction of the width.
-const REFUSAL_GAP_MIN: f64 = 0.012;
 
 /// The width of a crash's cross, in pixels.
 const MARKER_WIDTH: f64 = 12.0;
@@ -99,27 +92,10 @@ impl Track {
             is_restart: !run.tip().initial_disks().is_empty(),
             ..Self::default()
         };
-        let refusals = refusal_times(run);
-        track.refusals = refusals.iter().map(|at| part(*at)).collect();
-        track.refusals.dedup_by(|at, last| *at - *last < REFUSAL_GAP_MIN);
-        for mark in run.marks().iter() {
-            let at = part(mark.at);
-            match mark.kind {
-                MarkKind::Committed(..) if refusals.binary_search(&mark.at).is_ok() => {}
-                // Blocks recovered from disk were committed before the run began.
-                MarkKind::Committed(..) if mark.at == Time::ZERO => {}
-                MarkKind::Committed(..) => {
-                    if track.commits.last().is_none_or(|last| at - last >= TICK_GAP_MIN) {
-                        track.commits.push(at);
-                    }
-                }
-                MarkKind::Crashed(..) => track.signs.push((at, TrackMarker::Crash)),
-                MarkKind::Violated(..) | MarkKind::Convicted(..) => {
-                    track.signs.push((at, TrackMarker::BrokenPromise))
-                }
-                MarkKind::Elected(..) | MarkKind::Recovered(..) | MarkKind::Network(..) => {}
-            }
-        }
+        let is_alarm =
+            |kind: &MarkKind| matches!(kind, MarkKind::Violated(..) | MarkKind::Convicted(..));
+        let alarms = run.marks().iter().filter(|mark| is_alarm(&mark.kind));
+        track.signs.extend(alarms.map(|mark| (part(mark.at), TrackMarker::BrokenPromise)));
         track.signs.extend(forks(branches, viewed).map(|at| (part(at), TrackMarker::Fork)));
         track
     }
@@ -140,6 +116,18 @@ impl Track {
         };
         let edges = covered.iter().map(|(_, right)| *right).chain([from]);
         edges.map(|edge| edge + NAME_MARGIN).filter(is_free).reduce(f64::min)
+    }
+
+    /// Returns the right edge of the word "partition", `length` pixels long, which stands before the
+    /// last partition if there is room.
+    pub fn partition_label(&self, length: f64, width: f64) -> Option<f64> {
+        let mut cuts = self.cuts.iter().rev();
+        let right = cuts.next()?.0 * width - NAME_MARGIN / 2.0;
+        let taken = cuts
+            .next()
+            .map_or(if self.is_restart { length } else { 0.0 }, |(_, until)| until * width);
+        (right - length > taken && !(right - length..right).contains(&(self.head * width)))
+            .then_some(right)
     }
 
     /// Whether the word "restart", `length` pixels long, is shown below the start of the track. It

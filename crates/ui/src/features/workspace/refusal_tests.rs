@@ -11,7 +11,7 @@ use crate::features::branches::Comparison;
 use crate::features::inspector::Inspector;
 use crate::features::share::print::Printout;
 use crate::model::selection::{Selection, UiState, ViewState};
-use crate::model::workspace::requests::{RequestStatus, pending, refusal_times};
+use crate::model::workspace::requests::{RequestStatus, pending};
 use crate::testing::at;
 use crate::why::Question;
 use crate::widgets::Glyph;
@@ -218,7 +218,7 @@ fn the_inspector_and_why_give_the_status() {
         10 to Bob, paid | Alice paid Bob 10. A leader committed it in block 2.
         10 to Bob, pending | Alice’s payment is on its way to S2.
         150 to Bob, refused: insufficient funds | Alice’s payment was refused for insufficient funds: the balance was 100.
-        500 to Bob, refused: insufficient funds | Alice’s payment was refused at once, without a block: it is more than the bank holds.
+        500 to Bob, refused: insufficient funds | Alice’s payment is more than the bank holds. It was refused before mining, so it is not in any block.
     "#]].assert_eq(&text);
 }
 
@@ -260,14 +260,11 @@ fn branches_differ_by_a_refusal() {
 }
 
 #[test]
-fn a_printout_and_the_timeline_list_a_refusal() {
-    assert_eq!(refusal_times(answered(10).viewed().history()), []);
+fn a_printout_lists_a_refusal() {
     for amount in TOO_MUCH {
         let bank = answered(amount);
         let events = Printout::of(&bank, &ViewState::default(), "", None).led_here;
         let last = events.last().map(|(_, text)| text.clone());
         assert_eq!(last, Some(format!("Alice: {amount} to Bob, {REFUSED}.")));
-        let times = refusal_times(bank.viewed().history());
-        assert!(matches!(times[..], [time] if time > at(1_000)), "{times:?}");
     }
 }

@@ -1,5 +1,6 @@
 //! The default actions behind buttons and shortcuts, worked out for the current world.
 
+use super::repair::needs_repair;
 use super::{client_ids, leader_id, most_advanced};
 use crate::bank::Operation;
 use crate::base::{ClientId, Endpoint, ServerId};
@@ -25,6 +26,31 @@ pub fn pay(world: &World) -> Option<(String, Action)> {
 pub fn can_afford(world: &World, client: ClientId) -> bool {
     let ledger = most_advanced(world).map(|server| server.committed_ledger());
     ledger.is_none_or(|ledger| ledger.balance(client.account()).is_some_and(|it| it >= AMOUNT))
+}
+
+/// The action that brings a server back.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Remedy {
+    pub server: ServerId,
+    /// `Restart`, `Resume` or `Repair`.
+    pub verb: &'static str,
+    pub about: String,
+    pub action: Action,
+}
+
+/// Returns the remedy for a server that is down, paused or damaged, if there is one.
+pub fn remedy(world: &World, server: ServerId) -> Option<Remedy> {
+    let node = world.node(server)?;
+    let (verb, how, action) = if needs_repair(world, server) {
+        ("Repair", "from the other servers’ copies", Action::repair(server))
+    } else if node.is_paused() {
+        ("Resume", "where it stopped", Action::Resume { server })
+    } else if node.server().is_none() && world.repair_stage(server).is_none() {
+        ("Restart", "from its disk", Action::Restart { server })
+    } else {
+        return None;
+    };
+    Some(Remedy { server, verb, about: format!("{verb} {server} {how}"), action })
 }
 
 pub fn is_cut(world: &World) -> bool {

@@ -127,7 +127,7 @@ mod tests {
 
     #[test]
     fn every_invariant_is_defined() {
-        for name in crate::check::Property::ALL.map(|it| it.name()) {
+        for name in crate::check::Property::ALL.map(|property| property.title()) {
             assert!(look_up(name).iter().any(|term| term.paper == name), "{name}");
         }
     }

@@ -2,7 +2,7 @@
 
 pub use crate::sim::view::{Held, Log};
 
-use crate::base::{Index, ServerId};
+use crate::base::{AccountId, Index, ServerId};
 use crate::chain::Block;
 use crate::check::Committed;
 use crate::model::queries::leader;
@@ -48,6 +48,11 @@ impl<'a> Logs<'a> {
             .or_else(|| self.observed?.block(index))
             .cloned()
             .or_else(|| witnesses.find_map(|log| self.at(log, index).block()))
+    }
+
+    /// Returns an account's committed balance after a block, if the checker has seen it.
+    pub fn balance_at(&self, account: AccountId, index: Index) -> Option<u64> {
+        self.observed?.balance_at(account, index)
     }
 
     pub fn tip(&self) -> Index {

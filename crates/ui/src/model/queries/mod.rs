@@ -7,6 +7,7 @@ mod condition;
 pub mod glossary;
 pub mod invariants;
 pub mod isolation;
+pub mod labels;
 pub mod lies;
 pub mod logs;
 pub mod membership;

@@ -2,11 +2,10 @@
 //! or pending payment never looks paid.
 
 use crate::bank::{Operation, Verdict};
-use crate::base::{Index, Time, shared_sort};
+use crate::base::{Time, shared_sort};
 use crate::client::{RequestState, Status};
 use crate::model::queries::refusals;
 use crate::sim::World;
-use crate::sim::history::{History, MarkKind};
 use crate::widgets::Glyph;
 
 /// The state of a request, as far as its client knows.
@@ -104,28 +103,6 @@ pub fn refused_requests(world: &World) -> Vec<(Time, &RequestState)> {
     let mut refused: Vec<_> = refused.collect();
     shared_sort::sort_by_key(&mut refused, |(at, _)| *at);
     refused
-}
-
-/// Returns the times of a run's refusals, in order: the commit of each block that refuses a
-/// payment, and the answer to each request that was refused without a block.
-pub fn refusal_times(run: &History) -> Vec<Time> {
-    let committed = run.tip().checkers().committed();
-    let refuses = |index: u64| {
-        let block = committed.block(Index(index));
-        block.is_some_and(|it| it.receipts().any(|(_, it)| refusals::of_outcome(it).is_some()))
-    };
-    let (mut times, mut previous) = (Vec::new(), None);
-    for mark in run.marks().iter() {
-        if let MarkKind::Committed(Index(last)) = mark.kind {
-            // After a reload, the first mark also covers the blocks of earlier visits.
-            let first = previous.replace(last).map_or(last, |previous| previous + 1);
-            times.extend((first.max(committed.base().0)..=last).any(refuses).then_some(mark.at));
-        }
-    }
-    let answers = refused_requests(run.tip().world()).into_iter();
-    times.extend(answers.filter(|(_, request)| is_refused_at_once(request)).map(|(at, _)| at));
-    shared_sort::sort(&mut times);
-    times
 }
 
 /// Whether a server refused the request without putting it into a block.

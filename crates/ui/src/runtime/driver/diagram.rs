@@ -4,10 +4,15 @@ use super::Driver;
 use crate::features::diagram::controls::{Ask, Controls};
 use crate::features::diagram::{Emphasis, PageContext};
 use crate::model::command::Command;
+use crate::model::queries::labels;
 use crate::model::selection::ViewState;
 use crate::model::tamper::TamperCommand;
 use crate::platform::address::Display;
 use crate::platform::screen_size::ScreenSize;
+use crate::trace::MessageId;
+
+/// At a fixed speed, messages get labels if the slowest takes this many real milliseconds.
+const LABEL_MS_MIN: u64 = 1_000;
 
 impl Driver {
     /// Repaints the diagram, and the compared branch's diagram if there is one.
@@ -23,7 +28,6 @@ impl Driver {
             ..Emphasis::on_differences(shown, other)
         });
         let page = PageContext {
-            is_phone: screen.state.form == ScreenSize::Narrow && screen.display == Display::Page,
             tampering: screen.state.tampering.as_ref().map(|tampering| tampering.height()),
         };
         (screen.diagram.page, screen.other_diagram.page) = (page, page);
@@ -41,11 +45,31 @@ impl Driver {
             return;
         }
         let view_state = &self.diagram_view_state();
+        self.screen.diagram.labelled = self.labelled_messages();
+        self.screen.diagram.is_still = !self.session.run.playing;
         let (screen, branches) = (&mut self.screen, &self.session.run.branches);
         screen.needs_paint |= screen.diagram.paint(branches.shown(), view_state);
         if let Some(other) = branches.compared() {
             screen.needs_paint |= screen.other_diagram.paint(other.shown(), view_state);
         }
+    }
+
+    /// Returns the messages that move slowly enough for a label.
+    fn labelled_messages(&self) -> Vec<MessageId> {
+        let (run, world) = (&self.session.run, self.simulation().world());
+        let is_scripted = run.script.reader.as_ref().is_some_and(|reader| reader.stop().is_some());
+        let is_slow =
+            |us_per_ms: u64| us_per_ms * LABEL_MS_MIN <= world.channel().settings().delay_max.0;
+        match run.speed.us_per_ms() {
+            None if run.playing && !is_scripted => run.pacer.labelled(),
+            Some(speed) if run.playing && !is_slow(speed) => Vec::new(),
+            // A label stays with its message.
+            _ => labels::choose(world, &self.screen.diagram.labelled),
+        }
+    }
+
+    fn is_phone(&self) -> bool {
+        self.screen.state.form == ScreenSize::Narrow && self.screen.display == Display::Page
     }
 
     fn diagram_view_state(&self) -> ViewState {
@@ -56,10 +80,11 @@ impl Driver {
         view_state
     }
 
-    /// Builds the view model of the diagram's legend and open client card.
-    pub(super) fn controls(&mut self) -> Controls {
-        let shown = self.session.run.branches.shown();
-        self.screen.diagram.controls(shown.world(), self.session.run.playing).with_statement(shown)
+    /// Builds the client cards, and the buttons that a challenge does not forbid.
+    pub(super) fn controls(&self) -> Controls {
+        let mut controls = self.screen.diagram.controls(self.simulation());
+        controls.remedies.retain(|(remedy, _)| self.allows(std::slice::from_ref(&remedy.action)));
+        controls
     }
 
     /// Closes the open client card if it would cover what a command shows in a phone's sheet.
@@ -72,7 +97,7 @@ impl Driver {
                 | Command::Work(true)
                 | Command::Tamper(TamperCommand::Begin(..))
         );
-        if uses_sheet && self.screen.diagram.page.is_phone {
+        if uses_sheet && self.is_phone() {
             self.screen.state.look.paying = None;
         }
     }
@@ -82,7 +107,7 @@ impl Driver {
         if let Ask::Press { at, reach } = gesture {
             let hit = self.screen.diagram.hit(at, reach);
             self.select(hit);
-            if hit.is_none() || self.screen.diagram.page.is_phone {
+            if hit.is_none() || self.is_phone() {
                 self.screen.state.look.paying = None;
             }
             return true;

@@ -169,6 +169,10 @@ impl Driver {
                 self.seek_to_event(event);
                 browser::scroll_into_view("cluster");
             }
+            Command::Explain(is_shown) => self.screen.state.is_explaining = is_shown,
+            Command::All(commands) => {
+                return commands.into_iter().for_each(|command| self.dispatch(command, runtime));
+            }
             Command::Why(question) => self.screen.state.why = question,
             Command::Download(download) => self.download(&download, runtime),
             Command::EditShare(edit) => self.edit_share(edit, runtime),
@@ -233,7 +237,10 @@ impl Driver {
         self.screen.state.why = None;
         match selection {
             Some(Selection::Server(_)) => self.screen.state.blocks_to = None,
-            Some(Selection::Request(id)) => self.screen.state.dock.follow.request = Some(id),
+            Some(Selection::Request(id)) => {
+                self.screen.state.dock.follow.request = Some(id);
+                self.screen.follower.follow(id, self.session.run.branches.shown().world());
+            }
             // Follow the block's first payment.
             Some(Selection::Block(server, index)) => {
                 let server = self.simulation().world().server(server);

@@ -72,6 +72,10 @@ impl Driver {
     }
 
     pub(super) fn narration(&mut self) -> Rc<Narration> {
+        if let Some(reader) = &mut self.session.run.script.reader {
+            let has_forged = self.screen.state.emphasis.tampered.is_some();
+            reader.observe_tour(self.session.run.branches.shown(), has_forged);
+        }
         let banners = self.session.banners();
         let us_per_ms = if self.session.run.playing { self.narration_speed() } else { 0 };
         let undone = self.session.undo_message();
@@ -88,7 +92,6 @@ impl Driver {
             guest: self.session.run.imported.as_ref(),
             undone: undone.as_deref(),
             is_frame: self.screen.display == Display::Embed,
-            offers_tour: self.screen.display == Display::Page,
         };
         let mut narration = self.screen.narrator.narration(&input);
         // The diagram keeps its layout while an alarm, a banner or loading replaces a lesson's text.
@@ -97,6 +100,7 @@ impl Driver {
         let emphasis = &mut self.screen.state.emphasis;
         emphasis.lit.clone_from(&narration.lit);
         emphasis.goal = narration.goal;
+        emphasis.is_without_terms = narration.hides_terms;
         emphasis.is_about_raft = narration.is_about_raft;
         Rc::new(narration)
     }

@@ -139,7 +139,13 @@ impl Driver {
     }
 
     /// Shows a lesson's run, replayed up to `moment`, and continues the lesson from there.
-    pub(super) fn show_lesson(&mut self, history: History, reader: LessonPlayer, moment: Moment) {
+    pub(super) fn show_lesson(
+        &mut self,
+        history: History,
+        mut reader: LessonPlayer,
+        moment: Moment,
+    ) {
+        reader.let_visitor_move(self.screen.display != Display::Lecture);
         // A speed that the user chose outside a lesson does not carry over into it.
         let has_user_speed =
             self.session.run.script.has_user_speed && self.session.run.script.reader.is_some();
@@ -154,7 +160,7 @@ impl Driver {
         script.branch = Some(self.session.run.branches.viewed().id());
         script.steps = reader.script(moment).to_vec().into();
         script.has_user_speed = has_user_speed;
-        let plays = reader.phase() == Phase::Watching || reader.has_rounds();
+        let plays = reader.phase() == Phase::Watching || reader.is_hands_on();
         script.is_waiting = !plays;
         script.reader = Some(reader);
         self.play(false);

@@ -218,9 +218,9 @@ impl Driver {
     /// Describes the load in progress, with a percentage.
     pub(super) fn loading_progress(&self) -> Option<String> {
         let (activity, part) = match &self.lessons.loading {
-            None => ("Replaying the run before it is shown", self.opening_progress()?),
+            None => ("Loading the run", self.opening_progress()?),
             Some(Loading::Preparing { preparation, .. }) => {
-                ("Playing the scenario before it is shown", preparation.progress())
+                ("Loading the scenario", preparation.progress())
             }
             Some(Loading::Grading { grading, .. }) => ("Grading the solution", grading.progress()),
             Some(Loading::Replaying { shown_from_ms, .. })
@@ -232,6 +232,9 @@ impl Driver {
                 ("Replaying the lesson up to this step", replay.progress())
             }
         };
-        Some(format!("{activity}: {}\u{a0}%.", (part * 100.0) as u32))
+        Some(match (part * 100.0) as u32 {
+            100.. => format!("{activity}…"),
+            percent => format!("{activity}… {percent}%"),
+        })
     }
 }

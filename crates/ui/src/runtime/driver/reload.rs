@@ -6,9 +6,8 @@
 
 use super::{Driver, Runtime, compare, open_run};
 use crate::features::compare::CompareOptions;
-use crate::features::sidebar::Claim;
 use crate::features::sidebar::imported_run::Origin;
-use crate::features::sidebar::recovery::{Faults, Recovery};
+use crate::features::sidebar::recovery::{self, Faults};
 use crate::input::Fragment;
 use crate::platform::address::COMPARE;
 use crate::platform::browser;
@@ -76,9 +75,9 @@ impl Driver {
     fn report_recovery(&mut self) {
         let faults = self.take_faults().unwrap_or_default();
         let simulation = self.session.run.branches.shown();
-        if let Some(recovery) = Recovery::of(simulation.trace(), &faults) {
-            self.screen.announcement = Claim::Recovered(recovery.clone()).now().into();
-            self.screen.narrator.report_recovery(recovery, simulation.world());
+        if let Some(report) = recovery::report(simulation.trace(), &faults) {
+            self.screen.announcement = report.as_str().into();
+            self.screen.narrator.recovery = Some(report);
             self.refresh();
         }
     }

@@ -18,9 +18,11 @@ use crate::features::settings::SettingsSummary;
 use crate::features::share::print::Printout;
 use crate::features::share::{self, Share};
 use crate::features::sidebar::Narration;
+use crate::features::sidebar::happened::{self, Happening};
 use crate::features::tamper::TamperPanel;
 use crate::features::timeline::TimelineBar;
 use crate::features::timeline::component::Playback;
+use crate::features::tracker::Tracker;
 use crate::features::workspace::ViewModel;
 use crate::model::render_schedule::{Part, Refresh};
 use crate::model::selection::{Selection, UiState};
@@ -43,7 +45,7 @@ pub struct PageModel {
     pub inspector: Option<Rc<Inspector>>,
     /// The open views of the workspace.
     pub views: Vec<ViewModel>,
-    /// The diagram's legend and payment form.
+    /// The client cards and the other controls over the diagram.
     pub controls: Rc<Controls>,
     /// The blockchain strip, unless it is hidden.
     pub strip: Option<Rc<Strip>>,
@@ -67,6 +69,11 @@ pub struct PageModel {
     pub config: Rc<Config>,
     /// The sidebar's narration.
     pub narration: Rc<Narration>,
+    /// The number of servers.
+    pub servers: usize,
+    pub tracker: Rc<Tracker>,
+    /// The latest elections and faults, unless a lesson is told.
+    pub happened: Vec<Happening>,
     /// A search for a failure, while the sidebar shows it.
     pub search: Option<Rc<search::View>>,
     /// The moment that is shown.
@@ -103,8 +110,8 @@ impl Driver {
             Refresh::Head => self.refresh_head(),
             Refresh::Part(part) => {
                 self.refresh_part(part);
-                // Redrawing the servers costs as much as a view, so it waits for a free frame.
-                if self.screen.state.look.workspace {
+                // Redrawing the servers costs as much as a part, so it waits for a free frame.
+                if self.screen.state.look.workspace || part == Part::Inspector {
                     self.paint_motion();
                 } else {
                     self.paint();
@@ -204,7 +211,7 @@ impl Driver {
 
     /// Builds the page around the given inspector and workspace views, and the strip that is shown.
     fn build_page(&mut self, inspector: Option<Rc<Inspector>>, views: Vec<ViewModel>) -> PageModel {
-        // Order matters: the narration sets the diagram's highlights, and the legend depends on the
+        // Order matters: the narration sets the diagram's highlights, and the cards depend on the
         // diagram.
         let narration = self.narration();
         self.update_title(narration.rules_off);
@@ -256,6 +263,15 @@ impl Driver {
             config: Rc::new(self.session.run.config.clone()),
             share: self.share_view(&narration.says),
             printout,
+            servers: self.simulation().world().nodes().count(),
+            tracker: self.screen.follower.tracker(&self.session.run.branches),
+            happened: match narration.why {
+                Some(_) => happened::latest(
+                    &self.session.run.branches,
+                    self.session.run.imported.is_none(),
+                ),
+                None => Vec::new(),
+            },
             narration,
             search: self.search_view(),
             time: self.simulation().world().now(),

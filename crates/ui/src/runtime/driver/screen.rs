@@ -4,6 +4,7 @@ use super::PageModel;
 use crate::features::diagram::component::{DIAGRAM_ID, LiveDiagram, OTHER_DIAGRAM_ID};
 use crate::features::lesson::step_view::StepView;
 use crate::features::narrator::Narrator;
+use crate::features::tracker::Follower;
 use crate::model::render_schedule::RenderSchedule;
 use crate::model::selection::UiState;
 use crate::platform::address::Display;
@@ -25,6 +26,7 @@ pub(super) struct Screen {
     /// A short response to the last command, such as an error.
     pub(super) notice: Option<Rc<str>>,
     pub(super) narrator: Narrator,
+    pub(super) follower: Follower,
     pub(super) step_view: StepView,
     /// The root's `data-story` attribute: `step`, `challenge` or empty.
     pub(super) lesson_phase: &'static str,
@@ -55,6 +57,7 @@ impl Screen {
             announced_up_to: EventId(0),
             notice: None,
             narrator: Narrator::default(),
+            follower: Follower::default(),
             step_view: StepView::default(),
             lesson_phase: "",
             lane_width: None,
@@ -70,6 +73,7 @@ impl Screen {
     pub(super) fn reset_for_new_run(&mut self) {
         self.state = std::mem::take(&mut self.state).for_new_run();
         self.narrator = Narrator::default();
+        self.follower = Follower::default();
         self.announced_up_to = EventId(0);
     }
 }

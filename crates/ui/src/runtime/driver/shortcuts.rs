@@ -39,13 +39,6 @@ impl Driver {
                 Command::Select(Some(Selection::Server(server)))
             }
             Shortcut::Power => {
-                let actions =
-                    self.screen.shown.as_ref().and_then(|it| it.narration.actions.as_ref());
-                let is_selected =
-                    matches!(self.screen.state.look.selection, Some(Selection::Server(_)));
-                if let Some(actions) = actions.filter(|_| !is_selected) {
-                    return actions.command_for_key("C");
-                }
                 let server = self.target_server()?;
                 Command::Act(match world.server(server) {
                     Some(_) => Action::Crash { server },
@@ -60,6 +53,7 @@ impl Driver {
                     Command::Act(Action::Isolate { server })
                 }
             }
+            Shortcut::Why if self.can_explain() => Command::Explain(true),
             Shortcut::Why => Command::Why(Some(self.question())),
             Shortcut::Workspace => Command::Work(!self.screen.state.look.workspace),
             Shortcut::Log => Command::Dock(WorkspaceCommand::Open(Tab::Log)),
@@ -75,7 +69,13 @@ impl Driver {
 
     /// Returns the question behind the sidebar's "Why?" button.
     fn sidebar_question(&self) -> Option<Question> {
-        self.screen.shown.as_ref()?.narration.why.clone()
+        Some(self.screen.shown.as_ref()?.narration.why.as_ref()?.1.clone())
+    }
+
+    /// Whether the headline is in view, and its "Why?" has not been answered.
+    fn can_explain(&self) -> bool {
+        let state = &self.screen.state;
+        !state.is_explaining && state.look.selection.is_none() && self.sidebar_question().is_some()
     }
 
     /// Picks the question for the Why shortcut: about the selection, a stuck payment, or the
@@ -114,6 +114,7 @@ impl Driver {
             () if view_state.panel.is_some() => Command::Show(None),
             () if self.screen.state.why.is_some() => Command::Why(None),
             () if view_state.selection.is_some() => Command::Select(None),
+            () if self.screen.state.is_explaining => Command::Explain(false),
             () if self.screen.display == Display::Lecture => Command::Display(Display::Page),
             () if view_state.workspace => Command::Work(false),
             () if self.search_view().is_some() => Command::Search(SearchCommand::Close),

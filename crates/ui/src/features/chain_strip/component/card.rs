@@ -16,6 +16,7 @@ pub fn class(card: &BlockCard) -> Classes {
     let state = match card.state {
         CardState::Mining(_) => "is-mining",
         CardState::Pending => "is-pending",
+        CardState::Committed if card.remark.is_some() => "is-invalid",
         CardState::Committed => "is-committed",
         CardState::Tampered | CardState::MinedAgain => "is-invalid",
         CardState::Unlinked => "is-invalid is-unlinked",
@@ -24,11 +25,19 @@ pub fn class(card: &BlockCard) -> Classes {
     let has_problem = matches!(card.lines.last(), Some(Line::Problem(_)));
     let (selected, problem) =
         (card.is_selected.then_some("is-selected"), has_problem.then_some("has-problem"));
-    classes!("block-card", term_tint(card.term), state, selected, problem)
+    classes!(
+        "block-card",
+        term_tint(card.term),
+        state,
+        selected,
+        problem,
+        card.is_twin.then_some("is-twin")
+    )
 }
 
 pub fn content(card: &BlockCard, send: &Callback<Command>) -> Html {
     let glyph = match card.state {
+        CardState::Committed if card.remark.is_some() => Some(Glyph::Alert),
         CardState::Committed => Some(Glyph::Committed),
         CardState::Tampered | CardState::MinedAgain | CardState::Unlinked => Some(Glyph::Alert),
         CardState::Mining(_) | CardState::Pending | CardState::Overwritten | CardState::Lost => {
@@ -44,12 +53,17 @@ pub fn content(card: &BlockCard, send: &Callback<Command>) -> Html {
         <>
             <p class="block-head">
                 <b>{ format!("Block {}", card.index) }</b>
-                <span>{ format!("term {}", card.term) }</span>
-                <em>{ for glyph.map(Glyph::view) }{ card.status() }</em>
+                // Block 0 is agreed on, not mined.
+                if card.index > 0 {
+                    <span>{ format!("term {}", card.term) }</span>
+                    <em>{ for glyph.map(Glyph::view) }{ card.status() }</em>
+                }
             </p>
             <div class="block-lines">{ for card.lines.iter().map(|it| line(it, card.state, send)) }</div>
             <p class="block-foot">
-                { field(classes!("parent"), "parent", hash(&card.parent)) }
+                if card.index > 0 {
+                    { field(classes!("parent"), "parent", hash(&card.parent)) }
+                }
                 { field(classes!("nonce"), "nonce", thousands(card.nonce).into()) }
                 { field(classes!("hash", misses.then_some("misses")), "hash", hash(&card.hash)) }
                 if is_mining {
@@ -70,7 +84,6 @@ fn hash(hash: &ShortHash) -> Html {
 fn line(line: &Line, state: CardState, send: &Callback<Command>) -> Html {
     match line {
         Line::Payment { parties, amount, is_refused, hidden } => {
-            let is_pending = matches!(state, CardState::Mining(_) | CardState::Pending);
             let glyph = match state {
                 _ if *is_refused => Glyph::Refused,
                 CardState::Mining(_)
@@ -86,8 +99,6 @@ fn line(line: &Line, state: CardState, send: &Callback<Command>) -> Html {
                     <span>{ parties }{ " " }if *is_refused { <s>{ amount }</s> } else { <b>{ amount }</b> }</span>
                     if *hidden > 0 {
                         <em>{ format!("+{hidden}") }</em>
-                    } else if is_pending && !is_refused {
-                        <em class="awaited">{ "pending" }</em>
                     }
                 </p>
             }

@@ -4,7 +4,7 @@ pub mod card;
 
 use super::card::{BlockCard, CardState, Line};
 use super::hash::requirement;
-use super::{ForkRow, Side, Strip};
+use super::{ForkRow, Strip};
 use crate::base::{Index, ServerId};
 use crate::model::command::Command;
 use crate::model::queries::term_tint;
@@ -29,17 +29,15 @@ pub fn WithStrip(props: &RoomProps) -> Html {
     let send = props.send.clone();
     let room = use_size(move |width, height| {
         if width > 0.0 && height > 0.0 {
-            send.emit(Command::Strip(StripCommand::Resize(width as u32, height as u32)));
+            let zoom = crate::platform::browser::text_zoom();
+            send.emit(Command::Strip(StripCommand::Resize(
+                (width / zoom) as u32,
+                (height / zoom) as u32,
+            )));
         }
     });
-    let layout = props.strip.as_ref().map(|strip| strip.layout).filter(|layout| layout.is_narrow);
-    let class = classes!(
-        "with-strip",
-        layout.map(|_| "narrow-strip"),
-        layout.filter(|layout| layout.is_low).map(|_| "low-strip")
-    );
     html! {
-        <div ref={room} {class}>
+        <div ref={room} class="with-strip">
             { props.children.clone() }
             if let Some(strip) = &props.strip {
                 <StripView {strip} send={&props.send} />
@@ -65,14 +63,17 @@ fn StripView(props: &Props) -> Html {
     let in_row = |chip: &Option<_>| chip.is_some() && !layout.is_narrow && fork_alone.is_none();
     let first_column = 1 + usize::from(in_row(&older));
     let cards = fork_alone.map_or(&strip.cards, |fork| &fork.cards);
-    let style = columns(strip, cards, in_row(&older), in_row(&newer));
+    let style = columns(strip, in_row(&older), in_row(&newer));
     let chips = html! { <>{ chip("older", &older, send) }{ chip("newer", &newer, send) }</> };
     let has_switch = strip.fork.is_some() && fork_above.is_none();
     let class = classes!(
         "strip",
         layout.is_narrow.then_some("narrow"),
         layout.is_low.then_some("low"),
-        (layout.is_low && !layout.is_narrow && !has_switch).then_some("untitled"),
+        layout.has_room_for_fork.then_some("tall"),
+        strip.copy.is_some().then_some("tampering"),
+        // A fork at the left takes the title's place.
+        fork_above.is_some_and(|fork| fork.column < 2).then_some("untitled"),
         strip.cards.first().map(|card| term_tint(card.term))
     );
     html! {
@@ -84,15 +85,12 @@ fn StripView(props: &Props) -> Html {
                 } else if has_switch {
                     <button type="button" class="fork-switch" aria-pressed={strip.shows_fork_only.to_string()}
                         onclick={press(send, Command::Strip(StripCommand::ShowFork(!strip.shows_fork_only)))}>{ "2 branches" }</button>
-                    if let Some(fork) = &strip.fork {
-                        <h3>{ side(if strip.shows_fork_only { &fork.side } else { &fork.main_side }) }</h3>
-                    }
-                } else if fork_above.is_none_or(|fork| fork.column > 1) {
+                } else {
                     <p class="strip-hint">{ hint(strip) }</p>
                 }
                 if layout.is_narrow {
                     <span class="chips">{ chips.clone() }</span>
-                } else if fork_above.is_none() {
+                } else if fork_above.is_none() && (strip.copy.is_some() || cards.iter().any(is_mining)) {
                     <p class="difficulty">{ with_code(&difficulty(strip.difficulty)) }</p>
                 }
             </header>
@@ -125,26 +123,15 @@ fn difficulty(bits: u8) -> String {
     }
 }
 
-/// Returns the grid's columns, which both rows share. A mining card needs a wider one.
-fn columns(strip: &Strip, cards: &[BlockCard], has_older: bool, has_newer: bool) -> String {
-    let is_mining =
-        |card: Option<&BlockCard>| card.is_some_and(|it| matches!(it.state, CardState::Mining(_)));
-    let fork = strip.fork.as_ref().filter(|_| strip.layout.has_room_for_fork);
-    let widths = (0..strip.layout.cards as usize).map(|column| {
-        let above = fork.and_then(|fork| fork.cards.get(column.checked_sub(fork.column)?));
-        if is_mining(cards.get(column)) || is_mining(above) {
-            " var(--mining)"
-        } else {
-            " var(--card)"
-        }
-    });
+/// Returns the grid's columns, which both rows share.
+fn columns(strip: &Strip, has_older: bool, has_newer: bool) -> String {
     let chip = |is_shown| if is_shown { " auto" } else { "" };
-    format!(
-        "grid-template-columns:{}{}{}",
-        chip(has_older),
-        widths.collect::<String>(),
-        chip(has_newer)
-    )
+    let cards = " var(--card)".repeat(strip.layout.cards as usize);
+    format!("grid-template-columns:{}{cards}{}", chip(has_older), chip(has_newer))
+}
+
+fn is_mining(card: &BlockCard) -> bool {
+    matches!(card.state, CardState::Mining(_))
 }
 
 fn chip(
@@ -177,32 +164,23 @@ fn copy_choice(servers: &[ServerId], shown: ServerId, send: &Callback<Command>) 
     }
 }
 
-fn side(side: &Side) -> Html {
-    html! { <><b>{ &side.servers }</b>{ " " }{ side.label }</> }
-}
-
 /// Renders the row above the main one, with its note in the wider gap beside its cards.
 fn fork_row(strip: &Strip, fork: &ForkRow, first_column: usize, send: &Callback<Command>) -> Html {
     let (start, end) = (first_column + fork.column, first_column + fork.column + fork.cards.len());
     let last = first_column + strip.layout.cards as usize;
     let note = match (last - end, fork.column) {
         (0, 0) => None,
-        (0, _) => Some(start - 1),
-        _ => Some(end),
+        (0, _) => Some(format!("{}", start - 1)),
+        _ => Some(format!("{end}/-1")),
     };
-    let heading = format!("grid-column:{start}/-1");
     html! {
         <div class="fork-row" role="group" aria-label="Fork">
-            <h3 class="fork-side" ~style={heading.clone()}>{ side(&fork.side) }</h3>
             <>{ for fork.cards.iter().zip(start..).map(|(it, column)| block(it, column, column > start, send)) }</>
             if fork.is_attached {
                 <i class="fork-link" ~style={format!("grid-column:{start}")}></i>
             }
             if let Some(column) = note {
                 <p class="fork-note" ~style={format!("grid-column:{column}")}>{ &fork.note }</p>
-            }
-            if fork.column > 0 {
-                <h3 class="main-side" ~style={heading}>{ side(&fork.main_side) }</h3>
             }
         </div>
     }

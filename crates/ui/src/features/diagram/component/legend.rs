@@ -1,29 +1,20 @@
-//! The diagram's legend, which lists only the symbols that are currently visible.
-//!
-//! The full list is under *Help*. Where the legend does not fit, as on a phone, a button opens that
-//! list.
+//! Renders the diagram's symbols, for *Help* and the Links view.
 
-use crate::features::diagram::controls::{Controls, Sign};
+use crate::features::diagram::controls::Controls;
+use crate::features::diagram::symbols::Sign;
 use crate::model::command::Command;
-use crate::model::selection::Panel;
 use crate::widgets::entry::{EntryState, entry, term_tint};
-use crate::widgets::press::press;
 use yew::prelude::*;
-
-pub fn view(controls: &Controls, send: &Callback<Command>) -> Html {
-    let tint = term_tint(controls.term);
-    html! {
-        if controls.signs.is_empty() {
-            <button type="button" class="key-button" onclick={press(send, Command::Show(Some(Panel::Help)))}>{ "Legend" }</button>
-        } else {
-            <ul class={classes!("key", tint)} aria-label="Legend">if controls.shows_terms { { entry_line() } }<>{ for controls.signs.iter().map(line) }</></ul>
-        }
-    }
-}
 
 /// Renders every symbol with its meaning.
 pub fn all() -> Html {
     html! { <ul class={classes!("legend-list", term_tint(1))}>{ block_line() }{ entry_line() }<>{ for Sign::ALL.iter().map(line) }</></ul> }
+}
+
+/// The released form of [`all`].
+#[doc(hidden)]
+pub fn view(_controls: &Controls, _send: &Callback<Command>) -> Html {
+    all()
 }
 
 fn block_line() -> Html {

@@ -1,9 +1,9 @@
-//! The diagram's state between frames: the current diagram, the layout animation, and the server
-//! being dragged.
+//! The diagram's state between frames: the current diagram, and the server that is being dragged
+//! or springs back.
 
 use super::paint::Painter;
-use crate::base::{ServerId, shared_sort};
-use crate::features::diagram::controls::{Ask, Controls, Sign, signs};
+use crate::base::ServerId;
+use crate::features::diagram::controls::{Ask, Controls};
 use crate::features::diagram::geometry::Point;
 use crate::features::diagram::regroup::Destination;
 use crate::features::diagram::shapes::message_at;
@@ -14,11 +14,8 @@ use crate::sim::{Action, Simulation, World};
 use crate::trace::MessageId;
 use std::rc::Rc;
 
-/// Duration of the animation from one layout to the next, in milliseconds.
+/// Time that a dropped server takes to spring back, in milliseconds.
 const ANIMATION_MS: f64 = 350.0;
-
-/// Time for which a symbol stays in the legend after it has left the diagram, in milliseconds.
-const LEGEND_LINGER_MS: f64 = 2500.0;
 
 /// Hit radius around a link, in pixels.
 const LINK_HIT_RADIUS: f64 = 9.0;
@@ -27,6 +24,9 @@ const LINK_HIT_RADIUS: f64 = 9.0;
 pub struct LiveDiagram {
     /// The state of the page, which the next update takes into account.
     pub page: PageContext,
+    /// The messages that get a label in the next frame, and whether time stands still.
+    pub labelled: Vec<MessageId>,
+    pub is_still: bool,
     painter: Painter,
     diagram: Option<Rc<ClusterDiagram>>,
     motion: Motion,
@@ -34,14 +34,12 @@ pub struct LiveDiagram {
     selected: Option<MessageId>,
     /// The servers' current positions.
     placements: Vec<Placement>,
-    /// While a layout change is animated: the starting positions and the start time.
+    /// While a server springs back: the starting positions and the start time.
     animation: Option<(Vec<Placement>, f64)>,
     /// The dragged server's position in the list, and the pointer's location.
     drag: Option<(usize, Point)>,
     /// Whether the static elements need repainting.
     needs_repaint: bool,
-    /// The last time each symbol was visible.
-    seen: Vec<(Sign, f64)>,
 }
 
 impl LiveDiagram {
@@ -49,6 +47,8 @@ impl LiveDiagram {
     pub fn new(name: &'static str) -> Self {
         Self {
             page: PageContext::default(),
+            labelled: Vec::new(),
+            is_still: true,
             painter: Painter::new(name),
             diagram: None,
             motion: Motion::default(),
@@ -57,33 +57,22 @@ impl LiveDiagram {
             animation: None,
             drag: None,
             needs_repaint: true,
-            seen: Vec::new(),
         }
     }
 
-    /// Rebuilds the diagram, and starts an animation if any server has moved.
+    /// Rebuilds the diagram.
     pub fn update(&mut self, simulation: &Simulation, view_state: &ViewState, emphasis: &Emphasis) {
         let before = self.diagram.as_deref();
         let diagram = ClusterDiagram::on_page(simulation, view_state, emphasis, self.page, before);
         if self.diagram.as_deref() == Some(&diagram) {
             return;
         }
-        let goal = diagram.placements();
-        let before = self.diagram.replace(Rc::new(diagram));
-        let before = before.map(|before| (before.layout.needs.pane, before.placements()));
-        let is_same_pane = before.as_ref().is_some_and(|(pane, _)| *pane == view_state.pane);
-        if is_same_pane && self.placements.len() == goal.len() {
-            if before.is_some_and(|(_, before)| before != goal)
-                && !browser::prefers_reduced_motion()
-            {
-                self.animation = Some((self.placements.clone(), browser::clock_ms()));
-            }
-        } else {
-            (self.animation, self.drag) = (None, None);
+        if before.is_none_or(|before| before.layout.servers != diagram.layout.servers) {
+            self.animation = None;
+            self.drag = None;
+            self.placements = diagram.placements();
         }
-        if self.animation.is_none() {
-            self.placements = goal;
-        }
+        self.diagram = Some(Rc::new(diagram));
         self.needs_repaint = true;
     }
 
@@ -92,7 +81,9 @@ impl LiveDiagram {
         let Some(mut diagram) = self.diagram.clone() else { return false };
         let now = browser::clock_ms();
         if let Some((from, since)) = &self.animation {
-            let part = ((now - since) / ANIMATION_MS).clamp(0.0, 1.0);
+            let is_instant = browser::prefers_reduced_motion();
+            let part =
+                if is_instant { 1.0 } else { ((now - since) / ANIMATION_MS).clamp(0.0, 1.0) };
             // Cubic ease-out.
             let eased = 1.0 - (1.0 - part) * (1.0 - part) * (1.0 - part);
             let goal = diagram.placements();
@@ -115,7 +106,8 @@ impl LiveDiagram {
             self.painter.paint(&diagram, &self.placements);
             self.needs_repaint = false;
         }
-        self.motion = Motion::of(simulation, &diagram);
+        let motion = Motion::with_labels(simulation, &diagram, &self.labelled);
+        self.motion = Motion { is_still: self.is_still, ..motion };
         self.selected = match view_state.selection {
             Some(Selection::Message(message)) => Some(message),
             _ => None,
@@ -124,20 +116,9 @@ impl LiveDiagram {
         self.animation.is_some()
     }
 
-    /// Builds the legend and the payment form. While the simulation plays, symbols stay in the
-    /// legend briefly after they disappear, so that they can be read.
-    pub fn controls(&mut self, world: &World, playing: bool) -> Controls {
-        let Some(diagram) = self.diagram.clone() else { return Controls::default() };
-        let now = browser::clock_ms();
-        self.seen.retain(|(_, at)| playing && now - at < LEGEND_LINGER_MS);
-        for sign in signs(world, &diagram, &self.motion) {
-            match self.seen.iter_mut().find(|(seen, _)| *seen == sign) {
-                Some((_, at)) => *at = now,
-                None => self.seen.push((sign, now)),
-            }
-        }
-        shared_sort::sort_by_key(&mut self.seen, |(sign, _)| *sign);
-        Controls::of(world, &diagram, self.seen.iter().map(|(sign, _)| *sign).collect())
+    /// Builds the cards and buttons that go with the diagram as it was last updated.
+    pub fn controls(&self, simulation: &Simulation) -> Controls {
+        self.diagram.as_deref().map(|diagram| Controls::of(simulation, diagram)).unwrap_or_default()
     }
 
     /// Returns the message, or else the link, at a point.

@@ -1,6 +1,7 @@
-//! The Yew component of the diagram pane: the SVG element, the legend, the open client card, and
+//! The Yew component of the diagram pane: the SVG element, the cards and buttons over it, and
 //! pointer and keyboard handling. [`LiveDiagram`] paints the contents of the SVG.
 
+mod cards;
 pub mod legend;
 mod live;
 mod paint;
@@ -9,13 +10,15 @@ mod pay;
 pub use live::LiveDiagram;
 
 use super::controls::{Ask, Controls};
-use super::geometry::Point;
-use crate::base::{ClientId, Index, ServerId};
+use super::geometry::{Point, Rect};
+use crate::base::{Index, ServerId};
 use crate::model::command::Command;
 use crate::model::selection::{Pane, Selection};
 use crate::model::tamper::TamperCommand;
 use crate::platform::browser;
-use crate::text::decimal::whole;
+use crate::text::decimal::hundredths;
+use crate::widgets::press::press;
+use cards::ClientCard;
 use pay::PayCard;
 use std::rc::Rc;
 use std::str::FromStr;
@@ -58,16 +61,13 @@ pub fn DiagramPane(props: &Props) -> Html {
     // The browser fires a click after each drag, which must be ignored.
     let dragged = use_mut_ref(|| false);
     let pressed_block = use_mut_ref(|| None::<Index>);
-    // On a phone, the stylesheet swaps the cards and the blockchain strip by their heights.
-    use_effect_with(props.controls.cards_height as u32, |height| {
-        browser::set_root_property("--cards-height", &format!("{height}px"));
-    });
     use_effect_with(svg.clone(), {
         let send = props.send.clone();
         move |svg| {
             let resizing = svg.cast::<Element>().and_then(|svg| svg.parent_element()).map(|pane| {
                 browser::on_resize(&pane, move |width, height| {
-                    let (width, height) = (width as u32, height as u32);
+                    let zoom = browser::text_zoom();
+                    let (width, height) = ((width / zoom) as u32, (height / zoom) as u32);
                     if width > 0 && height > 0 {
                         send.emit(Command::Pane(Pane::new(width, height)));
                     }
@@ -127,8 +127,6 @@ pub fn DiagramPane(props: &Props) -> Html {
                     Some(index) => Command::Tamper(TamperCommand::Begin(server, index)),
                     None => Command::Select(Some(Selection::Server(server))),
                 }
-            } else if let Some(client) = named(&event, "data-client") {
-                Command::Pay(Some(client))
             } else {
                 let pointer = event.dyn_ref::<PointerEvent>().map(PointerEvent::pointer_type);
                 let is_touch = pointer.is_some_and(|pointer| pointer == "touch");
@@ -146,19 +144,33 @@ pub fn DiagramPane(props: &Props) -> Html {
             }
         })
     };
+    let (controls, send) = (&props.controls, &props.send);
     html! {
         <>
             <svg id={DIAGRAM_ID} ref={svg} role="group" aria-label="Diagram of the cluster" {onpointerdown} {onpointermove}
                 onpointerup={release(Ask::Drop)} onpointercancel={release(Ask::Keep)} {onclick} {onkeydown} />
-            if let Some(form) = &props.controls.form {
-                <PayCard key={form.client.number()} form={form.clone()} statement={props.controls.statement.clone()} send={props.send.clone()} />
+            <section class="wallets" aria-label="Clients">
+                if let Some(form) = &controls.form {
+                    <PayCard key={form.client.id.number()} form={form.clone()} statement={controls.statement.clone()} {send} />
+                }
+                <>{ for controls.cards.iter().map(|card| html! { <ClientCard key={card.0.id.number()} {card} {send} /> }) }</>
+            </section>
+            <>{ for controls.remedies.iter().map(|(remedy, place)| html! {
+                <button type="button" key={remedy.server.number()} class="button again" ~style={position(place)} title={remedy.about.clone()}
+                    aria-label={format!("{} {}", remedy.verb, remedy.server)} onclick={press(send, Command::Act(remedy.action.clone()))}>{ remedy.verb }</button>
+            }) }</>
+            if let Some(corner) = &controls.drag_hint {
+                <p class="corner-hint" ~style={position(corner)}>{ "Drag a server away " }<br />{ "to cut it off." }</p>
             }
-            if let Some(corner) = props.controls.drag_hint {
-                <p class="corner-hint" ~style={format!("left:{}px", whole(corner.x))}>{ "Drag servers " }<br />{ "apart to partition." }</p>
-            }
-            { legend::view(&props.controls, &props.send) }
         </>
     }
+}
+
+/// Returns the style that puts an element at a place of the layout.
+fn position(place: &Rect) -> String {
+    let [x, y, width, height] =
+        [place.x, place.y, place.width, place.height].map(|pixels| hundredths(pixels / 16.0));
+    format!("--x:{x}rem;--y:{y}rem;--width:{width}rem;--height:{height}rem")
 }
 
 /// Renders the SVG element for the compared branch. It is inert, because actions apply only to the
@@ -189,10 +201,14 @@ fn block_at(event: &PointerEvent) -> Option<Index> {
 fn place(svg: &NodeRef, event: &MouseEvent) -> Point {
     let Some(svg) = svg.cast::<Element>() else { return Point::default() };
     let pane = svg.get_bounding_client_rect();
-    Point::new(f64::from(event.client_x()) - pane.left(), f64::from(event.client_y()) - pane.top())
+    let zoom = browser::text_zoom();
+    Point::new(
+        (f64::from(event.client_x()) - pane.left()) / zoom,
+        (f64::from(event.client_y()) - pane.top()) / zoom,
+    )
 }
 
-/// Handles a key on a focused server or client. Enter and Space activate it, and arrows move the
+/// Handles a key on a focused server. Enter and Space activate it, and arrows move the
 /// focus. Shift with Left or Right moves a server to the next group; with Up or Down it isolates
 /// the server.
 fn pressed(event: &KeyboardEvent) -> Option<Command> {
@@ -202,8 +218,7 @@ fn pressed(event: &KeyboardEvent) -> Option<Command> {
     let key = event.key();
     let server = named::<ServerId>(event, "data-server");
     if key == "Enter" || key == " " {
-        let client = || Some(Command::Pay(Some(named::<ClientId>(event, "data-client")?)));
-        return server.map(|it| Command::Select(Some(Selection::Server(it)))).or_else(client);
+        return server.map(|server| Command::Select(Some(Selection::Server(server))));
     }
     let (forward, is_level) = match key.as_str() {
         "ArrowRight" => (true, true),
@@ -224,7 +239,7 @@ fn pressed(event: &KeyboardEvent) -> Option<Command> {
     }
 }
 
-/// Moves the focus to the next or previous server or client, and makes that server the tab stop.
+/// Moves the focus to the next or previous server, and makes it the tab stop.
 fn move_focus(event: &KeyboardEvent, forward: bool) -> Option<()> {
     let target = event.target()?.dyn_into::<Element>().ok()?;
     let here = target.closest("[role=button]").ok()??;
@@ -232,10 +247,8 @@ fn move_focus(event: &KeyboardEvent, forward: bool) -> Option<()> {
     let next = if forward { here.next_element_sibling() } else { here.previous_element_sibling() };
     let next =
         next.or(if forward { all.first_element_child() } else { all.last_element_child() })?;
-    if here.has_attribute("data-server") {
-        let _ = here.set_attribute("tabindex", "-1");
-        let _ = next.set_attribute("tabindex", "0");
-    }
+    let _ = here.set_attribute("tabindex", "-1");
+    let _ = next.set_attribute("tabindex", "0");
     browser::focus_on(&next);
     Some(())
 }

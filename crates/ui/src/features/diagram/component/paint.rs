@@ -1,6 +1,6 @@
 //! Updates the diagram's SVG: diffs the static elements and redraws the moving ones.
 //!
-//! The painter owns everything inside the `svg` element. Each server and client keeps one element,
+//! The painter owns everything inside the `svg` element. Each server keeps one element,
 //! so that it keeps the focus; its contents are patched when they change.
 //!
 //! Moving hundreds of elements per frame would be too slow. So all messages of one style share one
@@ -19,8 +19,8 @@ use web_sys::{Document, Element};
 const SVG: &str = "http://www.w3.org/2000/svg";
 
 /// The tooltips of a server without and with a partition.
-const DRAG_AWAY: &str = "<title>Drag away from the others to partition the network</title>";
-const DRAG_BACK: &str = "<title>Drag into another group to join it</title>";
+const DRAG_AWAY: &str = "<title>Drag it away to cut it off</title>";
+const DRAG_BACK: &str = "<title>Drop it on another server to join that one’s group</title>";
 
 /// Writes a diagram into the DOM.
 pub struct Painter {
@@ -31,8 +31,8 @@ pub struct Painter {
     /// The markup last written to the background layer.
     back: String,
     servers: Vec<CachedElement>,
-    clients: Vec<CachedElement>,
-    clients_class: &'static str,
+    /// The markup last written to the layer of labels.
+    labels: String,
     styles: Vec<PathStyle>,
     shapes: Shapes,
     pane: Pane,
@@ -44,19 +44,20 @@ struct Layers {
     back: Element,
     motion: Element,
     servers: Element,
-    clients: Element,
+    labels: Element,
     /// The ring around a selected message.
     ring: Element,
     terms: Element,
     numbers: Element,
 }
 
-/// A server's or client's persistent element, with the values last written to it.
+/// A server's persistent element, with the values last written to it.
 #[derive(Default)]
 struct CachedElement {
     element: Option<Element>,
     class: String,
     name: String,
+    description: String,
     inside: String,
     place: String,
     dial: Option<Element>,
@@ -79,8 +80,7 @@ impl Painter {
             layers: None,
             back: String::new(),
             servers: Vec::new(),
-            clients: Vec::new(),
-            clients_class: "",
+            labels: String::new(),
             styles: Vec::new(),
             shapes: Shapes::default(),
             pane: Pane::default(),
@@ -98,8 +98,7 @@ impl Painter {
         self.document = document;
         self.back.clear();
         self.servers.clear();
-        self.clients.clear();
-        self.clients_class = "";
+        self.labels.clear();
         self.styles.clear();
         self.styles.resize_with(self.shapes.paths.len(), PathStyle::default);
         self.pane = Pane::new(0, 0);
@@ -119,13 +118,16 @@ impl Painter {
             set(&layers.svg, "viewBox", &format!("0 0 {} {}", pane.width, pane.height));
             self.pane = pane;
         }
-        let back = draw::background(diagram, placements);
+        let mut back = draw::background(diagram, placements);
+        if pane.is_far {
+            back += &draw::clients(diagram);
+        }
         if self.back != back {
             patch(&layers.back, &self.back, &back);
             self.back = back;
         }
         let sizes = &diagram.layout.sizes;
-        let tooltip = match (diagram.servers.len(), diagram.layout.needs.groups.len()) {
+        let tooltip = match (diagram.servers.len(), diagram.groups.len()) {
             (1, _) => "",
             (_, 1) => DRAG_AWAY,
             _ => DRAG_BACK,
@@ -135,30 +137,14 @@ impl Painter {
         {
             let Placement { spot, .. } = placements[position];
             let class = draw::server_class(mark);
-            let id = mark.id.to_string();
-            cached.begin(document, &layers.servers, "data-server", &id, position == 0);
+            cached.begin(document, &layers.servers, &mark.id.to_string(), position == 0);
+            cached.describe(mark.description());
             cached.write(
                 class,
                 mark.name(),
                 draw::server(mark, spot.up, Dial::Still, sizes) + tooltip,
                 spot.at,
             );
-        }
-        if self.clients_class != draw::clients_class(diagram) {
-            self.clients_class = draw::clients_class(diagram);
-            set(&layers.clients, "class", self.clients_class);
-        }
-        resize(&mut self.clients, diagram.clients.len());
-        for (position, (mark, cached)) in diagram.clients.iter().zip(&mut self.clients).enumerate()
-        {
-            cached.begin(document, &layers.clients, "data-client", &mark.id.to_string(), true);
-            let cards = &diagram.layout.cards;
-            let (inside, at) = match &cards.places[position] {
-                Some(card) => (draw::client(mark, card, cards.lines), Point::new(card.x, card.y)),
-                None => (String::new(), Point::default()),
-            };
-            let hidden = if inside.is_empty() { " gone" } else { "" };
-            cached.write(draw::client_class(mark) + hidden, mark.name(), inside, at);
         }
     }
 
@@ -180,6 +166,10 @@ impl Painter {
         if had_ring || !self.shapes.ring.is_empty() {
             set(&layers.ring, "d", &self.shapes.ring);
         }
+        if self.labels != self.shapes.labels {
+            patch(&layers.labels, &self.labels, &self.shapes.labels);
+            self.labels.clone_from(&self.shapes.labels);
+        }
         write_numbers(&layers.terms, &self.shapes.terms, &diagram.layout.sizes);
         write_numbers(&layers.numbers, &self.shapes.numbers, &diagram.layout.sizes);
         for (cached, dial) in self.servers.iter_mut().zip(&motion.dials) {
@@ -192,8 +182,8 @@ impl Layers {
     fn new(document: &Document, name: &str) -> Option<Self> {
         let svg = document.get_element_by_id(name)?;
         svg.set_inner_html(
-            "<g/><g/><path class=\"focus-ring\"/><text class=\"m-blk-n\"/><text class=\"m-blk-n above\"/>\
-             <g role=\"group\" aria-label=\"Servers\"/><g role=\"region\" aria-label=\"Clients\"/>",
+            "<g/><g/><path class=\"focus-ring\"/><text class=\"m-blk-n\" aria-hidden=\"true\"/>\
+             <text class=\"m-blk-n above\" aria-hidden=\"true\"/><g/><g role=\"group\" aria-label=\"Servers\"/>",
         );
         let layer = |position: u32| svg.children().item(position);
         Some(Self {
@@ -202,8 +192,8 @@ impl Layers {
             ring: layer(2)?,
             terms: layer(3)?,
             numbers: layer(4)?,
-            servers: layer(5)?,
-            clients: layer(6)?,
+            labels: layer(5)?,
+            servers: layer(6)?,
             svg,
         })
     }
@@ -224,17 +214,24 @@ fn set(element: &Element, name: &str, value: &str) {
 }
 
 impl CachedElement {
-    /// Creates the element if it does not exist yet, with the attribute `data` set to `id`.
-    fn begin(&mut self, document: &Document, layer: &Element, data: &str, id: &str, stop: bool) {
+    /// Creates the element if it does not exist yet. With `stop`, the Tab key stops at it.
+    fn begin(&mut self, document: &Document, layer: &Element, id: &str, stop: bool) {
         if self.element.is_some() {
             return;
         }
         let Ok(element) = document.create_element_ns(Some(SVG), "g") else { return };
-        set(&element, data, id);
+        set(&element, "data-server", id);
         set(&element, "role", "button");
         set(&element, "tabindex", if stop { "0" } else { "-1" });
         let _ = layer.append_child(&element);
         self.element = Some(element);
+    }
+
+    fn describe(&mut self, description: String) {
+        if let Some(element) = self.element.as_ref().filter(|_| self.description != description) {
+            set(element, "aria-description", &description);
+            self.description = description;
+        }
     }
 
     fn write(&mut self, class: String, name: String, inside: String, at: Point) {

@@ -1,6 +1,7 @@
 //! A client's open card: the payment form, the latest answer and the statement. The form has a
 //! payee, an amount and, where it matters, the server to send the request to.
 
+use super::position;
 use crate::bank::Operation;
 use crate::base::{AccountId, ServerId};
 use crate::features::clients::Statement;
@@ -9,7 +10,6 @@ use crate::features::diagram::controls::PayForm;
 use crate::model::command::Command;
 use crate::platform::browser;
 use crate::sim::Action;
-use crate::text::decimal::whole;
 use crate::text::input;
 use crate::widgets::press::{on, press, value_of};
 use crate::widgets::{choices, close_button};
@@ -29,9 +29,9 @@ pub struct Props {
 
 #[component]
 pub fn PayCard(props: &Props) -> Html {
-    let PayForm { client, balance, latest, is_announced, others, holds, servers, place, is_beside } =
+    let PayForm { client: mark, is_announced, others, holds, servers, place, is_overlay } =
         &props.form;
-    let (client, is_beside) = (*client, *is_beside);
+    let (client, is_overlay) = (mark.id, *is_overlay);
     let typed = use_state(|| AttrValue::from(DEFAULT_AMOUNT));
     // Whether the amount was edited since the last request. Only then is an overdraft pointed out.
     let is_edited = use_state_eq(|| false);
@@ -40,7 +40,7 @@ pub fn PayCard(props: &Props) -> Html {
     let field = use_node_ref();
     // Focus the amount on opening, except on a phone, where the keyboard would cover the form.
     use_effect_with(field.clone(), move |field| {
-        if let Some(field) = field.cast::<HtmlInputElement>().filter(|_| !is_beside) {
+        if let Some(field) = field.cast::<HtmlInputElement>().filter(|_| !is_overlay) {
             let _ = field.focus();
             field.select();
         }
@@ -68,6 +68,10 @@ pub fn PayCard(props: &Props) -> Html {
             is_edited.set(false);
             let via = chosen.filter(|server| servers.contains(server));
             send.emit(Command::Act(Action::Submit { client, operation, via }));
+            // The form must not hide the payment's progress.
+            if is_overlay && operation != Operation::Balance {
+                send.emit(Command::Pay(None));
+            }
         },
     );
     let choose_server = Callback::from(move |event: Event| {
@@ -87,8 +91,10 @@ pub fn PayCard(props: &Props) -> Html {
         }
     });
     let close = on(send.clone(), move |send, ()| {
-        browser::focus_selector(&format!("[data-client={client}]"));
         send.emit(Command::Pay(None));
+        // The closed card is there once the page has been rendered.
+        let focus = move || browser::focus_selector(&format!("[data-client={client}]"));
+        gloo_timers::callback::Timeout::new(0, focus).forget();
     });
     let onkeydown = on(close.clone(), |close, event: KeyboardEvent| {
         if event.key() == "Escape" {
@@ -118,13 +124,11 @@ pub fn PayCard(props: &Props) -> Html {
         (Ok(amount), Some(to)) => format!("Pay {to} {amount}"),
         _ => "Pay".to_owned(),
     };
-    let [x, y, width, height] = [place.x, place.y, place.width, place.height].map(whole);
-    let style = format!("--x:{x}px;--y:{y}px;--width:{width}px;--height:{height}px");
     html! {
-        <div class={classes!("open-card", is_beside.then_some("as-sheet"))} ~style={style} {onkeydown}>
+        <div class={classes!("open-card", is_overlay.then_some("as-sheet"))} ~style={position(place)} role="group" aria-label={mark.name()} {onkeydown}>
             <header>
                 <h2>{ client.to_string() }</h2>
-                <b>{ balance.map_or("–".to_owned(), |balance| balance.to_string()) }</b>
+                <b>{ mark.balance.map_or("–".to_owned(), |balance| balance.to_string()) }</b>
                 { close_button(close.reform(|_| ())) }
             </header>
             <form class={classes!("pay", (others.len() > 2).then_some("many"))} aria-label={format!("{client} pays")} novalidate=true {onsubmit}>
@@ -152,7 +156,7 @@ pub fn PayCard(props: &Props) -> Html {
                         { hint }
                     }
                 </p>
-                <p class="latest" aria-live={if *is_announced { "polite" } else { "off" }}>{ for latest.map(line) }</p>
+                <div class="latest" aria-live={if *is_announced { "polite" } else { "off" }}>{ for mark.lines.iter().take(2).map(line) }</div>
             </form>
             if let Some(statement) = &props.statement {
                 <StatementTable {statement} {send} />

@@ -1,8 +1,9 @@
 //! Tests that the diagram's captions, blocks, balances and interactions match the simulated world.
 
-use super::super::controls::{Controls, Sign, signs};
+use super::super::controls::Controls;
 use super::super::motion::{Dial, MarkKind, endpoints};
 use super::super::regroup::Destination;
+use super::super::symbols::{Sign, signs};
 use super::super::{BlockState, Caption, LinkState, Tone};
 use super::*;
 use crate::bank::{Operation, RequestId};
@@ -70,7 +71,10 @@ fn a_partition_labels_the_new_leader_and_the_minority() {
     };
     assert_eq!(
         (labels(&rest), labels(&most)),
-        (vec!["minority: 2 of 5".into()], vec!["leader, reaches 3 of 5".into()])
+        (
+            vec!["reaches only S2".to_owned(), "reaches only S1".to_owned()],
+            vec!["leader, reaches 3 of 5".to_owned()]
+        )
     );
 }
 
@@ -126,7 +130,7 @@ fn a_block_goes_from_uncommitted_to_committed() {
     simulation.act(Action::Crash { server }).expect("it is up");
     let diagram = diagram(&simulation);
     let mark = &diagram.servers[leader];
-    assert_eq!((mark.term, mark.note.as_deref()), (1, Some("crashed")));
+    assert_eq!((mark.term, mark.description().as_str()), (1, "crashed"));
     assert!(mark.blocks.iter().any(|it| it.height == 2 && it.state == BlockState::Final));
     let client = RequestId { client: ClientId::new(1).expect("it exists"), seq: 1 };
     let view_state =
@@ -138,25 +142,6 @@ fn a_block_goes_from_uncommitted_to_committed() {
 }
 
 #[test]
-fn a_client_shows_its_committed_and_pending_balance() {
-    let mut simulation = simulation(5, 42);
-    run_ms(&mut simulation, 2000);
-    assert_eq!(diagram(&simulation).clients[0].name(), "Alice, 100");
-    pay(&mut simulation, 10);
-    step_until(&mut simulation, |it| diagram(it).clients[0].soon == Some(90));
-    assert_eq!(diagram(&simulation).clients[0].name(), "Alice, 100, pending: 10 to Bob");
-    step_until(&mut simulation, |it| diagram(it).clients[0].balance == Some(90));
-    for server in ServerId::first(5) {
-        simulation.act(Action::Crash { server }).expect("it is up");
-    }
-    assert_eq!(
-        diagram(&simulation).clients[0].name(),
-        "Alice, 90, paid 10 to Bob",
-        "the committed balance stays visible"
-    );
-}
-
-#[test]
 fn a_payment_at_a_deposed_leader_still_counts_as_pending() {
     let (mut simulation, old, _) = partitioned();
     let client = ClientId::new(1).expect("there is a first client");
@@ -164,7 +149,7 @@ fn a_payment_at_a_deposed_leader_still_counts_as_pending() {
     let pay = Action::Submit { client, operation, via: Some(old) };
     simulation.act(pay).expect("the request is accepted");
     step_until(&mut simulation, |it| leader_of(it) != old);
-    assert_eq!(diagram(&simulation).clients[0].soon, Some(90));
+    assert_eq!(crate::model::queries::pending_balance(simulation.world(), client), Some(90));
     step_until(&mut simulation, |it| diagram(it).clients[0].balance == Some(90));
 }
 
@@ -213,7 +198,7 @@ fn a_dragged_server_joins_a_group_or_is_isolated() {
 #[test]
 fn a_press_finds_the_nearest_message_or_a_link() {
     let mut simulation = simulation(5, 42);
-    step_until(&mut simulation, |it| it.world().in_flight().count() > 3);
+    step_until(&mut simulation, |it| it.world().leader().is_some());
     run_ms(&mut simulation, 3);
     let diagram = diagram(&simulation);
     let (motion, placements) = (Motion::of(&simulation, &diagram), diagram.placements());
@@ -256,12 +241,12 @@ fn a_one_way_cut_is_marked() {
     assert_eq!(diagram.groups.len(), 1, "they still hear each other by others");
     let signs = signs(simulation.world(), &diagram, &Motion::of(&simulation, &diagram));
     assert!(signs.contains(&Sign::Cut) && signs.contains(&Sign::Timer), "{signs:?}");
-    let controls = Controls::of(simulation.world(), &diagram, signs);
+    let controls = Controls::of(&simulation, &diagram);
     assert!(controls.form.is_none());
 }
 
 #[test]
-fn the_legend_lists_the_messages_in_flight() {
+fn the_key_lists_the_messages_in_flight() {
     let mut simulation = simulation(5, 42);
     let mut seen = std::collections::BTreeSet::new();
     pay(&mut simulation, 10);
@@ -326,8 +311,8 @@ fn a_drag_previews_the_resulting_groups() {
     let placements = diagram.placements();
     let groups = |at| diagram.drag_preview(0, at, &placements).groups;
     let far = super::super::geometry::Point::new(0.0, 0.0);
-    assert_eq!(groups(far), [vec![1, 2, 3, 4], vec![0]]);
-    assert_eq!(groups(placements[1].spot.at), [vec![1, 2, 3, 4, 0]]);
+    assert_eq!(groups(far), [vec![0], vec![1, 2, 3, 4]]);
+    assert_eq!(groups(placements[1].spot.at), [vec![0, 1, 2, 3, 4]]);
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Tests the boxes beside a server while a block is mined or tampered with.
+//! Tests the blocks on the servers' disks.
 
 use super::super::{BlockState, PageContext, ServerMark};
 use super::*;
@@ -20,26 +20,23 @@ fn boxes(mark: &ServerMark) -> Vec<(u64, BlockState)> {
 }
 
 #[test]
-fn the_leader_shows_the_block_that_it_mines() {
+fn a_disk_shows_its_own_last_six_blocks_even_when_crashed() {
     let mut simulation = simulation(3, 42);
     run_ms(&mut simulation, 2000);
     let leader = leader_of(&simulation);
-    act(&mut simulation, "Alice: transfer Bob 10");
-    step_until(&mut simulation, |it| it.world().leaders().any(|it| it.mining().is_some()));
-    let drawn = diagram(&simulation);
-    for mark in &drawn.servers {
-        let state = if mark.id == leader { BlockState::Mining } else { BlockState::Missing };
-        assert_eq!(boxes(mark), [(1, BlockState::Final), (2, state)]);
+    let follower = ServerId::first(3).find(|id| *id != leader).expect("there are three");
+    act(&mut simulation, &format!("crash {follower}"));
+    for _ in 0..9 {
+        act(&mut simulation, &format!("Alice: transfer Bob 1 via {leader}"));
+        run_ms(&mut simulation, 600);
     }
-    assert_eq!(caption(mark(&drawn, leader)), "leader, mining");
-
-    let phone = ViewState { pane: Pane::new(390, 422), ..ViewState::default() };
-    let drawn = ClusterDiagram::of(&simulation, &phone, &Emphasis::default(), None);
-    assert_eq!(caption(mark(&drawn, leader)), "mining");
-
-    let emphasis = Emphasis { is_about_raft: true, ..Emphasis::default() };
-    let drawn = ClusterDiagram::of(&simulation, &ViewState::default(), &emphasis, None);
-    assert_eq!(boxes(mark(&drawn, leader)), [(1, BlockState::Final)]);
+    let drawn = diagram(&simulation);
+    assert_eq!(boxes(mark(&drawn, follower)), [(1, BlockState::Final)]);
+    assert_eq!(
+        boxes(mark(&drawn, leader)),
+        [5, 6, 7, 8, 9, 10].map(|index| (index, BlockState::Final))
+    );
+    assert!(mark(&drawn, follower).button.is_some() && mark(&drawn, leader).button.is_none());
 }
 
 #[test]
@@ -53,10 +50,16 @@ fn a_tampered_block_is_marked_and_stays_in_view() {
     let copy =
         TamperedCopy { server: server(2), blocks: vec![Index(3), Index(4)], balances: vec![] };
     let emphasis = Emphasis { tampered: Some(Rc::new(copy)), ..Emphasis::default() };
-    let page = PageContext { tampering: Some(Index(3)), ..PageContext::default() };
+    let page = PageContext { tampering: Some(Index(3)) };
     let drawn = ClusterDiagram::on_page(&simulation, &ViewState::default(), &emphasis, page, None);
     let (honest, tampered) = (mark(&drawn, server(1)), mark(&drawn, server(2)));
-    assert_eq!(boxes(honest), [(3, Final), (4, Final), (5, Final), (6, Final)]);
-    assert_eq!(boxes(tampered), [(3, Tampered), (4, Tampered), (5, Final), (6, Final)]);
+    assert_eq!(
+        boxes(honest),
+        [(3, Final), (4, Final), (5, Final), (6, Final), (7, Final), (8, Final)]
+    );
+    assert_eq!(
+        boxes(tampered),
+        [(3, Tampered), (4, Tampered), (5, Final), (6, Final), (7, Final), (8, Final)]
+    );
     assert_eq!(caption(tampered), "tampered copy");
 }

@@ -24,37 +24,27 @@ fn rows(lines: &[Line], width: f64, height: f64) -> Vec<String> {
 }
 
 #[test]
-fn a_smaller_card_drops_the_second_request_but_never_a_reason() {
-    let to = AccountId::new(2).expect("Bob's account");
-    let refused = Line::Refused(Operation::Transfer { to, amount: 150 }, "insufficient funds");
-    let card = |width, height| rows(&[refused, Line::Paid(to, 5)], width, height);
-    assert_eq!(card(204.0, 106.0), ["150 to Bob", "refused: insufficient funds", "paid 5 to Bob"]);
-    assert_eq!(card(204.0, 70.0), ["150 to Bob", "refused: insufficient funds"]);
-    assert_eq!(card(204.0, 42.0), ["150 insufficient funds"]);
-    assert_eq!(card(118.0, 70.0), ["150 refused:", "insufficient funds"]);
-    assert_eq!(card(108.0, 42.0), ["insufficient funds"]);
-
-    let pending = Line::Pending(1, Operation::Transfer { to, amount: 10 });
-    assert_eq!(rows(&[pending, refused], 118.0, 70.0), ["pending:", "10 to Bob"]);
-    assert_eq!(rows(&[pending, refused], 108.0, 42.0), ["pending"]);
-}
-
-#[test]
-fn a_pending_request_without_a_row_keeps_its_symbol() {
-    let alice = diagram(&simulation(1, 42)).clients.remove(0);
-    let lines = vec![Line::Was(90), Line::Pending(2, Operation::Balance)];
-    let symbol = lines[1].glyph().path();
-    let svg =
-        draw::client(&ClientMark { lines, ..alice }, &Rect::new(0.0, 0.0, 118.0, 42.0), false);
-    assert!(svg.contains(symbol) && !svg.contains("2 pending"), "{svg}");
+fn a_smaller_card_has_shorter_words() {
+    let transfer =
+        Operation::Transfer { to: AccountId::new(2).expect("Bob's account"), amount: 10 };
+    let refused = Line::Refused(transfer, "insufficient funds");
+    let pending = Line::Pending(1, transfer);
+    assert_eq!(
+        rows(&[pending, refused], 204.0, 128.0),
+        ["opening balance", "10 to Bob: no reply yet"]
+    );
+    assert_eq!(rows(&[pending], 108.0, 92.0), ["no reply yet"]);
+    assert_eq!(rows(&[refused], 204.0, 92.0), ["refused: insufficient funds"]);
+    assert_eq!(rows(&[refused], 118.0, 92.0), ["insufficient funds"]);
+    assert_eq!(rows(&[], 118.0, 92.0), ["opening balance"]);
 }
 
 #[test]
 fn the_hint_to_drag_needs_servers_that_are_together() {
     let has_hint = |simulation: &Simulation| {
-        let phone = ViewState { pane: Pane::new(390, 422), ..ViewState::default() };
-        let diagram = ClusterDiagram::of(simulation, &phone, &Emphasis::default(), None);
-        Controls::of(simulation.world(), &diagram, Vec::new()).drag_hint.is_some()
+        let laptop = ViewState { pane: Pane::new(928, 424), ..ViewState::default() };
+        let diagram = ClusterDiagram::of(simulation, &laptop, &Emphasis::default(), None);
+        Controls::of(simulation, &diagram).drag_hint.is_some()
     };
     let mut five = simulation(5, 42);
     run_ms(&mut five, 2000);

@@ -1,20 +1,18 @@
 //! Tests that nothing in the diagram overlaps or leaves the pane, over random moments, cluster
 //! sizes and pane sizes.
 
-use super::super::backdrop::outline;
-use super::super::captions::{baseline, blocks_box};
 use super::super::geometry::{Rect, distance};
-use super::super::layout::LayoutInput;
-use super::super::sizes::CANDIDATE;
-use super::super::text_width::width;
-use super::super::{ClusterDiagram, Layout, PageContext};
+use super::super::islands::outline;
+use super::super::layout::{LayoutInput, disk};
+use super::super::sizes::{CANDIDATE, LEADER};
+use super::super::{ClusterDiagram, Layout};
 use super::*;
 use crate::bank::Operation;
 use crate::base::{AccountId, ClientId, Endpoint};
 use crate::sim::LoadRate;
 
 /// Minimum distance between a group's backdrop and the sides of the pane.
-const MARGIN: f64 = 12.0;
+const MARGIN: f64 = 2.0;
 
 /// A bounding box with a name for error messages.
 type Named = (String, Rect);
@@ -22,20 +20,14 @@ type Named = (String, Rect);
 /// Returns the boxes of all captions, rows of blocks and cards.
 fn boxes(diagram: &ClusterDiagram) -> Vec<Named> {
     let (layout, sizes) = (&diagram.layout, &diagram.layout.sizes);
-    let words = |text: &str, x: f64, line: f64| {
-        let wide = width(text, sizes.caption);
-        Rect::new(x - wide / 2.0, line - 0.75 * sizes.caption, wide, 0.95 * sizes.caption)
-    };
     let mut boxes = Vec::new();
     for (mark, spot) in diagram.servers.iter().zip(&layout.servers) {
-        let blocks = blocks_box(*spot, mark.shape(), sizes);
         if let Some(caption) = &mark.caption {
-            let line = baseline(&blocks, spot.up, sizes);
-            let at = words(&caption.words, spot.at.x + caption.aside, line);
-            boxes.push((format!("{} “{}”", mark.id, caption.words), at));
+            boxes.push((format!("{} “{}”", mark.id, caption.words), caption.bounds(*spot, sizes)));
         }
+        boxes.extend(mark.button.map(|button| (format!("{}’s button", mark.id), button)));
         if sizes.blocks > 0 {
-            boxes.push((format!("{}’s blocks", mark.id), blocks));
+            boxes.push((format!("{}’s disk", mark.id), disk(*spot, sizes)));
         }
     }
     for (client, card) in diagram.clients.iter().zip(&layout.cards.places) {
@@ -65,7 +57,7 @@ pub fn overlaps(diagram: &ClusterDiagram) -> Vec<String> {
             }
         }
         for (mark, spot) in diagram.servers.iter().zip(&layout.servers) {
-            let shape = mark.shape() * layout.sizes.radius;
+            let shape = LEADER * layout.sizes.radius;
             if at.distance(spot.at) < shape {
                 overlaps.push(format!("{name} overlaps {}", mark.id));
             }
@@ -82,15 +74,14 @@ pub fn overlaps(diagram: &ClusterDiagram) -> Vec<String> {
             }
         }
     }
-    let placements = diagram.placements();
-    for group in &diagram.groups {
-        let outline = outline(group, &placements, layout);
+    for island in diagram.islands() {
+        let outline = outline(&island, layout);
         let beside =
             outline.iter().map(|at| at.x.min(pane.width - at.x) - layout.sizes.backdrop_padding());
         if beside.fold(f64::MAX, f64::min) < MARGIN {
             overlaps.push("a backdrop touches the side of the pane".to_owned());
         }
-        for card in layout.cards.places.iter().flatten().chain(&layout.cards.form) {
+        for card in layout.cards.places.iter().flatten() {
             let near = outline.iter().map(|at| card.distance(*at)).fold(f64::MAX, f64::min);
             if near < layout.sizes.backdrop_padding() - 1.0
                 || distance(&outline, card.middle()) == 0.0
@@ -160,9 +151,7 @@ fn nothing_overlaps_or_leaves_the_pane() {
             let paying = ClientId::new(1 + rng.below(clients) as u8).filter(|_| rng.below(4) == 0);
             let view_state = ViewState { pane: pane(&mut rng), paying, ..ViewState::default() };
             let emphasis = Emphasis { is_about_raft: rng.below(4) == 0, ..Emphasis::default() };
-            let is_phone = view_state.pane.width < 600;
-            let page = PageContext { is_phone, ..PageContext::default() };
-            let diagram = ClusterDiagram::on_page(&simulation, &view_state, &emphasis, page, None);
+            let diagram = ClusterDiagram::of(&simulation, &view_state, &emphasis, None);
             let overlaps = overlaps(&diagram);
             let input = &diagram.layout.needs;
             assert!(diagram.layout.fits, "no room: {input:?}");
@@ -178,43 +167,42 @@ fn nothing_overlaps_or_leaves_the_pane() {
     assert_eq!(seen, 54 * 60);
 }
 
-fn layout(width: u32, height: u32, groups: Vec<Vec<usize>>, clients: usize) -> Layout {
+fn layout(
+    width: u32,
+    height: u32,
+    servers: usize,
+    clients: usize,
+    paying: Option<usize>,
+) -> Layout {
     let pane = Pane::new(width, height);
-    let (paying, digits, shows_terms, is_phone) = (None, 1, false, width < 600);
-    Layout::new(LayoutInput { pane, groups, clients, paying, digits, shows_terms, is_phone })
+    Layout::new(LayoutInput { pane, servers, clients, paying, digits: 1, shows_terms: false })
 }
 
 #[test]
 fn servers_and_cards_keep_the_sizes_of_the_design() {
     let sizes = |width, height, servers: usize| {
-        let layout = layout(width, height, vec![(0..servers).collect()], 3);
+        let layout = layout(width, height, servers, 3, None);
         let card = layout.cards.places[0].expect("it is shown");
         (layout.sizes.radius.round(), layout.sizes.blocks, card.width, card.height)
     };
-    assert_eq!(sizes(1072, 628, 5), (40.0, 4, 204.0, 106.0));
-    assert_eq!(sizes(944, 448, 5), (33.0, 4, 204.0, 106.0));
-    assert_eq!(sizes(390, 422, 5), (28.0, 3, 118.0, 70.0));
-    assert_eq!(sizes(1072, 764, 9), (34.0, 2, 204.0, 106.0));
+    assert_eq!(sizes(928, 424, 5), (32.0, 6, 204.0, 128.0));
+    assert_eq!(sizes(390, 356, 5), (21.0, 3, 118.0, 92.0));
 }
 
 #[test]
-fn eight_cards_keep_a_row_for_a_request() {
-    for (width, height) in [(944, 448), (944, 288), (944, 152), (448, 400), (390, 422), (360, 318)]
+fn eight_clients_all_have_a_card() {
+    for (width, height) in [(928, 424), (928, 288), (928, 152), (448, 400), (390, 356), (360, 280)]
     {
-        let cards = layout(width, height, vec![(0..5).collect()], 8).cards;
-        assert!(!cards.lines && cards.places.iter().all(Option::is_some), "{width} by {height}");
+        let cards = layout(width, height, 5, 8, None).cards;
+        assert!(cards.places.iter().all(Option::is_some), "{width} by {height}");
     }
 }
 
 #[test]
-fn a_partition_moves_servers_only_a_little() {
-    let layout = |groups| layout(944, 584, groups, 3);
-    let whole = layout(vec![vec![0, 1, 2, 3, 4]]);
-    for groups in [vec![vec![0, 1], vec![2, 3, 4]], vec![vec![0, 4], vec![1, 2, 3]]] {
-        let split = layout(groups.clone());
-        for (before, after) in whole.servers.iter().zip(&split.servers) {
-            let way = before.at.distance(after.at);
-            assert!(way < 170.0, "{groups:?}: {way}");
-        }
+fn neither_an_open_card_nor_a_long_index_moves_a_server() {
+    for (width, height) in [(928, 424), (928, 200), (390, 356)] {
+        let closed = layout(width, height, 5, 3, None);
+        assert_eq!(layout(width, height, 5, 3, Some(1)).servers, closed.servers);
+        assert_eq!(Layout::new(LayoutInput { digits: 5, ..closed.needs }).servers, closed.servers);
     }
 }

@@ -34,7 +34,7 @@ fn press(
     let second = Mark { message: SECOND, part: part(gap), kind: kinds[1], ..first };
     let point = start.towards(end, part(offset));
     let [one, other] = [vec![first, second], vec![second, first]].map(|marks| {
-        let motion = Motion { marks, dials: Vec::new() };
+        let motion = Motion { marks, dials: Vec::new(), ..Motion::default() };
         message_at(point, 2.0 * size, &diagram, &placements, &motion, selected)
     });
     assert_eq!(one, other, "the order of sending must not matter");

@@ -17,14 +17,22 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub inspector: Rc<Inspector>,
+    /// Whether the trace behind an answer is shown from the start.
+    #[prop_or_default]
+    pub shows_trace: bool,
+    /// The tracker, if the inspector is about a request.
+    #[prop_or_default]
+    pub children: Html,
     pub send: Callback<Command>,
 }
 
 /// The full inspector panel.
 #[component]
 pub fn InspectorView(props: &Props) -> Html {
-    let Props { inspector, send } = props;
-    // On a phone, further actions, the paper's fields and the disk are collapsed until requested.
+    let Props { inspector, shows_trace, children, send } = props;
+    let asks_for_trace = use_state_eq(|| false);
+    let hides_trace = inspector.kind == "Why?" && !shows_trace && !*asks_for_trace;
+    // Further actions are collapsed until requested. On a phone, the paper's fields and the disk are too.
     let wants = use_state_eq(|| (false, false, false));
     let want = |next: (bool, bool, bool)| {
         let wants = wants.clone();
@@ -52,12 +60,16 @@ pub fn InspectorView(props: &Props) -> Html {
                     { " " }<button type="button" class="why" {onclick}>{ "Why?" }</button>
                 }
             </h1>
-            <>{ for inspector.request.iter().map(summary) }</>
+            { children.clone() }
             { sections::facts(inspector, send) }
             { sections::logs(inspector, send) }
             { sections::contrast(inspector) }
             { sections::copies(inspector) }
-            { sections::causes(inspector, send) }
+            if !hides_trace {
+                { sections::causes(inspector, send) }
+            } else if !inspector.causes.is_empty() {
+                <p class="log-links"><button type="button" class="why" onclick={move |_| asks_for_trace.set(true)}>{ "Show the trace" }</button></p>
+            }
             if let Some(next) = &inspector.next {
                 <h2>{ "What happens next" }</h2>
                 <p class="next">{ next }</p>
@@ -65,8 +77,8 @@ pub fn InspectorView(props: &Props) -> Html {
             <>{ for inspector.directions.iter().map(|way| html! {
                 <DirectionForm key={format!("{} {}", way.from, way.to)} way={*way} {send} />
             }) }</>
-            { sections::buttons(inspector, send) }
-            if !inspector.tricks.is_empty() {
+            { sections::buttons(inspector, (!all).then(|| want((true, names, disk))), send) }
+            if all && !inspector.tricks.is_empty() {
                 <TricksView name={inspector.name.clone()} choices={inspector.tricks.clone()} {send} />
             }
             { sections::latency(inspector) }
@@ -78,9 +90,6 @@ pub fn InspectorView(props: &Props) -> Html {
             if let Some((server, files)) = &inspector.disk {
                 { sections::disk(*server, inspector.saved.as_ref(), files, send) }
                 <p class="footer narrow">
-                    if !all {
-                        <button type="button" class="why" onclick={want((true, names, disk))}>{ "More you can do" }</button>
-                    }
                     if !names {
                         <button type="button" class="why" onclick={want((all, true, disk))}>{ "In the paper" }</button>
                     }

@@ -104,7 +104,7 @@ pub fn causes(inspector: &Inspector, send: &Callback<Command>) -> Html {
     }
     html! {
         <>
-            <h2>{ "How it came to this" }</h2>
+            <h2>{ "What led to it" }</h2>
             <ol class="causes">
                 { for inspector.causes.iter().map(|cause| html! {
                     <li>
@@ -121,21 +121,34 @@ pub fn causes(inspector: &Inspector, send: &Callback<Command>) -> Html {
     }
 }
 
-/// Renders the action buttons: a few in a row, many in two columns.
-pub fn buttons(inspector: &Inspector, send: &Callback<Command>) -> Html {
+/// Renders the action buttons: a few in a row, many in two columns. With `show_all`, a server has
+/// only its first ones, and a button that shows the rest.
+pub fn buttons(
+    inspector: &Inspector,
+    show_all: Option<Callback<MouseEvent>>,
+    send: &Callback<Command>,
+) -> Html {
     if inspector.deeds.is_empty() {
         return Html::default();
     }
+    let show_all = show_all.filter(|_| inspector.disk.is_some());
+    let is_shown = |(position, button): &(usize, &ActionButton)| {
+        show_all.is_none() || *position < 2 || button.is_best
+    };
+    let shown: Vec<_> = inspector.deeds.iter().enumerate().filter(is_shown).collect();
     let class = if !inspector.directions.is_empty() {
         "actions footer"
-    } else if inspector.deeds.len() > 3 {
+    } else if shown.len() > 3 {
         "acts"
     } else {
         "actions"
     };
     html! {
         <ul {class}>
-            { for inspector.deeds.iter().map(|button| html! { <li>{ action_button(button, send) }</li> }) }
+            <>{ for shown.iter().map(|(_, button)| html! { <li>{ action_button(button, send) }</li> }) }</>
+            if let Some(onclick) = show_all {
+                <li><button type="button" class="button" aria-label="More actions" {onclick}>{ "More" }</button></li>
+            }
         </ul>
     }
 }

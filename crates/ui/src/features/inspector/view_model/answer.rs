@@ -30,7 +30,7 @@ pub fn of(simulation: &Simulation, question: &Question) -> Inspector {
         Question::Server(id) => (id.to_string(), server::sentence(simulation, *id)),
         Question::Block { server, height: index } => {
             let explanation = block::explain(simulation, *server, *index, &answer.claim);
-            (format!("block {index} of {server}"), explanation)
+            (format!("{server}’s copy of block {index}"), explanation)
         }
         Question::Vote { voter, candidate } => {
             (format!("{voter}'s vote"), vote(*voter, *candidate, &answer.claim))
@@ -56,7 +56,10 @@ pub fn of(simulation: &Simulation, question: &Question) -> Inspector {
 
 fn add_causes(reason: &Reason, trace: &Trace, depth: usize, causes: &mut Vec<Cause>) {
     let at = reason.moments.last().and_then(|last| moment(trace, *last));
-    causes.push(Cause { at, text: reason.text.clone() });
+    // Several reasons often rest on the same event.
+    if causes.iter().all(|cause| cause.text != reason.text) {
+        causes.push(Cause { at, text: reason.text.clone() });
+    }
     if depth > 1 {
         reason.because.iter().for_each(|inner| add_causes(inner, trace, depth - 1, causes));
     }
@@ -72,11 +75,11 @@ fn vote(voter: ServerId, candidate: ServerId, claim: &Claim) -> String {
 fn nobody_leads(world: &World) -> String {
     let (up, members, view) = (voters_up(world), members(world), world.view());
     if view.sound_voters().is_some_and(|sound| !sound.is_quorum()) {
-        return "Nobody leads because too many disks are damaged.".to_owned();
+        return "There is no leader because too many disks are damaged.".to_owned();
     }
     if let abstaining @ [_, ..] = &view.blocking_abstainers()[..] {
         return format!(
-            "Nobody leads because {} lost blocks, and no candidate can get enough votes.",
+            "There is no leader because {} lost blocks, and no candidate can get enough votes.",
             list_or_nobody(abstaining)
         );
     }
@@ -84,19 +87,22 @@ fn nobody_leads(world: &World) -> String {
         let (are, needed) = (plural(up.len(), "is", "are"), quorum_size(&members));
         let up = number(up.len());
         return format!(
-            "Nobody leads because only {up} of the servers {are} up. It takes {needed}."
+            "There is no leader because only {up} of the servers {are} up. It takes {needed}."
         );
     }
     if view.connected_voters().is_empty() {
-        return "Nobody leads because no server can reach a majority.".to_owned();
+        return "There is no leader because no server can reach a majority.".to_owned();
     }
     let candidates = up.iter().filter(|server| !server.raft().votes().is_empty());
     let candidates: Vec<ServerId> = candidates.map(|server| server.id()).collect();
     match candidates.as_slice() {
-        [] => "Nobody leads yet. The first server to time out starts an election.".to_owned(),
-        [one] => format!("Nobody leads yet. {one} asks the others for votes."),
+        [] => "There is no leader yet. The first server to time out starts an election.".to_owned(),
+        [one] => format!("There is no leader yet. {one} asks the others for votes."),
         several => {
-            format!("Nobody leads yet, because {} ask for votes at once.", list_or_nobody(several))
+            format!(
+                "There is no leader yet, because {} ask for votes at once.",
+                list_or_nobody(several)
+            )
         }
     }
 }

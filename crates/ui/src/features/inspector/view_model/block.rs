@@ -17,6 +17,7 @@ use crate::model::workspace::{Tab, WorkspaceCommand};
 use crate::server::Server;
 use crate::sim::{Simulation, World};
 use crate::text::prose::more_copies;
+use crate::trace::EventKind;
 use crate::why::{self, Claim, Question, will_or_may};
 
 pub fn of(simulation: &Simulation, id: ServerId, index: Index, watch: &UiState) -> Inspector {
@@ -24,7 +25,7 @@ pub fn of(simulation: &Simulation, id: ServerId, index: Index, watch: &UiState) 
     let question = Question::Block { server: id, height: index };
     let answer = why::answer(world, trace, &question);
     let log = world.node(id).map(|node| Log::of(id, node));
-    let (genesis, name) = (&world.setup().genesis, format!("{index} of {id}"));
+    let (genesis, name) = (&world.setup().genesis, format!("{index}, {id}’s copy"));
     let held = log.as_ref().map(|log| log.at(index, genesis, None));
     if let Some(Held::Damaged(why)) = held {
         let explanation = format!("{id}'s disk holds no block {index} that can be read.");
@@ -98,11 +99,7 @@ pub fn explain(simulation: &Simulation, id: ServerId, index: Index, claim: &Clai
                 "Block {index} is committed: a leader counted its copies. The rule about terms is switched off."
             )
         }
-        Claim::Committed { .. } => {
-            format!(
-                "Block {index} is committed: a leader copied it, or a later block, to a majority during that block's term."
-            )
-        }
+        Claim::Committed { .. } => committed(simulation, index),
         Claim::Mining { .. } => format!("{id} is still mining block {index}."),
         Claim::Dropped { .. } => {
             format!("{id} dropped this block {index}: its leader had another.")
@@ -118,10 +115,37 @@ pub fn explain(simulation: &Simulation, id: ServerId, index: Index, claim: &Clai
     }
 }
 
+/// Says how a block was committed: by its own leader, or along with a block of a later term.
+fn committed(simulation: &Simulation, index: Index) -> String {
+    let block = |index| simulation.checkers().committed().block(index);
+    // The first server to commit it was a leader, whose commit index then named the deciding block.
+    let mut commits = simulation.trace().iter().filter_map(|event| match event.what {
+        EventKind::Server(_, crate::server::Fact::Committed(last)) => Some((event.at, last)),
+        _ => None,
+    });
+    let has_earlier = commits.clone().next().is_some_and(|(_, last)| last < index)
+        || simulation.trace().forgotten() == 0;
+    let deciding =
+        commits.find(|(_, last)| *last >= index).filter(|(at, _)| has_earlier && at.0 > 0);
+    let terms =
+        deciding.and_then(|(_, last)| Some((last, block(index)?.term(), block(last)?.term())));
+    match terms {
+        Some((_, own, deciding)) if own == deciding => {
+            format!("Block {index} is committed because its leader replicated it to a majority.")
+        }
+        Some((last, ..)) => {
+            format!(
+                "Block {index} was committed along with block {last}, which follows it in the chain."
+            )
+        }
+        None => format!("Block {index} is committed, so it can never be undone."),
+    }
+}
+
 fn open(simulation: &Simulation, id: ServerId, index: Index) -> String {
     let world = simulation.world();
     let Some(leader) = leader(world) else {
-        return format!("Block {index} is not committed, because nobody leads.");
+        return format!("Block {index} is not committed, because there is no leader.");
     };
     let own = world
         .node(id)

@@ -4,13 +4,18 @@
 use super::{cause, fact};
 use crate::base::Rule;
 use crate::check::{Property, RuleEffect};
+use crate::features::inspector::Cause;
 use crate::features::inspector::{ActionButton, Inspector};
 use crate::features::sidebar::violation::describe;
 use crate::model::command::Command;
 use crate::model::queries::invariants::sentence;
 use crate::model::queries::rules::{demo_lesson, label};
 use crate::sim::Simulation;
+use crate::trace::{Event, EventKind};
+use raftbank_text::sentence as sentence_of;
 use raftbank_text::thousands;
+
+const CAUSES_MAX: usize = 5;
 
 pub fn of(simulation: &Simulation, property: Property) -> Inspector {
     let Some(ruling) = simulation.checkers().verdicts().find(|it| it.property == property) else {
@@ -41,11 +46,22 @@ pub fn of(simulation: &Simulation, property: Property) -> Inspector {
         broken.map_or_else(|| sentence(property).into(), |found| describe(simulation, found));
     Inspector {
         facts,
-        causes: moment
-            .map(|event| cause(event, "The invariant was violated."))
-            .into_iter()
-            .collect(),
+        causes: moment.map(|event| causes(simulation, event)).unwrap_or_default(),
         deeds: button.into_iter().collect(),
-        ..Inspector::only("Invariant", property.name(), explanation)
+        ..Inspector::only("Invariant", property.title(), explanation)
     }
+}
+
+/// Lists the events that caused one another up to the violating one, earliest first.
+fn causes(simulation: &Simulation, violating: &Event) -> Vec<Cause> {
+    let chain =
+        std::iter::successors(Some(violating), |event| simulation.trace().get(event.cause?));
+    let chain =
+        chain.filter(|event| !matches!(event.what, EventKind::Arrived(_) | EventKind::Sent(_)));
+    let mut causes: Vec<Cause> = chain
+        .take(CAUSES_MAX)
+        .map(|event| cause(event, sentence_of(&event.what.to_string())))
+        .collect();
+    causes.reverse();
+    causes
 }

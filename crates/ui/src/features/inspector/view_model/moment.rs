@@ -48,7 +48,7 @@ impl Inspector {
 fn explain(charts: &Charts, faults: &Faults, time: Time) -> String {
     let leaders: Vec<&str> = faults.reigns.iter().map(|span| &*span.leader).collect();
     if leaders.is_empty() {
-        return "Nothing could be committed, because nobody led.".to_owned();
+        return "Nothing could be committed, because there was no leader.".to_owned();
     }
     let value =
         |title: &str| charts.charts.iter().find(|it| it.title == title).and_then(|it| it.at(time));

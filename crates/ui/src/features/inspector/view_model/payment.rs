@@ -1,6 +1,6 @@
 //! Builds the inspector for a payment or balance check: why it is waiting, or how it completed.
 
-use super::request_history::{RequestHistory, cut_off};
+use super::request_history::{causes, cut_off};
 use crate::bank::{Invalid, Operation, Refusal, RequestId, Verdict};
 use crate::base::{Index, ServerId};
 use crate::chain::Block;
@@ -15,7 +15,7 @@ use crate::server::Server;
 use crate::sim::{Simulation, World};
 use crate::text::prose::more_copies;
 use crate::why::server_state::reach_phrase;
-use crate::why::{self, Answer, Claim, Question, Stage};
+use crate::why::{self, Answer, Claim, Milestone, Question, Stage};
 
 pub fn of(simulation: &Simulation, id: RequestId) -> Inspector {
     let (world, trace) = (simulation.world(), simulation.trace());
@@ -33,13 +33,17 @@ pub fn of(simulation: &Simulation, id: RequestId) -> Inspector {
         }
         Operation::Balance => ("Balance check", format!("{} #{}", id.client, id.seq)),
     };
-    let history = RequestHistory::of(simulation, id);
-    let block = history.block.as_ref().filter(|_| state.status == Status::Pending);
+    let progress = why::progress(world, trace, id).expect("its client remembers it");
+    let mut blocks = progress.milestones.iter().filter_map(|(_, milestone)| match milestone {
+        Milestone::Mined(mined) => Some(&mined.block),
+        _ => None,
+    });
+    let block = blocks.next_back().filter(|_| state.status == Status::Pending);
     let stuck_at = match answer.claim {
         Claim::Waits { stuck_at, .. } => stuck_at,
         _ => None,
     };
-    let causes = history.causes(stuck_at.and_then(|server| cut_off(simulation, server)));
+    let causes = causes(&progress, trace, stuck_at.and_then(|server| cut_off(simulation, server)));
     let explanation = explain(simulation, state, &answer);
     Inspector {
         request: Some(RequestSummary::of(state)),
@@ -120,10 +124,12 @@ fn done(what: &str, state: &RequestState, verdict: &Verdict) -> String {
             format!("{what} was refused for insufficient funds: the balance was {balance}.")
         }
         (Verdict::Balance { committed, height: index, .. }, _) => {
-            format!("{client} had {committed} after block {index}. A majority confirmed who leads.")
+            format!("{client}'s balance was {committed} as of block {index}.")
         }
         (Verdict::Invalid { reason: Invalid::AboveSupply }, _) => {
-            format!("{what} was refused at once, without a block: it is more than the bank holds.")
+            format!(
+                "{what} is more than the bank holds. It was refused before mining, so it is not in any block."
+            )
         }
         (Verdict::Invalid { reason }, _) => format!("{what} was refused because {reason}."),
         (Verdict::Stale { .. }, _) => format!("{what} was answered before, so nothing happened."),
@@ -149,7 +155,7 @@ fn waits(simulation: &Simulation, what: &str, state: &RequestState, stage: Stage
             } else if let Some(leader) = leading {
                 format!("{what} is only in {at}'s block {index}. {leader} leads now, without it.")
             } else {
-                format!("{what} is in block {index}, which waits because nobody leads.")
+                format!("{what} is in block {index}, which waits because there is no leader.")
             }
         }
     }

@@ -10,7 +10,7 @@ use super::{
 use crate::model::command::Command;
 use crate::model::queries::glossary;
 use crate::model::selection::Panel;
-use crate::scenario::library::TOUR;
+use crate::scenario::library::{LOSE_MONEY, TOUR};
 use crate::text::typeset::typeset;
 use crate::widgets::Icon;
 use crate::widgets::press::{on, press, value_of};
@@ -97,6 +97,7 @@ pub fn LearnPage(props: &Props) -> Html {
                 }
                 <p class="own">
                     <button type="button" class="why" onclick={press(send, Command::Lesson(TOUR))}>{ "Take the tour" }</button>
+                    <button type="button" class="why" onclick={press(send, Command::Lesson(LOSE_MONEY))}>{ "Try to make the bank lose money" }</button>
                     <button type="button" class="why" onclick={write(true)}>{ "Write a lesson" }</button>
                     <button type="button" class="why" onclick={press(send, Command::ShowText)}>{ "Show this run as text" }</button>
                 </p>

@@ -27,6 +27,11 @@ pub fn count(actions: &[Stamped]) -> usize {
     actions.chunk_by(is_same_click).filter(|click| target(&click[0]).is_some()).count()
 }
 
+/// Returns the latest of the actions that is a fault.
+pub fn latest(actions: &[Stamped]) -> Option<ActionKind<'_>> {
+    actions.iter().rfind(|stamped| target(stamped).is_some()).map(|stamped| stamped.action.kind())
+}
+
 /// Whether any of the actions edits a disk.
 pub fn edits_a_disk(actions: &[Stamped]) -> bool {
     actions.iter().any(|stamped| matches!(stamped.action.kind(), ActionKind::Edit { .. }))

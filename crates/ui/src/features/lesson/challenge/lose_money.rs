@@ -3,18 +3,17 @@
 
 use super::losses::{self, Loss, LossKind};
 use super::rounds::{Round, RoundProgress};
-use super::{faults, listed};
+use super::{cue, faults, listed};
 use crate::base::Rule;
 use crate::check::RuleEffect;
 use crate::features::lesson::narration::lesson_button;
 use crate::features::lesson::player::{LessonPlayer, Phase};
 use crate::features::sidebar::{
-    Actions, ButtonStyle, Claim, Footer, FooterButton, Narration, PlaybackSpeed, Suggestion, Tone,
-    claims,
+    Actions, ButtonStyle, Claim, Footer, FooterButton, Headline, Narration, Suggestion, Tone,
 };
 use crate::model::command::{Command, LessonCommand, SearchCommand};
-use crate::model::queries::rules;
-use crate::sim::{Simulation, Stamped};
+use crate::model::queries::{block_copies, rules};
+use crate::sim::{ActionKind, Simulation, Stamped};
 use crate::text::prose::{block, count_in_words};
 use crate::text::typeset::typeset;
 use crate::widgets::Icon;
@@ -37,14 +36,14 @@ pub(super) fn narration(
         true => losses::losses(world),
         false => progress.losses.clone(),
     };
-    let faults = faults::count(actions);
+    let (faults, lost) = (faults::count(actions), losses::total(&losses));
     let narration = Narration {
         who: "Challenge".to_owned(),
         tone: Tone::Name,
         says: typeset(round.task),
         counters: vec![
             (thousands(faults as u64), plural(faults, "fault", "faults")),
-            (thousands(losses::total(&losses)), "money lost"),
+            (thousands(lost), if lost == 1 { "coin lost" } else { "coins lost" }),
         ],
         ..Narration::default()
     };
@@ -61,16 +60,23 @@ pub(super) fn narration(
     };
     match player.progress() {
         Some(progress) if progress.shows_solution => solution(narration, player),
-        _ if losses.is_empty() => open(narration, round, faults, simulation),
+        _ if losses.is_empty() => open(narration, round, progress, actions, simulation),
         _ => won(narration, player, round, actions),
     }
 }
 
-fn open(narration: Narration, round: Round, faults: usize, simulation: &Simulation) -> Narration {
-    let claims = claims(simulation, PlaybackSpeed::STILL);
-    let has_stopped = claims.iter().any(|claim| {
-        matches!(claim, Claim::TooDamaged { .. } | Claim::FewUp { .. } | Claim::AllDown { .. })
-    });
+fn open(
+    narration: Narration,
+    round: Round,
+    progress: &RoundProgress,
+    actions: &[Stamped],
+    simulation: &Simulation,
+) -> Narration {
+    let (world, faults) = (simulation.world(), faults::count(actions));
+    let has_stopped = matches!(
+        Headline::of(world).leadership,
+        Claim::TooDamaged(_) | Claim::NoMajority { .. } | Claim::AllDown
+    );
     let is_offered = round.rule().is_none() && faults >= FAULTS_BEFORE_OFFER;
     let hint = round.playback.challenge.as_ref().and_then(|it| it.goal.hint.as_deref());
     let note = match hint {
@@ -80,7 +86,7 @@ fn open(narration: Narration, round: Round, faults: usize, simulation: &Simulati
         }
         _ if is_offered => "Nothing is lost so far. What if one rule were switched off?",
         Some(hint) => hint,
-        None if round.rule().is_some() => "A message is easier to press while the bank is paused.",
+        None if round.rule().is_some() => "The clock pauses when the moment for your move comes.",
         None => "Press a block to tamper with it, or drag servers apart.",
     };
     let buttons = match round.rule() {
@@ -94,14 +100,40 @@ fn open(narration: Narration, round: Round, faults: usize, simulation: &Simulati
             choose_rule(round, ButtonStyle::Bare),
         ],
     };
-    let actions = |claim| Actions::of(simulation.world(), simulation.trace(), claim);
+    let is_cued = progress.cued_at == Some(world.turn());
+    // With a rule off, the task says what to do next, and stays.
+    let survival = faults::latest(actions).filter(|_| round.rule().is_none());
     Narration {
-        // The note has its own hint.
-        actions: claims.first().map(actions).map(|actions| Actions { hint: None, ..actions }),
+        says: survival.map_or(narration.says, |fault| why_it_survived(fault, simulation)),
+        actions: Some(Actions::of(world, simulation.trace())),
+        prompt: cue::offer(world).filter(|_| is_cued),
         note: typeset(note),
         foot: Footer::new("", buttons),
         ..narration
     }
+}
+
+/// Says why the latest fault has cost no money, while all rules are on.
+fn why_it_survived(fault: ActionKind, simulation: &Simulation) -> String {
+    let committed = simulation.checkers().committed();
+    let copies = committed.block(committed.height()).map(|last| block_copies(simulation, last));
+    let reason = match (fault, copies) {
+        (ActionKind::Partition { .. } | ActionKind::Isolate { .. } | ActionKind::Cut { .. }, _) => {
+            "Only a side with a majority can commit, so there is still one chain.".to_owned()
+        }
+        (ActionKind::Drop { .. } | ActionKind::Delay { .. } | ActionKind::Duplicate { .. }, _) => {
+            "Lost messages are sent again, and the bank pays each request only once.".to_owned()
+        }
+        (ActionKind::Tamper { .. }, _) => {
+            "A follower checks each block, and refuses one that was changed.".to_owned()
+        }
+        (_, Some(copies)) if !copies.counted.is_empty() => {
+            let servers = count_in_words(copies.counted.len(), "server");
+            format!("The last committed block is still on {servers}.")
+        }
+        _ => "At least one server still has every payment.".to_owned(),
+    };
+    format!("No money is lost. {reason}")
 }
 
 fn won(
@@ -142,7 +174,7 @@ fn choice(narration: Narration, player: &LessonPlayer, current: Round) -> Narrat
     let suggestion = |(index, round): (usize, Round)| {
         let (rule, command) = (round.rule()?, Command::Story(LessonCommand::Round(index)));
         let name = rules::demo_lesson(rule).map_or(rules::label(rule), |lesson| lesson.title);
-        let about = format!("Without it: {}", rules::risk(rule).to_lowercase());
+        let about = format!("Without this rule, {}", rules::risk(rule).to_lowercase());
         Some(Suggestion::new(Icon::Warning, typeset(name), about, command))
     };
     let mut buttons =
@@ -175,16 +207,36 @@ fn choose_rule(round: Round, style: ButtonStyle) -> FooterButton {
 fn describe(first: &Loss, all: &[Loss]) -> String {
     let (payment, lost) = (first.payment, thousands(first.amount()));
     let what = format!("{}’s payment of {}", payment.id.client, thousands(payment.amount));
+    let (payer, sent) = (payment.id.client, thousands(payment.amount));
     let how = match first.kind {
-        LossKind::Moved(0) => format!("{what} was committed, but the chain no longer has it."),
-        LossKind::Moved(moved) => format!("For {what}, the chain moves {}.", thousands(moved)),
-        LossKind::NoCopy => format!("No server still has {what} in {}.", block(payment.index)),
+        LossKind::Moved(0) => format!(
+            "{} lost {lost}. {what} was committed, but the chain no longer has it.",
+            first.loser()
+        ),
+        LossKind::Moved(moved) if moved > payment.amount => {
+            let charged =
+                if Some(moved) == payment.amount.checked_mul(2) { "twice" } else { "too much" };
+            format!(
+                "{payer} was charged {charged}: the payment was {sent}, but {} left the account.",
+                thousands(moved)
+            )
+        }
+        LossKind::Moved(moved) => format!(
+            "{} lost {lost}: {payer} sent {sent}, but only {} arrived.",
+            first.loser(),
+            thousands(moved)
+        ),
+        LossKind::NoCopy => format!(
+            "{} lost {lost}. No server still has {what} in {}.",
+            first.loser(),
+            block(payment.index)
+        ),
     };
     let others = match all.len() - 1 {
         0 => String::new(),
         more => format!(" It also hit {}.", count_in_words(more, "other payment")),
     };
-    format!("{} lost {lost}. {how}{others}", first.loser())
+    how + &others
 }
 
 /// Names the rule that would have prevented a loss, or says why none would have.

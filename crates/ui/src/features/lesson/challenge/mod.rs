@@ -1,6 +1,7 @@
 //! The sidebar's contents during a challenge: the goal, the permitted actions, and the outcome of
 //! each attempt.
 
+mod cue;
 mod faults;
 mod lose_money;
 mod losses;

@@ -49,19 +49,34 @@ pub struct RoundProgress {
     pub is_choosing: bool,
     /// The losses that won the round. Empty while it is open.
     pub losses: Vec<Loss>,
+    /// The turn at which the round has paused for the visitor's move.
+    pub cued_at: Option<u64>,
     last_event: EventId,
 }
 
 impl RoundProgress {
-    /// Looks for losses after the simulation has advanced. Returns true if that wins the round.
+    /// Looks for losses after the simulation has advanced. Returns true if playback must pause,
+    /// because the round is won or the moment for its move has come.
     pub fn observe(&mut self, simulation: &Simulation) -> bool {
-        let trace = simulation.trace();
+        let (world, trace) = (simulation.world(), simulation.trace());
         let seen = std::mem::replace(&mut self.last_event, trace.last_id());
-        if !self.losses.is_empty() || !trace.after(seen).any(may_reveal_loss) {
+        if !self.losses.is_empty() {
             return false;
         }
-        self.losses = losses(simulation.world());
-        !self.losses.is_empty()
+        if trace.after(seen).any(may_reveal_loss) {
+            self.losses = losses(world);
+        }
+        // The first call sees the whole preparation, and a move that has been made needs no second cue.
+        let has_moved =
+            self.cued_at.is_some() && simulation.checkers().violations().next().is_some();
+        let is_fresh = |event: &&Event| event.at == world.now();
+        let is_cued = seen != EventId::default()
+            && !has_moved
+            && trace.after(seen).filter(is_fresh).any(|event| super::cue::is_cue(event, world));
+        if is_cued {
+            self.cued_at = Some(world.turn());
+        }
+        is_cued || !self.losses.is_empty()
     }
 }
 

@@ -121,7 +121,7 @@ fn random_faults_lose_money_once_requests_are_forgotten() {
 fn faults_are_counted_and_lose_nothing_with_all_rules_on() {
     let mut visit = Visit::of_round(0);
     assert!(visit.player.has_rounds() && visit.player.stop().is_none());
-    assert_eq!(visit.counters(), "0 faults, 0 money lost");
+    assert_eq!(visit.counters(), "0 faults, 0 coins lost");
     assert!(!visit.allows("lie S1 two-chains") && !visit.allows("chaos hostile"));
     let offer = |visit: &Visit| visit.narration().foot.ways.pop().map(|it| (it.name, it.look));
     assert_eq!(offer(&visit), Some(("Switch off a rule".to_owned(), ButtonStyle::Button)));
@@ -133,7 +133,7 @@ fn faults_are_counted_and_lose_nothing_with_all_rules_on() {
     visit.tamper("S3");
     // This outlasts the time limit of the scenario's goal.
     visit.run(Span::secs(11));
-    assert_eq!(visit.counters(), "3 faults, 0 money lost");
+    assert_eq!(visit.counters(), "3 faults, 0 coins lost");
     assert_eq!(offer(&visit), Some(("Switch off a rule".to_owned(), ButtonStyle::Main)));
     assert!(!visit.player.is_done() && !visit.player.is_away());
 }
@@ -143,12 +143,12 @@ fn tampering_with_a_majority_stops_the_bank_and_with_every_copy_loses_the_paymen
     let mut visit = Visit::of_round(0);
     ["S1", "S2", "S3", "S4"].into_iter().for_each(|server| visit.tamper(server));
     visit.run(Span::secs(2));
-    assert_eq!(visit.counters(), "4 faults, 0 money lost");
+    assert_eq!(visit.counters(), "4 faults, 0 coins lost");
     assert!(visit.narration().note.starts_with("The bank has stopped, but that is no loss"));
 
     visit.tamper("S5");
     let won = visit.narration();
-    assert_eq!(visit.counters(), "5 faults, 10 money lost");
+    assert_eq!(visit.counters(), "5 faults, 10 coins lost");
     assert_eq!(won.says, "Bob lost 10. No server still has Alice’s payment of 10 in block\u{a0}2.");
     assert!(won.because.unwrap().1.starts_with("No rule prevents that."));
     assert!(visit.player.is_done());
@@ -160,8 +160,8 @@ fn each_rule_on_offer_loses_money_and_is_named() {
     first.player.choose_rule(true);
     let offers = first.narration().deeds;
     let reports = [
-        "Alice lost 10. For Alice’s payment of 10, the chain moves 20.",
-        "Alice lost 1. For Alice’s payment of 10, the chain moves 11.",
+        "Alice was charged twice: the payment was 10, but 20 left the account.",
+        "Alice was charged too much: the payment was 10, but 11 left the account.",
         "Bob lost 10. Alice’s payment of 10 was committed, but the chain no longer has it.",
     ];
     assert_eq!(offers.len(), reports.len());
@@ -172,7 +172,7 @@ fn each_rule_on_offer_loses_money_and_is_named() {
         let request = first.player.start_round(index, &first.simulation);
         let mut visit = Visit::of_round(index);
         assert_eq!(request, PlaybackRequest::From(visit.player.from()));
-        assert_eq!(visit.counters(), "0 faults, 0 money lost");
+        assert_eq!(visit.counters(), "0 faults, 0 coins lost");
 
         visit.follow_solution();
         let won = visit.narration();
@@ -193,7 +193,7 @@ fn watching_a_solution_counts_its_loss_but_wins_nothing() {
             assert!(!visit.player.observe(replay.simulation()));
         }
         visit.simulation = replay.into_simulation();
-        assert!(!visit.counters().contains(" 0 money"), "round {index}");
+        assert!(!visit.counters().contains(" 0 coins"), "round {index}");
         assert!(!visit.player.is_done());
     }
 }

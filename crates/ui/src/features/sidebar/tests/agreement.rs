@@ -1,8 +1,7 @@
 //! Tests that the sidebar, the inspector, the "Why?" answers, the diagram and the workspace views
 //! agree about the same moment.
 
-use super::super::claim::Claim;
-use super::super::commentary::{PlaybackSpeed, claims};
+use super::super::{Claim, Headline};
 use crate::base::Rules;
 use crate::base::{Endpoint, Index, ServerId, reached_by_quorum};
 use crate::features::diagram::{BlockState, ClusterDiagram, Emphasis, Tone};
@@ -104,9 +103,8 @@ fn check_leadership(simulation: &Simulation, diagram: &ClusterDiagram, context: 
     let world = simulation.world();
     let leader = world.leaders().max_by_key(|server| server.raft().term());
     let commits = leader.is_some_and(|leader| can_commit(world, leader));
-    let claim = claims(simulation, PlaybackSpeed::STILL).pop().unwrap();
-    let is_calm = matches!(claim, Claim::Calm { .. } | Claim::Unheard { .. } | Claim::Alone { .. });
-    assert_eq!(is_calm, commits, "{context}: {claim:?}");
+    let claim = Headline::of(world).leadership;
+    assert_eq!(matches!(claim, Claim::Leads(_)), commits, "{context}: {claim:?}");
 
     let why = |question| why::answer(world, simulation.trace(), &question).headline;
     let headline = why(Question::NoLeader);
@@ -203,7 +201,12 @@ fn a_server_that_was_shut_down_is_not_said_to_have_crashed() {
     assert_eq!(answer.headline, sentence);
     let diagram =
         ClusterDiagram::of(&simulation, &ViewState::default(), &Emphasis::default(), None);
-    assert_eq!(diagram.servers[usize::from(id.number() - 1)].note.as_deref(), Some("stopped"));
+    assert_eq!(
+        format!("{:?}", diagram.servers[usize::from(id.number() - 1)])
+            .matches("\"stopped\"")
+            .count(),
+        1
+    );
 }
 
 #[test]

@@ -164,7 +164,6 @@ fn narrate(simulation: &Simulation) -> Narration {
         guest: None,
         undone: None,
         is_frame: false,
-        offers_tour: false,
     })
 }
 

@@ -2,11 +2,7 @@
 
 mod actions;
 mod agreement;
-mod debounce;
+mod headline;
 mod lies;
-mod numbers;
-mod payments;
 mod recovery;
-mod truth;
 mod violations;
-mod wording;

@@ -39,13 +39,13 @@ impl Haste {
 }
 
 /// The haste of an election, by the real time that its votes have taken. A split vote needs it.
-pub const ELECTION_HASTE: Haste = Haste { from_ms: 2_000.0, ms_per_unit: 300.0, factor_max: 4.0 };
+pub const ELECTION_HASTE: Haste = Haste { from_ms: 3_200.0, ms_per_unit: 300.0, factor_max: 4.0 };
 
 /// The haste of a request to a healthy cluster, by its age. It may queue behind another block.
-pub const QUEUE_HASTE: Haste = Haste { from_ms: 4_000.0, ms_per_unit: 450.0, factor_max: 4.0 };
+pub const QUEUE_HASTE: Haste = Haste { from_ms: 6_200.0, ms_per_unit: 300.0, factor_max: 4.0 };
 
 /// The haste of any request, by the real time since the user's last action.
-pub const REQUEST_HASTE: Haste = Haste { from_ms: 8_500.0, ms_per_unit: 2_000.0, factor_max: 3.0 };
+pub const REQUEST_HASTE: Haste = Haste { from_ms: 12_500.0, ms_per_unit: 1_000.0, factor_max: 3.0 };
 
 /// The same under load, where a request queues behind others.
 pub const LOAD_HASTE: Haste = Haste { from_ms: 3_000.0, ms_per_unit: 500.0, factor_max: 8.0 };

@@ -5,7 +5,7 @@ use crate::chain::Header;
 use crate::server::Mining;
 
 /// The real time of mining one block: long enough to see the nonce run.
-const MINING_MS: f64 = 1_100.0;
+const MINING_MS: f64 = 900.0;
 
 /// The number of slices that are mined ahead. At the default difficulty, they cover all but one
 /// block in three thousand.

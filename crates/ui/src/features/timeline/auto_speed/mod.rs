@@ -16,10 +16,12 @@
 //!
 //! Playback slows down at once, because a phase may last only milliseconds, and speeds up
 //! gradually. An election or a request that takes unusually long is hurried as a whole. A lesson or
-//! a challenge can ask for more with a [`Demand`].
+//! a challenge can ask for more with a [`Demand`]. Whatever the speed, a headline, a step of the
+//! tracker and a message's label stay long enough to be read (`reading`).
 
 mod haste;
 mod mining;
+mod reading;
 mod situation;
 mod speeds;
 #[cfg(all(test, not(target_arch = "wasm32")))]
@@ -28,9 +30,12 @@ mod tests;
 pub use speeds::Speeds;
 
 use crate::base::{Span, Time};
-use crate::sim::{Chaos, World};
+use crate::model::queries::labels::Topic;
+use crate::sim::{Chaos, Flight, World};
+use crate::trace::MessageId;
 use haste::{ELECTION_HASTE, LOAD_HASTE, Presses, QUEUE_HASTE, REQUEST_HASTE, WAIT_HASTE};
 use mining::MiningSpeed;
+use reading::{HeadlineTime, LABEL_MS, Labels, Steps};
 use situation::{Situation, progress};
 
 /// The longest real time for which one speed is used, so that acceleration is smooth in long frames.
@@ -97,6 +102,9 @@ pub struct Pacer {
     remainder: f64,
     mining: MiningSpeed,
     presses: Presses,
+    labels: Labels,
+    steps: Steps,
+    headline: HeadlineTime,
     /// The number of actions, and the value of [`progress`], when they were last seen.
     actions: usize,
     progress: u64,
@@ -148,6 +156,11 @@ impl Pacer {
         }
     }
 
+    /// Returns the messages that are slow enough for a label.
+    pub fn labelled(&self) -> Vec<MessageId> {
+        self.labels.messages()
+    }
+
     fn choose(&mut self, world: &World, demand: Demand) -> Choice {
         let (situation, speeds) = (Situation::of(world), Speeds::of(world));
         self.observe(world, &situation);
@@ -167,7 +180,7 @@ impl Pacer {
         };
         let speed = match demand {
             Demand::Step(pace) => speed.min(pace * STEP_FACTOR_MAX),
-            _ => speed,
+            _ => speed.min(self.reading_speed(world, &situation, shown.is_some(), haste)),
         };
         Choice {
             speed,
@@ -176,6 +189,40 @@ impl Pacer {
             is_voting: situation.is_voting(),
             has_request: situation.has_request,
         }
+    }
+
+    /// Labels new messages, and returns the highest speed at which the page can be read.
+    fn reading_speed(
+        &mut self,
+        world: &World,
+        situation: &Situation,
+        is_showing: bool,
+        haste: f64,
+    ) -> f64 {
+        let speeds = Speeds::of(world);
+        let is_idle = !is_showing && !situation.is_waiting() && self.speed <= 2.0 * speeds.idle;
+        self.labels.expire(world, is_idle);
+        let headline = self.headline.speed_limit(world, situation, self.played_ms, SLICE_MS);
+        // Under load there is always another message.
+        if world.load().is_on() {
+            return headline;
+        }
+        // A late request loses its labels. After a fault, the tracker's steps keep their time.
+        let is_stalled = self.stalled_ms > PATIENCE_MS;
+        let is_hurried = haste > 1.0 || is_stalled;
+        let skips_steps =
+            is_stalled || QUEUE_HASTE.after(self.presses.age_ms(self.played_ms)) > 1.0;
+        self.labels.take(world, |topic, flight: &Flight| match topic {
+            Topic::Heartbeat => {
+                is_idle
+                    && flight.arrives_at.since(flight.sent_at).0 as f64 >= speeds.idle * LABEL_MS
+            }
+            Topic::Block | Topic::Stored if situation.is_opening_for_request() => false,
+            Topic::Reply => !skips_steps && situation.matters(flight, &speeds),
+            _ => !is_hurried && situation.matters(flight, &speeds),
+        });
+        let steps = self.steps.speed_limit(world, situation, self.played_ms);
+        headline.min(self.labels.speed_limit()).min(if skips_steps { f64::INFINITY } else { steps })
     }
 
     /// Returns the factor by which an election or a request that takes long is hurried.

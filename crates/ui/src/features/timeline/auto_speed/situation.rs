@@ -4,17 +4,15 @@ use super::Speeds;
 use crate::bank::RequestId;
 use crate::base::{Endpoint, ServerId};
 use crate::client::{RequestState, Status};
+use crate::features::sidebar::Headline;
 use crate::raft::{Message, Role};
 use crate::server::{Packet, PacketKind, Server};
 use crate::sim::view::message_kind;
 use crate::sim::{ActionKind, Flight, World};
-use crate::view::MessageKind;
+use crate::view::{MessageKind, Tally};
 
-/// The real time of a client's request or its reply.
-const CLIENT_MESSAGE_MS: f64 = 800.0;
-
-/// The same with a single server, where no replication fills the time between them.
-const CLIENT_MESSAGE_ALONE_MS: f64 = 1_050.0;
+/// The real time of a client's request or its reply, unless it has a label.
+const CLIENT_MESSAGE_MS: f64 = 350.0;
 
 /// The bounds on the real time of a message between servers, whatever its link's delay.
 const MESSAGE_MS_MIN: f64 = 300.0;
@@ -35,6 +33,7 @@ pub(super) struct Situation<'a> {
     electable: Vec<ServerId>,
     /// Whether a request of the user has no answer yet.
     pub has_request: bool,
+    pub headline: Headline,
 }
 
 impl<'a> Situation<'a> {
@@ -42,7 +41,8 @@ impl<'a> Situation<'a> {
         let view = world.view();
         let leader = world.leaders().find(|leader| view.can_commit(leader.id()));
         let electable = if leader.is_some() { Vec::new() } else { view.connected_voters() };
-        Self { world, leader, electable, has_request: awaits_answer(world) }
+        let headline = Headline::in_view(world, &view);
+        Self { world, leader, electable, has_request: awaits_answer(world), headline }
     }
 
     /// Whether an answer or a leader is awaited.
@@ -71,6 +71,28 @@ impl<'a> Situation<'a> {
         self.leader.into_iter().chain(self.world.leaders()).find(is_mining)
     }
 
+    /// Returns the index of the leader's last block, if it has payments and is not committed, and
+    /// whether a majority has it.
+    pub fn replication(&self) -> Option<(u64, bool)> {
+        let leader = self.leader?;
+        let (tip, index) = (leader.tip(), leader.raft().last_index());
+        let has_payments =
+            leader.block_at(index).is_some_and(|block| !block.body().transactions.is_empty());
+        let has_it = |id| self.world.server(id).is_some_and(|server| server.tip() == tip);
+        let is_replicated = || Tally::of(leader.raft().membership(), has_it).is_quorum();
+        (has_payments && leader.raft().commit() < index).then(|| (index.0, is_replicated()))
+    }
+
+    /// Whether a request waits while a new leader replicates its first, empty block.
+    pub fn is_opening_for_request(&self) -> bool {
+        self.has_request && self.replication().is_none()
+    }
+
+    /// Whether a message is worth watching.
+    pub fn matters(&self, flight: &Flight, speeds: &Speeds) -> bool {
+        self.arrives(flight) && self.flight_speed(flight, speeds).is_some()
+    }
+
     /// Returns the speed that shows every message that matters, or `None` if none does.
     pub fn message_speed(&self, speeds: &Speeds) -> Option<f64> {
         let flights = self.world.in_flight().map(|(_, flight)| flight);
@@ -83,8 +105,7 @@ impl<'a> Situation<'a> {
         let between_servers = |factor: f64| {
             (speeds.message * factor).clamp(delay / MESSAGE_MS_MAX, delay / MESSAGE_MS_MIN)
         };
-        let is_alone = self.world.config().members() == 1;
-        let of_client = delay / if is_alone { CLIENT_MESSAGE_ALONE_MS } else { CLIENT_MESSAGE_MS };
+        let of_client = delay / CLIENT_MESSAGE_MS;
         match &*flight.packet {
             Packet::Request(request) | Packet::Relay { request, .. } => {
                 self.is_promising(request.id, flight.to).then_some(of_client)
@@ -107,23 +128,22 @@ impl<'a> Situation<'a> {
     }
 
     /// Whether a message belongs to an election that can be won, or that deposes a leader.
+    /// Pre-votes are not drawn, and do not count.
     fn is_vote(&self, flight: &Flight) -> bool {
-        let (candidate, role) = match flight.packet.kind() {
+        let candidate = match flight.packet.kind() {
             PacketKind::TimeoutNow => return true,
-            PacketKind::PreVoteRequest => (flight.from, Role::PreCandidate),
-            PacketKind::PreVoteReply => (flight.to, Role::PreCandidate),
-            PacketKind::VoteRequest => (flight.from, Role::Candidate),
-            PacketKind::VoteReply => (flight.to, Role::Candidate),
+            PacketKind::VoteRequest => flight.from,
+            PacketKind::VoteReply => flight.to,
             _ => return false,
         };
         let may_depose = |candidate: &Server| {
-            role == Role::Candidate
-                && self.leader.is_some_and(|leader| {
-                    self.world.channel().passes(endpoint(candidate), endpoint(leader)).is_ok()
-                })
+            self.leader.is_some_and(|leader| {
+                self.world.channel().passes(endpoint(candidate), endpoint(leader)).is_ok()
+            })
         };
         self.server(candidate).is_some_and(|it| {
-            it.raft().role() == role && (self.electable.contains(&it.id()) || may_depose(it))
+            it.raft().role() == Role::Candidate
+                && (self.electable.contains(&it.id()) || may_depose(it))
         })
     }
 

@@ -9,8 +9,9 @@ const MESSAGE_MS: f64 = 650.0;
 /// The real time between two heartbeats while nobody waits.
 const IDLE_HEARTBEAT_MS: f64 = 1_250.0;
 
-/// The shortest real time of a heartbeat's flight while nobody waits.
-const IDLE_FLIGHT_MS_MIN: f64 = 400.0;
+/// The shortest real time of an average heartbeat's flight while nobody waits. The slower ones then
+/// have time for a label.
+const IDLE_FLIGHT_MS_MIN: f64 = 1_250.0;
 
 /// The real time between two heartbeats at the brisk speed: fewer than three flashes a second.
 const BRISK_HEARTBEAT_MS: f64 = 400.0;

@@ -21,6 +21,7 @@ const HEIGHT: f64 = 22.0;
 const CHAR_WIDTH: f64 = 7.5;
 
 const RESTART: &str = "restart";
+const PARTITION: &str = "partition";
 
 /// A narrower track has no room for time labels.
 const TIMES_WIDTH_MIN: f64 = 400.0;
@@ -89,8 +90,10 @@ pub fn TrackView(props: &Props) -> Html {
                     <text x="0" y="44">{ RESTART }</text>
                 }
                 <path class="tick" d={ticks(&track.commits, &at)} />
-                <path class="refused-mark" d={refusals(&track.refusals, &at)} />
                 <path class="cutspan" d={lines(&track.cuts, &at, TOP + HEIGHT + 15.0, 0.0)} />
+                if let Some(x) = track.partition_label(CHAR_WIDTH * PARTITION.len() as f64, *width).filter(|_| props.labels.is_empty()) {
+                    <text class="cut-name" x={tenths(x).to_string()} y="49">{ PARTITION }</text>
+                }
                 <>{ for track.signs.iter().map(|(part, marker)| view_marker(*marker, at(*part))) }</>
                 { pins.iter().map(view_pin).collect::<Html>() }
                 <path class="head-line" d={format!("M{} 2V50", x(track.head))} />
@@ -174,14 +177,6 @@ fn lines(parts: &[(f64, f64)], at: &dyn Fn(f64) -> f64, y: f64, short: f64) -> S
         }
     }
     d
-}
-
-fn refusals(parts: &[f64], at: &dyn Fn(f64) -> f64) -> String {
-    let y = TOP + HEIGHT + 4.0;
-    let circle = |part: &f64| {
-        format!("M{} {y}a4 4 0 1 0 0 8a4 4 0 1 0 0-8m-2.8 6.8 5.6-5.6", tenths(at(*part)))
-    };
-    parts.iter().map(circle).collect()
 }
 
 fn ticks(commits: &[f64], at: &dyn Fn(f64) -> f64) -> String {

@@ -100,12 +100,12 @@ fn a_refused_disk_is_shown_with_the_amount_that_it_holds() {
     };
     assert_eq!(at(text, 2), "", "nothing gives the answer away while the question is open");
     expect![[r#"
-        Block 1, term 1, committed, 5 of 5 copies, no payments, the leader’s first block, parent da6c86, nonce 1713, hash 000c33
+        Block 1, term 1, committed, 5 of 5 copies, New leader, no payments, parent da6c86, nonce 1713, hash 000c33
         Block 2, term 1, tampered, Alice to Bob 90, parent 000c33, nonce 407, hash bf8f58
         Block 3, term 1, invalid, Bob to Carol 5, parent does not match, parent 000fc0, nonce 5721, hash 00068e
     "#]].assert_eq(&at(&unmined, 3));
     expect![[r#"
-        Block 1, term 1, committed, 5 of 5 copies, no payments, the leader’s first block, parent da6c86, nonce 1713, hash 000c33
+        Block 1, term 1, committed, 5 of 5 copies, New leader, no payments, parent da6c86, nonce 1713, hash 000c33
         Block 2, term 1, mined again, Alice to Bob 90, parent 000c33, nonce 2992, hash 0005fd
         Block 3, term 1, invalid, Bob to Carol 5, parent does not match, parent 000fc0, nonce 5721, hash 00068e
     "#]].assert_eq(&at(text, 3));

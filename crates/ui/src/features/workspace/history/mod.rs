@@ -10,6 +10,7 @@ pub mod operations;
 mod tests;
 
 use crate::bank::{RequestId, Verdict as Answer};
+use crate::base::shared_sort;
 use crate::base::{Span, Time};
 use crate::check::Property;
 use crate::features::workspace::axis::source;
@@ -17,12 +18,14 @@ use crate::features::workspace::axis::{Axis, TimeBounds, Window};
 use crate::features::workspace::faults::Faults;
 use crate::model::selection::{Selection, UiState};
 use crate::sim::Simulation;
+use crate::sim::World;
 use crate::sim::history::Branches;
 use operations::{TracedOperation, find};
 use raftbank_text::sentence;
 
-/// Time range shown before the user zooms.
+/// The least time range, and the number of latest requests, that are shown before the user zooms.
 const DEFAULT_SPAN: Span = Span::secs(1);
+const LATEST_REQUESTS: usize = 10;
 
 /// Maximum number of concurrent operations drawn per client.
 const ROWS_MAX: usize = 6;
@@ -81,7 +84,8 @@ pub enum Kind {
 /// Builds the view model for the visible time range.
 pub fn history(branches: &Branches, watch: &UiState) -> History {
     let simulation = source(branches);
-    let axis = Axis::new(watch.dock.axis, TimeBounds::of(branches), Some(DEFAULT_SPAN));
+    let axis =
+        Axis::new(watch.dock.axis, TimeBounds::of(branches), Some(usual_span(simulation.world())));
     let found = find(simulation, &axis.window);
     let verdict = verdict(simulation);
     let wrong = match &verdict {
@@ -109,6 +113,15 @@ pub fn history(branches: &Branches, watch: &UiState) -> History {
         axis,
         selected: watch.look.selection,
     }
+}
+
+/// Returns a time range that includes the latest requests, however long ago they were made.
+fn usual_span(world: &World) -> Span {
+    let requests = world.clients().flat_map(|client| client.requests());
+    let mut ages: Vec<Span> = requests.map(|state| world.now().since(state.submitted_at)).collect();
+    shared_sort::sort(&mut ages);
+    let oldest = ages.into_iter().take(LATEST_REQUESTS).next_back().unwrap_or_default();
+    DEFAULT_SPAN.max(Span(oldest.0 + oldest.0 / 20))
 }
 
 /// Lays out one client's visible operations, each in the first row that is free when it starts.

@@ -325,7 +325,8 @@ impl<'a> Painter<'a> {
             payments.draw(&mut svg, (x + 26 + digits, y + height / 2), max);
         }
         if differs {
-            let (x, y) = (x + width - 10, y - 1);
+            // In a low row, the arrow of nextIndex reaches this corner.
+            let (x, y) = (x + width - if has_arrow { 4 } else { 10 }, y - 1);
             svg += &format!(
                 "<path class=\"{CONFLICT_CLASS}\" d=\"M{x} {y}h10m-10 4h10m-2.5-7-5 10\"/>"
             );

@@ -7,7 +7,7 @@ mod tests;
 
 use crate::base::{Endpoint, Span, shared_sort};
 use crate::channel::DropReason;
-use crate::features::diagram::controls::{Sign, sign};
+use crate::features::diagram::symbols::{Sign, sign};
 use crate::model::queries::{client_ids, messages, most_advanced};
 use crate::model::selection::Selection;
 use crate::server::PacketKind;

@@ -13,8 +13,8 @@ pub fn safety_view(safety: &Safety, send: &Callback<Command>) -> Html {
     let (holds, violated) = (safety.count("holds"), safety.count("broken"));
     let untested = match safety.count("untested") {
         0 => None,
-        1 => Some("1 is untested".to_owned()),
-        more => Some(format!("{more} are untested")),
+        1 => Some("1 invariant has not been tested in this run".to_owned()),
+        more => Some(format!("{more} invariants have not been tested in this run")),
     };
     let invariants = |number: usize| plural(number, "invariant", "invariants");
     html! {
@@ -47,9 +47,9 @@ fn view(row: &InvariantRow, send: &Callback<Command>) -> Html {
         state => (Html::default(), state.to_owned()),
     };
     html! {
-        <li key={property.name()} class={row.state}>
+        <li key={property.title()} class={row.state}>
             <button type="button" aria-pressed={row.is_selected.to_string()} onclick={press(send, Command::Select(Some(Selection::Promise(property))))}>
-                <i>{ icon }</i><b>{ property.name() }</b><em>{ tested }</em><span>{ sentence(property) }</span>
+                <i>{ icon }</i><b>{ property.title() }</b><em>{ tested }</em><span>{ sentence(property) }</span>
             </button>
         </li>
     }

@@ -169,7 +169,7 @@ fn marks(simulation: &Simulation, window: &Window, selection: Option<Selection>)
             from: violation.at,
             to: violation.at,
             kind: MarkKind::BrokenPromise,
-            text: violation.property.name().to_owned(),
+            text: violation.property.title().to_owned(),
             target: Target::Event(violation.event.0),
             is_selected: false,
         });

@@ -16,7 +16,9 @@ fn an_idle_cluster_has_less_than_one_heartbeat_a_second() {
     for config in [with_servers(1), with_servers(5), with_servers(9), Config::original()] {
         let mut visit = Visit::settled(config.clone(), 1);
         visit.watch(3.0);
-        assert_steady(&mut visit, config.heartbeat_interval.0 as f64 / 1_250.0);
+        let idle = Speeds::of(visit.world()).idle;
+        assert!(config.heartbeat_interval.0 as f64 / idle > 1_000.0);
+        assert_steady(&mut visit, idle);
     }
 }
 

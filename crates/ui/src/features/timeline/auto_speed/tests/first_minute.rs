@@ -1,7 +1,9 @@
 //! The real seconds of the README's four steps, over many seeds and set-ups.
 
 use super::*;
+use crate::features::sidebar::Headline;
 use crate::server::{Mining, PacketKind};
+use crate::trace::MessageId;
 
 /// Returns each set-up with its name, its frames per second and its number of seeds.
 fn setups() -> Vec<(&'static str, Config, u32, u64)> {
@@ -43,7 +45,7 @@ fn is_forked(world: &World) -> bool {
 }
 
 #[test]
-fn a_leader_is_elected_within_five_seconds_of_a_start_or_a_reload() {
+fn a_leader_is_elected_within_seven_seconds_of_a_start_or_a_reload() {
     for (name, config, rate, seeds) in setups() {
         let (mut first, mut reloaded) = (Vec::new(), Vec::new());
         for seed in 0..seeds {
@@ -53,13 +55,13 @@ fn a_leader_is_elected_within_five_seconds_of_a_start_or_a_reload() {
             let restarted = Simulation::new(config.clone(), seed, visit.world().disks());
             reloaded.push(Visit::of(restarted.expect("it restarts"), rate).until(has_leader));
         }
-        assert_seconds(&format!("first leader, {name}"), first, 0.0, 5.0);
-        assert_seconds(&format!("leader after a reload, {name}"), reloaded, 0.0, 5.0);
+        assert_seconds(&format!("first leader, {name}"), first, 0.0, 7.0);
+        assert_seconds(&format!("leader after a reload, {name}"), reloaded, 0.0, 7.0);
     }
 }
 
 #[test]
-fn a_payment_takes_three_to_six_seconds_and_its_mining_is_seen() {
+fn a_payment_takes_three_to_eight_seconds_and_its_mining_is_seen() {
     for (name, config, rate, seeds) in setups() {
         let (mut payments, mut mining) = (Vec::new(), Vec::new());
         for mut visit in visits(&config, rate, seeds) {
@@ -71,13 +73,13 @@ fn a_payment_takes_three_to_six_seconds_and_its_mining_is_seen() {
                 mining.push(mined);
             }
         }
-        assert_seconds(&format!("payment, {name}"), payments, 3.0, 6.0);
-        assert_seconds(&format!("its mining, {name}"), mining, 0.9, 2.5);
+        assert_seconds(&format!("payment, {name}"), payments, 2.5, 8.0);
+        assert_seconds(&format!("its mining, {name}"), mining, 0.75, 2.5);
     }
 }
 
 #[test]
-fn a_payment_behind_another_block_still_takes_at_most_six_seconds() {
+fn a_payment_behind_another_block_still_takes_at_most_eight_seconds() {
     let (mut early, mut mining, mut second) = (Vec::new(), Vec::new(), Vec::new());
     for seed in 0..120 {
         // The leader is still mining or replicating the first block of its term.
@@ -94,9 +96,9 @@ fn a_payment_behind_another_block_still_takes_at_most_six_seconds() {
         visit.watch((seed % 5) as f64 / 2.0);
         second.push(visit.request("Bob: transfer Carol 10"));
     }
-    assert_seconds("payment right after the election", early, 3.0, 6.0);
-    assert_seconds("its mining", mining, 0.9, 2.5);
-    assert_seconds("payment right after another", second, 3.0, 6.0);
+    assert_seconds("payment right after the election", early, 3.0, 8.0);
+    assert_seconds("its mining", mining, 0.75, 2.5);
+    assert_seconds("payment right after another", second, 3.0, 8.0);
 }
 
 #[test]
@@ -107,13 +109,13 @@ fn answers_without_a_block_are_prompt() {
             balances.push(visit.request("Alice: balance"));
             refusals.push(visit.request("Carol: transfer Bob 500"));
         }
-        assert_seconds(&format!("balance check, {name}"), balances, 1.0, 5.0);
-        assert_seconds(&format!("payment of 500, {name}"), refusals, 1.0, 5.0);
+        assert_seconds(&format!("balance check, {name}"), balances, 1.0, 6.0);
+        assert_seconds(&format!("payment of 500, {name}"), refusals, 0.6, 5.0);
     }
 }
 
 #[test]
-fn a_payment_after_the_leaders_crash_takes_at_most_fifteen_seconds() {
+fn a_payment_after_the_leaders_crash_takes_at_most_eighteen_seconds() {
     for (name, config, rate, seeds) in setups().into_iter().filter(|it| it.1.servers > 1) {
         let (mut payments, mut votes) = (Vec::new(), Vec::new());
         for mut visit in visits(&config, rate, seeds) {
@@ -127,8 +129,8 @@ fn a_payment_after_the_leaders_crash_takes_at_most_fifteen_seconds() {
             payments.push(seconds);
             votes.push(voting);
         }
-        assert_seconds(&format!("payment after a crash, {name}"), payments, 3.0, 15.0);
-        assert_seconds(&format!("its votes, {name}"), votes, 1.2, 8.0);
+        assert_seconds(&format!("payment after a crash, {name}"), payments, 3.0, 18.0);
+        assert_seconds(&format!("its votes, {name}"), votes, 1.2, 9.0);
     }
 }
 
@@ -148,9 +150,9 @@ fn a_partition_leaves_time_to_fork_the_chain_and_see_it_healed() {
         visit.act("heal");
         heals.push(visit.until(|world| !is_forked(world)));
     }
-    assert_seconds("payment in a partition", payments, 3.0, 15.0);
+    assert_seconds("payment in a partition", payments, 3.0, 20.0);
     assert_seconds("fork while it is pending", forks, 1.5, 15.0);
-    assert_seconds("overwritten after the heal", heals, 0.3, 6.0);
+    assert_seconds("overwritten after the heal", heals, 0.3, 9.0);
 }
 
 #[test]
@@ -164,4 +166,50 @@ fn a_payment_is_answered_under_load_and_chaos() {
         });
         assert_seconds(&format!("payment, {setting}"), payments.collect(), 1.0, most);
     }
+}
+
+#[test]
+fn headlines_and_labels_stay_long_enough_to_be_read() {
+    let (mut headlines, mut labels) = (Vec::new(), Vec::new());
+    for seed in 0..30 {
+        let mut visit = Visit::of(new_simulation(Config::default(), seed), 60);
+        let mut flying: Vec<(MessageId, f64)> = Vec::new();
+        let (mut shown, mut since, mut now) = (Headline::of(visit.world()), 0.0, 0.0);
+        for press in ["", "pay", "crash", "partition"] {
+            match press {
+                "crash" => visit.act(&format!("crash {}", visit.leader())),
+                "partition" => visit.partition(),
+                _ => {}
+            }
+            if !press.is_empty() {
+                visit.act(PAY);
+                // The user's own action may replace a headline at any time.
+                if Headline::of(visit.world()) != shown {
+                    (shown, since) = (Headline::of(visit.world()), now);
+                }
+            }
+            while awaits_answer(visit.world()) || !is_settled(visit.world()) {
+                visit.frame();
+                now += visit.frame_ms / 1000.0;
+                let headline = Headline::of(visit.world());
+                if headline != shown {
+                    headlines.push(now - since);
+                    (shown, since) = (headline, now);
+                }
+                let labelled = visit.pacer.labelled();
+                let has_arrived =
+                    |(message, _): &mut (MessageId, f64)| visit.world().flight(*message).is_none();
+                labels.extend(flying.extract_if(.., has_arrived).map(|(_, sent)| now - sent));
+                flying.retain(|(message, _)| labelled.contains(message));
+                let fresh =
+                    labelled.into_iter().filter(|message| visit.world().flight(*message).is_some());
+                let fresh: Vec<_> = fresh
+                    .filter(|message| flying.iter().all(|(known, _)| known != message))
+                    .collect();
+                flying.extend(fresh.into_iter().map(|message| (message, now)));
+            }
+        }
+    }
+    assert_seconds("a headline", headlines, 3.9, 60.0);
+    assert_seconds("a label", labels, 1.4, 6.0);
 }

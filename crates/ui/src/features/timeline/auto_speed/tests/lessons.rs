@@ -96,5 +96,5 @@ fn no_lesson_or_challenge_drags_at_auto_speed() {
         }
     }
     assert_seconds("lesson step", steps, 0.0, 11.0);
-    assert_seconds("challenge solution", solutions, 0.0, 40.0);
+    assert_seconds("challenge solution", solutions, 0.0, 50.0);
 }

@@ -1,0 +1,61 @@
+//! Renders the Clients region: a card for each client, with its two buttons.
+
+use super::position;
+use crate::bank::Operation;
+use crate::features::diagram::cards::CardSize;
+use crate::features::diagram::client_card::CardText;
+use crate::features::diagram::geometry::Rect;
+use crate::features::diagram::{ClientMark, draw};
+use crate::model::command::Command;
+use crate::sim::Action;
+use crate::text::decimal::hundredths;
+use crate::widgets::press::press;
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub card: Rc<(ClientMark, Rect)>,
+    pub send: Callback<Command>,
+}
+
+#[component]
+pub fn ClientCard(Props { card, send }: &Props) -> Html {
+    let (mark, place) = &**card;
+    let (client, text) = (mark.id, CardText::of(mark, place));
+    let open = Command::Pay(Some(client));
+    let (balance, font_size) = &text.balance;
+    let balance = html! { <b ~style={format!("font-size:{}rem", hundredths(font_size / 16.0))}>{ balance }</b> };
+    let class = classes!(
+        "wallet",
+        draw::client_class(mark),
+        text.is_wide.then_some("wide"),
+        mark.differs.then_some("differs")
+    );
+    if text.size == CardSize::Line {
+        return html! {
+            <button type="button" class={classes!(class, "line")} ~style={position(place)} data-client={client.to_string()}
+                aria-label={mark.name()} onclick={press(send, open)}>
+                <span>{ client.to_string() }</span><>{ for text.line.iter().map(|(line, ..)| line.glyph().view()) }</>{ balance }
+            </button>
+        };
+    }
+    // The card opens on any press, so its Check balance button only has to add the request.
+    let check = Command::Act(Action::Submit { client, operation: Operation::Balance, via: None });
+    html! {
+        <div {class} ~style={position(place)} role="group" aria-label={mark.name()} onclick={press(send, open)}>
+            <span>{ client.to_string() }</span>
+            { balance }
+            if let Some(source) = &text.source {
+                <small>{ source }</small>
+            }
+            if let Some((line, words, has_glyph)) = &text.line {
+                <p class={line.class()}>{ for has_glyph.then(|| line.glyph().view()) }{ words }</p>
+            }
+            <div>
+                <button type="button" class="button" data-client={client.to_string()}>{ "Pay" }</button>
+                <button type="button" class="button" onclick={press(send, check)}>{ "Check balance" }</button>
+            </div>
+        </div>
+    }
+}

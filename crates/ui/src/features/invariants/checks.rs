@@ -1,0 +1,267 @@
+//! The checks of one moment. Each complaint starts with the part of the page that is wrong.
+
+use super::Page;
+use super::record::Record;
+use crate::bank::Verdict;
+use crate::base::{Endpoint, Index, ServerId, reached_by_quorum};
+use crate::client::Status;
+use crate::features::chain_strip::card::{BlockCard, CardState};
+use crate::features::clients::Line;
+use crate::features::diagram::BlockState;
+use crate::features::sidebar::{Absence, Claim};
+use crate::features::tracker::RowState;
+use crate::model::queries::members;
+use crate::sim::{Simulation, World};
+
+type Checked = Result<(), String>;
+
+macro_rules! require {
+    ($condition:expr, $($complaint:tt)*) => {
+        if !$condition {
+            return Err(format!($($complaint)*));
+        }
+    };
+}
+
+pub fn all(simulation: &Simulation, record: &Record, page: &Page) -> Checked {
+    let world = simulation.world();
+    headline(world, record, page)?;
+    happened(record, page)?;
+    cards(simulation, record, page)?;
+    tracker(world, record, page)?;
+    disks(world, record, page)?;
+    islands(world, page)?;
+    strip(world, record, page)?;
+    let is_flying = |(message, _): &(_, String)| world.flight(*message).is_some();
+    require!(page.motion.labels.iter().all(is_flying), "labels: {:?}", page.motion.labels);
+    Ok(())
+}
+
+fn passes(world: &World, from: ServerId, to: ServerId) -> bool {
+    from == to || world.channel().passes(Endpoint::Server(from), Endpoint::Server(to)).is_ok()
+}
+
+fn headline(world: &World, record: &Record, page: &Page) -> Checked {
+    let headline = &page.headline;
+    let is_active =
+        |id: ServerId| record.running.contains_key(&id) && !world.node(id).unwrap().is_paused();
+    let leads = |id: &ServerId| record.running.get(id).is_some_and(Option::is_some);
+    let reaches_majority = |id: ServerId| {
+        let answers =
+            |voter| is_active(voter) && passes(world, id, voter) && passes(world, voter, id);
+        is_active(id) && reached_by_quorum(world.server(id).unwrap().raft().membership(), answers)
+    };
+    let has_leader = record.running.keys().any(leads);
+    let is_true = match &headline.leadership {
+        Claim::Leads(leader) => leads(leader) && reaches_majority(*leader),
+        Claim::NoLeaderYet | Claim::NoLeader | Claim::TooDamaged(_) => !has_leader,
+        Claim::MajorityWithoutLeader => record.running.keys().any(|id| reaches_majority(*id)),
+        Claim::NoMajority { leader } => leader.as_ref().map_or(!has_leader, leads),
+        Claim::AllDown => record.running.is_empty(),
+    };
+    require!(is_true, "headline: {headline:?}");
+    for id in members(world).all() {
+        let absence =
+            headline.absent.iter().find(|(_, ids)| ids.contains(&id)).map(|(why, _)| *why);
+        let is_true = match (absence, &headline.leadership) {
+            (None, Claim::Leads(leader)) => {
+                is_active(id) && passes(world, id, *leader) && passes(world, *leader, id)
+            }
+            (None, _) => is_active(id),
+            (Some(Absence::CutOff), Claim::Leads(leader)) => {
+                !passes(world, id, *leader) || !passes(world, *leader, id)
+            }
+            (Some(Absence::CutOff), _) => world
+                .nodes()
+                .any(|(other, _)| !passes(world, id, other) || !passes(world, other, id)),
+            (Some(Absence::Paused), _) => record.running.contains_key(&id) && !is_active(id),
+            (Some(Absence::Crashed), _) => record.crashed.contains(&id),
+            (Some(_), _) => !record.running.contains_key(&id) && !record.crashed.contains(&id),
+        };
+        require!(is_true, "headline about {id}: {headline:?}");
+    }
+    Ok(())
+}
+
+fn happened(record: &Record, page: &Page) -> Checked {
+    require!(page.happened.is_sorted_by_key(|entry| entry.at), "happened: {:?}", page.happened);
+    for entry in &page.happened {
+        if let Some(name) = entry.text.strip_suffix(" was elected leader.") {
+            require!(
+                record.elections.contains(&(name.parse().unwrap(), entry.at)),
+                "happened: {entry:?}"
+            );
+        }
+        if let Some(name) = entry.text.strip_suffix(" stepped down.") {
+            let has_led =
+                |(server, at): &(ServerId, _)| server.to_string() == name && *at <= entry.at;
+            require!(record.elections.iter().any(has_led), "happened: {entry:?}");
+        }
+    }
+    Ok(())
+}
+
+/// Checks that a card says only what its client has been told, beside the committed balance.
+fn cards(simulation: &Simulation, record: &Record, page: &Page) -> Checked {
+    let committed = simulation.checkers().committed();
+    for card in &page.diagram.clients {
+        let own = || record.replies.iter().filter(|(id, _)| id.client == card.id);
+        let waiting = own().filter(|(_, reply)| reply.is_none()).count();
+        let is_true = match (card.lines.first(), own().next_back()) {
+            (None, latest) => latest.is_none(),
+            (Some(Line::Pending(count, _)), _) => *count == waiting,
+            (Some(_), _) if waiting > 0 => false,
+            (Some(Line::Paid(_)), latest) => {
+                matches!(latest, Some((_, Some(Verdict::Committed { .. }))))
+            }
+            (Some(Line::Balance(shown, _)), latest) => {
+                matches!(latest, Some((_, Some(Verdict::Balance { committed, .. }))) if committed == shown)
+            }
+            (Some(Line::Refused(..)), latest) => {
+                matches!(
+                    latest,
+                    Some((
+                        _,
+                        Some(
+                            Verdict::Refused { .. }
+                                | Verdict::Invalid { .. }
+                                | Verdict::Stale { .. }
+                        )
+                    ))
+                )
+            }
+            (Some(Line::Was(_) | Line::Tampered(..)), _) => !simulation.checkers().is_clean(),
+        };
+        require!(is_true, "card: {card:?}");
+        let balance = committed.balance_at(card.id.account(), card.as_of.unwrap_or(Index::ZERO));
+        require!(balance.is_none() || balance == card.balance, "card’s balance: {card:?}");
+    }
+    Ok(())
+}
+
+fn tracker(world: &World, record: &Record, page: &Page) -> Checked {
+    let tracker = &page.tracker;
+    let Some(id) = tracker.request else { return Ok(()) };
+    let requests = world.client(id.client).unwrap().requests();
+    let is_answered = record.replies[&id].is_some();
+    let is_pending =
+        requests.iter().any(|state| state.request.id == id && state.status == Status::Pending);
+    let current = tracker.rows.iter().filter(|row| row.state == RowState::Current).count();
+    require!(current == usize::from(is_pending), "tracker: {tracker:?}");
+    require!(!tracker.status.starts_with("paid") || is_answered, "tracker: {tracker:?}");
+    for row in &tracker.rows {
+        let is_done = row.state == RowState::Done;
+        let is_true = match row.text.split(' ').collect::<Vec<_>>()[..] {
+            ["Reply", "delivered", ..] => is_done == is_answered,
+            ["Committed", ..] => is_done == record.committed.contains(&id),
+            ["Mined", "into", "block", index] if row.state != RowState::Current => {
+                record.mined.contains(&(id, Index(index.parse().unwrap())))
+            }
+            ["Replicated", "to", needed, "of", ..] => {
+                let so_far =
+                    row.note.strip_suffix(" so far").map(|count| count.parse::<usize>().unwrap());
+                let needed: usize = needed.parse().unwrap();
+                let holders = record.holders.get(&id).map_or(0, |servers| servers.len());
+                match so_far {
+                    Some(count) => !is_done && count < needed && count <= holders,
+                    None => is_done && needed <= holders,
+                }
+            }
+            ["Not", "stored", ..] | ["Paid", "again"] => false,
+            _ => true,
+        };
+        require!(is_true, "tracker’s row {row:?}: {tracker:?}");
+    }
+    Ok(())
+}
+
+/// Checks that each disk ends with its server's own last block, also while the server is down.
+fn disks(world: &World, record: &Record, page: &Page) -> Checked {
+    for mark in &page.diagram.servers {
+        let node = world.node(mark.id).unwrap();
+        let on_disk = || {
+            node.disk()
+                .image()
+                .keys()
+                .filter_map(|key| key.strip_prefix("block/")?.parse::<u64>().ok())
+                .max()
+        };
+        let last = node.server().map_or_else(on_disk, |server| Some(server.raft().last_index().0));
+        let shown = mark.blocks.last().map(|block| block.height);
+        require!(last.is_none_or(|last| last == 0 || shown >= Some(last)), "disk: {mark:?}");
+        for block in &mark.blocks {
+            let Some(held) = node.server().and_then(|server| server.block_at(Index(block.height)))
+            else {
+                continue;
+            };
+            let is_committed = record.applied.contains(&held.hash());
+            require!(block.term == held.term().0, "disk’s term: {mark:?}");
+            require!(
+                !is_committed || block.state != BlockState::Open,
+                "disk’s committed block: {mark:?}"
+            );
+        }
+    }
+    Ok(())
+}
+
+/// Checks that the picture separates exactly those servers that no path of links joins.
+fn islands(world: &World, page: &Page) -> Checked {
+    let diagram = &page.diagram;
+    let islands = diagram.islands();
+    let sign = |server: usize| match diagram.servers[server].letter {
+        Some(letter) => letter as usize,
+        None => islands.iter().position(|island| island.contains(&server)).unwrap(),
+    };
+    for (one, mark) in diagram.servers.iter().enumerate() {
+        let mut joined = vec![mark.id];
+        for _ in 0..diagram.servers.len() {
+            let is_linked = |id: &ServerId| {
+                joined.iter().any(|near| passes(world, *near, *id) || passes(world, *id, *near))
+            };
+            joined = world.nodes().map(|(id, _)| id).filter(is_linked).collect();
+        }
+        for (other, far) in diagram.servers.iter().enumerate() {
+            require!(
+                (sign(one) == sign(other)) == joined.contains(&far.id),
+                "islands: {:?}",
+                diagram.groups
+            );
+        }
+    }
+    Ok(())
+}
+
+/// Checks that each link goes to the true parent, and that a count of copies counts voters.
+fn strip(world: &World, record: &Record, page: &Page) -> Checked {
+    let strip = &page.strip;
+    let is_child =
+        |parent: &BlockCard, child: &BlockCard| parent.hash.to_string() == child.parent.to_string();
+    let fork_cards = strip.fork.as_ref().map_or(&[][..], |fork| &fork.cards);
+    for pair in strip.cards.windows(2).chain(fork_cards.windows(2)) {
+        require!(is_child(&pair[0], &pair[1]), "link: {pair:?}");
+    }
+    if let Some(fork) = strip.fork.as_ref().filter(|fork| fork.is_attached) {
+        require!(
+            is_child(&strip.cards[fork.column - 1], &fork.cards[0]),
+            "link of the fork: {fork:?}"
+        );
+    }
+    let members = members(world);
+    let voters = members.all().filter(|id| members.is_voter(*id)).count();
+    for card in strip.cards.iter().chain(fork_cards) {
+        let Some((copies, of)) = card.copies else { continue };
+        require!(of == voters && copies <= voters, "copies: {card:?}");
+        let hash = card.hash.to_string();
+        let is_applied =
+            record.applied.iter().any(|applied| applied.to_string().starts_with(&hash));
+        require!(
+            card.state != CardState::Committed
+                || is_applied
+                || card.index <= record.commit_index.0
+                    && !record.applied_indexes.contains(&card.index),
+            "committed: {card:?}"
+        );
+    }
+    Ok(())
+}

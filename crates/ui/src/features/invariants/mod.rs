@@ -1,0 +1,140 @@
+//! The page's invariants: at random moments of random runs, its pictures and sentences agree with a
+//! record that is kept from the trace's events alone.
+
+mod checks;
+mod record;
+
+use crate::base::Rules;
+use crate::features::chain_strip::Strip;
+use crate::features::clients::Line;
+use crate::features::diagram::{ClusterDiagram, Emphasis, Motion};
+use crate::features::sidebar::happened::{self, Happening};
+use crate::features::sidebar::{Claim, Headline};
+use crate::features::tracker::{Follower, RowState, Tracker};
+use crate::model::selection::{Pane, UiState};
+use crate::platform::address::Display;
+use crate::sim::history::{Branches, History};
+use crate::sim::swarm;
+use record::Record;
+
+/// The view models of one moment.
+#[derive(Clone)]
+struct Page {
+    headline: Headline,
+    tracker: Tracker,
+    happened: Vec<Happening>,
+    diagram: ClusterDiagram,
+    motion: Motion,
+    strip: Strip,
+}
+
+impl Page {
+    fn of(bank: &Branches) -> Self {
+        let mut state = UiState::default();
+        state.look.pane = Pane::new(928, 424);
+        state.strip.room = (928, 596);
+        let diagram = ClusterDiagram::of(bank.shown(), &state.look, &Emphasis::default(), None);
+        Self {
+            headline: Headline::of(bank.shown().world()),
+            tracker: (*Follower::default().tracker(bank)).clone(),
+            happened: happened::latest(bank, true),
+            motion: Motion::of(bank.shown(), &diagram),
+            diagram,
+            strip: Strip::of(bank, &state, Display::Page).expect("there is room"),
+        }
+    }
+}
+
+/// Calls `inspect` at moments of a random run, until it returns false.
+fn visit(seed: u64, mut inspect: impl FnMut(&Branches, &Record, &Page) -> bool) {
+    let mut replay = History::replay(swarm::sample(seed, Rules::ALL_ON)).unwrap();
+    let mut record = Record::default();
+    while !replay.advance(37).unwrap() {
+        let bank = Branches::new(replay.clone().into_history());
+        record.catch_up(bank.shown().trace());
+        if !inspect(&bank, &record, &Page::of(&bank)) {
+            return;
+        }
+    }
+}
+
+#[test]
+fn pictures_and_sentences_agree_with_the_trace() {
+    let (mut moments, mut forks, mut detours, mut lettered) = (0, 0, 0, 0);
+    for seed in 100..160 {
+        let mut places = None;
+        visit(seed, |bank, record, page| {
+            let context = format!("seed {seed} at {}", bank.shown().world().now());
+            if let Err(fault) = checks::all(bank.shown(), record, page) {
+                panic!("{context}: {fault}");
+            }
+            let now = &page.diagram.layout.servers;
+            assert_eq!(places.get_or_insert_with(|| now.clone()), now, "{context}: a server moved");
+            moments += 1;
+            forks += usize::from(page.strip.fork.is_some());
+            detours +=
+                usize::from(page.tracker.rows.iter().any(|row| row.state == RowState::DeadEnd));
+            lettered += usize::from(page.diagram.servers[0].letter.is_some());
+            true
+        });
+    }
+    println!(
+        "{moments} moments: {forks} with a fork, {detours} with a dead end, {lettered} with letters"
+    );
+    assert!(moments > 3_000 && forks.min(detours).min(lettered) > 20);
+}
+
+/// A mistake that the page could make, with the start of the complaint that it must cause.
+type Fault = (&'static str, fn(&mut Page));
+
+const FAULTS: [Fault; 7] = [
+    ("card", |page| {
+        for line in page.diagram.clients.iter_mut().flat_map(|client| &mut client.lines) {
+            if let Line::Pending(1, operation) = *line {
+                *line = Line::Paid(operation);
+            }
+        }
+    }),
+    ("link", |page| {
+        if let Some(fork) =
+            page.strip.fork.as_mut().filter(|fork| fork.is_attached && fork.column > 1)
+        {
+            fork.column -= 1;
+        }
+    }),
+    ("copies", |page| {
+        let copies = page.strip.cards.iter_mut().filter_map(|card| card.copies.as_mut());
+        copies.for_each(|(_, voters)| *voters = page.diagram.servers.len());
+    }),
+    ("disk", |page| {
+        let down = page.diagram.servers.iter_mut().filter(|server| !server.condition.is_up());
+        down.for_each(|server| server.blocks.clear());
+    }),
+    ("tracker", |page| {
+        let current = page.tracker.rows.iter_mut().filter(|row| row.state == RowState::Current);
+        current.for_each(|row| row.state = RowState::Done);
+    }),
+    ("headline", |page| {
+        if let Claim::NoMajority { leader: Some(leader) } = page.headline.leadership {
+            page.headline.leadership = Claim::Leads(leader);
+        }
+    }),
+    ("islands", |page| page.diagram.groups = vec![(0..page.diagram.servers.len()).collect()]),
+];
+
+#[test]
+fn each_planted_fault_is_found() {
+    let mut hidden: Vec<Fault> = FAULTS.into();
+    for seed in 100..160 {
+        visit(seed, |bank, record, page| {
+            hidden.retain(|(complaint, plant)| {
+                let mut page = page.clone();
+                plant(&mut page);
+                !checks::all(bank.shown(), record, &page)
+                    .is_err_and(|found| found.starts_with(complaint))
+            });
+            !hidden.is_empty()
+        });
+    }
+    assert_eq!(hidden.iter().map(|(complaint, _)| *complaint).collect::<Vec<_>>(), [""; 0]);
+}

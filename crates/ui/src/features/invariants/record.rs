@@ -1,0 +1,83 @@
+//! A record of a run, kept from its events without any of the page's queries.
+
+use crate::bank::{RequestId, Verdict};
+use crate::base::{Hash, Index, Map, ServerId, Set, Term, Time};
+use crate::client;
+use crate::server::Fact;
+use crate::trace::{EventId, EventKind, Trace};
+
+#[derive(Default)]
+pub struct Record {
+    seen: EventId,
+    /// The reply that each client has received, or `None` while it waits.
+    pub replies: Map<RequestId, Option<Verdict>>,
+    /// The requests in blocks that some server has applied, and those blocks.
+    pub committed: Set<RequestId>,
+    pub applied: Set<Hash>,
+    pub applied_indexes: Set<u64>,
+    /// The highest commit index of any server. It may not have applied that block yet.
+    pub commit_index: Index,
+    /// The blocks that each request was mined into.
+    pub mined: Set<(RequestId, Index)>,
+    /// The servers that have ever appended a block with each request.
+    pub holders: Map<RequestId, Set<ServerId>>,
+    /// The servers that are running, with the term that they lead, if any.
+    pub running: Map<ServerId, Option<Term>>,
+    pub crashed: Set<ServerId>,
+    pub elections: Vec<(ServerId, Time)>,
+}
+
+impl Record {
+    pub fn catch_up(&mut self, trace: &Trace) {
+        for event in trace.after(std::mem::replace(&mut self.seen, trace.last_id())) {
+            match &event.what {
+                EventKind::Client(_, client::Event::Submitted { request, .. }) => {
+                    self.replies.insert(request.id, None);
+                }
+                EventKind::Client(_, client::Event::Answered { id, verdict, .. }) => {
+                    self.replies.insert(*id, Some(*verdict));
+                }
+                EventKind::Server(server, fact) => self.note(*server, fact, event.at),
+                EventKind::Crashed { server, .. } => {
+                    self.running.remove(server);
+                    self.crashed.insert(*server);
+                }
+                EventKind::Stopped(server, _) => {
+                    self.running.remove(server);
+                    self.crashed.remove(server);
+                }
+                _ => {}
+            }
+        }
+    }
+
+    fn note(&mut self, server: ServerId, fact: &Fact, at: Time) {
+        match fact {
+            Fact::Recovered { .. } | Fact::BecameFollower(..) | Fact::BecameCandidate(_) => {
+                self.running.insert(server, None);
+                self.crashed.remove(&server);
+            }
+            Fact::BecameLeader(term) => {
+                self.running.insert(server, Some(*term));
+                self.elections.push((server, at));
+            }
+            Fact::Committed(index) => self.commit_index = self.commit_index.max(*index),
+            Fact::Mined { block, .. } => {
+                self.mined.extend(
+                    block.body().transactions.iter().map(|payment| (payment.id, block.height())),
+                );
+            }
+            Fact::Appended(block) => {
+                for payment in &block.body().transactions {
+                    self.holders.entry(payment.id).or_default().insert(server);
+                }
+            }
+            Fact::Applied { block, .. } => {
+                self.committed.extend(block.body().transactions.iter().map(|payment| payment.id));
+                self.applied.insert(block.hash());
+                self.applied_indexes.insert(block.height().0);
+            }
+            _ => {}
+        }
+    }
+}

@@ -1,0 +1,112 @@
+//! Tests of the wording of the headline, its reason, and the list of what happened.
+
+use super::super::{Headline, happened};
+use crate::testing::{at, play};
+use expect_test::expect;
+
+#[test]
+fn the_headline_describes_only_the_cluster() {
+    let cases = [
+        "cluster",
+        "cluster leader=S2; Alice: transfer Bob 1; run 20ms",
+        "cluster servers=1 leader=S1",
+        "cluster leader=S2; crash S2",
+        "cluster leader=S2; crash S1; crash S4",
+        "cluster leader=S2; partition S2 S3 | S1 S4 S5",
+        "cluster leader=S2; partition S2 S3 | S1 S4 S5; run 2s; crash S2",
+        "cluster leader=S2; cut S1 -> S2",
+        "cluster leader=S2; pause S2",
+        "cluster leader=S1; partition S1 S3 | S2 | S4 | S5",
+        "cluster leader=S1; partition S1 S3 | S2 | S4 | S5; run 2s",
+        "cluster servers=9 leader=S1; isolate S2; isolate S3; pause S4; crash S5",
+        "cluster servers=2 leader=S1; crash S1; crash S2",
+    ];
+    let lines = cases.map(|case| {
+        let bank = play(case);
+        let world = bank.shown().world();
+        let headline = Headline::of(world);
+        assert_eq!(headline.reason(world).matches(". ").count(), 1, "two sentences: {case}");
+        format!(
+            "{case}\n  {}\n  {}\n  {}\n",
+            headline.now(),
+            headline.at(at(323)),
+            headline.reason(world)
+        )
+    });
+    expect![[r#"
+        cluster
+          There is no leader yet. All five servers are up.
+          At 0.323 s, there was no leader yet. All five servers were up.
+          Every server starts as a follower, and waits for a random election timeout. The first to time out asks the others for votes.
+        cluster leader=S2; Alice: transfer Bob 1; run 20ms
+          S2 is the leader. All five servers are up.
+          At 0.323 s, S2 was the leader. All five servers were up.
+          S2 won the election for term 1. It stays the leader as long as the others keep hearing its heartbeats.
+        cluster servers=1 leader=S1
+          S1 is the leader. The only server is up.
+          At 0.323 s, S1 was the leader. The only server was up.
+          S1 is the only server, so its own vote is a majority. If it crashes, the bank stops.
+        cluster leader=S2; crash S2
+          There is no leader. S2 has crashed.
+          At 0.323 s, there was no leader. S2 had crashed.
+          A server that hears no heartbeats asks the others for votes. It needs three to become the leader, and enough servers are in reach.
+        cluster leader=S2; crash S1; crash S4
+          S2 is the leader. S1 and S4 have crashed.
+          At 0.323 s, S2 was the leader. S1 and S4 had crashed.
+          Committing a block takes a majority, not every server. S2, S3 and S5 are a majority, so the bank carries on.
+        cluster leader=S2; partition S2 S3 | S1 S4 S5
+          The majority has no leader yet. S2 and S3 are cut off.
+          At 0.323 s, the majority had no leader yet. S2 and S3 were cut off.
+          A server that hears no heartbeats asks the others for votes. It needs three to become the leader, and enough servers are in reach.
+        cluster leader=S2; partition S2 S3 | S1 S4 S5; run 2s; crash S2
+          S1 is the leader. S3 is cut off, and S2 has crashed.
+          At 0.323 s, S1 was the leader. S3 was cut off, and S2 had crashed.
+          S3 can’t reach a majority, so it can’t commit anything. S1, S4 and S5 are a majority, so the bank carries on.
+        cluster leader=S2; cut S1 -> S2
+          S2 is the leader. S1 is cut off.
+          At 0.323 s, S2 was the leader. S1 was cut off.
+          S2 can’t exchange messages with S1. S2, S3, S4 and S5 are a majority, so the bank carries on.
+        cluster leader=S2; pause S2
+          The majority has no leader yet. S2 is paused.
+          At 0.323 s, the majority had no leader yet. S2 was paused.
+          A server that hears no heartbeats asks the others for votes. It needs three to become the leader, and enough servers are in reach.
+        cluster leader=S1; partition S1 S3 | S2 | S4 | S5
+          S1 is still the leader. No group has a majority.
+          At 0.323 s, S1 was still the leader. No group had a majority.
+          Electing a leader or committing a block takes three of the servers. No server can get that many, so the bank waits instead of risking two chains.
+        cluster leader=S1; partition S1 S3 | S2 | S4 | S5; run 2s
+          There is no leader. No group has a majority.
+          At 0.323 s, there was no leader. No group had a majority.
+          Electing a leader or committing a block takes three of the servers. No server can get that many, so the bank waits instead of risking two chains.
+        cluster servers=9 leader=S1; isolate S2; isolate S3; pause S4; crash S5
+          S1 is the leader. Four servers are out of reach.
+          At 0.323 s, S1 was the leader. Four servers were out of reach.
+          S2 and S3 can’t reach a majority, so they can’t commit anything. S1, S6, S7, S8 and S9 are a majority, so the bank carries on.
+        cluster servers=2 leader=S1; crash S1; crash S2
+          The bank has stopped. Both servers are down.
+          At 0.323 s, the bank had stopped. Both servers were down.
+          The disks keep their blocks, but only a running server can answer. It takes two of the servers to open the bank again.
+    "#]].assert_eq(&lines.concat().replace('\u{a0}', " "));
+}
+
+#[test]
+fn what_happened_lists_the_latest_elections_and_faults() {
+    let bank =
+        play("cluster leader=S2; run 1s; crash S2; run 1500ms; isolate S3; isolate S4; run 2s");
+    let texts = |is_own| {
+        happened::latest(&bank, is_own).into_iter().map(|entry| entry.text).collect::<Vec<_>>()
+    };
+    expect![[r#"
+        You crashed S2, the leader.
+        S4 was elected leader.
+        You cut off S3.
+        You cut off S4.
+        S4 stepped down.
+
+        S2 went down.
+        S4 was elected leader.
+        S3 was cut off.
+        S4 was cut off.
+        S4 stepped down."#]]
+    .assert_eq(&[texts(true), texts(false)].map(|lines| lines.join("\n")).join("\n\n"));
+}

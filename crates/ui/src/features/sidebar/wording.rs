@@ -1,0 +1,156 @@
+//! The sentences for a [`Headline`], and the two that answer its "Why?".
+
+use super::claim::{Absence, Claim, Headline};
+use crate::base::{ServerId, Time};
+use crate::sim::World;
+use crate::text::prose::{all_servers, names, quorum_size, short_time};
+use raftbank_text::{capitalize, list, plural};
+
+/// The most groups of absent servers that a headline names. Beyond that, it counts them.
+const GROUPS_MAX: usize = 2;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Tense {
+    Present,
+    Past,
+}
+
+impl Tense {
+    /// Returns the form of "to be" for this many subjects.
+    fn be(self, subjects: usize) -> &'static str {
+        match self {
+            Self::Present => plural(subjects, "is", "are"),
+            Self::Past => plural(subjects, "was", "were"),
+        }
+    }
+
+    fn have(self, subjects: usize) -> &'static str {
+        if self == Self::Past { "had" } else { plural(subjects, "has", "have") }
+    }
+}
+
+impl Headline {
+    /// Words the headline in the present tense.
+    pub fn now(&self) -> String {
+        let [first, second] = self.clauses(Tense::Present);
+        format!("{}. {}.", capitalize(&first), capitalize(&second))
+    }
+
+    /// Words the headline for a moment in the past.
+    pub fn at(&self, time: Time) -> String {
+        let [first, second] = self.clauses(Tense::Past);
+        format!("At {}, {first}. {}.", short_time(time), capitalize(&second))
+    }
+
+    fn clauses(&self, tense: Tense) -> [String; 2] {
+        let (is, has) = (tense.be(1), tense.have(1));
+        let no_leader = format!("there {is} no leader");
+        let first = match &self.leadership {
+            Claim::Leads(leader) => format!("{leader} {is} the leader"),
+            Claim::NoLeaderYet => format!("{no_leader} yet"),
+            Claim::NoLeader => no_leader,
+            Claim::MajorityWithoutLeader => format!("the majority {has} no leader yet"),
+            Claim::NoMajority { leader } => {
+                let first =
+                    leader.map_or(no_leader, |leader| format!("{leader} {is} still the leader"));
+                return [first, format!("no group {has} a majority")];
+            }
+            Claim::TooDamaged(servers) => {
+                let have = tense.have(servers.len());
+                let disks = plural(servers.len(), "a damaged disk", "damaged disks");
+                return [no_leader, format!("{} {have} {disks}", names(servers))];
+            }
+            Claim::AllDown => {
+                let (all, are) = (all_servers(self.members), tense.be(self.members));
+                return [format!("the bank {has} stopped"), format!("{all} {are} down")];
+            }
+        };
+        [first, self.absences(tense)]
+    }
+
+    fn absences(&self, tense: Tense) -> String {
+        let clause = |(reason, servers): &(Absence, Vec<ServerId>)| {
+            let (are, have) = (tense.be(servers.len()), tense.have(servers.len()));
+            let (verb, rest) = match reason {
+                Absence::CutOff => (are, "cut off"),
+                Absence::Paused => (are, "paused"),
+                Absence::Crashed => (have, "crashed"),
+                Absence::ShutDown => (are, "shut down"),
+                Absence::DiskFull => (have, plural(servers.len(), "a full disk", "full disks")),
+                Absence::Damaged => {
+                    (have, plural(servers.len(), "a damaged disk", "damaged disks"))
+                }
+            };
+            format!("{} {verb} {rest}", names(servers))
+        };
+        let absent: Vec<ServerId> = self.absent.iter().flat_map(|(_, ids)| ids.clone()).collect();
+        match self.absent.len() {
+            0 => format!("{} {} up", all_servers(self.members), tense.be(self.members)),
+            groups if groups == 1 || (groups <= GROUPS_MAX && absent.len() <= 3) => {
+                self.absent.iter().map(clause).collect::<Vec<_>>().join(", and ")
+            }
+            _ => format!("{} {} out of reach", names(&absent), tense.be(absent.len())),
+        }
+    }
+
+    /// Explains the headline in two sentences. `world` must be the one that it describes.
+    pub fn reason(&self, world: &World) -> String {
+        let view = world.view();
+        let members = view.members().expect("a world knows its members");
+        let needed = quorum_size(members);
+        match &self.leadership {
+            Claim::Leads(leader) => self.why_it_leads(*leader, world),
+            Claim::NoLeaderYet => "Every server starts as a follower, and waits for a random \
+                                   election timeout. The first to time out asks the others for votes."
+                .to_owned(),
+            Claim::NoLeader | Claim::MajorityWithoutLeader => format!(
+                "A server that hears no heartbeats asks the others for votes. It needs {needed} to \
+                 become the leader, and enough servers are in reach."
+            ),
+            Claim::NoMajority { .. } => format!(
+                "Electing a leader or committing a block takes {needed} of the servers. No server \
+                 can get that many, so the bank waits instead of risking two chains."
+            ),
+            Claim::TooDamaged(_) => "A server that has lost blocks could elect a leader without \
+                                     them, so it may not vote freely. Too few other votes remain."
+                .to_owned(),
+            Claim::AllDown => format!(
+                "The disks keep their blocks, but only a running server can answer. It takes \
+                 {needed} of the servers to open the bank again."
+            ),
+        }
+    }
+
+    fn why_it_leads(&self, leader: ServerId, world: &World) -> String {
+        let view = world.view();
+        let cut_off = self.servers(Absence::CutOff);
+        let reached: Vec<ServerId> =
+            view.reach(leader).into_iter().flat_map(|all| all.counted).collect();
+        let has_majority = |id: &ServerId| view.reach(*id).is_some_and(|all| all.is_quorum());
+        let first = if self.absent.is_empty() {
+            let term = view.server(leader).and_then(|server| server.term).unwrap_or_default();
+            return match self.members {
+                1 => format!(
+                    "{leader} is the only server, so its own vote is a majority. If it crashes, the bank stops."
+                ),
+                _ => format!(
+                    "{leader} won the election for term {term}. It stays the leader as long as the \
+                     others keep hearing its heartbeats."
+                ),
+            };
+        } else if cut_off.is_empty() {
+            "Committing a block takes a majority, not every server".to_owned()
+        } else if cut_off.iter().any(has_majority) {
+            format!("{leader} can’t exchange messages with {}", names(cut_off))
+        } else {
+            let they = plural(cut_off.len(), "it", "they");
+            format!("{} can’t reach a majority, so {they} can’t commit anything", names(cut_off))
+        };
+        let are = plural(reached.len(), "is", "are");
+        format!(
+            "{}. {} {are} a majority, so the bank carries on.",
+            capitalize(&first),
+            list(&reached)
+        )
+    }
+}

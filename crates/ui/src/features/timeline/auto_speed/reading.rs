@@ -1,0 +1,149 @@
+//! The limits on the speed that give a reader time: for a message's label, for a step of the
+//! tracker, and for the headline.
+
+use super::situation::Situation;
+use crate::base::{Span, Time};
+use crate::features::sidebar::Headline;
+use crate::model::queries::labels::Topic;
+use crate::sim::{Flight, World};
+use crate::trace::MessageId;
+
+/// The real time for which a labelled message is in flight.
+pub const LABEL_MS: f64 = 1_500.0;
+
+/// The real time between two steps of the tracker.
+const STEP_MS: f64 = 1_000.0;
+
+/// The real time for which a headline stays.
+const HEADLINE_MS: f64 = 4_000.0;
+
+/// The number of steps for which a copy of the world is run ahead, to see when the headline changes.
+const STEPS_AHEAD_MAX: usize = 600;
+
+/// The messages that carry a label, at most one of each topic.
+#[derive(Clone, Debug, Default)]
+pub struct Labels {
+    /// Each with its topic, and the speed at which it takes [`LABEL_MS`].
+    shown: Vec<(MessageId, Topic, f64)>,
+    /// For each topic, the time until which further messages belong to the labelled one's round.
+    taken_until: [Time; Topic::ALL.len()],
+}
+
+impl Labels {
+    pub fn messages(&self) -> Vec<MessageId> {
+        self.shown.iter().map(|(message, ..)| *message).collect()
+    }
+
+    /// Forgets the messages that have arrived, and a heartbeat once something else goes on.
+    pub fn expire(&mut self, world: &World, is_idle: bool) {
+        let stays = |message, topic| {
+            world.flight(message).is_some() && (is_idle || topic != Topic::Heartbeat)
+        };
+        self.shown.retain(|(message, topic, _)| stays(*message, *topic));
+        // After a jump into the past, the rounds lie in the future.
+        let horizon = world.now() + Span(2 * world.channel().settings().delay_max.0);
+        self.taken_until
+            .iter_mut()
+            .filter(|until| **until > horizon)
+            .for_each(|until| *until = Time::ZERO);
+    }
+
+    /// Labels the slowest of the `wanted` messages that have just been sent, for each free topic.
+    pub fn take(&mut self, world: &World, wanted: impl Fn(Topic, &Flight) -> bool) {
+        let fresh = || world.in_flight().filter(|(_, flight)| flight.sent_at == world.now());
+        for (topic, taken_until) in Topic::ALL.into_iter().zip(&mut self.taken_until) {
+            if world.now() < *taken_until || self.shown.iter().any(|(_, shown, _)| *shown == topic)
+            {
+                continue;
+            }
+            let alike = fresh().filter(|(_, flight)| {
+                Topic::of(world, flight) == Some(topic) && wanted(topic, flight)
+            });
+            let Some((message, flight)) = alike.max_by_key(|(_, flight)| flight.arrives_at) else {
+                continue;
+            };
+            let delay = flight.arrives_at.since(flight.sent_at).0 as f64;
+            if delay > 0.0 {
+                self.shown.push((message, topic, delay / LABEL_MS));
+                *taken_until = flight.arrives_at + world.channel().settings().delay_max;
+            }
+        }
+    }
+
+    pub fn speed_limit(&self) -> f64 {
+        self.shown.iter().map(|(.., speed)| *speed).fold(f64::INFINITY, f64::min)
+    }
+}
+
+/// Keeps the steps "mined" and "replicated" apart from the next one. Each is followed by at least
+/// one message, so it is enough that no message can arrive sooner.
+#[derive(Clone, Debug, Default)]
+pub struct Steps {
+    /// The leader's newest block, if it has payments and is not committed, and whether a majority
+    /// has it.
+    stage: Option<(u64, bool)>,
+    /// The real time at which the stage was reached.
+    since_ms: f64,
+}
+
+impl Steps {
+    pub fn speed_limit(&mut self, world: &World, situation: &Situation, now_ms: f64) -> f64 {
+        let stage = situation.replication();
+        if std::mem::replace(&mut self.stage, stage) != stage {
+            self.since_ms = now_ms;
+        }
+        let network = world.channel().settings();
+        let shortest = network.delay_min.0.max(network.delay_max.0 / 4) as f64;
+        let is_new = stage.is_some() && now_ms - self.since_ms < STEP_MS && shortest > 0.0;
+        if is_new { shortest / STEP_MS } else { f64::INFINITY }
+    }
+}
+
+/// Keeps a headline on screen, by slowing down just before it would change.
+#[derive(Clone, Debug, Default)]
+pub struct HeadlineTime {
+    shown: Option<Headline>,
+    /// The real time at which it appeared.
+    since_ms: f64,
+    /// The number of actions when the next change was looked for.
+    actions: usize,
+    changes_at: Option<Time>,
+}
+
+impl HeadlineTime {
+    pub fn speed_limit(
+        &mut self,
+        world: &World,
+        situation: &Situation,
+        now_ms: f64,
+        slice_ms: f64,
+    ) -> f64 {
+        let is_new = self.shown.as_ref() != Some(&situation.headline);
+        if is_new {
+            self.shown = Some(situation.headline.clone());
+            self.since_ms = now_ms;
+        }
+        let left_ms = HEADLINE_MS - (now_ms - self.since_ms);
+        let has_acted =
+            std::mem::replace(&mut self.actions, world.actions().len()) != world.actions().len();
+        if (is_new || has_acted) && left_ms > 0.0 {
+            self.changes_at = next_change(world, &situation.headline);
+        }
+        let Some(at) = self.changes_at.filter(|at| left_ms > 0.0 && *at > world.now()) else {
+            return f64::INFINITY;
+        };
+        // The time that is left goes into the last round trip. Up to there, any speed will do that
+        // does not overshoot.
+        let (distance, last) =
+            (at.since(world.now()).0 as f64, 2.0 * world.channel().settings().delay_max.0 as f64);
+        (distance.min(last.max(1.0)) / left_ms).max((distance - last) / slice_ms)
+    }
+}
+
+/// Returns the time at which the headline changes if nobody acts, unless that is far off.
+fn next_change(world: &World, headline: &Headline) -> Option<Time> {
+    let mut copy = world.clone();
+    let mut steps =
+        (0..STEPS_AHEAD_MAX).map_while(|_| copy.step().then(|| (copy.now(), Headline::of(&copy))));
+    steps.find(|(_, later)| later != headline).map(|(at, _)| at)
+}

@@ -1,0 +1,63 @@
+//! Renders the Payment region.
+
+use super::{Row, RowState, Tracker};
+use crate::model::command::Command;
+use crate::model::selection::Selection;
+use crate::widgets::Icon;
+use crate::widgets::press::press;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The number of rows that a phone's sheet has room for.
+const PHONE_ROWS: usize = 5;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub tracker: Rc<Tracker>,
+    pub send: Callback<Command>,
+}
+
+#[component]
+pub fn TrackerView(Props { tracker, send }: &Props) -> Html {
+    let (focus, essential) = (tracker.focus(), tracker.essential(PHONE_ROWS));
+    let rows = tracker.rows.iter().zip(essential).enumerate();
+    html! {
+        <section class={classes!("tracker", tracker.request.is_none().then_some("is-empty"))} aria-label="Payment">
+            <h2>
+                if let Some(id) = tracker.request {
+                    <button type="button" title="Show the details" onclick={press(send, Command::Select(Some(Selection::Request(id))))}>{ &tracker.title }</button>
+                    { " " }<em class={style(tracker.tone).0}>{ tracker.status }</em>
+                } else {
+                    { &tracker.title }
+                }
+            </h2>
+            <ol>{ for rows.map(|(position, (row, is_essential))| item(row, position == focus, is_essential)) }</ol>
+        </section>
+    }
+}
+
+fn item(row: &Row, is_focus: bool, is_essential: bool) -> Html {
+    let (class, spoken, icon) = style(row.state);
+    html! {
+        <li class={classes!(class, is_focus.then_some("is-focus"), (!is_essential).then_some("is-minor"))}
+            aria-current={(row.state == RowState::Current).then_some("step")}>
+            <i role="img" aria-label={spoken}>{ for icon.map(Icon::view) }</i>
+            <span>{ &row.text }</span>
+            if !row.note.is_empty() {
+                { " " }<em>{ &row.note }</em>
+            }
+        </li>
+    }
+}
+
+/// Returns a state's CSS class, its name for screen readers, and its icon.
+fn style(state: RowState) -> (&'static str, &'static str, Option<Icon>) {
+    match state {
+        RowState::Done => ("is-done", "done", Some(Icon::Tick)),
+        RowState::Current => ("is-current", "waiting for", None),
+        RowState::Later => ("is-later", "not yet", None),
+        RowState::Retry => ("is-detour", "detour", Some(Icon::Retry)),
+        RowState::DeadEnd => ("is-detour", "dead end", Some(Icon::Dash)),
+        RowState::Failed => ("is-failed", "failed", Some(Icon::Dash)),
+    }
+}

@@ -1,0 +1,209 @@
+//! The payment tracker: the steps of one request, which stay on screen and fill in.
+//!
+//! It follows the user's latest request, or another one that they have pressed since. Its rows are
+//! derived from [`why::progress`], as the inspector's history is. Detours add rows: a request that
+//! was sent again, or a block that did not become part of the chain.
+
+#[cfg(target_arch = "wasm32")]
+pub mod component;
+mod rows;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+
+use crate::bank::{Operation, RequestId, Verdict};
+use crate::client::Status;
+use crate::features::clients::Account;
+use crate::sim::history::{BranchId, Branches};
+use crate::sim::{ActionKind, Simulation, World};
+use crate::why::{self, BlockFate, Milestone, RequestProgress};
+use std::rc::Rc;
+
+/// The view model of the tracker.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Tracker {
+    /// `None` before the first request.
+    pub request: Option<RequestId>,
+    /// `Alice pays Bob 10`.
+    pub title: String,
+    /// The state of the whole request: `pending`, `paid once`.
+    pub status: &'static str,
+    pub tone: RowState,
+    pub rows: Vec<Row>,
+    /// Whether later events cannot change it.
+    is_final: bool,
+}
+
+/// One step or detour.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Row {
+    pub text: String,
+    /// A detail at the end of the row: `2 so far`.
+    pub note: String,
+    pub state: RowState,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RowState {
+    Done,
+    /// The step that the request waits for.
+    Current,
+    Later,
+    /// The client sent the request again.
+    Retry,
+    /// A block or an attempt that led nowhere.
+    DeadEnd,
+    /// A refusal, or a payment that was made twice.
+    Failed,
+}
+
+impl Tracker {
+    /// Builds the tracker of a request. Returns `None` if neither its client nor the chain has it.
+    pub fn of(simulation: &Simulation, id: RequestId) -> Option<Self> {
+        let Some(progress) = why::progress(simulation.world(), simulation.trace(), id) else {
+            return Self::from_chain(simulation, id);
+        };
+        let (status, tone) = status(&progress);
+        let is_open = |(_, milestone): &(_, Milestone)| {
+            let Milestone::Mined(mined) = milestone else { return false };
+            matches!(mined.fate, BlockFate::Replicating(_) | BlockFate::Stranded(_))
+        };
+        let is_settled = progress.mining.is_none() && !progress.milestones.iter().any(is_open);
+        Some(Self {
+            request: Some(id),
+            title: title(id, progress.request.operation),
+            status,
+            tone,
+            rows: rows::of(&progress),
+            // With a rule switched off, a late copy of the request may be carried out again.
+            is_final: progress.reply.is_some()
+                && is_settled
+                && simulation.world().config().rules.is_on(crate::base::Rule::ExactlyOnce),
+        })
+    }
+
+    /// Returns the steps that a payment will take.
+    pub fn empty() -> Self {
+        let title = "No payment yet".to_owned();
+        let (rows, tone) = (rows::preview(), RowState::Later);
+        Self { request: None, title, status: "", tone, rows, is_final: false }
+    }
+
+    /// Builds the tracker of a payment that only the chain remembers, as after a reload.
+    fn from_chain(simulation: &Simulation, id: RequestId) -> Option<Self> {
+        let payment = Account::of(simulation, id.client).payments().find(|found| found.id == id)?;
+        let (status, tone) = match payment.refusal {
+            Some(_) => ("refused", RowState::Failed),
+            None => ("committed", RowState::Done),
+        };
+        Some(Self {
+            request: Some(id),
+            title: title(id, Operation::Transfer { to: payment.to, amount: payment.amount }),
+            status,
+            tone,
+            rows: rows::from_chain(payment.index, payment.refusal),
+            is_final: true,
+        })
+    }
+
+    /// Returns the position of the row to show if there is room for only one.
+    pub fn focus(&self) -> usize {
+        let current = self.rows.iter().position(|row| row.state == RowState::Current);
+        let failed = || self.rows.iter().position(|row| row.state == RowState::Failed);
+        let last = self.rows.iter().rposition(|row| row.state != RowState::Later);
+        current.or_else(failed).or(last).unwrap_or_default()
+    }
+
+    /// Says for each row whether it is among the `count` that matter most. Finished steps give way
+    /// first, then the steps furthest ahead, then the oldest detours.
+    pub fn essential(&self, count: usize) -> Vec<bool> {
+        let with_state = |state: RowState| {
+            (0..self.rows.len()).filter(move |position| self.rows[*position].state == state)
+        };
+        let order = with_state(RowState::Done).chain(with_state(RowState::Later).rev());
+        let order = order.chain(0..self.rows.len()).filter(|position| *position != self.focus());
+        let mut is_kept = vec![true; self.rows.len()];
+        for position in order {
+            if is_kept.iter().filter(|is_kept| **is_kept).count() > count {
+                is_kept[position] = false;
+            }
+        }
+        is_kept
+    }
+}
+
+fn title(id: RequestId, operation: Operation) -> String {
+    match operation {
+        Operation::Transfer { to, amount } => format!("{} pays {to} {amount}", id.client),
+        Operation::Balance => format!("{}’s balance check", id.client),
+    }
+}
+
+fn status(progress: &RequestProgress) -> (&'static str, RowState) {
+    let milestones = || progress.milestones.iter().map(|(_, milestone)| milestone);
+    let was_repeated = milestones().any(|milestone| matches!(milestone, Milestone::SentAgain(_)));
+    match (progress.reply, rows::times_paid(progress)) {
+        (_, 2) => ("paid twice", RowState::Failed),
+        (_, 3..) => ("paid again", RowState::Failed),
+        (None, 0) => ("pending", RowState::Current),
+        (None, _) => ("committed", RowState::Current),
+        (Some(Verdict::Committed { .. }), 1) if was_repeated => ("paid once", RowState::Done),
+        (Some(Verdict::Committed { .. }), _) => ("paid", RowState::Done),
+        (Some(Verdict::Balance { .. }), _) => ("answered", RowState::Done),
+        (Some(_), _) => ("refused", RowState::Failed),
+    }
+}
+
+/// Chooses the request that the tracker follows, and keeps a finished tracker. That saves searching
+/// the trace again, and keeps the steps after the trace has forgotten them.
+#[derive(Clone, Debug, Default)]
+pub struct Follower {
+    /// The request that the user pressed, and the number of actions at that time.
+    pressed: Option<(RequestId, usize)>,
+    /// The latest tracker, with the branch and the turn that it was built for.
+    latest: Option<(Rc<Tracker>, BranchId, u64)>,
+}
+
+impl Follower {
+    /// Follows a request until the user makes a new one.
+    pub fn follow(&mut self, id: RequestId, world: &World) {
+        self.pressed = Some((id, world.actions().len()));
+    }
+
+    pub fn tracker(&mut self, branches: &Branches) -> Rc<Tracker> {
+        let (simulation, branch) = (branches.shown(), branches.viewed().id());
+        let (world, turn) = (simulation.world(), simulation.world().turn());
+        let earlier = self.latest.take().filter(|(_, of, at)| *of == branch && *at <= turn);
+        let earlier = earlier.map(|(tracker, ..)| tracker);
+        let wanted = self.wanted(world).or(earlier.as_ref().and_then(|tracker| tracker.request));
+        let tracker = earlier
+            .filter(|tracker| tracker.is_final && tracker.request == wanted)
+            .or_else(|| Tracker::of(simulation, wanted?).map(Rc::new))
+            .unwrap_or_else(|| Rc::new(Tracker::empty()));
+        self.latest = Some((tracker.clone(), branch, turn));
+        tracker
+    }
+
+    fn wanted(&self, world: &World) -> Option<RequestId> {
+        let mut actions = world.actions().iter().enumerate().rev();
+        let submitted = actions.find_map(|(position, stamped)| match stamped.action.kind() {
+            ActionKind::Submit { client, operation, .. } => {
+                Some((position, stamped.at, client, operation))
+            }
+            _ => None,
+        });
+        let is_latest = |count: usize| submitted.is_none_or(|(position, ..)| position < count);
+        if let Some((id, _)) = self.pressed.filter(|(_, count)| is_latest(*count)) {
+            return Some(id);
+        }
+        let mut requests = world.clients().flat_map(|client| client.requests());
+        let state = match submitted {
+            Some((_, at, client, operation)) => requests
+                .filter(|state| state.request.id.client == client && state.submitted_at == at)
+                .filter(|state| state.request.operation == operation)
+                .max_by_key(|state| state.request.id),
+            // A request that was unanswered when the page was closed has no action in this run.
+            None => requests.find(|state| state.status == Status::Pending && !world.load().is_on()),
+        };
+        state.map(|state| state.request.id)
+    }
+}

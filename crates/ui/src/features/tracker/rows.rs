@@ -1,0 +1,232 @@
+//! Turns a request's milestones into the tracker's rows, and adds the steps that are still to come.
+
+use super::{Row, RowState};
+use crate::bank::{Operation, Outcome, Verdict};
+use crate::base::{ClientId, Index};
+use crate::model::queries::refusals;
+use crate::text::prose::holders;
+use crate::view::Tally;
+use crate::why::{BlockFate, Milestone, MinedBlock, RequestProgress};
+use raftbank_text::thousands;
+
+/// The most rows that a tracker has. Beyond that, its oldest detours are left out.
+const ROWS_MAX: usize = 8;
+
+const MINED: &str = "Mined into a block";
+const REPLICATED: &str = "Replicated to a majority";
+const COMMITTED: &str = "Committed";
+const FORGOTTEN: &str = "Earlier steps are no longer recorded";
+
+fn row(state: RowState, text: impl Into<String>) -> Row {
+    Row { text: text.into(), note: String::new(), state }
+}
+
+fn noted(state: RowState, text: impl Into<String>, note: impl Into<String>) -> Row {
+    Row { note: note.into(), ..row(state, text) }
+}
+
+pub fn preview() -> Vec<Row> {
+    let steps = ["Sent to a server", MINED, REPLICATED, COMMITTED, "Reply delivered"];
+    steps.map(|text| row(RowState::Later, text)).into()
+}
+
+pub fn from_chain(index: Index, refusal: Option<&'static str>) -> Vec<Row> {
+    let committed = row(RowState::Done, format!("Committed in block {index}"));
+    [row(RowState::Later, FORGOTTEN), committed].into_iter().chain(refusal.map(refused)).collect()
+}
+
+/// Counts the committed blocks in which the payment moved money.
+pub fn times_paid(progress: &RequestProgress) -> usize {
+    let is_payment = |(_, milestone): &&(_, Milestone)| {
+        matches!(milestone, Milestone::Committed { outcome: Outcome::Applied, .. })
+    };
+    progress.milestones.iter().filter(is_payment).count()
+}
+
+pub fn of(progress: &RequestProgress) -> Vec<Row> {
+    let mut builder = Builder { progress, rows: Vec::new(), retries: 0, is_decided: false };
+    if !matches!(progress.milestones.first(), Some((_, Milestone::Sent(_)))) {
+        builder.rows.push(row(RowState::Later, FORGOTTEN));
+    }
+    progress.milestones.iter().for_each(|(_, milestone)| builder.add(milestone));
+    builder.finish();
+    let mut rows = builder.rows;
+    let is_detour = |row: &Row| matches!(row.state, RowState::Retry | RowState::DeadEnd);
+    while rows.len() > ROWS_MAX {
+        rows.remove(rows.iter().position(is_detour).unwrap_or(1));
+    }
+    rows
+}
+
+struct Builder<'a> {
+    progress: &'a RequestProgress,
+    rows: Vec<Row>,
+    /// The number of times that the request has been sent again.
+    retries: usize,
+    /// Whether the bank has committed or answered the request, so that only the reply is missing.
+    is_decided: bool,
+}
+
+impl Builder<'_> {
+    fn add(&mut self, milestone: &Milestone) {
+        match milestone {
+            Milestone::Sent(to) => self.rows.push(row(RowState::Done, format!("Sent to {to}"))),
+            Milestone::Forwarded(leader) => {
+                if let [sent] = self.rows.as_mut_slice()
+                    && sent.state == RowState::Done
+                {
+                    sent.note = format!("forwarded to {leader}");
+                }
+            }
+            Milestone::SentAgain(to) => self.add_retry(&format!("No reply. Sent again, to {to}")),
+            Milestone::Busy(server) => {
+                self.rows.push(row(RowState::DeadEnd, format!("{server} was too busy")));
+            }
+            Milestone::Mined(mined) => self.rows.push(mined_row(mined)),
+            Milestone::Committed { index, outcome, copies, .. } => {
+                self.add_commit(*index, *outcome, copies.as_ref());
+            }
+            // A request that was sent twice may be decided twice. The client takes one reply.
+            Milestone::Decided(_, verdict)
+                if !self.is_decided && self.progress.reply.is_none_or(|got| got == *verdict) =>
+            {
+                self.is_decided = true;
+                self.rows.extend(decision(*verdict));
+            }
+            _ => {}
+        }
+    }
+
+    /// Adds a row for a repeated request. Repeats in a row share one.
+    fn add_retry(&mut self, text: &str) {
+        self.retries += 1;
+        let was_busy = self.rows.last().is_some_and(|last| last.text.ends_with("too busy"));
+        self.rows.pop_if(|last| last.state == RowState::Retry);
+        let text = if was_busy { text.trim_start_matches("No reply. ") } else { text };
+        let note = (self.retries > 1).then(|| format!("attempt {}", self.retries + 1));
+        self.rows.push(noted(RowState::Retry, text, note.unwrap_or_default()));
+    }
+
+    fn add_commit(&mut self, index: Index, outcome: Outcome, copies: Option<&Tally>) {
+        let refusal = refusals::of_outcome(outcome);
+        if std::mem::replace(&mut self.is_decided, true) {
+            let text = if refusal.is_some() { "Refused" } else { "Paid again" };
+            return self.rows.push(noted(RowState::Failed, text, format!("in block {index}")));
+        }
+        self.rows.extend(copies.map(|copies| match copies.is_quorum() {
+            true => row(RowState::Done, replicated(copies)),
+            false => row(RowState::Failed, "Not stored by a majority"),
+        }));
+        self.rows.push(row(RowState::Done, COMMITTED));
+        self.rows.extend(refusal.map(refused));
+    }
+
+    /// Adds the steps that have not happened yet, and the reply.
+    fn finish(&mut self) {
+        let RequestProgress { request, reply, .. } = self.progress;
+        let client = request.id.client;
+        if let Some(verdict) = *reply {
+            // The reply says what happened, even if the trace has forgotten it.
+            if !self.is_decided {
+                self.rows.extend(decision(verdict));
+            }
+            let balance = match verdict {
+                Verdict::Balance { committed, .. } => format!("balance {committed}"),
+                _ => String::new(),
+            };
+            return self.rows.push(noted(RowState::Done, delivered(client), balance));
+        }
+        let mut steps = match request.operation {
+            _ if self.is_decided => Vec::new(),
+            Operation::Balance => vec![row(RowState::Later, "Read from the committed chain")],
+            Operation::Transfer { .. } => self.steps_to_commit(),
+        };
+        steps.push(row(RowState::Later, delivered(client)));
+        if let Some(next) = steps.iter_mut().find(|step| step.state == RowState::Later) {
+            next.state = RowState::Current;
+        }
+        self.rows.extend(steps);
+    }
+
+    fn waits_on_stranded_block(&self) -> bool {
+        let mut milestones = self.progress.milestones.iter().rev();
+        let is_stranded = milestones.find_map(|(_, milestone)| match milestone {
+            Milestone::Mined(mined) => Some(matches!(mined.fate, BlockFate::Stranded(_))),
+            Milestone::SentAgain(_) => Some(false),
+            _ => None,
+        });
+        is_stranded == Some(true)
+    }
+
+    fn steps_to_commit(&self) -> Vec<Row> {
+        let later = |text: &str| row(RowState::Later, text);
+        let mut milestones = self.progress.milestones.iter().rev();
+        let copies = milestones.find_map(|(_, milestone)| match milestone {
+            Milestone::Mined(MinedBlock { fate: BlockFate::Replicating(copies), .. }) => {
+                Some(copies)
+            }
+            _ => None,
+        });
+        match (copies, self.progress.mining) {
+            (Some(copies), _) if copies.is_quorum() => {
+                vec![row(RowState::Done, replicated(copies)), later(COMMITTED)]
+            }
+            (Some(copies), _) => {
+                let note = format!("{} so far", copies.counted.len());
+                vec![noted(RowState::Later, replicated(copies), note), later(COMMITTED)]
+            }
+            (None, Some((miner, index))) => {
+                let (text, note) =
+                    (format!("Mined into block {index}"), format!("{miner} is mining"));
+                vec![noted(RowState::Later, text, note), later(REPLICATED), later(COMMITTED)]
+            }
+            // Until the request is sent again, its only way on is through the stranded block.
+            (None, None) if self.waits_on_stranded_block() => {
+                vec![later(REPLICATED), later(COMMITTED)]
+            }
+            (None, None) => vec![later(MINED), later(REPLICATED), later(COMMITTED)],
+        }
+    }
+}
+
+fn mined_row(mined: &MinedBlock) -> Row {
+    let text = format!("Mined into block {}", mined.block.height());
+    let note = match &mined.fate {
+        BlockFate::Stranded(servers) => holders(servers),
+        BlockFate::Overwritten => "overwritten".to_owned(),
+        BlockFate::Lost => "lost".to_owned(),
+        _ if mined.attempts == 1 => return noted(RowState::Done, text, "1 try"),
+        _ => return noted(RowState::Done, text, format!("{} tries", thousands(mined.attempts))),
+    };
+    noted(RowState::DeadEnd, text, note)
+}
+
+/// Words the step of reaching a quorum, with its size unless it takes two majorities.
+fn replicated(copies: &Tally) -> String {
+    match copies.shares()[..] {
+        [share] if share.voters == 1 => "Stored on the only server".to_owned(),
+        [share] => format!("Replicated to {} of {} servers", share.needed, share.voters),
+        _ => "Replicated to two majorities".to_owned(),
+    }
+}
+
+/// Returns the rows that a reply stands for.
+fn decision(verdict: Verdict) -> Vec<Row> {
+    let done = |text: String| Some(row(RowState::Done, text));
+    let first = match verdict {
+        Verdict::Committed { height } | Verdict::Refused { height, .. } => {
+            done(format!("Committed in block {height}"))
+        }
+        Verdict::Balance { height, .. } => done(format!("Read at block {height}")),
+        Verdict::Invalid { .. } | Verdict::Stale { .. } | Verdict::Busy => None,
+    };
+    first.into_iter().chain(refusals::of_verdict(verdict).map(refused)).collect()
+}
+
+fn refused(reason: &'static str) -> Row {
+    row(RowState::Failed, format!("Refused: {reason}"))
+}
+
+fn delivered(client: ClientId) -> String {
+    format!("Reply delivered to {client}")
+}

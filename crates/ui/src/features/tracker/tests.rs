@@ -1,0 +1,176 @@
+//! Tests of the tracker's rows, for each way that a request can go.
+
+use super::{Follower, Tracker};
+use crate::testing::play;
+use expect_test::expect;
+use std::fmt::Write as _;
+
+const PAY: &str = "cluster leader=S2; run until quiet; Alice: transfer Bob 10 via S2";
+const STRANDED: &str =
+    "cluster leader=S2; run until quiet; isolate S2; Alice: transfer Bob 10 via S2";
+
+fn text(tracker: &Tracker) -> String {
+    let mut text = format!("{}: {}\n", tracker.title, tracker.status);
+    for row in &tracker.rows {
+        let _ = writeln!(
+            text,
+            "{}",
+            format!("  {:?}: {}  {}", row.state, row.text, row.note).trim_end()
+        );
+    }
+    text
+}
+
+fn tracked(cases: &[String]) -> String {
+    cases.iter().map(|case| text(&Follower::default().tracker(&play(case)))).collect()
+}
+
+#[test]
+fn the_steps_of_a_payment_stay_and_fill_in() {
+    let ends = ["S2 mining", "S2 mined 2", "S2 commits 2", "Alice answered"];
+    let cases = ends.map(|end| format!("{PAY}; run until {end}"));
+    expect![[r#"
+        Alice pays Bob 10: pending
+          Done: Sent to S2
+          Current: Mined into block 2  S2 is mining
+          Later: Replicated to a majority
+          Later: Committed
+          Later: Reply delivered to Alice
+        Alice pays Bob 10: pending
+          Done: Sent to S2
+          Done: Mined into block 2  408 tries
+          Current: Replicated to 3 of 5 servers  0 so far
+          Later: Committed
+          Later: Reply delivered to Alice
+        Alice pays Bob 10: committed
+          Done: Sent to S2
+          Done: Mined into block 2  408 tries
+          Done: Replicated to 3 of 5 servers
+          Done: Committed
+          Current: Reply delivered to Alice
+        Alice pays Bob 10: paid
+          Done: Sent to S2
+          Done: Mined into block 2  408 tries
+          Done: Replicated to 3 of 5 servers
+          Done: Committed
+          Done: Reply delivered to Alice
+    "#]]
+    .assert_eq(&tracked(&cases));
+}
+
+#[test]
+fn detours_add_rows() {
+    let cases = [
+        format!("{STRANDED}; run until S2 mined 2; run 5ms"),
+        format!("{STRANDED}; run until Alice answered"),
+        format!("{STRANDED}; run until Alice answered; heal; run 1s"),
+        format!("{PAY}; crash S1; crash S2; crash S3; run 20s"),
+        format!("{PAY}; run until quiet; Alice: transfer Bob 95; run until quiet"),
+        format!("{PAY}; run until quiet; Alice: transfer Bob 5000; run until quiet"),
+        format!("{PAY}; Alice: balance via S2"),
+        format!("{PAY}; run until quiet; Alice: balance via S1; run until quiet"),
+        "cluster leader=S2 off=exactly-once; run until quiet; Alice: transfer Bob 10 via S2; \
+         cut S2 -> Alice; run until Bob 120"
+            .to_owned(),
+    ];
+    expect![[r#"
+        Alice pays Bob 10: pending
+          Done: Sent to S2
+          DeadEnd: Mined into block 2  only on S2
+          Current: Replicated to a majority
+          Later: Committed
+          Later: Reply delivered to Alice
+        Alice pays Bob 10: paid once
+          Done: Sent to S2
+          DeadEnd: Mined into block 2  only on S2
+          Retry: No reply. Sent again, to S5
+          Done: Mined into block 2  279 tries
+          Done: Replicated to 3 of 5 servers
+          Done: Committed
+          Done: Reply delivered to Alice
+        Alice pays Bob 10: paid once
+          Done: Sent to S2
+          DeadEnd: Mined into block 2  overwritten
+          Retry: No reply. Sent again, to S5
+          Done: Mined into block 2  279 tries
+          Done: Replicated to 3 of 5 servers
+          Done: Committed
+          Done: Reply delivered to Alice
+        Alice pays Bob 10: pending
+          Done: Sent to S2
+          Retry: No reply. Sent again, to S1  attempt 11
+          Current: Mined into a block
+          Later: Replicated to a majority
+          Later: Committed
+          Later: Reply delivered to Alice
+        Alice pays Bob 95: refused
+          Done: Sent to S2
+          Done: Mined into block 3  3,610 tries
+          Done: Replicated to 3 of 5 servers
+          Done: Committed
+          Failed: Refused: insufficient funds
+          Done: Reply delivered to Alice
+        Alice pays Bob 5000: refused
+          Done: Sent to S2
+          Failed: Refused: insufficient funds
+          Done: Reply delivered to Alice
+        Alice’s balance check: pending
+          Done: Sent to S2
+          Current: Read from the committed chain
+          Later: Reply delivered to Alice
+        Alice’s balance check: answered
+          Done: Sent to S1
+          Done: Read at block 2
+          Done: Reply delivered to Alice  balance 90
+        Alice pays Bob 10: paid twice
+          Done: Sent to S2
+          Done: Mined into block 2  774 tries
+          Done: Replicated to 3 of 5 servers
+          Done: Committed
+          Retry: No reply. Sent again, to S5
+          Done: Mined into block 3  3,425 tries
+          Failed: Paid again  in block 3
+          Current: Reply delivered to Alice
+    "#]]
+    .assert_eq(&tracked(&cases));
+}
+
+#[test]
+fn a_past_payment_counts_the_voters_of_its_time() {
+    let bank = play(
+        "cluster servers=6 spares=1 leader=S2; members S1-S2-S3-S4-S5 learners S6; run 1s; \
+         Alice: transfer Bob 10 via S2; run until quiet; members S1-S2-S3; run 2s",
+    );
+    assert!(
+        text(&Follower::default().tracker(&bank)).contains("Done: Replicated to 3 of 5 servers")
+    );
+}
+
+#[test]
+fn a_pressed_request_is_followed_until_the_next_one() {
+    let two = format!("{PAY}; run until quiet; Bob: balance; run until quiet");
+    let (bank, mut follower) = (play(&two), Follower::default());
+    assert_eq!(follower.tracker(&bank).title, "Bob’s balance check");
+    follower.follow(Follower::default().tracker(&play(PAY)).request.unwrap(), bank.shown().world());
+    assert_eq!(follower.tracker(&bank).title, "Alice pays Bob 10");
+    assert_eq!(
+        follower.tracker(&play(&format!("{two}; Carol: balance"))).title,
+        "Carol’s balance check"
+    );
+}
+
+#[test]
+fn generated_load_is_not_followed() {
+    let tracker = Follower::default().tracker(&play("cluster leader=S1; load 50/s; run 1s"));
+    assert_eq!(*tracker, Tracker::empty());
+}
+
+#[test]
+fn a_phone_keeps_the_detours_and_the_current_step() {
+    let tracker =
+        Follower::default().tracker(&play(&format!("{STRANDED}; run until Alice retries")));
+    let rows =
+        tracker.rows.iter().zip(tracker.essential(4)).filter(|(_, is_essential)| *is_essential);
+    let states: Vec<String> = rows.map(|(row, _)| format!("{:?}", row.state)).collect();
+    assert_eq!(states, ["DeadEnd", "Retry", "Current", "Later"]);
+}

@@ -1,0 +1,105 @@
+//! The short labels that messages carry in the diagram. Only one message of each topic has one.
+
+use crate::bank::{Operation, Verdict};
+use crate::raft::Message;
+use crate::server::{Packet, PacketKind};
+use crate::sim::view::message_kind;
+use crate::sim::{Flight, World};
+use crate::trace::MessageId;
+use crate::view::MessageKind;
+use std::cmp::Reverse;
+
+/// A kind of message that is labelled.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Topic {
+    Request,
+    Reply,
+    Block,
+    Stored,
+    VoteRequest,
+    Vote,
+    Heartbeat,
+}
+
+impl Topic {
+    pub const ALL: [Self; 7] = [
+        Self::Request,
+        Self::Reply,
+        Self::Block,
+        Self::Stored,
+        Self::VoteRequest,
+        Self::Vote,
+        Self::Heartbeat,
+    ];
+
+    pub fn of(world: &World, flight: &Flight) -> Option<Self> {
+        Some(match message_kind(world, flight.to, flight.from, &flight.packet) {
+            MessageKind::ClientRequest => Self::Request,
+            MessageKind::ClientReply => Self::Reply,
+            MessageKind::Entries(..) => Self::Block,
+            MessageKind::Stored(_) => Self::Stored,
+            MessageKind::VoteRequest => Self::VoteRequest,
+            MessageKind::VoteReply => Self::Vote,
+            _ if flight.packet.kind() == PacketKind::Heartbeat => Self::Heartbeat,
+            _ => return None,
+        })
+    }
+}
+
+pub fn is_pre_vote(flight: &Flight) -> bool {
+    matches!(flight.packet.kind(), PacketKind::PreVoteRequest | PacketKind::PreVoteReply)
+}
+
+/// Chooses one message of each topic: a `preferred` one, or else the slowest of those that were
+/// sent first.
+pub fn choose(world: &World, preferred: &[MessageId]) -> Vec<MessageId> {
+    let flights: Vec<_> =
+        world.in_flight().map(|(id, flight)| (Topic::of(world, flight), id, flight)).collect();
+    let first = |topic: Topic| {
+        let alike = flights.iter().filter(|(of, ..)| *of == Some(topic));
+        let rank = |(_, id, flight): &&(_, MessageId, &Flight)| {
+            (!preferred.contains(id), flight.sent_at, Reverse(flight.arrives_at))
+        };
+        alike.min_by_key(rank).map(|(_, id, _)| *id)
+    };
+    Topic::ALL.into_iter().filter_map(first).collect()
+}
+
+/// Returns the label of a message that has a [`Topic`].
+pub fn text(flight: &Flight) -> String {
+    let fixed = match &*flight.packet {
+        Packet::Request(request) | Packet::Relay { request, .. } => match request.operation {
+            Operation::Transfer { to, amount } => return format!("Pay {to} {amount}"),
+            Operation::Balance => "Check balance",
+        },
+        Packet::Reply(reply, _) => match reply.verdict {
+            Verdict::Balance { committed, .. } => return format!("Balance {committed}"),
+            Verdict::Committed { .. } => "Paid",
+            Verdict::Busy => "Too busy",
+            Verdict::Refused { .. } | Verdict::Invalid { .. } | Verdict::Stale { .. } => "Refused",
+        },
+        Packet::Raft(Message::AppendEntries(append), _) => match &append.entries[..] {
+            [] => "Heartbeat",
+            [only] => return format!("Store block {}", only.height()),
+            [first, .., last] => {
+                return format!("Store blocks {}–{}", first.height(), last.height());
+            }
+        },
+        Packet::Raft(Message::RequestVoteReply(reply), _) => {
+            match (reply.pre_vote, reply.granted) {
+                (true, true) => "You could",
+                (true, false) => "No",
+                (false, true) => "Vote granted",
+                (false, false) => "Vote refused",
+            }
+        }
+        packet => match packet.kind() {
+            PacketKind::Snapshot => "Snapshot",
+            PacketKind::VoteRequest => "Vote for me",
+            PacketKind::PreVoteRequest => "Could I win?",
+            PacketKind::TimeoutNow => "Take over",
+            _ => "Stored",
+        },
+    };
+    fixed.to_owned()
+}
