@@ -15,8 +15,9 @@ const PREFIX = `raftbank, whole ${SCOPE} `;
 // What was kept before files were checked.
 const UNCHECKED = `raftbank ${SCOPE} `;
 const STATE = `${PREFIX}state`;
-// Beside what index.html names, what the browser asks for by itself.
-const BESIDE = ["manifest.webmanifest", "icon.svg", "icon-192.png", "icon-512.png", "icon-maskable.png"];
+// Beside what index.html names, what the browser asks for by itself. It needs the large icons only to
+// install the page, and then keeps its own copies.
+const BESIDE = ["manifest.webmanifest", "icon.svg", "icon-192.png"];
 // The side tools are large and few visitors need them, so they are kept only once they were used.
 const ON_DEMAND = "raftbank-tools";
 // What is fetched last stands for the rest: a version without it is not whole.

@@ -1,6 +1,6 @@
 //! Compiles a WebAssembly module, and generates its JavaScript glue.
 
-use super::{empty, read, write};
+use super::{PUBLISHED, empty, read, write};
 use crate::build_env::BuildEnv;
 use crate::child::{run, run_with_progress};
 use crate::error::{Result, TaskError, cannot};
@@ -54,6 +54,10 @@ impl Module {
         if fs::read_to_string(&stamp_file).ok().as_ref() != Some(&stamp) {
             empty(&glue)?;
             let mut command = build_env.command(&build_env.bindgen);
+            // wasm-bindgen names the functions that it adds, even in a stripped module.
+            if profile == PUBLISHED {
+                command.args(["--remove-name-section", "--remove-producers-section"]);
+            }
             command.args(["--target", "web", "--no-typescript", "--out-dir"]);
             run(command.arg(&glue).arg(&compiled))?;
             if glue.join("snippets").exists() {

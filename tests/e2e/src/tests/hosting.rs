@@ -41,7 +41,7 @@ pub async fn the_page_opens_without_a_network(page: &Page) {
     assert_eq!(page.balance("Carol").await, Some(105));
     page.button("Learn").click().await;
     page.region("Learn").named("Take the tour").click().await;
-    page.sidebar().shows("Five servers run one bank.").await;
+    page.sidebar().shows("1. One server").await;
     // Discard the network errors, which are expected.
     page.console_errors().await;
 }
@@ -290,7 +290,8 @@ pub async fn a_first_visit_loads_only_what_is_weighed(page: &Page) {
         let name = file.file_name().to_string_lossy().into_owned();
         let is_loaded =
             loaded.contains(&json!(name)) || ["index.html", "worker.js"].contains(&&*name);
-        let is_on_demand = name.starts_with("raftbank-tools-") || name == "preview.png";
+        let is_on_demand = name.starts_with("raftbank-tools-")
+            || ["preview.png", "icon-512.png", "icon-maskable.png"].contains(&name.as_str());
         assert_eq!(is_loaded, !is_on_demand, "{name}");
     }
 
