@@ -10,7 +10,7 @@ export default [
   { files: ["xtask/*.mjs", "crates/tester/starters/*.mjs", "tests/data/tester/*.mjs"], languageOptions: { globals: globals.node } },
   {
     // The tests append the code that calls these functions.
-    files: ["tests/e2e/src/find.js"],
+    files: ["tests/e2e/src/*.js"],
     languageOptions: { sourceType: "script", globals: { ...globals.browser, find: "off" } },
     rules: { "no-unused-vars": ["error", { vars: "local" }] },
   },

@@ -80,7 +80,10 @@ impl Page {
     pub async fn open_card(&self, client: &str) -> Locator<'_> {
         let form = self.find("form", &format!("{client} pays"));
         if !form.exists().await {
-            self.client_card(client).click().await;
+            // A card that has no room for buttons is one itself.
+            let (card, pay) = (self.client_card(client), self.client_card(client).button("Pay"));
+            card.appears().await;
+            if pay.exists().await { pay } else { card }.click().await;
         }
         form.appears().await;
         form
@@ -117,7 +120,12 @@ impl Page {
         assert_eq!(violations, serde_json::json!([]), "an invariant is violated");
     }
 
-    /// Locates a client's card by the start of its name: `Alice` or `Alice, 90, paid 10 to Bob`.
+    /// Locates one of the three actions by the start of its name.
+    pub fn action(&self, name: &str) -> Locator<'_> {
+        self.find("group", "Actions").named(name)
+    }
+
+    /// Locates a client's card by the start of its name: `Alice` or `Alice, 90, 10 to Bob: paid`.
     pub fn client_card(&self, name: &str) -> Locator<'_> {
         self.region("Clients").named(name)
     }

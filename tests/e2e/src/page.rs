@@ -267,6 +267,19 @@ impl Page {
         }
     }
 
+    /// Waits until the page has been laid out and drawn again, which takes three frames after a resize.
+    pub async fn settle(&self) {
+        let settle = "const frame = () => new Promise(requestAnimationFrame);
+                      return frame().then(frame).then(frame).then(() => null)";
+        self.run(settle, vec![]).await;
+    }
+
+    /// Returns a picture of the viewport, as PNG.
+    pub async fn screenshot(&self) -> Vec<u8> {
+        self.settle().await;
+        self.client.screenshot().await.expect("the browser takes a screenshot")
+    }
+
     /// Saves a screenshot in `target/e2e`, if the browser gives one.
     pub async fn save_screenshot(&self, test: &str) {
         let folder = env::var("CARGO_TARGET_DIR").unwrap_or_else(|_| "target".to_owned());

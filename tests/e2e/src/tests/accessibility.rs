@@ -107,7 +107,7 @@ pub async fn the_projector_is_legible_and_follows_a_clicker(page: &Page) {
     page.set_viewport(1920, 1080).await;
     page.button("Pause").click().await;
     page.button("More").click().await;
-    page.named("Projector").click().await;
+    page.named("Presentation mode").click().await;
     page.wait_until("there are no controls", async || !page.button("Play").exists().await).await;
     page.wait_until("all text is large", async || page.run(SMALL_TEXT, vec![]).await == json!([]))
         .await;

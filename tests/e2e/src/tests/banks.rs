@@ -180,7 +180,7 @@ pub async fn a_branch_says_that_it_is_not_saved_and_can_be_kept(page: &Page) {
     expect_status(page, "This is a branch").await;
     page.resize(390, 844).await;
     open_list(page).await;
-    page.sidebar().button("Go on with this branch").click().await;
+    page.sidebar().button("Continue from this branch").click().await;
     expect_status(page, "Saved").await;
     page.resize(1280, 720).await;
     reload_to(page, 65).await;

@@ -22,16 +22,16 @@ pub async fn a_block_is_tampered_with_in_place(page: &Page) {
     strip.named("Block 2, term 1, committed").click().await;
 
     strip.text_field("Amount").fill("50").await;
-    tamper.shows("All four defences catch the change").await;
+    tamper.shows("All five defences catch the change").await;
     strip.shows("parent does not match").await;
     let alice = page.client_card("Alice");
     let disagrees = async || alice.name().await.contains("copy says 50");
     page.wait_until("Alice's card shows the forged balance", disagrees).await;
     tamper.button("Mine again").click().await;
-    tamper.shows("Three defences").await;
+    tamper.shows("Four defences").await;
     tamper.button("Mine again").click().await;
-    tamper.shows("Two defences").await;
-    tamper.shows("will refuse to start: the leader never signed your block 2").await;
+    tamper.shows("Three defences").await;
+    tamper.shows("will refuse to restart: the leader never signed your block 2").await;
 
     tamper.button("Write to disk").click().await;
     tamper.named("Restart S").click().await;
@@ -52,11 +52,10 @@ pub async fn the_strip_forks_and_the_heal_overwrites_the_loser(page: &Page) {
     let actions = [format!("isolate {leader}"), format!("Alice: transfer Bob 10 via {leader}")];
     page.run("arguments[0].forEach(action => raftbank.act(action))", vec![json!(actions)]).await;
     let strip = page.region("Blockchain");
-    strip.shows("1 of 5 copies").await;
-    strip.shows(&format!("{leader} minority")).await;
-    strip.shows("will overwrite this one").await;
-    page.named("Heal the partition").click().await;
-    strip.shows("has overwritten this one").await;
+    strip.shows(&format!("only on {leader}")).await;
+    strip.shows("The same payment is already committed in block 4").await;
+    page.named("Heal the network").click().await;
+    strip.shows(&format!("discarded by {leader}")).await;
     page.wait_until("Bob is paid once", async || page.balance("Bob").await == Some(111)).await;
     page.assert_no_violations().await;
 }

@@ -10,12 +10,12 @@ pub async fn cards_answer_and_statements_survive_a_reload(page: &Page) {
     page.pause().await;
     page.server("S1").click().await;
     page.submit_payment("Alice", "Bob", 10).await;
-    page.client_card("Alice, 100, pending: 10 to Bob").appears().await;
+    page.client_card("Alice, 100, 10 to Bob: no reply yet").appears().await;
     page.button("Play").click().await;
-    page.client_card("Alice, 90, paid 10 to Bob").appears().await;
+    page.client_card("Alice, 90, 10 to Bob: paid").appears().await;
 
     page.submit_payment("Carol", "Alice", 500).await;
-    page.client_card("Carol, 100, 500 to Alice refused: insufficient funds").appears().await;
+    page.client_card("Carol, 100, 500 to Alice: refused, insufficient funds").appears().await;
     let form = page.open_card("Bob").await;
     form.text_field("Amount").fill("500").await;
     form.shows("may be refused").await;
@@ -23,11 +23,12 @@ pub async fn cards_answer_and_statements_survive_a_reload(page: &Page) {
     form.shows("balance 110 at block").await;
 
     page.reload().await;
-    page.client_card("Bob, 110, received 10 from Alice").click().await;
+    page.client_card("Bob, 110").appears().await;
+    page.open_card("Bob").await;
     let statement = page.named("Bob’s statement");
     statement.shows("opening balance").await;
     statement.shows("+10").await;
-    statement.button("from Alice").click().await;
+    statement.button("+10 from Alice").click().await;
     page.region("Inspector").shows("Alice paid Bob 10").await;
 
     // On a phone, the open card gives the sheet back to show a block.

@@ -14,6 +14,7 @@ pub async fn the_inspector_explains_a_server(page: &Page) {
     let inspector = page.region("Inspector");
     inspector.shows(&format!("{leader} leads because")).await;
     inspector.button("Why?").click().await;
+    inspector.button("Show the trace").click().await;
     inspector.shows("won the election").await;
     page.type_keys(&char::from(Key::Escape).to_string()).await;
 
@@ -46,14 +47,15 @@ const STUCK: &str = "
     raftbank.act(`Alice: transfer Bob 10 via ${leader}`);
     return raftbank.run(300).then(() => null)";
 
-/// A stuck payment is found, explained and unblocked: in four clicks, and then with two keys.
+/// A stuck payment is found, explained and unblocked: in four clicks, and then with three keys.
 pub async fn a_stuck_payment_is_explained_and_unblocked(page: &Page) {
     page.set_real_time_speed().await;
     let inspector = page.region("Inspector");
     let is_healed = async || page.state().await["channel"]["groups"] == Value::Null;
 
     make_payment_stuck(page).await;
-    page.button("Workspace").click().await;
+    page.button("More").click().await;
+    page.find("menu", "More").named("Workspace").click().await;
     let workspace = page.region("Workspace");
     workspace.find("tab", "Follow").click().await;
     workspace.named("Alice pays Bob 10").click().await;
@@ -65,6 +67,8 @@ pub async fn a_stuck_payment_is_explained_and_unblocked(page: &Page) {
 
     page.type_keys(&char::from(Key::Escape).to_string()).await;
     make_payment_stuck(page).await;
+    page.type_keys("y").await;
+    page.sidebar().button("Show the trace").appears().await;
     page.type_keys("y").await;
     inspector.shows("is stuck because").await;
     page.type_keys("h").await;
@@ -139,6 +143,7 @@ pub async fn signatures_expose_a_byzantine_leader(page: &Page) {
 
     let liar = page.leader().await;
     page.server(&liar).click().await;
+    inspector.button("More actions").click().await;
     inspector.button(&format!("Let {liar} lie")).click().await;
     inspector.named("Show two chains").click().await;
     page.run("raftbank.act('Alice: transfer Bob 5')", vec![]).await;
@@ -166,7 +171,7 @@ async fn pay_for_receipt(page: &Page) -> String {
     page.leader().await;
     page.pay("Alice", "Bob", 4).await;
     page.open_card("Alice").await;
-    page.button("to Bob").click().await;
+    page.button("−4 to Bob").click().await;
     page.download(&inspector.button("Save Alice’s receipt")).await.text
 }
 
@@ -193,7 +198,7 @@ pub async fn each_new_bank_has_its_own_keys(page: &Page) {
 pub async fn the_timeline_warns_when_the_simulation_lags(page: &Page) {
     page.find("combobox", "Speed").choose("100× speed").await;
     page.run("raftbank.act('load 200/s')", vec![]).await;
-    page.region("Timeline").shows("Can’t keep up").await;
+    page.region("Timeline").shows("this device’s limit").await;
     page.pause().await;
     assert_eq!(page.run("return document.querySelector('.lag') === null", vec![]).await, true);
 }

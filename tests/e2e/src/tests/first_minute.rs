@@ -5,20 +5,19 @@ use serde_json::{Value, json};
 
 /// Follows the README's "Try this first" by pointer, without changing the speed or skipping time.
 pub async fn the_readmes_four_steps_work_at_the_default_speed(page: &Page) {
-    let sidebar = page.sidebar();
     assert_eq!(speed(page).await, "Auto");
     let first = page.leader().await;
-    sidebar.named("Pay Bob 10").click().await;
+    page.action("Pay Bob 10").click().await;
     bob_is_paid(page, 1).await;
 
-    sidebar.named("Crash the leader").click().await;
-    sidebar.named("Pay Bob 10").click().await;
+    page.action("Crash the leader").click().await;
+    page.action("Pay Bob 10").click().await;
     bob_is_paid(page, 2).await;
     let second = page.leader().await;
     assert_ne!(second, first, "another server was elected");
 
-    sidebar.named("Partition the network").click().await;
-    sidebar.named("Pay Bob 10").click().await;
+    page.action("Partition the network").click().await;
+    page.action("Pay Bob 10").click().await;
     bob_is_paid(page, 3).await;
     let minority = servers(page).await.into_iter().find(|server| server["id"] == second);
     let minority = minority.expect("the former leader is listed");

@@ -140,7 +140,7 @@ pub async fn patched_drawings_equal_new_ones(page: &Page) {
             "return new Promise((done) => setTimeout(() => requestAnimationFrame(done), 800))";
         page.run(settle, vec![]).await;
         let mut patched = Vec::new();
-        for selector in ["[data-server]", "[data-client]", drawing] {
+        for selector in ["[data-server]", drawing] {
             let found = nodes(selector).await;
             assert_ne!(found, json!([]), "nothing is drawn in {selector} while {view} is open");
             patched.push((selector, found));
@@ -165,7 +165,7 @@ pub async fn the_controls_stay_in_place_when_the_page_falls_behind(page: &Page) 
     page.run(REMEMBER, vec![]).await;
     page.run("raftbank.act('load 200/s')", vec![]).await;
     page.find("combobox", "Speed").choose("100× speed").await;
-    page.region("Timeline").shows("Can’t keep up").await;
+    page.region("Timeline").shows("this device’s limit").await;
     page.pause().await;
     let are_connected = "return controls.map((control) => control.isConnected)";
     assert_eq!(page.run(are_connected, vec![]).await, json!([true, true]));

@@ -13,7 +13,7 @@ pub async fn a_payment_is_made_from_the_diagram(page: &Page) {
     let invalid_amounts = [
         ("0", "at least 1"),
         ("-5", "at least 1"),
-        ("2.5", "fraction"),
+        ("2.5", "whole number"),
         ("18446744073709551616", "too large"),
     ];
     for (text, expected) in invalid_amounts {
@@ -39,7 +39,7 @@ pub async fn a_payment_is_made_from_the_diagram(page: &Page) {
     form.text_field("Amount").fill("1000").await;
     form.shows("may be refused").await;
     form.button("Pay Carol 1000").click().await;
-    form.shows("refused: insufficient funds").await;
+    form.shows("refused, insufficient funds").await;
     assert!(!form.text().await.contains("may be refused"), "the warning outlasts the answer");
     assert_eq!(page.state().await["servers"][0]["balances"]["Alice"], json!(93));
     page.assert_no_violations().await;

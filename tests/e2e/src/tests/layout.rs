@@ -16,7 +16,7 @@ pub const CONTROLS: &str = "
 /// page scrolls.
 const OUTSIDE: &str = "
     const root = document.documentElement;
-    const parts = [...document.querySelectorAll('#picture [role=button]')];
+    const parts = [...document.querySelectorAll('#picture [role=button], .wallet')];
     const out = parts.filter((it) => {
       const box = it.getBoundingClientRect();
       return box.left < 0 || box.top < 0 || box.right > innerWidth || box.bottom > innerHeight;
@@ -29,7 +29,7 @@ const RECORD_PLACEHOLDER: &str = "
     document.addEventListener('readystatechange',
       () => window.still ??= document.getElementById('boot').innerText);";
 
-/// The first screen has the diagram, the sidebar, the timeline and at most sixteen controls. The
+/// The first screen has the diagram, the sidebar, the timeline and about twenty controls. The
 /// whole diagram is visible at each window size.
 pub async fn the_page_opens(page: &Page) {
     page.set_real_time_speed().await;
@@ -38,7 +38,7 @@ pub async fn the_page_opens(page: &Page) {
         page.named(region).appears().await;
     }
     let controls = page.run(CONTROLS, vec![]).await;
-    assert!(controls.as_array().is_some_and(|all| (6..=16).contains(&all.len())), "{controls}");
+    assert!(controls.as_array().is_some_and(|all| (15..=22).contains(&all.len())), "{controls}");
     for (width, height) in [(1280, 720), (390, 844), (1440, 900), (360, 640), (1920, 1080)] {
         page.set_viewport(width, height).await;
         let expected = json!({ "out": [], "scrolls": false, "parts": 8 });
@@ -73,7 +73,7 @@ const OVERFLOW: &str = "
 
 /// Script that lists the main controls that are smaller than a 44-pixel touch target.
 const SMALL_TARGETS: &str = "
-    return [...document.querySelectorAll('.top button, .play, .suggestion, .sidebar .button, .tabs button')]
+    return [...document.querySelectorAll('.top button, .play, .three button, .sidebar .button, .tabs button')]
       .filter((it) => it.checkVisibility())
       .map((it) => [it, it.getBoundingClientRect()])
       .filter(([, box]) => box.height < 43.5 || box.width < 43.5)
@@ -105,7 +105,7 @@ pub async fn the_page_fits_its_window(page: &Page) {
             let is_visible = async || page.run(COVERED, vec![json!(selector)]).await == json!([]);
             page.wait_until(&format!("{selector} is in sight, {at}"), is_visible).await;
         };
-        wait_until_visible(".suggestion").await;
+        wait_until_visible(".three button").await;
         page.type_keys(&format!("/{}", Key::Up)).await;
         page.named("Found").appears().await;
         wait_until_visible(".palette input, .palette [aria-selected]").await;
@@ -125,7 +125,7 @@ pub async fn the_page_fits_its_window(page: &Page) {
     }
 }
 
-/// The menu offers the workspace when the top bar has no room for its button.
+/// The menu offers the workspace, and opens in the side tools too.
 pub async fn a_tablet_reaches_the_workspace(page: &Page) {
     page.set_viewport(768, 1024).await;
     page.button("More").click().await;

@@ -29,7 +29,7 @@ pub async fn the_page_opens_a_lesson(page: &Page) {
     sidebar.shows("This lesson can’t be loaded.").await;
     page.run("window.fetch = window.kept;", vec![]).await;
     sidebar.button("Try again").click().await;
-    sidebar.shows("Five servers run one bank.").await;
+    sidebar.shows("1. One server").await;
     page.assert_no_violations().await;
 }
 
@@ -80,7 +80,7 @@ pub async fn a_clicker_steps_through_a_lesson(page: &Page) {
     learn.named("Two leaders at once").click().await;
     sidebar.button("Leave").appears().await;
     page.button("More").click().await;
-    page.named("Projector").click().await;
+    page.named("Presentation mode").click().await;
     sidebar.shows("One bank, two leaders.").await;
     let press = async |key: Key, until: &str| {
         page.wait_until(until, async || {
@@ -98,14 +98,12 @@ pub async fn a_clicker_steps_through_a_lesson(page: &Page) {
 
 /// By touch, on a phone: the tour is taken from start to end.
 pub async fn the_tour_fits_a_phone(page: &Page) {
-    // An unanswered quiz option, or else the Next button.
-    const ADVANCE: &str =
-        ".answer-option[aria-disabled=false], .sidebar .footer .button:last-child";
+    // Next, or Skip while a step waits for its move.
+    const ADVANCE: &str = ".sidebar .footer .button:last-child";
     page.set_viewport(390, 844).await;
     page.enable_touch().await;
     let sidebar = page.sidebar();
-    sidebar.button("Take the tour").appears().await;
-    page.tap(".sidebar .footer .button.go").await;
+    page.button("Take the tour").click().await;
     for step in 1..=8 {
         let name = format!("Step {step} of 8");
         sidebar.named(&name).appears().await;
@@ -115,7 +113,7 @@ pub async fn the_tour_fits_a_phone(page: &Page) {
         })
         .await;
     }
-    sidebar.shows("The bank survives crashes and partitions").await;
+    sidebar.shows("The bank survives").await;
     sidebar.button("Try it yourself").click().await;
     sidebar.button("Back to the lesson").appears().await;
     page.assert_no_violations().await;
@@ -199,7 +197,7 @@ pub async fn back_cancels_a_lesson_that_is_loading(page: &Page) {
             .then(() => raftbank.run(100))
             .then((state) => [state.seed, state.live, location.hash])";
         assert_eq!(page.run(back, vec![]).await, serde_json::json!([seed, true, ""]));
-        page.sidebar().shows("Now").await;
+        page.sidebar().shows("is the leader").await;
     };
 
     // Learn requests the texts once by itself.

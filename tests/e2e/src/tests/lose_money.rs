@@ -11,17 +11,17 @@ pub async fn money_is_lost_only_with_a_rule_off(page: &Page) {
     page.pay("Alice", "Bob", 7).await;
     page.run("location.hash = 'lesson=lose_money'", vec![]).await;
     sidebar.shows("0 faults").await;
-    sidebar.named("Crash the leader").click().await;
+    page.action("Crash the leader").click().await;
     sidebar.shows("1 fault").await;
-    sidebar.shows("0 money lost").await;
+    sidebar.shows("0 coins lost").await;
     page.assert_no_violations().await;
 
     sidebar.button("Switch off a rule").click().await;
     sidebar.named("Pay each request once").click().await;
     sidebar.button("Show me how").click().await;
     sidebar.button("Skip").click().await;
-    sidebar.shows("Alice lost 10.").await;
-    sidebar.shows("10 money lost").await;
+    sidebar.shows("Alice was charged twice").await;
+    sidebar.shows("10 coins lost").await;
     sidebar.shows("This rule would have prevented it: Pay each request once").await;
 
     sidebar.button("Leave").click().await;

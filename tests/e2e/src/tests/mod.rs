@@ -23,6 +23,7 @@ mod log_viewer;
 mod lose_money;
 mod monkey;
 mod paper_terms;
+mod readable;
 mod recovery;
 mod refusals;
 mod released;
@@ -110,6 +111,10 @@ pub const TESTS: &[Test] = tests![
     accessibility::axe_finds_no_serious_violation,
     accessibility::motion_can_be_reduced,
     accessibility::the_projector_is_legible_and_follows_a_clicker,
+    readable::no_text_overlaps_or_is_clipped,
+    readable::overlapping_and_clipped_texts_are_noticed,
+    readable::servers_keep_their_places,
+    readable::the_tour_waits_for_each_move,
     sidebar::the_actions_keep_their_places,
     sidebar::a_reload_says_what_was_recovered,
     faults::the_inspector_explains_a_server,
@@ -122,7 +127,7 @@ pub const TESTS: &[Test] = tests![
     paper_terms::a_server_shows_the_papers_terms,
     paper_terms::a_lesson_shows_the_papers_terms,
     paper_terms::the_papers_terms_are_found,
-    paper_terms::a_phone_has_a_legend,
+    paper_terms::a_phone_explains_the_symbols,
     branches::the_past_can_be_branched,
     branches::two_branches_are_compared,
     workspace::the_ledger_shows_all_logs,

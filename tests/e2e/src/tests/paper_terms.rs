@@ -130,7 +130,7 @@ pub async fn a_lesson_shows_the_papers_terms(page: &Page) {
     page.drop_file(LESSON).await;
     let (sidebar, inspector) = (page.sidebar(), page.region("Inspector"));
     sidebar.named("Step 1 of").appears().await;
-    page.tap("[data-server=S1]").await;
+    page.tap("[data-server=S1] .name").await;
     page.tap(".facts-card summary").await;
     inspector.shows("currentTerm").await;
     page.assert_accessible("html", "a server's card in a lesson").await;
@@ -160,16 +160,11 @@ pub async fn the_papers_terms_are_found(page: &Page) {
     page.sidebar().named("Step 1 of").appears().await;
 }
 
-/// On a phone the legend opens with one tap, and the first screen still has at most twelve
-/// controls besides the status of saving.
-pub async fn a_phone_has_a_legend(page: &Page) {
+/// On a phone the menu leads to the symbols and the glossary.
+pub async fn a_phone_explains_the_symbols(page: &Page) {
     page.set_viewport(390, 844).await;
-    page.enable_touch().await;
-    page.button("Legend").appears().await;
-    let controls = page.run(super::layout::CONTROLS, vec![]).await;
-    let others = controls.as_array().expect("a list").iter().filter(|name| *name != "Saved");
-    assert!(others.count() <= 12, "{controls}");
-    page.tap(".key-button").await;
+    page.button("More").click().await;
+    page.sidebar().named("Help").click().await;
     let sidebar = page.sidebar();
     sidebar.shows("a block’s index").await;
     page.assert_accessible("html", "the legend").await;

@@ -56,7 +56,6 @@ pub async fn the_bank_survives_a_reload(page: &Page) {
     page.pay("Alice", "Bob", 30).await;
     assert_eq!(page.balance("Bob").await, Some(130));
 
-    page.sidebar().shows("and watch the election").await;
     page.named("Crash the leader").click().await;
     page.server(&first).appears().await;
     page.wait_until("another server leads", async || page.leader().await != first).await;

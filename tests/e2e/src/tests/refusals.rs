@@ -24,7 +24,7 @@ pub async fn refused_payments_look_refused(page: &Page) {
     page.open_tab("Follow").await;
     workspace.named("Carol 150 to Alice, refused: insufficient funds").click().await;
     workspace.shows("refusal committed").await;
-    page.region("Inspector").shows("refused: insufficient funds").await;
+    page.region("Inspector").shows("Refused: insufficient funds").await;
     assert_eq!(page.run(STRUCK, vec![]).await, "150,500");
     workspace.named("Bob 500 to Alice, refused: insufficient funds").click().await;
     workspace.shows("at once, without a block").await;

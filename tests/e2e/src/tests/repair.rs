@@ -46,7 +46,9 @@ pub async fn a_repair_can_be_undone(page: &Page) {
 
     sidebar.button("Undo").click().await;
     page.named(&format!("Server {server}, unreadable")).appears().await;
-    assert_eq!(page.run(READ, vec![json!(key)]).await, json!("garbage"));
+    // The storage changes only after the repaired bank has been archived.
+    let is_damaged = async || page.run(READ, vec![json!(key)]).await == "garbage";
+    page.wait_until("the damaged block is stored again", is_damaged).await;
 }
 
 /// The inspector repairs a server that lost its term and vote. A reload during the repair does no
@@ -90,6 +92,7 @@ pub async fn one_disk_can_be_slow(page: &Page) {
     let leader = page.leader().await;
     page.server(&leader).press(&char::from(Key::Enter).to_string()).await;
     let inspector = page.region("Inspector");
+    inspector.button("More actions").click().await;
     inspector.button("Slow down its disk").click().await;
     inspector.shows("800 ms, normally 1 ms").await;
     let keys = page.run("return Object.keys(localStorage).join()", vec![]).await;

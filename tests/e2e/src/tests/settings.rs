@@ -21,12 +21,12 @@ pub async fn the_originals_set_up_is_one_press_and_can_be_undone(page: &Page) {
     let (sidebar, before) = (page.sidebar(), set_up(page).await);
     choose_in_menu(page, "Settings").await;
     sidebar.shows("Starts again with 3 servers").await;
-    sidebar.button("The original’s set-up").click().await;
+    sidebar.button("Three servers, slow network").click().await;
     sidebar.button("The default set-up").appears().await;
     assert_eq!(set_up(page).await, json!([3, 5_000_000, 0]));
 
     sidebar.button("Undo").click().await;
-    sidebar.button("The original’s set-up").appears().await;
+    sidebar.button("Three servers, slow network").appears().await;
     assert_eq!(set_up(page).await, before);
     sidebar.button("Start again").click().await;
     sidebar.button("Undo").appears().await;

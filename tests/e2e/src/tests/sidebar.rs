@@ -5,7 +5,7 @@ use serde_json::Value;
 
 /// Script that returns the position and height of each action.
 const PLACES: &str = "
-    return [...document.querySelectorAll('.slots button')]
+    return [...document.querySelectorAll('.three button')]
       .map((it) => it.getBoundingClientRect())
       .map((box) => [box.x, box.y, box.height].map(Math.round))";
 
@@ -26,18 +26,19 @@ pub async fn the_actions_keep_their_places(page: &Page) {
         assert_eq!(places.as_array().map(Vec::len), Some(3));
         for (key, sentence, action) in [
             ("p", "pending", "Pay Bob 10"),
-            ("c", "has crashed", restart.as_str()),
-            ("c", "recovered", "Crash the leader"),
-            ("x", "commit blocks", "Heal the partition"),
-            ("h", "leads", "Partition the network"),
+            ("c", "has crashed", "Crash the leader"),
+            ("x", "cut off", "Heal the network"),
+            ("h", "is the leader", "Partition the network"),
         ] {
             page.type_keys(key).await;
             sidebar.shows(sentence).await;
-            sidebar.named(action).appears().await;
+            page.action(action).appears().await;
             assert_eq!(page.run(PLACES, vec![]).await, places, "after {key}, at {width}");
             run_ms(page, 1_500).await;
             assert_eq!(page.run(PLACES, vec![]).await, places, "later, at {width}");
         }
+        page.region("Cluster").button(&restart).click().await;
+        sidebar.shows("All five servers are up").await;
     }
 }
 
@@ -45,21 +46,23 @@ pub async fn the_actions_keep_their_places(page: &Page) {
 /// and the next reload no faults.
 pub async fn a_reload_says_what_was_recovered(page: &Page) {
     let sidebar = page.sidebar();
-    sidebar.named("Pay Bob 10").appears().await;
+    page.action("Pay Bob 10").appears().await;
     page.pause().await;
     assert!(!sidebar.text().await.contains("recovered"));
     run_ms(page, 1_500).await;
     page.type_keys("p").await;
     run_ms(page, 1_500).await;
     page.type_keys("cx").await;
-    sidebar.named("Heal the partition").appears().await;
+    page.action("Heal the network").appears().await;
 
     page.reload().await;
-    sidebar.shows("All five servers restarted and recovered 2").await;
-    sidebar.shows("The crash and partition have ended.").await;
+    sidebar
+        .shows("All five servers restarted from their disks, and the network is connected again.")
+        .await;
+    sidebar.shows("The chain was recovered up to block").await;
     page.reload().await;
-    sidebar.shows("from this browser’s storage").await;
-    sidebar.named("Pay Bob 10").click().await;
+    sidebar.shows("All five servers restarted from their disks. The chain").await;
+    page.action("Pay Bob 10").click().await;
     page.wait_until("the press replaces it", async || !sidebar.text().await.contains("recovered"))
         .await;
 }

@@ -19,13 +19,13 @@ pub async fn the_ledger_shows_all_logs(page: &Page) {
     logs.named("S1, block 2: ").click().await;
     let inspector = page.region("Inspector");
     inspector.shows("Alice to Bob, 1").await;
-    inspector.shows("2 of S1").await;
+    inspector.shows("2, S1’s copy").await;
 
     let [down, left, end] = [Key::Down, Key::Left, Key::End].map(|key| char::from(key).to_string());
     logs.press(&down).await;
-    inspector.shows("2 of S2").await;
+    inspector.shows("2, S2’s copy").await;
     logs.press(&left).await;
-    inspector.shows("1 of S2").await;
+    inspector.shows("1, S2’s copy").await;
     logs.press(&end).await;
     inspector.shows("Alice to Bob, 3").await;
 

@@ -1,0 +1,118 @@
+//! Tests that the page can be read: in states that combine faults, branches, panels and sizes, no
+//! text overlaps or is clipped, and the servers keep their places.
+
+use e2e::Page;
+use serde_json::{Value, json};
+
+const TEXT_FAULTS: &str = include_str!("../text_faults.js");
+
+const SIZES: [(u32, u32); 5] = [(1280, 720), (390, 844), (360, 640), (1024, 768), (1920, 1080)];
+
+/// Script that returns the centre of each server's shape.
+const PLACES: &str = "
+    return [...document.querySelectorAll('#picture :is(.disc, .hex)')]
+      .map((shape) => shape.getBoundingClientRect())
+      .map((box) => [box.x + box.width / 2, box.y + box.height / 2].map(Math.round))";
+
+async fn text_faults(page: &Page) -> Value {
+    page.run(&format!("{TEXT_FAULTS}; return textFaults()"), vec![]).await
+}
+
+/// Applies actions, and lets time pass after each.
+async fn play(page: &Page, actions: &[(&str, u32)]) {
+    const PLAY: &str =
+        "raftbank.act(arguments[0]); return raftbank.run(arguments[1]).then(() => null)";
+    for (action, ms) in actions {
+        page.run(PLAY, vec![json!(action), json!(ms)]).await;
+    }
+}
+
+async fn assert_readable(page: &Page, state: &str) {
+    for (width, height) in SIZES {
+        page.set_viewport(width, height).await;
+        page.settle().await;
+        assert_eq!(text_faults(page).await, json!([]), "{state}, {width} by {height}");
+    }
+    page.set_viewport(1280, 720).await;
+}
+
+pub async fn no_text_overlaps_or_is_clipped(page: &Page) {
+    for servers in [5, 9] {
+        page.start_with(servers, &[]).await;
+        play(page, &[("nudge S2", 1_000), ("Alice: transfer Bob 10 via S2", 15)]).await;
+        assert_readable(page, "a request in flight").await;
+
+        play(
+            page,
+            &[("crash S4", 500), ("isolate S2", 5), ("Alice: transfer Carol 25 via S2", 4_000)],
+        )
+        .await;
+        page.sidebar().button("Why?").click().await;
+        assert_readable(page, "a fork, a detour and a reason").await;
+
+        page.run("return raftbank.seek(1300).then(() => null)", vec![]).await;
+        play(page, &[("isolate S1", 5), ("isolate S3", 5), ("Bob: transfer Alice 150", 600)]).await;
+        page.open_card("Bob").await;
+        assert_readable(page, "a branch with three groups and an open card").await;
+
+        page.open_tab("Ledger").await;
+        assert_readable(page, "the workspace").await;
+        page.type_keys("w").await;
+    }
+}
+
+pub async fn overlapping_and_clipped_texts_are_noticed(page: &Page) {
+    page.start_with(5, &[]).await;
+    page.region("Payment").appears().await;
+    let plant = "document.querySelector('.wallet').style.width = '5rem';
+                 document.querySelector('.tracker').style.marginTop = '-3rem'";
+    page.run(plant, vec![]).await;
+    let faults = text_faults(page).await.to_string();
+    assert!(faults.contains("clipped: ") && faults.contains("overlap: "), "{faults}");
+}
+
+pub async fn servers_keep_their_places(page: &Page) {
+    page.start_with(5, &[]).await;
+    for (width, height) in [(1280, 720), (390, 844)] {
+        page.set_viewport(width, height).await;
+        play(page, &[("heal", 2_000)]).await;
+        let places = page.run(PLACES, vec![]).await;
+        assert_eq!(places.as_array().map(Vec::len), Some(5));
+        let pay = "Alice: transfer Bob 1";
+        for action in [pay, "crash S1", "partition S2 S4 | S1 S3 S5", pay, "restart S1"] {
+            play(page, &[(action, 1_500)]).await;
+            assert_eq!(page.run(PLACES, vec![]).await, places, "after {action}, at {width}");
+        }
+    }
+}
+
+/// A visitor follows the tour by pointer, and reloads the page in the middle of it.
+pub async fn the_tour_waits_for_each_move(page: &Page) {
+    let sidebar = page.sidebar();
+    let moves: [&[&str]; 7] = [
+        &["Pay Bob 10"],
+        &["Crash S1"],
+        &["Pay Bob 10"],
+        &["Crash S5", "Crash S4", "Pay Bob 10"],
+        &["Crash S1"],
+        &["Cut S1 off", "Pay Bob 10"],
+        &["Heal the network"],
+    ];
+    page.button("Take the tour").click().await;
+    for (step, moves) in (1..).zip(moves) {
+        sidebar.named(&format!("Step {step} of 8")).appears().await;
+        if step == 4 {
+            page.reload().await;
+        }
+        for name in moves {
+            sidebar.button("Skip").appears().await;
+            sidebar.button(name).click().await;
+        }
+        page.run("return raftbank.run(3000).then(() => null)", vec![]).await;
+        sidebar.button("Next").click().await;
+    }
+    sidebar.named("Open S").click().await;
+    page.region("Blockchain").text_field("Amount").fill("50").await;
+    sidebar.button("Next").click().await;
+    sidebar.shows("The bank survives").await;
+}
