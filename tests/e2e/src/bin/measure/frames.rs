@@ -1,6 +1,7 @@
 //! Measures the cost of a frame: script, style and layout.
 //!
-//! Each workspace view is measured side by side with the next one, at 1/50 speed and in real time.
+//! The page is measured alone, and with each workspace view beside the next one, at 1/50 speed and
+//! in real time.
 //! In real time the engine has fifty times as much work, and nearly everything on the page changes
 //! with each render.
 //!
@@ -100,6 +101,7 @@ fn measure_at(bench: &mut Bench, address: &str, title: &str, speeds: &[&str]) {
         page.devtools("Performance.enable", time).await;
         for speed in speeds {
             page.find("combobox", "Speed").choose(speed).await;
+            samples.push((format!("{speed}, without the workspace"), sample_frames(page).await));
             page.open_tab(VIEWS[0]).await;
             for pair in VIEWS.windows(2) {
                 // The previous view stays open.
@@ -107,6 +109,7 @@ fn measure_at(bench: &mut Bench, address: &str, title: &str, speeds: &[&str]) {
                 samples
                     .push((format!("{speed}, {}", pair.join(" and ")), sample_frames(page).await));
             }
+            page.type_keys("w").await;
         }
     });
     for (label, (frames, cpu_seconds, messages)) in samples {

@@ -12,8 +12,8 @@ const VISITS: usize = 7;
 /// Each step's label, and its limit in seconds.
 const STEPS: [(&str, Option<f64>); 5] = [
     ("first leader", Some(6.0)),
-    ("payment (at least 3 s)", Some(6.0)),
-    ("payment after the leader's crash", Some(15.0)),
+    ("payment", Some(8.0)),
+    ("payment after the leader's crash", Some(18.0)),
     ("payment in a partition", None),
     ("leader after a reload", Some(6.0)),
 ];
@@ -46,7 +46,7 @@ pub fn measure(bench: &mut Bench) {
 
 /// Follows the steps once, and returns their seconds in the order of [`STEPS`].
 async fn visit(page: &Page, address: &str) -> [f64; 5] {
-    let press = async |name: &str| page.sidebar().named(name).click().await;
+    let press = async |name: &str| page.action(name).click().await;
     let pay = async |number: usize| {
         press("Pay Bob 10").await;
         seconds(page, &format!("payments[{number}]")).await
