@@ -43,6 +43,12 @@ pub enum Task {
     Measure(MeasureOptions),
     /// Times the builds and the tests in fresh clones of HEAD and of the last release. Linux only.
     BuildTimes(BuildTimesOptions),
+    /// Takes the screenshots in docs/images and the link preview again.
+    Pictures {
+        /// Installs missing system packages without asking.
+        #[arg(long)]
+        yes: bool,
+    },
     /// Plants bugs in a copy of the engine, and reports the swarm seed or the test that finds each.
     Planted(PlantedOptions),
     /// Stages incidents on real etcd, Nomad or Vault clusters, and grades the log reader's reports.

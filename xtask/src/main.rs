@@ -19,6 +19,7 @@ mod harness;
 mod incidents;
 mod measure;
 mod page;
+mod pictures;
 mod planted;
 mod quick;
 mod semver;
@@ -75,6 +76,7 @@ fn run(task: Task) -> Result<(), Box<dyn Error>> {
         #[cfg(feature = "serve")]
         Task::Serve(options) => serve::serve(build_env, &options)?,
         Task::Measure(options) => measure::measure(build_env, &options)?,
+        Task::Pictures { yes } => pictures::take(build_env, yes)?,
         Task::Planted(options) => planted::planted(&build_env, &options)?,
         Task::Semver { only } => semver::check(build_env, &only)?,
         Task::Test(options) => test::test(build_env, &options)?,

@@ -128,6 +128,11 @@ impl<'a> Locator<'a> {
         self.act(async |element| element.select_by_label(label).await).await;
     }
 
+    /// Returns a picture of the element, as PNG.
+    pub async fn screenshot(&self) -> Vec<u8> {
+        self.act(async |element| element.screenshot().await).await
+    }
+
     /// Returns the element's visible text.
     pub async fn text(&self) -> String {
         self.act(async |element| element.text().await).await

@@ -1,0 +1,94 @@
+//! Takes the pictures of the documentation and of the link preview from the built page.
+//!
+//! `cargo xtask pictures` builds the page and runs this program. The bank's seed and keys are fixed,
+//! so the pictures change only when the page does.
+
+use clap::Parser;
+use e2e::{Browser, Driver, Frames, Page, repository};
+use raftbank_host::{Server, Site};
+use serde_json::json;
+use std::error::Error;
+use std::path::PathBuf;
+use std::{fs, io};
+use tokio::runtime::Builder;
+
+/// Script that opens a new, paused bank with a fixed seed and fixed keys.
+const NEW_BANK: &str = "
+    const { version, config } = raftbank.export();
+    const run = { version, config: { ...config, identity: '0000000000000001' }, seed: 42 };
+    return raftbank.load({ ...run, actions: [], steps: 0, until: 0 }).then(() => null)";
+
+#[derive(Parser)]
+struct Arguments {
+    /// The folder of the built page.
+    page: PathBuf,
+}
+
+fn main() -> Result<(), Box<dyn Error>> {
+    let server = Server::local(Site::folder(Arguments::parse().page))?;
+    let driver = Driver::start(Browser::Chromium);
+    Builder::new_current_thread().enable_all().build()?.block_on(async {
+        let page = Page::open(&driver, server.address(), Frames::Full).await;
+        let result = take_pictures(&page).await;
+        page.close().await;
+        Ok(result?)
+    })
+}
+
+/// Follows the README's steps, and stops for a picture at each moment that the docs show.
+async fn take_pictures(page: &Page) -> io::Result<()> {
+    page.set_viewport(1280, 720).await;
+    page.set_color_scheme("light").await;
+    page.state().await;
+    page.run(NEW_BANK, vec![]).await;
+    pass(page, 1_000).await;
+
+    page.action("Pay Bob 10").click().await;
+    pass_until(page, "2 so far").await;
+    save("docs/images/payment.png", page.screenshot().await)?;
+    pass(page, 500).await;
+
+    page.action("Crash the leader").click().await;
+    page.action("Pay Bob 10").click().await;
+    pass(page, 3_000).await;
+    save("docs/images/retry.png", page.region("Payment").screenshot().await)?;
+
+    page.action("Partition the network").click().await;
+    page.action("Pay Bob 10").click().await;
+    pass(page, 3_000).await;
+    save("docs/images/screenshot.png", page.screenshot().await)?;
+    save("docs/images/fork.png", page.region("Blockchain").screenshot().await)?;
+    page.set_viewport(1200, 630).await;
+    save("www/icons/preview.png", page.screenshot().await)?;
+
+    page.set_viewport(1280, 720).await;
+    page.action("Heal").click().await;
+    pass(page, 1_000).await;
+    let chain = page.region("Blockchain");
+    chain.named("Block 4").click().await;
+    chain.text_field("Amount").fill("50").await;
+    // The caret blinks.
+    page.run("document.activeElement.blur()", vec![]).await;
+    save("docs/images/tamper.png", page.screenshot().await)
+}
+
+/// Lets virtual time pass.
+async fn pass(page: &Page, ms: u32) {
+    page.run("return raftbank.run(arguments[0]).then(() => null)", vec![json!(ms)]).await;
+    page.settle().await;
+}
+
+/// Lets virtual time pass, a millisecond at a time, until the payment tracker shows this text.
+async fn pass_until(page: &Page, text: &str) {
+    page.wait_patiently(&format!("the tracker shows '{text}'"), async || {
+        pass(page, 1).await;
+        page.region("Payment").text().await.contains(text)
+    })
+    .await;
+}
+
+fn save(path: &str, image: Vec<u8>) -> io::Result<()> {
+    fs::write(repository().join(path), image)?;
+    println!("{path}");
+    Ok(())
+}
