@@ -16,7 +16,7 @@ pub const QUICK_STEPS: &[Step] = &[
 /// Tests that take more than about four seconds. A name also skips longer names that contain it.
 const SLOW_TESTS: &[&str] = &[
     "a_payment_after_the_leaders_crash_takes_at_most_eighteen_seconds",
-    "a_payment_takes_three_to_six_seconds_and_its_mining_is_seen",
+    "a_payment_takes_three_to_eight_seconds_and_its_mining_is_seen",
     "a_payment_that_was_shown_as_saved_is_always_in_its_bank",
     "a_run_with_contradictory_timestamps_cannot_be_exported",
     "all_parts_agree_at_random_moments",
@@ -31,7 +31,6 @@ const SLOW_TESTS: &[&str] = &[
     "no_process_survives",
     "no_server_panics_without_a_rule",
     "no_shorter_solution_is_found",
-    "nothing_flickers_at_any_speed",
     "questions_are_answered_with_any_rule_off",
     "random_runs_survive_files_and_links",
     "safe_always_and_live_when_healed",
