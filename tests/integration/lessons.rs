@@ -77,7 +77,11 @@ fn every_lesson_is_true_and_complete() {
                 return Err(format!("'{}' lacks its 'because'", answer.text));
             }
         }
-        if !is_challenge && lesson.steps().all(|it| it.step.question.is_none()) {
+        // The tour's steps have tasks instead.
+        if !is_challenge
+            && entry.name != "tour"
+            && lesson.steps().all(|it| it.step.question.is_none())
+        {
             return Err("it has no question".to_owned());
         }
         Ok(())
