@@ -2,7 +2,7 @@
 
 use super::{Row, RowState};
 use crate::bank::{Operation, Outcome, Verdict};
-use crate::base::{ClientId, Index};
+use crate::base::{ClientId, Index, ServerId};
 use crate::model::queries::refusals;
 use crate::text::prose::holders;
 use crate::view::Tally;
@@ -44,7 +44,8 @@ pub fn times_paid(progress: &RequestProgress) -> usize {
 }
 
 pub fn of(progress: &RequestProgress) -> Vec<Row> {
-    let mut builder = Builder { progress, rows: Vec::new(), retries: 0, is_decided: false };
+    let mut builder =
+        Builder { progress, rows: Vec::new(), retries: 0, busy_row: None, is_decided: false };
     if !matches!(progress.milestones.first(), Some((_, Milestone::Sent(_)))) {
         builder.rows.push(row(RowState::Later, FORGOTTEN));
     }
@@ -63,6 +64,8 @@ struct Builder<'a> {
     rows: Vec<Row>,
     /// The number of times that the request has been sent again.
     retries: usize,
+    /// The position of the latest row about a server that was too busy.
+    busy_row: Option<usize>,
     /// Whether the bank has committed or answered the request, so that only the reply is missing.
     is_decided: bool,
 }
@@ -78,9 +81,10 @@ impl Builder<'_> {
                     sent.note = format!("forwarded to {leader}");
                 }
             }
-            Milestone::SentAgain(to) => self.add_retry(&format!("No reply. Sent again, to {to}")),
+            Milestone::SentAgain(to) => self.add_retry(*to),
             Milestone::Busy(server) => {
                 self.rows.push(row(RowState::DeadEnd, format!("{server} was too busy")));
+                self.busy_row = Some(self.rows.len() - 1);
             }
             Milestone::Mined(mined) => self.rows.push(mined_row(mined)),
             Milestone::Committed { index, outcome, copies, .. } => {
@@ -98,11 +102,12 @@ impl Builder<'_> {
     }
 
     /// Adds a row for a repeated request. Repeats in a row share one.
-    fn add_retry(&mut self, text: &str) {
+    fn add_retry(&mut self, to: ServerId) {
         self.retries += 1;
-        let was_busy = self.rows.last().is_some_and(|last| last.text.ends_with("too busy"));
+        let was_busy = self.busy_row.is_some_and(|row| row + 1 == self.rows.len());
         self.rows.pop_if(|last| last.state == RowState::Retry);
-        let text = if was_busy { text.trim_start_matches("No reply. ") } else { text };
+        let cause = if was_busy { "" } else { "No reply. " };
+        let text = format!("{cause}Sent again, to {to}");
         let note = (self.retries > 1).then(|| format!("attempt {}", self.retries + 1));
         self.rows.push(noted(RowState::Retry, text, note.unwrap_or_default()));
     }
