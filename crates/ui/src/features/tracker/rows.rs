@@ -219,9 +219,9 @@ fn replicated(copies: &Tally) -> String {
 fn decision(verdict: Verdict) -> Vec<Row> {
     let done = |text: String| Some(row(RowState::Done, text));
     let first = match verdict {
-        Verdict::Committed { height } | Verdict::Refused { height, .. } => {
-            done(format!("Committed in block {height}"))
-        }
+        Verdict::Committed { height } => done(format!("Committed in block {height}")),
+        // With a rule off, a refusal is in no block.
+        Verdict::Refused { height, .. } => done(format!("Decided at block {height}")),
         Verdict::Balance { height, .. } => done(format!("Read at block {height}")),
         Verdict::Invalid { .. } | Verdict::Stale { .. } | Verdict::Busy => None,
     };

@@ -174,3 +174,11 @@ fn a_phone_keeps_the_detours_and_the_current_step() {
     let states: Vec<String> = rows.map(|(row, _)| format!("{:?}", row.state)).collect();
     assert_eq!(states, ["DeadEnd", "Retry", "Current", "Later"]);
 }
+
+#[test]
+fn a_refusal_that_is_in_no_block_is_not_called_committed() {
+    let run = "cluster servers=3 leader=S1 off=receipts-in-log; Alice: transfer Bob 150; \
+               run until Alice answered";
+    let rows = tracked(&[run.to_owned()]);
+    assert!(rows.contains("Refused: insufficient funds") && !rows.contains("Committed"), "{rows}");
+}
