@@ -7,9 +7,9 @@ use crate::message::Message;
 use crate::node::{MEMPOOL_MAX, Node, Output};
 use crate::record::{BlockNumber, Record};
 use crate::tree::SPARE_MAX;
-use raftbank_engine::bank::{Outcome, Reply, RequestId, Verdict};
-use raftbank_engine::base::{AccountId, Map, ServerId, Time};
-use raftbank_engine::chain::Block;
+use raftbank_bank::bank::{Outcome, Reply, RequestId, Verdict};
+use raftbank_bank::base::{AccountId, Map, ServerId, Time};
+use raftbank_bank::chain::Block;
 use std::collections::BTreeSet;
 use std::fmt;
 

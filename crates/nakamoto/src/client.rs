@@ -5,8 +5,8 @@
 //! both payments of a double spend would reach both sides of a partition.
 
 use crate::message::Message;
-use raftbank_engine::bank::{Operation, Reply, Request, RequestId};
-use raftbank_engine::base::{Endpoint, Map, ServerId, Span, Time};
+use raftbank_bank::bank::{Operation, Reply, Request, RequestId};
+use raftbank_bank::base::{Endpoint, Map, ServerId, Span, Time};
 use std::collections::VecDeque;
 
 /// The most requests that a client asks about at a time. Further ones wait for their turn.

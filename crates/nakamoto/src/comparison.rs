@@ -6,9 +6,9 @@ use crate::network::Network;
 use crate::raft::{Input, RaftSide};
 use crate::record::Record;
 use crate::settings::{NodeConfig, Protocol, Settings};
-use raftbank_engine::action::Action;
-use raftbank_engine::base::{Span, Time};
-use raftbank_engine::sim::Simulation;
+use raftbank_bank::base::{Span, Time};
+use raftbank_sim::action::Action;
+use raftbank_sim::sim::Simulation;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
@@ -141,6 +141,12 @@ impl Comparison {
     /// Returns the user's actions that the other protocol did not get.
     pub fn skipped(&self) -> &[SkippedAction] {
         &self.skipped
+    }
+
+    /// Counts the load's payments up to this time that only the other protocol got, because Raft's
+    /// clients had too many unanswered requests.
+    pub fn held_back(&self, at: Time) -> usize {
+        self.raft.held_back.partition_point(|time| *time <= at)
     }
 
     /// Returns the other protocol's violated invariants. Any would be a bug in Raftbank.

@@ -12,9 +12,9 @@
 //!   beside the exact probability.
 //!
 //! ```
-//! use raftbank_engine::action::parse_action;
-//! use raftbank_engine::base::{Span, Time};
-//! use raftbank_engine::sim::{Config, Disks, Simulation};
+//! use raftbank_sim::action::parse_action;
+//! use raftbank_bank::base::{Span, Time};
+//! use raftbank_sim::sim::{Config, Disks, Simulation};
 //! use raftbank_nakamoto::{Comparison, Settings};
 //!
 //! let mut run = Simulation::new(Config::default(), 1, Disks::default())?;

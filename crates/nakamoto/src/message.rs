@@ -1,8 +1,8 @@
 //! The messages between servers, and between servers and clients.
 
-use raftbank_engine::bank::{Reply, Request, RequestId, Transaction};
-use raftbank_engine::base::{Hash, Index};
-use raftbank_engine::chain::Block;
+use raftbank_bank::bank::{Reply, Request, RequestId, Transaction};
+use raftbank_bank::base::{Hash, Index};
+use raftbank_bank::chain::Block;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Message {

@@ -3,8 +3,8 @@
 //! A block must be found at the exact time of its winning attempt, so the search runs ahead of the
 //! clock. A new candidate wastes that lead, so the search starts with a short slice and doubles it.
 
-use raftbank_engine::base::{ServerId, Span, Time};
-use raftbank_engine::chain::{Block, Candidate, Miner};
+use raftbank_bank::base::{ServerId, Span, Time};
+use raftbank_bank::chain::{Block, Candidate, Miner};
 
 /// The shortest and the longest slice, in attempts.
 const SLICE_MIN: u64 = 32;
@@ -18,13 +18,24 @@ const RANGE_BITS: u32 = 48;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct HashRate {
     attempt_ns: u64,
+    is_staggered: bool,
 }
 
 impl HashRate {
     /// Returns the rate of a miner with `part` of `whole` of a network's hash rate, if the network
     /// finds a block of this difficulty once per `interval` on average.
     pub fn share(interval: Span, difficulty: u8, part: u64, whole: u64) -> Self {
-        Self { attempt_ns: interval.0 * 1000 * whole / (part << difficulty) }
+        Self { attempt_ns: interval.0 * 1000 * whole / (part << difficulty), is_staggered: false }
+    }
+
+    /// Returns this rate for a miner whose first attempt after each of its blocks takes only a random
+    /// part of the usual time.
+    ///
+    /// At a low difficulty, one attempt of a weak miner can outlast the others' next block. If it
+    /// always waited that long, it would find too few blocks in a row. With the random part, the
+    /// time between its blocks has an exponential distribution, to within one part in `2^bits`.
+    pub fn staggered(self) -> Self {
+        Self { is_staggered: true, ..self }
     }
 
     /// Returns the number of attempts that are complete after this time.
@@ -86,10 +97,22 @@ impl Mining {
     /// Returns the block if the slice has ended with one, and otherwise searches the next slice.
     pub fn finish_slice(&mut self) -> Option<Block> {
         if let Some(found) = self.miner.attempt(0) {
-            return Some(self.candidate().clone().into_block(found.nonce));
+            let block = self.candidate().clone().into_block(found.nonce);
+            if self.rate.is_staggered {
+                self.stagger(&block);
+            }
+            return Some(block);
         }
         self.slice = SLICE_MAX.min(self.slice * 2);
         self.miner.attempt(self.slice);
         None
+    }
+
+    /// Treats the next attempt as partly done. The end of the block's hash serves as a random number.
+    fn stagger(&mut self, block: &Block) {
+        let (now, hash) = (self.due(), block.hash());
+        let random = hash.0.last_chunk().map_or(0, |bytes| u64::from_le_bytes(*bytes));
+        let head_start = random % (self.rate.attempt_ns / 1000).max(1);
+        self.start = (Time(now.0 - head_start), self.nonce(now));
     }
 }

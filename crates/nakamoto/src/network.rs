@@ -7,11 +7,11 @@ use crate::mining::first_nonce;
 use crate::node::{Node, Output};
 use crate::record::{HashCount, Power, Record, ServerState, Status};
 use crate::settings::NodeConfig;
-use raftbank_engine::action::ActionKind;
-use raftbank_engine::bank::{Ledger, Operation, Outcome, Reply, RequestId, Verdict};
-use raftbank_engine::base::random::{Rng, stream};
-use raftbank_engine::base::{ClientId, Endpoint, Map, ServerId, Time};
-use raftbank_engine::channel::{self, Channel, Fate};
+use raftbank_bank::bank::{Ledger, Operation, Outcome, Reply, RequestId, Verdict};
+use raftbank_bank::base::random::{Rng, stream};
+use raftbank_bank::base::{ClientId, Endpoint, Map, ServerId, Time};
+use raftbank_bank::channel::{self, Channel, Fate};
+use raftbank_sim::action::ActionKind;
 use rand::{Rng as _, RngExt};
 use std::collections::BTreeMap;
 
@@ -30,6 +30,8 @@ pub(crate) struct Network {
     /// The messages in flight, by their arrival time and then in the order of sending.
     flights: BTreeMap<(Time, u64), Flight>,
     sent: u64,
+    /// The payments in those blocks of stopped servers that the best running chain lacks.
+    stranded: Vec<RequestId>,
     record: Record,
     checker: Option<Checker>,
 }
@@ -81,6 +83,7 @@ impl Network {
             rng,
             flights: BTreeMap::new(),
             sent: 0,
+            stranded: Vec::new(),
             record: Record::default(),
             checker: None,
         };
@@ -226,6 +229,8 @@ impl Network {
         machine.hashes = HashCount { earlier, running: rate.map(|rate| (now, rate)) };
         let backlog = std::mem::take(&mut machine.backlog);
         self.record_server(id);
+        self.find_stranded();
+        self.reopen_outgrown();
         self.after_node(id, None, Output::default());
         backlog.into_iter().for_each(|flight| self.deliver(id, flight));
     }
@@ -238,6 +243,7 @@ impl Network {
         let recorded = self.record.latest(id).map(|state| &self.record.block(state.tip).block);
         if recorded != Some(self.node(id).tree().tip()) {
             self.record_server(id);
+            self.reopen_outgrown();
         }
         for payment in output.dropped.iter().flat_map(|block| &block.body().transactions) {
             self.reopen_if_lost(payment.id, id);
@@ -280,6 +286,36 @@ impl Network {
         self.record.set_status(id, Status::Answered(verdict), self.now);
         // The block may have left the chain while the reply was in flight.
         self.reopen_if_lost(id, from);
+    }
+
+    /// Lists the payments that stopped servers hold beside the best chain. Those servers drop no
+    /// block while they are stopped, so nothing else would notice a reversal.
+    fn find_stranded(&mut self) {
+        let (record, best) = (&self.record, self.record.best(self.now).tip);
+        let states = self.machines.keys().filter_map(|id| record.latest(*id));
+        let stopped = states.filter(|state| state.power != Power::Up);
+        let blocks = stopped.flat_map(|state| {
+            let [own, _] = record.difference(state.tip, best);
+            own
+        });
+        let payments = blocks.flat_map(|number| &record.block(number).block.body().transactions);
+        self.stranded = payments.map(|payment| payment.id).collect();
+    }
+
+    /// Reopens the stranded payments whose servers will all switch chains when they return.
+    fn reopen_outgrown(&mut self) {
+        let height = |machine: &Machine| machine.node.tree().tip().height();
+        let running = self.machines.iter().filter(|(_, machine)| machine.power == Power::Up);
+        let Some((&tallest, machine)) = running.max_by_key(|(_, it)| height(it)) else { return };
+        let best = height(machine);
+        let is_outgrown = |id: &mut RequestId| {
+            let stopped = self.machines.values().filter(|machine| machine.power != Power::Up);
+            let mut holders = stopped.filter(|it| it.node.tree().executed(*id).is_some());
+            holders.all(|holder| height(holder) < best)
+        };
+        for id in self.stranded.extract_if(.., is_outgrown).collect::<Vec<_>>() {
+            self.reopen_if_lost(id, tallest);
+        }
     }
 
     /// Makes a client ask again if neither `server` nor any running server has the outcome that the

@@ -4,9 +4,9 @@ use crate::message::Message;
 use crate::mining::Mining;
 use crate::settings::NodeConfig;
 use crate::tree::{Rejected, Tree};
-use raftbank_engine::bank::{Ledger, Reply, Request, RequestId, Transaction, Verdict};
-use raftbank_engine::base::{Endpoint, ServerId, Set, Term, Time};
-use raftbank_engine::chain::{Block, Candidate, MAX_TRANSACTIONS};
+use raftbank_bank::bank::{Ledger, Reply, Request, RequestId, Transaction, Verdict};
+use raftbank_bank::base::{Endpoint, ServerId, Set, Term, Time};
+use raftbank_bank::chain::{Block, Candidate, MAX_TRANSACTIONS};
 
 /// The most payments in a mempool. A server that has no room does not answer.
 pub(crate) const MEMPOOL_MAX: usize = 1024;

@@ -4,14 +4,18 @@
 //! depend on the state of the Raft cluster, so only its events tell what they did.
 
 use crate::record::{BlockNumber, HashCount, Power, Record, ServerState, Status};
-use raftbank_engine::action::{Action, ActionKind};
-use raftbank_engine::bank::{Ledger, Operation, Outcome, RequestId, Seen, Verdict};
-use raftbank_engine::base::{Index, ServerId, Time};
-use raftbank_engine::client;
-use raftbank_engine::server::Fact;
-use raftbank_engine::sim::{Disks, Simulation, World};
-use raftbank_engine::trace::{Event, EventKind};
+use raftbank_bank::bank::{Ledger, Operation, Outcome, RequestId, Seen, Verdict};
+use raftbank_bank::base::{Index, ServerId, Time};
+use raftbank_bank::client;
+use raftbank_bank::server::Fact;
+use raftbank_sim::action::{Action, ActionKind};
+use raftbank_sim::sim::{Disks, Simulation, World};
+use raftbank_sim::trace::{Event, EventKind, StopReason};
 use std::sync::Arc;
+
+/// The number after which the other side counts the requests that Raft's clients had no room for.
+/// No Raft client gets that far.
+const SKIPPED_SEQ_BASE: u64 = 1 << 40;
 
 /// Something that the Raft cluster was made to do, by the user, load, chaos or a repair.
 #[derive(Clone, Debug)]
@@ -35,6 +39,10 @@ pub(crate) struct RaftSide {
     pub opening: Ledger,
     pub record: Record,
     pub inputs: Vec<(Time, Input)>,
+    /// The times of the load's payments that Raft's clients had no room for.
+    pub held_back: Vec<Time>,
+    /// The number of all such requests, balance checks included.
+    skipped_load: u64,
     /// The server that the user chose for the request that is being submitted.
     via: Option<ServerId>,
     /// Confirmed payments that the committed chain does not have yet, with their heights.
@@ -51,9 +59,17 @@ impl RaftSide {
         let servers = world.nodes().filter_map(|(_, node)| node.server());
         let newest = servers.max_by_key(|server| (server.tip().term(), server.tip().height()));
         let opening = newest.map_or(world.setup().opening.clone(), |it| it.pending_ledger());
-        let (record, inputs) = (Record::default(), Vec::new());
-        let mut side =
-            Self { world, disks, opening, record, inputs, via: None, unsettled: Vec::new() };
+        let mut side = Self {
+            world,
+            disks,
+            opening,
+            record: Record::default(),
+            inputs: Vec::new(),
+            held_back: Vec::new(),
+            skipped_load: 0,
+            via: None,
+            unsettled: Vec::new(),
+        };
         side.record.add_block(&side.world.setup().genesis, None, Time::ZERO);
         side.add_restored_requests();
         side.observe();
@@ -112,7 +128,19 @@ impl RaftSide {
         self.inputs.push((now, Input::Request { id, operation, via }));
     }
 
+    /// Gives the other side a request of the load that Raft's client had no room for. Otherwise an
+    /// outage of Raft would stop the load on both sides.
+    fn pass_on_skipped_load(&mut self) {
+        let skipped = self.world.skipped_load().filter(|(count, ..)| *count > self.skipped_load);
+        let Some((count, client, operation)) = skipped else { return };
+        let (id, now) = (RequestId { client, seq: SKIPPED_SEQ_BASE + count }, self.world.now());
+        self.skipped_load = count;
+        self.held_back.extend((operation != Operation::Balance).then_some(now));
+        self.inputs.push((now, Input::Request { id, operation, via: None }));
+    }
+
     fn observe(&mut self) {
+        self.pass_on_skipped_load();
         let mut has_changed = self.record.latest_best().is_none();
         for event in self.world.drain_events() {
             has_changed |= self.observe_event(event);
@@ -129,6 +157,8 @@ impl RaftSide {
             EventKind::Acted(action) => match action.kind() {
                 ActionKind::Submit { via, .. } => self.via = via,
                 ActionKind::Load { .. } | ActionKind::Chaos { .. } => {}
+                // A scenario's `leader=` nudges a server until the first block exists.
+                ActionKind::Nudge { .. } if self.record.blocks(at).len() == 1 => {}
                 _ => self.inputs.push((at, Input::Action { action, is_users: cause.is_none() })),
             },
             EventKind::Client(_, client::Event::Submitted { request, .. }) => {
@@ -154,6 +184,13 @@ impl RaftSide {
                 for block in snapshot.iter().map(|it| &it.block).chain(blocks.iter()) {
                     self.record.add_block(block, None, at);
                 }
+            }
+            // A quota stops a server without any action.
+            EventKind::Stopped(server, StopReason::DiskFull { .. })
+                if self.world.config().disk_quota.is_some() =>
+            {
+                let action = Arc::new(Action::FillDisk { server });
+                self.inputs.push((at, Input::Action { action, is_users: false }));
             }
             EventKind::Server(..) | EventKind::Crashed { .. } | EventKind::Stopped(..) => {}
             _ => return false,

@@ -3,9 +3,9 @@
 //! A record only grows, and every query takes a time. Looking at the past therefore needs no replay.
 
 use crate::mining::HashRate;
-use raftbank_engine::bank::{Ledger, Operation, RequestId, Verdict};
-use raftbank_engine::base::{AccountId, Hash, Index, Map, ServerId, Time};
-use raftbank_engine::chain::Block;
+use raftbank_bank::bank::{Ledger, Operation, RequestId, Verdict};
+use raftbank_bank::base::{AccountId, Hash, Index, Map, ServerId, Time};
+use raftbank_bank::chain::Block;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -142,6 +142,22 @@ impl Record {
     /// has the newest committed block. Otherwise it is the running server with the longest chain.
     pub fn best(&self, at: Time) -> &ServerState {
         state_at(&self.best, at)
+    }
+
+    /// Iterates over the servers whose chain has ended in one of these blocks by this time. The
+    /// blocks must be in ascending order.
+    pub fn servers_ever_on(
+        &self,
+        blocks: &[BlockNumber],
+        by: Time,
+    ) -> impl Iterator<Item = ServerId> {
+        let since = blocks.first().map_or(by, |first| self.blocks[*first].at);
+        let was_on = move |states: &[ServerState]| {
+            let later = &states[states.partition_point(|state| state.since < since)..];
+            let mut states = later.iter().take_while(|state| state.since <= by);
+            states.any(|state| blocks.binary_search(&state.tip).is_ok())
+        };
+        self.servers.iter().filter(move |(_, states)| was_on(states)).map(|(id, _)| *id)
     }
 
     /// Returns the blocks that only the first chain has, and those that only the second has, newest

@@ -1,7 +1,7 @@
 //! The settings of the protocol that Raft is compared with.
 
 use crate::mining::HashRate;
-use raftbank_engine::base::{Span, quote};
+use raftbank_bank::base::{Span, quote};
 use std::ops::RangeInclusive;
 
 /// The protocol that Raft is compared with.
@@ -151,7 +151,7 @@ pub(crate) struct NodeConfig {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use raftbank_engine::base::random::stream;
+    use raftbank_bank::base::random::stream;
     use rand::RngExt;
 
     fn interval(text: &str) -> Result<Span, String> {

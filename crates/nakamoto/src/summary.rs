@@ -1,8 +1,8 @@
 //! The totals of one side of a comparison.
 
 use crate::record::{Balances, Power, Record, Status};
-use raftbank_engine::bank::{Outcome, Verdict};
-use raftbank_engine::base::{Span, Time};
+use raftbank_bank::bank::{Outcome, Verdict};
+use raftbank_bank::base::{Span, Time};
 use std::collections::BTreeSet;
 
 /// The totals of a [`Record`] at one moment. Balance checks are not counted.

@@ -1,9 +1,9 @@
 //! A node's blocks: its best chain, recent side branches, and orphans.
 
 use crate::message::Locator;
-use raftbank_engine::bank::{Ledger, Recorded, RequestId};
-use raftbank_engine::base::{Hash, Index};
-use raftbank_engine::chain::{self, Block, BlockError};
+use raftbank_bank::bank::{Ledger, Recorded, RequestId};
+use raftbank_bank::base::{Hash, Index};
+use raftbank_bank::chain::{self, Block, BlockError};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
 

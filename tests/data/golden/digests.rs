@@ -52,7 +52,7 @@ fn replay_chaos() -> Replay {
 
 /// The digest of that scenario under the longest-chain rule, and of a race.
 pub const LONGEST_CHAIN_DIGEST: &str =
-    "49a4edf5090145aa695340544536a8eaa8224ce2a8859330d46dcfaad92a7936";
+    "eb1c02b2212862ff8b96981ffb3b192415c2fed9714df6fbe2b3e348cd1bb557";
 
 /// Computes that digest on this machine, from every block, answer and attack.
 pub fn longest_chain_digest() -> String {

@@ -119,3 +119,26 @@ fn a_value_out_of_range_gets_an_error_that_names_the_range() {
         assert!(text(&output.stderr).contains(range), "{command}: {}", text(&output.stderr));
     }
 }
+
+#[test]
+fn a_link_without_a_run_says_so() {
+    for (address, cause) in [("#race=30", "'raftbank race'"), ("#compare", "holds no run")] {
+        for command in ["run", "compare"] {
+            let error =
+                text(&raftbank(&[command, &format!("https://example.org/{address}")]).stderr);
+            assert!(error.contains(cause), "{error}");
+        }
+    }
+}
+
+#[test]
+fn wide_balances_stay_apart_and_load_that_raft_did_not_get_is_mentioned() {
+    let file = tempfile::NamedTempFile::new().unwrap();
+    let scenario = "# A claim.\ncluster servers=3 Alice=400000000000\ncrash S1\ncrash S2\n\
+                    load 20/s\nrun 5s\n";
+    std::fs::write(&file, scenario).unwrap();
+    let printed = text(&raftbank(&["compare", file.path().to_str().unwrap()]).stdout);
+    let row = printed.lines().find(|line| line.starts_with("balance of Alice")).unwrap();
+    assert_eq!(row.split_whitespace().count(), 5, "{row}");
+    assert!(printed.contains("so only the other side got"), "{printed}");
+}

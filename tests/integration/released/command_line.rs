@@ -176,7 +176,7 @@ fn compare_links_give_the_same_results() {
 }
 
 #[test]
-fn the_race_of_a_link_gives_the_same_count() {
+fn the_race_of_a_link_agrees_with_its_released_count() {
     let link = read("610e3e1/race.link");
     let value = |key| Fragment::of(&link).get(key).unwrap();
     let line = format!(
@@ -185,7 +185,18 @@ fn the_race_of_a_link_gives_the_same_count() {
         value("confirmations")
     );
     let output = run("610e3e1", &line.split(' ').collect::<Vec<_>>());
-    assert_extends_file(&output, "610e3e1/race.expected.json");
+
+    // That release's attacks succeeded a little too seldom, so a seed's count has been corrected.
+    let mut released: Value = serde_json::from_str(&read("610e3e1/race.expected.json")).unwrap();
+    let actual: Value = serde_json::from_str(&output).unwrap();
+    let [low, high] = [0, 1].map(|end| released["interval_95"][end].as_f64().unwrap());
+    let rate = actual["successes"].as_u64().unwrap() as f64 / 200.0;
+    assert!((low..high).contains(&rate), "{output}");
+    assert_eq!(actual["interval_95"].as_array().map(Vec::len), Some(2));
+    for corrected in ["successes", "interval_95"] {
+        released.as_object_mut().unwrap().remove(corrected);
+    }
+    assert_extends(&actual, &released, "race");
 }
 
 #[test]

@@ -13,6 +13,13 @@ pub struct Example {
 }
 
 impl Example {
+    /// The double spend that Compare opens with. It is shorter than `double_spend`.
+    pub const SHORT_DOUBLE_SPEND: Self = Self {
+        name: "short_double_spend",
+        title: "A short double spend",
+        text: include_str!("short_double_spend.txt"),
+    };
+
     pub const ALL: &[Self] = &[
         Self {
             name: "double_spend",
@@ -29,6 +36,7 @@ impl Example {
             title: "A calm network",
             text: include_str!("calm_network.txt"),
         },
+        Self::SHORT_DOUBLE_SPEND,
     ];
 
     pub fn find(name: &str) -> Option<Self> {

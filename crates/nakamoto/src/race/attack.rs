@@ -7,12 +7,12 @@ use crate::mining::HashRate;
 use crate::network::Network;
 use crate::record::{Record, RequestRecord};
 use crate::settings::NodeConfig;
-use raftbank_engine::action::ActionKind;
-use raftbank_engine::bank::{Ledger, Operation, Outcome, RequestId};
-use raftbank_engine::base::random::CERTAIN;
-use raftbank_engine::base::{AccountId, ClientId, Endpoint, Hash, ServerId, Span, Time};
-use raftbank_engine::chain::{DEFAULT_DIFFICULTY, Header};
-use raftbank_engine::channel::{self, DELAY_SHORTEST};
+use raftbank_bank::bank::{Ledger, Operation, Outcome, RequestId};
+use raftbank_bank::base::random::CERTAIN;
+use raftbank_bank::base::{AccountId, ClientId, Endpoint, Hash, ServerId, Span, Time};
+use raftbank_bank::chain::{DEFAULT_DIFFICULTY, Header};
+use raftbank_bank::channel::{self, DELAY_SHORTEST};
+use raftbank_sim::action::ActionKind;
 
 /// Alice, the attacker, owns this much, and pays it twice.
 const AMOUNT: u64 = 100;
@@ -22,8 +22,7 @@ const INTERVAL: Span = Span::secs(1);
 /// No message is lost, so nodes and clients hardly need to retry.
 const RETRY: Span = Span::secs(60);
 
-/// The difficulty of counted attacks, in bits. Attempts come at a fixed rate, so the times between
-/// blocks vary less than the formula assumes, by one part in `2^bits`.
+/// The difficulty of counted attacks, in bits. It is low enough to need [`HashRate::staggered`].
 const COUNT_DIFFICULTY: u8 = 7;
 
 /// An attempt to reverse a confirmed payment, which can be run step by step.
@@ -76,7 +75,7 @@ impl Attack {
             difficulty,
             confirmations: settings.confirmations,
             retry: RETRY,
-            hash_rate: Some(HashRate::share(INTERVAL, difficulty, part, whole)),
+            hash_rate: Some(HashRate::share(INTERVAL, difficulty, part, whole).staggered()),
         };
         let mut nodes = vec![node(whole - share, whole * u64::from(honest)); honest.into()];
         nodes.push(node(share, whole));

@@ -5,8 +5,8 @@ mod attack;
 pub use attack::{Attack, AttackStage};
 
 use crate::settings::{Settings, SettingsError, parse_confirmations};
-use raftbank_engine::base::random::{CERTAIN, Rng, stream};
-use raftbank_engine::base::{Time, quote};
+use raftbank_bank::base::random::{CERTAIN, Rng, stream};
+use raftbank_bank::base::{Time, quote};
 use rand::Rng as _;
 use std::ops::RangeInclusive;
 

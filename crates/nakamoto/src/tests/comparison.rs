@@ -1,8 +1,8 @@
 use super::amounts;
-use crate::{Comparison, Protocol, Record, Settings};
-use raftbank_engine::action::parse_action;
-use raftbank_engine::base::{Span, Time};
-use raftbank_engine::sim::{Config, Disks, Simulation};
+use crate::{Comparison, Power, Protocol, Record, Settings};
+use raftbank_bank::base::{Span, Time};
+use raftbank_sim::action::parse_action;
+use raftbank_sim::sim::{Config, Disks, Simulation};
 
 /// Plays lines that are actions, or a number of milliseconds to run.
 fn play(run: &mut Simulation, lines: &[&str]) {
@@ -133,4 +133,54 @@ fn a_run_that_is_too_long_is_refused_at_once() {
     play(&mut run, &["100000001"]);
     let error = Comparison::of(&run, Settings::default()).unwrap_err();
     assert_eq!(error.limit, Span::secs(100_000));
+}
+
+#[test]
+fn an_outage_of_raft_does_not_stop_the_load_on_the_other_side() {
+    let run = run_of(&["1000", "crash S3", "crash S4", "crash S5", "load 20/s", "30000"]);
+    let (comparison, end) = (Comparison::of(&run, Settings::default()).unwrap(), run.world().now());
+    let [raft, other] = [comparison.raft(), comparison.other()].map(|it| it.summary(end));
+    assert_eq!(raft.payments + comparison.held_back(end), other.payments);
+    assert!(raft.confirmed == 0 && other.confirmed > 250, "{raft:?} {other:?}");
+    assert_eq!(comparison.violations(), []);
+}
+
+#[test]
+fn a_payment_is_reversed_once_its_stopped_holders_are_outgrown() {
+    let spend = [
+        "1500",
+        "partition S1 S2 | S3 S4 S5",
+        "200",
+        "Alice: transfer Bob 100 via S2",
+        "Alice: transfer Carol 100 via S4",
+        "15000",
+    ];
+    let all_down = ["crash S3", "crash S4", "crash S5", "crash S1", "crash S2", "9000"];
+    for (ending, reversed) in [
+        (&["partition S1 | S2 S3 S4 S5", "3000", "crash S1", "heal", "9000"][..], 1),
+        (&["crash S1", "pause S2", "9000"], 1),
+        (&["crash S1", "9000"], 0),
+        (&all_down, 0),
+        (&[&all_down[..], &["restart S4", "30000"]].concat(), 1),
+    ] {
+        let run = run_of(&[&spend[..], ending].concat());
+        let comparison = Comparison::of(&run, Settings::default()).unwrap();
+        assert_eq!(comparison.other().summary(run.world().now()).reversed, reversed, "{ending:?}");
+    }
+}
+
+#[test]
+fn the_nudge_of_the_first_leader_is_not_listed_and_a_quota_stops_both_sides() {
+    let run = run_of(&["nudge S1", "1000", "nudge S2", "1000"]);
+    let comparison = Comparison::of(&run, Settings::default()).unwrap();
+    let skipped: Vec<_> = comparison.skipped().iter().map(|it| it.action.to_string()).collect();
+    assert_eq!(skipped, ["nudge S2"]);
+
+    let config = Config { difficulty: 8, disk_quota: Some(6_000), ..Config::default() };
+    let mut run = Simulation::new(config, 1, Disks::default()).unwrap();
+    play(&mut run, &["load 10/s", "10000"]);
+    let (comparison, end) = (Comparison::of(&run, Settings::default()).unwrap(), run.world().now());
+    let [raft, other] = [comparison.raft(), comparison.other()]
+        .map(|side| side.servers(end).map(|(_, state)| state.power).collect::<Vec<_>>());
+    assert!(raft == other && raft.contains(&Power::Down), "{raft:?} {other:?}");
 }

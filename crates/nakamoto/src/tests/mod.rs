@@ -10,10 +10,10 @@ use crate::Settings;
 use crate::mining::HashRate;
 use crate::network::Network;
 use crate::settings::NodeConfig;
-use raftbank_engine::action::{ActionKind, parse_action};
-use raftbank_engine::bank::{Ledger, RequestId};
-use raftbank_engine::base::{AccountId, ClientId, Span};
-use raftbank_engine::channel;
+use raftbank_bank::bank::{Ledger, RequestId};
+use raftbank_bank::base::{AccountId, ClientId, Span};
+use raftbank_bank::channel;
+use raftbank_sim::action::{ActionKind, parse_action};
 
 /// The lowest difficulty of a comparison, which keeps the tests quick.
 const DIFFICULTY: u8 = 8;

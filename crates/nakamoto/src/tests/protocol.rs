@@ -1,8 +1,8 @@
 use super::{alice, amounts, miners};
 use crate::network::Network;
 use crate::{Protocol, Settings, Status};
-use raftbank_engine::bank::{Invalid, Verdict};
-use raftbank_engine::base::{ServerId, Span};
+use raftbank_bank::bank::{Invalid, Verdict};
+use raftbank_bank::base::{ServerId, Span};
 
 fn five(seed: u64) -> Network {
     miners(5, Settings::default(), seed)

@@ -1,5 +1,5 @@
 use crate::{Attack, AttackStage, Race, RaceSettings, Tally};
-use raftbank_engine::base::{Span, Time};
+use raftbank_bank::base::{Span, Time};
 
 /// The attacker's share, the confirmations, and the exact probability to four places.
 const TABLE: [(f64, u32, f64); 5] =
@@ -35,6 +35,17 @@ fn counted_attacks_are_within_three_standard_errors_of_the_formula() {
         assert!(errors.abs() < 3.0);
         assert!(tally.interval().contains(&rate));
     }
+}
+
+/// One attempt of this attacker takes most of a block interval. With attempts in fixed steps, 1.63%
+/// succeeded, which this many trials tell from 2%.
+#[test]
+fn a_weak_attacker_succeeds_as_often_as_the_formula_says() {
+    let trials = std::env::var("RAFTBANK_TRIALS").map_or(20_000, |text| text.parse().unwrap());
+    let rate = count(RaceSettings::new(0.01, 1).unwrap(), trials).rate();
+    let errors = (rate - 0.02) / (0.02 * 0.98 / trials as f64).sqrt();
+    println!("q = 0.01, z = 1: {rate:.4} against 0.02, {errors:+.1} standard errors");
+    assert!(errors.abs() < 3.0);
 }
 
 #[test]

@@ -3,9 +3,9 @@
 use super::miners;
 use crate::network::Network;
 use crate::{Protocol, Settings};
-use raftbank_engine::bank::Outcome;
-use raftbank_engine::base::random::{Rng, span_between, stream};
-use raftbank_engine::base::{AccountId, ServerId, Span};
+use raftbank_bank::bank::Outcome;
+use raftbank_bank::base::random::{Rng, span_between, stream};
+use raftbank_bank::base::{AccountId, ServerId, Span};
 use rand::RngExt;
 
 #[test]

@@ -1,9 +1,9 @@
 use super::{DIFFICULTY, alice, opening};
 use crate::node::TERM;
 use crate::tree::{Rejected, SPARE_MAX, Tree};
-use raftbank_engine::bank::{Ledger, Transaction};
-use raftbank_engine::base::AccountId;
-use raftbank_engine::chain::{self, Block, BlockError, Candidate, Miner};
+use raftbank_bank::bank::{Ledger, Transaction};
+use raftbank_bank::base::AccountId;
+use raftbank_bank::chain::{self, Block, BlockError, Candidate, Miner};
 
 /// A chain that a test mines by hand.
 #[derive(Clone)]

@@ -36,13 +36,16 @@ pub(super) struct Load {
     rng: Rng,
     /// The event that switched load on.
     cause: Option<EventId>,
+    /// The latest request that was skipped, with the number of all such requests.
+    skipped: Option<(u64, ClientId, Operation)>,
     /// The timer for the next request.
     pub(super) wake: Option<Wake>,
 }
 
 impl Load {
     pub(super) fn new(seed: u64) -> Self {
-        Self { rate: LoadRate::OFF, rng: stream(seed, "load"), cause: None, wake: None }
+        let rng = stream(seed, "load");
+        Self { rate: LoadRate::OFF, rng, cause: None, skipped: None, wake: None }
     }
 
     fn draw(&mut self, clients: u8, opening: u64, supply: u64) -> Action {
@@ -70,6 +73,12 @@ impl World {
         self.load.rate
     }
 
+    /// Returns the latest request that load has skipped because its client had too many, with the
+    /// number of all such requests. They cause no event, and a step skips at most one.
+    pub fn skipped_load(&self) -> Option<(u64, ClientId, Operation)> {
+        self.load.skipped
+    }
+
     pub(super) fn set_load(&mut self, rate: LoadRate, cause: EventId) {
         self.load.rate = rate;
         self.load.cause = Some(cause);
@@ -91,11 +100,14 @@ impl World {
         let (clients, opening) = (self.origin.config.clients, self.origin.config.opening_balance);
         let supply = self.origin.setup.opening.balances().values().sum();
         let action = self.load.draw(clients, opening, supply);
-        let ActionKind::Submit { client, .. } = action.kind() else {
+        let ActionKind::Submit { client, operation, .. } = action.kind() else {
             unreachable!("load only submits requests")
         };
         if self.clients[&client].client.unanswered() < MAX_PENDING {
             self.act_internally(action, self.load.cause);
+        } else {
+            let earlier = self.load.skipped.map_or(0, |(count, ..)| count);
+            self.load.skipped = Some((earlier + 1, client, operation));
         }
         self.schedule_load();
     }

@@ -15,6 +15,7 @@ pub fn report(comparison: &Comparison) -> Value {
         "confirmations": settings.confirmations(),
         "raft": side(comparison.raft(), end),
         settings.protocol().name().replace('-', "_"): side(comparison.other(), end),
+        "held_back": comparison.held_back(end),
         "skipped": skipped.collect::<Vec<_>>(),
     })
 }

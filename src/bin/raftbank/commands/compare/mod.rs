@@ -18,7 +18,7 @@ use std::process::ExitCode;
 #[derive(Args)]
 pub struct Arguments {
     /// Whatever 'raftbank run' takes: a run, a link, a scenario or a lesson's name. Or a prepared
-    /// run: double_spend, three_down or calm_network.
+    /// run: double_spend, short_double_spend, three_down or calm_network.
     #[arg(value_name = "RUN")]
     file: String,
     /// The mean time between two blocks of the longest chain, from 10ms to 600s. The default is

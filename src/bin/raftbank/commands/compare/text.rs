@@ -9,6 +9,8 @@ use raftbank_text::{count, thousands};
 /// The most reversals, and the most skipped actions, that are listed.
 const LISTED_MAX: usize = 10;
 
+const COLUMN_MIN: usize = 15;
+
 pub fn print(comparison: &Comparison) {
     let (settings, end) = (comparison.settings(), comparison.now());
     let sides = [("Raft", comparison.raft()), (settings.protocol().title(), comparison.other())];
@@ -20,11 +22,19 @@ pub fn print(comparison: &Comparison) {
             settings.interval()
         );
     }
-    outln!("\n{:<30}{:>15}{:>15}", "", sides[0].0, sides[1].0);
     let summaries = sides.map(|(_, record)| record.summary(end));
     let [raft, other] = summaries.each_ref().map(rows);
+    let widest = raft.iter().chain(&other).map(|(_, value)| value.chars().count()).max();
+    let width = COLUMN_MIN.max(widest.unwrap_or_default() + 2);
+    outln!("\n{:<30}{:>width$}{:>width$}", "", sides[0].0, sides[1].0);
     for ((label, raft), (_, other)) in raft.into_iter().zip(other) {
-        outln!("{label:<30}{raft:>15}{other:>15}");
+        outln!("{label:<30}{raft:>width$}{other:>width$}");
+    }
+    if let held_back @ 1.. = comparison.held_back(end) {
+        outln!(
+            "\nRaft's clients had too many requests waiting, so only the other side got {} of the load.",
+            count(held_back, "payment")
+        );
     }
     for ((name, record), summary) in sides.into_iter().zip(summaries) {
         print_list(&format!("{name} reversed:"), &reversals(record, end));
