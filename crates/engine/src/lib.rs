@@ -16,4 +16,5 @@ pub use raftbank_sim::{action, check, sim, trace};
 pub use raftbank_why as why;
 
 use raftbank_input as input;
+use raftbank_nakamoto as nakamoto;
 use raftbank_raft as raft;

@@ -6,7 +6,7 @@
 use percent_encoding::percent_decode_str;
 
 /// The keys that the fragment of a Raftbank link can start with.
-const KEYS: [&str; 11] = [
+const KEYS: [&str; 12] = [
     "compare=",
     "example=",
     "race=",
@@ -18,6 +18,7 @@ const KEYS: [&str; 11] = [
     "theme=",
     "step=",
     "solution=",
+    "work=",
 ];
 
 /// Punctuation that ends a link in a sentence. No code or name contains any of these.
@@ -97,6 +98,8 @@ pub struct LinkOptions {
     pub step: Option<String>,
     /// The code of a shared solution to the challenge.
     pub solution: Option<String>,
+    /// The code of a student's name and first answers.
+    pub work: Option<String>,
     /// The protocol that Raft is compared with.
     pub compare: Option<String>,
     /// The block interval of the longest chain.
@@ -126,9 +129,9 @@ fn first_link(text: &str) -> Option<(Link, LinkOptions)> {
         let link = value("run").map(Link::Run).or_else(|| value("lesson").map(Link::Lesson));
         let link = link.or_else(|| value("example").map(Link::Example));
         let link = link.or_else(|| value("lab").map(|_| Link::Lab(fragment.clone())))?;
-        let [step, solution, compare, interval, confirmations] =
-            ["step", "solution", "compare", "interval", "confirmations"].map(value);
-        Some((link, LinkOptions { step, solution, compare, interval, confirmations }))
+        let [step, solution, work, compare, interval, confirmations] =
+            ["step", "solution", "work", "compare", "interval", "confirmations"].map(value);
+        Some((link, LinkOptions { step, solution, work, compare, interval, confirmations }))
     })
 }
 

@@ -26,6 +26,8 @@ pub(super) enum PlayError {
     Unmet { condition: Condition, actual: String },
     #[error("'{condition}' does not hold within {within}{actual}")]
     TimedOut { condition: Condition, within: Span, actual: String },
+    #[error("'{0}' has no meaning under Bitcoin's rule, which this step shows")]
+    OnlyRaft(Condition),
     #[error("only {made} simulation steps happen within {span}, not {expected}")]
     TooFewSteps { made: u64, expected: u64, span: Span },
     #[error("more than {expected} simulation steps happen within {span}")]

@@ -4,8 +4,9 @@
 use super::condition::Condition;
 use super::error::PlayError;
 use super::goal::{Attempt, Goal, Outcome};
+use super::other_side::OtherSide;
 use super::playback::{Answer, Challenge, Moment, Question, Step};
-use super::{Past, Playback, Scenario, ScenarioError};
+use super::{Past, Playback, Scenario, ScenarioError, View};
 use crate::base::Endpoint;
 use crate::sim::Simulation;
 
@@ -17,9 +18,41 @@ pub(super) struct LessonBuilder {
     /// The question of the current step.
     asked: Option<OpenQuestion>,
     stage: Stage,
+    /// The view that the current step shows, and the one for the next step.
+    view: Option<View>,
+    pub(super) next_view: Option<View>,
     know: Option<String>,
     challenge: Option<(usize, Challenge)>,
     attempt: Option<Attempt>,
+}
+
+/// The state that conditions are evaluated in.
+pub(super) struct State<'a> {
+    pub simulation: &'a Simulation,
+    pub past: &'a Past,
+    /// The remaining budget of simulation steps, which computing another side draws on.
+    pub steps_left: &'a mut u64,
+}
+
+impl State<'_> {
+    /// Evaluates conditions on the side that a view shows. Also describes the actual state, as far as
+    /// the first one is about it.
+    pub fn evaluate(
+        &mut self,
+        conditions: &[&Condition],
+        view: Option<View>,
+    ) -> Result<(Vec<bool>, String), PlayError> {
+        let Some(first) = conditions.first() else { return Ok(Default::default()) };
+        let (world, conditions) = (self.simulation.world(), conditions.iter());
+        Ok(match OtherSide::of(view, self.simulation, self.steps_left)? {
+            Some(side) => {
+                (conditions.map(|it| side.holds(it)).collect::<Result<_, _>>()?, side.instead())
+            }
+            None => {
+                (conditions.map(|it| it.holds(world, self.past)).collect(), first.instead(world))
+            }
+        })
+    }
 }
 
 /// A question whose right answer is determined when its step ends.
@@ -63,6 +96,7 @@ impl LessonBuilder {
     pub(super) fn step(&mut self, sentence: &str, simulation: &Simulation) {
         let now = Moment::of(simulation);
         self.stage = Stage::Open(false);
+        self.view = self.next_view.take();
         self.steps.push(Step {
             sentence: sentence.to_owned(),
             caption: None,
@@ -72,6 +106,11 @@ impl LessonBuilder {
             stop: now,
             to: now,
         });
+    }
+
+    /// Returns the view of the current step, until the next step or the conclusion.
+    pub(super) fn view(&self) -> Option<View> {
+        self.view.filter(|_| !matches!(self.stage, Stage::None))
     }
 
     pub(super) fn spotlight(&mut self, endpoints: &[Endpoint]) {
@@ -117,40 +156,38 @@ impl LessonBuilder {
 
     /// Notes that an action is about to be taken. After a step's last wait, actions belong to the
     /// next step.
-    pub(super) fn before_action(&mut self, simulation: &Simulation, past: &Past) {
-        let Stage::Open(has_passed) = self.stage else { return };
+    pub(super) fn before_action(&mut self, state: &mut State) -> Result<(), PlayError> {
+        let Stage::Open(has_passed) = self.stage else { return Ok(()) };
         // In a step with actions but no wait, the question is evaluated after the actions.
         if has_passed || self.asked.is_none() {
-            self.stage = Stage::MaybeEnded(self.ending(simulation, past));
+            self.stage = Stage::MaybeEnded(self.ending(state)?);
         }
+        Ok(())
     }
 
     /// Ends the current step before the next one begins.
-    pub(super) fn end(&mut self, simulation: &Simulation, past: &Past) {
+    pub(super) fn end(&mut self, state: &mut State) -> Result<(), PlayError> {
         self.stage = match std::mem::take(&mut self.stage) {
             Stage::None => Stage::None,
-            Stage::Open(_) => Stage::Ended(self.ending(simulation, past)),
+            Stage::Open(_) => Stage::Ended(self.ending(state)?),
             Stage::MaybeEnded(ending) | Stage::Ended(ending) => Stage::Ended(ending),
         };
+        Ok(())
     }
 
-    fn ending(&self, simulation: &Simulation, past: &Past) -> Ending {
-        let world = simulation.world();
-        let answers = self.asked.as_ref().map_or(&[][..], |asked| &asked.answers);
-        let right = (0..answers.len()).filter(|place| answers[*place].1.holds(world, past));
-        let instead = answers.first().map(|(_, condition)| condition.instead(world));
-        let (right, instead) = (right.collect(), instead.unwrap_or_default());
-        Ending { at: Moment::of(simulation), right, instead }
+    fn ending(&self, state: &mut State) -> Result<Ending, PlayError> {
+        let answers = self.asked.iter().flat_map(|asked| &asked.answers);
+        let conditions: Vec<&Condition> = answers.map(|(_, condition)| condition).collect();
+        let (truths, instead) = state.evaluate(&conditions, self.view)?;
+        let right = (0..truths.len()).filter(|place| truths[*place]).collect();
+        Ok(Ending { at: Moment::of(state.simulation), right, instead })
     }
 
     /// Closes the current step where the next one begins. Fails, with the question's line, unless
     /// exactly one answer is right.
-    pub(super) fn close_step(
-        &mut self,
-        simulation: &Simulation,
-        past: &Past,
-    ) -> Result<(), ScenarioError> {
-        self.end(simulation, past);
+    pub(super) fn close_step(&mut self, state: &mut State) -> Result<(), ScenarioError> {
+        let (simulation, line) = (state.simulation, self.asked.as_ref().map_or(1, |it| it.line));
+        self.end(state).map_err(|error| error.at(line))?;
         let Stage::Ended(ending) = std::mem::take(&mut self.stage) else { return Ok(()) };
         let asked = self.asked.take();
         let step = self.current();

@@ -6,7 +6,7 @@ use crate::action::cursor::Cursor;
 use crate::action::parse::network_setting;
 use crate::action::values::{A_RANGE, A_SPAN, Setting, number, span, span_range};
 use crate::base::{AccountId, Revision, ServerId, Set};
-use crate::sim::Config;
+use crate::sim::{Config, ConfigError};
 
 /// The settings of a scenario's run, and its first leader.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -64,13 +64,31 @@ pub(super) fn opening(cursor: &mut Cursor<'_>) -> Result<Opening, ScenarioError>
         config.clients = named;
     }
     if let Some(error) = config.validate_new().first() {
-        return Err(cursor.error(start, error.to_string()));
+        let field = key_of(error.field);
+        return Err(cursor.error(start, ConfigError { field, ..error.clone() }.to_string()));
     }
     if let Some(leader) = opening.leader.filter(|leader| leader.number() > config.servers) {
         let message = format!("there is no server {leader} in this cluster");
         return Err(cursor.error(start, message));
     }
     Ok(opening)
+}
+
+/// Returns the key with which a scenario sets a field of the configuration.
+fn key_of(field: &'static str) -> &'static str {
+    match field {
+        "opening_balance" => "balance",
+        "attempts_per_second" => "attempts",
+        "block_capacity" => "block",
+        "mempool_capacity" => "mempool",
+        "election_timeout_min" | "election_timeout_max" => "election",
+        "heartbeat_interval" => "heartbeat",
+        "client_timeout" => "timeout",
+        "disk_sync" => "sync",
+        "disk_quota" => "quota",
+        "compact_after" => "compact",
+        same => same,
+    }
 }
 
 fn apply_setting(

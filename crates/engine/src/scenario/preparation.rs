@@ -2,7 +2,7 @@
 
 use super::runner::{Player, at};
 use super::statement::Statement;
-use super::{Playback, PreparedLesson, Scenario, ScenarioError};
+use super::{Playback, PreparedLesson, Scenario, ScenarioError, View};
 use crate::base::Span;
 use std::collections::VecDeque;
 
@@ -15,6 +15,8 @@ pub struct Preparation {
     player: Option<Player>,
     /// The remaining statements, each with its line.
     remaining: VecDeque<(usize, Statement)>,
+    /// The views of the remaining steps.
+    views: VecDeque<Option<View>>,
     /// The line of the statement being executed.
     line: usize,
     /// The step limit that has yet to be handed to the player.
@@ -58,6 +60,7 @@ impl Preparation {
             first_failure: None,
             may_fall_back: true,
             remaining,
+            views: scenario.views().into(),
             scenario,
         }
     }
@@ -138,6 +141,7 @@ impl Preparation {
                 self.limit = Some(player.steps_left);
                 self.finished.extend(self.player.take());
             }
+            Player::prepare_view(&mut self.player, &statement, &mut self.views);
             Player::begin_statement(&mut self.player, line, &statement)?;
             steps = steps.saturating_sub(1);
         }

@@ -1,7 +1,7 @@
 //! A fully played lesson: one [`Playback`] for each `cluster` line, and the view that each step
 //! opens.
 
-use super::{Challenge, Playback, Preparation, Scenario, ScenarioError, Step, View};
+use super::{Challenge, Playback, Preparation, Question, Scenario, ScenarioError, Step, View};
 
 /// A lesson with all its runs. Its steps are numbered across them, from 0.
 #[derive(Clone, Debug)]
@@ -57,6 +57,11 @@ impl PreparedLesson {
             run,
             view: self.views.get(index).copied().flatten(),
         })
+    }
+
+    /// Iterates over the questions of all steps.
+    pub fn questions(&self) -> impl Iterator<Item = &Question> {
+        self.steps().filter_map(|it| it.step.question.as_ref())
     }
 
     /// Returns the number of steps in all runs.

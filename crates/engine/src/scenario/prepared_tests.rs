@@ -99,7 +99,12 @@ fn misplaced_lines_are_refused_with_their_line() {
         (format!("{cluster}\nshow ledger"), "line 3, column 1: 'show' must come directly"),
         (format!("{run}run 1s\nshow ledger"), "line 5, column 1: 'show' must come directly"),
         (format!("{run}show ledger\nshow chain"), "line 5, column 1: a step shows one view"),
-        (format!("{run}show charts"), "line 4, column 6: expected 'ledger' or 'chain'"),
+        (format!("{run}show charts"), "line 4, column 6: expected 'ledger', 'chain', 'compare'"),
+        (
+            format!("{run}show race 4% 5"),
+            "line 4, column 11: expected the attacker's share, from 5%",
+        ),
+        (format!("{run}show race 30% 11"), "line 4, column 15: expected the confirmations, from 1"),
         (format!("{run}show ledger chain"), "line 4, column 13: "),
         (format!("{cluster}\nrun 1s\n{cluster}"), "line 4, column 1: another 'cluster' begins"),
         (format!("{run}{cluster}\n{cluster}"), "line 5, column 1: another 'cluster' begins"),
@@ -110,4 +115,19 @@ fn misplaced_lines_are_refused_with_their_line() {
         let error = parsed(&lines).expect_err(&lines).to_string();
         assert!(error.starts_with(expected), "{lines}\n{error}");
     }
+}
+
+#[test]
+fn a_step_that_shows_compare_has_its_conditions_on_bitcoins_side() {
+    let lesson = |show: &str, condition: &str| {
+        let text = format!(
+            "cluster servers=3\ncrash S1\ncrash S2\nAlice: transfer Bob 10 via S3\nrun 20s\n\
+             step \"A.\"\n{show}\nexpect {condition}\n"
+        );
+        prepare(&parsed(&text).unwrap()).map(|_| ()).map_err(|error| error.message)
+    };
+    assert_eq!(lesson("show compare", "Alice #1 committed and Bob 110"), Ok(()));
+    assert_eq!(lesson("show chain", "Alice #1 pending and Bob 100"), Ok(()));
+    assert!(lesson("show compare", "Bob 100").unwrap_err().contains("under Bitcoin's rule"));
+    assert!(lesson("show compare", "no leader").unwrap_err().contains("has no meaning"));
 }

@@ -5,18 +5,19 @@
 use super::condition::Condition;
 use super::error::PlayError;
 use super::evaluate::{balances, most_advanced};
-use super::lesson_builder::LessonBuilder;
+use super::lesson_builder::{LessonBuilder, State};
 use super::opening::Opening;
 use super::pending::PendingStep;
 use super::statement::Statement;
 use super::transcript::Transcript;
-use super::{Past, Playback, Scenario, ScenarioError};
+use super::{Past, Playback, Scenario, ScenarioError, View};
 use crate::base::{Endpoint, ServerId, Time};
 use crate::check::Accountability;
 use crate::disk::Disk;
 use crate::sim::{Action, Disks, Simulation};
 use crate::trace::EventId;
 use crate::why;
+use std::collections::VecDeque;
 
 /// The interpreter for one run of a scenario.
 #[derive(Clone, Debug)]
@@ -67,7 +68,7 @@ pub fn play_exactly(scenario: &Scenario) -> Result<(Vec<Vec<String>>, Simulation
 fn play_runs(scenario: &Scenario) -> Result<(Vec<Vec<String>>, Simulation, bool), ScenarioError> {
     let mut is_accepted = true;
     let mut player: Option<Player> = None;
-    let mut outputs = Vec::new();
+    let (mut outputs, mut views) = (Vec::new(), scenario.views().into());
     for block in &scenario.blocks {
         let mut output = Vec::new();
         for (line, statement) in &block.statements {
@@ -75,6 +76,7 @@ fn play_runs(scenario: &Scenario) -> Result<(Vec<Vec<String>>, Simulation, bool)
                 output.extend(earlier.take_output());
                 is_accepted &= scenario.accepts(&earlier.simulation);
             }
+            Player::prepare_view(&mut player, statement, &mut views);
             let result = Player::play_statement(&mut player, *line, statement);
             result.map_err(|error| with_transcript(error, player.as_mut()))?;
         }
@@ -174,7 +176,8 @@ impl Player {
                 self.lesson.before_wait();
             }
             Statement::Act(_) | Statement::Change { .. } => {
-                self.lesson.before_action(&self.simulation, &self.past);
+                let (lesson, mut state) = self.lesson_and_state();
+                lesson.before_action(&mut state).map_err(at(line))?;
             }
             _ => {}
         }
@@ -225,7 +228,7 @@ impl Player {
     ) -> Result<(), ScenarioError> {
         match statement {
             Statement::Step(sentence) => {
-                self.lesson.close_step(&self.simulation, &self.past)?;
+                self.close_step()?;
                 self.lesson.step(sentence, &self.simulation);
             }
             Statement::Spotlight(endpoints) => {
@@ -246,14 +249,17 @@ impl Player {
                 self.lesson.answer(text, condition);
             }
             Statement::Because(reason) => self.lesson.because(reason),
-            Statement::Later => self.lesson.end(&self.simulation, &self.past),
+            Statement::Later => {
+                let (lesson, mut state) = self.lesson_and_state();
+                lesson.end(&mut state).map_err(at(line))?;
+            }
             Statement::Know(sentence) => {
-                self.lesson.close_step(&self.simulation, &self.past)?;
+                self.close_step()?;
                 self.lesson.know(sentence);
             }
             Statement::Goal(goal) => {
                 self.check_names(&goal.reach).map_err(at(line))?;
-                self.lesson.close_step(&self.simulation, &self.past)?;
+                self.close_step()?;
                 self.lesson.set_goal(line, goal, &self.simulation, &self.past);
             }
             Statement::Forbid(forbidden) => {
@@ -270,9 +276,30 @@ impl Player {
         Ok(())
     }
 
+    fn lesson_and_state(&mut self) -> (&mut LessonBuilder, State<'_>) {
+        let Self { lesson, simulation, past, steps_left, .. } = self;
+        (lesson, State { simulation, past, steps_left })
+    }
+
+    fn close_step(&mut self) -> Result<(), ScenarioError> {
+        let (lesson, mut state) = self.lesson_and_state();
+        lesson.close_step(&mut state)
+    }
+
+    /// Takes the next of a scenario's views, if this statement begins a step.
+    pub(super) fn prepare_view(
+        player: &mut Option<Self>,
+        statement: &Statement,
+        views: &mut VecDeque<Option<View>>,
+    ) {
+        if let (Some(player), Statement::Step(_)) = (player, statement) {
+            player.lesson.next_view = views.pop_front().flatten();
+        }
+    }
+
     /// Ends the run: evaluates the last question and checks the challenge's solution.
     pub fn finish(&mut self) -> Result<(), ScenarioError> {
-        self.lesson.close_step(&self.simulation, &self.past)?;
+        self.close_step()?;
         self.lesson.grade()
     }
 
@@ -327,11 +354,11 @@ impl Player {
 
     fn expect(&mut self, condition: &Condition) -> Result<(), PlayError> {
         self.check_names(condition)?;
-        if self.holds(condition) {
-            return Ok(());
+        let (lesson, mut state) = self.lesson_and_state();
+        match state.evaluate(&[condition], lesson.view())? {
+            (truths, _) if truths == [true] => Ok(()),
+            (_, actual) => Err(PlayError::Unmet { condition: condition.clone(), actual }),
         }
-        let actual = condition.instead(self.simulation.world());
-        Err(PlayError::Unmet { condition: condition.clone(), actual })
     }
 
     pub(super) fn check_names(&self, condition: &Condition) -> Result<(), PlayError> {

@@ -71,7 +71,7 @@ fn syntax_errors_give_line_and_column() {
         ("cluster servers=3 leader=S4", "line 2, column 9: there is no server S4 in this cluster"),
         (
             "cluster heartbeat=1s",
-            "line 2, column 9: heartbeat_interval: it must be below the shortest election timeout, 300ms, or leaders are deposed while they are well",
+            "line 2, column 9: heartbeat: it must be below the shortest election timeout, 300ms, or leaders are deposed while they are well",
         ),
         (
             "cluster sync=300ms",

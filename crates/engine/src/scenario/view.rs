@@ -1,13 +1,17 @@
-//! The `show ledger` and `show chain` lines, which open a view of the workspace during a lesson
-//! step.
+//! The `show` lines, which open a view during a lesson step.
 //!
 //! Such a line does not affect the run and is not a [`Statement`](super::Statement). It stays in
 //! its block's source, where `Scenario::views` finds it.
 
 use super::ScenarioError;
 use crate::action::cursor::Cursor;
+use std::ops::RangeInclusive;
 
-/// A view of the workspace that a step can open.
+/// The attacker's shares of the hash rate, in percent, and the confirmations that a lesson can show.
+const PERCENTS: RangeInclusive<u32> = 5..=90;
+const CONFIRMATIONS: RangeInclusive<u32> = 1..=10;
+
+/// A view that a step can open.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum View {
@@ -15,6 +19,14 @@ pub enum View {
     Ledger,
     /// The blocks with their hashes.
     Chain,
+    /// The run under Raft and under Bitcoin's rule.
+    Compare,
+    /// One double-spend attack, from the run's seed, and the chance of success.
+    Race {
+        /// The attacker's share of the hash rate.
+        percent: u32,
+        confirmations: u32,
+    },
 }
 
 /// Parses a `show` line; `None` if the line is something else.
@@ -27,9 +39,30 @@ pub(super) fn show(line: usize, text: &str) -> Result<Option<View>, ScenarioErro
         View::Ledger
     } else if cursor.take("chain") {
         View::Chain
+    } else if cursor.take("compare") {
+        View::Compare
+    } else if cursor.take("race") {
+        View::Race {
+            percent: number(&mut cursor, "the attacker's share", PERCENTS, "%")?,
+            confirmations: number(&mut cursor, "the confirmations", CONFIRMATIONS, "")?,
+        }
     } else {
-        return Err(cursor.unexpected("'ledger' or 'chain'"));
+        return Err(cursor.unexpected("'ledger', 'chain', 'compare' or 'race'"));
     };
     cursor.end()?;
     Ok(Some(view))
+}
+
+fn number(
+    cursor: &mut Cursor<'_>,
+    name: &str,
+    range: RangeInclusive<u32>,
+    unit: &str,
+) -> Result<u32, ScenarioError> {
+    let expected = format!("{name}, from {}{unit} to {}{unit}", range.start(), range.end());
+    let number = cursor.peek().and_then(|word| word.text.strip_suffix(unit)?.parse().ok());
+    let number =
+        number.filter(|it| range.contains(it)).ok_or_else(|| cursor.unexpected(&expected))?;
+    cursor.word(&expected)?;
+    Ok(number)
 }

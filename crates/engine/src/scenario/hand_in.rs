@@ -1,0 +1,176 @@
+//! The work that a student hands in with a link: a name, and the first answer to each question.
+//!
+//! # Caveats
+//!
+//! Whoever makes the link chooses its contents. It proves neither the name nor that an answer came
+//! first.
+
+use super::PreparedLesson;
+use crate::base::{Hash, json};
+use serde::{Deserialize, Serialize};
+use std::fmt;
+
+const VERSION: u32 = 1;
+
+/// The number of hexadecimal digits in the fingerprint of a lesson's questions.
+const FINGERPRINT_DIGITS: usize = 8;
+
+/// A student's name and first answers. The solution of a challenge travels beside it, as a
+/// [`Submission`](super::Submission).
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct HandIn {
+    version: u32,
+    name: String,
+    /// The fingerprint of the questions that were answered.
+    questions: String,
+    /// For each question, the position of the chosen answer, or none if it was skipped.
+    answers: Vec<Option<usize>>,
+}
+
+/// The mark for one question.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Mark {
+    Right,
+    Wrong,
+    Skipped,
+}
+
+impl fmt::Display for Mark {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str(match self {
+            Self::Right => "right",
+            Self::Wrong => "wrong",
+            Self::Skipped => "skipped",
+        })
+    }
+}
+
+/// The reason why handed-in work cannot be marked.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[non_exhaustive]
+pub enum HandInError {
+    #[error("its name and answers are malformed: {0}")]
+    Malformed(String),
+    #[error("its name and answers have version {0}, and this Raftbank reads version {VERSION}")]
+    Version(u32),
+    #[error("its name has more than {} characters", HandIn::NAME_MAX)]
+    LongName,
+    #[error("it answers the questions of another version of the lesson")]
+    OtherQuestions,
+    #[error("its answers do not fit the questions: it was altered")]
+    Altered,
+}
+
+impl HandIn {
+    /// The most characters in a name.
+    pub const NAME_MAX: usize = 80;
+
+    /// Records one answer, or none, for each of a lesson's questions. A longer name is shortened.
+    pub fn new(name: &str, lesson: &PreparedLesson, answers: Vec<Option<usize>>) -> Self {
+        let name = name.trim().chars().take(Self::NAME_MAX).collect();
+        Self { version: VERSION, name, questions: lesson.questions_fingerprint(), answers }
+    }
+
+    pub fn from_json(text: &str) -> Result<Self, HandInError> {
+        #[derive(Deserialize)]
+        struct Versioned {
+            version: u32,
+        }
+        let malformed = |error: serde_json::Error| HandInError::Malformed(error.to_string());
+        let Versioned { version } = serde_json::from_str(text).map_err(malformed)?;
+        if version != VERSION {
+            return Err(HandInError::Version(version));
+        }
+        let work: Self = json::parse(text).map_err(malformed)?;
+        match work.name.chars().count() > Self::NAME_MAX {
+            true => Err(HandInError::LongName),
+            false => Ok(work),
+        }
+    }
+
+    pub fn to_json(&self) -> String {
+        serde_json::to_string(self).expect("a name and numbers can be written as JSON")
+    }
+
+    pub fn name(&self) -> &str {
+        &self.name
+    }
+
+    /// Marks each answer by the outcome of the lesson's run.
+    pub fn marks(&self, lesson: &PreparedLesson) -> Result<Vec<Mark>, HandInError> {
+        if self.questions != lesson.questions_fingerprint() {
+            return Err(HandInError::OtherQuestions);
+        }
+        if self.answers.len() != lesson.questions().count() {
+            return Err(HandInError::Altered);
+        }
+        let marks = lesson.questions().zip(&self.answers).map(|(question, answer)| match *answer {
+            None => Ok(Mark::Skipped),
+            Some(chosen) if chosen == question.right => Ok(Mark::Right),
+            Some(chosen) if chosen < question.answers.len() => Ok(Mark::Wrong),
+            Some(_) => Err(HandInError::Altered),
+        });
+        marks.collect()
+    }
+}
+
+impl PreparedLesson {
+    /// Returns a digest of the questions and their options, which tells whether answers fit them.
+    pub fn questions_fingerprint(&self) -> String {
+        let mut text = String::new();
+        for question in self.questions() {
+            let options = question.answers.iter().map(|answer| &answer.text);
+            [&question.text]
+                .into_iter()
+                .chain(options)
+                .for_each(|line| text += &format!("{line}\n"));
+        }
+        Hash::of(text.as_bytes()).to_string()[..FINGERPRINT_DIGITS].to_owned()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::{Scenario, prepare_lesson};
+    use proptest::prelude::*;
+    use proptest::test_runner::RngSeed;
+
+    fn lesson(question: &str) -> PreparedLesson {
+        let step = format!(
+            "step \"A.\"\npredict \"{question}\"\nanswer \"No\" if no leader\n\
+             answer \"Yes\" if a leader\nrun 1s\n"
+        );
+        let text = format!("# A.\ncluster servers=1\n{}", step.repeat(3));
+        prepare_lesson(&Scenario::parse(&text).unwrap()).unwrap()
+    }
+
+    #[test]
+    fn answers_are_marked_only_against_their_own_questions() {
+        let (original, reworded) = (lesson("Who?"), lesson("Who leads?"));
+        let marks = |answers: &[Option<usize>], lesson: &PreparedLesson| {
+            let json = HandIn::new("Ada", &original, answers.to_vec()).to_json();
+            HandIn::from_json(&json)?.marks(lesson)
+        };
+        let answers = [Some(1), Some(0), None];
+        assert_eq!(marks(&answers, &original), Ok(vec![Mark::Right, Mark::Wrong, Mark::Skipped]));
+        assert_eq!(marks(&answers, &reworded), Err(HandInError::OtherQuestions));
+        assert_eq!(marks(&answers[..2], &original), Err(HandInError::Altered));
+        assert_eq!(marks(&[Some(2); 3], &original), Err(HandInError::Altered));
+    }
+
+    proptest! {
+        #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), ..Default::default() })]
+
+        #[test]
+        fn any_name_is_read_back_and_a_cut_text_is_refused(name in ".{0,80}", cut in 1..40_usize) {
+            let work = HandIn { version: VERSION, name, questions: "0".into(), answers: vec![None] };
+            let json = work.to_json();
+            prop_assert_eq!(HandIn::from_json(&json), Ok(work));
+            let kept: String = json.chars().take(json.chars().count() - cut).collect();
+            prop_assert!(HandIn::from_json(&kept).is_err());
+        }
+    }
+}

@@ -1,0 +1,143 @@
+//! Evaluates the conditions of a step that shows Compare or the race. They are about Bitcoin's rule,
+//! where *committed* stands for confirmed.
+
+use super::View;
+use super::condition::{Condition, Fate, ServerState};
+use super::error::PlayError;
+use crate::bank::Verdict;
+use crate::base::{Index, ServerId, Span, Time};
+use crate::nakamoto::{
+    Attack, BlockNumber, Comparison, Power, RaceSettings, Record, Settings, Status,
+};
+use crate::sim::Simulation;
+
+/// The time after which a lesson's attack is taken as it stands.
+pub const ATTACK_SPAN_MAX: Span = Span::secs(600);
+
+/// The cost of one block of an attack, counted in simulation steps.
+const STEPS_PER_BLOCK: u64 = 200;
+
+/// The state under Bitcoin's rule.
+pub(super) enum OtherSide {
+    Compared(Box<Comparison>),
+    Attacked(Box<Attack>),
+}
+
+impl OtherSide {
+    /// Computes the side that a view shows, if any, and takes its cost from `steps_left`.
+    pub fn of(
+        view: Option<View>,
+        run: &Simulation,
+        steps_left: &mut u64,
+    ) -> Result<Option<Self>, PlayError> {
+        let (side, cost) = match view {
+            Some(View::Compare) => {
+                let (mut comparison, mut cost) = (Comparison::new(run, Settings::default()), 0);
+                let result = comparison.advance_while(run, |steps| {
+                    cost = steps;
+                    steps <= *steps_left
+                });
+                result.map_err(|error| PlayError::Refused(error.to_string()))?;
+                (Self::Compared(Box::new(comparison)), cost)
+            }
+            Some(View::Race { percent, confirmations }) => {
+                let settings = RaceSettings::new(f64::from(percent) / 100.0, confirmations);
+                let settings = settings.map_err(|error| PlayError::Refused(error.to_string()))?;
+                let mut attack = Attack::new(settings, run.world().seed());
+                attack.run_until(Time::ZERO + ATTACK_SPAN_MAX);
+                let cost = attack.record().blocks(attack.now()).len() as u64 * STEPS_PER_BLOCK;
+                (Self::Attacked(Box::new(attack)), cost)
+            }
+            _ => return Ok(None),
+        };
+        *steps_left = steps_left.checked_sub(cost).ok_or(PlayError::StepLimit)?;
+        Ok(Some(side))
+    }
+
+    fn moment(&self) -> (&Record, Time) {
+        match self {
+            Self::Compared(comparison) => (comparison.other(), comparison.now()),
+            Self::Attacked(attack) => (attack.record(), attack.now()),
+        }
+    }
+
+    pub fn holds(&self, condition: &Condition) -> Result<bool, PlayError> {
+        let (record, now) = self.moment();
+        let count_true = |conditions: &[Condition]| {
+            conditions.iter().try_fold(0, |count, it| Ok(count + usize::from(self.holds(it)?)))
+        };
+        let only_raft = || PlayError::OnlyRaft(condition.clone());
+        Ok(match condition {
+            Condition::Not(condition) => !self.holds(condition)?,
+            Condition::All(conditions) => count_true(conditions)? == conditions.len(),
+            Condition::Any(conditions) => count_true(conditions)? > 0,
+            Condition::AllAgree => {
+                let mut running = record.servers(now).filter(|(_, it)| it.power == Power::Up);
+                running.all(|(_, state)| state.tip == record.best(now).tip)
+            }
+            Condition::Balance(account, balance) => {
+                record.best(now).balances.get(account) == Some(balance)
+            }
+            Condition::Request(id, fate) => {
+                let status = record.request(*id).map(|request| request.status(now));
+                match fate {
+                    Fate::Committed => status.is_some_and(Status::is_confirmed),
+                    Fate::Refused => matches!(
+                        status,
+                        Some(Status::Answered(Verdict::Refused { .. } | Verdict::Invalid { .. }))
+                    ),
+                    Fate::Pending => matches!(status, Some(Status::Pending | Status::Reversed)),
+                    _ => return Err(only_raft()),
+                }
+            }
+            Condition::Server(id, state) => self.server_holds(*id, *state).ok_or_else(only_raft)?,
+            _ => return Err(only_raft()),
+        })
+    }
+
+    /// Returns `None` for a state that only Raft has.
+    fn server_holds(&self, id: ServerId, wanted: ServerState) -> Option<bool> {
+        let (record, now) = self.moment();
+        let (_, state) = record.servers(now).find(|(server, _)| *server == id)?;
+        let height = |number: BlockNumber| record.block(number).block.height();
+        let at =
+            |index: Index| (0..record.blocks(now).len()).filter(move |it| height(*it) == index);
+        // A server that caught up has passed through a block without ever ending there.
+        let has_held = |block: BlockNumber| {
+            let later = block..record.blocks(now).len();
+            let branch: Vec<_> = later.filter(|tip| record.is_ancestor(block, *tip)).collect();
+            record.servers_ever_on(&branch, now).any(|server| server == id)
+        };
+        Some(match wanted {
+            ServerState::Up => state.power != Power::Down,
+            ServerState::Down => state.power == Power::Down,
+            ServerState::Has(index) => height(state.tip) >= index,
+            ServerState::Log(index) => height(state.tip) == index,
+            ServerState::Mined(index) => at(index).any(|it| record.block(it).miner == Some(id)),
+            ServerState::Dropped(index) => {
+                at(index).any(|it| !record.is_ancestor(it, state.tip) && has_held(it))
+            }
+            _ => return None,
+        })
+    }
+
+    /// Describes the actual state, as a suffix for an error message.
+    pub fn instead(&self) -> String {
+        let (record, now) = self.moment();
+        let servers = record
+            .servers(now)
+            .map(|(id, state)| format!("{id} log {}", record.block(state.tip).block.height()));
+        let requests = record.requests(now).iter().rev().take(4).rev().map(|request| {
+            let state = match request.status(now) {
+                status if status.is_confirmed() => "committed",
+                Status::Answered(_) => "refused",
+                _ => "pending",
+            };
+            format!("{} {state}", request.id)
+        });
+        format!(
+            "; under Bitcoin's rule: {}",
+            servers.chain(requests).collect::<Vec<_>>().join(", ")
+        )
+    }
+}
