@@ -2,14 +2,11 @@
 //! Raft as the paper describes it.
 
 use super::{check_each, prepared, scenario};
-use raftbank::base::{Endpoint, Index, Rule, Rules};
+use raftbank::base::{Endpoint, Index, Rule, Rules, ServerId, Span};
 use raftbank::check::{Property, RuleEffect};
 use raftbank::scenario::library::{Chapter, Entry, LIBRARY, find};
-use raftbank::scenario::{Playback, Scenario, Statement, View, prose};
+use raftbank::scenario::{Playback, Scenario, Statement, prose};
 use raftbank::sim::{Action, Run, Simulation};
-
-/// The number of a hash's digits that a block card shows.
-const HASH_DIGITS: usize = 6;
 
 /// Returns all of a scenario's text for the reader.
 fn sentences(scenario: &Scenario) -> Vec<&str> {
@@ -107,31 +104,44 @@ fn step_texts_match_whether_the_rule_is_on() {
 }
 
 #[test]
-fn a_lesson_names_each_extension_that_it_uses() {
+fn a_lesson_says_what_is_an_extension_and_what_is_not_part_of_raft() {
     check_each(|entry, scenario| {
         // Challenges and the tour are about the page's bank, with all of its extensions.
         if matches!(entry.chapter, Chapter::Challenges | Chapter::Tour) {
             return Ok(());
         }
         let text = sentences(scenario).join(" ").to_lowercase();
+        let is_about_bitcoin = entry.text().contains("show compare");
         for playback in prepared(scenario)?.runs() {
             let rules = playback.run.config.rules;
             let simulation = replayed(playback);
             let mut events = simulation.trace().after(Default::default());
             let transfers_leadership =
                 events.any(|it| it.to_string().contains("hands its leadership over"));
+            let (extension, foreign) = ("extension", "not part of raft");
             let uses = [
-                ("pre-vote", rules.is_on(Rule::PreVote)),
+                ("pre-vote", extension, rules.is_on(Rule::PreVote)),
                 // The pre-vote lesson keeps check-quorum on, but never isolates a leader.
-                ("check-quorum", rules.is_on(Rule::CheckQuorum) && entry.name != "pre_vote"),
-                ("signature", rules.is_on(Rule::Signatures)),
-                ("leadership transfer", transfers_leadership),
-                ("mining", text.contains("mining")),
-                ("hash", text.contains("hash")),
+                (
+                    "check-quorum",
+                    extension,
+                    rules.is_on(Rule::CheckQuorum) && entry.name != "pre_vote",
+                ),
+                ("leadership transfer", extension, transfers_leadership),
+                ("signature", foreign, rules.is_on(Rule::Signatures)),
+                ("mining", foreign, text.contains("mining") && !is_about_bitcoin),
+                ("hash", foreign, text.contains("hash") && !is_about_bitcoin),
             ];
-            let is_named = |name| text.contains(name) && text.contains("extension");
-            if let Some((name, _)) = uses.iter().find(|(name, uses)| *uses && !is_named(*name)) {
-                return Err(format!("it uses {name} without calling it an extension"));
+            for (name, kind, _) in uses.into_iter().filter(|(.., is_used)| *is_used) {
+                if !text.contains(name) || !text.contains(kind) {
+                    return Err(format!("it uses {name} without the words '{kind}'"));
+                }
+                let calls_it_extension = |it: &&str| it.contains(name) && it.contains(extension);
+                if let Some(wrong) =
+                    text.split('.').find(calls_it_extension).filter(|_| kind == foreign)
+                {
+                    return Err(format!("{name} is no extension: {wrong}"));
+                }
             }
         }
         Ok(())
@@ -255,12 +265,24 @@ fn the_late_append_arrives_while_its_question_is_answered() {
 }
 
 #[test]
-fn the_tampered_hash_has_the_quoted_zero_bits() {
-    let entry = find("tampering").unwrap();
-    let simulation = replayed(prepared(&scenario(entry)).unwrap().last_run());
-    let mut events = simulation.trace().after(Default::default());
-    assert!(events.any(|it| it.to_string().contains("2 zero bits where it needs 12")));
-    assert!(entry.text().contains("2 zero bits instead of 12"));
+fn a_forged_server_keeps_its_block_and_stops_voting() {
+    let lesson = prepared(&scenario(find("what_the_work_is_for").unwrap())).unwrap();
+    let (mut simulation, server) = (replayed(&lesson.runs()[0]), ServerId::new(5).unwrap());
+    simulation.act(Action::Restart { server }).unwrap();
+    simulation.run_until(simulation.world().now() + Span::secs(3));
+    let forged = simulation.world().server(server).unwrap();
+    let hash = forged.block_at(Index(2)).unwrap().hash().to_string();
+    assert_eq!(hash, forged_block(&lesson.runs()[0].run)["hash"]);
+    assert!(forged.raft().is_abstaining());
+}
+
+#[test]
+fn a_lesson_that_cites_the_dissertation_introduces_it() {
+    check_each(|_, scenario| {
+        let first = sentences(scenario).into_iter().find(|it| it.contains("dissertation"));
+        let unexplained = first.filter(|it| !it.contains("Ongaro's *dissertation*"));
+        unexplained.map_or(Ok(()), |sentence| Err(sentence.to_owned()))
+    });
 }
 
 #[test]
@@ -274,25 +296,6 @@ fn the_chapter_on_the_chain_introduces_its_terms_in_order() {
     for name in names.split(", ") {
         assert!(terms.any(|term| term == name), "*{name}* is missing, or comes too early");
     }
-}
-
-#[test]
-fn quoted_hashes_match_the_run_and_the_chain_view_is_open() {
-    let lesson = prepared(&scenario(find("what_a_hash_holds_together").unwrap())).unwrap();
-    let run = &lesson.last_run().run;
-    let simulation = replayed(lesson.last_run());
-    let real = simulation.world().leaders().next().unwrap().block_at(Index(2)).unwrap().hash();
-    let stored = [&real.to_string(), forged_block(run)["hash"].as_str().unwrap()]
-        .map(|hash| hash[..HASH_DIGITS].to_owned());
-    let mut quoted: Vec<&str> = Vec::new();
-    for shown in lesson.steps() {
-        assert_eq!(shown.view, Some(View::Chain), "{}", shown.step.sentence);
-        let is_hash = |word: &&str| word.len() == HASH_DIGITS && word.starts_with("000");
-        for hash in words(&shown.step.sentence).filter(is_hash) {
-            quoted.extend((!quoted.contains(&hash)).then_some(hash));
-        }
-    }
-    assert_eq!(quoted, stored);
 }
 
 #[test]

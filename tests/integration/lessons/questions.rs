@@ -4,8 +4,8 @@ use super::content::replayed;
 use super::{check_each, prepared, scenario};
 use expect_test::expect;
 use raftbank::base::{Hash, Index, ServerId};
-use raftbank::scenario::library::LIBRARY;
-use raftbank::scenario::{Moment, Past, Playback, Statement};
+use raftbank::scenario::library::{LIBRARY, core_path};
+use raftbank::scenario::{Moment, Past, Playback, Statement, View};
 use raftbank::server::Server;
 use raftbank::sim::Simulation;
 
@@ -26,7 +26,7 @@ fn a_fork_is_undecided_when_the_question_is_which_side_stays() {
             return Ok(());
         }
         let lesson = prepared(scenario)?;
-        for shown in lesson.steps() {
+        for shown in lesson.steps().filter(|shown| shown.view != Some(View::Compare)) {
             let Some(question) = &shown.step.question else { continue };
             let [asked, answered] =
                 [shown.step.from, shown.step.stop].map(|moment| at(shown.playback, moment));
@@ -61,6 +61,10 @@ fn a_right_answer_is_not_yet_true_unless_it_says_that_nothing_changes() {
         for shown in prepared(&scenario).unwrap().steps() {
             let Some(question) = &shown.step.question else { continue };
             let conditions: Vec<_> = conditions.by_ref().take(question.answers.len()).collect();
+            // These conditions are not about Raft's run.
+            if matches!(shown.view, Some(View::Compare | View::Race { .. })) {
+                continue;
+            }
             let (asked, mut past) = (at(shown.playback, shown.step.from), Past::default());
             past.update(&asked);
             if conditions[question.right].holds(asked.world(), &past) {
@@ -74,7 +78,7 @@ fn a_right_answer_is_not_yet_true_unless_it_says_that_nothing_changes() {
         why_the_timers_are_random: Nobody
         choosing_the_timeout: Nobody wins
         paid_twice: 10
-        old_blocks_do_not_count: No, not yet
+        old_blocks_do_not_count: No, not before a block of term 3
         late_messages: It keeps both blocks
         reading_is_harder_than_it_looks: Nothing yet
         two_leaders_at_once: It has to wait
@@ -89,4 +93,13 @@ fn a_right_answer_is_not_yet_true_unless_it_says_that_nothing_changes() {
         opening_block: No, she keeps waiting
     "#]]
     .assert_eq(&already_true);
+}
+
+#[test]
+fn every_question_on_the_core_path_has_three_options() {
+    for entry in core_path() {
+        for question in prepared(&scenario(entry)).unwrap().questions() {
+            assert_eq!(question.answers.len(), 3, "{}: {}", entry.name, question.text);
+        }
+    }
 }

@@ -3,7 +3,7 @@
 use super::{Entry, LIBRARY};
 
 /// The path's lessons. It keeps the library's order, so a reader who turns off it comes back to it.
-const NAMES: [&str; 12] = [
+const NAMES: [&str; 13] = [
     "one_bank_five_servers",
     "when_is_a_payment_final",
     "nobody_is_in_charge",
@@ -12,6 +12,7 @@ const NAMES: [&str; 12] = [
     "a_payments_journey",
     "repairing_a_chain",
     "paid_twice",
+    "old_blocks_do_not_count",
     "what_a_hash_holds_together",
     "nonce_and_difficulty",
     "forks_and_the_longest_chain",

@@ -35,9 +35,25 @@ pub struct Entry {
     text: &'static str,
 }
 
-#[cfg(not(target_arch = "wasm32"))]
+/// The lessons that mostly repeat another one. Links, the search and the rules' switches lead to them.
+const UNLISTED: [&str; 7] = [
+    "persistent_vote",
+    "exactly_once",
+    "commit_current_term",
+    "read_confirmation",
+    "who_signed_what",
+    "to_forget_is_to_lie",
+    "what_nobody_can_prove",
+];
+
 impl Entry {
+    /// Whether Learn lists it in its chapter.
+    pub fn is_listed(&self) -> bool {
+        !UNLISTED.contains(&self.name)
+    }
+
     /// Returns the scenario's text.
+    #[cfg(not(target_arch = "wasm32"))]
     pub fn text(&self) -> &'static str {
         self.text
     }

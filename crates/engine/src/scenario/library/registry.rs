@@ -28,7 +28,7 @@ pub const LIBRARY: &[Entry] = lessons! {
     Idea "idea/":
         "one_bank_five_servers": "One bank, five servers",
             "One computer can fail. Raft keeps copies on several, and keeps them in agreement.",
-            "copies replication backup what is raft consensus chain";
+            "copies replication backup what is raft consensus chain genesis block";
         "when_is_a_payment_final": "When is a payment committed?",
             "A payment is committed once the leader that recorded it has replicated it to a majority.",
             "commit finality quorum durable";
@@ -66,7 +66,7 @@ pub const LIBRARY: &[Entry] = lessons! {
             "log matching conflict overwrite truncate AppendEntries nextIndex matchIndex prevLogIndex prevLogTerm";
         "paid_twice": "Paid twice?",
             "A retry carries the same serial number, so it moves the money once.",
-            "double payment retry duplicate idempotent exactly once serial number";
+            "double payment retry duplicate idempotent exactly once serial number dissertation";
         "old_blocks_do_not_count": "Old blocks do not count",
             "Figure 8: a block from an older term can be replaced although a majority has it.",
             "figure 8 commit rule former term";
@@ -94,7 +94,7 @@ pub const LIBRARY: &[Entry] = lessons! {
             "quorum unavailable cap";
         "a_one_way_link": "A one-way link",
             "A server that cannot hear from the leader unseats it, unless those that can hear it refuse their votes.",
-            "asymmetric partition pre-vote check-quorum";
+            "asymmetric partition pre-vote check-quorum dissertation";
         "a_third_gets_lost": "One message in three is lost",
             "With a third of all messages lost, every payment still goes through, once.",
             "packet loss lossy network retry";
@@ -112,10 +112,10 @@ pub const LIBRARY: &[Entry] = lessons! {
             "outage blackout durable recovery";
         "what_a_server_saves": "What a server must save",
             "A server must save currentTerm, votedFor and its log. It can recover everything else.",
-            "persistent volatile state stable storage forget commitIndex nextIndex matchIndex";
+            "persistent volatile state stable storage forget lastApplied commitIndex nextIndex matchIndex";
         "a_damaged_disk": "A damaged disk",
             "A server that lost a block votes only for a candidate that has it, until it is repaired.",
-            "repair corruption recovery amnesia lost data learner";
+            "repair corruption recovery amnesia lost data learner dissertation";
         "restart_them_all": "Restart them all",
             "All servers can restart one after the other while the bank stays open.",
             "rolling restart upgrade maintenance handover leadership transfer";
@@ -126,8 +126,8 @@ pub const LIBRARY: &[Entry] = lessons! {
             "To replace a server, the bank passes through a time in which old and new members must both agree.",
             "membership change configuration joint consensus learner add remove server";
         "one_server_at_a_time": "One server at a time",
-            "Adding or removing a single server needs no joint consensus, because the old and new majorities overlap.",
-            "membership change configuration add remove leader";
+            "A leader that has committed a block of its own term can add or remove one server without joint consensus.",
+            "membership change configuration add remove leader dissertation errata";
     Chain "chain/":
         "what_a_hash_holds_together": "What a hash holds together",
             "Each block contains the hash of the one before it, so changing one means redoing all later ones.",
@@ -140,7 +140,7 @@ pub const LIBRARY: &[Entry] = lessons! {
             "double spend order no consensus bitcoin";
         "forks_and_the_longest_chain": "Forks and the longest chain",
             "Raft resolves a fork in favour of the newer leader. Bitcoin keeps the branch with the most work.",
-            "bitcoin nakamoto consensus reorganization reorg stale block orphan partition";
+            "bitcoin nakamoto consensus reorganization reorg stale block orphan partition mempool";
         "confirmations_and_the_double_spend": "Confirmations and the double spend",
             "A committed payment is final. A confirmed one can be reversed, though each further confirmation makes that less likely.",
             "bitcoin nakamoto finality reversed payment hash rate race 51% attack";
@@ -207,7 +207,7 @@ pub const LIBRARY: &[Entry] = lessons! {
             "lease one-way check-quorum extension";
         "opening_block": "Start with a block of your own",
             "A new leader that writes no block of its own leaves older payments waiting.",
-            "no-op";
+            "no-op dissertation";
     Challenges "challenges/":
         "lose_money": "Try to make the bank lose money",
             "Crashes and partitions can stop the bank, but it loses money only if a rule or its disks fail.",

@@ -77,7 +77,7 @@ fn texts(rule: Rule) -> [&'static str; 3] {
             "A payment that was refused can still go through later.",
         ],
         Rule::Verification => [
-            "Check every block before you accept it (an extension).",
+            "Check every block before you accept it (not part of Raft).",
             "A block that was changed can get in.",
             "A block that was changed on its way gets into the chain.",
         ],
@@ -102,7 +102,7 @@ fn texts(rule: Rule) -> [&'static str; 3] {
             "Older payments wait until somebody makes a new one.",
         ],
         Rule::Signatures => [
-            "Sign every payment, vote, block and answer (an extension).",
+            "Sign every payment, vote, block and answer (not part of Raft).",
             "A lie can’t be proved.",
             "A server can lie, and nobody can prove it.",
         ],
