@@ -16,12 +16,12 @@ mod top_bar;
 
 use crate::features::branches::component as branches;
 use crate::features::chain_strip::component::WithStrip;
-use crate::features::compare::component::CompareSides;
+use crate::features::compare::component::{CompareSides, Pane};
 use crate::features::diagram::component::DiagramPane;
 use crate::features::inspector::facts_card;
 use crate::features::learn::component::LearnPage;
 use crate::features::palette::component::use_palette;
-use crate::features::race::component::RacePage;
+use crate::features::race::component::{RacePage, picture};
 use crate::features::share::component as share;
 use crate::features::sidebar::component::actions;
 use crate::features::timeline::component::timeline_bar;
@@ -129,51 +129,48 @@ pub fn App() -> Html {
             { top_bar::view(page, menu_is_open, &send) }
         }
     };
-    let has_workspace = view_state.workspace && page.compare.is_none();
-    let three = page
-        .narration
-        .actions
-        .as_ref()
-        .filter(|_| page.compare.is_none() && page.comparison.is_none());
+    let has_workspace = view_state.workspace && page.compare.is_none() && page.race.is_none();
+    // The steps of the double spend have their own two buttons.
+    let has_steps = page.compare.as_ref().is_some_and(|view| view.options.step.is_some());
+    let three = page.narration.actions.as_ref().filter(|_| !has_steps && page.comparison.is_none());
     // With `:has()` instead of these classes, the browser would search the whole page in every
     // frame.
     let class = classes!(
         "app",
         has_workspace.then_some("work"),
-        page.compare.is_some().then_some("comparing"),
+        (page.compare.is_some() || page.race.is_some()).then_some("comparing"),
+        page.race.as_ref().map(|_| "racing"),
+        has_steps.then_some("in-steps"),
         page.share.as_ref().is_some_and(|share| share.preview.is_some()).then_some("previewing"),
         sidebar::panel(page).map(|_| "with-panel"),
         page.timeline.has_tabs().then_some("branched"),
         page.timeline.is_pair.then_some("two"),
         page.timeline.is_past.then_some("in-past"),
         three.map(|_| "with-actions"),
-        page.narration.has_tracker.then_some("with-tracker"),
+        (page.narration.has_tracker && page.compare.is_none()).then_some("with-tracker"),
         page.tamper.is_some().then_some("with-tamper"),
         page.narration.hides_terms.then_some("no-terms"),
         page.narration.hides_hashes.then_some("no-hashes")
     );
     let bank = || {
         let headline = page.inspector.as_ref().map_or(&page.narration.says, |it| &it.say);
-        let window = match &page.compare {
-            Some(compare) => compare.window(),
-            None => page.views.iter().find_map(ViewModel::window),
-        };
+        let window = page.views.iter().find_map(ViewModel::window);
         html! {
             <main key="bank" {class}>
                 { top.clone() }
                 if let Some(comparison) = &page.comparison {
                     { branches::diagrams(cluster_region(page, &send), comparison, &send) }
-                } else if let Some(view) = &page.compare {
-                    <CompareSides view={view.clone()} send={&send} />
                 } else {
-                    { diagram_and_strip(page, &send) }
+                    { main_picture(page, &send) }
                 }
                 { sidebar::view(page, &send, &choose) }
                 <>{ for three.map(|three| actions(three, &send)) }</>
                 if has_workspace {
                     { workspace_view(&page.state, &page.views, headline, &send) }
                 }
-                { timeline_bar(&page.timeline, page.playback, window, &send) }
+                if !has_steps {
+                    { timeline_bar(&page.timeline, page.playback, window, &send) }
+                }
             </main>
         }
     };
@@ -187,7 +184,7 @@ pub fn App() -> Html {
                     <section class="sidebar tool-menu" aria-label="More">{ menu::sheet(&choose) }</section>
                 }
             } else if let Some(Tool::Race(fragment)) = &page.tool {
-                <RacePage fragment={fragment.clone()} top={top.clone()}
+                <RacePage fragment={fragment.clone()} width={page.compare_width} top={top.clone()}
                     sidebar={(menu_is_open && menu_is_in_sidebar).then(|| menu::sheet(&choose))} send={&send} />
             } else if page.display == Display::Lecture {
                 { projector::view(page, &send) }
@@ -218,9 +215,17 @@ fn skip(event: MouseEvent) {
     );
 }
 
-/// Renders the Cluster region with the blockchain strip below it.
-fn diagram_and_strip(page: &PageModel, send: &Callback<Command>) -> Html {
-    html! { <WithStrip strip={page.strip.clone()} {send}>{ cluster_region(page, send) }</WithStrip> }
+/// Renders the Cluster region with the blockchain strip below it, or what takes their place.
+fn main_picture(page: &PageModel, send: &Callback<Command>) -> Html {
+    html! {
+        if let Some(view) = &page.compare {
+            <CompareSides view={view.clone()} {send} />
+        } else if let Some(race) = &page.race {
+            <Pane name="The race" {send}>{ picture::view(race, Html::default()) }</Pane>
+        } else {
+            <WithStrip strip={page.strip.clone()} {send}>{ cluster_region(page, send) }</WithStrip>
+        }
+    }
 }
 
 /// Renders the Cluster region.

@@ -1,7 +1,7 @@
 //! The projector layout: one sentence, a lesson's question, the diagram and the timeline. It is
 //! controlled with the keyboard or a presentation remote.
 
-use super::diagram_and_strip;
+use super::main_picture;
 use crate::features::sidebar::{AnswerOption, AnswerState};
 use crate::features::timeline::component::TrackView;
 use crate::model::command::Command;
@@ -16,7 +16,7 @@ pub fn view(page: &PageModel, send: &Callback<Command>) -> Html {
         answers.iter().all(|answer| answer.state != AnswerState::Right)
     });
     html! {
-        <main class={classes!("projector", quiz.map(|_| "asks"))}>
+        <main class={classes!("projector", quiz.map(|_| "asks"), page.race.as_ref().map(|_| "racing"))}>
             <aside aria-label="Sidebar" aria-live="polite">
                 <h1 class="headline">{ prose::plain(&page.narration.says) }</h1>
                 if let Some((question, answers)) = quiz {
@@ -25,7 +25,7 @@ pub fn view(page: &PageModel, send: &Callback<Command>) -> Html {
                     <ol class="options" aria-labelledby="question">{ for answers.iter().zip('A'..).map(|it| option(it, is_open)) }</ol>
                 }
             </aside>
-            { diagram_and_strip(page, send) }
+            { main_picture(page, send) }
             <footer>
                 <section aria-label="Timeline" inert=true><TrackView film={page.timeline.film.clone()} send={send.reform(Command::from)} /></section>
                 <p class="hint">

@@ -120,8 +120,8 @@ fn narration(page: &PageModel, send: &Callback<Command>) -> Html {
             </>
         };
     }
-    if let Some(view) = page.compare.as_ref().filter(|_| !page.has_message) {
-        return html! { <CompareSidebar view={view.clone()} paying={page.state.look.paying} {send} /> };
+    if let Some(view) = page.compare.as_ref().filter(|it| !it.is_in_lesson && !page.has_message) {
+        return html! { <CompareSidebar view={view.clone()} {send} /> };
     }
     if let Some(view) = &page.search {
         return search::component::panel(view, page.time, send);

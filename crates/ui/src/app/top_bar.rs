@@ -1,6 +1,7 @@
 //! The top bar: the logo, what this is, warnings about rules and lying servers, the status of saving,
 //! navigation, and the menu button.
 
+use crate::features::banks::SaveStatus;
 use crate::features::banks::component::status_button;
 use crate::model::command::{Command, CompareCommand};
 use crate::model::selection::{Panel, Selection};
@@ -31,19 +32,22 @@ pub fn view(page: &PageModel, menu_is_open: bool, send: &Callback<Command>) -> H
         Some(tool) => matches!(tool, Tool::Lab(_)),
         None => page.learn.is_some() || page.narration.is_lesson(),
     };
-    let is_comparing = page.compare.is_some() || matches!(page.tool, Some(Tool::Race(_)));
-    let compare = match page.compare {
-        Some(_) => Command::Return,
-        None => Command::Compare(CompareCommand::Open),
-    };
+    let compared = page.compare.as_ref().filter(|view| !view.is_in_lesson);
+    let is_racing = matches!(page.tool, Some(Tool::Race(_)));
+    let is_comparing = compared.is_some() || is_racing;
+    let compare =
+        if is_comparing { Command::Return } else { Command::Compare(CompareCommand::Open) };
+    let is_over_lesson = compared.map_or(page.narration.is_lesson(), |view| view.is_from_lesson);
     let is_sharing = view_state.panel == Some(Panel::Share);
     let nav_button = |name: &'static str, is_active: bool, command: Command| {
         html! { <button aria-pressed={is_active.to_string()} onclick={press(send, command)}>{ name }</button> }
     };
     html! {
         <header class="top">
-            <p class="brand">{ Icon::Logo.view() }{ "Raftbank" }</p>
-            if shows_bank && page.learn.is_none() && page.compare.is_none() {
+            <p class="brand">{ Icon::Logo.view() }<span>{ "Raftbank" }</span></p>
+            if is_comparing {
+                <p class="what">{ "The same payments under Raft and under Bitcoin’s rule." }</p>
+            } else if shows_bank && page.learn.is_none() {
                 <p class="what">{ introduction(page.servers) }<b>{ " Try to break it." }</b></p>
             }
             if off > 0 {
@@ -56,9 +60,16 @@ pub fn view(page: &PageModel, menu_is_open: bool, send: &Callback<Command>) -> H
                     { format!("{} {} told to lie", list(liars), plural(liars.len(), "was", "were")) }
                 </button>
             }
-            { status_button(&page.status, view_state.panel == Some(Panel::Banks), send) }
+            // Neither the race nor an example has anything of the user's.
+            if !is_racing && page.status != SaveStatus::Example {
+                { status_button(&page.status, view_state.panel == Some(Panel::Banks), send) }
+            }
             <nav aria-label="Main">
-                <button class="tour" onclick={press(send, Command::Lesson(TOUR))}>{ "Take the tour" }</button>
+                if is_comparing {
+                    <button onclick={press(send, Command::Return)}>{ if is_over_lesson { "Lesson" } else { "Bank" } }</button>
+                } else {
+                    <button class="tour" onclick={press(send, Command::Lesson(TOUR))}>{ "Take the tour" }</button>
+                }
                 { nav_button("Learn", is_learning, Command::Learn) }
                 { nav_button("Compare", is_comparing, compare) }
                 { nav_button("Share", is_sharing, Command::Show((!is_sharing).then_some(Panel::Share))) }

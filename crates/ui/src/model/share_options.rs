@@ -31,6 +31,8 @@ pub struct ShareOptions {
     pub has_solution: bool,
     /// Whether a lesson is printed with its answers.
     pub has_answers: bool,
+    /// The name under which work is handed in, or empty.
+    pub student: String,
 }
 
 /// A new value for one of the [`ShareOptions`].
@@ -52,6 +54,7 @@ pub enum ShareEdit {
     OpensAtStep(bool),
     HasSolution(bool),
     HasAnswers(bool),
+    Student(String),
 }
 
 /// A format in which a run can be shared.
@@ -102,6 +105,7 @@ impl Default for ShareOptions {
             opens_at_step: false,
             has_solution: true,
             has_answers: false,
+            student: String::new(),
         }
     }
 }
@@ -125,6 +129,7 @@ impl ShareOptions {
             ShareEdit::OpensAtStep(value) => self.opens_at_step = value,
             ShareEdit::HasSolution(value) => self.has_solution = value,
             ShareEdit::HasAnswers(value) => self.has_answers = value,
+            ShareEdit::Student(value) => self.student = value,
         }
     }
 

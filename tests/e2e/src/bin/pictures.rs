@@ -69,7 +69,12 @@ async fn take_pictures(page: &Page) -> io::Result<()> {
     chain.text_field("Amount").fill("50").await;
     // The caret blinks.
     page.run("document.activeElement.blur()", vec![]).await;
-    save("docs/images/tamper.png", page.screenshot().await)
+    save("docs/images/tamper.png", page.screenshot().await)?;
+
+    page.go("about:blank").await;
+    page.go(&format!("{}#compare&example=short_double_spend&step=4", page.address())).await;
+    page.region("Bitcoin’s rule").shows("confirmed, then reversed").await;
+    save("docs/images/compare.png", page.screenshot().await)
 }
 
 /// Lets virtual time pass.

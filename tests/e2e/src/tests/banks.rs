@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 pub async fn open_settings(page: &Page) {
     page.button("More").click().await;
-    page.named("Settings").click().await;
+    page.named("Settings seed").click().await;
 }
 
 /// Starts again from the Settings panel, and waits until the new bank is shown.
@@ -147,12 +147,13 @@ pub async fn a_double_click_or_a_setting_costs_no_bank(page: &Page) {
 pub async fn leaving_compare_cancels_a_rule_switch(page: &Page) {
     pay(page, 30).await;
     page.button("Compare").click().await;
+    page.find("radio", "Your own run").click().await;
     expect_status(page, "Not saved").await;
     page.run("raftbank.act('load 20/s'); return raftbank.run(15000)", vec![]).await;
     open_settings(page).await;
     page.sidebar().named("Rules").click().await;
     let switch_and_leave = "document.querySelector('[role=switch]').click();
-        [...document.querySelectorAll('nav button')].find((tab) => tab.textContent === 'Compare').click();
+        [...document.querySelectorAll('nav button')].find((tab) => tab.textContent === 'Bank').click();
         return raftbank.run(20000)";
     page.run(switch_and_leave, vec![]).await;
     // A replay of the same length, which would have ended after the cancelled one.

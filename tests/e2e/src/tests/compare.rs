@@ -1,16 +1,37 @@
 //! Tests of Compare and the race.
 
 use super::hosting::{copy_built_page, wait_until_cached};
+use super::readable::assert_readable;
 use super::search::{COUNT_WORKERS, snapshot};
 use e2e::Page;
-use fantoccini::actions::{InputSource, MOUSE_BUTTON_LEFT, MouseActions, PointerAction};
 use raftbank_host::{Server, Site};
 use serde_json::json;
 
 const DOUBLE_SPEND: &str = "#compare=longest-chain&example=double_spend";
-const REVERSED: &str = "The longest chain confirmed Alice’s 100 to Bob, then reversed it.";
+const REVERSED: &str = "Bitcoin’s rule confirmed Alice’s 100 to Bob, then reversed it.";
+const BITCOIN: &str = "Bitcoin’s rule";
 
-/// A payment, a crash and a drag reach both sides, and none of them reaches the saved bank.
+/// By pointer and at the default speed, with a reload in the middle.
+pub async fn the_double_spend_is_told_in_five_steps(page: &Page) {
+    let (sidebar, bitcoin) = (page.sidebar(), page.region(BITCOIN));
+    page.button("Compare").click().await;
+    bitcoin.shows("Minority: S1, S2").await;
+    for (step, shown) in
+        [(2, "2 confirmations"), (3, "5 confirmations"), (4, "confirmed, then reversed")]
+    {
+        sidebar.button("Next").click().await;
+        sidebar.shows(&format!("Step {step} of 5")).await;
+        bitcoin.shows(shown).await;
+    }
+    page.reload().await;
+    sidebar.shows("Step 4 of 5").await;
+    bitcoin.named("Block 2, reversed, Alice to Bob 100").appears().await;
+    assert_readable(page, "the reversal").await;
+    sidebar.button("Back").click().await;
+    bitcoin.shows("S1 and S2 mine on this branch").await;
+}
+
+/// A payment, a crash and a partition reach both sides, and none of them reaches the saved bank.
 pub async fn compare_acts_on_both_sides_and_leaves_the_bank_unchanged(page: &Page) {
     page.set_real_time_speed().await;
     page.leader().await;
@@ -19,49 +40,73 @@ pub async fn compare_acts_on_both_sides_and_leaves_the_bank_unchanged(page: &Pag
     let before = snapshot(page).await;
 
     page.button("Compare").click().await;
-    let sides = [page.region("Raft"), page.region("Longest chain")];
+    page.find("radio", "Your own run").click().await;
+    let sides = [page.region("Raft"), page.region(BITCOIN)];
     sides[1].named("Bob 107").click().await;
     page.sidebar().text_field("Amount").fill("20").await;
-    page.sidebar().button("Pay").click().await;
+    page.type_keys("\n").await;
     for side in &sides {
         side.named("Alice 113").appears().await;
     }
-    sides[1].button("Crash S2").click().await;
-    sides[0].button("Restart S2").appears().await;
-    sides[1].shows("4 of 5 mining").await;
-    drag_away(page, "S1").await;
-    page.wait_until("both pictures show two groups", async || {
-        page.run("return document.querySelectorAll('.ring-ground').length", vec![]).await == 4
-    })
-    .await;
+    page.action("Crash the leader").click().await;
+    page.sidebar().named("Restart S").click().await;
+    page.action("Partition the network").click().await;
+    sides[1].shows("Minority: ").await;
+    page.pause().await;
+    assert_readable(page, "a partition of the visitor's own run").await;
 
     assert_eq!(snapshot(page).await[1], before[1], "the storage is unchanged");
-    page.sidebar().button("Leave").click().await;
+    page.button("Bank").click().await;
     page.client_card("Alice, 93").appears().await;
+    assert!(!page.button("Undo").exists().await);
     assert_eq!(page.run("return raftbank.export().actions", vec![]).await, before[0]["actions"]);
+
+    page.reload().await;
+    page.button("Compare").click().await;
+    page.find("radio", "Your own run").click().await;
+    page.sidebar().shows("This bank was reloaded, so the comparison starts there").await;
 }
 
-/// A shared link has the settings, and shows the same totals.
+/// A shared link has the settings, and shows the same chains.
 pub async fn a_comparison_is_a_link(page: &Page) {
     play_double_spend(page, page.address()).await;
-    let totals = page.find("table", "Totals");
+    let bitcoin = page.region(BITCOIN);
+    page.run("document.querySelector('.compare-settings').open = true", vec![]).await;
     page.find("radiogroup", "Confirmations").find("radio", "6").click().await;
-    page.region("Longest chain").shows("after 6 confirmations").await;
-    page.region("Raft").button("Crash S1").click().await;
-    page.region("Longest chain").button("Restart S1").appears().await;
-    let expected = totals.text().await;
+    bitcoin.shows("after 6 confirmations").await;
+    page.action("Crash the leader").click().await;
+    page.sidebar().named("Restart S").appears().await;
+    let expected = bitcoin.text().await;
     page.button("Share").click().await;
     page.text_field("Link").appears().await;
     let link = page.text_field("Link").value().await;
     assert!(link.contains("run=") && link.contains("confirmations=6"), "{link}");
 
-    let is_same = async || totals.exists().await && totals.text().await == expected;
+    let is_same = async || bitcoin.exists().await && bitcoin.text().await == expected;
     page.go("about:blank").await;
     page.go(&link).await;
-    page.wait_until("the link shows the same totals", &is_same).await;
-    page.region("Longest chain").button("Restart S1").appears().await;
+    page.wait_until("the link shows the same chains", &is_same).await;
+    page.sidebar().named("Restart S").appears().await;
     page.reload().await;
     page.wait_until("a reload shows them again", &is_same).await;
+}
+
+/// The steps of a lesson show Compare and the race, and ask their questions there.
+pub async fn a_lesson_shows_compare_and_the_race(page: &Page) {
+    let lesson = format!("{}#lesson=confirmations_and_the_double_spend", page.address());
+    page.go(&format!("{lesson}&step=3")).await;
+    page.region(BITCOIN).shows("3 confirmations").await;
+    assert_readable(page, "a question beside Compare").await;
+    page.sidebar().button("It is reversed").click().await;
+    page.sidebar().shows("Right.").await;
+    page.region(BITCOIN).shows("confirmed, then reversed").await;
+
+    page.go("about:blank").await;
+    page.go(&format!("{lesson}&step=5&view=lecture")).await;
+    page.region("One attack").shows("in secret").await;
+    assert!(!page.region("Chance of success").exists().await, "it would give the answer away");
+    page.type_keys(&char::from(fantoccini::key::Key::Right).to_string()).await;
+    page.region("One attack").shows("now published").await;
 }
 
 pub async fn compare_and_the_race_work_without_a_network(page: &Page) {
@@ -74,30 +119,29 @@ pub async fn compare_and_the_race_work_without_a_network(page: &Page) {
     page.go("about:blank").await;
     play_double_spend(page, &address).await;
 
-    page.button("The race").click().await;
+    page.find("radio", "The race").click().await;
     page.button("Run 1,000 attacks").click().await;
-    let results = page.find("table", "Results");
-    results.shows("19.8%").await;
-    results.shows(" of 1,000").await;
+    page.region("Chance of success").shows("19.8%").await;
+    page.region("Results").shows(" of 1,000").await;
     // Discard the error of the update check, which is expected offline.
     page.console_errors().await;
 }
 
-/// Cancel and Leave both terminate the worker.
+/// Cancel and Bank both terminate the worker.
 pub async fn counting_attacks_can_be_cancelled(page: &Page) {
     page.go(&format!("{}#race=45&confirmations=10", page.address())).await;
     page.button("Run 1,000 attacks").appears().await;
     page.run(COUNT_WORKERS, vec![]).await;
-    for stop in ["Cancel", "Leave"] {
+    for stop in ["Cancel", "Bank"] {
         page.button("Run 1,000 attacks").click().await;
-        page.find("progressbar", "Attacks").appears().await;
+        page.button("Cancel").appears().await;
         assert_eq!(page.run("return workers", vec![]).await, json!(1));
         page.button(stop).click().await;
         page.wait_until("the worker has stopped", async || {
             page.run("return workers", vec![]).await == 0
         })
         .await;
-        assert!(!page.find("progressbar", "Attacks").exists().await);
+        assert!(!page.button("Cancel").exists().await);
     }
 }
 
@@ -120,16 +164,16 @@ pub async fn compare_and_the_race_are_accessible(page: &Page) {
         page.go("about:blank").await;
         play_double_spend(page, page.address()).await;
         page.assert_accessible("html", &format!("Compare, {scheme}")).await;
-        page.button("The race").click().await;
+        page.find("radio", "The race").click().await;
         page.button("Run 1,000 attacks").click().await;
-        page.find("table", "Results").shows("Simulated").await;
+        page.region("Results").shows(" of 1,000").await;
         page.assert_accessible("html", &format!("the race, {scheme}")).await;
     }
     // A phone has Compare in its menu.
-    page.button("Leave").click().await;
+    page.button("Bank").click().await;
     page.button("More").click().await;
     page.sidebar().named("Compare").click().await;
-    page.region("Longest chain").appears().await;
+    page.region(BITCOIN).appears().await;
 }
 
 /// Opens the prepared double spend, and waits until it has played to its end.
@@ -138,23 +182,4 @@ async fn play_double_spend(page: &Page, address: &str) {
     page.wait_patiently("the run has ended", async || page.state().await["now_ms"] == 11_000.0)
         .await;
     page.sidebar().shows(REVERSED).await;
-}
-
-/// Drags a server of the first picture into that picture's corner.
-async fn drag_away(page: &Page, server: &str) {
-    const POINTS: &str = "
-        const picture = document.querySelector('.ring svg');
-        const server = [...picture.querySelectorAll('.ring-server')].find((it) => it.textContent === arguments[0]);
-        const [from, to] = [server, picture].map((it) => it.getBoundingClientRect());
-        return [[from.x + from.width / 2, from.y + from.height / 2], [to.x + 2, to.y + 2]];";
-    let points: [[f64; 2]; 2] =
-        serde_json::from_value(page.run(POINTS, vec![json!(server)]).await).unwrap();
-    let [from, to] =
-        points.map(|[x, y]| PointerAction::MoveTo { duration: None, x: x.round(), y: y.round() });
-    let mouse = MouseActions::new("mouse".to_owned())
-        .then(from)
-        .then(PointerAction::Down { button: MOUSE_BUTTON_LEFT })
-        .then(to)
-        .then(PointerAction::Up { button: MOUSE_BUTTON_LEFT });
-    page.client().perform_actions(mouse).await.unwrap();
 }

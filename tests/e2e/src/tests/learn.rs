@@ -215,18 +215,57 @@ pub async fn back_cancels_a_lesson_that_is_loading(page: &Page) {
     .await;
 }
 
-/// A lesson's last page replays its run in Compare. *Leave* and Back both return to that page.
+/// A lesson's last page replays its run in Compare. *Lesson* and Back both return to that page.
 pub async fn a_lesson_is_replayed_without_consensus(page: &Page) {
     let replay = page.button("Replay without consensus");
     page.go(&format!("{}#lesson=why_a_bank_needs_consensus&step=4", page.address())).await;
     page.sidebar().button("Next").click().await;
     replay.click().await;
     page.named("Without consensus, the servers disagree").appears().await;
-    page.button("Leave").click().await;
+    page.button("Lesson").click().await;
 
     replay.click().await;
-    page.button("The race").appears().await;
+    page.find("radio", "The race").appears().await;
     page.client().back().await.expect("the browser goes back");
     replay.appears().await;
     page.assert_no_violations().await;
+}
+
+/// The link has the answer that came first, although it was corrected after a reload.
+pub async fn first_answers_are_handed_in_as_a_link(page: &Page) {
+    let sidebar = page.sidebar();
+    page.go(&format!("{}#lesson=terms&step=3", page.address())).await;
+    sidebar.button("S3, from term 2").click().await;
+    sidebar.shows("Not quite.").await;
+    page.reload().await;
+    sidebar.button("S1, from term 1").click().await;
+    sidebar.shows("Right.").await;
+    sidebar.button("Next").click().await;
+    sidebar.named("Step 4 of 4").appears().await;
+    sidebar.button("Next").click().await;
+    sidebar.named("Hand in your answers").click().await;
+    sidebar.text_field("Your name, to hand it in").fill("<b>Alice</b>").await;
+    let link = page.text_field("Link");
+    page.wait_until("the link has the work", async || link.value().await.contains("&work=")).await;
+    sidebar.text_field("Your name, to hand it in").appears().await;
+    page.settle().await;
+
+    let link = link.value().await;
+    page.go("about:blank").await;
+    page.go(&link).await;
+    sidebar.shows("First answers in this link: 0 of 1 right.").await;
+    sidebar.shows("The link gives the name “<b>Alice</b>”.").await;
+}
+
+pub async fn an_embedded_lesson_can_be_taken(page: &Page) {
+    page.go(&format!("{}#lesson=terms", page.address())).await;
+    page.sidebar().button("Next").appears().await;
+    page.button("Share").click().await;
+    page.find("radio", "Embed").click().await;
+    page.sidebar().shows("with=story").await;
+    page.go("about:blank").await;
+    page.set_viewport(900, 600).await;
+    page.go(&format!("{}#lesson=terms&view=embed&with=story", page.address())).await;
+    page.sidebar().button("Next").click().await;
+    page.sidebar().shows("A partition separates three servers").await;
 }

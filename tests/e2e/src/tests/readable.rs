@@ -27,7 +27,7 @@ async fn play(page: &Page, actions: &[(&str, u32)]) {
     }
 }
 
-async fn assert_readable(page: &Page, state: &str) {
+pub(super) async fn assert_readable(page: &Page, state: &str) {
     for (width, height) in SIZES {
         page.set_viewport(width, height).await;
         page.settle().await;

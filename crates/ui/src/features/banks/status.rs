@@ -11,6 +11,8 @@ pub enum SaveStatus {
     /// The bank is saved, but this is another of its branches.
     Branch(BranchId),
     Lesson,
+    /// The steps of Compare's double spend, in which the user cannot act.
+    Example,
     /// A run from a link, a file, Compare or a search, or a bank that runs in memory.
     Imported,
     /// The browser's storage does not hold the user's own bank, for this reason.
@@ -34,6 +36,7 @@ impl SaveStatus {
             Self::Saved => return None,
             Self::Branch(_) => "This is a branch. Continue from it to save it.",
             Self::Lesson => "This is a lesson. Leave it to return to your bank.",
+            Self::Example => "This is an example.",
             Self::Imported => "This run is only in memory. Keep it to save it.",
             Self::Embed => "This page is embedded. Open it in Raftbank.",
             Self::Storage(reason) => match reason {
@@ -63,14 +66,16 @@ impl SaveStatus {
             Self::Imported => {
                 Some("Keeping this run adds a bank. Your own bank is unchanged.".to_owned())
             }
-            Self::Saved | Self::Lesson | Self::Embed => None,
+            Self::Saved | Self::Lesson | Self::Example | Self::Embed => None,
         }
     }
 
     /// Returns the button that carries out the remedy, if the page can do that.
     pub fn remedy(&self) -> Option<(&'static str, Command)> {
         Some(match self {
-            Self::Saved | Self::Embed | Self::Storage(Banner::Blocked) => return None,
+            Self::Saved | Self::Example | Self::Embed | Self::Storage(Banner::Blocked) => {
+                return None;
+            }
             Self::Branch(id) => ("Continue from this branch", Command::Travel(Travel::GoOn(*id))),
             Self::Lesson => ("Leave the lesson", Command::Return),
             Self::Imported => ("Keep this run", Command::Adopt),

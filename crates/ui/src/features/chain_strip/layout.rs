@@ -33,6 +33,8 @@ pub struct Layout {
     /// Whether the cards are lower, and the title is hidden.
     pub is_low: bool,
     pub has_room_for_fork: bool,
+    /// Whether two rows share the room of one, without their hashes.
+    pub is_halved: bool,
 }
 
 impl Layout {
@@ -56,6 +58,7 @@ impl Layout {
             is_narrow,
             is_low: !is_tampering && height < full_cards_need,
             has_room_for_fork: !is_narrow && height >= HEIGHT_FOR_FORK,
+            is_halved: false,
         })
     }
 }

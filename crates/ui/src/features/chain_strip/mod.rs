@@ -25,7 +25,7 @@ use crate::model::tamper::{Tampering, copy};
 use crate::model::workspace::heights::{IndexRange, Position};
 use crate::platform::address::Display;
 use crate::sim::history::Branches;
-use crate::text::prose::{holders, names};
+use crate::text::prose::{count_in_words, holders, names};
 use crate::view::ClusterView;
 use card::{BlockCard, CardState};
 use fork::Fork;
@@ -59,13 +59,15 @@ pub struct ForkRow {
     pub is_attached: bool,
     /// The explanation of what becomes of these blocks.
     pub note: String,
+    /// The sentence about forked blocks that have no card, or empty.
+    pub omitted: String,
 }
 
 impl Strip {
     /// Builds the strip for the moment that is shown. Returns `None` if there is no room for it.
     pub fn of(branches: &Branches, state: &UiState, display: Display) -> Option<Self> {
         let (shown, edit) = (branches.shown(), state.tampering.as_deref());
-        let layout = Layout::new(state, display)?;
+        let mut layout = Layout::new(state, display)?;
         let logs = Logs::with_commits(shown);
         let main = MainChain::of(&logs, shown.checkers().committed());
         let copy = edit.map(|edit| state.strip.other_copy.unwrap_or(edit.server));
@@ -77,6 +79,10 @@ impl Strip {
         };
         let fork = Fork::find(branches, &main).filter(|_| edit.is_none());
         let fork = fork.and_then(|fork| fork_row(branches, &main, &fork, &indexes, layout));
+        // Nobody can switch between the branches on a projector.
+        if fork.is_some() && display == Display::Lecture && !layout.has_room_for_fork {
+            layout = Layout { has_room_for_fork: true, is_halved: true, ..layout };
+        }
         let mut strip = Self {
             layout,
             indexes,
@@ -248,11 +254,12 @@ fn fork_row(
         None => mining_card(logs, fork.miner?),
     };
     let cards: Vec<BlockCard> = visible.clone().filter_map(card).collect();
-    let mut note = fork.fate(main);
     let hidden = end - fork.first.0 - cards.len() as u64;
-    if hidden > 0 || fork.others > 0 {
-        note += " More forked blocks are in the Workspace.";
-    }
+    let omitted = match (hidden, fork.others) {
+        (0, 0) => String::new(),
+        (_, 0) => format!("This branch has {}.", count_in_words(hidden as usize, "more block")),
+        _ => "More forked blocks are in the Workspace.".to_owned(),
+    };
     let is_attached = column > 0 && visible.start == fork.first.0;
-    Some(ForkRow { cards, column, is_attached, note })
+    Some(ForkRow { cards, column, is_attached, note: fork.fate(main), omitted })
 }

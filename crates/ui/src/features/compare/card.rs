@@ -1,44 +1,43 @@
-//! The view model of a low block card, which Compare and the race share. It has the look of the
-//! blockchain strip's card, without the hashes.
+//! The view model of a card in a [`Grid`](super::grid::Grid). It has the look of the blockchain
+//! strip's card, without the hashes.
 
 use crate::bank::{Outcome, Transaction};
+use crate::base::AccountId;
 use crate::widgets::Glyph;
 
+/// A card for one block, or for several consecutive ones.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct LaneCard {
-    /// "Block 7", or only the indexes on a narrow card.
-    pub title: String,
+pub struct GridCard {
     /// The words at the right of the header.
     pub status: String,
     pub look: Look,
     /// The Raft term that tints the card, or 0.
     pub term: u64,
-    /// The first line of the body.
-    pub detail: String,
-    /// The words at the right of that line.
-    pub remark: String,
     pub payment: Option<PaymentLine>,
-    /// The hash that is being tried, on a block that is being mined.
-    pub hash: Option<String>,
+    /// The line below the payment.
+    pub remark: String,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Look {
     #[default]
     Main,
+    /// A block that is committed under Raft.
+    Committed,
     /// A block that some server has, but that is uncommitted or off the main chain.
     Undecided,
-    Stale,
-    /// A stale block that had a confirmed payment.
+    Discarded,
+    /// A discarded block that had a confirmed payment.
     Reversed,
-    Secret,
-    Mining,
+    /// A block of the attacker.
+    Attacker,
 }
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct PaymentLine {
     pub glyph: Glyph,
-    pub parties: String,
+    pub from: AccountId,
+    pub to: AccountId,
     pub amount: u64,
     /// The number of the block's other payments.
     pub others: usize,
@@ -48,8 +47,7 @@ impl PaymentLine {
     /// Describes a payment. A refused one looks refused, whatever `glyph` is.
     pub fn new((payment, outcome): (&Transaction, Outcome), glyph: Glyph, others: usize) -> Self {
         let glyph = if outcome == Outcome::Applied { glyph } else { Glyph::Refused };
-        let parties = format!("{} → {}", payment.from(), payment.to);
-        Self { glyph, parties, amount: payment.amount, others }
+        Self { glyph, from: payment.from(), to: payment.to, amount: payment.amount, others }
     }
 
     pub fn is_struck(&self) -> bool {
@@ -57,25 +55,15 @@ impl PaymentLine {
     }
 }
 
-impl LaneCard {
-    /// Returns the accessible name. It omits a running hash.
-    pub fn name(&self) -> String {
-        let title = match self.title.starts_with("Block") {
-            true => self.title.clone(),
-            false => format!("Block {}", self.title),
-        };
+impl GridCard {
+    /// Returns the accessible name, which begins with a title such as "Block 3".
+    pub fn name(&self, title: &str) -> String {
         let payment = self.payment.as_ref().map(|it| {
             let others =
                 if it.others > 0 { format!(" and {} more", it.others) } else { String::new() };
-            format!("{} {}{others}", it.parties.replace('→', "to"), it.amount)
+            format!("{} to {} {}{others}", it.from, it.to, it.amount)
         });
-        let parts = [
-            title,
-            self.status.clone(),
-            self.detail.clone(),
-            payment.unwrap_or_default(),
-            self.remark.clone(),
-        ];
+        let parts = [title, &self.status, &payment.unwrap_or_default(), &self.remark];
         parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(", ")
     }
 }

@@ -1,39 +1,92 @@
-//! The clients' cards of one side: each balance, and the two latest requests.
+//! One side's accounts: each balance, and what has become of the latest payments.
 
 use super::Moment;
 use crate::bank::{Operation, Verdict};
-use crate::base::{AccountId, ClientId, Set, Span};
-use crate::model::queries::refusals;
+use crate::base::{AccountId, ClientId, Set, Span, Time};
 use crate::nakamoto::{Power, Protocol, RequestRecord, Status};
-use crate::widgets::Glyph;
 use raftbank_text::{list_with, thousands};
-
-const LINES: usize = 2;
 
 /// The time that a payment gets to reach the other servers without consensus. It is sent only once.
 const PASSING_ON: Span = Span::ms(500);
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct ClientCard {
+pub struct Account {
     pub client: ClientId,
     /// The balance, or all of them if the servers hold conflicting chains.
     pub balance: String,
-    pub lines: Vec<(Glyph, String)>,
+    /// The balance that a reversal has taken away.
+    pub was: Option<String>,
+    pub line: String,
+    /// Whether the account has received a payment that is reversed.
+    pub has_lost: bool,
 }
 
-impl ClientCard {
-    pub fn has_reversal(&self) -> bool {
-        self.lines.iter().any(|(glyph, _)| *glyph == Glyph::Alert)
+pub(super) fn accounts(moment: &Moment) -> Vec<Account> {
+    let clients = moment.record.best(moment.at).balances.len();
+    ClientId::first(clients as u8).map(|client| account(moment, client)).collect()
+}
+
+fn account(moment: &Moment, client: ClientId) -> Account {
+    let (account, at) = (client.account(), moment.at);
+    let concerns = |it: &&RequestRecord| it.id.client == client || receiver(it) == Some(account);
+    let mut latest = moment.record.requests(at).iter().rev().filter(concerns);
+    let (last, before) = (latest.next(), latest.next());
+    let line = last.map_or(String::new(), |last| match last.id.client == client {
+        true => payers_line(last, before.filter(|it| it.id.client == client), at),
+        false => receivers_line(last, at),
+    });
+    let lost = last.filter(|it| it.id.client != client && !it.status(at).is_confirmed());
+    let reversed = lost.and_then(|payment| payment.reversed(at));
+    let was = reversed.and_then(|reversed| {
+        let states = moment.record.servers(Time(reversed.0.saturating_sub(1)));
+        states.map(|(_, state)| state.balances[&account]).max()
+    });
+    let now = balances(moment, account);
+    let was = was.filter(|was| now.last() < Some(was)).map(thousands);
+    Account { client, balance: balance(moment, account), was, line, has_lost: reversed.is_some() }
+}
+
+fn receiver(request: &RequestRecord) -> Option<AccountId> {
+    let Operation::Transfer { to, .. } = request.operation else { return None };
+    Some(to)
+}
+
+/// Describes a client's own request. Two payments that were under way together share the line.
+fn payers_line(last: &RequestRecord, before: Option<&RequestRecord>, at: Time) -> String {
+    let Operation::Transfer { to, amount } = last.operation else {
+        return match last.status(at) {
+            Status::Answered(Verdict::Balance { committed, .. }) => format!("was told {committed}"),
+            _ => "no reply yet".to_owned(),
+        };
+    };
+    let twin = before.filter(|it| it.is_payment() && it.status(last.at) == Status::Pending);
+    match twin.map(|twin| [fate(last, at), fate(twin, at)]) {
+        None => format!("{amount} to {to}: {}", fate(last, at)),
+        Some([one, other]) if one == other => format!("both {one}"),
+        Some([one, "paid"]) => format!("one paid, one {one}"),
+        Some([one, other]) => format!("one {one}, one {other}"),
     }
 }
 
-pub(super) fn cards(moment: &Moment) -> Vec<ClientCard> {
-    let card = |client: ClientId| {
-        let requests = moment.record.requests(moment.at).iter().rev();
-        let lines = requests.filter_map(|request| line(request, client, moment)).take(LINES);
-        ClientCard { client, balance: balance(moment, client.account()), lines: lines.collect() }
-    };
-    ClientId::first(moment.summary.balances.len() as u8).map(card).collect()
+fn fate(payment: &RequestRecord, at: Time) -> &'static str {
+    match (payment.status(at), payment.reversed(at)) {
+        (status, None) if status.is_confirmed() => "paid",
+        (status, Some(_)) if status.is_confirmed() => "paid after a reversal",
+        (_, Some(_)) => "reversed",
+        (Status::Answered(_), None) => "refused",
+        _ => "pending",
+    }
+}
+
+fn receivers_line(payment: &RequestRecord, at: Time) -> String {
+    let Operation::Transfer { amount, .. } = payment.operation else { return String::new() };
+    match (payment.status(at), payment.reversed(at)) {
+        (status, None) if status.is_confirmed() => format!("received {amount}"),
+        (status, Some(_)) if status.is_confirmed() => "reversed, then received".to_owned(),
+        (_, Some(_)) => "confirmed, then reversed".to_owned(),
+        (Status::Answered(_), None) => "never told “paid”".to_owned(),
+        _ => "not paid yet".to_owned(),
+    }
 }
 
 /// Returns the balances that an account has on the best chain, and on the chains that conflict with
@@ -55,39 +108,5 @@ pub(super) fn balance(moment: &Moment, account: AccountId) -> String {
             format!("{} to {}", thousands(*low), thousands(*high))
         }
         _ => list_with(balances.iter().map(|it| thousands(*it)), "or"),
-    }
-}
-
-/// Describes a request to a client, if it concerns that client.
-fn line(request: &RequestRecord, client: ClientId, moment: &Moment) -> Option<(Glyph, String)> {
-    let (status, is_own) = (request.status(moment.at), request.id.client == client);
-    let Operation::Transfer { to, amount } = request.operation else {
-        return is_own.then(|| match status {
-            Status::Answered(Verdict::Balance { committed, height, .. }) => {
-                (Glyph::Balance, format!("balance {committed} at block {height}"))
-            }
-            _ => (Glyph::Pending, "pending: balance check".to_owned()),
-        });
-    };
-    let (verb, what) = match is_own {
-        true => ("paid", format!("{amount} to {to}")),
-        false if to == client.account() => {
-            ("received", format!("{amount} from {}", request.id.client))
-        }
-        false => return None,
-    };
-    let was_reversed = request.reversed(moment.at).is_some();
-    match status {
-        _ if status.is_confirmed() && was_reversed => {
-            Some((Glyph::Paid, format!("{verb} {what} again")))
-        }
-        _ if status.is_confirmed() => Some((Glyph::Paid, format!("{verb} {what}"))),
-        _ if was_reversed => Some((Glyph::Alert, format!("reversed: {what}"))),
-        _ if !is_own => None,
-        Status::Answered(verdict) => {
-            let reason = refusals::of_verdict(verdict).unwrap_or("out of date");
-            Some((Glyph::Refused, format!("refused: {what}, {reason}")))
-        }
-        _ => Some((Glyph::Pending, format!("pending: {what}"))),
     }
 }

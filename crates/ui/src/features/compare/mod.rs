@@ -1,40 +1,38 @@
-//! Compare: one run under Raft and under the longest chain, on one timeline.
+//! Compare: one run under Raft and under Bitcoin's rule.
 //!
 //! The run is an in-memory copy, so the saved bank stays as it is. Every action goes to that Raft
 //! run, and a [`Comparison`] derives the other side from it. The view reads both records at the
-//! moment that the timeline shows.
+//! moment that is shown.
 
 mod blocks;
+mod branch;
 pub mod card;
-pub mod clients;
+mod caveats;
+mod clients;
 #[cfg(target_arch = "wasm32")]
 pub mod component;
-mod lane;
+pub mod grid;
 mod options;
-pub mod ring;
-mod ruler;
+pub mod steps;
 mod story;
 #[cfg(all(test, not(target_arch = "wasm32")))]
-mod tests;
+pub(super) mod tests;
 
 pub use options::{CompareOptions, OptionsError, example_run};
 
-use crate::base::{ServerId, Time, quote};
-use crate::features::sidebar::Slot;
+use crate::action::ActionKind;
+use crate::base::{ServerId, Time};
+use crate::features::diagram::controls::PayForm;
+use crate::features::sidebar::Headline;
+use crate::model::queries::actions::{Remedy, remedy};
 use crate::model::queries::{groups, members, votes_needed};
-use crate::nakamoto::{BlockNumber, Comparison, Power, Protocol, Record, Summary};
-use crate::sim::World;
-use crate::sim::history::Branch;
-use crate::text::time::format_time;
-use clients::ClientCard;
-use lane::Lane;
-use raftbank_text::{count, list, thousands};
-use ring::Ring;
-use ruler::Ruler;
+use crate::nakamoto::{BlockNumber, Comparison, Power, Protocol, Record};
+use crate::sim::{Simulation, World};
+use crate::text::prose::number;
+use clients::Account;
+use grid::Grid;
+use raftbank_text::count;
 use story::Story;
-
-/// The most skipped actions that the sidebar names.
-const SKIPPED_MAX: usize = 4;
 
 /// The view model of Compare.
 #[derive(Clone, Debug, PartialEq)]
@@ -43,8 +41,12 @@ pub struct CompareView {
     /// The name of the run, unless it is a copy of the user's bank or an unchanged prepared run.
     pub other_run: Option<String>,
     pub content: Content,
-    /// The first screen's three actions.
-    pub slots: [Slot; 3],
+    /// Whether a lesson's step shows it. The lesson then has the sidebar and the controls.
+    pub is_in_lesson: bool,
+    /// Whether leaving it returns to a lesson.
+    pub is_from_lesson: bool,
+    /// The open payment form.
+    pub form: Option<PayForm>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -59,31 +61,23 @@ pub enum Content {
 /// Both sides at one moment.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Compared {
-    ruler: Ruler,
-    sides: [Side; 2],
+    pub(crate) sides: [Side; 2],
     story: Story,
-    totals: Vec<Total>,
-    /// A sentence about the actions that only Raft had, if there are any.
-    skipped: Option<String>,
+    /// The state of Raft's cluster, and the buttons that bring its servers back.
+    cluster: String,
+    remedies: Vec<Remedy>,
+    caveats: Vec<String>,
     /// A sentence about the first violated invariant, if there is one.
     violation: Option<String>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
-struct Side {
+pub(crate) struct Side {
     title: &'static str,
-    rule: String,
-    ring: Ring,
-    lane: Lane,
-    clients: Vec<ClientCard>,
-}
-
-/// A row of the sidebar's table.
-#[derive(Clone, Debug, PartialEq)]
-struct Total {
-    label: &'static str,
-    /// Each side's value, and whether it is a loss.
-    values: [(String, bool); 2],
+    /// The rule in full, and in a few words.
+    rule: (String, String),
+    pub grid: Grid,
+    accounts: Vec<Account>,
 }
 
 /// One side's record at the moment that is shown.
@@ -94,27 +88,39 @@ struct Moment<'a> {
     protocol: Option<Protocol>,
     /// The tip of the chain in the main row.
     main: BlockNumber,
-    summary: Summary,
 }
 
 impl Compared {
-    /// Builds the view of a branch at its shown moment, with lanes that are `width` pixels wide.
-    pub fn of(comparison: &Comparison, branch: &Branch, width: f64) -> Self {
-        let (world, settings) = (branch.shown().world(), comparison.settings());
+    /// Builds the view of a run at its present moment, for a picture that is `width` pixels wide.
+    pub fn of(comparison: &Comparison, run: &Simulation, width: f64) -> Self {
+        let (world, settings) = (run.world(), comparison.settings());
         let (at, groups) = (world.now().min(comparison.now()), groups(world));
-        let ruler = Ruler::of(comparison, branch, at, width);
         let moments = [(comparison.raft(), None), (comparison.other(), Some(settings.protocol()))]
             .map(|(record, protocol)| Moment::new(record, at, protocol, &groups));
-        let sides = moments.each_ref().map(|moment| Side {
-            title: moment.protocol.map_or("Raft", Protocol::title),
-            rule: rule(moment.protocol, settings.confirmations(), world),
-            ring: Ring::of(moment, &groups),
-            lane: Lane::of(moment, &ruler),
-            clients: clients::cards(moment),
-        });
         let story = Story::of(&moments, settings);
-        let (skipped, violation) = (skipped(comparison, at), violation(comparison, branch, at));
-        Self { ruler, sides, story, totals: totals(&moments), skipped, violation }
+        let sides = moments.each_ref().map(|moment| {
+            let setting = branch::Setting {
+                width,
+                voters: members(world).voters().len(),
+                reversed: story.reversed.and_then(|id| moment.record.request(id)),
+                groups: &groups,
+                is_partitioned_at: &|at| is_partitioned(comparison, at),
+            };
+            Side {
+                title: title(moment.protocol),
+                rule: rule(moment.protocol, settings.confirmations() as usize, world),
+                grid: branch::grid(moment, &setting),
+                accounts: clients::accounts(moment),
+            }
+        });
+        Self {
+            sides,
+            story,
+            cluster: Headline::of(world).now(),
+            remedies: world.nodes().filter_map(|(id, _)| remedy(world, id)).collect(),
+            caveats: caveats::caveats(comparison, run, at),
+            violation: caveats::violation(comparison, run, at),
+        }
     }
 
     /// Returns the sentence that sums up the comparison.
@@ -144,7 +150,7 @@ impl<'a> Moment<'a> {
         let main = main.map(|(_, state)| state.tip);
         // Raft's main row always has the committed chain, even if no running server has.
         let main = main.filter(|tip| protocol.is_some() || record.is_ancestor(best, *tip));
-        Self { record, at, protocol, main: main.unwrap_or(best), summary: record.summary(at) }
+        Self { record, at, protocol, main: main.unwrap_or(best) }
     }
 
     /// Iterates over the servers whose chain has this block, including those that are down.
@@ -154,52 +160,55 @@ impl<'a> Moment<'a> {
     }
 }
 
-fn rule(protocol: Option<Protocol>, confirmations: u32, world: &World) -> String {
+fn is_partitioned(comparison: &Comparison, at: Time) -> bool {
+    let faults = comparison.faults().take_while(|(time, _)| *time <= at);
+    faults.fold(false, |is_partitioned, (_, action)| match action.kind() {
+        ActionKind::Partition { .. } | ActionKind::Isolate { .. } => true,
+        ActionKind::Heal | ActionKind::Unite => false,
+        _ => is_partitioned,
+    })
+}
+
+fn title(protocol: Option<Protocol>) -> &'static str {
     match protocol {
-        None => format!(
-            "Only the leader mines. A block is committed at {} of {} copies.",
-            votes_needed(world),
-            members(world).voters().len()
-        ),
-        Some(Protocol::LongestChain) => format!(
-            "Every server mines. A payment counts after {}.",
-            count(confirmations as usize, "confirmation")
-        ),
-        Some(_) => "Every server executes payments as they arrive, and passes them on.".to_owned(),
+        None => "Raft",
+        Some(Protocol::LongestChain) => "Bitcoin’s rule",
+        Some(other) => other.title(),
     }
 }
 
-fn totals(moments: &[Moment; 2]) -> Vec<Total> {
-    let row = |label, value: fn(&Summary) -> (String, bool)| Total {
-        label,
-        values: moments.each_ref().map(|moment| value(&moment.summary)),
-    };
-    vec![
-        row("Median time to confirm", |it| {
-            (it.median_wait.map_or("–".to_owned(), crate::why::took), false)
-        }),
-        row("Payments confirmed", |it| (thousands(it.confirmed as u64), false)),
-        row("Confirmed, then reversed", |it| (thousands(it.reversed as u64), it.reversed > 0)),
-        row("Payments pending", |it| (thousands(it.pending as u64), false)),
-        row("Hashes computed", |it| (thousands(it.hashes), false)),
-    ]
+/// Returns the words that place something on the side that is not Raft.
+pub fn rival_name(protocol: Protocol) -> &'static str {
+    if protocol == Protocol::LongestChain { "under Bitcoin’s rule" } else { "without consensus" }
 }
 
-fn skipped(comparison: &Comparison, at: Time) -> Option<String> {
-    let skipped: Vec<_> = comparison.skipped().iter().take_while(|it| it.at <= at).collect();
-    let named = skipped.iter().take(SKIPPED_MAX);
-    let named =
-        named.map(|it| format!("{} at {}", quote(&it.action.to_string()), format_time(it.at)));
-    let more =
-        (skipped.len() > SKIPPED_MAX).then(|| format!("{} more", skipped.len() - SKIPPED_MAX));
-    let all = list(named.chain(more));
-    (!skipped.is_empty()).then(|| format!("Skipped, because only Raft has it: {all}."))
-}
-
-fn violation(comparison: &Comparison, branch: &Branch, at: Time) -> Option<String> {
-    let raft = branch.shown().checkers().violations().next();
-    let raft = raft
-        .map(|it| format!("Under Raft, {} is violated. Workspace shows how.", it.property.title()));
-    let other = comparison.violations().iter().find(|it| it.at <= at);
-    raft.or(other.map(|it| format!("This is a bug in Raftbank: {it}.")))
+fn rule(protocol: Option<Protocol>, confirmations: usize, world: &World) -> (String, String) {
+    match protocol {
+        None => (
+            format!(
+                "Only the leader mines. A payment counts once it is committed, on {} of {}.",
+                votes_needed(world),
+                count(members(world).voters().len(), "server")
+            ),
+            "A payment counts once committed.".to_owned(),
+        ),
+        Some(Protocol::LongestChain) => {
+            let depth = count(confirmations, "confirmation");
+            let blocks = match confirmations - 1 {
+                0 => "its own block".to_owned(),
+                more => format!("its block and {} more", number(more)),
+            };
+            (
+                format!(
+                    "Every server mines, and the longest chain wins. Here a payment counts after \
+                     {depth}: {blocks}."
+                ),
+                format!("It counts after {depth}."),
+            )
+        }
+        Some(_) => (
+            "Every server executes payments as they arrive, and passes them on.".to_owned(),
+            "A payment counts at once.".to_owned(),
+        ),
+    }
 }

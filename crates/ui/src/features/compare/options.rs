@@ -1,5 +1,6 @@
 //! The user's choices in Compare, and their form in an address.
 
+use super::steps::STEPS;
 use crate::base::quote;
 use crate::input::Fragment;
 use crate::nakamoto::{Example, Protocol, Settings, SettingsError};
@@ -11,6 +12,8 @@ pub struct CompareOptions {
     pub settings: Settings,
     /// The prepared run that is shown, until the user acts in it.
     pub example: Option<Example>,
+    /// The position in [`STEPS`], while they tell of the run.
+    pub step: Option<usize>,
 }
 
 /// The reason why an address names no comparison.
@@ -20,9 +23,18 @@ pub enum OptionsError {
     Settings(#[from] SettingsError),
     #[error("there is no prepared run '{0}'")]
     Example(String),
+    #[error("the step must be a whole number from 1 to {last}, not '{0}'", last = STEPS.len())]
+    Step(String),
 }
 
 impl CompareOptions {
+    /// Returns the options for the start of a run. The steps are true of only one run and its settings.
+    pub fn new(settings: Settings, example: Option<Example>) -> Self {
+        let has_steps =
+            example == Some(Example::SHORT_DOUBLE_SPEND) && settings == Settings::default();
+        Self { settings, example, step: has_steps.then_some(0) }
+    }
+
     /// Reads the options from an address. Missing ones have their defaults.
     pub fn of(address: &str) -> Result<Self, OptionsError> {
         let value = |key| Fragment::of(address).get(key);
@@ -32,7 +44,13 @@ impl CompareOptions {
             value("confirmations"),
         )?;
         let find = |name| Example::find(name).ok_or_else(|| OptionsError::Example(quote(name)));
-        Ok(Self { settings, example: value("example").map(find).transpose()? })
+        let options = Self::new(settings, value("example").map(find).transpose()?);
+        let Some(text) = value("step").filter(|_| options.step.is_some()) else {
+            return Ok(options);
+        };
+        let step = text.parse().ok().filter(|number| (1..=STEPS.len()).contains(number));
+        let step = step.ok_or_else(|| OptionsError::Step(quote(text)))?;
+        Ok(Self { step: Some(step - 1), ..options })
     }
 
     /// Writes the options as the pairs of an address.
@@ -43,7 +61,8 @@ impl CompareOptions {
                 (self.settings.interval(), self.settings.confirmations());
             text += &format!("&interval={interval}&confirmations={confirmations}");
         }
-        text + &self.example.map_or(String::new(), |it| format!("&example={}", it.name))
+        text += &self.example.map_or(String::new(), |it| format!("&example={}", it.name));
+        text + &self.step.map_or(String::new(), |step| format!("&step={}", step + 1))
     }
 
     /// Returns the Auto speed, in virtual microseconds per real millisecond. It is real time, unless

@@ -1,24 +1,26 @@
 //! The sentence that sums up a comparison, and its explanation. Both report what the records show.
 
-use super::{Moment, clients};
-use crate::bank::{Operation, Outcome};
+use super::{Moment, clients, rival_name};
+use crate::bank::{Operation, Outcome, RequestId};
 use crate::base::Time;
 use crate::nakamoto::{Power, Protocol, RequestRecord, Settings, Status};
 use raftbank_text::time::{duration, seconds};
 use raftbank_text::{capitalize, count};
 
 const TRADE_OFF: &str = "Raft commits a block once a majority of its members has it. That is fast, and final, but \
-    without a majority it stops. The longest chain needs no majority and no list of members, and it withstands a \
-    dishonest minority of the hash rate. In return it is slower, it mines all the time, and no payment is ever final.";
+    without a majority it stops. Bitcoin’s rule needs no majority and no list of members, and with enough \
+    confirmations it withstands a dishonest minority of the hash rate. In return it is slower, it mines all the time, and no payment is ever final.";
 
 const NO_ORDER: &str = "Without consensus, nothing makes the servers execute the same payments in the same order. Each \
     answers from its own ledger, and no server ever takes anything back.";
 
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Story {
     pub headline: String,
     /// The paragraphs behind "Why?".
     pub why: Vec<String>,
+    /// The reversed payment that the headline tells of.
+    pub reversed: Option<RequestId>,
 }
 
 impl Story {
@@ -31,7 +33,7 @@ impl Story {
             .or_else(|| conflict(other))
             .unwrap_or_else(|| Self {
                 headline: progress(moments, latest, settings),
-                why: Vec::new(),
+                ..Self::default()
             });
         let is_mined = settings.protocol() == Protocol::LongestChain;
         story.why.push(if is_mined { TRADE_OFF } else { NO_ORDER }.to_owned());
@@ -51,8 +53,10 @@ fn reversal(side: &Moment, rival: &Moment, since: Time) -> Option<Story> {
         Status::Answered(_) => "refused it".to_owned(),
         _ => format!("has not {} it", made(rival)),
     };
+    let again =
+        if payment.status(side.at).is_confirmed() { ", and confirmed it again" } else { "" };
     let headline = format!(
-        "{} {} {}, then reversed it. {} {rival_did}.",
+        "{} {} {}, then reversed it{again}. {} {rival_did}.",
         capitalize(name(side)),
         made(side),
         describe(payment),
@@ -77,26 +81,27 @@ fn reversal(side: &Moment, rival: &Moment, since: Time) -> Option<Story> {
     };
     let [confirmed, reversed] = [payment.confirmed(at)?, at].map(|it| seconds(it.0, 1));
     let why = format!("The payer was told at {confirmed}. By {reversed}, {cause}. {afterwards}");
-    (at >= since).then(|| Story { headline, why: vec![why] })
+    (at >= since).then(|| Story { headline, why: vec![why], reversed: Some(payment.id) })
 }
 
 /// Tells of an account on which the running servers have settled differently.
 fn conflict(side: &Moment) -> Option<Story> {
-    let mut accounts = side.summary.balances.keys().copied().rev();
+    let mut accounts = side.record.best(side.at).balances.keys().copied().rev();
     let account = accounts.find(|account| clients::balances(side, *account).len() > 1)?;
     let balance = clients::balance(side, account);
     Some(match side.protocol {
         Some(Protocol::LongestChain) => Story {
-            headline: format!("The longest chain has forked. Depending on the server, {account} has {balance}."),
+            headline: format!("Under Bitcoin’s rule, the chain has forked. Depending on the server, {account} has {balance}."),
             why: vec![
                 "Each branch confirms its own payments. When the servers hear of each other’s blocks, they all keep the \
                  branch with the most work. A payment that only the other branch has is then reversed."
                     .to_owned(),
             ],
+            reversed: None,
         },
         _ => Story {
             headline: format!("Without consensus, the servers disagree: {account} has {balance}, depending on whom you ask."),
-            why: Vec::new(),
+            ..Story::default()
         },
     })
 }
@@ -111,31 +116,29 @@ fn progress(
         return "Pay, crash a server or partition the network. Both banks get the same actions."
             .to_owned();
     };
-    let state =
-        |side: &Moment| match side.record.request(payment.id).map(|it| (it.status(side.at), it)) {
-            Some((status, request)) if status.is_confirmed() => {
-                let wait = request.confirmed(side.at).map(|at| duration(at.since(request.at).0, 2));
-                format!("{} in {}", made(side), wait.unwrap_or_default())
-            }
-            Some((Status::Answered(_), _)) => "refused".to_owned(),
-            _ => match depth(side, payment)
-                .filter(|_| side.protocol == Some(Protocol::LongestChain))
-            {
-                Some(depth) if depth < settings.confirmations().into() => {
-                    format!(
-                        "at {depth} of {}",
-                        count(settings.confirmations() as usize, "confirmation")
-                    )
-                }
-                _ => "pending".to_owned(),
-            },
-        };
-    let place = if other.protocol == Some(Protocol::LongestChain) {
-        "on the longest chain"
-    } else {
-        "without consensus"
+    let outcome = |side: &Moment| {
+        let request = side.record.request(payment.id)?;
+        let wait = request.confirmed(side.at).map(|at| duration(at.since(request.at).0, 2));
+        match request.status(side.at) {
+            status if status.is_confirmed() => Some((made(side), format!(" in {}", wait?))),
+            Status::Answered(_) => Some(("refused", String::new())),
+            _ => None,
+        }
     };
-    format!("{} is {} under Raft, and {} {place}.", describe(payment), state(raft), state(other))
+    let first = match outcome(raft) {
+        Some((verb, time)) => format!("Raft {verb} {}{time}", describe(payment)),
+        None => format!("Under Raft, {} is pending", describe(payment)),
+    };
+    let needed = settings.confirmations() as usize;
+    let depth = depth(other, payment).filter(|_| other.protocol == Some(Protocol::LongestChain));
+    let second = match (outcome(other), depth) {
+        (Some((verb, time)), _) => format!("was {verb}{time}"),
+        (None, Some(depth)) if (depth as usize) < needed => {
+            format!("has {depth} of the {} it needs", count(needed, "confirmation"))
+        }
+        _ => "is pending".to_owned(),
+    };
+    format!("{first}. {}, it {second}.", capitalize(rival_name(settings.protocol())))
 }
 
 /// Returns the most confirmations that a payment has on a running server.
@@ -173,7 +176,7 @@ fn made(side: &Moment) -> &'static str {
 fn name(side: &Moment) -> &'static str {
     match side.protocol {
         None => "Raft",
-        Some(Protocol::LongestChain) => "the longest chain",
+        Some(Protocol::LongestChain) => "Bitcoin’s rule",
         Some(_) => "the bank without consensus",
     }
 }

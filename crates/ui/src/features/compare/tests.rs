@@ -1,156 +1,205 @@
-use super::lane::Placed;
+use super::card::Look;
+use super::steps::STEPS;
 use super::*;
-use crate::base::Span;
-use crate::base::{Rule, Rules};
+use crate::base::{Rule, Rules, Span};
 use crate::nakamoto::{Example, Settings};
-use crate::sim::Simulation;
-use crate::sim::history::{Branches, History};
 use crate::sim::swarm::{Options, run_with};
 use crate::testing::{act, fresh, run_ms, sample_random_run};
-use crate::widgets::geometry::Point;
 
-const WIDTH: f64 = 720.0;
+/// The width of the picture on a laptop, and on a phone.
+const WIDE: f64 = 896.0;
+const NARROW: f64 = 336.0;
 
 fn compared(run: &Simulation, settings: Settings, width: f64) -> Compared {
-    let mut replay = History::replay(run.to_run()).unwrap();
-    while !replay.advance(u64::MAX).unwrap() {}
-    let branches = Branches::new(replay.into_history());
-    Compared::of(&Comparison::of(run, settings).unwrap(), branches.viewed(), width)
+    Compared::of(&Comparison::of(run, settings).unwrap(), run, width)
 }
 
-/// Plays a prepared run up to a time in milliseconds.
-fn example(name: &str, ms: u64, settings: Settings) -> Compared {
-    let run = example_run(Example::find(name).unwrap());
+/// Plays a prepared run up to a time.
+fn play(example: Example, until: Time) -> Simulation {
+    let run = example_run(example);
     let mut simulation = Simulation::new(run.config, run.seed, run.disks).unwrap();
-    let end = run.until.min(Time(ms * 1000));
+    let end = run.until.min(until);
     for stamped in run.actions.into_iter().filter(|it| it.at <= end) {
         simulation.run_until(stamped.at);
         simulation.act(stamped.action).unwrap();
     }
     simulation.run_until(end);
-    compared(&simulation, settings, WIDTH)
+    simulation
 }
 
-fn cards(row: &[Placed]) -> Vec<String> {
-    row.iter().filter(|it| it.card.payment.is_some()).map(|it| it.card.name()).collect()
+fn example(name: &str, ms: u64, settings: Settings) -> Compared {
+    compared(&play(Example::find(name).unwrap(), Time(ms * 1000)), settings, WIDE)
 }
 
 fn balances(side: &Side) -> Vec<&str> {
-    side.clients.iter().map(|it| it.balance.as_str()).collect()
+    side.accounts.iter().map(|account| account.balance.as_str()).collect()
+}
+
+/// Writes down everything that a side shows.
+fn transcript(side: &Side) -> String {
+    let mut text = format!("  {}\n", side.title);
+    for row in side.grid.rows.iter().filter(|row| **row != Default::default()) {
+        text += &format!("    [{}]\n", row.label.0);
+        text.extend(row.cells.iter().map(|cell| format!("    {}\n", cell.card.name(&cell.title))));
+        text.extend(row.note.iter().map(|(first, second)| format!("    ({first} {second})\n")));
+    }
+    let accounts =
+        side.accounts.iter().map(|it| format!("{} {}: {}", it.client, it.balance, it.line));
+    text + &format!("    {}\n", accounts.collect::<Vec<_>>().join("; "))
 }
 
 #[test]
-fn the_double_spend_forks_the_longest_chain_and_is_reversed_after_the_heal() {
+fn each_step_of_the_double_spend_shows_what_it_says() {
+    let mut text = String::new();
+    for step in &STEPS[..4] {
+        let run = play(Example::SHORT_DOUBLE_SPEND, step.stop);
+        text += &format!("{}\n", step.text);
+        text.extend(compared(&run, Settings::default(), WIDE).sides.iter().map(transcript));
+    }
+    expect_test::expect_file!["steps.txt"].assert_eq(&text);
+    assert_eq!(STEPS[3].stop, STEPS[4].stop);
+}
+
+#[test]
+fn on_a_phone_the_reversed_payment_and_both_tips_are_in_view() {
+    let run = play(Example::SHORT_DOUBLE_SPEND, STEPS[3].stop);
+    let view = compared(&run, Settings::default(), NARROW);
+    let [branch, main] = &view.sides[1].grid.rows;
+    assert_eq!(branch.cells[0].card.look, Look::Reversed);
+    assert_eq!([branch.cells.len(), main.cells.len()], [3, 6]);
+    assert!(view.sides[1].accounts[1].has_lost && !view.sides[0].accounts[1].has_lost);
+}
+
+#[test]
+fn the_released_double_spend_forks_and_is_reversed_after_the_heal() {
     let forked = example("double_spend", 7900, Settings::default());
     assert_eq!(
         forked.headline(),
-        "The longest chain has forked. Depending on the server, Carol has 100 or 200."
+        "Under Bitcoin’s rule, the chain has forked. Depending on the server, Carol has 100 or 200."
     );
-    assert_eq!(forked.sides[1].lane.holders, Some(["S1 S2".to_owned(), "S3 S4 S5".to_owned()]));
-    assert_eq!(balances(&forked.sides[0]), ["0", "100", "200"]);
-
     let healed = example("double_spend", 60_000, Settings::default());
     assert_eq!(
         healed.headline(),
-        "The longest chain confirmed Alice’s 100 to Bob, then reversed it. Raft refused it."
+        "Bitcoin’s rule confirmed Alice’s 100 to Bob, then reversed it. Raft refused it."
     );
-    assert_eq!(
-        cards(&healed.sides[0].lane.side),
-        ["Block 2, overwritten, term 1, Alice to Bob 100"]
-    );
-    assert!(cards(&healed.sides[1].lane.side)[0].ends_with("Alice to Bob 100, reversed"));
-    assert!(
-        healed.sides[1].clients[1].has_reversal() && !healed.sides[0].clients[1].has_reversal()
-    );
-    assert_eq!((balances(&healed.sides[1]), healed.skipped), (vec!["0", "100", "200"], None));
+    let mut branch = healed.sides[1].grid.rows[0].cells.iter();
+    assert!(branch.any(|cell| cell.card.look == Look::Reversed), "the reversal is in view");
+    assert_eq!((balances(&healed.sides[1]), healed.caveats.len()), (vec!["0", "100", "200"], 0));
 }
 
 #[test]
 fn the_other_prepared_runs_show_what_each_protocol_is_good_at() {
     let down = example("three_down", 60_000, Settings::default());
-    assert!(
-        down.headline().starts_with("Alice’s 10 to Bob is pending under Raft, and confirmed in "),
-        "{}",
-        down.headline()
-    );
-    assert_eq!(down.sides[1].ring.caption, "no leader; 2 of 5 mining");
+    let start = "Under Raft, Alice’s 10 to Bob is pending. Under Bitcoin’s rule, it was confirmed";
+    assert!(down.headline().starts_with(start), "{}", down.headline());
     let calm = example("calm_network", 60_000, Settings::default());
-    assert_eq!(calm.totals[0].values.each_ref().map(|it| it.0.as_str()), ["114 ms", "1.46 s"]);
     assert_eq!(balances(&calm.sides[0]), balances(&calm.sides[1]));
 }
 
+/// Checks a picture against the record from which it was drawn.
+pub(crate) fn check_grid(grid: &Grid, record: &Record, width: f64) -> Result<(), String> {
+    let used: f64 = grid.columns.iter().map(|column| column.gap + column.width).sum();
+    if used > width || grid.columns.windows(2).any(|pair| pair[0].high + 1 != pair[1].low) {
+        return Err(format!("columns: {used} of {width} pixels, {:?}", grid.columns));
+    }
+    let height = |number| record.block(number).block.height().0;
+    for cell in grid.rows.iter().flat_map(|row| &row.cells) {
+        let column = grid.columns[cell.column];
+        if (height(cell.first), height(cell.last)) != (column.low, column.high)
+            || !record.is_ancestor(cell.first, cell.last)
+        {
+            return Err(format!("height: {} is in {column:?}", cell.title));
+        }
+        let before =
+            |row: usize| grid.rows[row].cells.iter().find(|it| it.column + 1 == cell.column);
+        let linked = cell.parent_row.and_then(before).map(|parent| parent.last);
+        let parent = record.block(cell.first).parent.filter(|_| cell.column > 0);
+        if linked != parent {
+            return Err(format!("link: {} hangs from {linked:?}, not {parent:?}", cell.title));
+        }
+    }
+    let mut tips = grid.rows.iter().filter_map(|row| row.cells.last());
+    match tips.find(|tip| grid.columns[tip.column].is_folded()) {
+        Some(tip) => Err(format!("tip: {} is folded", tip.title)),
+        None => Ok(()),
+    }
+}
+
 #[test]
-fn without_consensus_the_servers_still_disagree_after_the_heal() {
+fn every_link_leads_to_the_true_parent_in_random_runs() {
+    let (mut pictures, mut forks) = (0, 0);
+    for seed in 0..24 {
+        let mut comparison: Option<Comparison> = None;
+        sample_random_run(seed, 150, |run| {
+            let comparison =
+                comparison.get_or_insert_with(|| Comparison::new(run, Settings::default()));
+            while !comparison.advance(run, u64::MAX).unwrap() {}
+            for width in [NARROW, 640.0, WIDE] {
+                let view = Compared::of(comparison, run, width);
+                for (side, record) in view.sides.iter().zip([comparison.raft(), comparison.other()])
+                {
+                    let context = format!("seed {seed} at {}", run.world().now());
+                    assert_eq!(check_grid(&side.grid, record, width), Ok(()), "{context}");
+                    pictures += 1;
+                    forks += usize::from(!side.grid.rows[0].cells.is_empty());
+                }
+            }
+        });
+    }
+    assert!(pictures > 3_000 && forks > 500, "{pictures} pictures, {forks} with a fork");
+}
+
+#[test]
+fn a_fork_that_hangs_from_the_wrong_block_is_found() {
+    let run = play(Example::SHORT_DOUBLE_SPEND, STEPS[3].stop);
+    let comparison = Comparison::of(&run, Settings::default()).unwrap();
+    let mut grid = Compared::of(&comparison, &run, WIDE).sides[1].grid.clone();
+    grid.rows[0].cells[1].parent_row = Some(1);
+    assert!(check_grid(&grid, comparison.other(), WIDE).unwrap_err().starts_with("link"));
+}
+
+#[test]
+fn a_long_busy_run_and_a_long_idle_one_keep_their_payments_in_view() {
+    let mut run = fresh(9);
+    act(&mut run, "Alice: transfer Bob 10");
+    run_ms(&mut run, 30_000);
+    let has_payment =
+        |side: &Side| side.grid.rows[1].cells.iter().any(|it| it.card.payment.is_some());
+    assert!(compared(&run, Settings::default(), NARROW).sides.iter().all(has_payment));
+    act(&mut run, "load 20/s");
+    run_ms(&mut run, 10_000);
+    let comparison = Comparison::of(&run, Settings::default()).unwrap();
+    let view = Compared::of(&comparison, &run, NARROW);
+    assert_eq!(check_grid(&view.sides[0].grid, comparison.raft(), NARROW), Ok(()));
+    assert!(view.sides.iter().all(has_payment));
+}
+
+#[test]
+fn skipped_actions_are_named_in_words() {
+    let mut run = fresh(5);
+    run_ms(&mut run, 2000);
+    for action in ["crash S5", "edit S5 block/1 removed", "nudge S1", "edit S5 block/1 '{}'"] {
+        act(&mut run, action);
+    }
+    assert_eq!(
+        compared(&run, Settings::default(), WIDE).caveats,
+        ["Not replayed under Bitcoin’s rule: tampering and forced elections."]
+    );
+}
+
+#[test]
+fn without_consensus_the_servers_disagree() {
     let settings = Settings::new(Protocol::NoConsensus, Span::ms(500), 3).unwrap();
     let view = example("double_spend", 60_000, settings);
     assert!(view.headline().starts_with("Without consensus, the servers disagree"));
     assert_eq!(balances(&view.sides[1]), ["0", "100 or 200", "100 or 200"]);
-}
 
-#[test]
-fn cards_and_labels_never_overlap_or_leave_their_lane() {
-    let check = |run: &Simulation, width: f64| {
-        let view = compared(run, Settings::default(), width);
-        for side in &view.sides {
-            assert!(!side.lane.main.is_empty());
-            for row in [&side.lane.main, &side.lane.side] {
-                assert!(
-                    row.iter().all(|it| it.left >= 0.0 && it.right() <= width + 0.01),
-                    "{row:?}"
-                );
-                assert!(row.windows(2).all(|pair| pair[0].right() < pair[1].left), "{row:?}");
-            }
-        }
-        assert!(view.ruler.labels.windows(2).all(|pair| pair[0].left < pair[1].left));
-        assert!((0.0..=width).contains(&view.ruler.now));
-    };
-    for seed in 0..12 {
-        let mut last = None;
-        sample_random_run(seed, 5000, |run| last = Some(run.clone()));
-        check(&last.unwrap(), [290.0, 640.0, 1200.0][seed as usize % 3]);
-    }
-    let mut busy = fresh(9);
-    check(&busy, WIDTH);
-    act(&mut busy, "load 20/s");
-    run_ms(&mut busy, 20_000);
-    check(&busy, WIDTH);
-}
-
-#[test]
-fn merged_cards_keep_the_fork_and_the_tip_and_branches_stay_apart() {
-    let mut run = fresh(5);
-    run_ms(&mut run, 2000);
-    act(&mut run, "isolate S1");
-    act(&mut run, "Alice: transfer Bob 10 via S1");
-    for _ in 0..12 {
-        run_ms(&mut run, 1000);
-        let lane = &compared(&run, Settings::default(), 500.0).sides[1].lane;
-        let comparison = Comparison::of(&run, Settings::default()).unwrap();
-        let tip = lane.main.last().unwrap();
-        assert_eq!(tip.first, tip.last);
-        for card in &lane.side {
-            let (from, is_level) = card.link.unwrap();
-            let row = if is_level { &lane.side } else { &lane.main };
-            let parent = row.iter().find(|it| it.right() == from).unwrap();
-            assert_eq!(comparison.other().block(card.first).parent, Some(parent.last));
-        }
-    }
-    let lane = &compared(&run, Settings::default(), 500.0).sides[1].lane;
-    assert_eq!(lane.holders.as_ref().unwrap()[0], "S1");
-    assert!(lane.main.iter().any(|it| it.card.detail.ends_with(" blocks")), "{:?}", lane.main);
-}
-
-#[test]
-fn without_consensus_a_server_that_missed_a_payment_disagrees() {
-    let settings = Settings::new(Protocol::NoConsensus, Span::ms(500), 3).unwrap();
     let mut run = fresh(3);
     act(&mut run, "isolate S3");
     act(&mut run, "Alice: transfer Bob 10 via S1");
     run_ms(&mut run, 1000);
-    assert_eq!(
-        balances(&compared(&run, settings, WIDTH).sides[1]),
-        ["90 or 100", "100 or 110", "100"]
-    );
+    let view = compared(&run, settings, WIDE);
+    assert_eq!(balances(&view.sides[1]), ["90 or 100", "100 or 110", "100"]);
 }
 
 #[test]
@@ -160,7 +209,7 @@ fn a_violation_under_raft_is_not_hidden() {
     let failure = (0..200).find_map(|seed| run_with(seed, &options).err()).unwrap();
     let mut replay = failure.run.replay().unwrap();
     while !replay.advance(u64::MAX).unwrap() {}
-    let view = compared(replay.simulation(), Settings::default(), WIDTH);
+    let view = compared(replay.simulation(), Settings::default(), WIDE);
     assert_eq!(
         view.violation.unwrap(),
         "Under Raft, Exactly Once is violated. Workspace shows how."
@@ -169,22 +218,19 @@ fn a_violation_under_raft_is_not_hidden() {
 }
 
 #[test]
-fn a_server_joins_the_group_that_it_is_dropped_on() {
-    let ring = &example("double_spend", 3000, Settings::default()).sides[0].ring;
-    for ring in [ring, &ring.in_a_row()] {
-        assert_eq!(ring.group_at(ring.groups[1][0].at), Some(1));
-        assert_eq!(ring.group_at(Point::new(-40.0, -40.0)), None);
-    }
-    assert_eq!(ring.next_group(ring.groups[1][0].id), Some(0));
-}
-
-#[test]
 fn options_survive_an_address_and_wrong_ones_name_their_range() {
     let settings = Settings::new(Protocol::LongestChain, Span::ms(250), 6).unwrap();
-    let options = CompareOptions { settings, example: Example::find("three_down") };
-    assert_eq!(CompareOptions::of(&format!("#{}", options.fragment())), Ok(options));
+    let steps = CompareOptions::new(Settings::default(), Some(Example::SHORT_DOUBLE_SPEND));
+    for options in [
+        CompareOptions::new(settings, Example::find("three_down")),
+        CompareOptions { step: Some(3), ..steps },
+    ] {
+        assert_eq!(CompareOptions::of(&format!("#{}", options.fragment())), Ok(options));
+    }
     assert_eq!(CompareOptions::of("#compare"), Ok(CompareOptions::default()));
+    assert_eq!(CompareOptions::new(settings, steps.example).step, None, "they would be false");
     let error = |address| CompareOptions::of(address).unwrap_err().to_string();
     assert!(error("#compare&confirmations=99").contains("from 1 to 30"));
+    assert!(error("#compare&example=short_double_spend&step=6").contains("from 1 to 5"));
     assert_eq!(error("#compare&example=x"), "there is no prepared run 'x'");
 }

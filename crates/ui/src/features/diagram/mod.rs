@@ -42,7 +42,7 @@ pub use crate::widgets::geometry;
 pub use layout::{Layout, LayoutInput};
 pub use motion::Motion;
 pub use placement::Placement;
-pub use regroup::{Destination, move_server};
+pub use regroup::Destination;
 pub use sizes::Sizes;
 
 use crate::base::{ClientId, Index, ServerId};

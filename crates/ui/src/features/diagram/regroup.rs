@@ -79,7 +79,7 @@ impl ClusterDiagram {
 }
 
 /// Returns the actions that move a server out of its group; none if it is at the destination.
-pub fn move_server(
+fn move_server(
     world: &World,
     mut groups: Vec<Vec<ServerId>>,
     moved: ServerId,

@@ -2,6 +2,7 @@
 //! record that is kept from the trace's events alone.
 
 mod checks;
+mod lessons;
 mod record;
 
 use crate::base::Rules;

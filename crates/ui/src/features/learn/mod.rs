@@ -91,7 +91,7 @@ pub fn resume(progress: &Progress) -> Option<Resume> {
         return Some(Resume { why: "Continue", entry: latest.lesson, says: subtitle });
     }
     let position = LIBRARY.iter().position(|entry| entry.name == latest.lesson.name)?;
-    let is_new = |entry: &&Entry| !progress.is_done(entry);
+    let is_new = |entry: &&Entry| entry.is_listed() && !progress.is_done(entry);
     let mut ahead = core_path().skip_while(|entry| entry.name != latest.lesson.name);
     if let Some(entry) = ahead.find(is_new) {
         return Some(Resume { why: "Next", entry, says: CORE_PATH.to_owned() });
@@ -107,7 +107,7 @@ pub fn chapters(progress: &Progress) -> Vec<Row> {
 }
 
 fn row(chapter: Chapter, progress: &Progress) -> Row {
-    let lessons = lessons(chapter.lessons(), progress);
+    let lessons = lessons(chapter.lessons().filter(|lesson| lesson.is_listed()), progress);
     let noun = if chapter == Chapter::Challenges { "challenges" } else { "lessons" };
     let is_here = has_suggestion(&lessons);
     Row { chapter, says: subtitle(&lessons, noun, progress), lessons, is_here }

@@ -20,7 +20,8 @@ fn a_new_user_is_offered_the_tour_and_all_chapters() {
     assert_eq!(resume(&progress).map(|it| it.entry.name), Some(TOUR));
     let rows = chapters(&progress);
     assert_eq!(rows.len(), 7);
-    assert_eq!(rows.iter().map(|row| row.lessons.len()).sum::<usize>(), LIBRARY.len() - 1);
+    let listed = LIBRARY.iter().filter(|entry| entry.is_listed() && entry.name != TOUR);
+    assert_eq!(rows.iter().map(|row| row.lessons.len()).sum::<usize>(), listed.count());
     assert_eq!(rows[0].says, "3 lessons");
 }
 
@@ -55,7 +56,7 @@ fn after_a_finished_lesson_the_next_new_one_is_suggested() {
 #[test]
 fn the_suggestions_follow_the_core_path() {
     let mut progress = Progress::default();
-    assert_eq!(CorePath::new(&progress).subtitle, "12 lessons");
+    assert_eq!(CorePath::new(&progress).subtitle, "13 lessons");
     progress.note(entry(TOUR), 0, 8, true);
     for lesson in core_path() {
         assert_eq!(resume(&progress).map(|it| it.entry), Some(lesson));

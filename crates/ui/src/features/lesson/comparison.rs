@@ -1,7 +1,5 @@
-//! The comparisons that some lessons end with.
-//!
-//! A lesson is a Raft scenario, and cannot show another protocol. So its last page offers the same
-//! run in Compare. Each lesson's seed is chosen so that the announced outcome happens there.
+//! The offers at the end of some lessons: their run in Compare, or the race. Each lesson's seed is
+//! chosen so that the announced outcome happens there.
 
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
@@ -14,57 +12,45 @@ use crate::scenario::library::Entry;
 /// The comparison at the end of one lesson.
 struct Ending {
     lesson: &'static str,
-    protocol: Protocol,
+    /// The protocol to replay the run under, or `None` for the race.
+    protocol: Option<Protocol>,
     /// The outcome that the student should watch for.
     outcome: &'static str,
-    offers_race: bool,
 }
 
-const ENDINGS: [Ending; 4] = [
+const ENDINGS: [Ending; 3] = [
     Ending {
         lesson: "why_a_bank_needs_consensus",
-        protocol: Protocol::NoConsensus,
+        protocol: Some(Protocol::NoConsensus),
         outcome: "Without consensus, Bob and Carol are both paid, and the servers disagree for \
                   good (Bitcoin paper, §2).",
-        offers_race: false,
-    },
-    Ending {
-        lesson: "forks_and_the_longest_chain",
-        protocol: Protocol::LongestChain,
-        outcome: "Under Bitcoin’s rule (§5 of its paper), S1 and S2 switch to the longer branch, \
-                  and Alice’s payment is mined again.",
-        offers_race: false,
     },
     Ending {
         lesson: "confirmations_and_the_double_spend",
-        protocol: Protocol::LongestChain,
-        outcome: "Under Bitcoin’s rule, Bob’s payment is confirmed and then reversed. The race \
-                  shows a deliberate attack (Bitcoin paper, §11).",
-        offers_race: true,
+        protocol: None,
+        outcome: "Try other shares and confirmations, and count a thousand attacks.",
     },
     Ending {
         lesson: "what_the_work_is_for",
-        protocol: Protocol::LongestChain,
+        protocol: Some(Protocol::LongestChain),
         outcome: "Under Bitcoin’s rule (§4 of its paper), S1 and S2 are lucky in this run. They \
                   mine more blocks than the other three, and their branch wins.",
-        offers_race: false,
     },
 ];
 
 /// Returns the offer on a lesson's last page, if it has one.
 pub(super) fn offer(lesson: &Entry) -> Option<Offer> {
     let ending = ENDINGS.iter().find(|it| it.lesson == lesson.name)?;
-    let default = Settings::default();
-    let settings =
-        Settings::new(ending.protocol, default.interval(), default.confirmations()).ok()?;
-    let name = match ending.protocol {
-        Protocol::NoConsensus => "Replay without consensus",
-        _ => "Replay under Bitcoin’s rule",
+    let replay = |protocol| {
+        let default = Settings::default();
+        let settings = Settings::new(protocol, default.interval(), default.confirmations()).ok()?;
+        Some(Command::Compare(CompareCommand::Replay(settings)))
     };
-    let replay = Command::Compare(CompareCommand::Replay(settings));
-    let mut buttons = vec![FooterButton::new(name, ButtonStyle::Main, replay)];
-    if ending.offers_race {
-        buttons.push(FooterButton::new("The race", ButtonStyle::Button, Command::Race(None)));
-    }
+    let (name, command) = match ending.protocol {
+        None => ("Open the race", Command::Race(None)),
+        Some(protocol @ Protocol::NoConsensus) => ("Replay without consensus", replay(protocol)?),
+        Some(protocol) => ("Replay under Bitcoin’s rule", replay(protocol)?),
+    };
+    let buttons = vec![FooterButton::new(name, ButtonStyle::Main, command)];
     Some(Offer { text: ending.outcome, buttons })
 }

@@ -4,6 +4,7 @@
 mod challenge;
 pub mod challenge_progress;
 mod comparison;
+pub mod first_answers;
 pub mod moves;
 pub mod narration;
 mod onward;

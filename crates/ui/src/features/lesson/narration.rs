@@ -1,13 +1,15 @@
 //! The sidebar's contents during a lesson: the current step, its question, and the closing summary.
 
 use super::player::{LessonPlayer, Phase};
-use super::{challenge, comparison, onward, topic, tour};
+use super::{challenge, comparison, onward, review, topic, tour};
 use crate::base::Rule;
 use crate::features::sidebar::{
     AnswerOption, AnswerState, ButtonStyle, Footer, FooterButton, Narration, Suggestion, Tone,
     rules,
 };
 use crate::model::command::{Command, LessonCommand};
+use crate::model::selection::Panel;
+use crate::scenario::library::TOUR;
 use crate::scenario::{Answer, Question, Step};
 use crate::sim::Simulation;
 use crate::text::typeset::typeset;
@@ -25,13 +27,25 @@ pub fn narration(player: &LessonPlayer, simulation: &Simulation) -> Option<Narra
             None => of_step(player, step),
         },
         (None, Some(progress)) => challenge::narration(player, progress, simulation),
-        (None, None) => summary(player),
+        (None, None) => match &player.handed_in {
+            Some(work) => review::answers(player, work),
+            None => summary(player),
+        },
     };
     let leave = Some(("Leave", Command::Return));
     Some(Narration { leave, is_about_raft: player.is_about_raft(), ..narration })
 }
 
 impl LessonPlayer {
+    /// Whether the visitor has finished a lesson with questions, or solved a challenge.
+    pub fn can_hand_in(&self) -> bool {
+        let has_work = match self.prepared().challenge() {
+            Some(_) => self.submission().is_some(),
+            None => self.is_done() && self.prepared().questions().next().is_some(),
+        };
+        has_work && !self.is_reviewing() && self.lesson().is_none_or(|it| it.name != TOUR)
+    }
+
     /// Whether this is a lesson of the course about Raft alone. It is the same at every step.
     pub fn is_about_raft(&self) -> bool {
         self.source().course().or_else(|| self.lesson()).is_some_and(topic::is_about_raft)
@@ -125,11 +139,16 @@ fn summary(player: &LessonPlayer) -> Narration {
         says: typeset(playback.know.as_ref().unwrap_or(&playback.claim)),
         rule,
         offer,
-        deeds: detour(player).into_iter().collect(),
+        deeds: detour(player).into_iter().chain(hand_in(player)).collect(),
         note: place,
         foot: Footer::new("", buttons.into_iter().chain(next).collect()),
         ..Narration::default()
     }
+}
+
+fn hand_in(player: &LessonPlayer) -> Option<Suggestion> {
+    let share = Command::Show(Some(Panel::Share));
+    player.can_hand_in().then(|| Suggestion::new(Icon::File, "Hand in your answers", "", share))
 }
 
 /// Suggests the lesson that *Next* skips to stay on the core path.

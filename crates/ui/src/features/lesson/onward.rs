@@ -22,7 +22,7 @@ pub(super) fn place(lesson: &Entry) -> Option<String> {
 }
 
 fn after(lesson: &Entry, all: impl Iterator<Item = &'static Entry>) -> Option<&'static Entry> {
-    all.skip_while(|it| it.name != lesson.name).nth(1)
+    all.skip_while(|it| it.name != lesson.name).skip(1).find(|it| it.is_listed())
 }
 
 #[cfg(test)]
@@ -38,16 +38,16 @@ mod tests {
     }
 
     #[test]
-    fn every_lesson_is_offered_after_the_one_before_it() {
-        for pair in LIBRARY.windows(2) {
-            let offered = [next(&pair[0]), skipped(&pair[0])];
-            assert_eq!(offered.iter().filter(|it| **it == Some(&pair[1])).count(), 1, "{pair:?}");
+    fn every_listed_lesson_is_offered_after_the_one_before_it() {
+        for pair in LIBRARY.iter().filter(|it| it.is_listed()).collect::<Vec<_>>().windows(2) {
+            let offered = [next(pair[0]), skipped(pair[0])];
+            assert_eq!(offered.iter().filter(|it| **it == Some(pair[1])).count(), 1, "{pair:?}");
         }
     }
 
     #[test]
     fn only_a_lesson_on_the_path_has_a_place() {
-        assert_eq!(find("terms").and_then(place).unwrap(), "Core path: lesson 4 of 12");
+        assert_eq!(find("terms").and_then(place).unwrap(), "Core path: lesson 4 of 13");
         assert_eq!(find("snapshots").and_then(place), None);
     }
 }

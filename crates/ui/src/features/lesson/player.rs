@@ -16,7 +16,7 @@ use crate::features::timeline::{SPEED_DEFAULT, SPEEDS};
 use crate::model::workspace::Tab;
 use crate::scenario::library::{Entry, LIBRARY, LOSE_MONEY, TOUR};
 use crate::scenario::{
-    Difference, Grade, LessonStep, Moment, Playback, PreparedLesson, Step, Submission, View,
+    Difference, Grade, HandIn, LessonStep, Moment, Playback, PreparedLesson, Step, Submission, View,
 };
 use crate::sim::{Simulation, Stamped};
 use std::rc::Rc;
@@ -80,6 +80,8 @@ pub struct LessonPlayer {
     source: Source,
     /// A shared solution and its grade, while it is under review.
     review: Option<Rc<(Submission, Grade)>>,
+    /// The name and the first answers in the link that opened the lesson.
+    pub handed_in: Option<HandIn>,
     prepared: Rc<PreparedLesson>,
     /// The step index across all runs. One past the last step is the summary or the challenge.
     step_index: usize,
@@ -100,6 +102,7 @@ impl LessonPlayer {
         let player = Self {
             source,
             review: None,
+            handed_in: None,
             step_index: step_index.min(prepared.step_count()),
             phase: Phase::Reading,
             chosen: vec![None; prepared.step_count()],
@@ -147,6 +150,11 @@ impl LessonPlayer {
 
     pub fn source(&self) -> &Source {
         &self.source
+    }
+
+    /// Whether the page shows the work that a link holds.
+    pub fn is_reviewing(&self) -> bool {
+        self.review.is_some() || self.handed_in.is_some()
     }
 
     /// Returns the grade of the solution under review.
@@ -212,9 +220,14 @@ impl LessonPlayer {
         self.prepared.steps().nth(self.step_index).filter(|_| self.round.is_none())
     }
 
-    /// Returns the workspace view that this step opens.
+    /// Returns the view that this step shows.
+    pub fn step_view(&self) -> Option<View> {
+        self.lesson_step().filter(|_| !self.is_away)?.view
+    }
+
+    /// Returns that view, if it is one of the workspace.
     pub fn view(&self) -> Option<Tab> {
-        match self.lesson_step().filter(|_| !self.is_away)?.view? {
+        match self.step_view()? {
             View::Ledger => Some(Tab::Ledger),
             View::Chain => Some(Tab::Chain),
             _ => None,
@@ -363,8 +376,9 @@ impl LessonPlayer {
     /// Goes back to the start of this step, or to the previous step if this one has not started.
     pub fn back(&mut self, simulation: &Simulation) -> PlaybackRequest {
         if let Some(review) = self.review.take() {
-            let request = self.solve(simulation);
+            let (handed_in, request) = (self.handed_in.take(), self.solve(simulation));
             self.review = Some(review);
+            self.handed_in = handed_in;
             return request;
         }
         if self.phase == Phase::Reading && !self.is_away && self.round.is_none() {
@@ -375,6 +389,7 @@ impl LessonPlayer {
 
     pub fn restart(&mut self, simulation: &Simulation) -> PlaybackRequest {
         (self.is_away, self.phase, self.review) = (false, Phase::Reading, None);
+        self.handed_in = None;
         if let Some(chosen) = self.chosen.get_mut(self.step_index) {
             *chosen = None;
         }

@@ -1,11 +1,11 @@
-//! The sidebar's verdict on a shared challenge solution, after it was replayed and graded again.
+//! The sidebar's verdict on the work in a link: a solution, which is graded again, or first answers.
 
 use super::challenge::listed;
 use super::narration::lesson_button;
 use super::player::{LessonPlayer, Phase, Source};
 use crate::features::sidebar::{ButtonStyle, Footer, Narration, Tone};
 use crate::model::command::LessonCommand;
-use crate::scenario::{Goal, Grade};
+use crate::scenario::{Goal, Grade, HandIn, Mark};
 use crate::text::typeset::typeset;
 
 /// Builds the verdict. Its headline is fixed text, so that no title or sentence from the link can
@@ -38,6 +38,7 @@ pub(super) fn narration(player: &LessonPlayer, grade: &Grade, goal: &Goal) -> Na
              challenge, compare that with the one in Share."
         ),
     };
+    let note = format!("{note} {}A link proves a solution, not who found it.", name(player));
     let watch = match player.phase() {
         Phase::Watching => lesson_button("Skip", ButtonStyle::Button, LessonCommand::Next),
         _ => lesson_button("Watch it", ButtonStyle::Main, LessonCommand::Back),
@@ -57,6 +58,43 @@ pub(super) fn narration(player: &LessonPlayer, grade: &Grade, goal: &Goal) -> Na
                 watch,
             ],
         ),
+        ..Narration::default()
+    }
+}
+
+/// Quotes the name that the link gives, as a sentence with a space after it.
+fn name(player: &LessonPlayer) -> String {
+    let work = player.handed_in.as_ref();
+    work.map_or(String::new(), |work| format!("The link gives the name “{}”. ", work.name()))
+}
+
+/// Marks the first answers in the link that opened the lesson, in place of its summary.
+pub(super) fn answers(player: &LessonPlayer, work: &HandIn) -> Narration {
+    let marks = work.marks(player.prepared());
+    let says = match &marks {
+        Ok(marks) => {
+            let right = marks.iter().filter(|mark| **mark == Mark::Right).count();
+            format!("First answers in this link: {right} of {} right.", marks.len())
+        }
+        Err(why) => format!("This link cannot be graded: {why}."),
+    };
+    let rows = player.prepared().questions().zip(marks.unwrap_or_default());
+    let rows: Vec<_> = rows.map(|(it, mark)| (mark.to_string(), typeset(&it.text))).collect();
+    let origin = player.source().fingerprint().map_or(String::new(), |fingerprint| {
+        format!("It brings its own lesson, with the fingerprint {fingerprint}. ")
+    });
+    let take = lesson_button("Back", ButtonStyle::Button, LessonCommand::Back);
+    Narration {
+        comes_first: true,
+        who: typeset(player.prepared().title()),
+        tone: Tone::Name,
+        says,
+        moves: (!rows.is_empty()).then_some(("The questions", rows)),
+        note: format!(
+            "{}{origin}Anybody can write any name and answers into a link.",
+            name(player)
+        ),
+        foot: Footer::new("", vec![take]),
         ..Narration::default()
     }
 }

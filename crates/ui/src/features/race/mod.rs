@@ -12,6 +12,7 @@ use crate::base::quote;
 use crate::input::Fragment;
 use crate::nakamoto::RaceSettings;
 use crate::platform::address::RACE;
+use crate::scenario::View;
 use crate::text::decimal::{tenths, whole};
 use std::ops::RangeInclusive;
 
@@ -43,6 +44,12 @@ impl Default for RaceOptions {
 }
 
 impl RaceOptions {
+    /// Returns the options of a lesson's view, if that is the race.
+    pub fn of_view(view: View) -> Option<Self> {
+        let View::Race { percent, confirmations } = view else { return None };
+        Some(Self { percent, confirmations })
+    }
+
     /// Reads the pairs of an address, such as `race=30&confirmations=5`.
     pub fn parse(fragment: &str) -> Result<Self, OutOfRange> {
         let read = |key, name, range: RangeInclusive<u32>, default| {

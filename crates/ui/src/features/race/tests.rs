@@ -1,39 +1,30 @@
-use super::branches::Branches;
-use super::count::{self, Counts};
+use super::branches::RaceView;
 use super::watch::Watch;
 use super::*;
 use crate::features::compare::card::Look;
-use crate::features::timeline::Speed;
+use crate::features::compare::tests::check_grid;
 
 const OPTIONS: RaceOptions = RaceOptions { percent: 35, confirmations: 2 };
 
+/// The width of the picture on a small phone.
+const WIDTH: f64 = 336.0;
+
 #[test]
-fn an_attack_is_drawn_from_its_block_in_advance_to_its_outcome() {
+fn both_tips_are_in_view_from_the_block_in_advance_to_the_outcome() {
     let mut outcomes = Vec::new();
     for seed in 0..6 {
         let mut watch = Watch::new(OPTIONS, seed);
-        let start = Branches::of(&watch);
-        assert_eq!(start.lead, "1 block ahead");
-        assert!(
-            start.columns[1].cards[0]
-                .as_ref()
-                .unwrap()
-                .name()
-                .contains("secret, by S5, Alice to Carol 100")
-        );
+        let start = RaceView::of(&watch, WIDTH).grid;
+        assert!(start.rows[0].cells[0].card.name("").contains("secret, Alice to Carol 100"));
         while !watch.has_ended() {
-            let columns = Branches::of(&watch).columns;
-            let mining = columns
-                .iter()
-                .flat_map(|it| it.cards.iter().flatten())
-                .filter(|it| it.look == Look::Mining);
-            assert!(columns.len() <= 9 && mining.count() == 2, "{columns:?}");
-            watch.play(100.0, Speed::Auto);
+            watch.play(100.0);
+            let grid = RaceView::of(&watch, WIDTH).grid;
+            assert_eq!(check_grid(&grid, watch.attack.record(), WIDTH), Ok(()));
+            assert_eq!(grid.rows.map(|row| row.cells.last().unwrap().last), watch.tips());
         }
-        let end = Branches::of(&watch);
-        let is_reversed = end.columns[1].cards[1].as_ref().unwrap().look == Look::Reversed;
-        assert_eq!(end.headline.contains("lost the payment"), is_reversed, "{}", end.headline);
-        assert_eq!(end.columns.iter().filter(|it| it.confirms).count(), 1);
+        let end = RaceView::of(&watch, WIDTH);
+        let is_reversed = end.grid.rows[1].cells.iter().any(|it| it.card.look == Look::Reversed);
+        assert_eq!(end.headline.contains("was reversed"), is_reversed, "{}", end.headline);
         outcomes.push(is_reversed);
     }
     assert!(outcomes.contains(&true) && outcomes.contains(&false));
@@ -42,22 +33,21 @@ fn an_attack_is_drawn_from_its_block_in_advance_to_its_outcome() {
 #[test]
 fn going_back_shows_the_same_moment_again() {
     let mut watch = Watch::new(RaceOptions::default(), 1);
-    watch.play(1000.0, Speed::Auto);
-    let (at, seen) = (watch.attack.now(), Branches::of(&watch));
-    watch.play(3000.0, Speed::Auto);
+    watch.play(1000.0);
+    let (at, seen) = (watch.attack.now(), RaceView::of(&watch, WIDTH));
+    watch.play(3000.0);
     watch.seek(at);
-    assert_eq!(Branches::of(&watch), seen);
+    assert_eq!(RaceView::of(&watch, WIDTH), seen);
 }
 
 #[test]
-fn the_worker_counts_the_chosen_confirmations_first() {
-    let (mut counts, mut reports) = (Counts::default(), Vec::new());
-    count::work(&count::request(OPTIONS, 7), 5, |report| reports.push(report.to_owned())).unwrap();
-    assert!(reports[0].starts_with("2 5 "));
-    reports.iter().for_each(|report| counts.receive(report).unwrap());
-    assert_eq!(counts.progress(), (50, 10_000));
-    for wrong in ["", "1 2", "1 2 3", "a b c"] {
-        assert_eq!(counts.receive(wrong), None);
+fn the_worker_runs_as_many_attacks_as_it_is_asked_for() {
+    let mut reports = Vec::new();
+    count::work(&count::request(OPTIONS, 7), 60, |it| reports.push(count::read_report(it)))
+        .unwrap();
+    assert_eq!(reports.iter().map(|it| it.unwrap().trials()).collect::<Vec<_>>(), [50, 60]);
+    for wrong in ["", "1", "1 2", "1 1 1", "a b"] {
+        assert_eq!(count::read_report(wrong), None);
     }
 }
 

@@ -2,10 +2,10 @@
 
 use super::RaceOptions;
 use crate::base::{Span, Time};
-use crate::features::timeline::Speed;
 use crate::nakamoto::{Attack, AttackStage};
+use crate::scenario::ATTACK_SPAN_MAX;
 
-/// Auto speed, in virtual microseconds per real millisecond: slow while the race is close, and fast
+/// The speeds, in virtual microseconds per real millisecond: slow while the race is close, and fast
 /// once the attacker is more than [`CLOSE`] blocks behind.
 const SLOW: u64 = 1500;
 const FAST: u64 = 10_000;
@@ -39,9 +39,18 @@ impl Watch {
     }
 
     /// Plays for this much real time.
-    pub fn play(&mut self, ms: f64, speed: Speed) {
-        let auto = if self.lead() < -CLOSE { FAST } else { SLOW };
-        self.seek(self.attack.now() + Span((ms * speed.us_per_ms().unwrap_or(auto) as f64) as u64));
+    pub fn play(&mut self, ms: f64) {
+        let speed = if self.lead() < -CLOSE { FAST } else { SLOW };
+        self.seek(self.attack.now() + Span((ms * speed as f64) as u64));
+    }
+
+    /// Shows the moment at a fraction of the whole attack, which a lesson's step spreads over its own
+    /// time.
+    pub fn seek_part(&mut self, part: f64) {
+        if self.end == self.start {
+            self.seek(Time::ZERO + ATTACK_SPAN_MAX);
+        }
+        self.seek(self.start + Span((self.end.since(self.start).0 as f64 * part).ceil() as u64));
     }
 
     /// Shows a moment. An earlier one is reached by running the attack again.

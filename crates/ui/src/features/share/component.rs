@@ -7,6 +7,7 @@ use crate::features::timeline::component::TrackView;
 use crate::model::command::{Command, Download, Travel};
 use crate::platform::address::EmbedParts;
 use crate::platform::browser;
+use crate::scenario::HandIn;
 use crate::sim::run::{MAX_CAPTION, MAX_NAME};
 use crate::text::decimal::whole;
 use crate::widgets::press::{on, press, value_of};
@@ -147,8 +148,15 @@ fn lesson(share: &Share, send: &Callback<Command>) -> Html {
             } else if lesson.step.is_some() {
                 { choice("Opens", &STEP, options.opens_at_step, ShareEdit::OpensAtStep, send) }
             }
+            if lesson.asks_name(options) {
+                <label class="set">
+                    <h3>{ "Your name, to hand it in" }</h3>
+                    <input class="field wide" autocomplete="name" maxlength={HandIn::NAME_MAX.to_string()} value={options.student.clone()}
+                        oninput={typed(ShareEdit::Student, send)} />
+                </label>
+            }
             if let Some(fingerprint) = &lesson.fingerprint {
-                <p class="barred">{ format!("This challenge has the fingerprint {fingerprint}. Links with its solutions show the same.") }</p>
+                <p class="barred">{ format!("This text has the fingerprint {fingerprint}. Links with your students’ work show the same.") }</p>
             }
         </>
     }

@@ -1,6 +1,6 @@
 //! Sharing a lesson or challenge: the link can point to its start, one of its steps, or a solution.
 
-use super::ShareOptions;
+use super::{Form, ShareOptions};
 use crate::features::lesson::player::LessonPlayer;
 use crate::scenario::Submission;
 
@@ -14,7 +14,9 @@ pub struct LessonShare {
     pub is_challenge: bool,
     /// The displayed solution: the user's own, or one from a link.
     pub solution: Option<Submission>,
-    /// Fingerprint of a custom challenge.
+    /// Whether the user has work that a name can go with.
+    pub can_hand_in: bool,
+    /// Fingerprint of a custom lesson.
     pub fingerprint: Option<String>,
 }
 
@@ -26,7 +28,8 @@ impl LessonShare {
             step: reader.step().map(|_| reader.step_index() + 1).filter(|number| *number > 1),
             is_challenge,
             solution: reader.submission(),
-            fingerprint: reader.source().fingerprint().filter(|_| is_challenge).map(str::to_owned),
+            can_hand_in: reader.can_hand_in(),
+            fingerprint: reader.source().fingerprint().map(str::to_owned),
         }
     }
 
@@ -40,10 +43,22 @@ impl LessonShare {
         self.solution.as_ref().filter(|_| options.has_solution)
     }
 
+    /// Whether the link can take a student's name.
+    pub fn asks_name(&self, options: &ShareOptions) -> bool {
+        let has_work = !self.is_challenge || options.has_solution;
+        self.can_hand_in && has_work && options.form == Form::Link
+    }
+
+    /// Whether the link has a name, and with it the first answers.
+    pub fn is_handed_in(&self, options: &ShareOptions) -> bool {
+        self.asks_name(options) && !options.student.trim().is_empty()
+    }
+
     /// Tells the user what recipients of the link will get.
     pub fn description(&self, options: &ShareOptions) -> String {
         let gets = match (self.linked_solution(options), self.linked_step(options)) {
             (Some(_), _) => "sees this solution replayed and graded again".to_owned(),
+            _ if self.is_handed_in(options) => "sees your name and your first answers".to_owned(),
             (None, Some(step)) => format!("can take this lesson, from step\u{a0}{step}"),
             (None, None) if self.is_challenge => "can try this challenge".to_owned(),
             (None, None) => "can take this lesson, from its first step".to_owned(),

@@ -6,7 +6,7 @@
 use super::Suggestion;
 use super::claim::{Claim, Headline};
 use crate::model::command::Command;
-use crate::model::queries::actions::{self, can_afford, is_cut, minority_partition, remedy};
+use crate::model::queries::actions::{self, can_afford, is_cut, minority_partition};
 use crate::model::queries::leader_id;
 use crate::model::queries::repair::needs_repair;
 use crate::sim::{Action, ActionKind, Chaos, LoadRate, World};
@@ -49,29 +49,12 @@ impl Actions {
         };
         Self { slots: [pay(world), crash(world), third] }
     }
-
-    /// Returns the actions for a picture without buttons under its servers, where bringing a server
-    /// back takes the place of Crash.
-    pub fn slots(world: &World, trace: &Trace) -> [Slot; 3] {
-        let mut slots = Self::of(world, trace).slots;
-        if let Some(remedy) = world.nodes().find_map(|(id, _)| remedy(world, id)) {
-            let name = format!("{} {}", remedy.verb, remedy.server);
-            slots[1] = Slot::new(Icon::Restart, &name, "C", &remedy.about, Some(remedy.action));
-        }
-        slots
-    }
 }
 
 impl Slot {
     fn new(icon: Icon, name: &str, key: &'static str, about: &str, action: Option<Action>) -> Self {
         let (name, about) = (name.to_owned(), about.to_owned());
         Self { icon, name, about, key: Some(key), command: action.map(Command::Act) }
-    }
-
-    /// Splits the name into the part that a narrow button shows, and the rest.
-    pub fn split_name(&self) -> (&str, &str) {
-        let end = self.name.find(' ').filter(|_| self.name == PARTITION || self.command.is_none());
-        self.name.split_at(end.unwrap_or(self.name.len()))
     }
 
     /// Converts a possible action to a suggestion.

@@ -1,20 +1,21 @@
 //! The commands of Compare.
 
-use crate::base::ServerId;
 use crate::nakamoto::{Example, Settings};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CompareCommand {
-    /// Compares the run that is shown.
+    /// Opens the steps of the double spend. If a shared run or a lesson is shown, compares that.
     Open,
+    /// Opens the steps of the double spend.
+    Steps,
+    /// Goes to the step at this position.
+    Step(usize),
     /// Compares a prepared run, or else the user's own bank.
     Run(Option<Example>),
     /// Compares the run of the lesson that is shown, and plays it from its start.
     Replay(Settings),
     /// Compares the imported run that is shown, with these settings.
     Settings(Settings),
-    /// Moves a server to the group at this position, or else isolates it.
-    Move { server: ServerId, group: Option<usize> },
-    /// Reports the width of the lanes, in pixels.
+    /// Reports the width of the picture, in pixels.
     Resize(u32),
 }

@@ -4,18 +4,23 @@
 use super::open_run::open_run;
 use super::{Driver, Runtime};
 use crate::base::Span;
+use crate::features::compare::steps::STEPS;
 use crate::features::compare::{CompareOptions, CompareView, Compared, Content, example_run};
-use crate::features::diagram::{Destination, move_server};
-use crate::features::sidebar::Actions;
+use crate::features::diagram::controls::{Controls, PayForm};
+use crate::features::diagram::{ClusterDiagram, Emphasis};
+use crate::features::race::RaceOptions;
+use crate::features::race::branches::RaceView;
+use crate::features::race::watch::Watch;
 use crate::features::sidebar::banner::Banner;
 use crate::features::sidebar::imported_run::{ImportedRun, Origin};
 use crate::model::command::{Command, CompareCommand};
-use crate::model::queries::groups;
-use crate::nakamoto::{Comparison, Settings, TooLong};
+use crate::model::selection::{Pane, ViewState};
+use crate::nakamoto::{Comparison, Example, Settings, TooLong};
 use crate::platform::address::Display;
 use crate::platform::browser;
 use crate::runtime::session::{OpenMode, Script};
-use crate::sim::history::History;
+use crate::scenario::View;
+use crate::sim::history::{History, Moment};
 use crate::sim::{Run, Simulation};
 use raftbank_text::sentence;
 
@@ -27,8 +32,9 @@ const STEPS_PER_CLOCK_CHECK: u64 = 200;
 /// A comparison that is further behind than this shows its progress instead of its result.
 const LAG_MAX: Span = Span::secs(3);
 
-/// The width of the lanes until they are measured, in pixels.
+/// The width of the picture until it is measured, and on a projector, which scales it up.
 const WIDTH_DEFAULT: u32 = 720;
+const WIDTH_PROJECTED: u32 = 790;
 
 /// The names of the copies that are compared.
 const OWN_RUN: &str = "Your run";
@@ -46,24 +52,49 @@ impl Driver {
         let settings = self.session.run.compare.unwrap_or_default().settings;
         match command {
             CompareCommand::Open if self.session.run.compare.is_some() => self.show_panel(None),
-            CompareCommand::Open => self.compare_shown_run(settings),
+            CompareCommand::Open if self.session.run.imported.is_some() => {
+                self.compare_shown_run(settings)
+            }
+            CompareCommand::Open | CompareCommand::Steps => {
+                let example = Some(Example::SHORT_DOUBLE_SPEND);
+                self.open_comparison(CompareOptions::new(Settings::default(), example));
+            }
+            CompareCommand::Step(step) => self.go_to_step(step),
             CompareCommand::Run(example) => {
-                self.open_comparison(CompareOptions { settings, example })
+                self.open_comparison(CompareOptions::new(settings, example))
             }
             CompareCommand::Replay(settings) => self.compare_lesson(settings),
             CompareCommand::Settings(_) if self.session.run.imported.is_none() => {}
-            CompareCommand::Settings(settings) => {
-                self.session.run.compare.get_or_insert_default().settings = settings
-            }
-            CompareCommand::Resize(width) => self.screen.lane_width = Some(width),
-            CompareCommand::Move { server, group } => {
-                let (world, destination) =
-                    (self.simulation().world(), group.map_or(Destination::Alone, Destination::To));
-                for action in move_server(world, groups(world), server, destination) {
-                    self.act(action);
-                }
-            }
+            CompareCommand::Settings(settings) => self.change_settings(settings),
+            CompareCommand::Resize(width) => self.screen.compare_width = Some(width),
         }
+    }
+
+    /// Applies settings. The steps are true only of the default ones, so the run then starts afresh
+    /// without them.
+    fn change_settings(&mut self, settings: Settings) {
+        let options = self.session.run.compare.get_or_insert_default();
+        if std::mem::replace(&mut options.settings, settings) != settings && options.step.is_some()
+        {
+            let options = CompareOptions::new(settings, options.example);
+            self.open_comparison(options);
+        }
+    }
+
+    /// Plays up to the end of the next step, or jumps to the end of any other.
+    fn go_to_step(&mut self, step: usize) {
+        let Some(options) = &mut self.session.run.compare else { return };
+        let (Some(current), Some(next)) = (options.step, STEPS.get(step)) else { return };
+        options.step = Some(step);
+        let from = if step == current + 1 { STEPS[current].stop } else { next.stop };
+        self.finish_seek();
+        if from < self.simulation().world().now() {
+            self.start_seek(Moment::Time(from));
+            self.finish_seek();
+        }
+        self.run_until(from, f64::INFINITY);
+        self.session.run.pauses_at = Some(next.stop);
+        self.play(from < next.stop);
     }
 
     /// Ends Compare if a command needs the Raft cluster's own views. The run stays open.
@@ -99,6 +130,9 @@ impl Driver {
             Some(example) => self.replay(example_run(example), example.title, options),
             None => self.compare_shown_run(options.settings),
         }
+        if let Some(step) = options.step {
+            self.go_to_step(step);
+        }
     }
 
     /// Compares the run that is shown. The user's own bank, or a lesson, is copied first.
@@ -107,7 +141,7 @@ impl Driver {
             let name = if self.session.run.imported.is_none() { OWN_RUN } else { LESSON_RUN };
             self.show_imported(self.branches().viewed().history().clone(), copy_named(name));
         }
-        self.begin_compare(CompareOptions { settings, example: None });
+        self.begin_compare(CompareOptions::new(settings, None));
     }
 
     /// Replays the open lesson's whole run.
@@ -115,7 +149,7 @@ impl Driver {
         self.return_to_lesson();
         let reader = self.session.run.script.reader.as_ref();
         let lesson = reader.and_then(|reader| reader.source().course());
-        let options = CompareOptions { settings, example: None };
+        let options = CompareOptions::new(settings, None);
         self.replay(self.simulation().to_run(), LESSON_RUN, options);
         self.session.run.from_lesson = lesson.map(|lesson| lesson.name);
     }
@@ -138,12 +172,56 @@ impl Driver {
         self.play(true);
     }
 
+    /// Returns the view that the lesson's step shows.
+    fn step_view(&self) -> Option<View> {
+        self.session.run.script.reader.as_ref()?.step_view()
+    }
+
+    /// Returns the options of Compare, if it is open or a lesson's step shows it.
+    pub(super) fn compare_options(&self) -> Option<CompareOptions> {
+        let of_lesson = (self.step_view() == Some(View::Compare)).then(CompareOptions::default);
+        self.session.run.compare.filter(|_| self.screen.display != Display::Lecture).or(of_lesson)
+    }
+
+    fn is_covered(&self) -> bool {
+        self.navigation.tool.is_some() || self.is_learning() || self.branches().compared().is_some()
+    }
+
     /// Returns whether Compare is on screen.
-    pub(super) fn is_comparing(&self) -> bool {
-        let is_covered = self.navigation.tool.is_some()
-            || self.is_learning()
-            || self.branches().compared().is_some();
-        self.session.run.compare.is_some() && !is_covered && self.screen.display != Display::Lecture
+    fn is_comparing(&self) -> bool {
+        self.compare_options().is_some() && !self.is_covered()
+    }
+
+    /// Returns whether Compare or a lesson's race takes the diagram's place.
+    pub(super) fn is_diagram_replaced(&self) -> bool {
+        let is_racing = matches!(self.step_view(), Some(View::Race { .. })) && !self.is_covered();
+        self.is_comparing() || is_racing
+    }
+
+    pub(super) fn compare_width(&self) -> u32 {
+        match self.screen.display {
+            Display::Lecture => WIDTH_PROJECTED,
+            _ => self.screen.compare_width.unwrap_or(WIDTH_DEFAULT),
+        }
+    }
+
+    /// Builds the attack that a lesson's step shows. It runs while the step plays.
+    pub(super) fn race_view(&mut self) -> Option<RaceView> {
+        let options = self.step_view().and_then(RaceOptions::of_view);
+        let (world, width) = (self.simulation().world(), self.compare_width());
+        let (seed, now, is_covered) = (world.seed(), world.now(), self.is_covered());
+        self.attack.take_if(|watch| Some(watch.options) != options || watch.seed != seed);
+        let reader = self.session.run.script.reader.as_ref().filter(|_| !is_covered)?;
+        let (options, step) = (options?, reader.step()?);
+        let part = match step.stop.at.since(step.from.at).0 {
+            0 => f64::from(u8::from(!reader.is_asking())),
+            length => now.max(step.from.at).since(step.from.at).0 as f64 / length as f64,
+        };
+        let watch = self.attack.get_or_insert_with(|| Watch::new(options, seed));
+        watch.seek_part(part.min(1.0));
+        let mut view = RaceView::of(watch, width.into());
+        view.chances.retain(|_| !reader.is_asking());
+        Some(view)
     }
 
     pub(super) fn is_comparison_behind(&self) -> bool {
@@ -152,8 +230,9 @@ impl Driver {
 
     /// Advances the comparison towards the end of the viewed branch, for one frame's time at most.
     pub(super) fn advance_comparison(&mut self) {
-        self.comparing.take_if(|_| self.session.run.compare.is_none());
-        let Some(options) = self.session.run.compare.filter(|_| self.is_comparing()) else {
+        let options = self.compare_options();
+        self.comparing.take_if(|_| options.is_none());
+        let Some(options) = options.filter(|_| self.is_comparing()) else {
             return;
         };
         let (run, was_behind) =
@@ -176,22 +255,40 @@ impl Driver {
         if !self.is_comparison_behind() || self.comparing.is_none() {
             self.advance_comparison();
         }
-        let options = self.session.run.compare.filter(|_| self.is_comparing())?;
+        let options = self.compare_options().filter(|_| self.is_comparing())?;
         let Comparing { comparison, result } = self.comparing.as_ref()?;
         let (reached, shown) = (comparison.now(), self.simulation().world().now());
         let content = match result {
             Err(error) => Content::Refused(sentence(&error.to_string())),
             Ok(_) if reached + LAG_MAX < shown => Content::Working(reached.as_ms() / shown.as_ms()),
             Ok(_) => {
-                let width = self.screen.lane_width.unwrap_or(WIDTH_DEFAULT).into();
-                Content::Ready(Box::new(Compared::of(comparison, self.branches().viewed(), width)))
+                let width = self.compare_width().into();
+                Content::Ready(Box::new(Compared::of(comparison, self.simulation(), width)))
             }
         };
-        let slots = Actions::slots(self.simulation().world(), self.simulation().trace());
         let name = self.session.run.imported.as_ref().and_then(|it| it.name.as_deref());
         let is_listed = options.example.is_some() || name == Some(OWN_RUN);
         let other_run = (!is_listed).then(|| name.unwrap_or("This run").to_owned());
-        Some(CompareView { options, other_run, content, slots })
+        Some(CompareView {
+            options,
+            other_run,
+            content,
+            is_in_lesson: self.session.run.compare.is_none(),
+            is_from_lesson: self.compared_lesson().is_some(),
+            form: self.pay_form(),
+        })
+    }
+
+    /// Builds the bank's payment form, without the replies, which are only Raft's.
+    fn pay_form(&self) -> Option<PayForm> {
+        let (run, paying) = (self.simulation(), Some(self.screen.state.look.paying?));
+        let view_state = ViewState { paying, pane: Pane::default(), ..ViewState::default() };
+        let diagram = ClusterDiagram::of(run, &view_state, &Emphasis::default(), None);
+        let mut form = Controls::of(run, &diagram).form?;
+        form.client.lines.clear();
+        form.is_overlay = self.is_phone();
+        form.offer_servers(run.world());
+        Some(form)
     }
 }
 

@@ -38,7 +38,7 @@ pub(super) async fn open_lesson(runtime: &Runtime, name: &str, start: Start, tic
 /// Opens a scenario from a link. If a solution comes with it and it is named like a challenge of the
 /// course, the two are compared first.
 pub(super) async fn open_text(runtime: &Runtime, text: &str, start: Start, ticket: LoadTicket) {
-    let scenario = Scenario::parse(text).ok().filter(|_| matches!(start, Start::Solution(_)));
+    let scenario = Scenario::parse(text).ok().filter(|_| matches!(start, Start::Solution(..)));
     let mut source = None;
     if let Some((scenario, entry)) = scenario.as_ref().and_then(|it| Some((it, it.namesake()?))) {
         let course_text = fetch(entry.name).await;

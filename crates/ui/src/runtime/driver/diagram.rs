@@ -17,7 +17,7 @@ const LABEL_MS_MIN: u64 = 1_000;
 impl Driver {
     /// Repaints the diagram, and the compared branch's diagram if there is one.
     pub(super) fn paint(&mut self) {
-        if self.is_comparing() {
+        if self.is_diagram_replaced() {
             return;
         }
         let view_state = &self.diagram_view_state();
@@ -41,7 +41,7 @@ impl Driver {
 
     /// Repaints only messages and timers, not the servers.
     pub(super) fn paint_motion(&mut self) {
-        if self.is_comparing() {
+        if self.is_diagram_replaced() {
             return;
         }
         let view_state = &self.diagram_view_state();
@@ -68,7 +68,7 @@ impl Driver {
         }
     }
 
-    fn is_phone(&self) -> bool {
+    pub(super) fn is_phone(&self) -> bool {
         self.screen.state.form == ScreenSize::Narrow && self.screen.display == Display::Page
     }
 

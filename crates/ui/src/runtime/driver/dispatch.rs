@@ -287,7 +287,7 @@ impl Driver {
             Ok(None) | Err(_) => {}
         }
         if let Some(options) = self.session.run.compare.as_mut().filter(|_| done.is_ok()) {
-            (options.example, self.session.run.pauses_at) = (None, None);
+            (options.example, options.step, self.session.run.pauses_at) = (None, None, None);
         }
         crash_journal::record(self.tip());
         self.grade();

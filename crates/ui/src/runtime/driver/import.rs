@@ -14,7 +14,7 @@ use crate::model::command::{BanksCommand, Command, CompareCommand};
 use crate::nakamoto::{Example, Settings};
 use crate::platform::{browser, compression};
 use crate::runtime::session::{LoadTicket, OpenMode};
-use crate::scenario::{Submission, SubmissionError};
+use crate::scenario::{HandIn, Submission, SubmissionError};
 use crate::sim::run::link;
 use raftbank_text::sentence;
 use std::error::Error;
@@ -55,12 +55,17 @@ async fn open_link(
     let settings =
         Settings::default().with_text(protocol, interval, options.confirmations.as_deref())?;
     let compared = protocol.map(|_| settings);
-    let start = match (options.solution, options.step) {
-        (Some(code), _) => {
-            Start::Solution(Submission::from_json(&compression::decompress(&code).await?)?)
+    let work = match options.work {
+        Some(code) => Some(HandIn::from_json(&compression::decompress(&code).await?)?),
+        None => None,
+    };
+    let start = match (options.solution, work, options.step) {
+        (Some(code), work, _) => {
+            Start::Solution(Submission::from_json(&compression::decompress(&code).await?)?, work)
         }
-        (None, Some(step)) => Start::Linked(step),
-        (None, None) => Start::At(0),
+        (None, Some(work), _) => Start::Answers(work),
+        (None, None, Some(step)) => Start::Linked(step),
+        (None, None, None) => Start::At(0),
     };
     match link {
         Link::Lesson(name) => course::open_lesson(runtime, &name, start, ticket).await,
@@ -69,7 +74,7 @@ async fn open_link(
             (text, start) if link::is_scenario(&text) => {
                 course::open_text(runtime, &text, start, ticket).await
             }
-            (_, Start::Solution(_)) => return Err(SubmissionError::NoChallenge.into()),
+            (_, Start::Solution(..)) => return Err(SubmissionError::NoChallenge.into()),
             (text, _) => open_compared(runtime, &text, Origin::Link, compared),
         },
         Link::Example(name) => {

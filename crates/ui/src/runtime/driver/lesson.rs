@@ -1,7 +1,7 @@
 //! Executes lesson commands (next, back, answer, retry a challenge), and saves course progress.
 
 use super::lesson_loader::BLOCKING_MS;
-use super::{Driver, Runtime};
+use super::{Driver, LessonState, Runtime};
 use crate::features::learn::progress::Progress;
 use crate::features::lesson::challenge_progress::ChallengeProgress;
 use crate::features::lesson::player::{LessonPlayer, Phase, PlaybackRequest};
@@ -14,12 +14,25 @@ use crate::sim::Action;
 use crate::sim::history::History;
 use std::rc::Rc;
 
-/// The `localStorage` key of the course progress. It is outside the bank's prefix: see
-/// [`crate::disk::layout`].
+/// The `localStorage` keys of the course progress and of the first answers. They are outside the
+/// bank's prefix: see [`crate::disk::layout`].
 const PROGRESS: &str = "raftbank-lessons";
+const ANSWERS: &str = "raftbank-answers";
 
-pub(super) fn saved_progress() -> Progress {
+fn saved_progress() -> Progress {
     Progress::parse(&browser::storage_get(PROGRESS).unwrap_or_default())
+}
+
+impl LessonState {
+    pub(super) fn saved() -> Self {
+        let mut state = Self { progress: saved_progress(), ..Self::default() };
+        state.read_answers();
+        state
+    }
+
+    fn read_answers(&mut self) {
+        self.first_answers.read(&browser::storage_get(ANSWERS).unwrap_or_default());
+    }
 }
 
 impl Driver {
@@ -102,7 +115,18 @@ impl Driver {
         self.session.run.script.reader.iter_mut().for_each(|reader| reader.see_branch(is_other));
     }
 
+    /// Saves the answer to the step's question, if it is the first.
+    fn note_answer(&mut self) {
+        let Some(reader) = &self.session.run.script.reader else { return };
+        // Another tab may have saved answers since this one read them.
+        self.lessons.read_answers();
+        if self.lessons.first_answers.note(reader) && self.screen.display != Display::Embed {
+            browser::storage_set(ANSWERS, &self.lessons.first_answers.to_text());
+        }
+    }
+
     pub(super) fn apply_course(&mut self, course: PlaybackRequest) {
+        self.note_answer();
         match course {
             PlaybackRequest::Stay => {}
             PlaybackRequest::Play => {
@@ -186,6 +210,7 @@ impl Driver {
     /// Handles reaching the end of a lesson step. Pauses, unless what follows only sets up the next
     /// step.
     pub(super) fn reach_stop(&mut self) {
+        self.note_answer();
         // `run_for` does not pause between steps.
         let is_scripted = self.lessons.scripted_runs > 0;
         let Some(reader) = &mut self.session.run.script.reader else { return };
@@ -252,10 +277,10 @@ impl Driver {
     }
 
     /// Saves the user's progress in the lesson, except in an embed or while reviewing someone
-    /// else's solution.
+    /// else's work.
     fn save_progress(&mut self) {
         let reader = self.session.run.script.reader.as_ref();
-        let Some(reader) = reader.filter(|reader| reader.grade().is_none()) else { return };
+        let Some(reader) = reader.filter(|reader| !reader.is_reviewing()) else { return };
         let Some(lesson) = reader.lesson().filter(|_| self.screen.display != Display::Embed) else {
             return;
         };

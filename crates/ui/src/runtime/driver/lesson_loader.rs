@@ -12,7 +12,7 @@ use crate::features::sidebar::banner::Banner;
 use crate::features::sidebar::start::step_index;
 use crate::platform::browser;
 use crate::scenario::{
-    Grading, Moment, Preparation, Scenario, ScenarioError, Submission, SubmissionError,
+    Grading, HandIn, Moment, Preparation, Scenario, ScenarioError, Submission, SubmissionError,
 };
 use crate::sim::history::{History, HistoryReplay};
 use std::rc::Rc;
@@ -35,7 +35,9 @@ pub(super) enum Start {
     /// At the step that a link names, if there is such a step.
     Linked(String),
     /// At the end of a submitted solution, once that is graded.
-    Solution(Submission),
+    Solution(Submission, Option<HandIn>),
+    /// At the summary, with the marks for a student's answers.
+    Answers(HandIn),
 }
 
 /// The current phase of loading a lesson.
@@ -186,16 +188,22 @@ impl Driver {
     ) {
         self.screen.notice = preparation.engine_note().map(Into::into);
         let lesson = Rc::new(preparation.into_lesson());
+        let mut handed_in = None;
         let index = match start {
+            Start::Answers(work) => {
+                handed_in = Some(work);
+                lesson.step_count()
+            }
             Start::At(index) => index,
             Start::Linked(step) => step_index(&step, lesson.step_count()).unwrap_or_else(|error| {
                 self.show_notice(&error.to_string());
                 0
             }),
-            Start::Solution(submission) => {
+            Start::Solution(submission, work) => {
                 return match Grading::new(lesson.last_run(), &submission).map(Box::new) {
                     Ok(grading) => {
-                        let reader = Box::new(LessonPlayer::new(lesson, source, 0));
+                        let mut reader = Box::new(LessonPlayer::new(lesson, source, 0));
+                        reader.handed_in = work;
                         let loading = Loading::Grading { grading, text, reader, submission };
                         self.lessons.loading = Some(loading);
                     }
@@ -203,7 +211,8 @@ impl Driver {
                 };
             }
         };
-        let reader = LessonPlayer::new(lesson, source, index);
+        let mut reader = LessonPlayer::new(lesson, source, index);
+        reader.handed_in = handed_in;
         self.lessons.text = Some(text);
         let from = reader.from();
         self.return_to(reader, from);

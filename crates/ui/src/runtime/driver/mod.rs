@@ -56,6 +56,7 @@ use crate::base::Time;
 use crate::features::banks::SaveStatus;
 use crate::features::learn::editor::Problem;
 use crate::features::learn::progress::Progress;
+use crate::features::lesson::first_answers::FirstAnswers;
 use crate::features::sidebar::announce;
 use crate::model::command::Command;
 use crate::model::selection::{Panel, UiState};
@@ -99,6 +100,8 @@ pub(crate) struct Driver {
     sharing: Option<share::Sharing>,
     search: Option<search::ActiveSearch>,
     comparing: Option<compare::Comparing>,
+    /// The attack that a lesson's step shows.
+    attack: Option<crate::features::race::watch::Watch>,
     /// A counter that identifies each share link being built.
     last_link_ticket: u64,
 }
@@ -114,6 +117,7 @@ struct LessonState {
     problem: Option<Rc<Problem>>,
     text: Option<Rc<str>>,
     progress: Progress,
+    first_answers: FirstAnswers,
     /// The panel that was open when loading started, such as the editor. It reopens on an error.
     opened_from: Option<Panel>,
     run_text: Option<Rc<str>>,
@@ -139,11 +143,12 @@ impl Runtime {
             navigation: navigation::Navigation::default(),
             frame: None,
             last_frame: None,
-            lessons: LessonState { progress: lesson::saved_progress(), ..LessonState::default() },
+            lessons: LessonState::saved(),
             opening: open_run::Opening::default(),
             sharing: None,
             search: None,
             comparing: None,
+            attack: None,
             last_link_ticket: 0,
         };
         let runtime = Self { driver: Rc::new(RefCell::new(driver)), commands: Rc::default() };
@@ -273,6 +278,7 @@ impl Driver {
         let before = self.last_frame.replace(at).unwrap_or(at);
         let passed = (at - before).clamp(0.0, FRAME_MS_MAX);
         let played = self.session.run.playing;
+        let was_rushing = self.session.run.script.fast_forward_to.is_some();
         let mut is_at_top_speed = false;
         if self.lessons.loading.is_some() {
             self.continue_loading(WORK_MS);
@@ -288,8 +294,9 @@ impl Driver {
         }
         self.continue_mining();
         self.advance_comparison();
-        if played && !self.session.run.playing {
-            // A lesson or a challenge has just paused playback, and no later frame would show that.
+        let has_rushed = was_rushing && self.session.run.script.fast_forward_to.is_none();
+        if (played || has_rushed) && !self.session.run.playing {
+            // A lesson or a challenge has just reached a stop, and no later frame would show that.
             self.screen.schedule.request_full_refresh();
         }
         if is_at_top_speed && self.session.run.playing {

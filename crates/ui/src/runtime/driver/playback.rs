@@ -80,9 +80,12 @@ impl Driver {
         let is_live = branches.viewed().id() == branches.live().id();
         let pause = self.session.run.pauses_at.filter(|at| is_live && from < *at);
         let until = pause.unwrap_or(Time(u64::MAX));
-        let compared = self.session.run.compare.map(|options| options.auto_speed());
+        // Compare draws no messages, so nothing there needs a slow speed.
+        let options = self.compare_options();
+        let compared = self.is_diagram_replaced().then(|| options.unwrap_or_default().auto_speed());
+        let has_speed_control = options.is_none_or(|options| options.step.is_none());
         let mut is_at_top_speed = false;
-        match self.session.run.speed.us_per_ms().or(compared) {
+        match self.session.run.speed.us_per_ms().filter(|_| has_speed_control).or(compared) {
             None => self.play_at_auto_speed(counted_ms, until),
             Some(speed) => {
                 let exact = counted_ms * speed as f64 + self.session.run.remainder;

@@ -13,6 +13,7 @@ use crate::features::compare::CompareView;
 use crate::features::diagram::controls::Controls;
 use crate::features::inspector::Inspector;
 use crate::features::learn::Learn;
+use crate::features::race::branches::RaceView;
 use crate::features::search;
 use crate::features::settings::SettingsSummary;
 use crate::features::share::print::Printout;
@@ -56,6 +57,10 @@ pub struct PageModel {
     pub comparison: Option<Rc<Comparison>>,
     /// Compare, while it is shown.
     pub compare: Option<Rc<CompareView>>,
+    /// The race, while a lesson's step shows it.
+    pub race: Option<Rc<RaceView>>,
+    /// The width of the picture in Compare and the race, in pixels.
+    pub compare_width: u32,
     /// Whether the sidebar has a message that even Compare must not hide.
     pub has_message: bool,
     pub state: UiState,
@@ -250,6 +255,8 @@ impl Driver {
             timeline: Rc::new(self.with_search(timeline)),
             comparison: Comparison::of(&self.session.run.branches).map(Rc::new),
             compare: self.compare_view().map(Rc::new),
+            race: self.race_view().map(Rc::new),
+            compare_width: self.compare_width(),
             has_message: !self.session.run.sticky_banners.is_empty()
                 || self.loading_progress().is_some(),
             state: self.screen.state.clone(),

@@ -31,7 +31,7 @@ pub(super) struct Screen {
     /// The root's `data-story` attribute: `step`, `challenge` or empty.
     pub(super) lesson_phase: &'static str,
     /// The width of Compare's lanes, once it is measured.
-    pub(super) lane_width: Option<u32>,
+    pub(super) compare_width: Option<u32>,
     pub(super) is_printing: bool,
     pub(super) title: String,
     pub(super) render: Box<dyn Fn(Rc<PageModel>)>,
@@ -60,7 +60,7 @@ impl Screen {
             follower: Follower::default(),
             step_view: StepView::default(),
             lesson_phase: "",
-            lane_width: None,
+            compare_width: None,
             is_printing: false,
             title: String::new(),
             render: Box::new(render),

@@ -10,16 +10,20 @@ use crate::features::compare::CompareOptions;
 use crate::features::share::lesson::LessonShare;
 use crate::features::share::{Form, Link, LinkReady, Share, ShareEdit, ShareOptions, file_name};
 use crate::model::selection::Panel;
-use crate::platform::address::{self, Display, LinkTarget};
+use crate::platform::address::{self, Display, EmbedParts, LinkTarget};
 use crate::platform::compression::CompressionError;
 use crate::platform::screen_size;
 use crate::platform::{browser, compression, crash_journal};
 use crate::runtime::session::SessionError;
+use crate::scenario::HandIn;
 use crate::sim::Run;
 use crate::sim::history::BranchId;
 use crate::sim::run::Stamp;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
+
+/// The default size of an embedded lesson, which has room for its longest question.
+const LESSON_FRAME: (u32, u32) = (900, 600);
 
 /// The state of the Share panel while it is open.
 #[derive(Debug)]
@@ -81,8 +85,14 @@ impl Driver {
         let run = self.run_for_export();
         let name = run.name.clone().unwrap_or_default();
         let caption = run.look.caption.clone().unwrap_or_default();
+        let mut options = ShareOptions { name, caption, ..ShareOptions::default() };
+        if self.lesson_share().is_some() {
+            // A lesson's text and buttons are in the sidebar.
+            options.beside = EmbedParts::Story;
+            (options.width, options.height) = LESSON_FRAME;
+        }
         Sharing {
-            options: ShareOptions { name, caption, ..ShareOptions::default() },
+            options,
             link: Link::Waiting,
             is_copied: false,
             source: None,
@@ -126,9 +136,12 @@ impl Driver {
         let before = sharing.options.clone();
         sharing.options.edit(edit);
         let now = &sharing.options;
-        let affects_link =
-            (&before.name, &before.caption, before.opens_at_step, before.has_solution)
-                != (&now.name, &now.caption, now.opens_at_step, now.has_solution);
+        let affects_link = before.name != now.name
+            || before.caption != now.caption
+            || before.opens_at_step != now.opens_at_step
+            || before.has_solution != now.has_solution
+            || before.student != now.student
+            || (before.form != now.form && !now.student.is_empty());
         if affects_link && matches!(sharing.link, Link::Ready(_)) {
             self.make_link(runtime);
         }
@@ -182,12 +195,17 @@ impl Driver {
         let run = sharing.run_with_options();
         let options = sharing.options.clone();
         let lesson = self.lesson_share().zip(self.lesson_text());
-        let compared = self.session.run.compare.map(|it| CompareOptions { example: None, ..it });
+        let is_handed_in = lesson.as_ref().is_some_and(|(it, _)| it.is_handed_in(&options));
+        let work = self.session.run.script.reader.as_ref().filter(|_| is_handed_in).map(|reader| {
+            let lesson = reader.prepared();
+            HandIn::new(&options.student, lesson, self.lessons.first_answers.of(lesson))
+        });
+        let compared = self.session.run.compare.map(|it| CompareOptions::new(it.settings, None));
         let compared = compared.map_or(String::new(), |it| format!("&{}", it.fragment()));
         let runtime = runtime.clone();
         spawn_local(async move {
             let address = match lesson {
-                Some((lesson, text)) => lesson_address(&lesson, &text, &options).await,
+                Some((lesson, text)) => lesson_address(&lesson, &text, &options, work).await,
                 None => compression::compress(&run.to_json())
                     .await
                     .map(|code| page_with(LinkTarget::Run(&code)) + &compared),
@@ -270,16 +288,20 @@ impl Sharing {
     }
 }
 
-/// Builds a lesson's link from its name in the course, or else its text, plus the step or solution.
+/// Builds a lesson's link from its name in the course, or else its text, plus the step or the work.
 async fn lesson_address(
     lesson: &LessonShare,
     text: &str,
     options: &ShareOptions,
+    work: Option<HandIn>,
 ) -> Result<String, CompressionError> {
     let mut address = match lesson.name {
         Some(name) => page_with(LinkTarget::Lesson(name)),
         None => page_with(LinkTarget::Run(&compression::compress(text).await?)),
     };
+    if let Some(work) = work {
+        address += &format!("&work={}", compression::compress(&work.to_json()).await?);
+    }
     if let Some(solution) = lesson.linked_solution(options) {
         address += &format!("&solution={}", compression::compress(&solution.to_json()).await?);
     } else if let Some(step) = lesson.linked_step(options) {

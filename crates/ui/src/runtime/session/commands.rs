@@ -140,7 +140,7 @@ impl Session {
             return Some(self.begin_switch(Target::Run(Box::new(run)), change));
         }
         run.imported = self.run.imported.clone();
-        run.compare = self.run.compare.map(|options| CompareOptions { example: None, ..options });
+        run.compare = self.run.compare.map(|options| CompareOptions::new(options.settings, None));
         self.undo = Some(Undo::Replaced(self.show_successor(run)));
         None
     }

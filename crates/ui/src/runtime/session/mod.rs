@@ -184,6 +184,9 @@ impl Session {
         let branches = &self.run.branches;
         match (&self.run.imported, self.saver.reason()) {
             (Some(_), _) if self.run.script.reader.is_some() => SaveStatus::Lesson,
+            (Some(_), _) if self.run.compare.is_some_and(|it| it.step.is_some()) => {
+                SaveStatus::Example
+            }
             (_, Some(reason)) if self.own.is_none() || self.saver.storage().is_none() => {
                 SaveStatus::Storage(reason.clone())
             }

@@ -62,6 +62,8 @@ impl Session {
                 return Some(format!("{what}{old}"));
             }
             Undo::Replaced(_) => "The run has started again.",
+            // Compare is one press away anyway.
+            Undo::Left(run) if run.compare.is_some() => return None,
             Undo::Left(_) => "You are back at your own bank.",
             Undo::MadeLive(_) => "You go on with this branch. It is not saved.",
             Undo::Dropped(_) => "The branch is dropped.",

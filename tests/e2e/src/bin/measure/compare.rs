@@ -2,7 +2,7 @@
 //!
 //! A run has a request a second, and is made in the page before Compare is opened. Its time lasts
 //! from the press until both sides are drawn. The time of the attacks lasts from the press until
-//! the table has all 1,000, and includes starting the worker.
+//! the page has all 1,000, and includes starting the worker.
 
 use crate::{Bench, frame_rate, percentile};
 use e2e::Page;
@@ -37,10 +37,10 @@ pub fn measure(bench: &mut Bench) {
         bench.record(format!("1,000 attacks, {options}"), seconds, "s", Some(ATTACKS_LIMIT_S));
     }
 
-    let [watching, counting] = in_race(bench, "race", async |page| {
+    let [watching, counting] = in_race(bench, "race=45&confirmations=10", async |page| {
         let watching = frame_rate::intervals(page).await;
         page.button("Run 1,000 attacks").click().await;
-        page.button("Another attack").click().await;
+        page.button("Watch another").click().await;
         let counting = frame_rate::intervals(page).await;
         assert!(page.button("Cancel").exists().await, "the count ended before the frames");
         [watching, counting]
@@ -58,7 +58,8 @@ fn open_seconds(bench: &Bench, minutes: u64) -> f64 {
         for _ in 0..minutes {
             page.run("return raftbank.run(60000).then(() => null)", vec![]).await;
         }
-        press(page, "Compare", "Hashes computed").await
+        page.button("Compare").click().await;
+        press(page, "Your own run", "Under Raft: ").await
     })
 }
 

@@ -71,9 +71,10 @@ fn StripView(props: &Props) -> Html {
         layout.is_narrow.then_some("narrow"),
         layout.is_low.then_some("low"),
         layout.has_room_for_fork.then_some("tall"),
+        layout.is_halved.then_some("halved"),
         strip.copy.is_some().then_some("tampering"),
         // A fork at the left takes the title's place.
-        fork_above.is_some_and(|fork| fork.column < 2).then_some("untitled"),
+        fork_above.is_some_and(|fork| fork.column < 2 || layout.is_halved).then_some("untitled"),
         strip.cards.first().map(|card| term_tint(card.term))
     );
     html! {
@@ -102,7 +103,7 @@ fn StripView(props: &Props) -> Html {
             }
             <div class="strip-row">{ for cards.iter().zip(first_column..).map(|(it, column)| block(it, column, column > 1, send)) }</div>
             if let Some(fork) = fork_alone.filter(|fork| (fork.cards.len() as u64) < layout.cards) {
-                <p class="fork-note beside">{ &fork.note }</p>
+                <p class="fork-note beside">{ &fork.note }{ " " }{ &fork.omitted }</p>
             }
         </section>
     }
@@ -180,7 +181,7 @@ fn fork_row(strip: &Strip, fork: &ForkRow, first_column: usize, send: &Callback<
                 <i class="fork-link" ~style={format!("grid-column:{start}")}></i>
             }
             if let Some(column) = note {
-                <p class="fork-note" ~style={format!("grid-column:{column}")}>{ &fork.note }</p>
+                <p class="fork-note" ~style={format!("grid-column:{column}")}>{ &fork.note }{ " " }{ &fork.omitted }</p>
             }
         </div>
     }

@@ -8,6 +8,7 @@ mod paint;
 mod pay;
 
 pub use live::LiveDiagram;
+pub use pay::PayCard;
 
 use super::controls::{Ask, Controls};
 use super::geometry::{Point, Rect};
@@ -19,7 +20,6 @@ use crate::platform::browser;
 use crate::text::decimal::hundredths;
 use crate::widgets::press::press;
 use cards::ClientCard;
-use pay::PayCard;
 use std::rc::Rc;
 use std::str::FromStr;
 use wasm_bindgen::prelude::*;

@@ -98,7 +98,7 @@ pub fn Editor(props: &Props) -> Html {
             <header>
                 <button type="button" class="up" onclick={on_back.clone()}>{ crate::widgets::Icon::Back.view() }{ "All lessons" }</button>
                 <h1>{ "Write" }</h1>
-                <p>{ "A lesson is a script of actions, explanations and questions. It is checked as you type." }</p>
+                <p>{ "A lesson is a script of actions, explanations and questions. Its syntax is checked as you type." }</p>
                 if let Some(problem) = &problem {
                     <p class="wrong" role="status">
                         { &problem.message }{ " " }
@@ -106,7 +106,7 @@ pub fn Editor(props: &Props) -> Html {
                     </p>
                 } else {
                     <p role="status">{ match *copied {
-                        None => "No errors.",
+                        None => "The syntax is right. Play checks the expectations and the answers.",
                         Some(true) => "Copied.",
                         Some(false) => "The browser did not allow copying. Select the text and copy it yourself.",
                     } }</p>

@@ -22,7 +22,7 @@ pub const SECTIONS: [Section; 6] = [
             ("step \"S1 leads.\"", "a sentence for the reader"),
             ("spotlight S1 Alice", "highlights servers and clients"),
             ("caption \"A leader.\"", "its short form, for a projector"),
-            ("show ledger", "opens a view: ledger or chain"),
+            ("show ledger", "opens a view: ledger, chain, compare, or race 30% 5"),
             ("expect S1 leads", "what must be true now"),
             (
                 "predict \"Who leads next?\"\nanswer \"Nobody\" if no leader\nanswer \"Another\" if a leader\nbecause \"They vote.\"",

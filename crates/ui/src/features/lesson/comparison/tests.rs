@@ -7,7 +7,7 @@ use crate::features::lesson::player::{LessonPlayer, Source};
 use crate::features::race::RaceOptions;
 use crate::features::sidebar::{ButtonStyle, Narration};
 use crate::model::command::{Command, CompareCommand};
-use crate::nakamoto::{BlockNumber, Comparison, Protocol, RaceSettings, Record, Settings, Status};
+use crate::nakamoto::{BlockNumber, Comparison, RaceSettings, Record};
 use crate::scenario::library::find;
 use crate::scenario::{Scenario, prepare_lesson};
 use crate::sim::{Action, Simulation};
@@ -46,7 +46,6 @@ fn replayed(name: &str) -> Comparison {
 
 /// The two branches of a partition, at the moment when it heals.
 struct Fork {
-    healed: Time,
     /// The blocks that only S1's side has, and those that only S5's side has, newest first.
     branches: [Vec<BlockNumber>; 2],
 }
@@ -58,7 +57,7 @@ impl Fork {
         let tip = |number| {
             record.servers(healed).find(|it| Some(it.0) == ServerId::new(number)).unwrap().1.tip
         };
-        Self { healed, branches: record.difference(tip(1), tip(5)) }
+        Self { branches: record.difference(tip(1), tip(5)) }
     }
 
     /// Asserts that one of two branches is the longer one, and that all servers end up on it.
@@ -78,40 +77,6 @@ fn without_consensus_both_payments_are_made_and_the_servers_disagree() {
 }
 
 #[test]
-fn the_fork_resolves_to_the_longer_branch_and_the_payment_is_mined_again() {
-    let comparison = replayed("forks_and_the_longest_chain");
-    let (record, end, fork) = (comparison.other(), comparison.now(), Fork::of(&comparison));
-    fork.assert_winner(1, record, end);
-    let mut stale = fork.branches[0].iter().map(|it| record.block(*it).block.body());
-    assert!(stale.any(|body| !body.transactions.is_empty()), "a stale block has the payment");
-    let summary = record.summary(end);
-    assert_eq!((summary.confirmed, summary.reversed, summary.at_risk), (1, 0, 0));
-}
-
-#[test]
-fn both_payments_are_confirmed_and_bobs_is_reversed() {
-    let comparison = replayed(CONFIRMATIONS);
-    assert_eq!(comparison.settings().confirmations(), 3, "the lesson says three");
-    let (record, end, fork) = (comparison.other(), comparison.now(), Fork::of(&comparison));
-    fork.assert_winner(1, record, end);
-    let [to_bob, to_carol] = record.requests(end) else { panic!("Alice pays twice") };
-    assert!([to_bob, to_carol].iter().all(|it| it.status(fork.healed).is_confirmed()));
-    assert!(to_bob.reversed(end).is_some() && to_carol.reversed(end).is_none());
-    assert!(matches!(to_bob.status(end), it @ Status::Answered(_) if !it.is_confirmed()));
-}
-
-#[test]
-fn without_consensus_both_sides_of_the_partition_keep_their_payment() {
-    let (_, run) = last_page(CONFIRMATIONS, course(CONFIRMATIONS));
-    let default = Settings::default();
-    let settings =
-        Settings::new(Protocol::NoConsensus, default.interval(), default.confirmations());
-    let comparison = Comparison::of(&run, settings.unwrap()).unwrap();
-    let summary = comparison.other().summary(comparison.now());
-    assert_eq!((summary.confirmed, summary.reversed, summary.servers_agree), (2, 0, false));
-}
-
-#[test]
 fn the_minority_with_more_work_wins_only_under_the_longest_chain() {
     let comparison = replayed("what_the_work_is_for");
     let (record, end) = (comparison.other(), comparison.now());
@@ -120,23 +85,22 @@ fn the_minority_with_more_work_wins_only_under_the_longest_chain() {
     assert_eq!((summary.confirmed, summary.reversed), (3, 0));
 }
 
+/// Section 11 of the Bitcoin paper takes the attacker's progress for a Poisson variable.
 #[test]
-fn the_quoted_chances_are_those_of_the_formula() {
-    let chance = |share, confirmations| RaceSettings::new(share, confirmations).unwrap().formula();
-    let [five, ten] = [5, 10].map(|it| format!("{:.0}%", 100.0 * chance(0.3, it)));
-    let text = find(CONFIRMATIONS).unwrap().text();
-    let quotes = [
-        "With 30% of the hash rate".to_owned(),
-        format!("5 confirmations {five} of the time"),
-        format!("30% of the hash rate: a {five} chance"),
-        format!("At 10 confirmations, her chance is {ten}."),
-    ];
-    assert!(quotes.iter().all(|it| text.contains(it)), "{quotes:?}");
-    assert_eq!(text.matches('%').count(), quotes.concat().matches('%').count(), "all are tested");
-    assert_eq!(chance(0.51, 30), 1.0);
-
-    let offer = last_page(CONFIRMATIONS, course(CONFIRMATIONS)).0.offer.unwrap();
-    assert_eq!(offer.buttons[1].command, Command::Race(None));
+fn the_lesson_quotes_the_bitcoin_papers_approximation() {
+    let approximation = |confirmations: i32| {
+        let ratio: f64 = 0.3 / 0.7;
+        let mean = f64::from(confirmations) * ratio;
+        let failures = (0..=confirmations).map(|mined| {
+            let chance =
+                (-mean).exp() * (1..=mined).map(|it| mean / f64::from(it)).product::<f64>();
+            chance * (1.0 - ratio.powi(confirmations - mined))
+        });
+        format!("{:.1}%", 100.0 * (1.0 - failures.sum::<f64>()))
+    };
+    let quote = format!("as {} and {}.", approximation(5), approximation(10));
+    assert!(find(CONFIRMATIONS).unwrap().text().contains(&quote), "{quote}");
+    assert_eq!(RaceSettings::new(0.51, 30).unwrap().formula(), 1.0);
     assert_eq!(RaceOptions::parse("race=30&confirmations=5").ok(), Some(RaceOptions::default()));
 }
 

@@ -1,18 +1,19 @@
 //! The page of the race. It owns the attack that is watched, and the worker that counts.
 
-mod attack;
-mod chart;
+pub mod picture;
 mod sidebar;
 
 use super::RaceOptions;
-use super::branches::Branches;
-use super::count::{self, Counts};
+use super::branches::RaceView;
+use super::count;
 use super::watch::Watch;
-use crate::base::Time;
-use crate::features::timeline::Speed;
+use crate::features::compare::component::Pane;
+use crate::features::compare::component::toolbar::{self, Tab};
 use crate::model::command::Command;
+use crate::nakamoto::Tally;
 use crate::platform::browser;
 use crate::platform::worker::Worker;
+use crate::widgets::press::press;
 use gloo_render::{AnimationFrame, request_animation_frame};
 use raftbank_text::sentence;
 use std::rc::Rc;
@@ -28,6 +29,8 @@ const FRAME_MS_MAX: f64 = 100.0;
 pub struct Props {
     /// The pairs of the address, which hold the options.
     pub fragment: Rc<str>,
+    /// The width of the picture, in pixels.
+    pub width: u32,
     /// The top bar.
     pub top: Html,
     /// Content that replaces the sidebar's own, such as the menu on a phone.
@@ -39,8 +42,6 @@ pub struct Props {
 pub enum Message {
     Frame(f64),
     Play(bool),
-    Seek(Time),
-    Speed(Speed),
     AnotherAttack,
     Count,
     Cancel,
@@ -51,12 +52,11 @@ pub enum Message {
 
 pub struct RacePage {
     watch: Watch,
-    speed: Speed,
     /// The requested frame, while the attack plays.
     frame: Option<AnimationFrame>,
     last_frame: Option<f64>,
     last_redraw: f64,
-    counts: Counts,
+    tally: Option<Tally>,
     worker: Option<Worker>,
     explains: bool,
     error: Option<String>,
@@ -71,11 +71,10 @@ impl Component for RacePage {
         context.link().send_message(Message::Play(true));
         Self {
             watch: Watch::new(options, browser::random()),
-            speed: Speed::Auto,
             frame: None,
             last_frame: None,
             last_redraw: 0.0,
-            counts: Counts::default(),
+            tally: None,
             worker: None,
             explains: false,
             error,
@@ -85,9 +84,7 @@ impl Component for RacePage {
     fn changed(&mut self, context: &Context<Self>, before: &Props) -> bool {
         if before.fragment != context.props().fragment {
             let (options, error) = options(context);
-            if options.percent != self.watch.options.percent {
-                (self.counts, self.worker) = (Counts::default(), None);
-            }
+            (self.tally, self.worker) = (None, None);
             (self.watch, self.error) = (Watch::new(options, self.watch.seed), error);
             self.play(true, context);
         }
@@ -97,16 +94,7 @@ impl Component for RacePage {
     fn update(&mut self, context: &Context<Self>, message: Message) -> bool {
         match message {
             Message::Frame(at) => return self.run_frame(at, context),
-            Message::Play(true) if self.watch.has_ended() => {
-                self.watch.seek(self.watch.start);
-                self.play(true, context);
-            }
             Message::Play(plays) => self.play(plays, context),
-            Message::Seek(to) => {
-                self.watch.seek(to);
-                self.play(false, context);
-            }
-            Message::Speed(speed) => self.speed = speed,
             Message::AnotherAttack => {
                 self.watch = Watch::new(self.watch.options, browser::random());
                 self.play(true, context);
@@ -116,7 +104,7 @@ impl Component for RacePage {
                     count::request(self.watch.options, browser::random()),
                     context.link().callback(Message::Report),
                 );
-                (self.counts, self.error) = (Counts::default(), None);
+                (self.tally, self.error) = (None, None);
                 self.worker =
                     Worker::start("countAttacks", &request, move |text| report.emit(text));
                 if self.worker.is_none() {
@@ -132,18 +120,24 @@ impl Component for RacePage {
 
     fn view(&self, context: &Context<Self>) -> Html {
         let (props, tell) = (context.props(), &context.link().callback(|message| message));
-        let branches = Branches::of(&self.watch);
+        let race = RaceView::of(&self.watch, props.width.into());
+        let plays = self.frame.is_some();
+        let pause = html! {
+            if !self.watch.has_ended() {
+                <button type="button" class="why" onclick={press(tell, Message::Play(!plays))}>{ if plays { "Pause" } else { "Play" } }</button>
+            }
+        };
         html! {
             <main class="app race">
                 { props.top.clone() }
-                <div id="cluster" class="race-pane">
-                    { attack::branches(&self.watch, &branches, tell) }
-                    <chart::Chart options={self.watch.options} counts={self.counts.clone()} />
-                </div>
+                <Pane name="The race" send={&props.send}>
+                    <div class="compare-bar">{ toolbar::tabs(Tab::Race, &props.send) }</div>
+                    { picture::view(&race, pause) }
+                    <>{ for self.tally.map(|tally| sidebar::result(tally, self.watch.options)) }</>
+                </Pane>
                 <aside class="sidebar" aria-label="Sidebar">
-                    { props.sidebar.clone().unwrap_or_else(|| sidebar::view(self, &branches.headline, tell, &props.send)) }
+                    { props.sidebar.clone().unwrap_or_else(|| sidebar::view(self, &race.headline, tell, &props.send)) }
                 </aside>
-                { attack::timeline(&self.watch, self.frame.is_some(), self.speed, tell) }
             </main>
         }
     }
@@ -160,7 +154,7 @@ impl RacePage {
     /// Plays one frame, and returns whether a redraw is due.
     fn run_frame(&mut self, at: f64, context: &Context<Self>) -> bool {
         let passed = at - self.last_frame.replace(at).unwrap_or(at);
-        self.watch.play(passed.clamp(0.0, FRAME_MS_MAX), self.speed);
+        self.watch.play(passed.clamp(0.0, FRAME_MS_MAX));
         self.play(!self.watch.has_ended(), context);
         let interval = if browser::prefers_reduced_motion() { 10.0 * REDRAW_MS } else { REDRAW_MS };
         let is_due = self.watch.has_ended() || at - self.last_redraw >= interval;
@@ -171,10 +165,9 @@ impl RacePage {
     }
 
     fn receive(&mut self, report: Option<&str>) {
-        let is_valid = report.and_then(|report| self.counts.receive(report)).is_some();
-        let (done, all) = self.counts.progress();
-        self.worker.take_if(|_| !is_valid || done == all);
-        if !is_valid {
+        self.tally = report.and_then(count::read_report);
+        self.worker.take_if(|_| self.tally.is_none_or(|tally| tally.trials() == count::TRIALS));
+        if self.tally.is_none() {
             self.error = Some("The attacks could not be run: this browser did not start a worker. ‘raftbank race’ runs them in a terminal.".to_owned());
         }
     }

@@ -1,0 +1,54 @@
+//! The sentences that say where the two sides did not get the same, and what went wrong.
+
+use super::rival_name;
+use crate::action::ActionKind;
+use crate::base::Time;
+use crate::nakamoto::Comparison;
+use crate::sim::Simulation;
+use raftbank_text::{count, list};
+
+pub(super) fn caveats(comparison: &Comparison, run: &Simulation, at: Time) -> Vec<String> {
+    let reloaded = (!run.initial_disks().is_empty()).then(|| {
+        "This bank was reloaded, so the comparison starts there, with the balances that it had."
+            .to_owned()
+    });
+    let mut kinds: Vec<&str> = Vec::new();
+    for skipped in comparison.skipped().iter().take_while(|it| it.at <= at) {
+        let kind = kind_of(skipped.action.kind());
+        kinds.extend(Some(kind).filter(|kind| !kinds.contains(kind)));
+    }
+    let rival = rival_name(comparison.settings().protocol());
+    let skipped = (!kinds.is_empty()).then(|| format!("Not replayed {rival}: {}.", list(&kinds)));
+    let held_back = Some(comparison.held_back(at)).filter(|count| *count > 0).map(|payments| {
+        format!(
+            "Raft’s clients had too many requests waiting, so only the other side got {} of the load.",
+            count(payments, "payment")
+        )
+    });
+    [reloaded, skipped, held_back].into_iter().flatten().collect()
+}
+
+/// Names a kind of action that only Raft has.
+fn kind_of(action: ActionKind<'_>) -> &'static str {
+    use ActionKind::*;
+    match action {
+        Edit { .. } | Tamper { .. } => "tampering",
+        Repair { .. } | RepairStep { .. } | CancelRepair { .. } => "repairs",
+        Drop { .. } | Delay { .. } | Duplicate { .. } => "changes to single messages",
+        Members { .. } => "membership changes",
+        TransferLeadership { .. } | Nudge { .. } => "forced elections",
+        Snapshot { .. } => "snapshots",
+        Clock { .. } => "clock changes",
+        DiskSync { .. } => "slow disks",
+        Lie { .. } => "lies",
+        _ => "other actions",
+    }
+}
+
+/// Describes the first violated invariant, if there is one.
+pub(super) fn violation(comparison: &Comparison, run: &Simulation, at: Time) -> Option<String> {
+    let raft = run.checkers().violations().next().map(|it| it.property.title());
+    let raft = raft.map(|title| format!("Under Raft, {title} is violated. Workspace shows how."));
+    let other = comparison.violations().iter().find(|it| it.at <= at);
+    raft.or(other.map(|it| format!("This is a bug in Raftbank: {it}.")))
+}

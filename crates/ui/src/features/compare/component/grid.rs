@@ -1,0 +1,110 @@
+//! Renders a [`Grid`], with the classes of the blockchain strip's cards.
+
+use crate::features::compare::card::Look;
+use crate::features::compare::grid::{Cell, Column, Detail, Grid, Row};
+use crate::model::queries::term_tint;
+use crate::text::decimal::hundredths;
+use crate::widgets::Glyph;
+use yew::prelude::*;
+
+/// The accessible names of the two rows.
+const ROWS: [&str; 2] = ["Other branch", "Main chain"];
+
+pub fn view(grid: &Grid) -> Html {
+    let columns = grid.columns.iter().map(|column| length(column.gap + column.width));
+    let style =
+        format!("grid-template-columns:{} minmax(0,1fr)", Vec::from_iter(columns).join(" "));
+    let fork = grid.rows[0].cells.first().map_or(0, |cell| cell.column);
+    let rows = grid.rows.iter().enumerate().map(|(at, it)| row(at, it, &grid.columns, fork));
+    let has_no_fork = grid.rows[0] == Row::default();
+    let class = classes!("heights-grid", has_no_fork.then_some("has-no-fork"));
+    html! { <div {class} ~style={style}>{ for rows }</div> }
+}
+
+/// Converts pixels to the unit that a projector scales.
+fn length(pixels: f64) -> String {
+    format!("calc({}*var(--u))", hundredths(pixels / 16.0))
+}
+
+fn row(position: usize, row: &Row, columns: &[Column], fork: usize) -> Html {
+    // Each row has a line for its label above the line of its cards.
+    let (label_line, line) = (2 * position + 1, 2 * position + 2);
+    let indent = length(columns.get(fork).map_or(0.0, |column| column.gap));
+    let cells = row.cells.iter().map(|it| cell(it, &columns[it.column], position, line));
+    let after = row.cells.last().map_or(0, |cell| cell.column + 1);
+    html! {
+        <>
+            <p class="row-label" ~style={format!("grid-area:{label_line}/{}/auto/-1;margin-left:{indent}", fork + 1)}>
+                <b>{ &row.label.0 }</b>{ " " }{ &row.label.1 }
+            </p>
+            <div class="grid-row" role="group" aria-label={ROWS[position]}>{ for cells }</div>
+            if let Some((first, second)) = &row.note {
+                <p class="row-note" ~style={format!("grid-area:{line}/{}/auto/-1", after + 1)}><b>{ first }</b>{ " " }{ second }</p>
+            }
+        </>
+    }
+}
+
+fn cell(cell: &Cell, column: &Column, row: usize, line: usize) -> Html {
+    let card = &cell.card;
+    let look = match card.look {
+        Look::Main | Look::Committed => "is-committed",
+        Look::Undecided => "is-pending",
+        Look::Discarded => "is-overwritten",
+        Look::Reversed => "is-reversed",
+        Look::Attacker => "is-secret",
+    };
+    let link = cell.parent_row.map(|parent| if parent == row { "from-left" } else { "from-below" });
+    let numbers = cell.title.split_once(' ').filter(|_| column.detail != Detail::Elided);
+    let numbers = numbers.map_or("", |(_, numbers)| numbers);
+    let is_full = column.detail == Detail::Full;
+    let has_title = is_full || column.detail == Detail::Title;
+    let class =
+        classes!("block-card", term_tint(card.term), look, link, (!has_title).then_some("brief"));
+    let style = format!("grid-area:{line}/{};--link:{}", cell.column + 1, length(column.gap));
+    html! {
+        <div key={cell.first} {class} ~style={style} role="img" aria-label={card.name(&cell.title)} title={card.name(&cell.title)}>
+            <p class="block-head">
+                <b>{ if has_title { cell.title.clone() } else { numbers.to_owned() } }</b>
+                if is_full && !card.status.is_empty() {
+                    <em>{ for (card.look == Look::Committed).then(|| Glyph::Committed.view()) }{ &card.status }</em>
+                }
+            </p>
+            <div class="block-lines">{ body(cell, column) }</div>
+        </div>
+    }
+}
+
+fn body(cell: &Cell, column: &Column) -> Html {
+    let detail = column.detail;
+    let Some(payment) = &cell.card.payment else {
+        return html! {
+            if detail == Detail::Full {
+                <p class="remark">{ "No payments" }</p>
+            } else if column.is_folded() {
+                <p class="remark">{ "⋯" }</p>
+            }
+        };
+    };
+    let amount = html! { if payment.is_struck() { <s>{ payment.amount }</s> } else { <b>{ payment.amount }</b> } };
+    let class = classes!("remark", (payment.glyph == Glyph::Refused).then_some("is-wrong"));
+    html! {
+        if detail == Detail::Full {
+            <p>
+                { payment.glyph.view() }
+                <span>{ format!("{} → {} ", payment.from, payment.to) }{ amount }</span>
+                if payment.others > 0 {
+                    <em>{ format!("+{}", payment.others) }</em>
+                }
+            </p>
+            if !cell.card.remark.is_empty() {
+                <p {class}>{ &cell.card.remark }</p>
+            }
+        } else if detail == Detail::Number {
+            <p>{ payment.glyph.view() }</p>
+        } else {
+            <p>{ payment.glyph.view() }<span>{ amount }</span></p>
+            <p class="remark">{ format!("to {}", payment.to) }</p>
+        }
+    }
+}

@@ -1,0 +1,84 @@
+//! Renders the tabs that Compare and the race share, and Compare's settings.
+
+use crate::base::Span;
+use crate::features::compare::CompareView;
+use crate::model::command::{Command, CompareCommand};
+use crate::nakamoto::{Example, Protocol, Settings};
+use crate::widgets::choices;
+use crate::widgets::press::{on, value_of};
+use yew::prelude::*;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Tab {
+    DoubleSpend,
+    Own,
+    Race,
+}
+
+const TABS: [(Tab, &str); 3] =
+    [(Tab::DoubleSpend, "A double spend"), (Tab::Own, "Your own run"), (Tab::Race, "The race")];
+
+const PROTOCOLS: [(Protocol, &str); 2] =
+    [(Protocol::LongestChain, "Bitcoin’s rule"), (Protocol::NoConsensus, "No consensus")];
+
+const INTERVALS: [(Span, &str); 4] = [
+    (Span::ms(250), "0.25 s"),
+    (Span::ms(500), "0.5 s"),
+    (Span::secs(1), "1 s"),
+    (Span::secs(2), "2 s"),
+];
+
+const CONFIRMATIONS: [(u32, &str); 4] = [(1, "1"), (2, "2"), (3, "3"), (6, "6")];
+
+pub fn tabs(shown: Tab, send: &Callback<Command>) -> Html {
+    let choose = on(send.clone(), move |send, tab| match tab {
+        _ if tab == shown => {}
+        Tab::DoubleSpend => send.emit(Command::Compare(CompareCommand::Steps)),
+        Tab::Own => send.emit(Command::Compare(CompareCommand::Run(None))),
+        Tab::Race => send.emit(Command::Race(None)),
+    });
+    choices("Comparison", &TABS, shown, &choose)
+}
+
+pub(super) fn settings(view: &CompareView, send: &Callback<Command>) -> Html {
+    let settings = view.options.settings;
+    let (protocol, interval, confirmations) =
+        (settings.protocol(), settings.interval(), settings.confirmations());
+    let set = |protocol, interval, confirmations| {
+        let settings =
+            Settings::new(protocol, interval, confirmations).expect("the choices are in range");
+        Command::Compare(CompareCommand::Settings(settings))
+    };
+    let row = |name: &'static str, choices: Html| html! { <div class="setting-row"><b>{ name }</b>{ choices }</div> };
+    html! {
+        <details class="compare-settings">
+            <summary class="button">{ "Settings" }</summary>
+            <div>
+                { run_choice(view, send) }
+                { row("Against", choices("Compare Raft with", &PROTOCOLS, protocol, &send.reform(move |it| set(it, interval, confirmations)))) }
+                if protocol == Protocol::LongestChain {
+                    { row("Block interval", choices("Block interval", &INTERVALS, interval, &send.reform(move |it| set(protocol, it, confirmations)))) }
+                    { row("Confirmations", choices("Confirmations", &CONFIRMATIONS, confirmations, &send.reform(move |it| set(protocol, interval, it)))) }
+                }
+            </div>
+        </details>
+    }
+}
+
+fn run_choice(view: &CompareView, send: &Callback<Command>) -> Html {
+    let onchange = send.reform(|event: Event| {
+        Command::Compare(CompareCommand::Run(Example::find(&value_of(&event))))
+    });
+    let listed = Example::ALL.iter().position(|it| Some(*it) == view.options.example);
+    let chosen =
+        view.other_run.as_ref().map(|_| Example::ALL.len()).or(listed).map_or(0, |it| it + 1);
+    html! {
+        <label class="setting-row"><b>{ "Run" }</b>
+            <select class="field" ~selectedIndex={chosen as u32} {onchange}>
+                <option value="" selected={chosen == 0}>{ "Your own" }</option>
+                for it in Example::ALL { <option value={it.name} selected={Some(*it) == view.options.example}>{ it.title }</option> }
+                if let Some(name) = &view.other_run { <option disabled=true selected=true>{ name }</option> }
+            </select>
+        </label>
+    }
+}

@@ -1,0 +1,315 @@
+//! Lays out a chain and one branch beside it, with one column for each height.
+//!
+//! A card's parent is always in the column before it, and a longer chain always reaches further.
+//! Where room is short, empty blocks get narrower and are then folded into one card. So is the past
+//! before the latest payments. Payments in between are folded only if nothing else helps.
+
+use super::card::GridCard;
+use crate::base::Set;
+use crate::nakamoto::{BlockNumber, Record};
+use raftbank_text::count;
+
+/// The space between two columns, and the wider one in which a branch leaves the chain.
+const GAP: f64 = 10.0;
+const FORK_GAP: f64 = 22.0;
+const TIGHT_GAP: f64 = 5.0;
+
+/// The number of newest heights with payments that keep a column, even before a fork.
+const RECENT_PAYMENTS: usize = 2;
+
+/// The widest digit and the padding of a card that has only numbers.
+const DIGIT: f64 = 7.5;
+const PADDING: f64 = 16.0;
+
+/// The amount of detail that a column has room for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Detail {
+    /// The title, the state, the payment and a remark.
+    Full,
+    /// The title alone.
+    Title,
+    /// The height, and the payment's amount and receiver.
+    Compact,
+    /// The height alone.
+    Number,
+    /// The lowest and highest of several heights.
+    Folded,
+    /// Only a sign that heights are left out.
+    Elided,
+}
+
+/// A way to draw the columns.
+#[derive(Clone, Copy)]
+struct Density {
+    payment: Detail,
+    empty: Detail,
+    /// The detail for a stretch of heights, if they may share a column.
+    fold: Option<Detail>,
+}
+
+/// The densities that show every recent payment, from the roomiest to the tightest.
+const DENSITIES: [Density; 7] = [
+    Density { payment: Detail::Full, empty: Detail::Full, fold: None },
+    Density { payment: Detail::Full, empty: Detail::Title, fold: None },
+    Density { payment: Detail::Full, empty: Detail::Number, fold: None },
+    Density { payment: Detail::Full, empty: Detail::Number, fold: Some(Detail::Folded) },
+    Density { payment: Detail::Compact, empty: Detail::Number, fold: None },
+    Density { payment: Detail::Compact, empty: Detail::Number, fold: Some(Detail::Folded) },
+    TIGHT,
+];
+const TIGHT: Density =
+    Density { payment: Detail::Compact, empty: Detail::Number, fold: Some(Detail::Elided) };
+
+/// The last resort, in which only the pinned height shows its payment.
+const TIGHTEST: Density = Density { payment: Detail::Number, ..TIGHT };
+
+/// The width below which cards are always compact.
+const FULL_WIDTH_MIN: f64 = 480.0;
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Grid {
+    pub columns: Vec<Column>,
+    /// The branch, which may be empty, and the chain.
+    pub rows: [Row; 2],
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Column {
+    pub low: u64,
+    pub high: u64,
+    pub detail: Detail,
+    /// The width of its cards, and of the space before them, in pixels.
+    pub width: f64,
+    pub gap: f64,
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Row {
+    pub cells: Vec<Cell>,
+    /// The words above the row, from the fork on: a bold part and a plain one.
+    pub label: (String, String),
+    /// Two sentences after the last card, if they have room.
+    pub note: Option<(String, String)>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Cell {
+    pub column: usize,
+    /// The oldest and the newest of its blocks.
+    pub first: BlockNumber,
+    pub last: BlockNumber,
+    /// "Block 7", or "Blocks 1–4".
+    pub title: String,
+    pub card: GridCard,
+    /// The row in which the column before has the parent.
+    pub parent_row: Option<usize>,
+}
+
+/// The blocks to lay out, oldest first.
+pub struct Chains<'a> {
+    pub record: &'a Record,
+    /// Blocks that the chain lacks, each the parent of the next.
+    pub branch: &'a [BlockNumber],
+    pub main: &'a [BlockNumber],
+    /// A further height that must keep its column.
+    pub pinned: Option<u64>,
+}
+
+impl Column {
+    pub fn is_folded(&self) -> bool {
+        matches!(self.detail, Detail::Folded | Detail::Elided)
+    }
+}
+
+impl Grid {
+    /// Lays out the chains in `width` pixels. `describe` builds the card of a block in a row.
+    pub fn of(
+        chains: &Chains,
+        width: f64,
+        describe: impl Fn(BlockNumber, usize) -> GridCard,
+    ) -> Self {
+        let columns = chains.columns(width);
+        let rows = [0, 1]
+            .map(|row| Row { cells: chains.cells(row, &columns, &describe), ..Row::default() });
+        Self { columns, rows }
+    }
+
+    /// Gives a row a note, if there is room for it after the row's last card.
+    pub fn annotate(&mut self, row: usize, note: Option<(String, String)>, width: f64) {
+        let used = self.rows[row].cells.last().map_or(0, |cell| cell.column + 1);
+        let room = width - total_width(&self.columns[..used]);
+        self.rows[row].note = match note {
+            Some(note) if room >= 230.0 => Some(note),
+            Some((first, _)) if room >= 125.0 && !first.is_empty() => Some((first, String::new())),
+            _ => None,
+        };
+    }
+}
+
+fn total_width(columns: &[Column]) -> f64 {
+    columns.iter().map(|column| column.gap + column.width).sum()
+}
+
+impl Chains<'_> {
+    fn height(&self, number: BlockNumber) -> u64 {
+        self.record.block(number).block.height().0
+    }
+
+    fn row(&self, row: usize) -> &[BlockNumber] {
+        [self.branch, self.main][row]
+    }
+
+    /// Returns the blocks of a row whose heights are in this range.
+    fn between(&self, row: usize, low: u64, high: u64) -> &[BlockNumber] {
+        let blocks = self.row(row);
+        let position = |height| blocks.partition_point(|number| self.height(*number) < height);
+        &blocks[position(low)..position(high + 1)]
+    }
+
+    fn payments(&self, blocks: &[BlockNumber]) -> usize {
+        blocks.iter().map(|it| self.record.block(*it).block.body().transactions.len()).sum()
+    }
+
+    fn has_payment(&self, height: u64) -> bool {
+        [0, 1].into_iter().any(|row| self.payments(self.between(row, height, height)) > 0)
+    }
+
+    /// Returns the height of the branch's parent, if the chain has it.
+    fn fork(&self) -> Option<u64> {
+        let parent = self.record.block(*self.branch.first()?).parent?;
+        self.main.binary_search(&parent).ok().map(|_| self.height(parent))
+    }
+
+    /// Returns the lowest and the highest height. Block 0 is left out unless something needs it.
+    fn heights(&self) -> (u64, u64) {
+        let ends = [self.branch, self.main].into_iter().flat_map(|row| [row.first(), row.last()]);
+        let heights = ends.flatten().map(|number| self.height(*number));
+        let (low, high) = (heights.clone().min().unwrap_or(0), heights.max().unwrap_or(0));
+        let needs_genesis = self.main.len() == 1 || self.fork() == Some(0);
+        (if needs_genesis { low } else { low.max(1) }, high)
+    }
+
+    fn columns(&self, width: f64) -> Vec<Column> {
+        let (low, high) = self.heights();
+        let ends = [self.branch.first(), self.branch.last(), self.main.last()];
+        let ends = ends.into_iter().flatten().map(|number| self.height(*number));
+        let fixed: Set<u64> = ends.chain(self.fork()).chain(self.pinned).collect();
+
+        // No more columns than this can fit, so older heights need not be looked at.
+        let most = (width / (PADDING + GAP)) as usize + 1;
+        let newest_first = (low..=high).rev();
+        let paid: Vec<u64> =
+            newest_first.clone().filter(|height| self.has_payment(*height)).take(most).collect();
+        let recent = paid.iter().take(RECENT_PAYMENTS).chain(&fixed).copied();
+        let from = recent.min().unwrap_or(high);
+        let (wanted, older) = paid.split_at(paid.partition_point(|height| *height >= from));
+
+        // Take the roomiest density that shows everything from there on.
+        let fits = |shown: &Set<u64>, density| total_width(&self.lay_out(shown, density)) <= width;
+        let densities = DENSITIES
+            .into_iter()
+            .filter(|it| it.payment != Detail::Full || width >= FULL_WIDTH_MIN);
+        let candidates = densities.map(|density| {
+            let mut shown = fixed.clone();
+            shown.extend(wanted.iter().copied());
+            shown.extend((from..=high).filter(|_| density.fold.is_none()).take(most));
+            (shown, density)
+        });
+        let (mut shown, density) = candidates
+            .chain([(fixed.clone(), TIGHT)])
+            .find(|(shown, density)| fits(shown, *density))
+            .unwrap_or((fixed.clone(), TIGHTEST));
+
+        // Fill the room that is left, with payments before empty blocks.
+        let older = older.iter().filter(|_| density.fold.is_some());
+        for heights in
+            [wanted.iter().chain(older).copied().collect(), Vec::from_iter(newest_first.take(most))]
+        {
+            for height in heights {
+                if shown.insert(height) && !fits(&shown, density) {
+                    shown.remove(&height);
+                    break;
+                }
+            }
+        }
+        self.lay_out(&shown, density)
+    }
+
+    /// Builds a column for each of these heights, and one for each stretch between them.
+    fn lay_out(&self, shown: &Set<u64>, density: Density) -> Vec<Column> {
+        let (mut columns, mut next, fork) = (Vec::new(), self.heights().0, self.fork());
+        let fold = density.fold.unwrap_or(Detail::Folded);
+        let mut add = |low: u64, high: u64, is_shown: bool| {
+            let has_payment = low == high && self.has_payment(low);
+            let detail = match () {
+                () if low < high || (has_payment && !is_shown) => fold,
+                () if !is_shown && fold == Detail::Elided => fold,
+                () if has_payment
+                    && self.pinned == Some(low)
+                    && density.payment != Detail::Full =>
+                {
+                    Detail::Compact
+                }
+                () if has_payment => density.payment,
+                () if density.empty == Detail::Full && Some(low) <= fork => Detail::Title,
+                () => density.empty,
+            };
+            let digits = range_text(low, high).chars().count() as f64;
+            let width = match detail {
+                Detail::Full => 141.0 + DIGIT * digits,
+                Detail::Title => 64.0 + DIGIT * digits,
+                Detail::Compact => 64.0_f64.max(PADDING + DIGIT * digits),
+                Detail::Number | Detail::Folded => PADDING + DIGIT * digits.max(1.5),
+                Detail::Elided => PADDING,
+            };
+            let gap = match () {
+                () if columns.is_empty() => 0.0,
+                () if fork.is_some_and(|fork| fork + 1 == low) => FORK_GAP,
+                () if fold == Detail::Elided => TIGHT_GAP,
+                () => GAP,
+            };
+            columns.push(Column { low, high, detail, width, gap });
+        };
+        for &height in shown {
+            if next < height {
+                add(next, height - 1, false);
+            }
+            add(height, height, true);
+            next = height + 1;
+        }
+        columns
+    }
+
+    fn cells(
+        &self,
+        row: usize,
+        columns: &[Column],
+        describe: &impl Fn(BlockNumber, usize) -> GridCard,
+    ) -> Vec<Cell> {
+        let cells = columns.iter().enumerate().filter_map(|(position, column)| {
+            let blocks = self.between(row, column.low, column.high);
+            let (&first, &last) = blocks.first().zip(blocks.last())?;
+            let mut card = describe(last, row);
+            if column.is_folded() {
+                let payments = self.payments(blocks);
+                let remark = if payments > 0 { count(payments, "payment") } else { String::new() };
+                card = GridCard { payment: None, remark, ..card };
+            }
+            let parent = self.record.block(first).parent;
+            let has_parent = |row: &usize| {
+                let before = position.checked_sub(1).map(|before| columns[before]);
+                let blocks = before.map(|it| self.between(*row, it.low, it.high));
+                parent.is_some() && blocks.and_then(<[_]>::last) == parent.as_ref()
+            };
+            let noun = if first == last { "Block" } else { "Blocks" };
+            let title = format!("{noun} {}", range_text(self.height(first), self.height(last)));
+            let parent_row = [row, 1].into_iter().find(has_parent);
+            Some(Cell { column: position, first, last, title, card, parent_row })
+        });
+        cells.collect()
+    }
+}
+
+fn range_text(low: u64, high: u64) -> String {
+    if low == high { low.to_string() } else { format!("{low}–{high}") }
+}

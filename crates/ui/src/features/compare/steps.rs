@@ -1,0 +1,44 @@
+//! The five steps in which Compare tells of a double spend. They stop
+//! [`Example::SHORT_DOUBLE_SPEND`](crate::nakamoto::Example::SHORT_DOUBLE_SPEND) at these moments,
+//! and a test checks each sentence there.
+
+use crate::base::Time;
+
+pub struct Step {
+    /// A few words, for a step that is still to come.
+    pub title: &'static str,
+    pub text: &'static str,
+    pub stop: Time,
+}
+
+pub const STEPS: [Step; 5] = [
+    Step {
+        title: "A partition",
+        text: "A partition cuts S1 and S2 off from the other three servers.",
+        stop: Time(940_000),
+    },
+    Step {
+        title: "Two payments",
+        text: "Alice spends her 100 twice, paying Bob on the minority side and Carol on the \
+               majority side.",
+        stop: Time(1_900_000),
+    },
+    Step {
+        title: "Two answers",
+        text: "Raft commits the payment to Carol and refuses the one to Bob. Bitcoin’s rule \
+               confirms both.",
+        stop: Time(4_940_000),
+    },
+    Step {
+        title: "The heal",
+        text: "The partition heals. Under Bitcoin’s rule the longer branch wins, and Bob’s payment \
+               is reversed.",
+        stop: Time(5_102_000),
+    },
+    Step {
+        title: "The trade-off",
+        text: "Raft stops the minority, so commits are final. Bitcoin’s rule lets both sides \
+               continue, so confirmations are not.",
+        stop: Time(5_102_000),
+    },
+];
