@@ -7,6 +7,7 @@ mod compare;
 mod files;
 #[cfg(unix)]
 mod go_lab;
+mod grade;
 mod lab;
 mod lessons;
 mod logs;

@@ -3,6 +3,7 @@
 mod audit;
 mod check;
 mod compare;
+mod grade;
 mod lab;
 #[cfg(all(test, unix))]
 mod manual;
@@ -45,6 +46,11 @@ enum Command {
         after_help = "Exit code: 0 if the run played as recorded and no invariant was violated, otherwise 1."
     )]
     Run(run::Arguments),
+    /// Grades the lessons and challenges that students have handed in as links.
+    #[command(
+        after_help = "Exit code: 0 if every link could be read, whatever the grades are, otherwise 1."
+    )]
+    Grade(grade::Arguments),
     /// Plays a run's actions under Raft and under Bitcoin's longest-chain rule, and compares them.
     #[command(
         after_help = "Exit code: 0 whatever was reversed, 1 if an invariant was violated, 2 for bad input."
@@ -83,6 +89,7 @@ pub fn main() -> ExitCode {
         Command::Swarm(arguments) => swarm::main(&arguments),
         Command::Search(arguments) => search::main(&arguments),
         Command::Run(arguments) => run::main(&arguments),
+        Command::Grade(arguments) => grade::main(&arguments),
         Command::Compare(arguments) => compare::main(&arguments),
         Command::Race(arguments) => race::main(&arguments),
         Command::Check(arguments) => check::main(&arguments),

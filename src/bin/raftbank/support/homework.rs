@@ -1,9 +1,25 @@
 //! Grades the link of a solved challenge.
 
-use raftbank::scenario::{Grading, Scenario, Submission, prepare_lesson};
+use raftbank::scenario::library::Entry;
+use raftbank::scenario::{
+    Difference, Grade, Grading, Preparation, PreparedLesson, Scenario, Submission,
+};
 use raftbank::sim::Run;
 use raftbank::sim::run::link;
 use std::error::Error;
+
+/// The step limit for a lesson that came in a link, which is the page's limit too.
+const STEPS_MAX: u64 = 2_000_000;
+
+/// The lesson or challenge that a link names or holds, after it was played.
+pub struct Task {
+    pub lesson: PreparedLesson,
+    pub fingerprint: String,
+    /// The challenge of the course that it is equal to.
+    pub original: Option<&'static Entry>,
+    /// The way in which it differs from the course's challenge of the same name.
+    difference: Option<Difference>,
+}
 
 pub struct Graded {
     /// The run up to where the solution was decided.
@@ -13,34 +29,47 @@ pub struct Graded {
     pub passes: bool,
 }
 
+impl Task {
+    pub fn of(text: &str) -> Result<Self, Box<dyn Error>> {
+        let scenario = Scenario::parse(text)?;
+        let (namesake, fingerprint) = (scenario.namesake(), scenario.fingerprint());
+        let course = namesake.map(|entry| Scenario::parse(entry.text())).transpose()?;
+        let difference = course.as_ref().and_then(|course| scenario.difference_from(course));
+        let played = course.filter(|_| difference.is_none()).unwrap_or(scenario);
+        let mut preparation = Preparation::new(played, STEPS_MAX);
+        while !preparation.advance(u64::MAX)? {}
+        let original = namesake.filter(|_| difference.is_none());
+        Ok(Self { lesson: preparation.into_lesson(), fingerprint, original, difference })
+    }
+
+    /// Replays a solution. An altered challenge under the course's name is never solved.
+    pub fn grade(&self, submission: &Submission) -> Result<Grade, Box<dyn Error>> {
+        let mut grading = Grading::new(self.lesson.last_run(), submission)?;
+        let mut grade = loop {
+            if let Some(grade) = grading.advance(u64::MAX)? {
+                break grade;
+            }
+        };
+        if let Some(why) = self.difference {
+            grade.result = Err(format!("it is named like a challenge of the course, but {why}"));
+        }
+        Ok(grade)
+    }
+}
+
 /// Grades the solution in a link's `code`. `text` is the challenge that the link names or holds.
 pub fn grade(text: &str, code: &str) -> Result<Graded, Box<dyn Error>> {
     let submission = Submission::from_json(&link::read_text(code)?)?;
-    let scenario = Scenario::parse(text)?;
-    let original = scenario.namesake().map(|entry| Scenario::parse(entry.text())).transpose()?;
-    let difference = original.as_ref().and_then(|original| scenario.difference_from(original));
-    let original = original.filter(|_| difference.is_none());
-    let lesson = prepare_lesson(original.as_ref().unwrap_or(&scenario))?;
-    let mut grading = Grading::new(lesson.last_run(), &submission)?;
-    let grade = loop {
-        if let Some(grade) = grading.advance(u64::MAX)? {
-            break grade;
-        }
-    };
-    let mut report = vec![match original {
-        Some(_) => format!("challenge of the course: {}", lesson.title()),
-        None => {
-            format!("challenge with fingerprint {}: {}", scenario.fingerprint(), lesson.title())
-        }
+    let task = Task::of(text)?;
+    let (grade, title) = (task.grade(&submission)?, task.lesson.title());
+    let mut report = vec![match task.original {
+        Some(_) => format!("challenge of the course: {title}"),
+        None => format!("challenge with fingerprint {}: {title}", task.fingerprint),
     }];
     report.extend(submission.actions().iter().map(|it| format!("  {}: {}", it.at, it.action)));
-    report.push(match (difference, &grade.result) {
-        (Some(why), _) => {
-            format!("not solved: it is named like a challenge of the course, but {why}")
-        }
-        (None, Ok(at)) => format!("solved at {at}"),
-        (None, Err(why)) => format!("not solved: {why}"),
+    report.push(match &grade.result {
+        Ok(at) => format!("solved at {at}"),
+        Err(why) => format!("not solved: {why}"),
     });
-    let passes = difference.is_none() && grade.result.is_ok();
-    Ok(Graded { run: grade.playback.run, report, passes })
+    Ok(Graded { passes: grade.result.is_ok(), run: grade.playback.run, report })
 }

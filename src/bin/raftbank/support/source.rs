@@ -1,7 +1,7 @@
 //! Reads what an argument names: a file, a link, or a lesson of the library.
 
 use raftbank::base::quote;
-use raftbank::input::{self, InputError, Kind, Link, LinkOptions};
+use raftbank::input::{self, Fragment, InputError, Kind, Link, LinkOptions};
 use raftbank::nakamoto::Example;
 use raftbank::scenario::library;
 use raftbank::sim::run::link::{self, LinkError};
@@ -38,6 +38,12 @@ pub enum SourceError {
     Exercise,
     #[error("this kind of link cannot be played in a terminal")]
     UnsupportedLink,
+    #[error("it is a link to the race, which has no run: use 'raftbank race'")]
+    Race,
+    #[error(
+        "it compares the bank in the browser that opens it, and holds no run: make a link with Share"
+    )]
+    OwnBank,
 }
 
 pub fn read_file(path: impl AsRef<Path>) -> Result<String, SourceError> {
@@ -59,7 +65,8 @@ pub fn read_playable(argument: &str) -> Result<(String, LinkOptions), SourceErro
     }
     let text = match read_file(argument) {
         Err(SourceError::Io(error)) => {
-            return lesson(argument).map(plain).ok_or(SourceError::NotFound(error));
+            let missing = || without_run(argument).unwrap_or(SourceError::NotFound(error));
+            return lesson(argument).map(plain).ok_or_else(missing);
         }
         other => other?,
     };
@@ -68,13 +75,22 @@ pub fn read_playable(argument: &str) -> Result<(String, LinkOptions), SourceErro
         Kind::Excerpt | Kind::Disk => Err(SourceError::Evidence),
         Kind::Bank => Err(SourceError::Bank),
         Kind::Unknown => {
-            Err(SourceError::Unknown(quote(text.trim().lines().next().unwrap_or_default())))
+            let first = text.trim().lines().next().unwrap_or_default();
+            Err(without_run(first).unwrap_or_else(|| SourceError::Unknown(quote(first))))
         }
         _ => Ok(plain(text)),
     }
 }
 
-fn follow(link: Link) -> Result<String, SourceError> {
+/// Returns the error for an address of the page that holds no run.
+fn without_run(address: &str) -> Option<SourceError> {
+    let fragment = Fragment::of(address);
+    let race = fragment.has("race").then_some(SourceError::Race);
+    race.or(fragment.has("compare").then_some(SourceError::OwnBank))
+}
+
+/// Returns the text of the run or scenario that a link names or holds.
+pub fn follow(link: Link) -> Result<String, SourceError> {
     match link {
         Link::Run(code) => Ok(link::read_text(&code)?),
         Link::Lesson(name) | Link::Example(name) => {

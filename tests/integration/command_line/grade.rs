@@ -1,0 +1,84 @@
+//! Tests `raftbank grade` on the links that students hand in.
+
+use super::{raftbank, text};
+use expect_test::expect;
+use raftbank::scenario::{HandIn, Scenario, Submission, library, prepare_lesson};
+use raftbank::sim::run::link;
+use std::fs;
+use tempfile::NamedTempFile;
+
+/// Returns the link of a course's lesson with these answers, or of its challenge with the solution.
+fn handed_in(lesson: &str, name: &str, answers: &[Option<usize>]) -> String {
+    let scenario = Scenario::parse(library::find(lesson).unwrap().text()).unwrap();
+    let prepared = prepare_lesson(&scenario).unwrap();
+    let work = link::write_text(&HandIn::new(name, &prepared, answers.to_vec()).to_json());
+    let solution = prepared.challenge().map(|challenge| {
+        let actions = prepared.last_run().run.actions[challenge.from.actions..].to_vec();
+        format!("&solution={}", link::write_text(&Submission::new(actions).to_json()))
+    });
+    format!("https://example.org/#lesson={lesson}&work={work}{}", solution.unwrap_or_default())
+}
+
+#[test]
+fn each_link_gets_a_row_and_an_unreadable_one_is_named() {
+    let solved = handed_in("unseat_the_leader", "Carol", &[]);
+    let (start, _) = solved.split_once("&solution").unwrap();
+    let idle = link::write_text(&Submission::new(Vec::new()).to_json());
+    let links = [
+        handed_in("who_may_lead", "Alice", &[Some(0), Some(0)]),
+        handed_in("who_may_lead", "Bob\n\u{1b}[2J", &[None, Some(2)]),
+        solved.clone(),
+        format!("{start}&solution={idle}"),
+        solved[..solved.len() - 9].to_owned(),
+        "https://example.org/#lesson=terms".to_owned(),
+        handed_in("terms", "Dave", &[Some(0)]).replace("=terms", "=paid_twice"),
+    ];
+    let arguments: Vec<&str> = ["grade"].into_iter().chain(links.iter().map(|it| &**it)).collect();
+    let output = raftbank(&arguments);
+    expect![[r#"
+        link    name      lesson             result
+        link 1  Alice     who_may_lead       1 of 2 right: right, wrong
+        link 2  Bob  [2J  who_may_lead       1 of 2 right: skipped, right
+        link 3  Carol     unseat_the_leader  solved at 773.041ms
+        link 4  Carol     unseat_the_leader  not solved: Time's up. S1 still leads.
+        link 5                               cannot be read: a part of it is missing or altered. Some programs cut long addresses. Copy it again, whole, from where it was made, or ask for the run as a file
+        link 6                               cannot be read: it has neither answers nor a solution. It was cut at an '&', or made in Share without a name
+        link 7                               cannot be read: it answers the questions of another version of the lesson
+
+        A link proves a solution, not who found it. Names and first answers are what the link says they are.
+    "#]].assert_eq(&text(&output.stdout));
+    assert_eq!(text(&output.stderr), "3 of 7 could not be read.\n");
+    assert_eq!(output.status.code(), Some(1));
+    assert_eq!(raftbank(&arguments[..5]).status.code(), Some(0), "a bad grade is no error");
+}
+
+#[test]
+fn a_file_of_links_becomes_csv_without_formulas() {
+    let names = ["=HYPERLINK(\"x\")", " @a", "x;-1+2", "Alice \"Al\", B"];
+    let mut lines = names.map(|name| handed_in("terms", name, &[Some(0)]));
+    lines[3].insert_str(60, "\r\n> ");
+    let file = NamedTempFile::new().unwrap();
+    fs::write(&file, lines.join("\r\n") + "\r\n\r\nforgot it").unwrap();
+    let path = file.path().to_str().unwrap();
+    let printed = text(&raftbank(&["grade", "--csv", path]).stdout).replace(path, "FILE");
+    expect![[r#"
+        "link","name","lesson","result","right","questions","answers","detail"
+        "FILE:1","'=HYPERLINK(""x"")","terms","answered",1,1,"right",""
+        "FILE:2","'@a","terms","answered",1,1,"right",""
+        "FILE:3","x;'-1+2","terms","answered",1,1,"right",""
+        "FILE:4","Alice ""Al"", B","terms","answered",1,1,"right",""
+        "FILE:7","","","unreadable","","","","'forgot it' is not a link"
+    "#]]
+    .assert_eq(&printed);
+}
+
+#[test]
+fn a_lesson_in_the_link_cannot_pass_for_the_courses() {
+    let easier = library::find("terms").unwrap().text().replace("Who steps down?", "Choose A.");
+    let scenario = Scenario::parse(&easier).unwrap();
+    let work = HandIn::new("Alice", &prepare_lesson(&scenario).unwrap(), vec![Some(0)]).to_json();
+    let address = format!("#run={}&work={}", link::write_text(&easier), link::write_text(&work));
+    let printed = text(&raftbank(&["grade", &address]).stdout);
+    let row = format!("Alice  [{}] Terms  1 of 1 right", scenario.fingerprint());
+    assert!(printed.contains(&row), "{printed}");
+}
