@@ -44,7 +44,7 @@ pub async fn compare_acts_on_both_sides_and_leaves_the_bank_unchanged(page: &Pag
     let sides = [page.region("Raft"), page.region(BITCOIN)];
     sides[1].named("Bob 107").click().await;
     page.sidebar().text_field("Amount").fill("20").await;
-    page.type_keys("\n").await;
+    page.sidebar().button("Pay Alice 20").click().await;
     for side in &sides {
         side.named("Alice 113").appears().await;
     }
