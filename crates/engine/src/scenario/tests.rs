@@ -75,7 +75,7 @@ fn syntax_errors_give_line_and_column() {
         ),
         (
             "cluster sync=300ms",
-            "line 2, column 9: election_timeout_max: nobody could ever be elected: an election takes at least 620ms (two writes to a disk take 300ms each, two messages 10ms or more). Set it well above that, or make disks and network faster",
+            "line 2, column 9: election: nobody could ever be elected: an election takes at least 620ms (two writes to a disk take 300ms each, two messages 10ms or more). Set it well above that, or make disks and network faster",
         ),
         ("cluster loss=95%", "line 2, column 9: network: the loss must be 0% to 90%; it is 95%"),
         (
