@@ -29,6 +29,12 @@ pub async fn the_double_spend_is_told_in_five_steps(page: &Page) {
     assert_readable(page, "the reversal").await;
     sidebar.button("Back").click().await;
     bitcoin.shows("S1 and S2 mine on this branch").await;
+
+    page.find("radio", "Your own run").click().await;
+    page.action("Partition the network").click().await;
+    bitcoin.shows("Minority: ").await;
+    page.pause().await;
+    assert_readable(page, "a partition of the visitor's own run").await;
 }
 
 /// A payment, a crash and a partition reach both sides, and none of them reaches the saved bank.
@@ -53,7 +59,6 @@ pub async fn compare_acts_on_both_sides_and_leaves_the_bank_unchanged(page: &Pag
     page.action("Partition the network").click().await;
     sides[1].shows("Minority: ").await;
     page.pause().await;
-    assert_readable(page, "a partition of the visitor's own run").await;
 
     assert_eq!(snapshot(page).await[1], before[1], "the storage is unchanged");
     page.button("Bank").click().await;
