@@ -62,7 +62,7 @@ fn a_right_answer_is_not_yet_true_unless_it_says_that_nothing_changes() {
             let Some(question) = &shown.step.question else { continue };
             let conditions: Vec<_> = conditions.by_ref().take(question.answers.len()).collect();
             // These conditions are not about Raft's run.
-            if matches!(shown.view, Some(View::Compare | View::Race { .. })) {
+            if matches!(shown.view, Some(View::Compare | View::Race)) {
                 continue;
             }
             let (asked, mut past) = (at(shown.playback, shown.step.from), Past::default());

@@ -6,7 +6,8 @@ use super::error::PlayError;
 use super::goal::{Attempt, Goal, Outcome};
 use super::other_side::OtherSide;
 use super::playback::{Answer, Challenge, Moment, Question, Step};
-use super::{Past, Playback, Scenario, ScenarioError, View};
+use super::view::Show;
+use super::{Past, Playback, Scenario, ScenarioError};
 use crate::base::Endpoint;
 use crate::sim::Simulation;
 
@@ -19,8 +20,8 @@ pub(super) struct LessonBuilder {
     asked: Option<OpenQuestion>,
     stage: Stage,
     /// The view that the current step shows, and the one for the next step.
-    view: Option<View>,
-    pub(super) next_view: Option<View>,
+    view: Option<Show>,
+    pub(super) next_view: Option<Show>,
     know: Option<String>,
     challenge: Option<(usize, Challenge)>,
     attempt: Option<Attempt>,
@@ -40,7 +41,7 @@ impl State<'_> {
     pub fn evaluate(
         &mut self,
         conditions: &[&Condition],
-        view: Option<View>,
+        view: Option<Show>,
     ) -> Result<(Vec<bool>, String), PlayError> {
         let Some(first) = conditions.first() else { return Ok(Default::default()) };
         let (world, conditions) = (self.simulation.world(), conditions.iter());
@@ -109,7 +110,7 @@ impl LessonBuilder {
     }
 
     /// Returns the view of the current step, until the next step or the conclusion.
-    pub(super) fn view(&self) -> Option<View> {
+    pub(super) fn view(&self) -> Option<Show> {
         self.view.filter(|_| !matches!(self.stage, Stage::None))
     }
 

@@ -1,14 +1,12 @@
 //! Evaluates the conditions of a step that shows Compare or the race. They are about Bitcoin's rule,
 //! where *committed* stands for confirmed.
 
-use super::View;
 use super::condition::{Condition, Fate, ServerState};
 use super::error::PlayError;
+use super::view::{Show, View};
 use crate::bank::Verdict;
 use crate::base::{Index, ServerId, Span, Time};
-use crate::nakamoto::{
-    Attack, BlockNumber, Comparison, Power, RaceSettings, Record, Settings, Status,
-};
+use crate::nakamoto::{Attack, BlockNumber, Comparison, Power, Record, Settings, Status};
 use crate::sim::Simulation;
 
 /// The time after which a lesson's attack is taken as it stands.
@@ -26,12 +24,12 @@ pub(super) enum OtherSide {
 impl OtherSide {
     /// Computes the side that a view shows, if any, and takes its cost from `steps_left`.
     pub fn of(
-        view: Option<View>,
+        show: Option<Show>,
         run: &Simulation,
         steps_left: &mut u64,
     ) -> Result<Option<Self>, PlayError> {
-        let (side, cost) = match view {
-            Some(View::Compare) => {
+        let (side, cost) = match show {
+            Some(Show { view: View::Compare, .. }) => {
                 let (mut comparison, mut cost) = (Comparison::new(run, Settings::default()), 0);
                 let result = comparison.advance_while(run, |steps| {
                     cost = steps;
@@ -40,9 +38,7 @@ impl OtherSide {
                 result.map_err(|error| PlayError::Refused(error.to_string()))?;
                 (Self::Compared(Box::new(comparison)), cost)
             }
-            Some(View::Race { percent, confirmations }) => {
-                let settings = RaceSettings::new(f64::from(percent) / 100.0, confirmations);
-                let settings = settings.map_err(|error| PlayError::Refused(error.to_string()))?;
+            Some(Show { race: Some(settings), .. }) => {
                 let mut attack = Attack::new(settings, run.world().seed());
                 attack.run_until(Time::ZERO + ATTACK_SPAN_MAX);
                 let cost = attack.record().blocks(attack.now()).len() as u64 * STEPS_PER_BLOCK;

@@ -2,7 +2,8 @@
 
 use super::runner::{Player, at};
 use super::statement::Statement;
-use super::{Playback, PreparedLesson, Scenario, ScenarioError, View};
+use super::view::Show;
+use super::{Playback, PreparedLesson, Scenario, ScenarioError};
 use crate::base::Span;
 use std::collections::VecDeque;
 
@@ -16,7 +17,7 @@ pub struct Preparation {
     /// The remaining statements, each with its line.
     remaining: VecDeque<(usize, Statement)>,
     /// The views of the remaining steps.
-    views: VecDeque<Option<View>>,
+    views: VecDeque<Option<Show>>,
     /// The line of the statement being executed.
     line: usize,
     /// The step limit that has yet to be handed to the player.

@@ -1,7 +1,9 @@
 //! A fully played lesson: one [`Playback`] for each `cluster` line, and the view that each step
 //! opens.
 
+use super::view::Show;
 use super::{Challenge, Playback, Preparation, Question, Scenario, ScenarioError, Step, View};
+use crate::nakamoto::RaceSettings;
 
 /// A lesson with all its runs. Its steps are numbered across them, from 0.
 #[derive(Clone, Debug)]
@@ -9,7 +11,7 @@ pub struct PreparedLesson {
     /// Never empty.
     runs: Vec<Playback>,
     /// The view that each step opens, if any.
-    views: Vec<Option<View>>,
+    views: Vec<Option<Show>>,
 }
 
 /// A step, with the run in which it happens.
@@ -22,6 +24,8 @@ pub struct LessonStep<'a> {
     pub run: usize,
     /// The view that is open during the step.
     pub view: Option<View>,
+    /// The settings of the attack, if the view is [`View::Race`].
+    pub race: Option<RaceSettings>,
 }
 
 /// Plays every run of a scenario for display.
@@ -32,7 +36,7 @@ pub fn prepare_lesson(scenario: &Scenario) -> Result<PreparedLesson, ScenarioErr
 }
 
 impl PreparedLesson {
-    pub(super) fn new(runs: Vec<Playback>, views: Vec<Option<View>>) -> Self {
+    pub(super) fn new(runs: Vec<Playback>, views: Vec<Option<Show>>) -> Self {
         assert!(!runs.is_empty(), "a parsed scenario sets up a cluster");
         Self { runs, views }
     }
@@ -51,11 +55,10 @@ impl PreparedLesson {
     pub fn steps(&self) -> impl Iterator<Item = LessonStep<'_>> {
         let runs = self.runs.iter().enumerate();
         let steps = runs.flat_map(|(run, it)| it.steps.iter().map(move |step| (run, it, step)));
-        steps.enumerate().map(|(index, (run, playback, step))| LessonStep {
-            step,
-            playback,
-            run,
-            view: self.views.get(index).copied().flatten(),
+        steps.enumerate().map(|(index, (run, playback, step))| {
+            let show = self.views.get(index).copied().flatten();
+            let (view, race) = (show.map(|show| show.view), show.and_then(|show| show.race));
+            LessonStep { step, playback, run, view, race }
         })
     }
 

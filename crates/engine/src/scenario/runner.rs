@@ -10,7 +10,8 @@ use super::opening::Opening;
 use super::pending::PendingStep;
 use super::statement::Statement;
 use super::transcript::Transcript;
-use super::{Past, Playback, Scenario, ScenarioError, View};
+use super::view::Show;
+use super::{Past, Playback, Scenario, ScenarioError};
 use crate::base::{Endpoint, ServerId, Time};
 use crate::check::Accountability;
 use crate::disk::Disk;
@@ -290,7 +291,7 @@ impl Player {
     pub(super) fn prepare_view(
         player: &mut Option<Self>,
         statement: &Statement,
-        views: &mut VecDeque<Option<View>>,
+        views: &mut VecDeque<Option<Show>>,
     ) {
         if let (Some(player), Statement::Step(_)) = (player, statement) {
             player.lesson.next_view = views.pop_front().flatten();

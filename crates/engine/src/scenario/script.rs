@@ -20,7 +20,7 @@
 
 use super::opening::Opening;
 use super::statement::{Statement, statement};
-use super::view::{View, show};
+use super::view::{Show, show};
 use super::{ScenarioError, order};
 use crate::input::{self, InputError};
 use std::fmt::Write;
@@ -86,7 +86,7 @@ impl Scenario {
     }
 
     /// Returns the view that each `step` opens, in order.
-    pub(super) fn views(&self) -> Vec<Option<View>> {
+    pub(super) fn views(&self) -> Vec<Option<Show>> {
         let mut views = Vec::new();
         for line in self.blocks.iter().flat_map(|block| &block.source) {
             if line.split_whitespace().next().is_none_or(|word| word.starts_with('#')) {

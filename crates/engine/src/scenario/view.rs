@@ -5,6 +5,7 @@
 
 use super::ScenarioError;
 use crate::action::cursor::Cursor;
+use crate::nakamoto::RaceSettings;
 use std::ops::RangeInclusive;
 
 /// The attacker's shares of the hash rate, in percent, and the confirmations that a lesson can show.
@@ -22,19 +23,24 @@ pub enum View {
     /// The run under Raft and under Bitcoin's rule.
     Compare,
     /// One double-spend attack, from the run's seed, and the chance of success.
-    Race {
-        /// The attacker's share of the hash rate.
-        percent: u32,
-        confirmations: u32,
-    },
+    Race,
+}
+
+/// The content of a `show` line.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Show {
+    pub view: View,
+    /// The settings of [`View::Race`]. They are beside it, because the released enum has no fields.
+    pub race: Option<RaceSettings>,
 }
 
 /// Parses a `show` line; `None` if the line is something else.
-pub(super) fn show(line: usize, text: &str) -> Result<Option<View>, ScenarioError> {
+pub(super) fn show(line: usize, text: &str) -> Result<Option<Show>, ScenarioError> {
     let mut cursor = Cursor::new(line, text);
     if !cursor.take("show") {
         return Ok(None);
     }
+    let mut race = None;
     let view = if cursor.take("ledger") {
         View::Ledger
     } else if cursor.take("chain") {
@@ -42,15 +48,16 @@ pub(super) fn show(line: usize, text: &str) -> Result<Option<View>, ScenarioErro
     } else if cursor.take("compare") {
         View::Compare
     } else if cursor.take("race") {
-        View::Race {
-            percent: number(&mut cursor, "the attacker's share", PERCENTS, "%")?,
-            confirmations: number(&mut cursor, "the confirmations", CONFIRMATIONS, "")?,
-        }
+        let percent = number(&mut cursor, "the attacker's share", PERCENTS, "%")?;
+        let confirmations = number(&mut cursor, "the confirmations", CONFIRMATIONS, "")?;
+        let settings = RaceSettings::new(f64::from(percent) / 100.0, confirmations);
+        race = Some(settings.expect("a lesson's ranges lie within the race's"));
+        View::Race
     } else {
         return Err(cursor.unexpected("'ledger', 'chain', 'compare' or 'race'"));
     };
     cursor.end()?;
-    Ok(Some(view))
+    Ok(Some(Show { view, race }))
 }
 
 fn number(

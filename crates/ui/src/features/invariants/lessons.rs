@@ -68,7 +68,7 @@ impl Evidence {
             evidence.read_run(&bank);
             match shown.view {
                 Some(View::Compare) => evidence.read_compare(&bank),
-                Some(view @ View::Race { .. }) => evidence.read_race(&bank, view, part),
+                Some(View::Race) => evidence.read_race(&bank, shown, part),
                 view => evidence.read_page(&bank, view, is_about_raft)?,
             }
         }
@@ -152,15 +152,14 @@ impl Evidence {
         self.numbers.insert(comparison.settings().confirmations().into());
     }
 
-    fn read_race(&mut self, bank: &Bank, view: View, part: f64) {
-        let View::Race { percent, .. } = view else { return };
+    fn read_race(&mut self, bank: &Bank, step: &LessonStep, part: f64) {
         let mut watch =
-            Watch::new(RaceOptions::of_view(view).unwrap(), bank.shown().world().seed());
+            Watch::new(RaceOptions::of_step(step).unwrap(), bank.shown().world().seed());
         watch.seek_part(part);
         let race = RaceView::of(&watch, PHONE);
         self.read_grid(&race.grid);
         self.endpoints.extend(named(&race.waiting));
-        self.percents.insert(format!("{percent}%"));
+        self.percents.insert(format!("{:.0}%", 100.0 * step.race.unwrap().share()));
         for (confirmations, chance) in race.chances {
             self.numbers.insert(confirmations.into());
             self.percents.extend([0, 1].map(|digits| format!("{:.digits$}%", 100.0 * chance)));

@@ -222,7 +222,12 @@ impl LessonPlayer {
 
     /// Returns the view that this step shows.
     pub fn step_view(&self) -> Option<View> {
-        self.lesson_step().filter(|_| !self.is_away)?.view
+        self.shown_step()?.view
+    }
+
+    /// Returns the step, unless the reader has left it to experiment.
+    pub fn shown_step(&self) -> Option<LessonStep<'_>> {
+        self.lesson_step().filter(|_| !self.is_away)
     }
 
     /// Returns that view, if it is one of the workspace.

@@ -12,7 +12,7 @@ use crate::base::quote;
 use crate::input::Fragment;
 use crate::nakamoto::RaceSettings;
 use crate::platform::address::RACE;
-use crate::scenario::View;
+use crate::scenario::LessonStep;
 use crate::text::decimal::{tenths, whole};
 use std::ops::RangeInclusive;
 
@@ -44,10 +44,13 @@ impl Default for RaceOptions {
 }
 
 impl RaceOptions {
-    /// Returns the options of a lesson's view, if that is the race.
-    pub fn of_view(view: View) -> Option<Self> {
-        let View::Race { percent, confirmations } = view else { return None };
-        Some(Self { percent, confirmations })
+    /// Returns the options of a lesson's step, if it shows the race.
+    pub fn of_step(step: &LessonStep) -> Option<Self> {
+        let race = step.race?;
+        Some(Self {
+            percent: (100.0 * race.share()).round() as u32,
+            confirmations: race.confirmations(),
+        })
     }
 
     /// Reads the pairs of an address, such as `race=30&confirmations=5`.

@@ -194,7 +194,7 @@ impl Driver {
 
     /// Returns whether Compare or a lesson's race takes the diagram's place.
     pub(super) fn is_diagram_replaced(&self) -> bool {
-        let is_racing = matches!(self.step_view(), Some(View::Race { .. })) && !self.is_covered();
+        let is_racing = self.step_view() == Some(View::Race) && !self.is_covered();
         self.is_comparing() || is_racing
     }
 
@@ -207,7 +207,9 @@ impl Driver {
 
     /// Builds the attack that a lesson's step shows. It runs while the step plays.
     pub(super) fn race_view(&mut self) -> Option<RaceView> {
-        let options = self.step_view().and_then(RaceOptions::of_view);
+        let options =
+            self.session.run.script.reader.as_ref().and_then(|reader| reader.shown_step());
+        let options = options.as_ref().and_then(RaceOptions::of_step);
         let (world, width) = (self.simulation().world(), self.compare_width());
         let (seed, now, is_covered) = (world.seed(), world.now(), self.is_covered());
         self.attack.take_if(|watch| Some(watch.options) != options || watch.seed != seed);
