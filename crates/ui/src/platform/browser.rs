@@ -132,10 +132,19 @@ pub fn share(title: &str, address: &str) {
     let navigator = window().navigator();
     let _ = js_sys::Reflect::set(&data, &"title".into(), &title.into());
     let _ = js_sys::Reflect::set(&data, &"url".into(), &address.into());
-    if let Ok(share) = js_sys::Reflect::get(&navigator, &"share".into())
-        && let Some(share) = share.dyn_ref::<js_sys::Function>()
-    {
-        let _ = share.call1(&navigator, &data);
+    ask(&navigator, "share", &data);
+}
+
+/// Calls a method that the browser may lack, or refuse. Unless its promise is awaited, a refusal is
+/// logged as an error of the page.
+fn ask(target: &JsValue, method: &str, argument: &JsValue) {
+    let promise = js_sys::Reflect::get(target, &method.into())
+        .and_then(JsCast::dyn_into::<js_sys::Function>)
+        .and_then(|method| method.call1(target, argument))
+        .and_then(JsCast::dyn_into::<js_sys::Promise>);
+    if let Ok(promise) = promise {
+        let answer = JsFuture::from(promise);
+        spawn_local(async { drop(answer.await) });
     }
 }
 
@@ -375,7 +384,9 @@ pub fn print_soon() {
 
 /// Lets the page fill the screen, where the browser allows it.
 pub fn request_fullscreen() {
-    let _ = document().document_element().map(|root| root.request_fullscreen());
+    if let Some(root) = document().document_element() {
+        ask(&root, "requestFullscreen", &JsValue::UNDEFINED);
+    }
 }
 
 /// Calls `report` with an element's size in CSS pixels, now and on every change, until the result
