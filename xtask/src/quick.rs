@@ -25,9 +25,11 @@ const SLOW_TESTS: &[&str] = &[
     "checks_and_replies_are_those_of_the_engine",
     "counted_attacks_are_within_three_standard_errors_of_the_formula",
     "every_answer_is_true",
+    "every_mutant_is_accused_or_listed",
     "every_run_replays_exactly",
     "every_stated_fact_is_true",
     "no_forgery_makes_a_server_panic",
+    "no_other_suggestion_is_accused",
     "no_process_survives",
     "no_server_panics_without_a_rule",
     "no_shorter_solution_is_found",
@@ -40,6 +42,7 @@ const SLOW_TESTS: &[&str] = &[
     "the_cause_is_named_all_the_time_while_a_payment_is_stuck",
     "the_log_reader_and_the_engine_agree_on_violations",
     "the_safe_index_is_the_one_that_a_search_of_all_futures_finds",
+    "unchanged_raft_passes_ten_million_steps",
     "what_is_too_large_or_ambiguous_is_refused_with_its_cause",
 ];
 

@@ -1,0 +1,111 @@
+//! The check of progress: once the network works, a majority must get a new payment done.
+//!
+//! Healing is made of ordinary steps, chosen as fair timers would choose them. No message is lost,
+//! no two elections overlap, and a server that hears a current leader doesn't time out.
+
+use super::World;
+use super::check::Stall;
+use super::step::{Delivery, Servers, Step};
+use crate::script::{Mistake, Payment, Script};
+
+pub const HEALING_ROUNDS: u8 = 40;
+
+/// The limit for the messages that a round delivers besides those of its steps.
+const MAX_EXTRA_MESSAGES: usize = 32;
+
+impl World {
+    /// Takes fair steps until a new payment is done or a property is violated. Otherwise it returns
+    /// where the cluster is stuck.
+    pub fn heal(
+        &mut self,
+        script: &mut Script,
+        down: Servers,
+        room: u8,
+    ) -> Result<Option<Stall>, Mistake> {
+        let running = Servers(Servers::all(self.size()).0 & !down.0);
+        let first_payment = self.payments;
+        let mut next_message = self.sent.len();
+        let mut asked = Vec::new();
+        let mut stall = Stall::NoLeader;
+
+        for timing_out in running.iter().cycle().take(HEALING_ROUNDS.into()) {
+            // Heartbeats come first, because their replies depose the leaders of old terms.
+            for leader in running.iter() {
+                self.send_heartbeats(script, leader, running, room)?;
+            }
+            // The client asks each new leader once. A payment must not need another to follow it.
+            let newest = self.newest_leader(script, running);
+            if let Some((_, leader)) = newest.filter(|newest| !asked.contains(&Some(*newest))) {
+                asked.push(newest);
+                self.take(script, Step::Pay { server: leader })?;
+                self.send_heartbeats(script, leader, running, room)?;
+            }
+            self.deliver_others(script, &mut next_message, running)?;
+            if self.history.violation.is_some() {
+                return Ok(None);
+            }
+
+            let payments = (first_payment..self.payments).map(Payment);
+            if let Some(payment) = payments.rev().find(|payment| self.history.is_answered(*payment))
+            {
+                match running.iter().find(|server| !self.server(*server).has_applied(payment)) {
+                    Some(server) => stall = Stall::NotApplied { server },
+                    None => return Ok(None),
+                }
+            } else if newest.is_some() {
+                stall = Stall::NotAnswered;
+            }
+
+            let own_term = self.server(timing_out).term(&script.values());
+            if self.newest_leader(script, running).is_none_or(|(term, _)| term < own_term) {
+                let voters = running.without(timing_out);
+                self.take(
+                    script,
+                    Step::Elect { candidate: timing_out, voters, delivery: Delivery::Full },
+                )?;
+            }
+        }
+        Ok(Some(stall).filter(|_| self.history.violation.is_none()))
+    }
+
+    fn send_heartbeats(
+        &mut self,
+        script: &mut Script,
+        leader: u8,
+        running: Servers,
+        room: u8,
+    ) -> Result<(), Mistake> {
+        if self.server(leader).is_leader() {
+            let followers = running.without(leader);
+            self.take(
+                script,
+                Step::Replicate { leader, followers, delivery: Delivery::Full, room },
+            )?;
+        }
+        Ok(())
+    }
+
+    /// Delivers what a changed script sends at other times than Figure 2 does.
+    fn deliver_others(
+        &mut self,
+        script: &mut Script,
+        next: &mut usize,
+        running: Servers,
+    ) -> Result<(), Mistake> {
+        let mut delivered = 0;
+        while let Some(&sent) = self.sent.get(*next).filter(|_| delivered < MAX_EXTRA_MESSAGES) {
+            *next += 1;
+            if !sent.has_arrived && running.contains(sent.label.to) {
+                self.take(script, Step::Late { message: sent.label, is_answered: true })?;
+                delivered += 1;
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns the term and the name of the running leader with the highest term.
+    fn newest_leader(&self, script: &Script, running: Servers) -> Option<(i32, u8)> {
+        let leaders = running.iter().filter(|server| self.server(*server).is_leader());
+        leaders.map(|leader| (self.server(leader).term(&script.values()), leader)).max()
+    }
+}

@@ -1,0 +1,313 @@
+//! A cluster of scripted servers, without a clock.
+//!
+//! Every message that was ever sent may arrive at any later step, again, or never. That covers
+//! loss, delay, reordering and duplication. A server that takes no part in a step might as well be
+//! down, so a crash is just a restart.
+
+mod check;
+mod healing;
+mod server;
+mod step;
+
+pub use check::{History, Loss, Property, Stall, Violation, common_prefix};
+pub use healing::HEALING_ROUNDS;
+pub use server::Server;
+pub use step::{Delivery, Label, Servers, Step, UNLIMITED_ROOM};
+
+use crate::script::{
+    Call, Effect, Handler, LOG, MAX_PAYMENTS, Mistake, Payment, Rpc, Script, ValueId, Variables,
+};
+use check::Applied;
+use std::rc::Rc;
+
+/// The limit for the messages that one exchange delivers, since a script can answer every reply.
+const MAX_DELIVERIES: usize = 64;
+
+/// The costs in the search's budget.
+const STEP_WORK: u64 = 15;
+const MESSAGE_WORK: u64 = 4;
+
+/// A message that has been sent.
+#[derive(Clone, Copy)]
+pub struct Sent {
+    pub label: Label,
+    /// The arguments of the request, also in its reply.
+    pub arguments: ValueId,
+    pub reply: ValueId,
+    /// The term of the server that sent the request, at that time.
+    pub term: i32,
+    pub has_arrived: bool,
+}
+
+#[derive(Clone)]
+pub struct World {
+    pub servers: Vec<Server>,
+    pub sent: Vec<Sent>,
+    pub history: History,
+    /// The steps that have led here.
+    pub steps: Vec<Step>,
+    /// The number of payments that clients have asked for.
+    pub payments: u8,
+    initial: Rc<[Variables]>,
+}
+
+impl World {
+    pub fn new(script: &mut Script, size: u8) -> Result<Self, Mistake> {
+        let initial: Rc<[_]> =
+            (0..size).map(|server| script.initial(server, size)).collect::<Result<_, _>>()?;
+        let servers: Vec<_> = initial.iter().copied().map(Server::new).collect();
+        let mut history = History::default();
+        for (name, server) in (0..).zip(&servers).filter(|(_, server)| server.is_leader()) {
+            history.record_leader(server.term(&script.values()), name);
+        }
+        Ok(Self { servers, sent: Vec::new(), history, steps: Vec::new(), payments: 0, initial })
+    }
+
+    pub fn size(&self) -> u8 {
+        self.servers.len() as u8
+    }
+
+    pub fn server(&self, name: u8) -> &Server {
+        &self.servers[usize::from(name)]
+    }
+
+    /// Returns an estimate of the memory that a copy takes. It is the same on every platform.
+    pub fn bytes(&self) -> usize {
+        400 + 112 * self.servers.len() + 24 * self.sent.len() + 12 * self.steps.len()
+    }
+
+    /// Takes a step. One that isn't possible, such as the arrival of a message that was never
+    /// sent, has no effect.
+    pub fn take(&mut self, script: &mut Script, step: Step) -> Result<(), Mistake> {
+        script.charge(STEP_WORK);
+        match step {
+            Step::Elect { candidate, voters, delivery } => {
+                self.elect(script, candidate, voters, delivery)?
+            }
+            Step::Replicate { leader, followers, delivery, room } => {
+                self.replicate(script, leader, followers, delivery, room)?
+            }
+            Step::Pay { server } if self.payments < MAX_PAYMENTS => {
+                let command = ValueId::of_payment(Payment(self.payments));
+                self.payments += 1;
+                self.call(script, server, Handler::ClientRequest.with(&[command]))?;
+            }
+            Step::Pay { .. } => {}
+            Step::Restart { server } => self.restart(script, server)?,
+            Step::Late { message, is_answered } => {
+                if let Some(position) = self.position_of(message) {
+                    let reply = self.deliver(script, position)?;
+                    if let Some(reply) = reply.filter(|_| is_answered) {
+                        self.deliver(script, reply)?;
+                    }
+                }
+            }
+            Step::Heal { down, room } => {
+                let steps_before = self.steps.len();
+                // If healing violates another property, its own steps tell how.
+                let Some(stall) = self.heal(script, down, room)? else { return Ok(()) };
+                self.history.violate(Violation::Stalled(stall));
+                self.steps.truncate(steps_before);
+            }
+        }
+        self.steps.push(step);
+        Ok(())
+    }
+
+    pub fn position_of(&self, label: Label) -> Option<usize> {
+        let first = self.sent.partition_point(|sent| sent.label.step < label.step);
+        let mut of_step =
+            self.sent[first..].iter().take_while(|sent| sent.label.step == label.step);
+        of_step.position(|sent| sent.label == label).map(|offset| first + offset)
+    }
+
+    fn elect(
+        &mut self,
+        script: &mut Script,
+        candidate: u8,
+        voters: Servers,
+        delivery: Delivery,
+    ) -> Result<(), Mistake> {
+        let term =
+            |world: &Self, script: &Script, server| world.server(server).term(&script.values());
+        let voters_term = voters.iter().map(|voter| term(self, script, voter)).max();
+        let was_behind = voters_term > Some(term(self, script, candidate));
+        for _ in 0..if delivery == Delivery::Full && was_behind { 2 } else { 1 } {
+            let first = self.sent.len();
+            self.call(script, candidate, Handler::ElectionTimeout.with(&[]))?;
+            self.exchange(script, first, Rpc::RequestVote, candidate, voters, delivery)?;
+            if self.server(candidate).is_leader() {
+                break;
+            }
+        }
+        Ok(())
+    }
+
+    fn replicate(
+        &mut self,
+        script: &mut Script,
+        leader: u8,
+        followers: Servers,
+        delivery: Delivery,
+        room: u8,
+    ) -> Result<(), Mistake> {
+        // A leader may need to go back one entry at a time, and then forward in the same way.
+        let rounds = match delivery {
+            Delivery::Full => 2 * self.server(leader).log(&script.values()).len() + 3,
+            _ => 1,
+        };
+        let room = script.integer(room.into());
+        for _ in 0..rounds {
+            let (first, before) = (self.sent.len(), self.servers.clone());
+            for follower in followers.iter() {
+                self.call(
+                    script,
+                    leader,
+                    Handler::Heartbeat.with(&[ValueId::of_server(follower), room]),
+                )?;
+            }
+            self.exchange(script, first, Rpc::AppendEntries, leader, followers, delivery)?;
+            if self.servers == before {
+                break;
+            }
+        }
+        Ok(())
+    }
+
+    /// Delivers the requests of one server to some others and their replies, from the message at
+    /// position `first` on.
+    fn exchange(
+        &mut self,
+        script: &mut Script,
+        first: usize,
+        rpc: Rpc,
+        sender: u8,
+        receivers: Servers,
+        delivery: Delivery,
+    ) -> Result<(), Mistake> {
+        let arrives = |label: Label| match (label.is_reply, delivery) {
+            (_, Delivery::RequestsDelayed) | (true, Delivery::RepliesDelayed) => false,
+            (false, _) => label.from == sender && receivers.contains(label.to),
+            (true, _) => label.to == sender,
+        };
+        for position in first..first + MAX_DELIVERIES {
+            match self.sent.get(position) {
+                Some(sent) if sent.label.rpc == rpc && arrives(sent.label) => {
+                    self.deliver(script, position)?;
+                }
+                Some(_) => {}
+                None => break,
+            }
+        }
+        Ok(())
+    }
+
+    /// Passes a message to its handler. Returns the position of the reply, if one was sent.
+    fn deliver(&mut self, script: &mut Script, position: usize) -> Result<Option<usize>, Mistake> {
+        self.sent[position].has_arrived = true;
+        let message = self.sent[position];
+        let Sent { label: Label { from, to, rpc, is_reply, .. }, arguments, reply, .. } = message;
+        let call = match (rpc, is_reply) {
+            (Rpc::RequestVote, false) => Handler::RequestVote.with(&[arguments]),
+            (Rpc::AppendEntries, false) => Handler::AppendEntries.with(&[arguments]),
+            (Rpc::RequestVote, true) => {
+                Handler::VoteReply.with(&[ValueId::of_server(from), arguments, reply])
+            }
+            (Rpc::AppendEntries, true) => {
+                Handler::AppendReply.with(&[ValueId::of_server(from), arguments, reply])
+            }
+        };
+        let reply = self.call(script, to, call)?;
+        if reply == ValueId::NONE {
+            return Ok(None);
+        }
+        let label = self.label(to, from, rpc, true);
+        self.sent.push(Sent { label, reply, has_arrived: false, ..message });
+        Ok(Some(self.sent.len() - 1))
+    }
+
+    fn label(&self, from: u8, to: u8, rpc: Rpc, is_reply: bool) -> Label {
+        let first = Label { step: self.steps.len() as u16, from, to, rpc, is_reply, repetition: 0 };
+        let mut of_step = self
+            .sent
+            .iter()
+            .rev()
+            .map(|sent| sent.label)
+            .take_while(|label| label.step == first.step);
+        let previous = of_step.find(|label| Label { repetition: 0, ..*label } == first);
+        Label {
+            repetition: previous.map_or(0, |label| label.repetition.saturating_add(1)),
+            ..first
+        }
+    }
+
+    fn restart(&mut self, script: &mut Script, name: u8) -> Result<(), Mistake> {
+        let before = *self.server(name);
+        let variables = script.after_crash(&before.variables, &self.initial[usize::from(name)]);
+        self.servers[usize::from(name)] =
+            Server { was_cut: before.was_cut, ..Server::new(variables) };
+        self.call_after(script, name, Handler::Restart.with(&[]), &before).map(drop)
+    }
+
+    /// Calls a handler of a server, carries out what it does, and returns its reply.
+    fn call(&mut self, script: &mut Script, name: u8, call: Call) -> Result<ValueId, Mistake> {
+        let before = *self.server(name);
+        self.call_after(script, name, call, &before)
+    }
+
+    /// Like [`Self::call`], for a server that the checks last saw as `before`.
+    fn call_after(
+        &mut self,
+        script: &mut Script,
+        name: u8,
+        call: Call,
+        before: &Server,
+    ) -> Result<ValueId, Mistake> {
+        let position = usize::from(name);
+        let outcome = script.call(call, &self.servers[position].variables)?;
+        script.charge(MESSAGE_WORK * outcome.effects.len() as u64);
+        let values = &*script.values();
+        if let Some(crash) = outcome.crash.as_deref().cloned() {
+            self.history.crashes.push(name);
+            self.history.violate(Violation::Crashed { server: name, handler: call.handler, crash });
+        }
+
+        let server = &mut self.servers[position];
+        for &(variable, value) in &outcome.writes {
+            server.variables[usize::from(variable)] = value;
+        }
+        if server.variables[LOG] != before.variables[LOG] {
+            let old = before.log(values);
+            server.was_cut |= common_prefix(old, server.log(values)) < old.len();
+        }
+        if server.variables != before.variables {
+            self.history.check_change(&self.servers, name, before, values);
+        }
+
+        for effect in &outcome.effects {
+            match *effect {
+                Effect::Send { rpc, to, arguments } if to < self.size() => {
+                    let (label, term) =
+                        (self.label(name, to, rpc, false), self.server(name).term(values));
+                    self.sent.push(Sent {
+                        label,
+                        arguments,
+                        reply: ValueId::NONE,
+                        term,
+                        has_arrived: false,
+                    });
+                }
+                Effect::Send { .. } => {}
+                Effect::Apply { index, command } => {
+                    self.history
+                        .apply(&mut self.servers[position], Applied { index, command, by: name });
+                }
+                Effect::Answer { payment } => {
+                    self.history.answer(&self.servers, name, Payment(payment), values)
+                }
+            }
+        }
+        self.history.check_money(&self.servers, values);
+        Ok(outcome.reply)
+    }
+}

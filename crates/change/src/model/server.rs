@@ -1,0 +1,46 @@
+//! One server of the model.
+
+use crate::script::{
+    COMMIT_INDEX, CURRENT_TERM, LOG, LogEntry, Payment, ROLE, ValueId, Values, Variables,
+};
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub struct Server {
+    pub variables: Variables,
+    /// The payments that its bank has applied since it started, with a bit for each.
+    pub bank: u64,
+    /// The highest index that its bank has applied since it started.
+    pub last_applied: i32,
+    /// Whether entries have ever been deleted from its log.
+    pub was_cut: bool,
+}
+
+// The host refuses an assignment of another type to any of these variables.
+impl Server {
+    pub fn new(variables: Variables) -> Self {
+        Self { variables, bank: 0, last_applied: 0, was_cut: false }
+    }
+
+    pub fn is_leader(&self) -> bool {
+        self.variables[ROLE] == ValueId::LEADER
+    }
+
+    pub fn term(&self, values: &Values) -> i32 {
+        values.integer(self.variables[CURRENT_TERM]).expect("currentTerm is a number")
+    }
+
+    pub fn log<'a>(&self, values: &'a Values) -> &'a [LogEntry] {
+        values.log(self.variables[LOG]).expect("log is a log")
+    }
+
+    /// Returns the entries that this server takes for committed.
+    pub fn committed<'a>(&self, values: &'a Values) -> &'a [LogEntry] {
+        let index = values.integer(self.variables[COMMIT_INDEX]).expect("commitIndex is a number");
+        let log = self.log(values);
+        &log[..log.len().min(index.max(0) as usize)]
+    }
+
+    pub fn has_applied(&self, payment: Payment) -> bool {
+        self.bank & (1 << payment.0) != 0
+    }
+}

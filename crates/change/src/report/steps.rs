@@ -1,0 +1,360 @@
+//! Tells a step in plain sentences: first what was done to the cluster, then what changed in it.
+//!
+//! A changed script may do anything in any step, so the second part comes from comparing the worlds
+//! before and after, never from what such a step usually does.
+
+use super::verdict;
+use crate::Map;
+use crate::model::{
+    Delivery, Label, Sent, Servers, Step, UNLIMITED_ROOM, Violation, World, common_prefix,
+};
+use crate::script::{
+    COMMIT_INDEX, CURRENT_TERM, LogEntry, Payment, ROLE, Rpc, Script, ValueId, Values, server_name,
+};
+use raftbank_text::{count_irregular, list, plural};
+
+pub fn sentence(step: Step, before: &World, after: &World, script: &Script) -> String {
+    let change = Change { before, after, script, values: &script.values() };
+    let mut sentences = Vec::new();
+    let mut elected = None;
+    match step {
+        Step::Elect { candidate, voters, delivery } => {
+            sentences.extend(change.election(candidate, voters, delivery));
+            elected = Some(candidate);
+        }
+        Step::Replicate { leader, followers, delivery, room } => {
+            sentences.extend(change.replication(leader, followers, delivery, room))
+        }
+        Step::Pay { server } => {
+            let payment = Payment(before.payments);
+            sentences.push(format!(
+                "{} asks {} to pay {} {}.",
+                payment.payer(),
+                server_name(server),
+                payment.payee(),
+                payment.amount()
+            ));
+        }
+        Step::Restart { server } => sentences.push(change.restart(server)),
+        Step::Late { message, .. } => sentences.push(change.late_message(message)),
+        Step::Heal { down, room } => return change.healing(down, room),
+    }
+
+    let effects = change.effects(step, elected);
+    if effects.is_empty() {
+        sentences.extend(change.quiet_effect(step));
+    }
+    sentences.extend(effects);
+    sentences.extend(change.delayed_replies());
+    sentences.join(" ")
+}
+
+struct Change<'a> {
+    before: &'a World,
+    after: &'a World,
+    script: &'a Script,
+    values: &'a Values,
+}
+
+impl Change<'_> {
+    fn new_messages(&self) -> &[Sent] {
+        &self.after.sent[self.before.sent.len()..]
+    }
+
+    /// Returns the servers whose last reply to `sender` in this step has this value in a field.
+    fn replied(&self, sender: u8, field: &str, wanted: bool) -> Servers {
+        let has_wanted_reply = |server: &u8| {
+            let is_reply = |sent: &&Sent| {
+                sent.label.is_reply && (sent.label.from, sent.label.to) == (*server, sender)
+            };
+            let last = self.new_messages().iter().rfind(is_reply);
+            last.and_then(|sent| self.values.flag(self.values.field(sent.reply, field)?))
+                == Some(wanted)
+        };
+        (0..self.after.size()).filter(has_wanted_reply).collect()
+    }
+
+    fn becomes_leader(&self, server: u8) -> bool {
+        let (old, new) = (self.before.server(server), self.after.server(server));
+        new.is_leader() && !(old.is_leader() && old.term(self.values) == new.term(self.values))
+    }
+
+    fn deposed(&self, among: Servers) -> Servers {
+        let steps_down = |server: &u8| {
+            self.before.server(*server).is_leader() && !self.after.server(*server).is_leader()
+        };
+        among.iter().filter(steps_down).collect()
+    }
+
+    fn election(&self, candidate: u8, voters: Servers, delivery: Delivery) -> Vec<String> {
+        let name = server_name(candidate);
+        let is_request = |sent: &&Sent| sent.label.rpc == Rpc::RequestVote && !sent.label.is_reply;
+        let request = self.new_messages().iter().rfind(is_request);
+        let granting = self.replied(candidate, "voteGranted", true);
+        let refusing = self.replied(candidate, "voteGranted", false);
+        let mut sentences = Vec::new();
+
+        if self.becomes_leader(candidate) {
+            let term = self.after.server(candidate).term(self.values);
+            let has_heard = granting.len() > 0 && delivery != Delivery::RepliesDelayed;
+            sentences.push(match has_heard {
+                true => format!(
+                    "{name} wins term {term} with {} from {}.",
+                    plural(granting.len().into(), "a vote", "votes"),
+                    names(granting)
+                ),
+                false => format!("{name} times out, and becomes leader of term {term}."),
+            });
+        } else if let Some(Sent { term, .. }) = request {
+            sentences.push(match voters.len() {
+                0 => format!(
+                    "{name} starts an election for term {term}. Its requests don’t arrive yet."
+                ),
+                _ => format!(
+                    "{name} asks {} for {} in term {term}.",
+                    names(voters),
+                    plural(voters.len().into(), "a vote", "votes")
+                ),
+            });
+            sentences.extend(they(granting, "grants it", "grant theirs"));
+        } else if self.before.server(candidate).is_leader() {
+            sentences
+                .push(format!("{name} still takes itself for the leader, and starts no election."));
+        } else {
+            sentences.push(format!("{name} times out, and asks for no votes."));
+        }
+        // A leader that is asked usually does both.
+        let deposed = self.deposed(refusing);
+        sentences.extend(they(Servers(refusing.0 & !deposed.0), "refuses", "refuse"));
+        sentences.extend(they(deposed, "refuses, and steps down", "refuse, and step down"));
+        sentences
+    }
+
+    fn replication(
+        &self,
+        leader: u8,
+        followers: Servers,
+        delivery: Delivery,
+        room: u8,
+    ) -> Vec<String> {
+        let (name, followers) = (server_name(leader), names(followers));
+        if self.new_messages().is_empty() {
+            return vec![match self.before.server(leader).is_leader() {
+                true => format!("{name} is due to send AppendEntries to {followers}."),
+                false => format!("{name} doesn’t lead, and sends nothing to {followers}."),
+            }];
+        }
+        let room = match room {
+            UNLIMITED_ROOM => String::new(),
+            0 => " without entries".to_owned(),
+            room => format!(" with room for {}", count_irregular(room.into(), "entry", "entries")),
+        };
+        let mut sentences = vec![match delivery {
+            Delivery::Full => format!("{name} replicates to {followers}."),
+            Delivery::Once | Delivery::RepliesDelayed => {
+                format!("{name} sends {followers} one AppendEntries{room}.")
+            }
+            Delivery::RequestsDelayed => {
+                format!("{name} sends {followers} an AppendEntries{room}, which is delayed.")
+            }
+        }];
+        sentences.extend(they(self.replied(leader, "success", false), "refuses", "refuse"));
+        sentences
+    }
+
+    fn delayed_replies(&self) -> Option<String> {
+        let delayed = self
+            .new_messages()
+            .iter()
+            .filter(|sent| sent.label.is_reply && !sent.has_arrived)
+            .count();
+        (delayed > 0)
+            .then(|| format!("The {} delayed.", plural(delayed, "reply is", "replies are")))
+    }
+
+    fn restart(&self, server: u8) -> String {
+        let (old, new) = (self.before.server(server), self.after.server(server));
+        let has_lost_vote = (self.script.names.iter().position(|name| name == "votedFor"))
+            .is_some_and(|vote| {
+                old.variables[vote] != ValueId::NONE && new.variables[vote] == ValueId::NONE
+            });
+        let (old_term, new_term) = (old.term(self.values), new.term(self.values));
+        let (old_log, new_log) = (old.log(self.values), new.log(self.values));
+        let lost = &old_log[common_prefix(old_log, new_log)..];
+
+        let mut sentence = format!("{} crashes and restarts", server_name(server));
+        if old.is_leader() && !new.is_leader() {
+            sentence += &format!(" as a {}", self.values.show(new.variables[ROLE]));
+        }
+        if new_term != old_term {
+            sentence += &format!(" in term {new_term}");
+        }
+        let vote = has_lost_vote.then(|| "its vote".to_owned());
+        let entries = (!lost.is_empty()).then(|| self.entries(lost));
+        if vote.is_some() || entries.is_some() {
+            sentence += &format!(", and has lost {}", list(vote.into_iter().chain(entries)));
+        }
+        sentence + "."
+    }
+
+    fn late_message(&self, message: Label) -> String {
+        let (from, to, step) =
+            (server_name(message.from), server_name(message.to), message.step + 1);
+        let kind = match (message.rpc, message.is_reply) {
+            (Rpc::RequestVote, false) => "request for a vote",
+            (Rpc::RequestVote, true) => "reply to a request for a vote",
+            (Rpc::AppendEntries, false) => "AppendEntries",
+            (Rpc::AppendEntries, true) => "reply to AppendEntries",
+        };
+        let Some(position) = self.before.position_of(message) else {
+            return format!("{from} sent {to} no such {kind} in step {step}, so nothing arrives.");
+        };
+        let when = if self.before.sent[position].has_arrived { "again" } else { "only now" };
+        let mut sentence = format!("{from}’s {kind} from step {step} reaches {to} {when}.");
+        let field = if message.rpc == Rpc::RequestVote { "voteGranted" } else { "success" };
+        if self.replied(message.from, field, false).len() > 0 {
+            sentence += &format!(" {to} refuses.");
+        } else if message.rpc == Rpc::RequestVote
+            && self.replied(message.from, field, true).len() > 0
+        {
+            sentence += &format!(" {to} grants it.");
+        }
+        sentence
+    }
+
+    fn healing(&self, down: Servers, room: u8) -> String {
+        let but = they(down, "crashes for good", "crash for good")
+            .map(|sentence| format!(" {sentence}"))
+            .unwrap_or_default();
+        let result = match self.after.history.violation {
+            Some(Violation::Stalled(stall)) => verdict::of_stall(stall),
+            _ => "A new payment is answered, and every running server applies it.".to_owned(),
+        };
+        let room =
+            if room == UNLIMITED_ROOM { "" } else { ", but each has room for only one entry" };
+        format!("From now on no message is lost{room}.{but} {result}")
+    }
+
+    /// Says what has changed in roles, logs and commits, and what clients were told.
+    fn effects(&self, step: Step, elected: Option<u8>) -> Vec<String> {
+        // Servers that did the same share a sentence. The key is a verb and its object.
+        let refusing = elected
+            .map_or(Servers::default(), |candidate| self.replied(candidate, "voteGranted", false));
+        let mut deeds: Map<(&str, String), Servers> = Map::default();
+        for name in (0..self.after.size()).filter(|name| step != Step::Restart { server: *name }) {
+            let (old, new) = (self.before.server(name), self.after.server(name));
+            let mut did =
+                |verb, object: String| deeds.entry((verb, object)).or_default().0 |= 1 << name;
+            if old.is_leader() && !new.is_leader() && !refusing.contains(name) {
+                did("step", "down".to_owned());
+            } else if self.becomes_leader(name) && elected != Some(name) {
+                did("become", format!("leader of term {}", new.term(self.values)));
+            }
+            let kept = common_prefix(old.log(self.values), new.log(self.values));
+            match (&old.log(self.values)[kept..], &new.log(self.values)[kept..]) {
+                ([], []) => {}
+                ([], [_])
+                    if matches!(step, Step::Pay { .. })
+                        && new.log(self.values)[kept].command
+                            == ValueId::of_payment(Payment(self.before.payments)) =>
+                {
+                    did("store", format!("it at index {}", kept + 1));
+                }
+                ([], added) => did("store", self.entries(added)),
+                (removed, []) => did("delete", self.entries(removed)),
+                (removed, added) => did(
+                    "replace",
+                    format!("{} with {}", self.entries(removed), self.entries(added)),
+                ),
+            }
+        }
+        let sentence = |((verb, object), servers): ((&str, String), Servers)| {
+            they(servers, &format!("{verb}s {object}"), &format!("{verb} {object}"))
+        };
+        let mut sentences: Vec<_> = deeds.into_iter().filter_map(sentence).collect();
+        sentences.extend(self.commits_and_answers());
+        let crashes = &self.after.history.crashes[self.before.history.crashes.len()..];
+        let crashed = crashes.iter().copied().collect::<Servers>().iter().map(server_name);
+        sentences.extend(crashed.map(|name| format!("{name}’s handler fails, and has no effect.")));
+        sentences
+    }
+
+    fn commits_and_answers(&self) -> Vec<String> {
+        let answers = &self.after.history.answers[self.before.history.answers.len()..];
+        let known = self.before.history.committed.len();
+        let sentence = |name: u8| {
+            let (old, new) = (self.before.server(name), self.after.server(name));
+            // A follower's commit is only news if no server has committed the same before.
+            let first = old.committed(self.values).len();
+            let committed = new.committed(self.values).iter().enumerate().skip(first).filter(
+                |(position, entry)| {
+                    let earlier = self.after.history.committed[*position];
+                    if earlier.command == entry.command {
+                        *position >= known && earlier.by == name
+                    } else {
+                        true
+                    }
+                },
+            );
+            let committed: Vec<_> = committed.map(|(_, entry)| *entry).collect();
+            let told: Vec<_> = answers
+                .iter()
+                .filter(|answer| answer.by == name)
+                .map(|answer| answer.payment.payer())
+                .collect();
+            let commits =
+                (!committed.is_empty()).then(|| format!("commits {}", self.entries(&committed)));
+            let tells = (!told.is_empty()).then(|| format!("tells {} “paid”", list(told)));
+            let clauses: Vec<_> = commits.into_iter().chain(tells).collect();
+            (!clauses.is_empty())
+                .then(|| format!("{} {}.", server_name(name), clauses.join(", and ")))
+        };
+        // A follower commits because a leader has.
+        let mut servers: Vec<_> = (0..self.after.size()).collect();
+        servers.sort_by_key(|name| !self.after.server(*name).is_leader());
+        servers.into_iter().filter_map(sentence).collect()
+    }
+
+    /// Says what a step has done that no log shows.
+    fn quiet_effect(&self, step: Step) -> Option<String> {
+        let server = match step {
+            Step::Late { message, .. } if self.before.position_of(message).is_some() => message.to,
+            Step::Pay { server } => server,
+            _ => return None,
+        };
+        let (old, new) = (self.before.server(server), self.after.server(server));
+        let variables =
+            self.script.names.iter().zip(old.variables.iter().zip(new.variables)).enumerate();
+        let changed = variables.filter(|(variable, (_, (old, new)))| {
+            (*variable == CURRENT_TERM || *variable >= COMMIT_INDEX) && *old != new
+        });
+        let changed: Vec<_> = changed
+            .map(|(_, (name, (_, value)))| format!("{name} to {}", self.values.show(value)))
+            .collect();
+        let name = server_name(server);
+        match changed.is_empty() {
+            true if self.new_messages().is_empty() && old == new => {
+                Some(format!("{name} ignores it."))
+            }
+            true => None,
+            false => Some(format!("{name} sets {}.", list(changed))),
+        }
+    }
+
+    fn entries(&self, entries: &[LogEntry]) -> String {
+        match entries.len() {
+            ..=3 => list(entries.iter().map(|entry| verdict::command(entry.command, self.values))),
+            number => format!("{number} entries"),
+        }
+    }
+}
+
+fn names(servers: Servers) -> String {
+    list(servers.iter().map(server_name))
+}
+
+/// Returns a sentence about some servers, unless there are none.
+fn they(servers: Servers, singular: &str, several: &str) -> Option<String> {
+    (servers.len() > 0)
+        .then(|| format!("{} {}.", names(servers), plural(servers.len().into(), singular, several)))
+}

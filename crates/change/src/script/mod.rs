@@ -1,0 +1,374 @@
+//! Runs the handlers of a script, one call at a time.
+//!
+//! A call takes a server's [`Variables`] and returns an [`Outcome`]. It can reach nothing else, and
+//! `sandbox` limits what it may spend. Most calls are answered by the `memo`.
+
+mod host;
+mod memo;
+mod mistake;
+mod sandbox;
+mod source;
+mod value;
+
+pub use host::{Effect, Rpc};
+pub use mistake::{Crash, Mistake};
+pub use source::MAX_SCRIPT_BYTES;
+pub use value::{LogEntry, MAX_PAYMENTS, Payment, ValueId, Values, server_name};
+
+use host::{Host, SharedHost, This};
+use memo::Memo;
+use mistake::HostError;
+use raftbank_text::count;
+use rhai::{Array, CallFnOptions, Dynamic, Engine, Scope};
+use source::Source;
+use std::cell::{Cell, Ref, RefCell};
+use std::rc::Rc;
+use value::printable;
+
+/// The variables of a server, in the order of [`Script::names`].
+pub type Variables = [ValueId; MAX_VARIABLES];
+
+const MAX_VARIABLES: usize = 24;
+
+/// The variables that the host supplies, and those that the checks read.
+const FIXED_NAMES: [&str; 6] = ["id", "peers", "currentTerm", "role", "log", "commitIndex"];
+const ID: usize = 0;
+const PEERS: usize = 1;
+pub const CURRENT_TERM: usize = 2;
+pub const ROLE: usize = 3;
+pub const LOG: usize = 4;
+pub const COMMIT_INDEX: usize = 5;
+
+/// The costs in the search's budget. One unit is roughly ten nanoseconds.
+const CALL_WORK: u64 = 12;
+const INTERPRETER_WORK: u64 = 300;
+const OPERATION_WORK: u64 = 14;
+const BYTE_WORK: u64 = 2;
+
+/// The functions that a script must have.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Handler {
+    InitialState,
+    Persistent,
+    Restart,
+    ElectionTimeout,
+    RequestVote,
+    VoteReply,
+    ClientRequest,
+    Heartbeat,
+    AppendEntries,
+    AppendReply,
+}
+
+/// The name and the parameters of each [`Handler`], in the same order.
+const SIGNATURES: [(&str, &[&str]); 10] = [
+    ("initial_state", &[]),
+    ("persistent", &[]),
+    ("on_restart", &[]),
+    ("on_election_timeout", &[]),
+    ("on_request_vote", &["args"]),
+    ("on_vote_reply", &["peer", "args", "reply"]),
+    ("on_client_request", &["command"]),
+    ("on_heartbeat", &["peer", "room"]),
+    ("on_append_entries", &["args"]),
+    ("on_append_reply", &["peer", "args", "reply"]),
+];
+
+impl Handler {
+    pub fn name(self) -> &'static str {
+        SIGNATURES[self as usize].0
+    }
+
+    pub fn with(self, given: &[ValueId]) -> Call {
+        let mut arguments = [ValueId::NONE; 3];
+        arguments[..given.len()].copy_from_slice(given);
+        Call { handler: self, arguments }
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Call {
+    pub handler: Handler,
+    arguments: [ValueId; 3],
+}
+
+/// What a call did. A call that crashed did nothing else.
+#[derive(Debug, Default, PartialEq, Eq, Hash)]
+pub struct Outcome {
+    pub writes: Box<[(u8, ValueId)]>,
+    pub effects: Box<[Effect]>,
+    /// The reply to a request, or [`ValueId::NONE`].
+    pub reply: ValueId,
+    pub crash: Option<Box<Crash>>,
+}
+
+pub struct Script {
+    engine: Engine,
+    source: Source,
+    host: SharedHost,
+    memo: Memo,
+    /// The names of a server's variables.
+    pub names: Vec<String>,
+    /// The variables that survive a crash.
+    persistent: Vec<usize>,
+    operations: Rc<Cell<u64>>,
+    work: u64,
+}
+
+impl Script {
+    pub fn compile(text: &str) -> Result<Self, Mistake> {
+        let mut engine = sandbox::engine();
+        let source = Source::compile(&mut engine, text)?;
+        check_handlers(&source)?;
+
+        let host = Rc::new(RefCell::new(Host::new()));
+        host::register_log(&mut engine, &host);
+        host::register_effects(&mut engine, &host);
+        let operations = Rc::new(Cell::new(0));
+        let counter = operations.clone();
+        engine.on_progress(move |count| {
+            counter.set(count);
+            None
+        });
+        let mut script = Self {
+            engine,
+            source,
+            host,
+            memo: Memo::default(),
+            names: Vec::new(),
+            persistent: Vec::new(),
+            operations,
+            work: 0,
+        };
+        script.declare_variables()?;
+        script.source.check_names(&script.names)?;
+        script.read_persistent()?;
+        Ok(script)
+    }
+
+    /// Learns the names of the variables from `initial_state()`, which may already use the host's.
+    fn declare_variables(&mut self) -> Result<(), Mistake> {
+        let mut names = FIXED_NAMES.map(String::from).to_vec();
+        for variable in [ID, PEERS] {
+            host::register_variable(&mut self.engine, &self.host, variable, &names[variable]);
+        }
+        let declared = self.declared_state(0, 3)?.into_keys().map(|name| printable(&name));
+        names.extend(declared.filter(|name| !FIXED_NAMES.contains(&name.as_str())));
+        if names.len() > MAX_VARIABLES {
+            let problem = format!("A server has at most {MAX_VARIABLES} variables.");
+            return Err(self.mistake_in(
+                Handler::InitialState,
+                problem,
+                "Put several into one map.",
+            ));
+        }
+        for (variable, name) in names.iter().enumerate().skip(CURRENT_TERM) {
+            host::register_variable(&mut self.engine, &self.host, variable, name);
+        }
+        self.names = names;
+        Ok(())
+    }
+
+    fn read_persistent(&mut self) -> Result<(), Mistake> {
+        let variables = self.initial(0, 3)?;
+        let listed = self.evaluate(Handler::Persistent, &variables)?.try_cast::<Array>();
+        let listed = listed.ok_or_else(|| {
+            self.mistake_in(
+                Handler::Persistent,
+                "persistent() must return a list.",
+                "List the variables’ names as strings.",
+            )
+        })?;
+        for name in listed.iter().map(Dynamic::to_string) {
+            let variable = self.names.iter().position(|known| *known == name).ok_or_else(|| {
+                let similar =
+                    source::closest(&name, &self.names.iter().map(String::as_str).collect());
+                let hint = similar.map_or("Declare it in initial_state().".to_owned(), |similar| {
+                    format!("Did you mean {similar}?")
+                });
+                self.mistake_in(
+                    Handler::Persistent,
+                    format!("A server has no variable “{}”.", printable(&name)),
+                    &hint,
+                )
+            })?;
+            self.persistent.push(variable);
+        }
+        Ok(())
+    }
+
+    /// Returns the variables with which a server of a cluster of `size` starts.
+    pub fn initial(&mut self, server: u8, size: u8) -> Result<Variables, Mistake> {
+        let state = self.declared_state(server, size)?;
+        let mut variables = self.identity(server, size);
+        for (variable, name) in self.names.iter().enumerate().skip(CURRENT_TERM) {
+            let value = state.get(name.as_str()).ok_or_else(|| {
+                let problem = format!("initial_state() doesn’t declare {name}.");
+                self.mistake_in(
+                    Handler::InitialState,
+                    problem,
+                    "The checks need currentTerm, role, log and commitIndex.",
+                )
+            })?;
+            let stored = host::check_type(variable, value)
+                .and_then(|()| self.host.borrow_mut().values.store(value));
+            variables[variable] =
+                stored.map_err(|error| self.as_mistake(error, Handler::InitialState))?;
+        }
+        Ok(variables)
+    }
+
+    /// Returns the variables of a server that has crashed, before `on_restart` runs.
+    pub fn after_crash(&self, before: &Variables, initial: &Variables) -> Variables {
+        let mut variables = *initial;
+        for &variable in &self.persistent {
+            variables[variable] = before[variable];
+        }
+        variables
+    }
+
+    fn identity(&mut self, server: u8, size: u8) -> Variables {
+        let peers = (0..size).filter(|peer| *peer != server).map(ValueId::of_server);
+        let mut variables = Variables::default();
+        variables[ID] = ValueId::of_server(server);
+        variables[PEERS] = self.host.borrow_mut().values.add_list(peers);
+        variables
+    }
+
+    fn declared_state(&mut self, server: u8, size: u8) -> Result<rhai::Map, Mistake> {
+        let identity = self.identity(server, size);
+        self.evaluate(Handler::InitialState, &identity)?.try_cast().ok_or_else(|| {
+            self.mistake_in(
+                Handler::InitialState,
+                "initial_state() must return a map.",
+                "A map is written #{ name: value }.",
+            )
+        })
+    }
+
+    /// Calls one of the functions that describe the state. Any error in them is a mistake.
+    fn evaluate(&mut self, handler: Handler, variables: &Variables) -> Result<Dynamic, Mistake> {
+        self.interpret(handler.with(&[]), variables)
+            .map_err(|error| self.as_mistake(error, handler))
+    }
+
+    /// Calls a handler of the server that has these variables.
+    pub fn call(&mut self, call: Call, variables: &Variables) -> Result<Rc<Outcome>, Mistake> {
+        self.work += CALL_WORK;
+        if let Some(outcome) = self.memo.get(call, variables) {
+            return Ok(outcome);
+        }
+        let outcome =
+            self.interpret(call, variables).and_then(|result| self.outcome(call.handler, &result));
+        let outcome = match outcome
+            .map_err(|error| error.or_at(self.source.line_of_function(call.handler.name())))
+        {
+            Ok(outcome) => Rc::new(outcome),
+            Err(HostError::Crash(crash)) => {
+                Rc::new(Outcome { crash: Some(crash.into()), ..Outcome::default() })
+            }
+            Err(HostError::Mistake(mistake)) => return Err(mistake),
+        };
+        self.memo.insert(call, variables, &self.host.borrow().reads, outcome.clone());
+        Ok(outcome)
+    }
+
+    fn interpret(&mut self, call: Call, variables: &Variables) -> Result<Dynamic, HostError> {
+        let (name, parameters) = SIGNATURES[call.handler as usize];
+        self.host.borrow_mut().begin_call(variables);
+        let arguments: Vec<_> =
+            call.arguments[..parameters.len()].iter().map(|id| self.values().load(*id)).collect();
+        let mut this = Dynamic::from(This);
+        let options = CallFnOptions::new().eval_ast(false).bind_this_ptr(&mut this);
+        let result = self.engine.call_fn_with_options(
+            options,
+            &mut Scope::new(),
+            &self.source.ast,
+            name,
+            arguments,
+        );
+        self.work += INTERPRETER_WORK + OPERATION_WORK * self.operations.take();
+        result.map_err(|error| HostError::of(&error, name).or_at(self.host.borrow().last_line))
+    }
+
+    fn outcome(&self, handler: Handler, result: &Dynamic) -> Result<Outcome, HostError> {
+        let mut host = self.host.borrow_mut();
+        let reply = match handler {
+            // A server may ignore a request.
+            Handler::RequestVote | Handler::AppendEntries
+                if result.is_map() || result.is_unit() =>
+            {
+                host.values.store(result)?
+            }
+            Handler::RequestVote | Handler::AppendEntries => {
+                let problem = format!("{} must return its reply as a map.", handler.name());
+                return Err(HostError::mistake(
+                    problem,
+                    "Write return #{ term: this.currentTerm, … };",
+                ));
+            }
+            _ => ValueId::NONE,
+        };
+        Ok(Outcome {
+            writes: host.writes()?,
+            effects: host.effects.as_slice().into(),
+            reply,
+            crash: None,
+        })
+    }
+
+    fn mistake_in(&self, handler: Handler, problem: impl Into<String>, hint: &str) -> Mistake {
+        Mistake::new(self.source.line_of_function(handler.name()), problem, hint)
+    }
+
+    fn as_mistake(&self, error: HostError, handler: Handler) -> Mistake {
+        match error.or_at(self.source.line_of_function(handler.name())) {
+            HostError::Mistake(mistake) => mistake,
+            HostError::Crash(Crash { line, reason }) => Mistake::new(
+                line,
+                format!("{} fails: {reason}.", handler.name()),
+                "It should only return a value.",
+            ),
+        }
+    }
+
+    pub fn values(&self) -> Ref<'_, Values> {
+        Ref::map(self.host.borrow(), |host| &host.values)
+    }
+
+    pub fn integer(&mut self, integer: i32) -> ValueId {
+        self.host.borrow_mut().values.add_integer(integer)
+    }
+
+    /// Returns the time and the memory that have been spent, in the units of the search's budget.
+    pub fn work(&self) -> u64 {
+        self.work + BYTE_WORK * (self.memo.bytes + self.values().bytes)
+    }
+
+    /// Counts work that was done outside the script.
+    pub fn charge(&mut self, work: u64) {
+        self.work += work;
+    }
+
+    /// Counts memory that is kept outside the script.
+    pub fn charge_bytes(&mut self, bytes: usize) {
+        self.work += BYTE_WORK * bytes as u64;
+    }
+}
+
+fn check_handlers(source: &Source) -> Result<(), Mistake> {
+    for (name, parameters) in SIGNATURES {
+        let mut functions = source.ast.iter_functions();
+        if !functions
+            .any(|function| function.name == name && function.params.len() == parameters.len())
+        {
+            let problem = format!(
+                "The script has no function {name} with {}.",
+                count(parameters.len(), "parameter")
+            );
+            let hint = format!("It needs fn {name}({}) {{ … }}.", parameters.join(", "));
+            return Err(Mistake::new(source.line_of_function(name), problem, hint));
+        }
+    }
+    Ok(())
+}

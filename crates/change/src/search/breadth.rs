@@ -1,0 +1,60 @@
+//! Breadth-first searches, which find short runs first.
+
+use super::choices::{Choices, healings};
+use super::shape::{Key, exact, shape_or_stale_effect};
+use super::{Outcome, Search};
+use crate::Set;
+use crate::model::World;
+use std::collections::VecDeque;
+
+impl Search<'_> {
+    /// Tries every run of at most `max_steps` steps. If it returns `Ok`, none of them fails.
+    pub(super) fn every_run(&mut self, start: &World, max_steps: usize) -> Outcome {
+        let mut seen = Set::default();
+        let mut level = vec![start.clone()];
+        for steps_left in (0..max_steps).rev() {
+            let mut next_level = Vec::new();
+            for world in &level {
+                for step in Choices::All.of(world, &self.script) {
+                    let next = self.try_step(world, step)?;
+                    if steps_left > 0 && self.is_new(&mut seen, exact(&next, &self.script), &next) {
+                        next_level.push(next);
+                    }
+                }
+            }
+            for world in &level {
+                for step in healings(world.size()) {
+                    self.try_step(world, step)?;
+                }
+            }
+            level = next_level;
+        }
+        Ok(())
+    }
+
+    /// Goes on from one world of each shape. That reaches long runs, and may miss any.
+    pub(super) fn by_shape(&mut self, start: &World) -> Outcome {
+        let mut seen = Set::default();
+        let mut queue = VecDeque::from([start.clone()]);
+        while let Some(world) = queue.pop_front() {
+            for step in Choices::Likely.of(&world, &self.script) {
+                let next = self.try_step(&world, step)?;
+                if self.is_new(&mut seen, shape_or_stale_effect(&world, &next, &self.script), &next)
+                {
+                    queue.push_back(next);
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn is_new(&mut self, seen: &mut Set<Key>, key: Key, world: &World) -> bool {
+        let key_bytes = 32 + 4 * key.len();
+        self.script.charge(super::KEY_WORK);
+        let is_new = seen.insert(key);
+        if is_new {
+            self.script.charge_bytes(key_bytes + world.bytes());
+        }
+        is_new
+    }
+}

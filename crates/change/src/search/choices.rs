@@ -1,0 +1,89 @@
+//! The steps that a world can take next.
+
+use crate::Set;
+use crate::model::{Delivery, Servers, Step, UNLIMITED_ROOM, World};
+use crate::script::Script;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Choices {
+    /// Every step that can make a difference.
+    All,
+    /// Leaves out steps that seldom matter, and payments that would make a log longer than two.
+    Likely,
+}
+
+const SHORT_LOG: usize = 2;
+
+impl Choices {
+    /// Returns the steps other than healing, those that are simplest to tell first.
+    pub fn of(self, world: &World, script: &Script) -> Vec<Step> {
+        let values = script.values();
+        let everyone = Servers::all(world.size());
+        let acting = || {
+            everyone.iter().filter(|server| self == Self::All || world.server(*server).is_leader())
+        };
+        let mut steps = Vec::new();
+
+        for delivery in [Delivery::Full, Delivery::Once, Delivery::RepliesDelayed] {
+            for candidate in
+                everyone.iter().filter(|_| self == Self::All || delivery == Delivery::Full)
+            {
+                let subsets = everyone
+                    .without(candidate)
+                    .subsets()
+                    .filter(|voters| self == Self::All || 2 * (voters.len() + 1) >= world.size());
+                steps.extend(subsets.map(|voters| Step::Elect { candidate, voters, delivery }));
+            }
+        }
+        let has_room =
+            |server: &u8| self == Self::All || world.server(*server).log(&values).len() < SHORT_LOG;
+        steps.extend(acting().filter(has_room).map(|server| Step::Pay { server }));
+
+        for delivery in
+            [Delivery::Full, Delivery::Once, Delivery::RepliesDelayed, Delivery::RequestsDelayed]
+        {
+            for leader in
+                acting().filter(|_| self == Self::All || delivery != Delivery::RequestsDelayed)
+            {
+                // Room for the whole log is the same as unlimited room.
+                let length = world.server(leader).log(&values).len() as u8;
+                let limited = (0..length).filter(|_| delivery != Delivery::Full);
+                for room in [UNLIMITED_ROOM].into_iter().chain(limited) {
+                    let subsets = everyone.without(leader).subsets().skip(1);
+                    steps.extend(subsets.map(|followers| Step::Replicate {
+                        leader,
+                        followers,
+                        delivery,
+                        room,
+                    }));
+                }
+            }
+        }
+        // A run in which the leaders stay up can more often go on to lose money.
+        let (leaders, others): (Vec<_>, Vec<_>) =
+            everyone.iter().partition(|server| world.server(*server).is_leader());
+        steps.extend(others.into_iter().chain(leaders).map(|server| Step::Restart { server }));
+
+        // Heartbeats repeat, and one message with a given content is enough.
+        let mut contents = Set::default();
+        for sent in &world.sent {
+            let message = sent.label;
+            if contents.insert((message.from, message.to, message.rpc, sent.arguments, sent.reply))
+            {
+                steps.push(Step::Late { message, is_answered: true });
+                if self == Self::All && !message.is_reply {
+                    steps.push(Step::Late { message, is_answered: false });
+                }
+            }
+        }
+        steps
+    }
+}
+
+/// Returns the ways to heal: any minority may stay down, and a message may hold just one entry.
+pub fn healings(size: u8) -> impl Iterator<Item = Step> {
+    let minorities = move || Servers::all(size).subsets().filter(move |down| 2 * down.len() < size);
+    [UNLIMITED_ROOM, 1]
+        .into_iter()
+        .flat_map(move |room| minorities().map(move |down| Step::Heal { down, room }))
+}

@@ -1,0 +1,123 @@
+//! A mistake gets its line and a hint, and is never a failure of Raft.
+
+use super::{changed, search_briefly};
+use crate::script::Script;
+use crate::search::search_within;
+use crate::{FIGURE_2, MAX_SCRIPT_BYTES};
+use expect_test::expect_file;
+use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
+
+/// The statement on line 42, which the first election runs.
+const STATEMENT: &str = "this.role = \"candidate\";";
+
+#[test]
+fn each_mistake_gets_its_line_and_a_hint() {
+    let nested = format!("let x = {}1{};", "(".repeat(500), ")".repeat(500));
+    let statements = [
+        "this.role = \"candidate\"",
+        "this.role = \"canddate\";",
+        "this.role = \"Candidate\";",
+        "this.role = \"boss\";",
+        "this.role = candidate;",
+        "let name = \"boss\"; this.role = name;",
+        "if this.role == \"laeder\" { return; }",
+        "if \"boss\" == this.role { return; }",
+        "if this.role = \"leader\" { return; }",
+        "if true and false { return; }",
+        "if not true { return; }",
+        "let yes = True;",
+        "let go = true;",
+        "let no = null;",
+        "self.role = \"candidate\";",
+        "this.currentTerm++;",
+        "# a comment",
+        "currentTerm += 1;",
+        "this.curentTerm += 1;",
+        "this.timeouts = 1;",
+        "this.id = \"S2\";",
+        "this.currentTerm = None;",
+        "this.log = [];",
+        "this.log.append(5);",
+        "let last = this.log.lastindex;",
+        "if false { this.become_ledaer(); }",
+        "become_leader();",
+        "this.become_leader(1);",
+        "if this.currentTerm == \"1\" { return; }",
+        "if this.currentTerm { return; }",
+        "send_request_vote(7, #{});",
+        "this.matchIndex = this;",
+        "if true {",
+        "let text = \"open;",
+        "loop {}",
+        "while this.currentTerm < 5 { }",
+        "this.on_election_timeout();",
+        "let text = \"x\"; loop { text += text; }",
+        "let list = [1]; loop { list = [list, list]; }",
+        "loop { this.votes.push(1); }",
+        "loop { this.log.append(#{ term: 1, command: None }); }",
+        "loop { send_request_vote(this.peers[0], #{}); }",
+        "for n in 0..20 { this.matchIndex = [this.matchIndex]; }",
+        "import \"file\" as file;",
+        "eval(\"1\");",
+        "print(1);",
+        "sleep(1);",
+        "let f = |x| x;",
+        &nested,
+    ];
+    let elsewhere = [
+        ("args.leaderCommit >", "args.leaderComit >"),
+        ("voteGranted: true", "voteGranded: true"),
+        ("return #{ term: this.currentTerm, voteGranted: true }", "return true"),
+        ("\"votedFor\", \"log\"", "\"votedfor\", \"log\""),
+        ("role: \"follower\", ", ""),
+        ("fn on_heartbeat(peer, room)", "fn on_heartbeat(peer, room, more)"),
+        ("fn on_restart", "fn on_reboot"),
+        ("// ---- State ----", "let majority = 2;"),
+        ("answer_client(entry.command)", "answer_client(entry)"),
+        ("this.lastApplied += 1;", ""),
+    ];
+    let changes = statements.map(|new| (STATEMENT, new)).into_iter().chain(elsewhere);
+    let mut table = String::new();
+    for (old, new) in changes {
+        let mistake = search_briefly(&changed(old, new)).expect_err(new);
+        table += &format!("{:.70}\n    {mistake}\n", if new.is_empty() { old } else { new });
+    }
+    expect_file!["mistakes.txt"].assert_eq(&table);
+}
+
+#[test]
+fn an_oversized_script_is_refused() {
+    let padded = |bytes: usize| format!("{FIGURE_2}{}", " ".repeat(bytes - FIGURE_2.len()));
+    assert!(Script::compile(&padded(MAX_SCRIPT_BYTES)).is_ok());
+    let mistake = search_briefly(&padded(MAX_SCRIPT_BYTES + 1)).unwrap_err();
+    assert!(mistake.problem.contains("20,000 bytes"), "{mistake}");
+}
+
+#[test]
+fn a_mistake_is_not_hidden_by_a_failure_that_comes_earlier() {
+    let script = changed("count > (this.peers.len() + 1) / 2", "count > 1")
+        .replace("success: true", "sucess: true");
+    assert!(search_briefly(&script).unwrap_err().problem.contains("success"));
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), cases: 200, ..Default::default() })]
+
+    #[test]
+    fn a_damaged_script_never_panics(
+        line in 0..FIGURE_2.lines().count(),
+        column in 0usize..60,
+        removed in 0usize..8,
+        added in "(this|None|[-+*/=!<>.,;:(){}\\[\\]\"`$#' 0-9aé]){0,3}",
+    ) {
+        let mut lines: Vec<String> = FIGURE_2.lines().map(str::to_owned).collect();
+        let letters: Vec<char> = lines[line].chars().collect();
+        let column = column.min(letters.len());
+        lines[line] = letters[..column].iter().copied().chain(added.chars()).chain(letters.iter().copied().skip(column + removed)).collect();
+        if let Err(mistake) = search_within(&lines.join("\n"), 0, 100_000, &mut |_| {}) {
+            prop_assert!(mistake.line.is_none_or(|line| line <= lines.len() + 1), "{}", mistake);
+            prop_assert!(mistake.problem.ends_with('.') && mistake.hint.ends_with(['.', '?']), "{}", mistake);
+        }
+    }
+}
