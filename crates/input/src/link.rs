@@ -6,7 +6,8 @@
 use percent_encoding::percent_decode_str;
 
 /// The keys that the fragment of a Raftbank link can start with.
-const KEYS: [&str; 12] = [
+const KEYS: [&str; 13] = [
+    "change=",
     "compare=",
     "example=",
     "race=",

@@ -3,6 +3,7 @@
 //! `UPDATE=1 cargo test --test integration command_line` rewrites the golden files.
 
 mod audit;
+mod change;
 mod compare;
 mod files;
 #[cfg(unix)]

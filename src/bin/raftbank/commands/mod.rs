@@ -1,6 +1,7 @@
 //! The program's subcommands, one module each.
 
 mod audit;
+mod change;
 mod check;
 mod compare;
 mod grade;
@@ -77,6 +78,11 @@ enum Command {
         after_help = "Exit code: 0 if the files verify and agree, 1 if they contradict each other, 2 if the evidence cannot tell."
     )]
     Audit(audit::Arguments),
+    /// Searches for a run that breaks a changed Raft, which is given as a script.
+    #[command(
+        after_help = "Exit code: 0 if no failure was found, 1 if one was, 2 if the script cannot be read."
+    )]
+    Change(change::Arguments),
     /// Answers exam questions about a few logs: who can win, and which entries are safe.
     #[command(after_help = "Exit code: 0 whatever the answers are, 2 for bad input.")]
     Lab(lab::Arguments),
@@ -95,6 +101,7 @@ pub fn main() -> ExitCode {
         Command::Check(arguments) => check::main(&arguments),
         Command::Test(arguments) => test::main(&arguments),
         Command::Audit(arguments) => audit::main(&arguments),
+        Command::Change(arguments) => change::main(&arguments),
         Command::Lab(arguments) => lab::main(&arguments),
     }
 }

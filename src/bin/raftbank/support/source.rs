@@ -40,6 +40,8 @@ pub enum SourceError {
     UnsupportedLink,
     #[error("it is a link to the race, which has no run: use 'raftbank race'")]
     Race,
+    #[error("it is a link to a changed Raft, which has no run yet: use 'raftbank change'")]
+    Change,
     #[error(
         "it compares the bank in the browser that opens it, and holds no run: make a link with Share"
     )]
@@ -86,7 +88,8 @@ pub fn read_playable(argument: &str) -> Result<(String, LinkOptions), SourceErro
 fn without_run(address: &str) -> Option<SourceError> {
     let fragment = Fragment::of(address);
     let race = fragment.has("race").then_some(SourceError::Race);
-    race.or(fragment.has("compare").then_some(SourceError::OwnBank))
+    race.or(fragment.has("change").then_some(SourceError::Change))
+        .or(fragment.has("compare").then_some(SourceError::OwnBank))
 }
 
 /// Returns the text of the run or scenario that a link names or holds.

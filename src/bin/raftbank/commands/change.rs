@@ -1,0 +1,146 @@
+//! `raftbank change`: searches for a run that breaks a changed Raft.
+
+use crate::support::source::{self, SourceError};
+use crate::support::terminal::{self, Progress, errln};
+use clap::Args;
+use raftbank::input::{Fragment, repair_fragment};
+use raftbank_change::{
+    FIGURE_2, Failure, LIMITS, LinkError, Mistake, Moment, Report, script_of_link, search,
+};
+use serde_json::json;
+use std::process::ExitCode;
+
+const NO_FAILURE: u8 = 0;
+const FAILURE: u8 = 1;
+const UNREADABLE: u8 = 2;
+
+#[derive(Args)]
+pub struct Arguments {
+    /// A script, or a link to a change. '-' reads standard input.
+    #[arg(required_unless_present = "print")]
+    file: Option<String>,
+    /// Prints the unchanged script, to start from.
+    #[arg(long, conflicts_with_all = ["file", "json", "seed"])]
+    print: bool,
+    /// Determines the random runs: the same script and seed give the same result. The page uses 0.
+    #[arg(long, value_name = "NUMBER", default_value_t = 0)]
+    seed: u64,
+    /// Prints the result as one line of JSON.
+    #[arg(long)]
+    json: bool,
+}
+
+#[derive(Debug, thiserror::Error)]
+enum ChangeError {
+    #[error("cannot read it: {0}")]
+    Source(#[from] SourceError),
+    #[error("cannot open the link: {0}")]
+    Link(#[from] LinkError),
+    #[error(transparent)]
+    Mistake(#[from] Mistake),
+}
+
+pub fn main(arguments: &Arguments) -> ExitCode {
+    let Some(file) = &arguments.file else {
+        terminal::print(FIGURE_2);
+        return ExitCode::SUCCESS;
+    };
+    let mut progress = Progress::start("searching");
+    let report = read(file)
+        .and_then(|script| Ok(search(&script, arguments.seed, |now| progress.update(now.done))?));
+    let (output, code) = match report {
+        Ok(report) => {
+            let code = if report.failure.is_some() { FAILURE } else { NO_FAILURE };
+            (if arguments.json { as_json(&report) } else { as_text(&report) }, code)
+        }
+        Err(error) => {
+            errln!("{}: {error}", raftbank::base::quote(file));
+            let line = if let ChangeError::Mistake(mistake) = &error { mistake.line } else { None };
+            let json = json!({ "error": error.to_string(), "line": line });
+            (if arguments.json { format!("{json}\n") } else { String::new() }, UNREADABLE)
+        }
+    };
+    // The exit code is the verdict, even if nobody reads the run to its end.
+    terminal::try_print(&output);
+    ExitCode::from(code)
+}
+
+fn read(argument: &str) -> Result<String, ChangeError> {
+    if let Some(code) = link_code(argument) {
+        return Ok(script_of_link(&code)?);
+    }
+    let text = match argument {
+        "-" => source::read_input(std::io::stdin())?,
+        _ => source::read_file(argument)?,
+    };
+    // A script may have a link in a comment, but isn't one word.
+    match link_code(&text).filter(|_| text.split_whitespace().count() == 1) {
+        Some(code) => Ok(script_of_link(&code)?),
+        None => Ok(text),
+    }
+}
+
+fn link_code(address: &str) -> Option<String> {
+    let fragment = repair_fragment(address.split_once('#')?.1);
+    Fragment::new(&fragment).get("change").map(str::to_owned)
+}
+
+fn as_json(report: &Report) -> String {
+    let mut json = json!(report);
+    json["headline"] = report.headline().into();
+    format!("{json}\n")
+}
+
+fn as_text(report: &Report) -> String {
+    let mut paragraphs = vec![report.headline()];
+    match &report.failure {
+        Some(failure) => paragraphs.extend(failure_paragraphs(failure)),
+        None => paragraphs.push(report.searched.description()),
+    }
+    paragraphs.push(LIMITS.to_owned());
+    paragraphs.join("\n\n") + "\n"
+}
+
+fn failure_paragraphs(failure: &Failure) -> Vec<String> {
+    let property = failure.property;
+    let mut paragraphs =
+        vec![format!("{}: {}.\n{}", property.verdict(), property.rule(), failure.introduction())];
+    for (number, moment) in (1..).zip(&failure.steps) {
+        let marks: String = failure.marks(number).iter().map(|mark| format!(" [{mark}]")).collect();
+        paragraphs.push(format!("{number}. {}{marks}\n{}", moment.sentence, servers(moment)));
+    }
+    paragraphs.push(format!("Step {}: {}", failure.failing_step, failure.evidence));
+    paragraphs
+        .extend(failure.loss.iter().map(|loss| format!("Step {}: {loss}", failure.steps.len())));
+
+    let unchanged = &failure.unchanged[failure.deciding_step - 1];
+    let lines =
+        [format!("Unchanged Raft at step {}: {}", failure.deciding_step, unchanged.sentence)];
+    paragraphs.push([&lines[..], &failure.differences].concat().join("\n"));
+    paragraphs
+}
+
+/// Writes two lines for each server: its log, and its variables.
+fn servers(moment: &Moment) -> String {
+    let lines = moment.servers.iter().map(|server| {
+        let entries = server.log.iter().map(|entry| {
+            let committed = if entry.is_committed { ", committed" } else { "" };
+            format!("[term {}: {}{committed}]", entry.term, entry.command)
+        });
+        let log = if server.log.is_empty() {
+            "empty log".to_owned()
+        } else {
+            entries.collect::<Vec<_>>().join(" ")
+        };
+        let variables =
+            server.variables.iter().map(|variable| format!("{} {}", variable.name, variable.value));
+        let role = if server.is_down { "down" } else { &server.role };
+        format!(
+            "   {} {role}, term {}: {log}\n      {}",
+            server.name,
+            server.term,
+            variables.collect::<Vec<_>>().join(", ")
+        )
+    });
+    lines.collect::<Vec<_>>().join("\n")
+}
