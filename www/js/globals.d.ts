@@ -37,6 +37,6 @@ interface Window {
     analyze(module: WebAssembly.Module, files: File[], wording: string, hear: (message: number | Uint8Array | string) => void): () => void;
   };
   /** Starts a worker, and returns what terminates it. `listener` gets messages, or null if it cannot run. */
-  raftbankSearch(module: WebAssembly.Module, entry: string, request: string, listener: (message: string | null) => void): () => void;
+  raftbankSearch(module: WebAssembly.Module, entry: string, request: string, listener: (message: string | null) => void, otherGlue?: string): () => void;
   raftbankLesson(name: string): Promise<string | undefined>;
 }

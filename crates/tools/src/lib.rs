@@ -6,14 +6,20 @@
 //! [`ToolRequest`](raftbank_ui::model::tool::ToolRequest)s back. The page keeps the top bar, the
 //! menu and the address.
 //!
-//! The tools' logic is in `raftbank-lab` and `raftbank-logs`, which the program uses too.
+//! The tools' logic is in `raftbank-change`, `raftbank-lab` and `raftbank-logs`, which the program
+//! uses too.
 
+// Natively, only the tests use its state.
+#[cfg(any(test, target_arch = "wasm32"))]
+pub mod change;
 pub mod lab;
 pub mod log_viewer;
 #[doc(hidden)]
 pub mod own_raft;
 #[cfg(target_arch = "wasm32")]
 pub mod root;
+#[cfg(target_arch = "wasm32")]
+mod styles;
 
 use raftbank_engine::base;
 use raftbank_input as input;

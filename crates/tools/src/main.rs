@@ -1,5 +1,5 @@
-//! The exports of the tools' WebAssembly module. The page runs one instance to show a tool, and the
-//! log viewer runs another in a Web Worker to read logs.
+//! The exports of the tools' WebAssembly module. The page runs one instance to show a tool, and
+//! another in a Web Worker to read logs or to search a changed Raft.
 
 #[cfg(target_arch = "wasm32")]
 mod exports {
@@ -22,6 +22,12 @@ mod exports {
     #[wasm_bindgen]
     pub fn hide() {
         root::hide();
+    }
+
+    /// Searches a script of Change Raft, and posts the progress and the result to the page.
+    #[wasm_bindgen(js_name = searchChange)]
+    pub fn search_change(script: &str) {
+        raftbank_tools::change::search(script, raftbank_ui::platform::worker::post_message);
     }
 
     /// The reading of one set of log files.

@@ -3,6 +3,7 @@
 //! It is mounted beside the page's root, not inside it. Each module has its own copy of Yew, and
 //! a copy would take the other's elements below its root for its own.
 
+use crate::change::component::ChangePage;
 use crate::lab::component::LabPage;
 use crate::log_viewer::component::LogViewer;
 use raftbank_ui::model::tool::{ToolRequest, ToolView};
@@ -22,6 +23,8 @@ pub fn show(view: ToolView, send: Callback<ToolRequest>) {
         Some(root) => root.update(props),
         None => {
             crash_journal::catch_panics();
+            crate::styles::adopt()
+                .expect("every browser that runs the page can adopt a stylesheet");
             let element = browser::window()
                 .document()
                 .and_then(|document| document.get_element_by_id("tool"))
@@ -48,6 +51,9 @@ fn Root(Props { view, send }: &Props) -> Html {
     match view {
         ToolView::Lab { fragment, is_sharing } => {
             html! { <LabPage fragment={fragment.clone()} is_sharing={*is_sharing} {send} /> }
+        }
+        ToolView::Change { fragment, is_sharing } => {
+            html! { <ChangePage fragment={fragment.clone()} is_sharing={*is_sharing} {send} /> }
         }
         ToolView::LogViewer => html! { <main class="app log-viewer"><LogViewer {send} /></main> },
     }

@@ -40,9 +40,10 @@ const PAGE: [&str; 8] =
 
 /// Path prefixes of the files that may use browser crates, besides components. The page's other
 /// files are tested natively.
-const BROWSER_PATHS: [&str; 11] = [
+const BROWSER_PATHS: [&str; 12] = [
     "main.rs",
     "root.rs",
+    "styles.rs",
     "disk/local_storage.rs",
     "platform/browser",
     "platform/compression.rs",

@@ -18,12 +18,13 @@ const THEMES: [(&str, &str); 3] = [("", "System"), ("light", "Light"), ("dark", 
 /// palette".
 type Item = (&'static str, &'static str, Option<&'static str>, Option<Command>);
 
-fn all_items() -> [Item; 15] {
+fn all_items() -> [Item; 16] {
     let show = |panel| Some(Command::Show(Some(panel)));
     let project = Command::Display(Display::Lecture);
     [
         ("Compare", "with Bitcoin’s rule", None, Some(Command::Compare(CompareCommand::Open))),
         ("Learn", "lessons and challenges", None, Some(Command::Learn)),
+        ("Change Raft", "edit a rule, break it", None, Some(Command::Change(None))),
         ("Share", "link, file, picture", None, show(Panel::Share)),
         ("Workspace", "every log and message", None, Some(Command::Work(true))),
         ("Your banks", "open, rename, delete", None, show(Panel::Banks)),
@@ -43,8 +44,8 @@ fn all_items() -> [Item; 15] {
 pub fn menu(choose: &Callback<Option<Command>>) -> Html {
     html! {
         <div id="menu" class="menu" role="menu" aria-label="More">
-            <ul role="none">{ for all_items()[3..6].iter().map(|it| item(it, choose)) }</ul>
-            <ul role="none">{ for all_items()[6..].iter().map(|it| item(it, choose)) }</ul>
+            <ul role="none">{ for all_items()[4..7].iter().map(|it| item(it, choose)) }</ul>
+            <ul role="none">{ for all_items()[7..].iter().map(|it| item(it, choose)) }</ul>
             <ThemeChoice />
         </div>
     }

@@ -102,10 +102,10 @@ pub fn App() -> Html {
     let is_in_lab = matches!(page.tool, Some(Tool::Lab(_)));
     let menu_is_open = view_state.panel == Some(Panel::Menu);
     let menu_is_in_sidebar = page.is_phone() && page.learn.is_none();
+    let is_sharing = view_state.panel == Some(Panel::Share);
     let tool = match page.tool.clone() {
-        Some(Tool::Lab(fragment)) => {
-            Some(ToolView::Lab { fragment, is_sharing: view_state.panel == Some(Panel::Share) })
-        }
+        Some(Tool::Lab(fragment)) => Some(ToolView::Lab { fragment, is_sharing }),
+        Some(Tool::Change(fragment)) => Some(ToolView::Change { fragment, is_sharing }),
         Some(Tool::LogViewer) => Some(ToolView::LogViewer),
         Some(Tool::Race(_)) | None => None,
     };

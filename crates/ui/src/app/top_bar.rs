@@ -5,7 +5,7 @@ use crate::features::banks::SaveStatus;
 use crate::features::banks::component::status_button;
 use crate::model::command::{Command, CompareCommand};
 use crate::model::selection::{Panel, Selection};
-use crate::platform::address::Tool;
+use crate::platform::address::{Display, Tool};
 use crate::runtime::driver::PageModel;
 use crate::scenario::library::TOUR;
 use crate::text::prose::count_in_words;
@@ -34,6 +34,8 @@ pub fn view(page: &PageModel, menu_is_open: bool, send: &Callback<Command>) -> H
     };
     let compared = page.compare.as_ref().filter(|view| !view.is_in_lesson);
     let is_racing = matches!(page.tool, Some(Tool::Race(_)));
+    let is_changing = matches!(page.tool, Some(Tool::Change(_)));
+    let change = if is_changing { Command::Display(Display::Page) } else { Command::Change(None) };
     let is_comparing = compared.is_some() || is_racing;
     let compare =
         if is_comparing { Command::Return } else { Command::Compare(CompareCommand::Open) };
@@ -47,6 +49,8 @@ pub fn view(page: &PageModel, menu_is_open: bool, send: &Callback<Command>) -> H
             <p class="brand">{ Icon::Logo.view() }<span>{ "Raftbank" }</span></p>
             if is_comparing {
                 <p class="what">{ "The same payments under Raft and under Bitcoin’s rule." }</p>
+            } else if is_changing {
+                <p class="what">{ "Change a rule, and the page searches for a run that goes wrong." }</p>
             } else if shows_bank && page.learn.is_none() {
                 <p class="what">{ introduction(page.servers) }<b>{ " Try to break it." }</b></p>
             }
@@ -60,18 +64,21 @@ pub fn view(page: &PageModel, menu_is_open: bool, send: &Callback<Command>) -> H
                     { format!("{} {} told to lie", list(liars), plural(liars.len(), "was", "were")) }
                 </button>
             }
-            // Neither the race nor an example has anything of the user's.
-            if !is_racing && page.status != SaveStatus::Example {
+            // The race, Change Raft and an example have nothing of the user's bank.
+            if !is_racing && !is_changing && page.status != SaveStatus::Example {
                 { status_button(&page.status, view_state.panel == Some(Panel::Banks), send) }
             }
             <nav aria-label="Main">
                 if is_comparing {
                     <button onclick={press(send, Command::Return)}>{ if is_over_lesson { "Lesson" } else { "Bank" } }</button>
+                } else if is_changing {
+                    <button onclick={press(send, change.clone())}>{ "Bank" }</button>
                 } else {
                     <button class="tour" onclick={press(send, Command::Lesson(TOUR))}>{ "Take the tour" }</button>
                 }
                 { nav_button("Learn", is_learning, Command::Learn) }
                 { nav_button("Compare", is_comparing, compare) }
+                { nav_button("Change Raft", is_changing, change) }
                 { nav_button("Share", is_sharing, Command::Show((!is_sharing).then_some(Panel::Share))) }
             </nav>
             <button class="more-button" aria-label="More" aria-expanded={menu_is_open.to_string()} onclick={press(send, Command::Show((!menu_is_open).then_some(Panel::Menu)))}>

@@ -76,6 +76,8 @@ pub enum Command {
     Race(Option<Rc<str>>),
     /// Opens the Log lab with the exercise in this URL fragment, or as it was left.
     Lab(Option<Rc<str>>),
+    /// Opens Change Raft with the script in this URL fragment, or with the draft.
+    Change(Option<Rc<str>>),
     /// Starts a cluster from these logs. The given server times out first.
     PlayLogs(Box<LabStart>),
     /// Opens or closes the workspace.
@@ -151,6 +153,7 @@ impl From<ToolRequest> for Command {
     fn from(request: ToolRequest) -> Self {
         match request {
             ToolRequest::Exercise(fragment) => Self::Lab(Some(fragment)),
+            ToolRequest::Change(fragment) => Self::Change(Some(fragment)),
             ToolRequest::PlayLogs(start) => Self::PlayLogs(Box::new(start)),
             ToolRequest::CloseShare => Self::Show(None),
             ToolRequest::Learn => Self::Learn,

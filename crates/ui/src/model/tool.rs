@@ -13,6 +13,11 @@ pub enum ToolView {
         is_sharing: bool,
     },
     LogViewer,
+    Change {
+        /// The URL fragment that encodes the script.
+        fragment: Rc<str>,
+        is_sharing: bool,
+    },
 }
 
 impl ToolView {
@@ -20,6 +25,7 @@ impl ToolView {
         match self {
             Self::Lab { .. } => "Log lab",
             Self::LogViewer => "Log viewer",
+            Self::Change { .. } => "Raft editor",
         }
     }
 }
@@ -29,6 +35,8 @@ impl ToolView {
 pub enum ToolRequest {
     /// Writes the lab's exercise into the address.
     Exercise(Rc<str>),
+    /// Writes the script of Change Raft into the address.
+    Change(Rc<str>),
     PlayLogs(LabStart),
     CloseShare,
     /// Leaves the tool for the list of lessons.

@@ -1,7 +1,7 @@
 //! Parses and writes the URL fragment: the part of the page's address after `#`.
 //!
 //! The fragment is a list of `key=value` pairs in any order, separated by `&`. Unknown keys are
-//! ignored. So are words without a value, such as section anchors, except `learn`, `lab`,
+//! ignored. So are words without a value, such as section anchors, except `learn`, `lab`, `change`,
 //! `compare`, `race`, `own-raft` (the log viewer) and `guest` (an imported run or a lesson that has
 //! no link).
 //!
@@ -10,6 +10,7 @@
 //! | `run` | a run to open: see [`crate::sim::run::link`] |
 //! | `lesson` | the name of a lesson to open |
 //! | `lab` | the logs of an exercise, with `ask` and the facts that it gives: see `Lab` in `raftbank-tools` |
+//! | `change` | a script for Change Raft: see `link_code` in `raftbank-change` |
 //! | `compare` | the protocol to compare with, with `interval`, `confirmations` and `example`: see [`crate::features::compare::CompareOptions`] |
 //! | `race` | the attacker's percentage of the hash rate, with `confirmations` |
 //! | `view` | `lecture` for a projector, `embed` for an iframe; otherwise the full page |
@@ -102,6 +103,7 @@ impl<'a> LinkTarget<'a> {
 }
 
 pub const LAB: &str = "lab";
+pub const CHANGE: &str = "change";
 pub const COMPARE: &str = "compare";
 pub const RACE: &str = "race";
 const LEARN: &str = "learn";
@@ -116,6 +118,8 @@ pub enum Tool {
     LogViewer,
     /// The race, with the fragment that holds its options.
     Race(Rc<str>),
+    /// Change Raft, with the fragment that holds its script.
+    Change(Rc<str>),
 }
 
 /// The part of the page that an address leads to.
@@ -138,6 +142,8 @@ impl Destination {
             Self::Imported
         } else if has(LAB) {
             Self::Tool(Tool::Lab(fragment()))
+        } else if has(CHANGE) {
+            Self::Tool(Tool::Change(fragment()))
         } else if has(RACE) {
             Self::Tool(Tool::Race(fragment()))
         } else if has(COMPARE) || has("example") {
@@ -156,7 +162,8 @@ impl Destination {
             Self::Bank => None,
             Self::Learn => Some(LEARN),
             Self::Imported => Some(IMPORTED),
-            Self::Compare(pairs) | Self::Tool(Tool::Lab(pairs) | Tool::Race(pairs)) => {
+            Self::Compare(pairs)
+            | Self::Tool(Tool::Lab(pairs) | Tool::Race(pairs) | Tool::Change(pairs)) => {
                 Some(&**pairs)
             }
             Self::Tool(Tool::LogViewer) => Some(LOG_VIEWER),
@@ -220,7 +227,9 @@ mod tests {
     fn every_destination_has_an_address() {
         let lab = Destination::Tool(Tool::Lab("lab=1.2-1&ask=safe".into()));
         let own = Destination::Tool(Tool::LogViewer);
-        for destination in [Destination::Bank, Destination::Learn, Destination::Imported, lab, own]
+        let change = Destination::Tool(Tool::Change("change=forget-vote".into()));
+        for destination in
+            [Destination::Bank, Destination::Learn, Destination::Imported, lab, own, change]
         {
             let address = destination.write(&format!("{PAGE}#run=old"), Display::Lecture);
             assert_eq!(Destination::of(&address), destination, "{address}");

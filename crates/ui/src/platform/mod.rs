@@ -9,4 +9,4 @@ pub(super) mod compression;
 pub mod crash_journal;
 pub mod screen_size;
 #[cfg(target_arch = "wasm32")]
-pub(super) mod worker;
+pub mod worker;

@@ -1,6 +1,6 @@
 //! A Web Worker for long computations: see `www/js/search.js`.
 //!
-//! The worker runs a second instance of the page's own module, so it costs no second download.
+//! The worker runs a second instance of a module that the page has, so it costs no second download.
 
 use js_sys::Function;
 use wasm_bindgen::prelude::*;
@@ -13,6 +13,7 @@ extern "C" {
         entry: &str,
         request: &str,
         listener: &JsValue,
+        glue: Option<&str>,
     ) -> Result<Function, JsValue>;
 
     /// Sends a text to the page. Only the worker calls this.
@@ -34,10 +35,20 @@ impl Worker {
         request: &str,
         receive: impl Fn(Option<String>) + 'static,
     ) -> Option<Self> {
+        Self::start_with_glue(None, entry, request, receive)
+    }
+
+    /// Like [`Self::start`], in a module other than the page's. `glue` is the address of its script.
+    pub fn start_with_glue(
+        glue: Option<&str>,
+        entry: &str,
+        request: &str,
+        receive: impl Fn(Option<String>) + 'static,
+    ) -> Option<Self> {
         let listener =
             Closure::<dyn Fn(JsValue)>::new(move |data: JsValue| receive(data.as_string()));
         let terminate =
-            start_worker(wasm_bindgen::module(), entry, request, listener.as_ref()).ok()?;
+            start_worker(wasm_bindgen::module(), entry, request, listener.as_ref(), glue).ok()?;
         Some(Self { terminate, _listener: listener })
     }
 }

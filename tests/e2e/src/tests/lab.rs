@@ -6,7 +6,7 @@ use fantoccini::key::Key;
 /// Script that applies the print styles for a moment, and returns whether each paragraph of the
 /// worksheet is below the one before it.
 const PRINTS_IN_ONE_COLUMN: &str = "
-    const rules = [...document.styleSheets].flatMap((sheet) => [...sheet.cssRules]);
+    const rules = [...document.styleSheets, ...document.adoptedStyleSheets].flatMap((sheet) => [...sheet.cssRules]);
     const lists = rules.map((rule) => rule.media).filter((it) => /^(print|screen)$/.test(it?.mediaText));
     const swap = () => lists.forEach((it) => it.mediaText = it.mediaText == 'print' ? 'screen' : 'print');
     swap();

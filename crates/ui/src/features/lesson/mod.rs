@@ -3,6 +3,7 @@
 
 mod challenge;
 pub mod challenge_progress;
+mod change;
 mod comparison;
 pub mod first_answers;
 pub mod moves;
@@ -15,3 +16,5 @@ pub mod step_view;
 mod tests;
 mod topic;
 mod tour;
+
+pub use change::CHANGES;

@@ -128,6 +128,7 @@ fn summary(player: &LessonPlayer) -> Narration {
     let rule = rules::missing(shown).find(is_never_on);
     let rule = rule.map(|rule| (rule, Command::Rules(shown.with(rule))));
     let offer = player.source().course().and_then(comparison::offer);
+    let change = player.lesson().and_then(super::change::suggestion);
     let place = player.lesson().and_then(onward::place).unwrap_or_default();
     // A page has one main button.
     let look = if offer.is_some() { ButtonStyle::Button } else { ButtonStyle::Main };
@@ -139,7 +140,7 @@ fn summary(player: &LessonPlayer) -> Narration {
         says: typeset(playback.know.as_ref().unwrap_or(&playback.claim)),
         rule,
         offer,
-        deeds: detour(player).into_iter().chain(hand_in(player)).collect(),
+        deeds: [detour(player), change, hand_in(player)].into_iter().flatten().collect(),
         note: place,
         foot: Footer::new("", buttons.into_iter().chain(next).collect()),
         ..Narration::default()

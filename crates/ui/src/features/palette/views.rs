@@ -43,6 +43,7 @@ pub fn entries() -> Vec<Entry> {
         (Command::Download(Download::Diagram), Command::Display(Display::Lecture));
     show("Workspace", "every log and message", "", Command::Work(true));
     show("Channel log", "every message", "network", Command::SearchLog(Query::channel()));
+    show("Change Raft", "edit a rule of Figure 2", "script exam what if", Command::Change(None));
     show("Log lab", "exam questions on your own logs", glossary::LAB_KEYWORDS, Command::Lab(None));
     show("Save the space-time diagram", "as it is now", "svg download picture", diagram);
     let also = "paste foreign etcd 6.5840 debug";

@@ -11,7 +11,7 @@ use crate::model::command::{Command, CompareCommand, Travel};
 use crate::model::selection::{Panel, Selection};
 use crate::model::strip::StripCommand;
 use crate::model::tamper::TamperCommand;
-use crate::platform::address::{RACE, Tool};
+use crate::platform::address::{CHANGE, RACE, Tool};
 use crate::platform::{browser, crash_journal};
 use crate::sim::history::{BranchError, Moment};
 use crate::sim::{Action, ActionKind, Config};
@@ -134,6 +134,9 @@ impl Driver {
             Command::Compare(command) => self.compare_command(command),
             Command::Race(options) => {
                 self.show_tool(Some(Tool::Race(options.unwrap_or(RACE.into()))))
+            }
+            Command::Change(script) => {
+                self.show_tool(Some(Tool::Change(script.unwrap_or(CHANGE.into()))))
             }
             Command::Lab(exercise) => self.open_lab(exercise),
             Command::PlayLogs(start) => self.play_logs(*start),

@@ -53,6 +53,7 @@ impl Driver {
         let name = self.session.run.imported.as_ref().and_then(|imported| imported.name.as_deref());
         let title = match self.navigation.tool {
             Some(Tool::Lab(_)) => window_title(Some("Log lab"), Rules::ALL_ON),
+            Some(Tool::Change(_)) => window_title(Some("Change Raft"), Rules::ALL_ON),
             Some(Tool::Race(_)) => window_title(Some("The race"), Rules::ALL_ON),
             _ if rules_off == 0 => window_title(name, Rules::ALL_ON),
             _ => window_title(name, self.simulation().world().config().rules),

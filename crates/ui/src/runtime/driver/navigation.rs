@@ -74,6 +74,7 @@ impl Driver {
         let stays = match command {
             Command::Show(None | Some(Panel::Menu))
             | Command::Lab(_)
+            | Command::Change(_)
             | Command::OwnRaft
             | Command::Race(_)
             | Command::Compare(CompareCommand::Resize(_))
@@ -84,7 +85,9 @@ impl Driver {
             | Command::Pane(_)
             | Command::Strip(_)
             | Command::Print(_) => true,
-            Command::Show(Some(Panel::Share)) => matches!(self.navigation.tool, Some(Tool::Lab(_))),
+            Command::Show(Some(Panel::Share)) => {
+                matches!(self.navigation.tool, Some(Tool::Lab(_) | Tool::Change(_)))
+            }
             _ => false,
         };
         if !stays && self.navigation.tool.is_some() {

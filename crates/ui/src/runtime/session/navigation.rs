@@ -173,6 +173,7 @@ impl Session {
         }
         let is_edit = match (&before, &place) {
             (Place::Tool(Tool::Lab(_)), Place::Tool(Tool::Lab(_))) => true,
+            (Place::Tool(Tool::Change(_)), Place::Tool(Tool::Change(_))) => true,
             (Place::Tool(Tool::Race(_)), Place::Tool(Tool::Race(_))) => true,
             (_, Place::Compare(_)) => Fragment::of(&address).has(COMPARE),
             _ => false,

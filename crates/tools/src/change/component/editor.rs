@@ -1,0 +1,123 @@
+//! The editor: a text field whose own letters are transparent, over the same text with its marks.
+//!
+//! The browser thus keeps its own undo, selection and input methods. The field can't make room for
+//! a line that is gone, so the original lines are listed below it.
+
+use crate::change::lines::{Difference, Emphasis, Line, differences, lines, pieces};
+use raftbank_change::MAX_SCRIPT_BYTES;
+use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use web_sys::{HtmlElement, HtmlTextAreaElement};
+use yew::prelude::*;
+
+/// The limits for the lines that are drawn with their marks, and for those that are listed below.
+const MAX_LINES: usize = 1_000;
+const MAX_DIFFERENCES: usize = 40;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub script: Rc<str>,
+    /// A number that changes when the script is replaced by other means than typing.
+    pub opening: u32,
+    pub faulty_line: Option<usize>,
+    /// A line to put the caret on, with a number that is new for each request.
+    pub reveal: Option<(usize, u32)>,
+    /// The title of the suggestion that the script is.
+    pub title: Option<&'static str>,
+    pub is_unsaved: bool,
+    pub on_edit: Callback<String>,
+}
+
+#[component]
+pub fn Editor(props: &Props) -> Html {
+    let (pane, field) = (use_node_ref(), use_node_ref());
+    let is_plain =
+        props.script.len() > MAX_SCRIPT_BYTES || props.script.split('\n').count() > MAX_LINES;
+    let differences = if is_plain { Vec::new() } else { differences(&props.script) };
+
+    // Setting the text ends the browser's undo history, so typing must not do it.
+    use_effect_with(props.opening, {
+        let (pane, field, script) = (pane.clone(), field.clone(), props.script.clone());
+        let first_changed = differences.first().map_or(1, |difference| difference.line);
+        move |_| {
+            field.cast::<HtmlTextAreaElement>().inspect(|field| field.set_value(&script));
+            scroll_to(&pane, first_changed);
+        }
+    });
+    use_effect_with(props.reveal, {
+        let (pane, field, script) = (pane.clone(), field.clone(), props.script.clone());
+        move |reveal| {
+            if let Some(((line, _), field)) = reveal.zip(field.cast::<HtmlTextAreaElement>()) {
+                let before = script.split_inclusive('\n').take(line - 1);
+                let caret = before.flat_map(str::encode_utf16).count() as u32;
+                let _ = field.set_selection_range(caret, caret).and_then(|()| field.focus());
+                scroll_to(&pane, line);
+            }
+        }
+    });
+    let on_input = props
+        .on_edit
+        .reform(|event: InputEvent| event.target_unchecked_into::<HtmlTextAreaElement>().value());
+
+    html! {
+        <>
+            <div class={classes!("source-text", is_plain.then_some("plain"))} ref={pane}>
+                <div>
+                    <ol aria-hidden="true">
+                        if !is_plain {
+                            { for (1..).zip(lines(&props.script)).map(|(number, text)| line(&text, props.faulty_line == Some(number))) }
+                        }
+                    </ol>
+                    <textarea ref={field} aria-label="The script" spellcheck="false" autocapitalize="off" autocomplete="off" autocorrect="off" oninput={on_input} />
+                </div>
+            </div>
+            <footer tabindex="0" aria-label="Your change" role="group">
+                if props.is_unsaved {
+                    <p class="notice" role="alert">{ "This draft is not saved in the browser. Copy it, or share its link." }</p>
+                }
+                if let Some(title) = props.title {
+                    <p><b>{ title }</b></p>
+                } else if differences.is_empty() && !is_plain {
+                    <p>{ "Nothing is changed yet. Edit any line." }</p>
+                }
+                <ul>{ for differences.iter().take(MAX_DIFFERENCES).map(difference) }</ul>
+                if differences.len() > MAX_DIFFERENCES {
+                    <p>{ format!("{} more lines differ.", differences.len() - MAX_DIFFERENCES) }</p>
+                }
+            </footer>
+        </>
+    }
+}
+
+fn line(line: &Line<'_>, is_faulty: bool) -> Html {
+    let piece = |(text, emphasis): (&str, Emphasis)| match emphasis {
+        Emphasis::Plain => html! { { text } },
+        Emphasis::Keyword => html! { <b>{ text }</b> },
+        Emphasis::Faint => html! { <span>{ text }</span> },
+    };
+    let class = classes!(
+        line.is_changed.then_some("is-changed"),
+        line.follows_removal.then_some("follows-removal"),
+        is_faulty.then_some("is-faulty")
+    );
+    html! { <li {class}>{ for pieces(line.text).into_iter().map(piece) }</li> }
+}
+
+fn difference(Difference { line, text, is_original }: &Difference<'_>) -> Html {
+    match is_original {
+        true => html! { <li><i>{ "original" }</i><del>{ text.trim() }</del></li> },
+        false => {
+            html! { <li class="is-changed"><i>{ format!("line {line}") }</i><code>{ text.trim() }</code></li> }
+        }
+    }
+}
+
+/// Puts a line in the middle of the pane, without scrolling the page around it.
+fn scroll_to(pane: &NodeRef, line: usize) {
+    let Some(pane) = pane.cast::<HtmlElement>() else { return };
+    if let Ok(Some(line)) = pane.query_selector(&format!("li:nth-child({line})")) {
+        pane.set_scroll_top(
+            line.unchecked_ref::<HtmlElement>().offset_top() - pane.client_height() / 2,
+        );
+    }
+}

@@ -1,0 +1,320 @@
+//! The root component of Change Raft. It owns the worker, the draft and the address.
+
+mod cluster;
+mod editor;
+mod result;
+
+use super::{Experiment, Phase, Prediction};
+use editor::Editor;
+use gloo_timers::callback::Timeout;
+use raftbank_change::{FIGURE_2, SUGGESTIONS};
+use raftbank_ui::model::tool::ToolRequest;
+use raftbank_ui::platform::worker::Worker;
+use raftbank_ui::platform::{address, browser};
+use std::rc::Rc;
+use wasm_bindgen::prelude::*;
+use yew::prelude::*;
+
+const DRAFT_KEY: &str = "raftbank-change-draft";
+
+/// The pause in typing after which the search starts.
+const TYPING_PAUSE_MS: u32 = 900;
+
+#[wasm_bindgen]
+extern "C" {
+    /// The address of this module's JavaScript glue, which the worker loads too.
+    #[wasm_bindgen(thread_local_v2, js_namespace = raftbankTools, js_name = glue)]
+    static GLUE: String;
+}
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub fragment: Rc<str>,
+    /// Whether *Share* in the top bar is pressed.
+    pub is_sharing: bool,
+    pub send: Callback<ToolRequest>,
+}
+
+pub struct ChangePage {
+    experiment: Experiment,
+    /// The visitor's last edit. Opening another script leaves it alone.
+    draft: Option<Rc<str>>,
+    is_draft_unsaved: bool,
+    worker: Option<Worker>,
+    /// The number of searches so far. A message of an earlier one may still be on its way.
+    searches: u32,
+    typing_pause: Option<Timeout>,
+    is_menu_open: bool,
+    shows_link: bool,
+    /// Whether the link could be copied.
+    copied: Option<bool>,
+    /// Counts the scripts that were opened, so that the editor knows when to replace its text.
+    openings: u32,
+    /// The line to scroll to, with a number that is new for each request.
+    reveal: Option<(usize, u32)>,
+    moves_focus: bool,
+    /// The fragment that the address is to have.
+    fragment: Rc<str>,
+    /// The fragments that were sent to the page, and haven't come back as a prop yet.
+    sent: Vec<Rc<str>>,
+}
+
+pub enum Message {
+    Open { script: Rc<str>, is_own: bool },
+    Edit(String),
+    Predict(Option<Prediction>),
+    Search,
+    Cancel,
+    FromWorker { search: u32, json: Option<String> },
+    ShowStep(usize),
+    ShowUnchanged(bool),
+    Reveal(usize),
+    Menu(bool),
+    Copy,
+    Copied(bool),
+    CloseLink,
+}
+
+impl Component for ChangePage {
+    type Message = Message;
+    type Properties = Props;
+
+    fn create(context: &Context<Self>) -> Self {
+        let draft: Option<Rc<str>> = browser::storage_get(DRAFT_KEY).map(Rc::from);
+        let experiment = Experiment::open(&context.props().fragment, draft.as_deref());
+        let mut page = Self {
+            fragment: experiment.fragment().into(),
+            experiment,
+            draft,
+            is_draft_unsaved: false,
+            worker: None,
+            searches: 0,
+            typing_pause: None,
+            is_menu_open: false,
+            shows_link: false,
+            copied: None,
+            openings: 0,
+            reveal: None,
+            moves_focus: true,
+            sent: Vec::new(),
+        };
+        page.follow_phase(context);
+        page
+    }
+
+    fn changed(&mut self, context: &Context<Self>, before: &Props) -> bool {
+        let fragment = &context.props().fragment;
+        if let Some(position) = self.sent.iter().position(|sent| sent == fragment) {
+            self.sent.drain(..=position);
+        } else if *fragment != before.fragment {
+            let (searches, openings) = (self.searches, self.openings);
+            *self = Self { openings: openings + 1, ..Component::create(context) };
+            // The new worker must not share a number with an old one.
+            self.searches += searches;
+            self.worker = None;
+            self.follow_phase(context);
+        }
+        true
+    }
+
+    fn update(&mut self, context: &Context<Self>, message: Message) -> bool {
+        let script_before = self.experiment.script.clone();
+        let was_typing = self.experiment.phase == Phase::Typing;
+        match message {
+            Message::Open { script, is_own } => {
+                self.experiment = Experiment::of(&script, is_own);
+                self.worker = None;
+                self.openings += 1;
+                self.is_menu_open = false;
+                self.moves_focus = true;
+            }
+            Message::Edit(script) => self.edit(&script, context),
+            Message::Predict(prediction) => {
+                self.experiment.prediction = prediction;
+                self.experiment.start_search();
+                self.moves_focus = true;
+            }
+            Message::Search => {
+                self.moves_focus = !was_typing;
+                self.experiment.start_search();
+            }
+            Message::Cancel => {
+                self.experiment.cancel();
+                self.moves_focus = true;
+            }
+            Message::FromWorker { search, .. }
+                if search != self.searches || self.worker.is_none() =>
+            {
+                return false;
+            }
+            Message::FromWorker { json, .. } => self.experiment.receive(json.as_deref()),
+            Message::ShowStep(step) => self.experiment.step = step,
+            Message::ShowUnchanged(shows) => self.experiment.show_unchanged(shows),
+            Message::Reveal(line) => {
+                self.reveal = Some((line, self.reveal.map_or(0, |(_, number)| number + 1)))
+            }
+            Message::Menu(is_open) => self.is_menu_open = is_open,
+            Message::Copy => {
+                self.shows_link = true;
+                let link = context.link().clone();
+                browser::copy(self.link(), move |done| link.send_message(Message::Copied(done)));
+            }
+            Message::Copied(done) => self.copied = Some(done),
+            Message::CloseLink => {
+                self.shows_link = false;
+                context.props().send.emit(ToolRequest::CloseShare);
+            }
+        }
+        self.follow_phase(context);
+        let is_typing = self.experiment.phase == Phase::Typing;
+        if self.experiment.script != script_before || is_typing != was_typing {
+            self.copied = None;
+            self.write_address(context);
+        }
+        true
+    }
+
+    fn rendered(&mut self, _: &Context<Self>, _: bool) {
+        // The button that was pressed is gone.
+        if std::mem::take(&mut self.moves_focus) {
+            browser::focus_without_scrolling("change-headline");
+        }
+    }
+
+    fn view(&self, context: &Context<Self>) -> Html {
+        let link = context.link();
+        let experiment = &self.experiment;
+        html! {
+            <main class="app change">
+                <div class="change-panes">
+                    <section class="script" aria-label="Script">
+                        <header>
+                            <h2>{ "Figure 2 of the Raft paper" }</h2>
+                            { self.menu(link) }
+                            <button class="button" disabled={*experiment.script == *FIGURE_2} onclick={open(link, FIGURE_2.into(), true)}>{ "Reset" }</button>
+                        </header>
+                        <Editor script={experiment.script.clone()} opening={self.openings} faulty_line={experiment.faulty_line()} reveal={self.reveal}
+                            title={experiment.suggestion().map(|suggestion| suggestion.title)} is_unsaved={self.is_draft_unsaved && self.draft.as_ref() == Some(&experiment.script)}
+                            on_edit={link.callback(Message::Edit)} />
+                    </section>
+                    <section class="findings" aria-label="Result">
+                        if self.shows_link || context.props().is_sharing {
+                            { self.link_box(link) }
+                        }
+                        { result::view(experiment, link) }
+                    </section>
+                </div>
+            </main>
+        }
+    }
+}
+
+impl ChangePage {
+    fn edit(&mut self, script: &str, context: &Context<Self>) {
+        self.experiment.edit(script);
+        self.draft = Some(self.experiment.script.clone());
+        // The bank needs the storage, so a script that can't be searched doesn't get any.
+        self.is_draft_unsaved =
+            self.experiment.is_oversized() || !browser::try_storage_set(DRAFT_KEY, script);
+        let link = context.link().clone();
+        self.typing_pause =
+            Some(Timeout::new(TYPING_PAUSE_MS, move || link.send_message(Message::Search)));
+    }
+
+    /// Starts or ends the worker and the timer, as the phase requires.
+    fn follow_phase(&mut self, context: &Context<Self>) {
+        self.typing_pause.take_if(|_| self.experiment.phase != Phase::Typing);
+        if !self.experiment.is_searching() {
+            self.worker = None;
+        } else if self.worker.is_none() {
+            self.searches += 1;
+            let (link, search) = (context.link().clone(), self.searches);
+            let receive = move |json| link.send_message(Message::FromWorker { search, json });
+            self.worker = GLUE.with(|glue| {
+                Worker::start_with_glue(
+                    Some(glue),
+                    "searchChange",
+                    &self.experiment.script,
+                    receive,
+                )
+            });
+            if self.worker.is_none() {
+                self.experiment.receive(None);
+            }
+        }
+    }
+
+    fn write_address(&mut self, context: &Context<Self>) {
+        let fragment: Rc<str> = self.experiment.fragment().into();
+        if fragment != self.fragment {
+            self.fragment = fragment.clone();
+            self.sent.push(fragment.clone());
+            context.props().send.emit(ToolRequest::Change(fragment));
+        }
+    }
+
+    fn link(&self) -> String {
+        // Not `browser::address`, which would start a second writer of the history in this module.
+        let address = browser::window().location().href().unwrap_or_default();
+        format!(
+            "{}#{}",
+            address::base(&address),
+            Experiment::of(&self.experiment.script, true).fragment()
+        )
+    }
+
+    fn link_box(&self, link: &html::Scope<Self>) -> Html {
+        let status = match self.copied {
+            _ if self.experiment.is_oversized() => "This script is too long for a link.",
+            Some(true) => "Copied. Whoever opens it predicts first, and then sees the same result.",
+            Some(false) => "The browser refused to copy it. Select the link, and copy it yourself.",
+            None => "Whoever opens it predicts first, and then sees the same result.",
+        };
+        html! {
+            <div class="change-link">
+                <input readonly=true aria-label="Link to this change" value={self.link()} />
+                <button class="button go" onclick={link.callback(|_| Message::Copy)}>{ "Copy" }</button>
+                <button class="button" onclick={link.callback(|_| Message::CloseLink)}>{ "Close" }</button>
+                <p role="status">{ status }</p>
+            </div>
+        }
+    }
+
+    fn menu(&self, link: &html::Scope<Self>) -> Html {
+        let is_open = self.is_menu_open;
+        let on_key = link.batch_callback(|event: KeyboardEvent| {
+            (event.key() == "Escape").then_some(Message::Menu(false))
+        });
+        let draft = self
+            .draft
+            .clone()
+            .filter(|draft| **draft != *FIGURE_2 && *draft != self.experiment.script);
+        html! {
+            <div class="suggested" onkeydown={on_key}>
+                <button class="button" aria-expanded={is_open.to_string()} onclick={link.callback(move |_| Message::Menu(!is_open))}>{ "Suggested changes" }</button>
+                if is_open {
+                    <div class="shade" onclick={link.callback(|_| Message::Menu(false))}></div>
+                    <ul>
+                        if let Some(draft) = draft {
+                            <li><button onclick={open(link, draft, true)}><b>{ "Your last edit" }</b></button></li>
+                        }
+                        { suggestions(link) }
+                    </ul>
+                }
+            </div>
+        }
+    }
+}
+
+/// Returns a list item for each suggested change.
+fn suggestions(link: &html::Scope<ChangePage>) -> Html {
+    html! {
+        for suggestion in &SUGGESTIONS {
+            <li><button onclick={open(link, suggestion.script().into(), false)}>{ suggestion.title }</button></li>
+        }
+    }
+}
+
+fn open(link: &html::Scope<ChangePage>, script: Rc<str>, is_own: bool) -> Callback<MouseEvent> {
+    link.callback(move |_| Message::Open { script: script.clone(), is_own })
+}

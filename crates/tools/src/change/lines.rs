@@ -1,0 +1,74 @@
+//! The script's lines as the editor draws them: with emphasis, and marked where they are changed.
+
+use raftbank_change::{FIGURE_2, edits};
+
+const KEYWORDS: [&str; 11] =
+    ["break", "continue", "else", "fn", "for", "if", "in", "let", "loop", "return", "while"];
+
+#[derive(Debug, PartialEq, Eq)]
+pub struct Line<'a> {
+    pub text: &'a str,
+    pub is_changed: bool,
+    /// Whether lines of Figure 2 are missing before this one, and nothing replaces them.
+    pub follows_removal: bool,
+}
+
+/// A line of Figure 2 that is gone, or a line that is new.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Difference<'a> {
+    /// The line of the script at which it is or was, counted from 1.
+    pub line: usize,
+    pub text: &'a str,
+    pub is_original: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Emphasis {
+    Plain,
+    Keyword,
+    /// A comment, or `this`.
+    Faint,
+}
+
+pub fn lines(script: &str) -> Vec<Line<'_>> {
+    let edits = edits(script);
+    let line = |(position, text)| Line {
+        text,
+        is_changed: edits.iter().any(|edit| edit.changed.contains(&position)),
+        follows_removal: edits.iter().any(|edit| edit.changed == (position..position)),
+    };
+    script.split('\n').enumerate().map(line).collect()
+}
+
+pub fn differences(script: &str) -> Vec<Difference<'_>> {
+    let original: Vec<_> = FIGURE_2.split('\n').collect();
+    let changed: Vec<_> = script.split('\n').collect();
+    let mut differences = Vec::new();
+    for edit in edits(script) {
+        let line = edit.changed.start + 1;
+        let removed = original[edit.original].iter();
+        differences.extend(removed.map(|text| Difference { line, text, is_original: true }));
+        let added = (line..).zip(&changed[edit.changed]);
+        differences.extend(added.map(|(line, text)| Difference { line, text, is_original: false }));
+    }
+    differences
+}
+
+/// Splits a line into pieces that together are the line.
+pub fn pieces(line: &str) -> Vec<(&str, Emphasis)> {
+    let (mut code, comment) = line.split_at(line.find("//").unwrap_or(line.len()));
+    let is_in_word = |letter: char| letter.is_alphanumeric() || letter == '_';
+    let mut pieces = Vec::new();
+    while let Some(first) = code.chars().next() {
+        let length = code.find(|letter| is_in_word(letter) != is_in_word(first));
+        let (piece, rest) = code.split_at(length.unwrap_or(code.len()));
+        pieces.push(match piece {
+            "this" => (piece, Emphasis::Faint),
+            _ if KEYWORDS.contains(&piece) => (piece, Emphasis::Keyword),
+            _ => (piece, Emphasis::Plain),
+        });
+        code = rest;
+    }
+    pieces.push((comment, Emphasis::Faint));
+    pieces
+}
