@@ -74,7 +74,13 @@ async fn take_pictures(page: &Page) -> io::Result<()> {
     page.go("about:blank").await;
     page.go(&format!("{}#compare&example=short_double_spend&step=4", page.address())).await;
     page.region("Bitcoin’s rule").shows("confirmed, then reversed").await;
-    save("docs/images/compare.png", page.screenshot().await)
+    save("docs/images/compare.png", page.screenshot().await)?;
+
+    page.set_viewport(1440, 900).await;
+    page.go(&format!("{}#change=commit-old-term", page.address())).await;
+    page.button("Skip").click().await;
+    page.region("Result").shows("This Raft loses a payment").await;
+    save("docs/images/change.png", page.screenshot().await)
 }
 
 /// Lets virtual time pass.

@@ -6,6 +6,7 @@ mod banks;
 mod banks_without_room;
 mod branches;
 mod chain_strip;
+mod change;
 mod classroom;
 mod cleanup;
 mod clients;
@@ -81,6 +82,8 @@ pub const FOR_EVERY_BROWSER: &[&str] = &[
     "back_and_forward_stay_on_the_site",
     "the_address_follows_a_burst_of_edits",
     "a_search_finds_a_failure_and_leaves_the_bank_unchanged",
+    "an_edit_is_searched_survives_a_reload_and_is_a_link",
+    "a_script_that_exceeds_a_limit_is_refused",
     "compare_acts_on_both_sides_and_leaves_the_bank_unchanged",
 ];
 
@@ -179,6 +182,12 @@ pub const TESTS: &[Test] = tests![
     log_viewer::a_tests_failure_is_drawn,
     log_viewer::a_pattern_parses_unrecognized_lines,
     log_viewer::logs_are_taken_from_the_command_line,
+    change::a_suggested_change_is_predicted_and_then_broken,
+    change::an_edit_is_searched_survives_a_reload_and_is_a_link,
+    change::a_search_for_a_change_can_be_cancelled_and_never_says_safe,
+    change::a_change_gets_the_same_report_as_natively,
+    change::a_script_that_exceeds_a_limit_is_refused,
+    change::a_lesson_leads_to_the_change_of_its_rule,
     compare::compare_acts_on_both_sides_and_leaves_the_bank_unchanged,
     compare::a_comparison_is_a_link,
     compare::the_double_spend_is_told_in_five_steps,

@@ -8,6 +8,7 @@
 #![allow(clippy::disallowed_types)]
 
 mod banks;
+mod change;
 mod compare;
 mod frame_rate;
 mod frames;
@@ -83,7 +84,7 @@ struct Arguments {
     /// Number of failure searches for each rule.
     #[arg(long, default_value_t = 5)]
     searches: usize,
-    #[arg(long, value_parser = ["paint", "steps", "speed", "frames", "search", "compare", "banks", "kills", "memory"])]
+    #[arg(long, value_parser = ["paint", "steps", "speed", "frames", "search", "compare", "change", "banks", "kills", "memory"])]
     only: Vec<String>,
 }
 
@@ -108,6 +109,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     part("frames", &|bench| frames::measure(bench, peer.as_ref()));
     part("search", &|bench| search::measure(bench, &native, searches));
     part("compare", &compare::measure);
+    part("change", &change::measure);
     part("banks", &banks::measure);
     part("kills", &kills::measure);
     part("memory", &|bench| memory::measure(bench, hours));

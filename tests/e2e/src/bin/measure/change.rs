@@ -1,0 +1,73 @@
+//! Benchmarks Change Raft.
+//!
+//! Each suggested change is searched once, in a fresh browser. Its time lasts from the press on
+//! *Skip* until the result is drawn, and includes starting the worker. The memory is that of the
+//! module after the same search on the page's own thread, where it can be read.
+
+use crate::{Bench, percentile};
+use serde_json::json;
+
+const MEDIAN_LIMIT_S: f64 = 1.0;
+const SLOWEST_LIMIT_S: f64 = 10.0;
+const MEMORY_LIMIT_MB: f64 = 200.0;
+
+const SEARCH: &str = "
+    return (async () => {
+      const start = performance.now();
+      [...document.querySelectorAll('button')].find((button) => button.textContent === 'Skip').click();
+      const headline = () => document.getElementById('change-headline').textContent;
+      while (!/^(This Raft|No failure)/.test(headline())) await new Promise(requestAnimationFrame);
+      return [(performance.now() - start) / 1000, headline().startsWith('This Raft')];
+    })()";
+
+const MEMORY: &str = "
+    return (async () => {
+      const tools = await raftbankTools.load();
+      tools.searchChange(document.querySelector('textarea').value);
+      return (await tools.default()).memory.buffer.byteLength / 1e6;
+    })()";
+
+pub fn measure(bench: &mut Bench) {
+    let address = format!("{}#change", bench.server.address());
+    let titles = bench.in_new_browser(async |page| {
+        page.go(&address).await;
+        page.button("Search unchanged Raft").appears().await;
+        page.run("return [...document.querySelectorAll('.starts button')].map((button) => button.textContent)", vec![]).await
+    });
+    let (mut harmful, mut others, mut memory) = (Vec::new(), Vec::new(), Vec::new());
+    for title in titles.as_array().into_iter().flatten().filter_map(|title| title.as_str()) {
+        bench.in_new_browser(async |page| {
+            page.go(&address).await;
+            page.button(title).click().await;
+            page.button("Skip").appears().await;
+            let result = page.run(SEARCH, vec![]).await;
+            let seconds = result[0].as_f64().expect("the script returns the time");
+            if result[1] == json!(true) {
+                harmful.push(seconds);
+            } else {
+                others.push(seconds);
+                memory.extend(page.run(MEMORY, vec![]).await.as_f64());
+            }
+        });
+    }
+    let count = harmful.len();
+    bench.record(
+        format!("Change Raft, median of {count} harmful changes"),
+        percentile(harmful.clone(), 0.5),
+        "s",
+        Some(MEDIAN_LIMIT_S),
+    );
+    bench.record(
+        "       the slowest of them",
+        percentile(harmful, 1.0),
+        "s",
+        Some(SLOWEST_LIMIT_S),
+    );
+    bench.record(
+        "       the slowest search that finds nothing",
+        percentile(others, 1.0),
+        "s",
+        Some(SLOWEST_LIMIT_S),
+    );
+    bench.record("       its memory", percentile(memory, 1.0), "MB", Some(MEMORY_LIMIT_MB));
+}

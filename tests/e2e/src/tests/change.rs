@@ -1,0 +1,134 @@
+//! Tests of Change Raft.
+
+use super::lab::wait_for_fragment;
+use super::readable::assert_readable;
+use super::search::COUNT_WORKERS;
+use e2e::Page;
+use raftbank_change::{FIGURE_2, script_of_link, search};
+use serde_json::json;
+
+/// Script that selects a text in the editor, so that typing replaces it.
+const SELECT: &str = "
+    const field = document.querySelector('textarea');
+    const start = field.value.indexOf(arguments[0]);
+    field.focus();
+    field.setSelectionRange(start, start + arguments[0].length);";
+
+/// Script that searches on the page's own thread, and returns what a worker would post last.
+const SEARCH: &str = "
+    return raftbankTools.load().then((tools) => {
+      let last;
+      window.postMessage = (message) => (last = message);
+      tools.searchChange(arguments[0]);
+      return JSON.parse(last).Done.Ok;
+    })";
+
+async fn replace(page: &Page, old: &str, new: &str) {
+    page.run(SELECT, vec![json!(old)]).await;
+    page.type_keys(new).await;
+}
+
+async fn open(page: &Page, fragment: &str) {
+    page.go(&format!("{}#{fragment}", page.address())).await;
+    page.text_field("The script").appears().await;
+}
+
+pub async fn a_suggested_change_is_predicted_and_then_broken(page: &Page) {
+    let result = page.region("Result");
+    page.button("Change Raft").click().await;
+    page.button("Suggested changes").click().await;
+    page.region("Script").button("Commit any entry that a majority stores").click().await;
+    wait_for_fragment(page, "#change=commit-old-term").await;
+    result.shows("Is this change safe?").await;
+    page.group("Your change").shows("!= this.currentTerm { continue; }").await;
+    result.button("Yes, it is safe").click().await;
+    result.shows("This Raft loses a payment, in 8 steps.").await;
+    result.shows("It violates Leader Completeness").await;
+    result.shows("You predicted that it still works").await;
+    assert_readable(page, "a failing run").await;
+    page.assert_accessible("#tool", "a failing run").await;
+
+    result.button("See what unchanged Raft does at step 6").click().await;
+    result.shows("Alice is not told “paid”.").await;
+    page.set_viewport(390, 844).await;
+    result.button("Back to your Raft").click().await;
+    result.shows("The logs after step 8").await;
+    assert_readable(page, "a failing run on a phone").await;
+}
+
+pub async fn an_edit_is_searched_survives_a_reload_and_is_a_link(page: &Page) {
+    let result = page.region("Result");
+    open(page, "change").await;
+    replace(page, "this.votedFor = this.id;", "this.votedFr = \"<b>x</b>\";").await;
+    page.reload().await;
+    result.shows("A server has no variable “votedFr”.").await;
+    result.button("Line 44").appears().await;
+    page.group("Your change").shows("<b>x</b>").await;
+
+    replace(page, "votedFr", "votes").await;
+    result.shows("It violates Election Safety").await;
+    result.button("Share link").click().await;
+    let link = page.text_field("Link to this change").value().await;
+
+    // Neither Reset nor a suggestion takes the draft away.
+    page.button("Reset").click().await;
+    page.reload().await;
+    result.shows("Which rules does Raft need?").await;
+    page.button("Suggested changes").click().await;
+    page.button("Your last edit").click().await;
+    result.shows("It violates Election Safety").await;
+
+    page.run("localStorage.removeItem('raftbank-change-draft')", vec![]).await;
+    page.go("about:blank").await;
+    page.go(&link).await;
+    result.button("Skip").click().await;
+    result.shows("It violates Election Safety").await;
+}
+
+pub async fn a_search_for_a_change_can_be_cancelled_and_never_says_safe(page: &Page) {
+    let result = page.region("Result");
+    open(page, "change=keep-commit-index").await;
+    page.run(COUNT_WORKERS, vec![]).await;
+    result.button("Skip").click().await;
+    result.shows("runs so far").await;
+    result.button("Cancel").click().await;
+    result.shows("The search was cancelled.").await;
+    assert_eq!(page.run("return workers", vec![]).await, json!(0));
+    result.button("Search again").click().await;
+    page.wait_patiently("the search ends", async || {
+        result.text().await.contains("No failure found in")
+    })
+    .await;
+    assert!(!result.text().await.contains("safe"));
+}
+
+/// The report has the number of runs and steps, so one different random choice would show.
+pub async fn a_change_gets_the_same_report_as_natively(page: &Page) {
+    open(page, "change").await;
+    let scripts = ["commit-old-term", "count-vote-twice", "vote-only-for-longer"]
+        .map(|name| script_of_link(name).unwrap());
+    for script in scripts.iter().map(String::as_str).chain([FIGURE_2]) {
+        let native = json!(search(script, 0, |_| {}).unwrap());
+        assert_eq!(page.run(SEARCH, vec![json!(script)]).await, native);
+    }
+}
+
+/// The deepest nesting and recursion that the limits allow must fit into the browser's stack.
+pub async fn a_script_that_exceeds_a_limit_is_refused(page: &Page) {
+    let deep = format!("{}this.on_election_timeout(){};", "-(".repeat(8), ")".repeat(8));
+    for (statement, refusal) in [("loop {}", "20,000 operations"), (&deep, "levels deep")] {
+        open(page, "change=1.W10").await;
+        replace(page, "this.role = \"candidate\";", statement).await;
+        page.region("Result").shows(refusal).await;
+        page.go("about:blank").await;
+    }
+}
+
+pub async fn a_lesson_leads_to_the_change_of_its_rule(page: &Page) {
+    page.go(&format!("{}#lesson=old_blocks_do_not_count&step=7", page.address())).await;
+    page.sidebar().button("Next").click().await;
+    page.sidebar().named("Change this rule").click().await;
+    page.region("Result").shows("Commit any entry that a majority stores").await;
+    page.run("history.back()", vec![]).await;
+    page.sidebar().shows("Old blocks do not count").await;
+}
