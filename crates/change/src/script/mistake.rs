@@ -37,7 +37,7 @@ impl Mistake {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Crash {
     pub line: Option<usize>,
-    /// A clause such as "it reads log[2], but the log ends at index 1".
+    /// A clause such as `it reads log[2], but the log ends at index 1`.
     pub reason: String,
 }
 
