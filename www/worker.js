@@ -40,14 +40,16 @@ self.addEventListener("fetch", (event) => {
   const { request } = event;
   const { origin, pathname } = new URL(request.url);
   if (request.method !== "GET" || origin !== location.origin) return;
+  // A cache that the browser fails to read must not keep the page from opening.
+  const fromHost = () => fetch(request);
   if (request.mode === "navigate") {
     // Other pages may live in folders below this one.
     if (![HOME, `${HOME}index.html`].includes(origin + pathname)) return;
-    const page = home(event);
+    const page = home(event).catch(fromHost);
     event.respondWith(page);
     event.waitUntil(page.then(look).catch(() => {})); // Without a network there is no newer version.
   } else if ((origin + pathname).startsWith(SCOPE)) {
-    event.respondWith(file(request));
+    event.respondWith(file(request).catch(fromHost));
   }
 });
 

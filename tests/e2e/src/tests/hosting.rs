@@ -46,6 +46,23 @@ pub async fn the_page_opens_without_a_network(page: &Page) {
     page.console_errors().await;
 }
 
+pub async fn an_unreadable_cache_does_not_keep_the_page_from_opening(page: &Page) {
+    let copy = copy_built_page();
+    let worker = copy.path().join("worker.js");
+    let source = fs::read_to_string(&worker).expect("the page has a service worker");
+    let failure = r#"self.addEventListener("fetch", ({ request }) => {
+        if (request.mode === "navigate") caches.open = () => Promise.reject(new Error("unreadable"));
+    });"#;
+    fs::write(&worker, format!("{failure}\n{source}")).expect("the file is writable");
+    let server = Server::local(Site::folder(copy.path())).expect("some port is free");
+    page.go(server.address()).await;
+    wait_until_cached(page, 1).await;
+
+    page.reload().await;
+    page.set_real_time_speed().await;
+    page.leader().await;
+}
+
 /// Waits until this many versions of the page are fully cached and the service worker controls the
 /// page.
 pub async fn wait_until_cached(page: &Page, versions: usize) {

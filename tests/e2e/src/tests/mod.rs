@@ -252,6 +252,7 @@ pub const TESTS: &[Test] = tests![
     share::a_link_is_copied_over_plain_http,
     layout::themes_work_without_css_light_dark,
     hosting::the_page_opens_without_a_network,
+    hosting::an_unreadable_cache_does_not_keep_the_page_from_opening,
     hosting::a_half_published_version_is_not_shown,
     hosting::a_withdrawn_version_is_not_shown,
     hosting::a_slow_start_with_site_data_blocked_is_no_failure,
