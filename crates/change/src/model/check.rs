@@ -122,7 +122,7 @@ impl History {
         let server = &servers[usize::from(changed)];
         let differs = |variable: usize| server.variables[variable] != before.variables[variable];
         let term = server.term(values);
-        let stays_leader = server.is_leader() && before.is_leader() && before.term(values) == term;
+        let stays_leader = server.still_leads(before, values);
         let is_new_leader = server.is_leader() && !stays_leader;
 
         if is_new_leader {

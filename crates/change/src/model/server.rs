@@ -21,6 +21,11 @@ impl Server {
         Self { variables, bank: 0, last_applied: 0, was_cut: false }
     }
 
+    /// Whether it is the leader of the same term as it was `before`.
+    pub fn still_leads(&self, before: &Self, values: &Values) -> bool {
+        self.is_leader() && before.is_leader() && self.term(values) == before.term(values)
+    }
+
     pub fn is_leader(&self) -> bool {
         self.variables[ROLE] == ValueId::LEADER
     }

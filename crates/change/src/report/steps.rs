@@ -76,7 +76,7 @@ impl Change<'_> {
 
     fn becomes_leader(&self, server: u8) -> bool {
         let (old, new) = (self.before.server(server), self.after.server(server));
-        new.is_leader() && !(old.is_leader() && old.term(self.values) == new.term(self.values))
+        new.is_leader() && !new.still_leads(old, self.values)
     }
 
     fn deposed(&self, among: Servers) -> Servers {
@@ -240,11 +240,12 @@ impl Change<'_> {
         // Servers that did the same share a sentence. The key is a verb and its object.
         let refusing = elected
             .map_or(Servers::default(), |candidate| self.replied(candidate, "voteGranted", false));
-        let mut deeds: Map<(&str, String), Servers> = Map::default();
+        let mut servers_by_action: Map<(&str, String), Servers> = Map::default();
         for name in (0..self.after.size()).filter(|name| step != Step::Restart { server: *name }) {
             let (old, new) = (self.before.server(name), self.after.server(name));
-            let mut did =
-                |verb, object: String| deeds.entry((verb, object)).or_default().0 |= 1 << name;
+            let mut did = |verb, object: String| {
+                servers_by_action.entry((verb, object)).or_default().0 |= 1 << name
+            };
             if old.is_leader() && !new.is_leader() && !refusing.contains(name) {
                 did("step", "down".to_owned());
             } else if self.becomes_leader(name) && elected != Some(name) {
@@ -271,7 +272,7 @@ impl Change<'_> {
         let sentence = |((verb, object), servers): ((&str, String), Servers)| {
             they(servers, &format!("{verb}s {object}"), &format!("{verb} {object}"))
         };
-        let mut sentences: Vec<_> = deeds.into_iter().filter_map(sentence).collect();
+        let mut sentences: Vec<_> = servers_by_action.into_iter().filter_map(sentence).collect();
         sentences.extend(self.commits_and_answers());
         let crashes = &self.after.history.crashes[self.before.history.crashes.len()..];
         let crashed = crashes.iter().copied().collect::<Servers>().iter().map(server_name);

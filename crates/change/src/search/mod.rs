@@ -236,11 +236,16 @@ impl Search<'_> {
         self.goal == Goal::Violation
     }
 
+    /// Copies a world, and counts the work that this takes.
+    fn copy(&mut self, world: &World) -> World {
+        self.script.charge(world.bytes() as u64 / 32);
+        world.clone()
+    }
+
     /// Returns a copy of a world after one more step. That is a run of its own.
     fn try_step(&mut self, world: &World, step: Step) -> Result<World, Stop> {
         self.searched.runs += 1;
-        self.script.charge(world.bytes() as u64 / 32);
-        let mut next = world.clone();
+        let mut next = self.copy(world);
         self.take(&mut next, step)?;
         Ok(next)
     }

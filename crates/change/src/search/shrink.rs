@@ -55,8 +55,7 @@ impl Search<'_> {
 
     /// Takes the steps that `start` hasn't taken yet, until the goal is reached.
     pub(super) fn replay(&mut self, start: &World, steps: &[Step]) -> Result<Option<World>, Stop> {
-        self.script.charge(start.bytes() as u64 / 32);
-        let mut world = start.clone();
+        let mut world = self.copy(start);
         for &step in steps.iter().skip(start.steps.len()) {
             match self.take(&mut world, step) {
                 Err(Stop::Found(world)) => return Ok(Some(*world)),
