@@ -80,24 +80,7 @@ impl Component for ChangePage {
     type Properties = Props;
 
     fn create(context: &Context<Self>) -> Self {
-        let draft: Option<Rc<str>> = browser::storage_get(DRAFT_KEY).map(Rc::from);
-        let experiment = Experiment::open(&context.props().fragment, draft.as_deref());
-        let mut page = Self {
-            fragment: experiment.fragment().into(),
-            experiment,
-            draft,
-            is_draft_unsaved: false,
-            worker: None,
-            searches: 0,
-            typing_pause: None,
-            is_menu_open: false,
-            shows_link: false,
-            copied: None,
-            openings: 0,
-            reveal: None,
-            moves_focus: true,
-            sent: Vec::new(),
-        };
+        let mut page = Self::new(&context.props().fragment);
         page.follow_phase(context);
         page
     }
@@ -107,11 +90,12 @@ impl Component for ChangePage {
         if let Some(position) = self.sent.iter().position(|sent| sent == fragment) {
             self.sent.drain(..=position);
         } else if *fragment != before.fragment {
-            let (searches, openings) = (self.searches, self.openings);
-            *self = Self { openings: openings + 1, ..Component::create(context) };
             // The new worker must not share a number with an old one.
-            self.searches += searches;
-            self.worker = None;
+            *self = Self {
+                searches: self.searches,
+                openings: self.openings + 1,
+                ..Self::new(fragment)
+            };
             self.follow_phase(context);
         }
         true
@@ -210,6 +194,28 @@ impl Component for ChangePage {
 }
 
 impl ChangePage {
+    /// Opens what an address names, without starting a search.
+    fn new(fragment: &str) -> Self {
+        let draft: Option<Rc<str>> = browser::storage_get(DRAFT_KEY).map(Rc::from);
+        let experiment = Experiment::open(fragment, draft.as_deref());
+        Self {
+            fragment: experiment.fragment().into(),
+            experiment,
+            draft,
+            is_draft_unsaved: false,
+            worker: None,
+            searches: 0,
+            typing_pause: None,
+            is_menu_open: false,
+            shows_link: false,
+            copied: None,
+            openings: 0,
+            reveal: None,
+            moves_focus: true,
+            sent: Vec::new(),
+        }
+    }
+
     fn edit(&mut self, script: &str, context: &Context<Self>) {
         self.experiment.edit(script);
         self.draft = Some(self.experiment.script.clone());
