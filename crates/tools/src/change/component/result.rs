@@ -85,7 +85,7 @@ fn question(experiment: &Experiment, link: &Link) -> Html {
     html! {
         <>
             <p class="lead">{ change }{ "." }</p>
-            <p>{ "Predict first. Can any run now lose a payment, violate an invariant or get stuck?" }</p>
+            <p>{ "Predict first. It is safe if no run can lose a payment, violate an invariant or get stuck." }</p>
             <div class="predictions">
                 { answer("Yes, it is safe", "button", Some(Prediction::Works)) }
                 { answer("No, some run goes wrong", "button", Some(Prediction::Fails)) }
