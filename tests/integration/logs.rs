@@ -126,7 +126,8 @@ fn analyze(files: &[String]) -> Option<Analysis> {
 #[test]
 fn missing_lines_and_skewed_clocks_accuse_nobody() {
     let (mut logs, mut accused) = (0, Vec::new());
-    for seed in seeds(0..12) {
+    // In the last two, a server changes its log without a line that says so.
+    for seed in seeds(0..12).chain([398, 670]) {
         let (text, _) = lines(swarm::sample(seed, Rules::ALL_ON));
         for (damage, files) in damaged(&text, &mut ChaCha8Rng::seed_from_u64(seed)) {
             let Some(analysis) = analyze(&files) else { continue };

@@ -1,6 +1,7 @@
 //! Checks changes to the servers' logs for Log Matching and Leader Append-Only (Raft paper, figure
 //! 3).
 
+use super::progress::RESTARTED;
 use super::replica::{Role, StoredEntry};
 use super::{Basis, Checkers, finding};
 use crate::context::Servers;
@@ -82,8 +83,11 @@ impl Checkers {
         let text = format!("{name} led term {}, and {verb} entry {index} of its log.", led.value);
         let finding = finding(event, Property::LeaderKeeps, text, &[led.line, before.line]);
         if term == led.value {
-            // An entry of the leader's own term cannot come from another leader.
-            self.report(finding, Basis::WholeLog);
+            // An entry of the leader's own term cannot come from another leader. But a restart may
+            // have lost an older one that was not acknowledged.
+            let was_acknowledged = replica.dropped.is_some_and(|it| it.line == event.line);
+            let may_be_lost = replica.start_count == 0 && before.term < term && !was_acknowledged;
+            self.report(finding, if may_be_lost { RESTARTED } else { Basis::WholeLog });
         } else {
             self.replica(event.server).suspicion = Some(finding);
         }

@@ -164,6 +164,8 @@ struct GapDetector {
 #[derive(Clone, Copy, Default)]
 struct Progress {
     stored: Option<u64>,
+    /// The entry that the server stored last, until it reports another change of its log.
+    newest: Option<Position>,
     /// The highest index that the server acknowledged, sent or applied since its log last changed.
     used: u64,
     applied: Option<u64>,
@@ -183,6 +185,18 @@ impl GapDetector {
         if context.follows_gap {
             *own = Progress::default();
         }
+        // A last entry that differs from the stored one was written without a line. A vote request
+        // that gives the current term for it is a common bug instead.
+        let stated = match event.what {
+            EventKind::Start { last, .. } => last,
+            EventKind::Sent(Message { content: Content::Vote { term, last }, .. }) => {
+                last.filter(|last| last.term < term)
+            }
+            _ => None,
+        };
+        self.has_unstored |= stated.zip(own.newest).is_some_and(|(stated, newest)| {
+            stated.index == newest.index && stated.term > newest.term && newest.term > 0
+        });
         match event.what {
             EventKind::Start { last, .. } => {
                 self.has_unstored |= own.has_unstored();
@@ -197,14 +211,16 @@ impl GapDetector {
             EventKind::Lead { .. } => self.has_unstored |= own.has_unstored(),
             EventKind::Truncate { from } => {
                 self.has_unstored |= own.has_unstored();
-                (own.stored, own.used) =
-                    (own.stored.map(|last| last.min(from.saturating_sub(1))), 0);
+                own.stored = own.stored.map(|last| last.min(from.saturating_sub(1)));
+                (own.newest, own.used) = (None, 0);
             }
-            EventKind::Snapshot { .. } => (own.stored, own.applied) = (None, None),
+            EventKind::Snapshot { .. } => {
+                (own.stored, own.newest, own.applied) = (None, None, None)
+            }
             EventKind::Crash => own.is_down = context.detail != Some(Detail::Shutdown),
             EventKind::Timeout { .. } | EventKind::Follow { .. } => self.is_found |= own.is_down,
-            EventKind::Store { index, .. } => {
-                own.used = 0;
+            EventKind::Store { index, term, .. } => {
+                (own.newest, own.used) = (Some(Position { term, index }), 0);
                 self.is_found |= own.stored.replace(index).is_some_and(|last| index > last + 1);
             }
             EventKind::Apply { index, .. } => {

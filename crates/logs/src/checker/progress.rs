@@ -16,7 +16,7 @@ const KILLED_INSTANCE_US: u64 = SECOND_US;
 const FIRST_TERMS: u32 = 2;
 
 /// The benign explanation for a term or index that decreases.
-const RESTARTED: Basis =
+pub(super) const RESTARTED: Basis =
     Basis::Doubtful("the server may have restarted without a line that says so");
 
 impl Checkers {
