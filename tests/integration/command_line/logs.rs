@@ -131,6 +131,15 @@ fn many_runs_are_counted() {
 }
 
 #[test]
+fn a_test_that_ends_in_log_fatal_has_failed() {
+    let log = "=== RUN   TestA\n--- PASS: TestA (3.00s)\n=== RUN   TestB\n\
+               2031/05/06 10:00:00 out of sync\nexit status 1\nFAIL\t6.5840/raft\t4.1s\n";
+    let printed = text(&check(&[("a.log", log.as_bytes())], &[]).stdout);
+    assert!(printed.starts_with("TestB failed"), "{printed}");
+    assert!(printed.contains("1 test failed, and 1 passed."), "{printed}");
+}
+
+#[test]
 fn json_has_outages_and_names_beside_the_released_ids() {
     let run = |case| {
         let path = format!("tests/data/production-logs/{case}");

@@ -64,15 +64,16 @@ pub(super) fn align(lanes: &[Vec<u32>], kinds: &[Option<Clock>], records: &mut R
     0
 }
 
-/// Returns a notice for the user if clocks had to be shifted.
-pub(super) fn notice(skew_us: u64) -> Option<String> {
-    (skew_us > 0).then(|| {
-        format!(
+/// Returns a notice if clocks had to be shifted, or if lengths compare those of several machines.
+pub(super) fn notice(skew_us: u64, has_machines: bool) -> Option<String> {
+    match skew_us {
+        0 => has_machines.then(|| "Lengths assume that the servers' clocks agree.".to_owned()),
+        _ => Some(format!(
             "The servers' clocks disagree by about {}. The timeline corrects for it, so durations \
              between servers are estimates.",
             Span(skew_us)
-        )
-    })
+        )),
+    }
 }
 
 fn shift(lanes: &[Vec<u32>], shifts: &[i128], records: &mut Records) {

@@ -79,8 +79,10 @@ fn drop_own_disconnects(process: &[u32], records: &mut Records) {
                 stop = Some(*context)
             }
             Some(Detail::Unreachable { .. })
-                if matches!(context.failure, None | Some(Failure::Closed | Failure::Other))
-                    && stop.is_some_and(|stop| elapsed_us(&stop, context) < SHUTDOWN_US) =>
+                if matches!(
+                    context.failure,
+                    None | Some(Failure::Closed | Failure::Repeated { .. } | Failure::Other)
+                ) && stop.is_some_and(|stop| elapsed_us(&stop, context) < SHUTDOWN_US) =>
             {
                 (context.detail, context.failure) = (Some(Detail::Alive), None);
             }

@@ -67,14 +67,18 @@ pub(crate) fn log(mut log: Log, mut records: Records) -> Log {
             }
         }
     }
-    log.notices.extend(clocks::notice(skew_us));
+    let has_machines = log.run_details.iter().any(|run| {
+        let context = records.at(positions[run.events.start]).1;
+        run.speakers.len() > 1 && context.format.is_production() && context.time.is_some()
+    });
+    log.notices.extend(clocks::notice(skew_us, has_machines));
     log.notices.extend(stragglers.notice());
 
     log.notices.extend(unsupported_notice(&records, &log));
     log.unsupported = records.unsupported.first().cloned();
 
     log.servers = naming.servers.iter().map(|id| names.get(id).unwrap_or(id).clone()).collect();
-    log.notices.extend(speakers::notice(&records, &log.servers));
+    log.notices.extend(speakers::notice(&records, &naming.servers, &log.servers));
     log.ids = Some(naming.servers);
     (log.events, log.contexts) = (records.events, records.contexts);
     drop((records.origins, sections));

@@ -108,8 +108,13 @@ fn arrange_excerpts(lane: &mut Vec<u32>, clock: Option<Clock>, records: &mut Rec
     if by_time < given || by_time == given && files > 1 {
         excerpts = sorted;
     }
-    for excerpt in &excerpts[1..] {
-        records.contexts[lane[excerpt.events.start] as usize].follows_gap = true;
+    for (before, excerpt) in excerpts.iter().zip(&excerpts[1..]) {
+        let ends = [lane[before.events.end - 1], lane[excerpt.events.start]];
+        let [last_us, first_us] = ends.map(|it| records.at(it).0.at_us);
+        let context = &mut records.contexts[ends[1] as usize];
+        // A rotated file that is named by its date goes on where the one before it ends.
+        context.follows_gap = !context.format.is_production()
+            || !(last_us..last_us.saturating_add(JITTER_US)).contains(&first_us);
     }
     *lane = excerpts.into_iter().flat_map(|it| &lane[it.events]).copied().collect();
 }

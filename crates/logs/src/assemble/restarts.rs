@@ -94,17 +94,28 @@ pub(super) fn split(
     let is_empty_start = |offset: usize| starts_empty(at(offset).0, at(offset).1);
     let mut lanes = vec![Vec::new(); MAX_SERVERS];
     let mut last_named = [None; MAX_SERVERS];
+    let mut contacts = [Servers::default(); MAX_SERVERS];
     for offset in 0..part.len() {
         let (event, context) = at(offset);
         if !matches!(event.what, EventKind::Note | EventKind::Crash) {
             lanes[event.server.index()].push(offset as u32);
             context.named(event).iter().for_each(|it| last_named[it.index()] = Some(offset));
         }
+        contacts[event.server.index()].extend(context.named(event).iter());
     }
+    // A server that talks to one that ran before `offset` is no replacement. Its clock may be ahead.
+    let is_same_cluster = |start: usize, offset: usize| {
+        let (Event { server, .. }, context) = at(start);
+        let has_run = |lane: &Vec<u32>| lane.first().is_some_and(|it| (*it as usize) < offset);
+        context.format.is_production()
+            && !has_run(&lanes[server.index()])
+            && lanes.iter().zip(contacts).any(|(lane, it)| has_run(lane) && it.contains(*server))
+    };
     let replaces_cluster = |offset: usize, has_crashes: bool| {
         let (mut starts, mut silent) = (0, 0);
         for (lane, last_named) in lanes.iter().zip(last_named).filter(|(_, it)| it.is_some()) {
             match lane.get(lane.partition_point(|it| (*it as usize) < offset)) {
+                Some(next) if is_same_cluster(*next as usize, offset) => return false,
                 Some(next) if is_empty_start(*next as usize) => starts += 1,
                 None if last_named < Some(offset) => silent += 1,
                 _ => return false,

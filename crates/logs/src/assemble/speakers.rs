@@ -78,9 +78,21 @@ pub(super) fn resolve(records: &mut Records, groups: &mut Groups, files: &[Sourc
             None => unnamed.extend(&stream.waiting),
         }
     }
-    for (context, origin) in contexts.iter_mut().zip(&*origins) {
-        context.is_guess |=
-            !origin.has_speaker && streams[&(origin.stream, origin.group)].is_shared;
+    for ((event, context), origin) in events.iter_mut().zip(contexts).zip(&*origins) {
+        if !origin.has_speaker && streams[&(origin.stream, origin.group)].is_shared {
+            context.is_guess = true;
+            // On the wrong server, these would be a second leader or a death.
+            let is_telling = matches!(
+                event.what,
+                EventKind::Lead { .. } | EventKind::Start { .. } | EventKind::Crash
+            ) || matches!(
+                context.detail,
+                Some(Detail::Unreachable { .. } | Detail::Launch | Detail::QuorumLost)
+            );
+            if is_telling && context.format.is_production() {
+                (event.what, context.detail) = (EventKind::Note, None);
+            }
+        }
     }
     records.discard_events(&unnamed.into_iter().collect());
     match_addresses(records, &mut groups.names[0].1);
@@ -227,8 +239,8 @@ pub(super) fn renumber(records: &mut Records, groups: &Groups, shown: &DisplayNa
     naming
 }
 
-/// Warns if a production server is known only by its file, and may be one that others mention.
-pub(super) fn notice(records: &Records, names: &[String]) -> Option<String> {
+/// Warns if a production server is known only by its file or ID, and may be one that others mention.
+pub(super) fn notice(records: &Records, ids: &[String], names: &[String]) -> Option<String> {
     let (mut speakers, mut identified) = (Servers::default(), Servers::default());
     let mut peers = [Servers::default(); MAX_SERVERS];
     for (position, origin) in (0..).zip(&records.origins) {
@@ -237,17 +249,25 @@ pub(super) fn notice(records: &Records, names: &[String]) -> Option<String> {
             let named = context.named(event);
             speakers.insert(event.server);
             identified.extend(named.iter().filter(|it| origin.has_speaker || *it != event.server));
-            peers[event.server.index()].extend(named.iter());
+            // A leader may name itself.
+            let is_peer = !matches!(context.detail, Some(Detail::LeaderIs { .. }));
+            peers[event.server.index()].extend(named.iter().filter(|_| is_peer));
         }
     }
     let unnamed = speakers.iter().find(|own| {
         let may_be = |other| !speakers.contains(other) && !peers[own.index()].contains(other);
         !identified.contains(*own) && identified.iter().any(may_be)
-    })?;
-    let name = names.get(unnamed.index())?;
-    Some(format!(
-        "The lines of {name} do not say which server printed them, so it may be counted twice."
-    ))
+    });
+    if let Some(name) = unnamed.and_then(|it| names.get(it.index())) {
+        return Some(format!(
+            "The lines of {name} do not say which server printed them, so it may be counted twice."
+        ));
+    }
+    // HashiCorp's warnings name a peer by its address, or by an ID that no line may link to that.
+    let is_hashicorp = records.contexts.first()?.format == Format::HashiCorp;
+    let mut silent = identified.iter().filter(|it| is_hashicorp && !speakers.contains(*it));
+    let id = silent.find_map(|it| ids.get(it.index()).filter(|id| !id.contains(':')))?;
+    Some(format!("No line gives the address of {id}, so it may be counted twice."))
 }
 
 fn sorted<'a>(names: impl Iterator<Item = &'a str>) -> Vec<String> {

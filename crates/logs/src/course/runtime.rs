@@ -38,6 +38,8 @@ pub(super) fn finding(log: &Log, test: usize, lines: Range<u32>) -> Option<Teste
             Timeout,
             &format!("was still running when go test timed out after {}.", excerpt(limit)),
         )
+    } else if reason == "test interrupted" {
+        hang(Timeout, "was still running when it was interrupted.")
     } else if report.starts_with("*** Test killed") {
         hang(Timeout, "was still running when go test killed the process.")
     } else if reason.starts_with("all goroutines are asleep") {

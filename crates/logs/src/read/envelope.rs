@@ -1,5 +1,5 @@
 //! Strips the envelope that log collectors put around a line: the prefixes of journalctl, Docker
-//! Compose, kubectl and grep, and the JSON of Docker, journald and `go test -json`.
+//! Compose, kubectl, stern and grep, and the JSON of Docker, journald and `go test -json`.
 
 use super::line::{Fields, Line};
 use super::time::{self, TimeFinder, Timestamp};
@@ -14,6 +14,16 @@ static SOURCE: LazyLock<Regex> = LazyLock::new(|| {
     let pattern =
         format!(r"(?-u)^(?:{compose}|\[pod/[\w./-]+\] |[\w./-]+\.(?:log|txt|out)[\w.]*:(?:\d+:)?)");
     Regex::new(&pattern).expect("the regex is valid")
+});
+
+/// Matches stern's `pod container `, perhaps after a namespace. Any two words look like that, so the
+/// start of a server's line must follow.
+static STERN: LazyLock<Regex> = LazyLock::new(|| {
+    let line = r#"\{"|\[?\d{4}[-/]\d\d|raft\d|==> |panic: "#;
+    Regex::new(&format!(
+        r"(?-u)^(?:[a-z][a-z\d-]* )?([a-z][a-z\d.-]*[-\d][a-z\d]*) [a-z][a-z\d-]* +({line})"
+    ))
+    .expect("the regex is valid")
 });
 
 /// Matches what follows a collector's timestamp: a journal's ` host unit[pid]: `, or a container's
@@ -94,6 +104,9 @@ fn strip_prefixes<'a>(
         };
         envelope.source = name;
         text = text[prefix.end()..].trim_start();
+    } else if let Some(found) = STERN.captures(text) {
+        envelope.source = found.get(1).map(|pod| pod.as_str());
+        text = found.get(2).map_or(text, |line| &text[line.start()..]);
     }
     // Only a weekday may precede a collector's timestamp.
     let Some((time, range)) = finder.find(text).filter(|(_, range)| range.start <= 4) else {

@@ -26,6 +26,10 @@ pub(crate) enum Failure {
     Certificate,
     /// The peer's name did not resolve, or its network was unreachable.
     NoRoute,
+    /// etcd's prober repeats its last error, for up to 30 s after the peer is back.
+    Repeated {
+        is_refused: bool,
+    },
     Other,
 }
 
@@ -40,12 +44,12 @@ impl Failure {
         ];
         let error = line.error()?;
         let kind = kinds.iter().find(|(_, signs)| signs.iter().any(|sign| error.contains(sign)));
-        // etcd's prober repeats its last error for up to 30 s after the peer is back.
-        let is_stale = || ["prober ", "health check "].iter().any(|it| line.message.contains(it));
+        let kind = kind.map_or(Self::Other, |(kind, _)| *kind);
+        let is_prober = ["prober ", "health check "].iter().any(|it| line.message.contains(it));
         Some(match kind {
-            Some((Self::Refused, _)) if is_stale() => Self::Other,
-            Some((kind, _)) => *kind,
-            None => Self::Other,
+            Self::Certificate => kind,
+            _ if is_prober => Self::Repeated { is_refused: kind == Self::Refused },
+            _ => kind,
         })
     }
 }

@@ -9,6 +9,7 @@ pub(crate) mod line;
 pub(crate) mod names;
 pub(crate) mod output;
 mod records;
+mod rotation;
 mod stream;
 pub(crate) mod tester;
 pub(crate) mod time;
@@ -166,10 +167,34 @@ impl Reader {
         }
     }
 
+    /// Parses the files of each log as one, since a rotation may come between any two lines.
+    fn read_again(self, logs: &[Vec<usize>]) -> Self {
+        let mut reader = Self::with_mappings(self.records.into_mappings());
+        let start = |line: u32| {
+            self.lines.get(line as usize - 1).map_or(self.text.len(), |it| *it as usize)
+        };
+        for log in logs {
+            for SourceFile { name, lines } in log.iter().map(|file| &self.files[*file]) {
+                let first_line = reader.lines.len() as u32 + 1;
+                for line in lines.clone() {
+                    reader.text.extend_from_slice(&self.text[start(line)..start(line + 1)]);
+                    reader.parse_line(reader.text.len());
+                }
+                let lines = first_line..reader.lines.len() as u32 + 1;
+                reader.files.push(SourceFile { name: name.clone(), lines });
+            }
+            log.iter().for_each(|_| reader.records.end_file());
+        }
+        Self { is_cut: self.is_cut, ..reader }
+    }
+
     /// Assembles the log, even if it has no events.
     fn into_log(mut self, notices: Vec<String>) -> Result<Log, Unusable> {
         if trim(&self.text).is_empty() {
             return Err(Unusable::Empty);
+        }
+        if let Some(logs) = rotation::join(&self.files, &self.records) {
+            self = self.read_again(&logs);
         }
         self.records.finish();
         let (text, lines, files, is_cut) = (self.text, self.lines, self.files, self.is_cut);

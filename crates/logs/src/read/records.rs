@@ -62,6 +62,10 @@ impl Records {
         Self { mappings, ..Self::default() }
     }
 
+    pub fn into_mappings(self) -> Mappings {
+        self.mappings
+    }
+
     /// Finishes a file. Each server's last line becomes a note that shows how long it ran.
     pub fn end_file(&mut self) {
         let streams = std::mem::take(&mut self.sources).into_values();

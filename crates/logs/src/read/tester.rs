@@ -42,7 +42,7 @@ pub(crate) enum TestMarker {
     /// `=== PAUSE`: tests run at the same time, so their lines are mixed.
     Parallel,
     /// `ok` or `FAIL`, with a package and the time that all its tests took.
-    Package { is_sharded: bool },
+    Package { is_sharded: bool, has_failed: bool },
     /// The first line of a panic or a fatal error. Production servers print these too.
     Panic,
 }
@@ -79,7 +79,7 @@ impl TestMarker {
         let name = match self {
             Self::Run(name) | Self::Title { title: name, .. } => name,
             Self::Passed(Some(name)) | Self::Failed(Some(name)) => name,
-            other => return *other == Self::Package { is_sharded: true },
+            other => return matches!(other, Self::Package { is_sharded: true, .. }),
         };
         let is_lab_5 = ["5A", "5B", "5C", "5D"].iter().any(|part| name.ends_with(part));
         let is_numbered = ["TestConcurrent", "TestUnreliable"].iter().any(|test| {
@@ -181,7 +181,7 @@ fn go_test(text: &str) -> Option<TestMarker> {
     let is_sharded = package.contains("shardkv");
     let is_summary = text.ends_with('s') && text.split_whitespace().count() == 3;
     (is_sharded || is_summary && duration_us(text).is_some())
-        .then_some(TestMarker::Package { is_sharded })
+        .then_some(TestMarker::Package { is_sharded, has_failed: text.starts_with("FAIL") })
 }
 
 /// Recognises a line of the MIT course's tester. `has_time` tells whether the line has a timestamp.

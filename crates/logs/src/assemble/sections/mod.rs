@@ -152,6 +152,10 @@ impl<'a> Splitter<'a> {
                 }
                 TestMarker::Reason => self.verdict(*before, *line, None, None),
                 TestMarker::Panic => self.panic(*before, *line),
+                // After `log.Fatal`, no other line says that a test has failed.
+                TestMarker::Package { has_failed: true, .. } if !self.has_failed_test() => {
+                    self.panic(*before, *line)
+                }
                 TestMarker::Parallel | TestMarker::Package { .. } => {}
             }
             let next_line = marks.get(offset + 1).map_or(end_line, |it| it.line).max(line + 1);
@@ -171,6 +175,10 @@ impl<'a> Splitter<'a> {
             ..section
         };
         sections.map(complete).collect()
+    }
+
+    fn has_failed_test(&self) -> bool {
+        self.tests[self.first_test..].iter().rev().any(|test| test.passed == Some(false))
     }
 
     fn current(&mut self) -> &mut (usize, Section) {

@@ -74,12 +74,9 @@ pub(in crate::format::production) const RULES: &[Rule] = &[
     rule("failed to finalize snapshot", storage_failed),
     rule("failed to copy snapshot", install_failed),
     rule("failed to install snapshot", install_failed),
-    rule("failed to send snapshot to", |found, out| {
-        require(is_hclog(found))?;
-        let field = found.field("peer");
-        let peer = peer(field.as_deref().or_else(|| found.after.split(": ").next())?, out)?;
-        note(Detail::SnapshotFailed { peer: Some(peer) }, out)
-    }),
+    rule("failed to send snapshot to", |found, out| not_sent(found, found.after, out)),
+    rule("installSnapshot rejected to", |found, out| not_sent(found, found.after, out)),
+    rule("installSnapshot to {*} rejected", |found, out| not_sent(found, found.text(0), out)),
 ];
 
 /// The loggers of Consul's and Nomad's servers, and of Vault.
@@ -138,6 +135,14 @@ fn gossip_name(found: &Match, address: &str, name: &str, out: &mut Output) -> Op
 
 fn storage_failed(found: &Match, out: &mut Output) -> Option<()> {
     is_hclog(found).then(|| out.detail(disk_error(found.line).unwrap_or(Detail::StorageFailure)))
+}
+
+/// Parses a leader's failure to send a snapshot to the peer in a field, or at the start of `text`.
+fn not_sent(found: &Match, text: &str, out: &mut Output) -> Option<()> {
+    require(is_hclog(found))?;
+    let field = found.field("peer");
+    let peer = peer(field.as_deref().or_else(|| text.split(": ").next())?, out)?;
+    note(Detail::SnapshotFailed { peer: Some(peer) }, out)
 }
 
 /// Parses a receiver's failure. A leader prints the same words with the snapshot's ID and its

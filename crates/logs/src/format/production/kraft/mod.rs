@@ -50,8 +50,12 @@ pub(super) const RULES: &[Rule] = &[
     rule("Did not receive fetch request from the majority of the voters", |found, out| {
         note(found, Detail::QuorumLost, out)
     }),
-    rule("Connection to node {} ({*}) could not be established", |found, out| {
-        unreachable(found, found.text(0), out)
+    rule("Connection to node {*} ({*}) could not be established", |found, out| {
+        // Bootstrap servers are numbered below zero, so only their hosts name them.
+        let host = found.text(1).split(['/', ':']).find(|part| !part.is_empty())?;
+        let is_bootstrap = found.text(0).starts_with('-');
+        let peer = if is_bootstrap { out.server(host) } else { peer(found.text(0), out) }?;
+        note(found, Detail::Unreachable { peer }, out)
     }),
     rule("Error connecting to node {*} (id: {} ", |found, out| {
         unreachable(found, found.text(1), out)
