@@ -15,6 +15,7 @@ mod liveness;
 mod log_helpers;
 mod logs;
 mod manual;
+mod production_logs;
 mod released;
 mod repair;
 mod rules;

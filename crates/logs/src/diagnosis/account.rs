@@ -153,22 +153,9 @@ fn ending(cx: &RunContext, period: &LeaderPeriod) -> Option<Statement> {
         };
         return Some(statement(text, [end.event]));
     }
-    let from = period
-        .leaderless_from
-        .filter(|_| period.next.is_some() || cx.current_leader().is_none())?;
-    match cx.history.member(leadership.leader).last_event {
-        Some(last)
-            if (leadership.begin..from).contains(&last) && cx.history.format.is_production() =>
-        {
-            Some(statement(format!("{name} printed its last line."), [last]))
-        }
-        _ if period.next.is_none() && cx.run.speakers.contains(cx.log.events[from].server) => {
-            let challenger = period.challenge.map(|round| round.candidate)?;
-            let text = format!("{} stopped following {name}.", cx.name(challenger));
-            Some(statement(text, [from]))
-        }
-        _ => None,
-    }
+    let from = period.leaderless_from.filter(|_| cx.current_leader().is_none())?;
+    let text = format!("{} stopped following {name}.", cx.name(period.challenge?.candidate));
+    period.next.is_none().then(|| statement(text, [from]))
 }
 
 /// Describes the terms without a winner, and the unsuccessful pre-votes.
@@ -262,6 +249,7 @@ fn restarts_and_stops(cx: &RunContext) -> Vec<Item> {
         if let Some(first) = empty.first() {
             let (count, word) = (repeatedly(empty.len()), cx.term_word());
             let text = match first.lost {
+                _ if first.term > 0 => format!("{name} restarted{count} in an older {word}."),
                 Some((0, _)) => format!("{name} restarted{count} with no entries."),
                 _ => format!("{name} restarted{count} with {word} 0 and no entries."),
             };

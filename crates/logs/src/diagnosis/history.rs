@@ -30,6 +30,8 @@ pub(super) struct History {
 #[derive(Clone, Copy, Default)]
 pub(super) struct PrintedKinds {
     pub times: bool,
+    /// Whether servers print their roles, which they do not at the warning level.
+    pub roles: bool,
     pub victories: bool,
     pub follower_terms: bool,
     pub grants_sent: bool,
@@ -159,7 +161,8 @@ pub(super) struct Answer {
 pub(super) struct Restart {
     pub server: Server,
     pub event: usize,
-    /// If the server restarted with empty state: its previous term, and an event that shows that
+    pub term: u32,
+    /// If the server restarted with empty or older state: its previous term, and an event that shows that
     /// term.
     pub lost: Option<(u32, usize)>,
 }
@@ -176,13 +179,9 @@ pub(super) struct Warning {
 pub(super) enum WarningKind {
     Stopped,
     Unreachable(Server),
-    /// `peer` sent a term far above the server's own term, `former`.
-    FarAhead {
-        peer: Server,
-        term: u32,
-        former: u32,
-    },
     Slow,
+    ClockDifference,
+    SnapshotFailed,
     DataLoss,
     ClusterMismatch,
     NotAVoter,
@@ -204,11 +203,11 @@ pub(super) struct Member {
     pub sightings: Vec<usize>,
     /// The events of other servers whose connection to this one was closed or refused.
     pub closed_connections: Vec<usize>,
+    /// The last event of another server that reports a refused connection to this one.
+    pub last_refusal: Option<usize>,
     /// The configured election timeout in microseconds, and the event that states it.
     pub election_timeout: Option<(u64, usize)>,
     pub last_event: Option<usize>,
-    /// The last event of another server that shows a message from this one.
-    pub last_seen_by_peer: Option<usize>,
     pub term: u32,
     /// The first event that shows `term`.
     pub term_event: usize,

@@ -46,10 +46,12 @@ pub(super) fn of_outages(cx: &RunContext) -> String {
     });
     let is_certain = least_us > 0 || has_change;
 
-    // A single server's time without a leader says more than bounds that are far apart.
+    // A single server's time without a leader says more than bounds that are far apart, unless the
+    // others had a leader before it did.
     let local = longest_leaderless(cx, outages).filter(|it| {
-        it.range.length_us()
-            > least_us.saturating_mul(2).max(timing.timeout_us + timing.resolution_us)
+        let shortest_us = least_us.saturating_mul(2).max(timing.timeout_us + timing.resolution_us);
+        it.range.length_us() > shortest_us
+            && most_us.is_none_or(|most| it.range.length_us() <= most)
     });
     let is_vague = match most_us {
         Some(most_us) => {
@@ -70,7 +72,9 @@ pub(super) fn of_outages(cx: &RunContext) -> String {
         caveats.extend(unobserved(cx).map(|it| format!(", not counting a gap of {it} in the log")));
     }
     match length {
-        Some(length) if !is_vague && local.is_none() => {
+        Some(length)
+            if !is_vague && local.is_none_or(|it| cx.has_all_voters(it.range.events[0])) =>
+        {
             format!("The cluster could not commit for {length}{}{caveats}.", occasions(outages))
         }
         _ => {

@@ -71,7 +71,7 @@ pub enum Health {
     Recovered,
     /// Leaders keep changing.
     Unstable,
-    /// The run ends without a leader, or no longer commits entries.
+    /// The servers that the log shows end without a leader, or no longer commit entries.
     Stuck,
 }
 
@@ -136,6 +136,11 @@ pub enum CauseKind {
     MembershipChange,
     /// A follower went down.
     ServerDown,
+    /// A server kept running without a leader while the others had one.
+    CutOff,
+    /// A server reports that a peer's clock differs from its own.
+    ClockDifference,
+    SnapshotFailed,
 }
 
 impl Health {
@@ -174,6 +179,9 @@ impl CauseKind {
             Self::StorageFailure => "storage-failure",
             Self::MembershipChange => "membership-change",
             Self::ServerDown => "server-down",
+            Self::CutOff => "cut-off",
+            Self::ClockDifference => "clock-difference",
+            Self::SnapshotFailed => "snapshot-failed",
         }
     }
 }

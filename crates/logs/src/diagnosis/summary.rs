@@ -124,7 +124,8 @@ fn is_stuck(cx: &RunContext, causes: &[Explanation]) -> bool {
         }
         // A server that became a follower again may have found a leader.
         let is_campaigning = |it| cx.timelines.contact(it).ongoing().is_some();
-        let is_witnessed = cx.last_period().failed.iter().any(|it| !it.is_own)
+        let is_witnessed = !cx.last_period().failed.is_empty()
+            && cx.last_period().failed.iter().all(|it| !it.is_own)
             && cx.last_period().leadership.is_none_or(|it| it.end.is_none());
         if !is_witnessed && !cx.run.speakers.iter().any(is_campaigning) {
             return false;

@@ -25,10 +25,19 @@ impl RunContext<'_> {
 
     /// Returns the event at which a new cluster got its first lasting leader.
     pub fn find_setup_end(&self) -> Option<usize> {
-        let mut leaderships = self.leaderships();
+        // `vault operator init` elects the only voter, stops Raft, and starts it again.
+        let is_init = |it: &Leadership| {
+            let line = || self.log.line(self.log.events[it.begin].line);
+            it.term == 2 && line().is_some_and(|line| line.contains("storage.raft"))
+        };
+        let mut pairs = self.leaderships().zip(self.leaderships().skip(1));
+        if let Some((_, second)) = pairs.find(|(it, next)| is_init(it) && it.leader == next.leader)
+        {
+            return Some(second.begin);
+        }
         // HashiCorp's followers do not name the first leader, whose term is 2.
         let of_bootstrap = self.history.rounds.iter().take_while(|it| it.term == 2).last();
-        let first = leaderships.next();
+        let first = self.leaderships().find(|it| it.term > 0 || it.has_victory);
         if self.history.format == Format::HashiCorp && first.is_none_or(|it| it.term != 2) {
             let is_first = |it: &&Leadership| {
                 it.has_victory && of_bootstrap.is_some() && self.has_all_voters(it.begin)
@@ -39,18 +48,9 @@ impl RunContext<'_> {
                 .or(of_bootstrap.filter(|it| it.is_over).map(|it| it.begin));
         }
         let first = first?;
-        // `vault operator init` elects the only voter, stops Raft, and starts it again.
-        let is_init = self.history.format == Format::HashiCorp
-            && first.term == 2
-            && self.voters_at(first.begin).1 == 1
-            && first.end.is_some()
-            && self
-                .log
-                .line(self.log.events[first.begin].line)
-                .is_some_and(|it| it.contains("storage.raft"));
         let starts = self.history.members.iter().filter_map(|it| it.lives.first()?.start);
         let is_empty = |start: usize| matches!(self.log.events[start].what, EventKind::Start { last: Some(last), .. } if last.index == 0);
         let is_new = (1..=2).contains(&first.term) || starts.min().is_some_and(is_empty);
-        is_new.then(|| leaderships.next().filter(|_| is_init).unwrap_or(first).begin)
+        is_new.then_some(first.begin)
     }
 }

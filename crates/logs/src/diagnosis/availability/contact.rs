@@ -55,6 +55,12 @@ impl Contact {
         &self.leaderless[self.leaderless.partition_point(|it| it.range.until_us < at_us)..]
     }
 
+    /// Whether the server had a leader until this event.
+    pub fn has_lost_leader(&self, cx: &RunContext, event: usize) -> bool {
+        self.led.binary_search_by_key(&event, |it| it.events[1]).is_ok()
+            || matches!(cx.detail(event), Some(Detail::LostLeader { leader: Some(_) }))
+    }
+
     pub fn ongoing(&self) -> Option<&Leaderless> {
         self.leaderless.last().filter(|it| it.is_ongoing)
     }
@@ -129,6 +135,10 @@ impl Tracker<'_> {
                 }
                 self.lose(at);
                 self.state.is_passive = false;
+                // At the warning level, no line would say that it has a leader again.
+                if !self.cx.history.shows.roles {
+                    self.end_leaderless(None, false);
+                }
             }
             Sign::Passive => {
                 self.end_led(at);

@@ -22,7 +22,6 @@ mod onset;
 mod outages;
 mod ranges;
 mod servers;
-mod stalls;
 mod timing;
 mod unavailable;
 
@@ -64,7 +63,7 @@ pub enum ServerState {
     Unknown,
     /// The same process printed lines before and after. It may have been paused or cut off.
     Up,
-    /// The server said that it stopped, or its log broke off and its peers lost their connections.
+    /// The server said that it stopped, or its log broke off and it restarted or refused connections.
     Down,
 }
 
@@ -127,7 +126,6 @@ pub(super) struct Timelines {
     pub timing: Timing,
     presences: Vec<Presence>,
     contacts: Vec<Contact>,
-    pub stalls: Vec<stalls::Stall>,
     pub unavailable: Ranges,
     pub available: Ranges,
     pub outages: Vec<Outage>,
@@ -139,7 +137,6 @@ pub(super) fn build(cx: &mut RunContext) {
     cx.timelines.timing = Timing::of(cx);
     cx.timelines.presences = servers.clone().map(|it| Presence::of(cx, it)).collect();
     cx.timelines.contacts = servers.map(|it| Contact::of(cx, it)).collect();
-    cx.timelines.stalls = stalls::find(cx);
     cx.timelines.unavailable = unavailable::find(cx);
     (cx.timelines.outages, cx.timelines.available) = outages::find(cx);
 }

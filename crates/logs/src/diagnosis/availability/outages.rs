@@ -59,7 +59,7 @@ fn outage(cx: &RunContext, window: TimeRange) -> Option<Outage> {
         until_us: window.until_us,
         least_us: certain.iter().map(|it| it.length_us()).sum(),
         most_us: (has_beginning && !is_ongoing).then_some(length_us),
-        is_ongoing,
+        is_ongoing: is_ongoing && !has_later_leader(cx),
         is_planned: is_brief
             && cx
                 .period_at(window.events[0].saturating_sub(1))
@@ -67,6 +67,17 @@ fn outage(cx: &RunContext, window: TimeRange) -> Option<Outage> {
                 .is_some_and(|it| it.transfer.is_some()),
         events,
     })
+}
+
+/// Whether the trouble at the end belongs to a term before the last leader's, so that only a wrong
+/// clock makes it later.
+fn has_later_leader(cx: &RunContext) -> bool {
+    let Some(leadership) = cx.leaderships().max_by_key(|it| it.term) else { return false };
+    let mut rounds = cx.history.rounds.iter().filter(|it| it.begin > leadership.begin).peekable();
+    leadership.has_victory
+        && certain_end(cx, leadership).is_none()
+        && rounds.peek().is_some()
+        && rounds.all(|round| (1..=leadership.term).contains(&round.term))
 }
 
 /// Returns the time up to the last message that a majority acknowledged.
@@ -143,9 +154,7 @@ impl<'a> Search<'a> {
             }
         });
         let rounding_us = |it: TimeRange| cx.timelines.timing.rounding_us(cx, it.events[1]);
-        // A paused server is no witness, and the others' logs may be missing.
-        let stalls = cx.timelines.stalls.iter().filter(|it| !cx.has_all_voters(it.event));
-        let windows = changes.iter().chain(troubles).chain(stalls.map(|it| it.silence));
+        let windows = changes.iter().chain(troubles);
         windows.map(|it| it.ending_at(it.until_us.saturating_add(rounding_us(it)))).collect()
     }
 
@@ -210,8 +219,10 @@ impl<'a> Search<'a> {
         let lasts = end == usize::MAX || cx.elapsed_us(last, end) > timing.timeout_us;
         // A leader that runs steps down without a majority, but a paused one does not.
         let next_line = life.events.get(life.events.partition_point(|it| *it < first));
-        let is_awake = next_line
-            .is_some_and(|it| *it < end && cx.elapsed_us(first, *it) <= timing.detection_us);
+        let is_awake = next_line.is_some_and(|&line| {
+            let is_during = leaderless.is_ongoing || cx.elapsed_us(line, last) > timing.timeout_us;
+            line < end && (is_during || cx.elapsed_us(first, line) <= timing.detection_us)
+        });
         let is_brief = !leaderless.is_ongoing && range.length_us() < timing.timeout_us;
         if lasts {
             is_awake || is_brief

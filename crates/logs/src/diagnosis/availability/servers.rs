@@ -1,7 +1,7 @@
 //! Finds when a server was up and when it was down.
 //!
-//! A refused connection alone does not show that a server is down, since a firewall or a proxy
-//! refuses them too. It counts only while the server's own log is broken off.
+//! *Down* needs a logged stop, a restart, or refused connections after the server's last line. A
+//! proxy closes connections too, so a closed one only tells when such a downtime began.
 
 use super::ranges::{Ranges, TimeRange};
 use crate::diagnosis::history::Life;
@@ -46,7 +46,9 @@ impl Presence {
         });
         let downtimes: Vec<_> = downtimes.collect();
         let down: Ranges = downtimes.iter().filter_map(|it| it.known).collect();
-        let up = lives.iter().filter_map(|it| Some(cx.range(it.running_from()?, it.last())));
+        // At the warning level, no line would show a restart.
+        let whole_lives = lives.iter().filter(|_| cx.history.shows.roles);
+        let up = whole_lives.filter_map(|it| Some(cx.range(it.running_from()?, it.last())));
         let starting = lives.iter().skip(1).filter(|it| it.is_new);
         let starting =
             starting.filter_map(|it| Some(cx.range(it.first(), it.running_from().or(it.stop)?)));
@@ -77,9 +79,9 @@ fn known_down(
     };
     let Some(stop) = life.stop else {
         let reports = between(&member.closed_connections, seen.unwrap_or(last), until);
-        return Some(
-            cx.range(*reports.first()?, restart.unwrap_or(watched_until(*reports.last()?))),
-        );
+        let first = *reports.first()?;
+        let refusal = member.last_refusal.filter(|it| *it >= first);
+        return Some(cx.range(first, restart.or(refusal.map(watched_until))?));
     };
     // A production server's next life may be in a file that is missing.
     let report = between(&member.closed_connections, stop, until).last();

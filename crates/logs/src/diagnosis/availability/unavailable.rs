@@ -14,7 +14,6 @@ pub(super) fn find(cx: &RunContext) -> Ranges {
     let mut ranges = if cx.is_free_text() { Vec::new() } else { without_majority(cx) };
     if cx.history.format.is_production() {
         ranges.extend(periods.clone().filter_map(|it| between_leaders(cx, it)));
-        ranges.extend(cx.timelines.stalls.iter().filter_map(|it| it.of_leader(cx)));
         ranges.extend(periods.filter_map(|it| expired_lease(cx, it)));
     } else if cx.run.speakers.len() > 1 && !cx.is_free_text() {
         ranges.extend(periods.filter_map(|it| abandoned(cx, it)));
@@ -67,11 +66,13 @@ pub(super) fn certain_end(cx: &RunContext, leadership: &Leadership) -> Option<us
 fn between_leaders(cx: &RunContext, period: &LeaderPeriod) -> Option<TimeRange> {
     let leadership = period.leadership?;
     let end = certain_end(cx, leadership)?;
-    let next = period.next.filter(|_| period.has_consecutive_terms());
-    if let Some(election) = next.and_then(|it| earliest_victory(cx, it)) {
-        return Some(cx.range(end, election));
+    if let Some(next) = period.next.filter(|it| it.has_victory && period.has_consecutive_terms()) {
+        return Some(cx.range(end, next.begin));
     }
-    if !cx.has_all_voters(end) || period.next.is_some_and(|it| !it.has_victory) {
+    if !cx.history.shows.roles
+        || !cx.has_all_voters(end)
+        || period.next.is_some_and(|it| !it.has_victory)
+    {
         return None;
     }
     // Every voter would have printed its win, as far as its log goes.
@@ -87,20 +88,6 @@ fn between_leaders(cx: &RunContext, period: &LeaderPeriod) -> Option<TimeRange> 
         until = until.min(down.map_or(last.last(), |it| it.events[1]));
     }
     Some(cx.range(end, until))
-}
-
-/// Returns the leader's win, or the vote just before the line that names it.
-fn earliest_victory(cx: &RunContext, leadership: &Leadership) -> Option<usize> {
-    if leadership.has_victory {
-        return Some(leadership.begin);
-    }
-    let answers = &cx.history.answers;
-    let vote = answers[..answers.partition_point(|it| it.event < leadership.begin)].last()?;
-    // A request may be delivered long after the election, unless its connection is a new one.
-    let member = cx.history.member(leadership.leader);
-    let since = cx.period_at(vote.event).leadership?.begin;
-    let is_fresh = member.closed_connections.last().is_some_and(|it| *it > since);
-    (is_fresh && vote.term == leadership.term).then_some(vote.event)
 }
 
 /// Returns the time before an unplanned election. Its voters refuse while they hear from a leader,

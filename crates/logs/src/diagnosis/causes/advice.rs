@@ -65,8 +65,8 @@ fn for_operator(kind: CauseKind, product: &Product) -> String {
     let Product { members, peer_address, timeout, disk, pre_vote, rejoin } = product;
     match kind {
         Unanswered | Unreachable => format!(
-            "Check that those servers run, and that their {peer_address} can be reached. Their own \
-             logs say why they stopped."
+            "Read the logs of both sides at that time, and check that their {peer_address} can be \
+             reached."
         ),
         MajorityLost => format!(
             "Check that the other servers ran then, and that their {peer_address} could be \
@@ -80,6 +80,11 @@ fn for_operator(kind: CauseKind, product: &Product) -> String {
         DisruptiveServer => {
             format!("Check the network between that server and the leader. {pre_vote}")
         }
+        CutOff => format!(
+            "Check the network between that server and the others' {peer_address}, in both directions."
+        ),
+        ClockDifference => "Check that the servers' clocks are synchronised.".to_owned(),
+        SnapshotFailed => "Read the receiver's log at that time, and check its disk.".to_owned(),
         EmptyDisk => format!("Check that its data directory survives a restart. {rejoin}"),
         CommitStalled | SlowServer => format!("Look at {disk}, and at the CPU load."),
         FatalError => "Fix what the fatal line reports, and start the server again.".to_owned(),
@@ -121,7 +126,7 @@ fn for_author(kind: CauseKind) -> &'static str {
             "Check that every AppendEntries of the current leader resets the election timer, and \
              that the timeout is several heartbeat intervals long."
         }
-        MajorityLost | Unreachable => {
+        MajorityLost | Unreachable | CutOff => {
             "If the test did not disconnect or stop those servers, look for a deadlock in the \
              AppendEntries handler."
         }
@@ -137,7 +142,9 @@ fn for_author(kind: CauseKind) -> &'static str {
             "Print nextIndex and matchIndex after each answer, and check the rule that advances \
              commitIndex (Raft paper, figure 2)."
         }
-        FatalError | StorageFailure => "Read the server's last lines.",
+        FatalError | StorageFailure | ClockDifference | SnapshotFailed => {
+            "Read the server's last lines."
+        }
         LeaderStopped | ServerDown => {
             "Nothing, if the test stopped it. Otherwise, read its last lines."
         }

@@ -1,7 +1,7 @@
 //! Explains failures in a production log by the servers' timelines.
 
 use super::leader_loss::fatal_downtime;
-use super::{Explanation, advice, members, reported};
+use super::{Explanation, cut_off, members, reported};
 use crate::diagnosis::availability::Downtime;
 use crate::diagnosis::history::{Size, WarningKind};
 use crate::diagnosis::lengths;
@@ -23,7 +23,7 @@ pub(super) fn add(cx: &RunContext, found: &mut Vec<Explanation>) {
     if !cx.has_measured_outages() {
         return;
     }
-    if let Some((explanation, window)) = majority_down(cx).or_else(|| majority_restarted(cx)) {
+    if let Some((explanation, window)) = majority_down(cx) {
         found.retain(|it| {
             let is_inside = |event: &usize| window.contains(&cx.at_us(*event));
             let shown = &it.cause.shown;
@@ -41,8 +41,21 @@ pub(super) fn add(cx: &RunContext, found: &mut Vec<Explanation>) {
         found.retain(|it| !matches!(it.cause.kind, VotesRefused | Unanswered));
         found.push(explanation);
     }
-    if let Some(explanation) = stalled(cx) {
-        found.retain(|it| !matches!(it.cause.kind, VotesRefused | SlowServer));
+    if let Some((explanation, cuts)) = cut_off::explain(cx) {
+        // The failed elections and lost majority of the server that is cut off are only symptoms.
+        let margin_us = 3 * cx.timelines.timing.detection_us;
+        let is_near = |event: &usize| {
+            let at_us = cx.at_us(*event);
+            cuts.iter()
+                .any(|it| it.from_us <= at_us + margin_us && at_us <= it.until_us + margin_us)
+        };
+        found.retain(|it| {
+            !matches!(
+                it.cause.kind,
+                Unanswered | VotesRefused | MajorityLost | SlowServer | Unreachable
+            ) || it.rank <= super::rank(DisruptiveServer)
+                || !it.cause.shown[0].events.iter().any(is_near)
+        });
         found.push(explanation);
     }
     found.extend(crashes(cx, found));
@@ -52,7 +65,7 @@ pub(super) fn add(cx: &RunContext, found: &mut Vec<Explanation>) {
             || !it.cause.shown[0].events.iter().all(|it| is_to_stopped_peer(cx, *it))
     });
     if found.is_empty() {
-        found.extend(lost_contact(cx));
+        found.extend(lost_leader(cx).or_else(|| lost_contact(cx)));
     }
 }
 
@@ -67,7 +80,7 @@ pub(super) fn describe(cx: &RunContext, server: Server, downtime: &Downtime) -> 
             format!("{name} was down{length}, and restarted without having logged a shutdown.")
         }
         (None, None) => {
-            format!("{name} was down{length}: its log breaks off, and connections to it fail.")
+            format!("{name} was down{length}: its log breaks off, and it refuses connections.")
         }
     };
     statement(text, stop.or(known.map(|it| it.events[0])).into_iter().chain(restart))
@@ -110,54 +123,6 @@ fn majority_down(cx: &RunContext) -> Option<(Explanation, RangeInclusive<u64>)> 
         explanation = explanation.suggesting("They crashed or were killed.");
     }
     Some((explanation, outage.from_us..=outage.until_us))
-}
-
-/// Explains an outage that ended with the restart of most voters, when no server saw them go down.
-fn majority_restarted(cx: &RunContext) -> Option<(Explanation, RangeInclusive<u64>)> {
-    let outage = cx.timelines.outages.iter().max_by_key(|it| it.until_us - it.from_us)?;
-    let window = outage.from_us..=outage.until_us;
-    let (voters, count) = cx.voters_at(outage.events[0]);
-    let is_inside = |it: &&Downtime| {
-        it.stop.is_none() && it.restart.is_some_and(|it| window.contains(&cx.at_us(it)))
-    };
-    let restarts = voters.iter().filter_map(|server| {
-        Some((
-            server,
-            describe(cx, server, cx.timelines.presence(server).downtimes.iter().find(is_inside)?),
-        ))
-    });
-    let (servers, shown): (Servers, Vec<_>) = restarts.unzip();
-    let summary = format!("{} went down without logging a shutdown.", cx.names(servers));
-    let explanation = Explanation::new(cx, CauseKind::ServerDown, summary, shown)
-        .suggesting("They crashed or were killed.")
-        .current_if(outage.is_ongoing);
-    (servers.len() >= Size::of(count).blocking.max(2)).then_some((explanation, window))
-}
-
-/// Reports the servers that show the traces of a pause.
-fn stalled(cx: &RunContext) -> Option<Explanation> {
-    let stalls = &cx.timelines.stalls;
-    let shown = stalls.iter().take(DOWNTIMES_SHOWN).map(|it| {
-        let what = match cx.detail(it.event) {
-            Some(Detail::Slow) => "found its heartbeats late and its connections timed out",
-            _ => "answered a backlog of vote requests at once",
-        };
-        statement(format!("{} {what}.", cx.name(it.server)), [it.event])
-    });
-    let shown: Vec<_> = shown.collect();
-    shown.first()?;
-    let summary = format!(
-        "{} stopped responding for a time.",
-        cx.names(stalls.iter().map(|it| it.server).collect())
-    );
-    let explanation = Explanation::new(cx, CauseKind::SlowServer, summary, shown)
-        .suggesting("A pause of the process or of the network held its messages up.");
-    Some(
-        explanation
-            .advising(advice::AFTER_PAUSE)
-            .ranked_as(CauseKind::DisruptiveServer)
-            .current_if(false),
-    )
 }
 
 /// Reports the servers that went down unannounced, unless one of `found` does.
@@ -204,6 +169,24 @@ fn is_to_stopped_peer(cx: &RunContext, event: usize) -> bool {
     absence.is_some_and(|it| it.from_us <= at_us.saturating_add(margin_us))
 }
 
+/// Reports the last follower that timed out while its leader had not stepped down.
+fn lost_leader(cx: &RunContext) -> Option<Explanation> {
+    cx.leader_periods.iter().rev().find_map(|period| {
+        let (leadership, round) = period.leadership.zip(period.challenge)?;
+        let contact = cx.timelines.contact(round.candidate);
+        let first = contact.leaderless_since(cx.at_us(round.begin)).first()?.range.events[0];
+        let is_loss = contact.has_lost_leader(cx, first)
+            && round.candidate != leadership.leader
+            && leadership.transfer.is_none()
+            && leadership.end.is_none_or(|it| it.event >= first);
+        let (name, leader) = (cx.name(round.candidate), cx.name(leadership.leader));
+        let text = format!("{name} stopped hearing from its leader, {leader}.");
+        let shown = vec![statement(text.clone(), [first])];
+        let explanation = Explanation::new(cx, CauseKind::Unreachable, text, shown);
+        is_loss.then(|| explanation.current_if(period.next.is_none()))
+    })
+}
+
 /// Reports peers that could not be reached for a while.
 fn lost_contact(cx: &RunContext) -> Option<Explanation> {
     let (removed, setup_end) = (reported::removed(cx), cx.setup_end);
@@ -222,16 +205,7 @@ fn lost_contact(cx: &RunContext) -> Option<Explanation> {
     let name = cx.name(peer);
     let text = format!("{} lost contact with {name} for a time.", cx.name(first.server));
     let shown = vec![statement(text.clone(), [first.event])];
-    let suggestion = match cx.timelines.presence(peer).up.covers(cx.range(first.event, first.event))
-    {
-        true => format!("{name} did not restart then, so one of them was paused, slow or cut off."),
-        false => format!("{name} was down, or one of them was paused or cut off."),
-    };
-    Some(
-        Explanation::new(cx, CauseKind::Unreachable, text, shown)
-            .suggesting(suggestion)
-            .current_if(false),
-    )
+    Some(Explanation::new(cx, CauseKind::Unreachable, text, shown).current_if(false))
 }
 
 /// Reports a follower that keeps timing out soon after it has heard from its leader.

@@ -7,7 +7,6 @@ use crate::diagnosis::periods::LeaderPeriod;
 use crate::diagnosis::run_context::RunContext;
 use crate::read::time::SECOND_US;
 use crate::{Detail, Refusal, Server, Servers};
-use std::collections::BTreeMap;
 
 /// A warning within this time before the end of a leadership may be related to it.
 const RECENT_US: u64 = 30 * SECOND_US;
@@ -17,9 +16,6 @@ const RECENT_WARNINGS: usize = 200;
 
 /// The number of events after a step-down that are searched for the term that caused it.
 const NEXT_EVENTS: usize = 32;
-
-/// A server that alone ends this many leaderships counts as disruptive.
-const REPEATED_CHALLENGES: usize = 3;
 
 /// A server that resumes after a pause works through its waiting messages within this time.
 const BURST_US: u64 = SECOND_US / 4;
@@ -48,8 +44,6 @@ pub(in crate::diagnosis) enum LeaderLoss {
     /// The leader was deposed by an earlier leader that had lost its majority and never regained
     /// contact.
     Aftermath,
-    /// Messages to the leader failed, as this event shows.
-    Unreachable(usize),
     Unexplained,
 }
 
@@ -72,25 +66,6 @@ pub(super) fn of_periods(cx: &RunContext) -> Vec<Option<LeaderLoss>> {
                 *loss = Some(LeaderLoss::Aftermath)
             }
             _ => {}
-        }
-    }
-    let challenger = |period: &LeaderPeriod, loss: Option<LeaderLoss>| match loss? {
-        LeaderLoss::FollowerSilent(server) => Some(server),
-        LeaderLoss::Unexplained => period.challenge.map(|round| round.candidate),
-        _ => None,
-    };
-    let mut counts: BTreeMap<Server, usize> = BTreeMap::new();
-    for (period, loss) in cx.leader_periods.iter().zip(&losses) {
-        challenger(period, *loss).into_iter().for_each(|it| *counts.entry(it).or_default() += 1);
-    }
-    // In the log of a single server, every election is that server's own.
-    if let [(server, REPEATED_CHALLENGES..)] = counts.into_iter().collect::<Vec<_>>()[..]
-        && cx.run.speakers.len() > 2
-    {
-        for (period, loss) in cx.leader_periods.iter().zip(&mut losses) {
-            if challenger(period, *loss).is_some() {
-                *loss = Some(LeaderLoss::Disrupted(server));
-            }
         }
     }
     losses
@@ -145,16 +120,10 @@ fn of_period(cx: &RunContext, period: &LeaderPeriod) -> Option<LeaderLoss> {
     if let Some(loss) = newer_term(cx, period, leadership) {
         return Some(loss);
     }
-    let failed_send = recent_warnings(cx, period)
-        .find(|warning| warning.kind == WarningKind::Unreachable(leadership.leader));
-    Some(match (lost, failed_send) {
-        _ if period.challenge.is_some_and(|round| round.fresh_heartbeat.is_some()) => {
-            LeaderLoss::EarlyTimeout
-        }
-        (Some(server), _) => LeaderLoss::FollowerSilent(server),
-        (_, Some(warning)) => LeaderLoss::Unreachable(warning.event),
-        _ => LeaderLoss::Unexplained,
-    })
+    if period.challenge.is_some_and(|round| round.fresh_heartbeat.is_some()) {
+        return Some(LeaderLoss::EarlyTimeout);
+    }
+    Some(lost.map_or(LeaderLoss::Unexplained, LeaderLoss::FollowerSilent))
 }
 
 /// Returns the warnings around the end of a period's leadership, latest first.

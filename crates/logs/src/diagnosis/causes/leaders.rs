@@ -2,7 +2,7 @@
 
 use super::leader_loss::{LeaderLoss, fatal_downtime, recent_warnings};
 use super::{Explanation, advice, downtime, members, silence};
-use crate::diagnosis::history::{EndKind, Leadership, Warning, WarningKind};
+use crate::diagnosis::history::{EndKind, Leadership, WarningKind};
 use crate::diagnosis::periods::LeaderPeriod;
 use crate::diagnosis::run_context::{RunContext, repeatedly, statement, times};
 use crate::{CauseKind, Detail, Servers, Span, Statement};
@@ -41,8 +41,8 @@ pub(super) fn explain(cx: &RunContext, losses: &[Option<LeaderLoss>]) -> Vec<Exp
             .or_else(|| explain(|it| matches!(it, NewerTerm(..)), newer_term)),
         explain(|it| matches!(it, Stopped), stopped),
         explain(|it| matches!(it, Absent(_)), absent),
-        explain(|it| matches!(it, MajorityLost { .. } | Unreachable(_) | Unexplained), slow),
-        explain(|it| matches!(it, FollowerSilent(_) | Unreachable(_)), unreachable),
+        explain(|it| matches!(it, MajorityLost { .. } | Unexplained), slow),
+        explain(|it| matches!(it, FollowerSilent(_)), follower_silent),
         explain(|it| matches!(it, Transfer), transferred),
         early_timeouts(cx),
     ];
@@ -57,7 +57,6 @@ impl Group<'_> {
         let [&(period, first, loss), _, ..] = alike[..] else { return None };
         let end = first.end.map(|end| end.event);
         let evidence = match loss {
-            LeaderLoss::Unreachable(event) => Some(event),
             LeaderLoss::Transfer => first.transfer,
             LeaderLoss::FollowerSilent(server) => {
                 period.first_round_of(server).map(|round| round.begin)
@@ -123,11 +122,6 @@ fn majority_lost(cx: &RunContext, group: &Group) -> Option<Explanation> {
     if !failures.is_empty() {
         shown.push(statement(format!("It could not reach {}.", cx.names(unreachable)), failures));
     }
-    let is_slow = |it: &Warning| {
-        matches!(it.kind, WarningKind::Slow | WarningKind::SlowDisk)
-            && it.server == leadership.leader
-    };
-    let has_delays = unreachable.is_empty() && recent_warnings(cx, group.period).any(is_slow);
     let down = members::down_at(cx, until);
     shown.extend(members::stops(cx, down, until));
     shown.extend(group.repetitions(cx));
@@ -136,9 +130,6 @@ fn majority_lost(cx: &RunContext, group: &Group) -> Option<Explanation> {
         count => format!("The leader lost its majority {}.", times(count)),
     };
     let explanation = Explanation::new(cx, CauseKind::MajorityLost, summary, shown);
-    if has_delays && down.is_empty() {
-        return Some(explanation.advising("Rule out the leader's own delays before the network."));
-    }
     Some(if cx.is_blocking(down) { explanation } else { explanation.suggesting(suggestion) })
 }
 
@@ -220,8 +211,10 @@ fn absent(cx: &RunContext, group: &Group) -> Option<Explanation> {
     );
     let mut shown = vec![statement(text, [end, next.begin])];
     shown.extend(group.repetitions(cx));
-    let summary =
-        format!("{name} stopped responding while it led{}.", cx.term(group.leadership.term));
+    let summary = format!(
+        "The others lost contact with {name} while it led{}.",
+        cx.term(group.leadership.term)
+    );
     let explanation = Explanation::new(cx, CauseKind::SlowServer, summary, shown);
     Some(
         explanation
@@ -254,41 +247,18 @@ fn slow(cx: &RunContext, group: &Group) -> Option<Explanation> {
     Some(explanation.suggesting("A slow disk, a lack of CPU or a pause held up its heartbeats."))
 }
 
-fn unreachable(cx: &RunContext, group: &Group) -> Option<Explanation> {
-    let (leadership, name) = (group.leadership, cx.name(group.leadership.leader));
+fn follower_silent(cx: &RunContext, group: &Group) -> Option<Explanation> {
+    let LeaderLoss::FollowerSilent(server) = group.loss else { return None };
+    let (leadership, round) = (group.leadership, group.period.first_round_of(server)?);
+    let (name, follower) = (cx.name(leadership.leader), cx.name(server));
     let term = cx.term(leadership.term);
-    let (text, events, suggestion) = if let LeaderLoss::Unreachable(event) = group.loss {
-        let text = format!(
-            "{} could not reach {name}, the leader{}.",
-            cx.speaker(event),
-            cx.in_terms([leadership.term])
-        );
-        (text, vec![event], format!("{name} was down, frozen or cut off."))
-    } else {
-        let LeaderLoss::FollowerSilent(server) = group.loss else { return None };
-        let round = group.period.first_round_of(server)?;
-        let (follower, link) =
-            (cx.name(round.candidate), leadership.links[round.candidate.index()]);
-        let text = format!(
-            "{follower} stopped answering {name}, which led{term}, and started an election."
-        );
-        (
-            text,
-            link.last_events().chain([round.begin]).collect(),
-            format!("{name}'s messages did not reach {follower}."),
-        )
-    };
+    let text =
+        format!("{follower} stopped answering {name}, which led{term}, and started an election.");
+    let events = leadership.links[server.index()].last_events().chain([round.begin]);
     let mut shown = vec![statement(text.clone(), events)];
     shown.extend(group.repetitions(cx));
-    let explanation =
-        Explanation::new(cx, CauseKind::Unreachable, text, shown).suggesting(suggestion);
-    Some(match group.loss {
-        LeaderLoss::Unreachable(_) => explanation.advising(
-            "Read that leader's own log at that time: a gap points to a crash or a pause, and \
-             failed messages to the network.",
-        ),
-        _ => explanation,
-    })
+    let explanation = Explanation::new(cx, CauseKind::Unreachable, text, shown);
+    Some(explanation.suggesting(format!("{name}'s messages did not reach {follower}.")))
 }
 
 fn transferred(cx: &RunContext, group: &Group) -> Option<Explanation> {

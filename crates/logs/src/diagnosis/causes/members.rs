@@ -4,9 +4,7 @@ use super::Explanation;
 use crate::diagnosis::history::WarningKind;
 use crate::diagnosis::run_context::{RunContext, statement};
 use crate::read::time::SECOND_US;
-use crate::{CauseKind, Detail, Format, Refusal, Server, Servers, Statement};
-use raftbank_text::plural;
-use std::collections::BTreeMap;
+use crate::{CauseKind, Detail, Format, Server, Servers, Statement};
 
 /// Logs that end within this time of each other were merely collected or stopped one after the
 /// other.
@@ -84,42 +82,9 @@ pub(super) fn unreachable(cx: &RunContext) -> Option<Explanation> {
     if peers.is_empty() {
         return None;
     }
-    let verb = plural(peers.len(), "was", "were");
     let text = format!("{} could not reach {}.", cx.names(speakers), cx.names(peers));
     let shown = vec![statement(text.clone(), events)];
-    let explanation = Explanation::new(cx, CauseKind::Unreachable, text, shown);
-    Some(explanation.suggesting(format!("{} {verb} down, paused or cut off.", cx.names(peers))))
-}
-
-/// Reports a candidate that was many terms ahead of a voter but had an older log.
-pub(super) fn far_ahead(cx: &RunContext) -> Option<Explanation> {
-    let outdated = cx.history.answers.iter().filter(|it| it.refusal == Some(Refusal::OutdatedLog));
-    let outdated: BTreeMap<_, _> =
-        outdated.map(|it| ((it.voter, it.candidate, it.term), it.event)).collect();
-    cx.history.warnings.iter().rev().find_map(|warning| {
-        let WarningKind::FarAhead { peer, term, former } = warning.kind else { return None };
-        // A voter that has just started is behind for that reason alone.
-        let start = cx.history.member(warning.server).life_at(warning.event)?.start;
-        if start.is_some_and(|it| {
-            cx.elapsed_us(it, warning.event) / 2 < cx.timelines.timing.detection_us
-        }) {
-            return None;
-        }
-        let refusal = *outdated.get(&(warning.server, Some(peer), term))?;
-        let (name, voter) = (cx.name(peer), cx.name(warning.server));
-        let lead = format!("{} {}s ahead", term - former, cx.term_word());
-        let text = format!(
-            "{name} made {voter} leave{} for{}, although its log was behind.",
-            cx.term(former),
-            cx.term(term)
-        );
-        let shown = vec![statement(text, [warning.event, refusal])];
-        let summary = format!("{name} arrived {lead}, with an older log.");
-        let is_current = cx.last_period().leadership.is_none_or(|it| it.begin < warning.event);
-        let explanation = Explanation::new(cx, CauseKind::DisruptiveServer, summary, shown);
-        let suggestion = format!("{name} had lost contact, and kept starting elections.");
-        Some(explanation.suggesting(suggestion).current_if(is_current))
-    })
+    Some(Explanation::new(cx, CauseKind::Unreachable, text, shown))
 }
 
 /// Reports servers that restarted without their saved state.
@@ -135,12 +100,21 @@ pub(super) fn empty_disk(cx: &RunContext) -> Option<Explanation> {
                 0 => "had been a member, and restarted with".to_owned(),
                 _ => format!("had reached {word} {term}, and restarted with {word} 0 and"),
             };
-            shown.push(statement(format!("{name} {change} no entries."), [restart.event, before]));
+            let text = match restart.term {
+                0 => format!("{name} {change} no entries."),
+                older => {
+                    format!("{name} had reached {word} {term}, and restarted in {word} {older}.")
+                }
+            };
+            shown.push(statement(text, [restart.event, before]));
         }
         servers.insert(restart.server);
         latest = Some(restart.event);
     }
-    let mut summary = format!("{} restarted with an empty disk.", cx.names(servers));
+    let is_empty = history.restarts.iter().any(|it| it.lost.is_some() && it.term == 0);
+    let state =
+        if is_empty { "with an empty disk" } else { "in an older term than it had reached" };
+    let mut summary = format!("{} restarted {state}.", cx.names(servers));
     if let Some(loss) = history.warnings_of(WarningKind::DataLoss).next_back() {
         let text = format!("{} found that entries it should have are gone.", cx.name(loss.server));
         if shown.is_empty() {

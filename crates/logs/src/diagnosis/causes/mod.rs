@@ -5,8 +5,8 @@
 mod advice;
 mod commit;
 pub(super) mod course;
+mod cut_off;
 mod downtime;
-mod hints;
 mod leader_loss;
 mod leaders;
 mod members;
@@ -62,16 +62,10 @@ pub(super) fn explain(cx: &RunContext, losses: &[Option<LeaderLoss>]) -> Vec<Exp
     if !about_peers.into_iter().any(|kind| has(&found, kind)) {
         found.extend(members::unreachable(cx));
     }
-    if found.iter().all(|it| it.cause.kind != CauseKind::DisruptiveServer) {
-        found.extend(members::far_ahead(cx));
-    }
     found.extend(members::empty_disk(cx));
     found.extend(members::cluster_mismatch(cx));
     found.extend(members::not_a_voter(cx));
     if cx.history.format.is_production() {
-        if found.iter().all(|it| it.cause.kind == CauseKind::PlannedTransfer) {
-            found.extend(hints::explain(cx, losses));
-        }
         downtime::add(cx, &mut found);
         reported::add(cx, &mut found);
     }
@@ -101,12 +95,12 @@ fn rank(kind: CauseKind) -> u8 {
     use CauseKind::*;
     match kind {
         ClusterMismatch | StorageFailure => 0,
-        EmptyDisk | FatalError => 1,
+        EmptyDisk | FatalError | CutOff => 1,
         DisruptiveServer | TimeoutsDespiteHeartbeats => 2,
         Unanswered | VotesRefused | SplitVotes | VotesUncounted => 3,
         MajorityLost | CommitStalled | NotAVoter => 4,
         LeaderStopped | SlowServer | Unreachable | ServerDown => 5,
-        PlannedTransfer | MembershipChange => 6,
+        PlannedTransfer | MembershipChange | ClockDifference | SnapshotFailed => 6,
     }
 }
 

@@ -36,8 +36,16 @@ pub(super) fn add(cx: &RunContext, found: &mut Vec<Explanation>) {
         }
     }
     if found.iter().all(|it| it.cause.kind != CauseKind::SlowServer) {
-        found.extend(slow_disk(cx));
+        let slow = |warning, what| latest(cx, warning, CauseKind::SlowServer, what);
+        let is_alone = found.is_empty();
+        let slow = slow(WarningKind::SlowDisk, "reported a slow disk")
+            .or_else(|| slow(WarningKind::Slow, "reported late heartbeats").filter(|_| is_alone));
+        found.extend(slow.map(|it| it.ranked_as(CauseKind::PlannedTransfer)));
     }
+    let clock = "reported that a peer's clock differs";
+    found.extend(latest(cx, WarningKind::ClockDifference, CauseKind::ClockDifference, clock));
+    let snapshot = "reported a failed snapshot";
+    found.extend(latest(cx, WarningKind::SnapshotFailed, CauseKind::SnapshotFailed, snapshot));
     if cx.run.speakers.is_subset(removed(cx)) {
         found.retain(|it| it.cause.kind != CauseKind::NotAVoter);
     }
@@ -115,14 +123,9 @@ fn quote_error(cx: &RunContext, explanation: &mut Explanation) {
     match failures.next() {
         // That gets a cause of its own, and shows that the peer is running.
         Some((_, Failure::Certificate)) => explanation.is_symptom = true,
-        Some((event, failure))
+        Some((event, _))
             if matches!(cause.kind, CauseKind::Unanswered | CauseKind::Unreachable) =>
         {
-            if let (Failure::Refused, Some(suggestion)) = (failure, &mut cause.suggests) {
-                *suggestion =
-                    "Nothing listened at that address, or a firewall rejected the connection."
-                        .to_owned();
-            }
             cause.shown.push(with_error(cx, "The error was", event))
         }
         _ => {}
@@ -194,11 +197,6 @@ fn fatal(cx: &RunContext) -> Option<Explanation> {
         return Some(fatal);
     }
     Some(Explanation { rank: u8::MAX, ..fatal.advising("Nothing, if its removal was intended.") })
-}
-
-fn slow_disk(cx: &RunContext) -> Option<Explanation> {
-    latest(cx, WarningKind::SlowDisk, CauseKind::SlowServer, "reported a slow disk")
-        .map(|it| it.ranked_as(CauseKind::PlannedTransfer))
 }
 
 /// Reports the warnings of one kind, and quotes the latest.

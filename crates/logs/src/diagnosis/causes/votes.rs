@@ -52,7 +52,13 @@ pub(super) fn explain(cx: &RunContext, losses: &[Option<LeaderLoss>]) -> Vec<Exp
             Failure::Split => split(cx, &tallies),
             Failure::Uncounted => uncounted(cx, &tallies),
         };
-        explanation.current_if(is_current)
+        // In a production log, failed elections are the effect of something else.
+        let rank = if cx.history.format.is_production() {
+            CauseKind::Unreachable
+        } else {
+            explanation.cause.kind
+        };
+        explanation.ranked_as(rank).current_if(is_current)
     });
     explanations.collect()
 }
@@ -61,6 +67,14 @@ fn is_trouble(cx: &RunContext, period: &LeaderPeriod, failure: Failure, tallies:
     let is_startup = period.leadership.is_none()
         && period.next.is_some()
         && period.failed.first().is_some_and(|round| round.term <= FIRST_TERMS);
+    // A production server's refusal is Raft at work, and the cause is whatever began the election.
+    let is_routine = match failure {
+        Failure::Refused(Refusal::OutdatedLog) => period.next.is_some(),
+        other => matches!(other, Failure::Refused(Refusal::StaleTerm | Refusal::Unstated)),
+    };
+    if is_routine && cx.history.format.is_production() {
+        return false;
+    }
     if is_startup && failure == Failure::Unanswered || tallies.len() * 4 < period.failed.len() {
         return false;
     }
@@ -106,10 +120,11 @@ fn unanswered(cx: &RunContext, tallies: &[Tally]) -> Explanation {
             || voters.is_some_and(|voters| it.silent.len() + 1 >= voters)
     });
     let (asked, names) = (asked(cx, tallies), cx.names(silent));
-    let outcome = match is_total && is_everyone {
-        true => "got no answer".to_owned(),
-        false => format!("got no answer from {names}"),
-    };
+    let outcome =
+        match is_total && is_everyone || candidates(tallies).iter().any(|it| silent.contains(it)) {
+            true => "got no answer".to_owned(),
+            false => format!("got no answer from {names}"),
+        };
     let requests = [&tallies[0], &tallies[tallies.len() - 1]];
     let requests = requests.map(|tally| tally.round.request.unwrap_or(tally.round.begin));
     let text = format!("{asked}{} and {outcome}.", in_terms(cx, tallies));
@@ -133,25 +148,7 @@ fn unanswered(cx: &RunContext, tallies: &[Tally]) -> Explanation {
     shown.extend(super::members::stops(cx, down, requests[1]));
 
     let summary = format!("{asked} and {outcome}.");
-    let explanation = Explanation::new(cx, CauseKind::Unanswered, summary, shown);
-    let others: Servers = silent.iter().filter(|it| !down.contains(*it)).collect();
-    let during = cx.range(requests[0], requests[1]);
-    let is_running = |server| cx.timelines.presence(server).up.covers(during);
-    let is_back = |server| history.member(server).last_seen_by_peer > Some(requests[1]);
-    let unknown: Servers = others.iter().filter(|it| !is_running(*it)).collect();
-    let gone: Servers = unknown.iter().filter(|it| !is_back(*it)).collect();
-    if others.is_empty() || cx.is_free_text() {
-        explanation
-    } else if unknown.is_empty() {
-        explanation.suggesting(format!(
-            "{} did not restart, which points to a pause, or to lost or ignored messages.",
-            cx.names(others)
-        ))
-    } else {
-        let suspects = if gone.is_empty() { unknown } else { gone };
-        let verb = plural(suspects.len(), "was", "were");
-        explanation.suggesting(format!("{} {verb} down, paused or cut off.", cx.names(suspects)))
-    }
+    Explanation::new(cx, CauseKind::Unanswered, summary, shown)
 }
 
 /// Explains refused votes. `reason` is `None` if the log shows that there was no valid reason.

@@ -168,6 +168,13 @@ impl Scan<'_> {
                 answer.voter_log_end = state.log_end;
             }
         }
+        // etcd's lease outlasts the leader, even in a voter that is a candidate itself.
+        if answer.refusal == Some(Refusal::HasLeader)
+            && state.round.is_some()
+            && !answer.is_received
+        {
+            answer.refusal = Some(Refusal::Unstated);
+        }
         if answer.refusal == Some(Refusal::HasLeader)
             && let Some(leadership) = state.leading
         {

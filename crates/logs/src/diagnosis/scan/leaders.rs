@@ -276,7 +276,6 @@ impl Scan<'_> {
         for round in state.open_rounds.drain(..) {
             self.history.rounds[round].joined = Some(position);
         }
-        state.is_joining = false;
         state.vote = state.vote.max(Some((term, leader)));
         if !self.history.shows.stores {
             state.log_end = None;
@@ -314,7 +313,12 @@ impl Scan<'_> {
         self.find(leader, term).unwrap_or_else(|| {
             let position = self.add(at, leader, term);
             let member = self.history.member(leader);
-            if member.stopped.is_none() && (term == 0 || member.term <= term) {
+            // A server whose start is in the log prints its wins. Only a term shows that it led earlier.
+            let is_possible = match term {
+                0 => member.lives.first().is_none_or(|it| !it.is_new),
+                _ => member.term <= term,
+            };
+            if member.stopped.is_none() && is_possible {
                 self.state(leader).leading.get_or_insert(position);
             }
             position

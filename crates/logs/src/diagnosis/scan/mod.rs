@@ -78,8 +78,6 @@ struct State {
     leading: Option<usize>,
     /// The last leadership that the server won since it started.
     last_won: Option<usize>,
-    /// True from the server's start until it accepts a leader.
-    is_joining: bool,
     /// The event at which a leader, not yet named in the log, transferred leadership to this
     /// server.
     transfer: Option<usize>,
@@ -94,6 +92,8 @@ struct State {
     heartbeats: leaders::Heartbeats,
     /// Whether the server has printed more than the lines that may precede its start line.
     has_run: bool,
+    /// The peers whose connections it has reported as working, and not as broken since.
+    connected: Servers,
     /// The event at which the server began to shut down.
     shutdown: Option<usize>,
     /// The server's last restart and its term before that, kept until its next term shows whether
@@ -104,6 +104,8 @@ struct State {
 impl PrintedKinds {
     fn observe(&mut self, event: &Event, context: &Context) {
         self.times |= context.time.is_some();
+        self.roles |= matches!(context.detail, Some(Detail::PreCandidate { .. }))
+            || !matches!(event.what, EventKind::Note | EventKind::Crash | EventKind::Sent(_));
         match event.what {
             EventKind::Lead { .. } => self.victories = true,
             EventKind::Follow { term: 1.. } => self.follower_terms = true,
@@ -152,6 +154,12 @@ impl Scan<'_> {
             EventKind::Note => {}
             _ => self.state(server).has_run = true,
         }
+        // HashiCorp's followers call nobody, so they would not report that a peer is back.
+        if context.format == Format::HashiCorp && matches!(event.what, EventKind::Follow { .. }) {
+            for member in &mut self.history.members {
+                member.last_refusal.take_if(|it| self.log.events[*it].server == server);
+            }
+        }
         if let Some(detail) = context.detail {
             self.observe_detail(at, server, detail);
         }
@@ -161,7 +169,6 @@ impl Scan<'_> {
         }
         self.member(server).last_event = Some(at);
         if let Some(sender) = sender(event, context).filter(|it| *it != server) {
-            self.member(sender).last_seen_by_peer = Some(at);
             self.member(sender).sightings.push(at);
         }
     }
@@ -223,20 +230,22 @@ impl Scan<'_> {
         if was_stopped || state.has_run || has_lived || has_idled {
             // Students often print the start before they read the saved state.
             let is_empty = term == 0 && last.is_some_and(|it| it.index == 0);
-            let lost = (had_state && is_empty && format != Format::Prose).then_some(former);
+            let is_older = format.is_production() && (2..former.0).contains(&term);
+            let lost =
+                (had_state && is_empty && format != Format::Prose || is_older).then_some(former);
             if had_state && term == 0 && !format.is_production() {
                 unconfirmed = Some((self.history.restarts.len(), former));
             }
-            self.history.restarts.push(Restart { server, event: at, lost });
+            self.history.restarts.push(Restart { server, event: at, term, lost });
         }
         self.end_leadership(at, server, EndKind::Restarted);
         self.close_round(server);
-        self.down = without(self.down, server);
+        self.down.set(server, false);
         let state = self.state(server);
         // The server may have voted in its saved term.
         (state.vote, state.log_end) = (Some((term, server)), last);
         (state.unconfirmed, state.has_run) = (None, false);
-        (state.last_won, state.is_joining) = (None, true);
+        state.last_won = None;
         state.heartbeats = Default::default();
         let member = self.member(server);
         (member.stopped, member.unreachable, member.term) = (None, Servers::default(), 0);
@@ -302,8 +311,4 @@ fn sender(event: &Event, context: &Context) -> Option<Server> {
         ) => detail.peer(),
         _ => None,
     }
-}
-
-fn without(servers: Servers, server: Server) -> Servers {
-    servers.iter().filter(|it| *it != server).collect()
 }

@@ -1,13 +1,10 @@
 //! The part of the scan that collects the servers' reports about peers, members and disks.
 
-use super::{Life, Scan, without};
+use super::{Life, Scan};
 use crate::context::Failure;
 use crate::diagnosis::history::{Size, Warning, WarningKind};
 use crate::read::time::SECOND_US;
 use crate::{Context, Detail, Format, Server, Servers};
-
-/// A lead of this many terms is more than a split vote or two can explain.
-const MANY_TERMS: u32 = 4;
 
 /// A server that starts prints its former configurations within this time.
 const REPLAY_US: u64 = 2 * SECOND_US;
@@ -24,14 +21,29 @@ impl Scan<'_> {
                 return self.history.size = known.or(Some(Size { quorum, blocking: quorum }));
             }
             Detail::Reachable { peer } => {
-                self.member(peer).sightings.push(at);
-                let unreachable = &mut self.member(server).unreachable;
-                return *unreachable = without(*unreachable, peer);
+                // Whatever the clocks say, failures since the peer's last line were no death.
+                let member = self.member(peer);
+                let over =
+                    member.closed_connections.partition_point(|it| Some(*it) < member.last_event);
+                member.closed_connections.truncate(over);
+                member.sightings.push(at);
+                self.state(server).connected.insert(peer);
+                return self.member(server).unreachable.set(peer, false);
             }
             Detail::Unreachable { peer } if peer != server => {
                 // A server that is shutting down closes its connections itself.
-                if self.member(server).stopped.is_some() {
+                let failure = self.log.contexts()[at].failure;
+                let is_stale = matches!(failure, Some(Failure::Repeated { .. }))
+                    && self.state(server).connected.contains(peer);
+                if is_stale || self.member(server).stopped.is_some() {
                     return;
+                }
+                self.state(server).connected.set(peer, false);
+                if matches!(
+                    failure,
+                    Some(Failure::Refused | Failure::Repeated { is_refused: true })
+                ) {
+                    self.member(peer).last_refusal = Some(at);
                 }
                 if is_closed_connection(&self.log.contexts()[at]) {
                     self.member(peer).closed_connections.push(at);
@@ -39,16 +51,9 @@ impl Scan<'_> {
                 self.member(server).unreachable.insert(peer);
                 WarningKind::Unreachable(peer)
             }
-            Detail::HigherTerm { from: Some(peer), term } => {
-                let former = self.member(server).term;
-                // A server that was just down is behind for that reason alone.
-                let is_current = former > 0 && !self.state(server).is_joining;
-                if !is_current || term.saturating_sub(former) < MANY_TERMS {
-                    return;
-                }
-                WarningKind::FarAhead { peer, term, former }
-            }
             Detail::Slow => WarningKind::Slow,
+            Detail::ClockDrift { .. } => WarningKind::ClockDifference,
+            Detail::SnapshotFailed { .. } => WarningKind::SnapshotFailed,
             Detail::SlowDisk => WarningKind::SlowDisk,
             Detail::DiskFull => WarningKind::DiskFull,
             Detail::QuotaExceeded => WarningKind::QuotaExceeded,

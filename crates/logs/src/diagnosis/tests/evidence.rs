@@ -69,32 +69,6 @@ fn a_guessed_victory_in_a_lower_term_is_not_a_leader_change() {
 }
 
 #[test]
-fn a_peer_far_ahead_with_an_older_log_disrupts_and_is_not_down() {
-    let arrival = |term: u32| {
-        let higher = format!(
-            "a1 [term: 8] received a MsgVote message with higher term from c3 [term: {term}]"
-        );
-        let refusal = format!(
-            "a1 [logterm: 7, index: 90, vote: 0] rejected MsgVote from c3 [logterm: 7, index: 60] \
-             at term {term}"
-        );
-        diagnose(&etcd(&[
-            (1, "a1 became candidate at term 8"),
-            (1, "a1 [logterm: 7, index: 90] sent MsgVote request to b2 at term 8"),
-            (1, "a1 [logterm: 7, index: 90] sent MsgVote request to c3 at term 8"),
-            (2, &higher),
-            (2, &format!("a1 became follower at term {term}")),
-            (2, &refusal),
-        ]))
-    };
-    let diagnosis = arrival(40);
-    assert!(diagnosis.headline.ends_with("c3 arrived 32 terms ahead, with an older log."));
-    assert_eq!(kinds(&diagnosis)[..2], [CauseKind::DisruptiveServer, CauseKind::Unanswered]);
-    assert_eq!(diagnosis.causes[1].suggests.as_deref(), Some("b2 was down, paused or cut off."));
-    assert!(!kinds(&arrival(9)).contains(&CauseKind::DisruptiveServer));
-}
-
-#[test]
 fn an_excerpt_may_begin_with_a_leadership_transfer() {
     let diagnosis = diagnose(&etcd(&[
         (1, "a1 [term 7] received MsgTimeoutNow from b2 and starts an election to get leadership."),
@@ -209,8 +183,8 @@ fn a_leaders_delays_count_only_near_the_end_of_its_leadership() {
             (51, "raft.node: a1 elected leader b2 at term 4"),
         ]))
     };
-    assert_eq!(kinds(&delayed_at(48)), [CauseKind::SlowServer]);
-    assert_eq!(kinds(&delayed_at(2)), []);
+    assert!(delayed_at(48).causes[0].suggests.is_some());
+    assert_eq!(delayed_at(2).causes[0].suggests, None);
 }
 
 #[test]

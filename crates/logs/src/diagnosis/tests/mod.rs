@@ -448,8 +448,7 @@ fn an_excerpt_with_repeated_pre_votes_is_stuck() {
             - a1 asked for pre-votes 3 times in 4 s, which leaves the term at 7.
             unanswered
               shows: a1 asked for pre-votes 3 times and got no answer.
-              suggests: b2 and c3 were down, paused or cut off.
-              next: Check that those servers run, and that their peer URLs (port 2380 by default) can be reached. Their own logs say why they stopped.
+              next: Read the logs of both sides at that time, and check that their peer URLs (port 2380 by default) can be reached.
         "#]],
     );
     lines.push((15, "raft.node: a1 elected leader b2 at term 7"));

@@ -119,15 +119,6 @@ fn one_server_without_a_leader_is_no_outage() {
 }
 
 #[test]
-fn a_backlog_of_requests_shows_that_the_leader_was_paused() {
-    let parts = [LED, ALONE, &[(25_000, 1, "rejects 3"); 3], END];
-    let diagnosis = diagnose(&parts, &[1, 2, 3]);
-    assert_eq!(outages_ms(&diagnosis)[0].0, 4000);
-    assert_eq!(kinds(&diagnosis), [CauseKind::SlowServer]);
-    assert_eq!(states_at(&diagnose(&parts, &[1]), 23_000).1, ClusterState::Unknown);
-}
-
-#[test]
 fn a_leaders_log_alone_proves_an_outage_only_if_no_term_is_missing() {
     let least_ms = |victory| {
         let lines: &Lines = &[(20_000, 1, "quorum"), (20_000, 1, "follower"), (22_000, 1, victory)];

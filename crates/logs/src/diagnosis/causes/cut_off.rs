@@ -1,0 +1,75 @@
+//! Names the servers that kept running without a leader while the others had one.
+
+use super::Explanation;
+use crate::diagnosis::availability::{Leaderless, TimeRange};
+use crate::diagnosis::history::Leadership;
+use crate::diagnosis::run_context::{RunContext, repeatedly, statement};
+use crate::{CauseKind, Detail, Server, Servers, Span};
+use raftbank_text::plural;
+
+/// A cause describes at most this many of the times, the longest ones.
+const TIMES_SHOWN: usize = 3;
+
+/// Returns the explanation, and the times that it covers.
+pub(super) fn explain(cx: &RunContext) -> Option<(Explanation, Vec<TimeRange>)> {
+    let leaderless = cx.run.speakers.iter().flat_map(|it| &cx.timelines.contact(it).leaderless);
+    let mut cuts: Vec<_> = leaderless.filter_map(|it| Some((it, leader_during(cx, it)?))).collect();
+    cuts.sort_by_key(|(cut, _)| std::cmp::Reverse(cut.range.length_us()));
+    let shown = cuts.iter().take(TIMES_SHOWN).map(|(cut, leadership)| {
+        let (name, leader) = (cx.name(cut.server), cx.name(leadership.leader));
+        let (length, term) = (Span(cut.range.length_us()), cx.term(leadership.term));
+        let text = format!("{name} ran for {length} without a leader, while {leader} led{term}.");
+        statement(text, cut.range.events)
+    });
+    let servers: Servers = cuts.iter().map(|(cut, _)| cut.server).collect();
+    let extent = match cuts[..] {
+        [] => return None,
+        [(cut, _)] if cut.is_ongoing => format!(" for the last {}", Span(cut.range.length_us())),
+        [(cut, _)] => format!(" for {}", Span(cut.range.length_us())),
+        _ => repeatedly(cuts.len() / servers.len()),
+    };
+    let verb = plural(servers.len(), "was", "were");
+    let summary = format!("{} {verb} cut off from the leader{extent}.", cx.names(servers));
+    let explanation = Explanation::new(cx, CauseKind::CutOff, summary, shown.collect())
+        .current_if(cuts.iter().any(|(cut, _)| cut.is_ongoing));
+    Some((explanation, cuts.iter().map(|(cut, _)| cut.range).collect()))
+}
+
+/// Returns a leadership that was at work for an election timeout while a server had lost its leader.
+fn leader_during<'a>(cx: &RunContext<'a>, leaderless: &Leaderless) -> Option<&'a Leadership> {
+    let Leaderless { server, range: range @ TimeRange { events: [first, last], .. }, .. } =
+        *leaderless;
+    // A server that has just started waits for the leader to try it again.
+    let had_leader = cx.timelines.contact(server).has_lost_leader(cx, first);
+    if !had_leader || !cx.voters_at(last).0.contains(server) {
+        return None;
+    }
+    let timing = cx.timelines.timing;
+    [first, last.saturating_sub(1).max(first)].into_iter().find_map(|event| {
+        let period = cx.period_at(event);
+        let leadership = period.leadership.filter(|it| it.leader != server)?;
+        let ends =
+            leadership.end.map(|it| it.event).into_iter().chain(period.next.map(|it| it.begin));
+        // A leader notices late that it has lost its majority.
+        let end_us =
+            ends.min().map_or(u64::MAX, |it| cx.at_us(it).saturating_sub(timing.detection_us));
+        let (from, until_us) = (first.max(leadership.begin), cx.at_us(last).min(end_us));
+        // A server is also a little late to learn of a new leader, and more so by a wrong clock.
+        let is_new = matches!(cx.detail(first), Some(Detail::LostLeader { leader: Some(lost) }) if lost != leadership.leader);
+        let usual_us = if is_new { timing.detection_us } else { timing.timeout_us };
+        let shortest_us = (usual_us + timing.resolution_us).max(range.length_us() / 2);
+        let is_long = until_us.saturating_sub(cx.at_us(from)) > shortest_us;
+        // A line of the leader shows that it ran, and so do followers that did not time out.
+        let lines = &cx.history.member(leadership.leader).life_at(from)?.events;
+        let line = lines.get(lines.partition_point(|it| *it < from));
+        let (voters, count) = cx.voters_at(from);
+        let has_leader = |voter: &Server| {
+            let led = &cx.timelines.contact(*voter).led;
+            let range = led.get(led.partition_point(|it| it.until_us < cx.at_us(last)));
+            range.is_some_and(|it| it.from_us <= cx.at_us(from))
+        };
+        let is_awake = line.is_some_and(|it| cx.at_us(*it) + timing.timeout_us / 2 < until_us)
+            || voters.iter().filter(has_leader).count() > count / 2;
+        (is_long && is_awake).then_some(leadership)
+    })
+}
