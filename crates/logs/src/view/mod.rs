@@ -55,8 +55,8 @@ pub struct ServerFacts {
     pub last: Option<usize>,
     /// The event at which the server stopped, while it is down.
     pub stopped: Option<usize>,
-    /// The event after which the server's state is unknown: its file ends there, or it has printed
-    /// nothing while the others moved to a later term or failed to reach it.
+    /// The event after which the server's state is unknown: it has printed nothing while the others
+    /// moved on or failed to reach it, or a student's file ends there.
     pub silent_since: Option<usize>,
     /// Whether the server is asking for pre-votes. The view shows it as a candidate.
     pub is_pre_candidate: bool,
@@ -155,13 +155,14 @@ impl Replay {
     ) -> bool {
         let is_old =
             |position: usize| at_us.saturating_sub(log.events[position].at_us) > SILENCE_US;
+        // A healthy production server prints nothing, but it does print each change of term.
+        if log.contexts()[latest].format.is_production() {
+            let server = log.events[latest].server;
+            let is_abandoned = last == Some(latest) && cluster.is_challenged(server);
+            return is_old(latest) && (is_abandoned || cluster.has_left_behind(server));
+        }
         let file_end = self.file_ends.get(file_of(log, latest));
-        let has_ended = last == Some(latest) && file_end.is_some_and(|end| is_old(*end));
-        // A production server prints each change of term, which a student's may not.
-        let is_left_behind = log.contexts()[latest].format.is_production()
-            && is_old(latest)
-            && cluster.has_left_behind(log.events[latest].server);
-        has_ended || is_left_behind
+        last == Some(latest) && file_end.is_some_and(|end| is_old(*end))
     }
 
     fn id(&self, server: Server) -> Option<ServerId> {

@@ -1,6 +1,7 @@
 //! Each server's state during a replay, accumulated from the events so far.
 
 use super::{Replay, ServerFacts};
+use crate::context::Failure;
 use crate::{
     Content, Detail, EventKind, EventMessage, Format, Log, Position, Server, Servers, Value,
 };
@@ -66,10 +67,19 @@ impl Cluster {
         &mut self.states[server.index()]
     }
 
-    /// Whether another server has failed to reach this one, or is in a later term.
+    /// Whether another server has failed to reach this one, or leads a later term.
     pub fn has_left_behind(&self, server: Server) -> bool {
-        let is_behind = |own: &State| self.states.iter().any(|other| other.term > own.term);
-        self.state(server).is_some_and(|own| own.is_unreachable || own.term > 0 && is_behind(own))
+        let leaders = self.states.iter().filter(|other| other.role == Some(Role::Leader));
+        let term = leaders.map(|leader| leader.term).max().unwrap_or(0);
+        self.state(server).is_some_and(|own| own.is_unreachable || (1..term).contains(&own.term))
+    }
+
+    /// Whether a server leads, but has not reported a follower that has lost it.
+    pub fn is_challenged(&self, server: Server) -> bool {
+        let candidates = (0..).map(Server).zip(&self.states);
+        let mut candidates = candidates.filter(|(_, it)| it.role == Some(Role::Candidate));
+        let leader = self.state(server).filter(|own| own.role == Some(Role::Leader));
+        leader.is_some_and(|own| candidates.any(|(it, _)| !own.unreachable.contains(it)))
     }
 
     pub fn apply(&mut self, log: &Log, position: usize) {
@@ -96,6 +106,7 @@ impl Cluster {
             state.apply_detail(event.server, detail);
         }
 
+        let (has_leader, term) = (state.leader != Some(None), state.term);
         match (event.what, context.detail) {
             // Most logs do not say when a vote arrives.
             (EventKind::Sent(EventMessage { peer, content: Content::Grant { term }, .. }), _) => {
@@ -106,7 +117,13 @@ impl Cluster {
             | (_, Some(Detail::PreVoteAnswer { to: Some(peer), .. })) => {
                 self.state_mut(peer).reset_unanswered();
             }
-            (_, Some(Detail::Unreachable { peer })) => self.state_mut(peer).is_unreachable = true,
+            // A server without a leader may be the one that is cut off.
+            (_, Some(Detail::Unreachable { peer }))
+                if has_leader || context.failure == Some(Failure::Refused) =>
+            {
+                let peer = self.state_mut(peer);
+                peer.is_unreachable |= peer.term <= term;
+            }
             (_, Some(Detail::Reachable { peer } | Detail::LeaderIs { leader: peer, .. })) => {
                 self.state_mut(peer).is_unreachable = false;
             }

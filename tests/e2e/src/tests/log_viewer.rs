@@ -79,6 +79,8 @@ pub async fn several_logs_are_diagnosed_and_stored(page: &Page) {
     sidebar.shows("2 etcd logs").await;
     cluster.shows("Unknown since 09:10:03").await;
     cluster.shows("two.log.gz").await;
+    let key_width = "return document.querySelector('.key svg').getBoundingClientRect().width";
+    assert_eq!(page.run(key_width, vec![]).await, 14);
     for scheme in ["light", "dark"] {
         page.set_color_scheme(scheme).await;
         page.assert_accessible("main", "a diagnosis").await;

@@ -27,6 +27,7 @@ pub fn Report(Props { sidebar, send }: &Props) -> Html {
         }
     });
     let next = send.reform(|_| Message::Log(Box::new(LoadedLog::next_finding)));
+    let (title, details) = sidebar.title_and_details();
     html! {
         <>
             <p class="overline">
@@ -38,7 +39,10 @@ pub fn Report(Props { sidebar, send }: &Props) -> Html {
             if let Some((outcome, label)) = &sidebar.outcome {
                 <p class={classes!("outcome", (*outcome == Outcome::Broken).then_some("bad"))}>{ label }</p>
             }
-            <h1 class="headline" aria-live="polite">{ typeset(&sidebar.headline) }</h1>
+            <h1 class="headline" aria-live="polite">{ typeset(title) }</h1>
+            if !details.is_empty() {
+                <p class="prose">{ typeset(details) }</p>
+            }
             if sidebar.has_other_finding {
                 <div class="actions"><button class="button" onclick={next}>{ "Next violation" }</button></div>
             }

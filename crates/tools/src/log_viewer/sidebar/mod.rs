@@ -18,6 +18,9 @@ const SUSPICIONS_MAX: usize = 3;
 const FAULTS_MAX: usize = 3;
 const NOTICES_MAX: usize = 20;
 
+/// The fewest bytes of a headline that are shown large.
+const TITLE_MIN: usize = 20;
+
 /// The title of the first advice. Advice on a violation precedes that of the diagnosis.
 const NEXT_STEP: &str = "What to look at next";
 
@@ -177,6 +180,16 @@ impl Sidebar {
         }
         sidebar.abbreviate(focus);
         sidebar
+    }
+
+    /// Splits the headline into the clause that is shown large, and the rest.
+    pub fn title_and_details(&self) -> (&str, &str) {
+        let ends = [". ", ": "].into_iter().filter_map(|end| self.headline.find(end));
+        // A tester's finding begins with its test's name, which says nothing by itself.
+        match ends.filter(|end| *end >= TITLE_MIN).min() {
+            Some(end) => (&self.headline[..=end], &self.headline[end + 2..]),
+            None => (&self.headline, ""),
+        }
     }
 
     fn add(&mut self, title: &'static str, text: Option<String>, evidence: Vec<Evidence>) {

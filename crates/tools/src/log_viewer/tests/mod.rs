@@ -72,6 +72,23 @@ fn an_outage_marks_silent_servers_as_unknown() {
 }
 
 #[test]
+fn a_quiet_majority_keeps_its_leader_while_a_member_is_cut_off() {
+    let folder = "../../tests/data/production-logs/cut-off-member-blames-leader";
+    let texts = ["n1.log", "n2.log", "n3.log"]
+        .map(|name| (name, std::fs::read_to_string(format!("{folder}/{name}")).unwrap()));
+    let log = LoadedLog::new(analyze(&texts.each_ref().map(|(name, text)| (*name, &**text))));
+    let mut log = log.expect("the log has events");
+    log.go_to(log.log().events.len() - 1);
+    let summaries = log.cluster(DESKTOP).summaries;
+    let states: Vec<_> = summaries.iter().filter_map(|it| it.split(',').next()).collect();
+    assert_eq!(states, ["n1: Only its own pre-vote", "n2: Follows n3", "n3: Leads term 3"]);
+    assert_eq!(log.timeline().reigns.len(), 2);
+    let (title, details) = log.sidebar.title_and_details();
+    assert_eq!(title, "The cluster could not commit for between 700 ms and 2.3 s.");
+    assert!(details.starts_with("n1 was cut off"), "{details}");
+}
+
+#[test]
 fn the_ledger_distinguishes_unknown_from_missing_entries() {
     let log = open("1 STORE S1 index=2 term=1\n2 STORE S2 index=1 term=1\n3 FOLLOW S3 term=1\n");
     let ledger = Ledger::draw_partial(&log.moment().view, (900, 250));
