@@ -78,6 +78,8 @@ pub(super) struct Reply {
     /// 0 if the reply has none. Many students fill it in before they adopt the request's term.
     pub term: u32,
     pub is_yes: Option<bool>,
+    /// The number of fields that are true, including the answer.
+    pub flags: usize,
     /// The index up to which the follower says that it has the entries.
     pub stored: Option<i64>,
 }
@@ -192,7 +194,8 @@ impl Reply {
             (is_progress && !name.contains("term"))
                 .then(|| index - i64::from(name.contains("next")))
         });
-        Self { text: excerpt(&value.to_string()), term, is_yes, stored: stored.min() }
+        let flags = fields.iter().filter(|(_, value)| matches!(value, Value::Bool(true))).count();
+        Self { text: excerpt(&value.to_string()), term, is_yes, flags, stored: stored.min() }
     }
 }
 

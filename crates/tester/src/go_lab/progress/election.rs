@@ -2,15 +2,14 @@
 
 use super::{Period, REPEATED};
 use crate::go_lab::Statement;
-use crate::go_lab::message::Kind;
 use crate::go_lab::recording::Call;
 use crate::protocol::Node;
 use raftbank_logs::Span;
-use raftbank_text::{count, list};
+use raftbank_text::count;
 use std::collections::BTreeMap;
 
-/// The number of refusals to classify. Each takes a pass over the recording.
-const MAX_REFUSALS: usize = 100;
+/// A candidate that is silent for this long has missed any election timeout that a test allows.
+const SILENCE_US: u64 = 2_000_000;
 
 const START_ELECTIONS: &str =
     "Check that the election timer runs, and starts again after an election that fails.";
@@ -20,43 +19,6 @@ const ASK_IN_PARALLEL: &str = "Send each request in its own goroutine, and hold 
     Call to a disconnected server can take seconds.";
 const RESET_TIMER: &str = "Reset the election timer on every AppendEntries of the current leader, \
     and make the timeout several times the heartbeat interval.";
-
-/// The fact in the RPCs that accounts for a refused vote.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Refusal {
-    LaterTerm,
-    HasVoted,
-    LongerLog,
-    Unexplained,
-}
-
-impl Refusal {
-    /// Returns the observation's name, the reason as a phrase, and advice.
-    fn words(self) -> [&'static str; 3] {
-        match self {
-            Self::LaterTerm => [
-                "votes-refused",
-                "by a server in a later term",
-                "Adopt the term of a reply if it is higher.",
-            ],
-            Self::HasVoted => [
-                "split-votes",
-                "by a server that voted for itself or another in that term",
-                "Draw a new random timeout for every election, from a wide range.",
-            ],
-            Self::LongerLog => [
-                "votes-refused",
-                "by a server that had shown a more up-to-date log",
-                "Do not reset the election timer when you refuse a vote, so that such a server gets its turn.",
-            ],
-            Self::Unexplained => [
-                "votes-refused",
-                "for no reason that the RPCs show",
-                "Clear votedFor when the term rises, and vote for a log that equals your own.",
-            ],
-        }
-    }
-}
 
 impl Period<'_> {
     /// Explains the elections after the last leader's term, unless they are too few to matter.
@@ -80,25 +42,25 @@ impl Period<'_> {
             return Some(won);
         }
         let start = format!("Nobody acted as leader after {}", count(elections.len(), "election"));
-        let mut refusals = BTreeMap::<Refusal, Vec<&Call>>::new();
-        for call in requests().filter(|it| it.is_refused()).rev().take(MAX_REFUSALS) {
-            refusals.entry(self.refusal(call)).or_default().push(call);
-        }
-        let Some((main, examples)) = refusals.iter().max_by_key(|(_, calls)| calls.len()) else {
-            let replies = requests().filter(|it| it.returned.is_some()).count();
-            let sent = count(requests().count(), "vote request");
+        let requests: Vec<_> = requests().collect();
+        let explanation = self.silence(&start).or_else(|| self.refusals(&start, &requests));
+        explanation.or_else(|| {
+            let replies = requests.iter().filter(|it| it.returned.is_some()).count();
+            let sent = count(requests.len(), "vote request");
             let text = format!("{start}: {replies} of {sent} to connected servers got a reply.");
             let has_skipped = elections.values().all(|it| it.len() + 1 < self.connected.len());
             let next = has_skipped.then_some(ASK_IN_PARALLEL);
-            let last = requests().next_back().map(|it| it.returned.unwrap_or(it.sent));
-            return Some(self.recording.statement("no-leader", text, next, last));
-        };
-        let reasons =
-            refusals.iter().map(|(why, calls)| format!("{} {}", calls.len(), why.words()[1]));
-        let text = format!("{start}. The latest refusals of a vote: {}.", list(reasons));
-        let [name, _, next] = main.words();
-        let events = examples.iter().take(REPEATED).filter_map(|it| it.answered);
-        Some(self.recording.statement(name, text, Some(next), events))
+            let last = requests.last().map(|it| it.returned.unwrap_or(it.sent));
+            Some(self.recording.statement("no-leader", text, next, last))
+        })
+    }
+
+    /// Reports that the connected servers have stopped sending, to anyone.
+    fn silence(&self, start: &str) -> Option<Statement> {
+        let last = self.recording.calls.iter().rfind(|it| self.connected.contains(&it.from))?.sent;
+        let time = Some(self.since(last)).filter(|time| time.0 >= SILENCE_US)?;
+        let text = format!("{start}, and then they sent no RPC for {time}.");
+        Some(self.recording.statement("no-election", text, Some(START_ELECTIONS), [last]))
     }
 
     fn no_election(&self) -> Option<Statement> {
@@ -142,30 +104,6 @@ impl Period<'_> {
         );
         let next = if has_led { ASK_IN_PARALLEL } else { USE_VOTES };
         Some(self.recording.statement("votes-uncounted", text, Some(next), votes.into_values()))
-    }
-
-    fn refusal(&self, refused: &Call) -> Refusal {
-        let (voter, term) = (refused.to, refused.request.term);
-        let calls = self.recording.calls.iter();
-        let mut own = calls.filter(|it| it.from == voter || it.to == voter && it.is_accepted());
-        let end = |call: &Call| match &call.request.kind {
-            Kind::Vote { last, .. } => last.map(|it| (it.term, it.index)),
-            Kind::Append(append) => Some((append.last().term, append.last().index)),
-            _ => None,
-        };
-        let shows_log =
-            |it: &&Call| it.request.term < term && (it.from == voter || it.request.is_append());
-        if refused.reply.as_ref().is_some_and(|it| it.term > term) {
-            Refusal::LaterTerm
-        } else if own.clone().filter(shows_log).filter_map(end).max() > end(refused) {
-            Refusal::LongerLog
-        } else if own
-            .any(|it| it.request.is_vote() && it.request.term == term && it.from != refused.from)
-        {
-            Refusal::HasVoted
-        } else {
-            Refusal::Unexplained
-        }
     }
 
     /// Reports servers that repeatedly start an election against a leader that they had heard from.

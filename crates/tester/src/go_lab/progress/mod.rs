@@ -4,7 +4,9 @@
 //! the servers count that could then reach a majority. So the test's faults are never a cause.
 
 mod election;
+mod refusals;
 mod replication;
+mod stale_entry;
 
 use super::message::Kind;
 use super::recording::{Call, EventId, EventKind};

@@ -131,9 +131,10 @@ impl<'a> Context<'a> {
     fn skip_unsupported_rules(&mut self) {
         use Rule::*;
         let mut gaps = BTreeMap::<(&str, &str), &[Rule]>::new();
-        let mut first_variant = None;
+        let (mut first_variant, mut first_flags) = (None, None);
         for call in &self.recording.calls {
             let is_unclear = call.reply.as_ref().is_some_and(|it| it.is_yes.is_none());
+            let flags = call.reply.as_ref().filter(|_| call.is_accepted()).map(|it| it.flags);
             let (reason, rules): (_, &[Rule]) = match &call.request.kind {
                 Kind::Unknown if call.arrived.is_some() => (
                     "has term 0, or fields that are not recognised",
@@ -160,6 +161,12 @@ impl<'a> Context<'a> {
                     "has a reply without the exported fields Term and Success",
                     &[PreviousEntry, FollowerKeeps, CompleteLogWins],
                 ),
+                Kind::Append(_) if flags.is_some_and(|it| *first_flags.get_or_insert(it) != it) => {
+                    (
+                        "has successful replies that differ in another flag",
+                        &[PreviousEntry, FollowerKeeps, CompleteLogWins],
+                    )
+                }
                 _ => continue,
             };
             gaps.insert((&call.request.method, reason), rules);

@@ -50,14 +50,81 @@ fn a_healthy_or_unknown_ending_gets_no_cause() {
     );
 }
 
+/// Returns the explanation with its advice.
+fn advice(run: &Run) -> String {
+    let statement = run.0.explain().remove(1);
+    format!("{} {}", statement.text, statement.next.unwrap_or("No advice."))
+}
+
 #[test]
-fn split_votes_are_counted() {
-    let round = |run: Run, term| run.no(0, 1, vote(term, (0, 0))).no(1, 0, vote(term, (0, 0)));
+fn only_candidates_that_begin_together_are_told_to_randomise() {
+    let rounds = |gap_ms| {
+        let round = |run: Run, term| {
+            let run = run.lost(1, 2, vote(term, (0, 0))).wait(gap_ms);
+            run.no(0, 1, vote(term, (0, 0))).no(1, 0, vote(term, (0, 0)))
+        };
+        advice(&(1..=3).fold(Run::new(), round))
+    };
+    assert!(rounds(0).contains("6 by a server that had voted") && rounds(0).contains("random"));
+    assert!(rounds(200).ends_with("No advice."), "{}", rounds(200));
+}
+
+#[test]
+fn only_the_refusals_of_the_best_log_count() {
+    let round = |run: Run, term: u32| match term % 3 {
+        0 => run.no(2, 0, vote(term, (2, 2))),
+        _ => run.no(0, 2, vote(term, (4, 1))),
+    };
+    let advice = advice(&(3..=12).fold(Run::new(), round));
+    assert!(advice.contains("than n2, who got 4 refusals: 4 for no reason"), "{advice}");
+    assert!(advice.contains("5.4.1") && !advice.contains("timer"), "{advice}");
+}
+
+#[test]
+fn a_later_vote_does_not_explain_a_refusal() {
+    let round =
+        |run: Run, term| run.no(0, 1, vote(term, (0, 0))).wait(100).lost(1, 2, vote(term, (0, 0)));
+    let advice = advice(&(1..=3).fold(Run::new(), round));
+    assert!(advice.contains("3 for no reason") && advice.contains("votedFor"), "{advice}");
+}
+
+#[test]
+fn a_best_log_that_never_asks_for_votes_is_named() {
+    let start = Run::led().yes(0, 1, append(1, (0, 0), "1", 0)).then(EventKind::Crash(Node(0)));
+    let advice = advice(&(2..=5).fold(start, |run, term| run.no(2, 1, vote(term, (0, 0)))));
+    assert!(advice.contains("n1 has shown a more up-to-date log"), "{advice}");
+}
+
+#[test]
+fn silence_after_an_election_outweighs_its_refusals() {
+    let split = Run::new().no(0, 1, vote(1, (0, 0))).no(1, 0, vote(1, (0, 0))).wait(3000);
     assert_explained(
-        (1..=2).fold(Run::new(), round),
-        "Nobody acted as leader after 4 elections. The latest refusals of a vote: 4 by a server \
-         that voted for itself or another in that term.",
+        split,
+        "Nobody acted as leader after 2 elections, and then they sent no RPC for 3 s.",
     );
+}
+
+/// n0 keeps an entry 2 of term 1, while n1 commits another entry 2 in term 2.
+fn diverged() -> Run {
+    let run = Run::led().yes(0, 1, append(1, (0, 0), "1", 0)).yes(0, 2, append(1, (0, 0), "1", 0));
+    let run = run.lost(0, 1, append(1, (1, 1), "1", 1)).yes(1, 2, vote(2, (1, 1)));
+    run.yes(1, 2, append(2, (1, 1), "2", 1))
+}
+
+#[test]
+fn a_commit_index_that_covers_a_stale_entry_is_shown() {
+    let names = |entries| {
+        let run = diverged().yes(1, 0, append(2, (1, 1), entries, 2));
+        run.0.explain_disagreement().iter().map(|it| it.name).collect::<Vec<_>>()
+    };
+    assert_eq!((names(""), names("2")), (vec!["network", "stale-entry"], vec![]));
+}
+
+#[test]
+fn a_yes_with_another_flag_proves_nothing() {
+    let run = |reply| diverged().begin(1, 0, append(2, (2, 2), "", 2)).end(reply).violation();
+    assert_eq!(run("Success:true Conflict:true"), None);
+    assert_eq!(run("Success:true Conflict:false"), Some("previous-entry"));
 }
 
 #[test]

@@ -1,0 +1,144 @@
+//! Explains failed elections by what happened to the most up-to-date log, which must be able to win.
+//!
+//! The other logs are refused in every healthy cluster too, so their refusals say nothing.
+
+use super::{Period, REPEATED};
+use crate::go_lab::Statement;
+use crate::go_lab::message::Kind;
+use crate::go_lab::recording::Call;
+use crate::protocol::Node;
+use raftbank_text::{count, list};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The number of refusals to classify. Each takes a pass over the recording.
+const MAX_REFUSALS: usize = 100;
+
+/// A candidate's requests may be recorded this long after it has voted for itself.
+const SENDING_MS: u64 = 20;
+
+const NEVER_ASKS: &str = "Only that server can win, so find out why it starts no election. One \
+    reason would be a timer that is reset by a vote that it refuses.";
+const COMPARE_TERMS_FIRST: &str = "Those voters have a longer log with an older last term. Compare \
+    the last terms first, and the last indexes only if those are equal (section 5.4.1).";
+const GRANT: &str = "Such a voter must grant its vote. Check that it adopts a higher term and clears \
+    votedFor before it decides, and that a log equal to its own is enough.";
+const RANDOMISE: &str = "The rivals asked for votes at the same moment each time. Draw a new random \
+    timeout for every election, from a wide range.";
+
+/// The term and the index of a log's last entry, if messages have those fields.
+type LogEnd = Option<(u32, i64)>;
+
+/// The fact in the RPCs that accounts for a refused vote.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Refusal {
+    Unexplained,
+    LaterTerm,
+    HasVoted,
+}
+
+impl Refusal {
+    fn phrase(self) -> &'static str {
+        match self {
+            Self::Unexplained => "for no reason that the RPCs show",
+            Self::LaterTerm => "by a server in a later term",
+            Self::HasVoted => "by a server that had voted for itself or another in that term",
+        }
+    }
+}
+
+fn log_end(call: &Call) -> LogEnd {
+    match &call.request.kind {
+        Kind::Vote { last, .. } => last.map(|it| (it.term, it.index)),
+        Kind::Append(append) => Some((append.last().term, append.last().index)),
+        _ => None,
+    }
+}
+
+impl Period<'_> {
+    /// Describes the refusals that the best candidate got. `requests` are in the order of their terms.
+    pub(super) fn refusals(&self, start: &str, requests: &[&Call]) -> Option<Statement> {
+        let logs: BTreeMap<Node, LogEnd> =
+            requests.iter().map(|it| (it.from, log_end(it))).collect();
+        let best = logs.values().copied().max()?;
+        let refused = requests.iter().copied().filter(|it| log_end(it) == best && it.is_refused());
+        let refused: Vec<_> = refused.rev().take(MAX_REFUSALS).collect();
+
+        // A voter that never asks for votes does not state its log, which may be a better one.
+        if let Some(voter) = refused.iter().map(|it| it.to).find(|it| !logs.contains_key(it))
+            && self.has_shown_better_log(voter, best)
+        {
+            let answers = refused.iter().filter(|it| it.to == voter).filter_map(|it| it.answered);
+            let text = format!(
+                "{start}. {voter} has shown a more up-to-date log than any candidate, and refuses \
+                 them, but never asked for votes itself."
+            );
+            let events = answers.take(REPEATED);
+            return Some(self.recording.statement("votes-refused", text, Some(NEVER_ASKS), events));
+        }
+
+        let mut by_reason = BTreeMap::<Refusal, Vec<&Call>>::new();
+        refused.iter().for_each(|it| by_reason.entry(self.refusal(it)).or_default().push(it));
+        let (main, examples) = by_reason.first_key_value()?;
+        let is_longer =
+            |it: &&Call| logs.get(&it.to).copied().flatten().map(|it| it.1) > best.map(|it| it.1);
+        let is_split = by_reason.keys().eq([&Refusal::HasVoted]);
+        let next = match main {
+            Refusal::Unexplained if examples.iter().all(is_longer) => Some(COMPARE_TERMS_FIRST),
+            Refusal::Unexplained => Some(GRANT),
+            _ => (is_split && self.are_simultaneous(requests)).then_some(RANDOMISE),
+        };
+        let candidates = list(refused.iter().map(|it| it.from).collect::<BTreeSet<_>>());
+        let reasons =
+            by_reason.iter().map(|(why, calls)| format!("{} {}", calls.len(), why.phrase()));
+        let text = format!(
+            "{start}. No candidate had a more up-to-date log than {candidates}, who got {}: {}.",
+            count(refused.len(), "refusal"),
+            list(reasons)
+        );
+        let name = if is_split { "split-votes" } else { "votes-refused" };
+        let events = examples.iter().take(REPEATED).filter_map(|it| it.answered);
+        Some(self.recording.statement(name, text, next, events))
+    }
+
+    fn has_shown_better_log(&self, server: Node, other: LogEnd) -> bool {
+        let appends = self.recording.calls.iter().filter(|it| it.request.is_append());
+        let own = appends.filter(|it| it.from == server || it.to == server && it.is_accepted());
+        own.map(log_end).any(|end| end > other && end.is_some_and(|(term, _)| term > 0))
+    }
+
+    fn refusal(&self, refused: &Call) -> Refusal {
+        let (voter, term) = (refused.to, refused.request.term);
+        let reply_term = refused.reply.as_ref().map_or(0, |it| it.term);
+        let answered = refused.answered.unwrap_or(refused.sent);
+        let is_earlier_vote = |call: &Call| match call.from == voter {
+            // A reply with the request's term may have overtaken the voter's own requests.
+            true if reply_term == term => {
+                self.recording.time_ms(call.sent) <= self.recording.time_ms(answered) + SENDING_MS
+            }
+            true => call.sent < answered,
+            false => {
+                let is_other = call.to == voter && call.from != refused.from;
+                is_other && call.is_accepted() && call.arrived < Some(answered)
+            }
+        };
+        let mut votes = self.recording.calls.iter().filter(|it| it.request.is_vote());
+        if reply_term > term {
+            Refusal::LaterTerm
+        } else if votes.any(|it| it.request.term == term && is_earlier_vote(it)) {
+            Refusal::HasVoted
+        } else {
+            Refusal::Unexplained
+        }
+    }
+
+    /// Whether, in several terms, a second candidate began before the first one's requests could count.
+    fn are_simultaneous(&self, requests: &[&Call]) -> bool {
+        let is_tie = |term: &&[&Call]| {
+            let sent_ms = |call: &Call| self.recording.time_ms(call.sent);
+            let mut rivals = term.chunk_by(|a, b| a.from == b.from).skip(1);
+            rivals.any(|it| sent_ms(it[0]).abs_diff(sent_ms(term[0])) <= SENDING_MS)
+        };
+        requests.chunk_by(|a, b| a.request.term == b.request.term).filter(is_tie).count()
+            >= REPEATED
+    }
+}
