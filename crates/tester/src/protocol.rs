@@ -160,10 +160,6 @@ pub struct ProtocolError {
 pub(crate) enum Cause {
     #[error("is not JSON ({0}). Print notes on the standard error")]
     Json(serde_json::Error),
-    #[error(
-        "holds several messages. End each with a line feed, and let one thread write at a time"
-    )]
-    Several,
     #[error("is not an object with \"src\", \"dest\" and the object \"body\" ({0})")]
     Envelope(serde_json::Error),
     #[error("has an unknown \"dest\"")]
@@ -232,7 +228,6 @@ impl<'a> Message<'a> {
 
         let invalid = |error| match serde_json::from_str::<&RawValue>(line) {
             Ok(_) => Cause::Envelope(error),
-            Err(_) if begins_with_two_objects(line) => Cause::Several,
             Err(error) => Cause::Json(error),
         };
         let Envelope { src, dest, body } = serde_json::from_str(line).map_err(invalid)?;
@@ -247,9 +242,12 @@ impl<'a> Message<'a> {
     }
 }
 
-fn begins_with_two_objects(line: &str) -> bool {
-    let values = serde_json::Deserializer::from_str(line).into_iter::<&RawValue>().take(2);
-    values.map_while(Result::ok).filter(|it| it.get().starts_with('{')).count() == 2
+/// Splits a line into which several threads have each written a whole message.
+pub(crate) fn joined_messages(line: &str) -> Option<Vec<&str>> {
+    let values = serde_json::Deserializer::from_str(line).into_iter::<&RawValue>();
+    let objects =
+        values.map(|value| value.ok().map(RawValue::get).filter(|it| it.starts_with('{')));
+    objects.collect::<Option<Vec<_>>>().filter(|objects| objects.len() > 1)
 }
 
 /// A JSON object whose values are parsed on demand. Saved logs are large, and are never parsed.
@@ -331,7 +329,6 @@ mod tests {
         for (line, expected) in [
             ("starting up", "is not JSON"),
             ("12 nodes", "is not JSON"),
-            (r#"{"src":"n0","dest":"n1","body":{}}{}"#, "one thread write at a time"),
             (r#"{"src":"n0","dest":"n1","body":{}} sent"#, "is not JSON"),
             (r#"{"src":"n0","dest":"n1"}"#, "missing field `body`"),
             (r#"{"src":"n0","dest":"n1","body":[]}"#, "the object \"body\""),

@@ -8,6 +8,13 @@ use std::ops::Range;
 /// The most bytes of standard error that a run keeps.
 const MAX_NOTE_BYTES: usize = 8 << 20;
 
+/// The words with which Python, Java, Rust and Go begin to report the death of a thread.
+const TRACEBACKS: [&str; 4] =
+    ["Traceback (most recent call last)", "Exception in thread \"", " panicked at ", "panic: "];
+
+/// The most lines of a traceback that a report shows. Python's last ones name the error.
+const TRACEBACK_LINES: usize = 12;
+
 /// A line's position in the trace. Later lines have higher ones.
 pub(crate) type LineId = usize;
 
@@ -102,6 +109,28 @@ impl Trace {
         }
     }
 
+    /// Returns the last traceback up to this time. Each line begins with its node.
+    pub fn last_traceback(&self, until_ms: u64) -> Vec<String> {
+        let is_note =
+            |id: &LineId| self.lines[*id].source == Source::Note && self.time_ms(*id) <= until_ms;
+        let notes = (0..self.lines.len()).filter(is_note);
+        let notes: Vec<_> =
+            notes.filter_map(|id| self.text(id).split_once("NOTE ")?.1.split_once(' ')).collect();
+        let begins = |(_, text): &(&str, &str)| TRACEBACKS.iter().any(|words| text.contains(words));
+        let Some(start) = notes.iter().rposition(begins) else { return Vec::new() };
+        let mut lines = Vec::new();
+        for (node, text) in notes[start..].iter().filter(|(node, _)| *node == notes[start].0) {
+            lines.push(format!("{node}: {text}"));
+            // The frames are indented, and the error follows them.
+            if lines.len() > 1 && !text.starts_with(' ') {
+                break;
+            }
+        }
+        let skipped = 1..lines.len().saturating_sub(TRACEBACK_LINES - 1).max(1);
+        lines.drain(skipped);
+        lines
+    }
+
     pub fn bytes(&self) -> usize {
         self.text.len() + self.lines.len() * size_of::<Line>()
     }
@@ -160,6 +189,20 @@ impl Rendered {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_traceback_is_found_among_other_notes() {
+        let mut trace = Trace::default();
+        trace.add_note(Node(1), "Traceback (most recent call last):", false);
+        for _ in 0..20 {
+            trace.add_note(Node(1), "  File raft.py", false);
+            trace.add_note(Node(2), "became leader", false);
+        }
+        ["KeyError: 7", "tick"].iter().for_each(|line| trace.add_note(Node(1), line, false));
+        let lines = trace.last_traceback(0);
+        assert_eq!((lines.len(), &*lines[11]), (12, "n1: KeyError: 7"));
+        assert!(lines[0].starts_with("n1: Traceback"));
+    }
 
     #[test]
     fn only_a_nodes_own_lines_are_taken_from_its_notes() {

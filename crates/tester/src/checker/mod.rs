@@ -27,6 +27,7 @@ pub(crate) struct Record {
     pub ending: Ending,
     pub steps: u64,
     pub has_saved: bool,
+    pub has_joined_lines: bool,
     pub lag_ms: u64,
     /// The time and the wording of each node's last error.
     pub last_errors: BTreeMap<Node, (u64, String)>,
@@ -55,6 +56,8 @@ pub struct Report {
     pub successes: usize,
     /// A node has saved something.
     pub has_saved: bool,
+    /// A node wrote several messages into one line.
+    pub has_joined_lines: bool,
     /// A message showed that logs cannot be inferred for this program.
     pub has_unknown_messages: bool,
     /// No node died or hung.
@@ -96,6 +99,7 @@ pub struct Failure {
     pub evidence: Vec<(u32, String)>,
     /// Of a node that died or hangs: its last input, and the last lines of its standard error.
     pub last_input: Option<String>,
+    /// After any other failure, these are the last traceback that a node printed, with its name.
     pub notes: Vec<String>,
     /// The run up to the failure, for `raftbank check` and the page.
     pub log: String,
@@ -185,6 +189,7 @@ pub(crate) fn check(record: &Record) -> Report {
         requests: history.len(),
         successes: successes.clone().count(),
         has_saved: record.has_saved,
+        has_joined_lines: record.has_joined_lines,
         has_unknown_messages: inference.log_doubt.is_some(),
         is_complete: !matches!(record.ending, Ending::NodeFailed { .. }),
         effects: record.effects.clone(),
@@ -240,7 +245,7 @@ impl Record {
             (Ending::NodeFailed { failure, last_input }, Property::NoDeath | Property::NoHang) => {
                 (Some(last_input.clone()), failure.notes.clone())
             }
-            _ => (None, Vec::new()),
+            _ => (None, self.trace.last_traceback(at_ms)),
         };
         Failure { property, text, at_ms, evidence, last_input, notes, log: log.text }
     }

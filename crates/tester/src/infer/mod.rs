@@ -19,7 +19,7 @@ use crate::protocol::{Body, Node};
 use crate::trace::{LineId, Source::Inferred, Trace};
 use inbox::{Inbox, Pending, Request};
 use log::{Catalog, NodeLog};
-use rpc::{Append, Position, Shape};
+use rpc::{Append, Position, Shape, Unknown};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The most lines of one election to keep as evidence.
@@ -42,6 +42,14 @@ pub(crate) struct Inference {
     first_commit: Option<i64>,
     /// A vote request was seen to number entries as appends do.
     is_numbering_known: bool,
+    /// The index with which the first append says that it follows no entry.
+    first_empty_append: Option<i64>,
+    /// A vote request has named an entry.
+    has_vote_with_entries: bool,
+    /// The sender of each term's first append, and its field that names the leader.
+    named_leaders: BTreeMap<u32, (Node, String)>,
+    /// Whether the first acknowledgement has a second flag that is true.
+    first_acknowledgement_flag: Option<bool>,
     /// The leaders, by term and node.
     pub leaders: BTreeMap<(u32, Node), Leadership>,
     /// The highest term with a candidate, and the line of its timeout.
@@ -152,6 +160,11 @@ impl Inference {
         if !self.has_acknowledgement {
             self.doubt_logs_if_unknown();
         }
+        if self.has_vote_with_entries && !self.is_numbering_confirmed() {
+            self.doubt_logs(|| {
+                "nothing shows that vote requests and appends number entries alike".into()
+            });
+        }
         if self.log_doubt.is_some() {
             trace.retract(&["STORE", "TRUNCATE", "COMMIT"]);
             self.checked.remove(&Property::PreviousEntry);
@@ -180,6 +193,13 @@ impl Inference {
         if let Shape::VoteRequest { term, last } = shape {
             tag.triggers.push(Trigger::VoteRequest);
             shape = self.classify_vote_request((from, number), body.kind(), (term, last), trace);
+        }
+        if let Shape::Append(append) = &shape
+            && self.is_relayed(from, append.term, body)
+        {
+            self.doubt_logs(|| format!("{from} passed on an append that names another leader"));
+            let term = Some(append.term);
+            shape = Shape::Unknown(Unknown { term, may_change_log: true, names_snapshot: false });
         }
         self.has_recognised |= !matches!(shape, Shape::Unknown(_) | Shape::Other);
         let mut fields = String::new();
@@ -260,7 +280,21 @@ impl Inference {
         self.log_doubt = self.log_doubt.take().or_else(|| self.first_unknown.clone());
     }
 
+    /// Whether an append names the same leader as one of that term from another node.
+    fn is_relayed(&mut self, node: Node, term: u32, body: &Body) -> bool {
+        let Some(leader) = rpc::named_leader(body) else { return false };
+        let first = self.named_leaders.entry(term).or_insert_with(|| (node, leader.to_owned()));
+        first.0 != node && first.1 == leader
+    }
+
+    /// Whether vote requests were seen to number entries as appends do, or at least an empty log.
+    fn is_numbering_confirmed(&self) -> bool {
+        let first_vote = self.first_vote.as_ref().map(|(_, end)| *end);
+        self.is_numbering_known || first_vote.is_some() && first_vote == self.first_empty_append
+    }
+
     fn campaign(&mut self, node: Node, term: u32, last: Position, trace: &mut Trace) {
+        self.has_vote_with_entries |= last.term > 0;
         let replica = &self.replicas[node.index()];
         if term <= replica.term {
             return;
@@ -279,12 +313,16 @@ impl Inference {
                 });
             }
         }
+        let is_readable = last.term == 0 || self.is_numbering_confirmed();
         let replica = &mut self.replicas[node.index()];
         (replica.term, replica.role, replica.may_have_other_votes) = (term, Role::Candidate, false);
         let line = trace.add(Inferred, format_args!("TIMEOUT {node} term={term}"));
         replica.election = vec![line];
         self.last_election = self.last_election.max(Some((term, line)));
-        replica.log.end_at(last, &mut self.catalog, trace);
+        match is_readable {
+            true => replica.log.end_at(last, &mut self.catalog, trace),
+            false => replica.log.drop_doubtful(trace),
+        }
     }
 
     fn append(&mut self, node: Node, append: &Append, tag: &mut Tag, trace: &mut Trace) {
@@ -301,6 +339,9 @@ impl Inference {
         self.replicas[node.index()].log.send(append, &mut self.catalog, trace);
         if !append.entries.is_empty() {
             tag.triggers.push(Trigger::Entries);
+        }
+        if append.previous.term == 0 {
+            self.first_empty_append.get_or_insert(append.previous.index);
         }
         self.first_commit = self.first_commit.or(append.commit);
         let (commit, log) = (self.commit_index(append), &self.replicas[node.index()].log);

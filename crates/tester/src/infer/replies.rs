@@ -14,7 +14,7 @@ impl Inference {
         &mut self,
         (node, asker): (Node, Node),
         in_reply_to: Option<i64>,
-        reply @ Reply { is_yes, is_vote, matched, .. }: Reply,
+        reply @ Reply { is_yes, is_vote, matched, has_other_flag, .. }: Reply,
         tag: &mut Tag,
         trace: &mut Trace,
     ) -> String {
@@ -55,6 +55,11 @@ impl Inference {
             return String::new();
         };
         let has_moved_on = replica.term > append.term.max(receiver_term);
+        if is_yes
+            && *self.first_acknowledgement_flag.get_or_insert(has_other_flag) != has_other_flag
+        {
+            self.doubt_logs(|| format!("{node}'s successful reply differs from others in a flag"));
+        }
         let is_partial = matched.is_some_and(|index| index < append.last_index());
         if !is_yes || has_moved_on || is_partial || !self.has_previous(node, &append, line, trace) {
             return String::new();

@@ -63,6 +63,8 @@ pub(crate) struct Reply {
     pub is_vote: bool,
     /// The match index that the follower reports.
     pub matched: Option<i64>,
+    /// Whether another field is true, which may qualify the answer.
+    pub has_other_flag: bool,
 }
 
 #[derive(Debug, PartialEq, Eq)]
@@ -113,6 +115,15 @@ pub(crate) fn recognise(body: &Body) -> Shape {
     term.and_then(|term| fields.shape(term, body)).unwrap_or_else(|| {
         let names_snapshot = fields.names_snapshot && !fields.has_other_structure;
         Shape::Unknown(Unknown { term, may_change_log: may_change_log(body), names_snapshot })
+    })
+}
+
+/// Returns the text of an append's field that names its leader.
+pub(super) fn named_leader<'a>(body: &Body<'a>) -> Option<&'a str> {
+    let mut name = String::new();
+    body.fields().find_map(|(written, value)| {
+        normalise(written, &mut name);
+        matches!(&*name, "leader" | "leaderid" | "leadername" | "leadernode").then(|| value.get())
     })
 }
 
@@ -226,7 +237,8 @@ impl<'a> Fields<'a> {
             let is_yes = self.granted.xor(self.success)?.get().parse().ok()?;
             let is_vote = self.granted.is_some() || self.is_about_vote;
             let matched = self.matched.and_then(integer);
-            return Some(Shape::Reply(Reply { term, is_yes, is_vote, matched }));
+            let has_other_flag = self.has_other_flag;
+            return Some(Shape::Reply(Reply { term, is_yes, is_vote, matched, has_other_flag }));
         }
         if self.names_snapshot && !self.is_about_vote && self.previous[0].is_none() {
             return Some(Shape::Snapshot { term, last: snapshot_end(body, 0)? });

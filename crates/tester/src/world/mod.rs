@@ -20,7 +20,7 @@ use crate::checker::{self, Ending, Record, Report};
 use crate::generate::FaultKind;
 use crate::infer::Inference;
 use crate::plan::Plan;
-use crate::protocol::{Message, Node, Operation, excerpt};
+use crate::protocol::{Cause, Message, Node, Operation, excerpt, joined_messages};
 use crate::trace::{Source, Trace};
 use clients::Clients;
 use network::Network;
@@ -107,6 +107,7 @@ pub struct World {
     /// Bytes held in messages and on disks.
     held_bytes: usize,
     has_saved: bool,
+    has_joined_lines: bool,
     probe: Option<Probe>,
     effects: BTreeMap<FaultKind, usize>,
 }
@@ -132,6 +133,7 @@ impl World {
             messages: 0,
             held_bytes: 0,
             has_saved: false,
+            has_joined_lines: false,
             probe: plan.probe.then(|| Probe::new(plan.node_count)),
             effects: BTreeMap::new(),
         };
@@ -182,7 +184,15 @@ impl World {
         if line.trim().is_empty() {
             return Ok(false);
         }
-        let is_done = Message::parse(line).and_then(|message| self.route(node, &message));
+        let parsed = Message::parse(line);
+        if let Some(parts) = parsed.is_err().then(|| joined_messages(line)).flatten() {
+            self.has_joined_lines = true;
+            return parts.into_iter().try_fold(false, |is_done, part| match is_done {
+                true => Err(Cause::AfterDone.in_line(node, part).into()),
+                false => self.output(node, part),
+            });
+        }
+        let is_done = parsed.and_then(|message| self.route(node, &message));
         let is_done = is_done.map_err(|cause| cause.in_line(node, line))?;
         self.check_memory()?;
         Ok(is_done)
@@ -227,6 +237,7 @@ impl World {
             ending: self.ending.expect("a run is checked when it is over"),
             steps: self.steps,
             has_saved: self.has_saved,
+            has_joined_lines: self.has_joined_lines,
             lag_ms,
             last_errors: self.clients.last_errors,
             effects: self.effects,

@@ -164,6 +164,18 @@ mod tests {
     use crate::{Node, Settings, World};
 
     #[test]
+    fn messages_that_share_a_line_are_each_delivered() {
+        let mut world = World::new(&Settings::default().calm_plan());
+        while world.next_input(0).unwrap().is_some() {}
+        let message = r#"{"src":"n0","dest":"n1","body":{"type":"joined"}}"#;
+        world.output(Node(0), &message.repeat(2)).unwrap();
+        assert!(world.has_joined_lines);
+        assert!(world.output(Node(0), &format!("{message}{{")).is_err());
+        let inputs = std::iter::from_fn(|| world.next_input(50).unwrap());
+        assert_eq!(inputs.filter(|it| it.line.contains("joined")).count(), 2);
+    }
+
+    #[test]
     fn no_message_arrives_before_the_clock_starts() {
         let mut world = World::new(&Settings::default().calm_plan());
         while world.next_input(0).unwrap().is_some() {}

@@ -114,6 +114,31 @@ fn a_lost_commit_is_found_in_every_numbering() {
     }
 }
 
+#[test]
+fn an_append_that_is_passed_on_makes_no_second_leader() {
+    for (named, is_second_leader) in [("n0", false), ("n1", true)] {
+        let append = |leader| json!({ "term": 1, "leader_id": leader, "prev_log_index": 0, "prev_log_term": 0 });
+        let mut script = Script::new();
+        script.elect(0, 1, 1, (0, 0));
+        script.pass(0, 1, append("n0"));
+        script.pass(1, 2, append(named));
+        assert_eq!(script.violations().contains(&"one-leader"), is_second_leader);
+    }
+}
+
+/// Vote requests state the length of a log that begins with a dummy.
+#[test]
+fn a_vote_request_stores_no_entry_until_its_numbering_is_confirmed() {
+    let mut script = Script::new();
+    script.elect(0, 1, 1, (1, 0));
+    script.replicate((0, 1), 1, (0, 0), &[1], 0);
+    script.elect(0, 1, 2, (2, 1));
+    script.replicate((0, 1), 2, (1, 1), &[2], 1);
+    assert_eq!(script.violations(), [""; 0]);
+    script.inference.finish(&mut script.trace);
+    assert!(script.inference.log_doubt.unwrap().contains("number entries alike"));
+}
+
 /// n2 has an entry of term 2, and votes for a log that ends in term 1.
 #[test]
 fn entries_may_be_replaced_just_before_a_crash() {

@@ -13,7 +13,8 @@ fn fields_are_recognised_in_any_spelling() {
     let body = r#"{"type":"RV","Term":2,"lastLogIndex":-1,"last-log-term":-1}"#;
     assert_eq!(shape(body), Shape::VoteRequest { term: 2, last });
     let body = r#"{"type":"vote_reply","term":2,"success":true}"#;
-    let reply = Reply { term: 2, is_yes: true, is_vote: true, matched: None };
+    let reply =
+        Reply { term: 2, is_yes: true, is_vote: true, matched: None, has_other_flag: false };
     assert_eq!(shape(body), Shape::Reply(reply));
     let body = r#"{"term":2,"success":false,"last_log_index":4,"prev_log_index":9}"#;
     assert_eq!(shape(body), Shape::Reply(Reply { is_yes: false, is_vote: false, ..reply }));

@@ -44,7 +44,9 @@ fn failure(Found { failure, .. }: &Found) -> String {
         text += &format!("\nIts last input:\n  {input}\n");
     }
     if !failure.notes.is_empty() {
-        text += &format!("Its last notes:\n  {}\n", failure.notes.join("\n  "));
+        let title =
+            if failure.last_input.is_some() { "Its last notes" } else { "\nA node had printed" };
+        text += &format!("{title}:\n  {}\n", failure.notes.join("\n  "));
     }
     text
 }

@@ -280,6 +280,12 @@ impl<'a> Tester<'a> {
                 (began.elapsed() < SHRINK_TIMEOUT).then(|| execute(plan, self.program, &mut pool));
             run?.ok()?.0.broken_at_ms(property)
         });
+        if began.elapsed() >= SHRINK_TIMEOUT {
+            self.summary.notices.push(format!(
+                "Shrinking stopped after {} s, so a shorter plan may fail too.",
+                SHRINK_TIMEOUT.as_secs()
+            ));
+        }
         match self.run_fresh(&plan)?.0.failure.filter(|it| it.property == property) {
             Some(failure) => (found.failure, found.plan) = (failure, plan),
             None => self.summary.notices.push(

@@ -5,6 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::time::Duration;
 
+const JOINED_LINES: &str = "A node wrote several messages into one line, which was split. Maelstrom \
+    would refuse it: let one thread write at a time, with the line feed.";
+
 #[derive(Default)]
 pub struct Summary {
     pub found: Option<Found>,
@@ -99,6 +102,9 @@ impl Summary {
             (_, Some(reason), _) => self.elections_only.add(reason),
             (.., Some(reason)) => self.unknown_messages.add(reason),
             _ => {}
+        }
+        if report.has_joined_lines && !self.notices.iter().any(|it| it == JOINED_LINES) {
+            self.notices.push(JOINED_LINES.to_owned());
         }
         if let Some(doubt) = &report.doubt {
             self.doubt.get_or_insert_with(|| format!("in {}, {doubt}", plan.name()));
