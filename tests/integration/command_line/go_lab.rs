@@ -1,12 +1,15 @@
 //! Tests `raftbank test --go-test` on copies of the lab in `tests/data/go_lab`.
 
 use super::text;
+use rustix::process::{Pid, Signal, kill_process};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::fs;
 use std::os::unix::fs::symlink;
 use std::path::{Path, PathBuf};
-use std::process::Command;
+use std::process::{Command, Stdio};
+use std::thread;
+use std::time::Duration;
 use tempfile::TempDir;
 use walkdir::WalkDir;
 
@@ -115,7 +118,7 @@ fn each_planted_bug_is_named() {
         TestBugIgnoresPrevious, passed=true, previous-entry: n0 accepted a request that requires entry 1 of term 2, which it had never stored.
         TestBugCountsLost, passed=true, majority-commits: n0, the leader of term 1, committed entry 1 of term 1 when at most 1 of 3 servers had it.
         TestBugCommitsOldTerms, passed=true, majority-commits: n0, the leader of term 2, committed entry 1 of term 1 when neither it nor a later entry had reached a majority in its own term.
-        TestBugKeepsVote, passed=false, votes-refused: Nobody acted as leader after 3 elections. The latest refusals of a vote: 3 for no reason that the RPCs show.
+        TestBugKeepsVote, passed=false, votes-refused: Nobody acted as leader after 3 elections. No candidate had a more up-to-date log than n1, who got 3 refusals: 3 for no reason that the RPCs show.
         TestBugOmitsOwnVote, passed=false, votes-uncounted: n0 got 2 of 3 votes in term 1, counting its own, but sent the connected servers no heartbeat.
         TestBugNeverBacksUp, passed=false, appends-refused: n1, the leader of term 2, got 8 refusals in a row from n2. The previous index was 1 in the first and 1 in the last.
         TestBugNeverCommits, passed=false, commit-stalled: n0, the leader of term 1, had a majority for entry 1 of its own term, but announced no commit in 15 later requests.
@@ -141,6 +144,34 @@ fn a_failure_is_printed_as_in_the_guide_and_saved_for_the_page() {
     let result = lab.test(".", "-- -run Panic", 1);
     assert_has(&result["failure"]["text"], "panicked at raft.go:");
     assert_has(&result["notices"], "failure.txt exists already");
+}
+
+#[test]
+#[ignore = "needs Go; `cargo xtask test` runs it"]
+fn ctrl_c_reports_the_hung_test_and_those_that_have_failed() {
+    let lab = Lab::new();
+    let failing =
+        "package raft; import \"testing\"\nfunc TestEarlier(t *testing.T) { t.Fatal(\"no\") }";
+    lab.write("src/raft/a_test.go", failing);
+    let mut command = lab.command(".", "test --go-test -- -run Earlier|Deadlock");
+    let mut child =
+        command.env("TMPDIR", "tmp").stdout(Stdio::piped()).stderr(Stdio::null()).spawn().unwrap();
+    while !lab.path("src/raft/stuck").exists() {
+        assert_eq!(child.try_wait().unwrap(), None);
+        thread::sleep(Duration::from_millis(50));
+    }
+    kill_process(Pid::from_child(&child), Signal::INT).unwrap();
+    let output = child.wait_with_output().unwrap();
+    let report = text(&output.stdout);
+    assert_eq!(output.status.code(), Some(130), "{report}");
+    for part in [
+        "TestEarlier failed",
+        "TestDeadlock was still running when it was interrupted. 1 goroutine waited for a lock at raft.go",
+        "1 RPC handler of n1 never returned",
+        "Of 2 test runs, 1 failed",
+    ] {
+        assert_has(&report, part);
+    }
 }
 
 #[test]

@@ -7,8 +7,10 @@ import (
 	"encoding/base64"
 	"fmt"
 	"os"
+	"os/signal"
 	"path/filepath"
 	"runtime"
+	"runtime/debug"
 	"strconv"
 	"strings"
 	"sync"
@@ -26,6 +28,21 @@ var (
 	raftbankLock   sync.Mutex
 	raftbankLatest *raftbankRecorder
 )
+
+// After Ctrl-C, the recording ends at the present time, and Go prints where each goroutine waits.
+func init() {
+	interrupts := make(chan os.Signal, 1)
+	signal.Notify(interrupts, os.Interrupt)
+	go func() {
+		<-interrupts
+		raftbankLock.Lock()
+		if raftbankLatest != nil {
+			raftbankLatest.close("end")
+		}
+		debug.SetTraceback("all")
+		panic("test interrupted")
+	}()
+}
 
 type raftbankRecorder struct {
 	file           *os.File // nil once the recording has ended

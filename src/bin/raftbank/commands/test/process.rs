@@ -21,7 +21,7 @@ pub const INIT_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// A shell script that leads the node's process group, and kills the group when its own input
 /// closes. That happens however this program ends, even by SIGKILL.
-const GUARD_SCRIPT: &str = "read line; kill -KILL 0";
+const GUARD_SCRIPT: &str = "trap '' INT; read line; kill -KILL 0";
 
 /// The capacity of a pipe.
 const READ_BYTES: usize = 64 << 10;
@@ -225,6 +225,11 @@ impl Group {
 
     pub fn id(&self) -> i32 {
         Pid::from_child(&self.0).as_raw_pid()
+    }
+
+    /// Does to the group what Ctrl-C would. An error means that it is gone already.
+    pub fn interrupt(&self) {
+        let _ = kill_process_group(Pid::from_child(&self.0), Signal::INT);
     }
 }
 

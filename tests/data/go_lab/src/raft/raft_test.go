@@ -3,9 +3,11 @@ package raft
 import (
 	"encoding/gob"
 	"math/rand"
+	"os"
 	"strings"
 	"sync"
 	"testing"
+	"time"
 )
 
 var scenarios = []func(*cluster){rivals, outdatedCandidate, lateRequest, catchUp, conflict, oldEntry}
@@ -55,6 +57,15 @@ func TestLongLog(t *testing.T) {
 
 func TestWithoutRPCs(t *testing.T) { newCluster(t, 3, "") }
 func TestPanic(t *testing.T)       { catchUp(newCluster(t, 3, "panics")) }
+
+// TestDeadlock leaves a handler waiting for its server's lock, and says so in a file.
+func TestDeadlock(t *testing.T) {
+	c := newCluster(t, 3, "")
+	leader := c.elect(0, 1)
+	c.servers[1].Lock()
+	time.AfterFunc(1200*time.Millisecond, func() { os.WriteFile("stuck", nil, 0o600) })
+	c.replicate(leader)
+}
 
 func TestBugForgetsVote(t *testing.T)     { rivals(newCluster(t, 3, "forgets-vote")) }
 func TestBugCountsRefusals(t *testing.T)  { rivals(newCluster(t, 3, "counts-refusals")) }

@@ -4,7 +4,8 @@ use super::LabError;
 use std::ffi::OsString;
 
 /// Flags that would switch the recording off, or change the output that is parsed.
-const REFUSED: [&str; 8] = ["c", "C", "exec", "json", "list", "n", "overlay", "parallel"];
+const REFUSED: [&str; 9] =
+    ["c", "C", "coverpkg", "exec", "json", "list", "n", "overlay", "parallel"];
 
 /// Go's default timeout. Go applies it to all repetitions together.
 const MINUTES_PER_REPETITION: u64 = 10;
@@ -24,7 +25,8 @@ impl Flags {
             let is_refused = match flag {
                 Some(("v", value)) => value.is_some_and(|it| it != "true"),
                 Some((name, _)) => REFUSED.contains(&name),
-                None => !may_be_value && word != ".",
+                None if may_be_value || word == "." => false,
+                None => return Err(LabError::NotAFlag(word.clone())),
             };
             if is_refused {
                 return Err(LabError::Flag(word.clone()));
@@ -75,9 +77,11 @@ mod tests {
 
     #[test]
     fn flags_that_defeat_the_recording_are_refused() {
-        for line in ["-json", "-run 3B --overlay=x", "-test.v=false", "3B", "-run=3B ./..."] {
+        for line in
+            ["-json", "-run 3B --overlay=x", "-test.v=false", "-coverpkg=x", "3B", "-run=3B ./..."]
+        {
             assert!(
-                matches!(flags(line), Err(LabError::Flag(it)) if line.ends_with(&it)),
+                matches!(flags(line), Err(LabError::Flag(it) | LabError::NotAFlag(it)) if line.ends_with(&it)),
                 "{line}"
             );
         }

@@ -1,6 +1,7 @@
 //! `raftbank test --go-test`: runs a Go lab's own tests with their RPCs recorded, and checks those.
 
 mod flags;
+mod interrupt;
 mod layout;
 mod output;
 mod summary;
@@ -10,13 +11,18 @@ mod transcript;
 use super::{Arguments, CANNOT_TELL, Error, LOG_FILE};
 use crate::support::terminal::{self, errln};
 use flags::Flags;
+use interrupt::Interrupt;
 use layout::Layout;
 use raftbank::logs::Outcome;
 use std::path::PathBuf;
 use std::process::ExitCode;
+use std::sync::Arc;
 use std::{env, fs, io};
 use summary::Summary;
 use toolchain::Toolchain;
+
+/// The exit code that a shell reports after Ctrl-C.
+const INTERRUPTED: u8 = 130;
 
 const OUTPUT_FILE: &str = "failure.txt";
 const OUTPUT_TITLE: &str = "Output of go test, saved by Raftbank\n";
@@ -38,6 +44,11 @@ pub enum LabError {
     UnknownLabrpc(PathBuf, String),
     #[error(
         "'{0}' cannot be passed to go test here. After '--', write flags such as -run 3B -count 20"
+    )]
+    NotAFlag(String),
+    #[error(
+        "'{0}' cannot be passed to go test here, because the RPCs could then not be recorded or \
+         matched to their tests"
     )]
     Flag(String),
     #[error("go {0} failed:\n{1}")]
@@ -64,6 +75,7 @@ pub(super) fn test(arguments: &Arguments) -> Result<ExitCode, Error> {
         super::open(arguments, log);
     }
     Ok(ExitCode::from(match summary.outcome() {
+        _ if summary.is_interrupted => INTERRUPTED,
         Outcome::Holds => 0,
         Outcome::Broken => 1,
         Outcome::CannotTell => CANNOT_TELL,
@@ -74,13 +86,18 @@ fn record(arguments: &Arguments) -> Result<Summary, LabError> {
     let flags = Flags::new(arguments.command())?;
     let toolchain = Toolchain::prepare(Layout::find(&env::current_dir()?)?)?;
     let mut summary = Summary::default();
-    let unexplained = toolchain.test(&flags, |test| {
+    let interrupt = Arc::new(Interrupt::catch()?);
+    let unexplained = toolchain.test(&flags, interrupt.clone(), |test| {
+        summary.is_interrupted = interrupt.has_come();
         let progress = summary.add(test)?;
         errln!("{progress}");
         Ok(())
     })?;
+    summary.is_interrupted = interrupt.has_come();
     match unexplained {
-        Some(output) if summary.failures.is_empty() => Err(LabError::Go("test", output)),
+        Some(output) if summary.failures.is_empty() && !summary.is_interrupted => {
+            Err(LabError::Go("test", output))
+        }
         _ => Ok(summary),
     }
 }

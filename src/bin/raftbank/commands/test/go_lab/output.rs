@@ -13,7 +13,12 @@ const MAX_OTHERS_SHOWN: usize = 5;
 
 pub fn text(summary: &Summary, files: Option<&Files>) -> String {
     let mut paragraphs = match (summary.main_failure(), summary.doubt()) {
-        (Some(main), _) => [failure(main), vec![totals(summary, main)]].concat(),
+        (Some(main), _) => {
+            let interrupted =
+                summary.failures.last().filter(|it| it.is_interrupted && !main.is_interrupted);
+            let others = interrupted.map(failure).unwrap_or_default();
+            [failure(main), others, vec![totals(summary, main)]].concat()
+        }
         (None, Some(doubt)) => vec![format!("Cannot tell: {doubt}.\n")],
         (None, None) => {
             vec![format!(
@@ -77,7 +82,11 @@ fn totals(summary: &Summary, main: &Failure) -> String {
     let (runs, failed) = (count(summary.runs(), "test run"), summary.failed_runs());
     let kind = |it: &Failure| (it.complaint.as_ref().map(|_| it.test.clone()), headline(it).0);
     let mut shown = BTreeSet::from([kind(main)]);
-    let others = summary.failures.iter().filter(|it| shown.insert(kind(it))).take(MAX_OTHERS_SHOWN);
+    let others = summary
+        .failures
+        .iter()
+        .filter(|it| !it.is_interrupted && shown.insert(kind(it)))
+        .take(MAX_OTHERS_SHOWN);
     let others: String = others.map(|it| format!("  {}: {}\n", it.test, headline(it).1)).collect();
     let more = if others.is_empty() { "" } else { " Among the others:" };
     format!("Of {runs}, {failed} failed and {violations} violated an invariant.{more}\n{others}")
@@ -144,6 +153,7 @@ fn failure_json(failure: &Failure) -> Value {
     json!({
         "test": failure.test,
         "run": failure.run,
+        "interrupted": failure.is_interrupted,
         "passed": failure.complaint.is_none(),
         "tester": failure.complaint.as_ref().map(|it| &it.text),
         "is_violation": failure.violation.is_some(),

@@ -17,6 +17,8 @@ pub struct Summary {
     pub checked: BTreeSet<&'static str>,
     pub notices: BTreeSet<String>,
     pub largest_recording_bytes: usize,
+    /// Whether the user has pressed Ctrl-C.
+    pub is_interrupted: bool,
 }
 
 /// A run that the course failed, or that violated an invariant.
@@ -30,6 +32,8 @@ pub struct Failure {
     pub observations: Vec<Statement>,
     /// Whether any invariant had something to compare.
     pub is_checked: bool,
+    /// Whether Ctrl-C ended the run, which may have been healthy.
+    pub is_interrupted: bool,
 }
 
 /// The reason that a failed test gives.
@@ -65,7 +69,12 @@ impl Summary {
         }
         let has_passed = test.ending == Ending::Passed;
         let violated = violation.as_ref().map(|it| format!(" (violates {})", it.name));
-        let verdict = if has_passed { "PASS" } else { "FAIL" };
+        let is_interrupted = self.is_interrupted && test.ending == Ending::Aborted;
+        let verdict = match has_passed {
+            true => "PASS",
+            false if is_interrupted => "INTERRUPTED",
+            false => "FAIL",
+        };
         let progress = format!("{verdict} {}{}", test.name, violated.unwrap_or_default());
         if has_passed && violation.is_none() {
             return Ok(progress);
@@ -78,12 +87,17 @@ impl Summary {
         }
         let output = test.output();
         let complaint = (!has_passed).then(|| Complaint::find(&test.name, &output));
-        let is_about_progress =
-            complaint.as_ref().is_some_and(|it| it.is_about_progress(test.ending));
-        let observations =
-            recording.iter().filter(|_| is_about_progress).flat_map(Recording::explain).collect();
-        let failure =
-            Failure { test: test.name, run, complaint, violation, observations, is_checked };
+        let observations = complaint.as_ref().zip(recording.as_ref());
+        let observations = observations.map(|(it, recording)| it.explain(test.ending, recording));
+        let failure = Failure {
+            test: test.name,
+            run,
+            complaint,
+            violation,
+            observations: observations.unwrap_or_default(),
+            is_checked,
+            is_interrupted,
+        };
         if self.main_failure().is_none_or(|it| failure.rank() > it.rank()) {
             self.kept = Some(Kept { failure: self.failures.len(), output, recording });
         }
@@ -96,7 +110,7 @@ impl Summary {
     }
 
     pub fn failed_runs(&self) -> usize {
-        self.failures.iter().filter(|it| it.complaint.is_some()).count()
+        self.failures.iter().filter(|it| it.complaint.is_some() && !it.is_interrupted).count()
     }
 
     pub fn main_failure(&self) -> Option<&Failure> {
@@ -113,6 +127,11 @@ impl Summary {
 
     /// Returns the reason why there is no verdict, as a clause.
     pub fn doubt(&self) -> Option<&'static str> {
+        if self.is_interrupted {
+            let is_open =
+                self.failures.iter().all(|it| it.is_interrupted && it.violation.is_none());
+            return is_open.then_some("the tests were interrupted");
+        }
         let reason = match (self.runs(), self.activity.rpcs) {
             (0, _) => "no test ran. 'go test -list .' shows the names that -run can match",
             (_, 0) => "the tests passed, but no RPC between servers was recorded",
@@ -147,9 +166,9 @@ impl Summary {
 
 impl Failure {
     /// Ranks a panic first, then a failed run with a violation, then any failed run.
-    fn rank(&self) -> (Option<bool>, bool) {
+    fn rank(&self) -> (bool, Option<bool>, bool) {
         let is_panic = self.complaint.as_ref().map(|it| it.kind == TesterFindingKind::Panic);
-        (is_panic, self.violation.is_some())
+        (!self.is_interrupted, is_panic, self.violation.is_some())
     }
 }
 
@@ -170,11 +189,13 @@ impl Complaint {
         Self { kind: TesterFindingKind::Other, text: format!("{test} failed.{last}"), next: None }
     }
 
-    fn is_about_progress(&self, ending: Ending) -> bool {
+    /// Returns what the RPCs show about a failure of this kind.
+    fn explain(&self, ending: Ending, recording: &Recording) -> Vec<Statement> {
         match self.kind {
-            TesterFindingKind::Timeout | TesterFindingKind::Liveness => true,
-            TesterFindingKind::Other => ending == Ending::Failed,
-            _ => false,
+            TesterFindingKind::Timeout | TesterFindingKind::Liveness => recording.explain(),
+            TesterFindingKind::Other if ending == Ending::Failed => recording.explain(),
+            TesterFindingKind::Safety => recording.explain_disagreement(),
+            _ => Vec::new(),
         }
     }
 }

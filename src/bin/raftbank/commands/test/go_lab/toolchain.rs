@@ -2,6 +2,7 @@
 
 use super::LabError;
 use super::flags::Flags;
+use super::interrupt::Interrupt;
 use super::layout::Layout;
 use super::transcript::{self, Test};
 use crate::commands::test::process::Group;
@@ -12,8 +13,8 @@ use std::io::{self, BufReader, ErrorKind};
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
-use std::sync::mpsc;
-use std::thread;
+use std::sync::{Arc, mpsc};
+use std::{env, path, thread};
 
 /// The first version of Go that has `-overlay`.
 const MIN_MINOR_VERSION: u32 = 16;
@@ -42,7 +43,7 @@ impl Toolchain {
     pub fn prepare(layout: Layout) -> Result<Self, LabError> {
         let scratch = Scratch::new()?;
         let go = || {
-            let mut go = Command::new("go");
+            let mut go = scratch.go();
             go.current_dir(&scratch.path).env("GO111MODULE", "off").env("GOFLAGS", "");
             go
         };
@@ -68,6 +69,7 @@ impl Toolchain {
     pub fn test(
         &self,
         flags: &Flags,
+        interrupt: Arc<Interrupt>,
         finished: impl FnMut(Test) -> io::Result<()>,
     ) -> Result<Option<String>, LabError> {
         let folder = &self.scratch.path;
@@ -78,11 +80,10 @@ impl Toolchain {
         go.arg("-overlay").arg(folder.join("overlay.json")).args(flags.with_defaults());
         let ((reader, writer), group) = (io::pipe()?, Group::spawn()?);
         go.env("RAFTBANK_RECORDINGS", folder).process_group(group.id());
-        let mut child =
-            go.stdin(Stdio::null()).stdout(writer.try_clone()?).stderr(writer).spawn()?;
+        let child = go.stdin(Stdio::null()).stdout(writer.try_clone()?).stderr(writer).spawn()?;
         drop(go);
         // Servers that outlive a failed test hold the pipe open until their group is killed.
-        let waiter = thread::spawn(move || child.wait().inspect(move |_| drop(group)));
+        let waiter = thread::spawn(move || interrupt.wait(child, group));
         // The pipe is read while a test is being checked, since a full pipe would stall the next.
         let ((sender, tests), folder) = (mpsc::sync_channel(MAX_WAITING_TESTS), folder.clone());
         let splitter = thread::spawn(move || {
@@ -111,7 +112,7 @@ impl Toolchain {
 
     fn go(&self, subcommand: &str) -> Command {
         let Layout { package, environment, .. } = &self.layout;
-        let mut go = Command::new("go");
+        let mut go = self.scratch.go();
         // Go prefers PWD to the real path, and the overlay does not apply through a symbolic link.
         go.arg(subcommand).current_dir(package).env("PWD", package);
         go.envs(environment.iter().cloned());
@@ -140,12 +141,21 @@ fn check_version(output: &str) -> Result<(), LabError> {
 
 impl Scratch {
     fn new() -> io::Result<Self> {
-        let folder = tempfile::Builder::new().prefix("raftbank-").tempdir()?;
+        let folder = tempfile::Builder::new()
+            .prefix("raftbank-")
+            .tempdir_in(path::absolute(env::temp_dir())?)?;
         let mut shell = Command::new("/bin/sh");
         shell.args(["-c", REMOVE_SCRIPT]).arg(folder.path()).process_group(0);
         let remover =
             shell.stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::null()).spawn()?;
         Ok(Self { path: folder.keep(), remover })
+    }
+
+    /// Go runs in other folders, where a relative `TMPDIR` would name something else.
+    fn go(&self) -> Command {
+        let mut go = Command::new("go");
+        go.env("TMPDIR", self.path.parent().unwrap_or(&self.path));
+        go
     }
 
     fn write(&self, name: &str, content: impl AsRef<[u8]>) -> io::Result<PathBuf> {

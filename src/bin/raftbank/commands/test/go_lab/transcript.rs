@@ -10,6 +10,9 @@ const MAX_LINE_BYTES: u64 = 64 << 10;
 /// Only this much of the end of a test's output is kept.
 const MAX_OUTPUT_BYTES: usize = 8 << 20;
 
+/// Go's reason for ending the process begins like this, and every goroutine's stack may follow.
+const DUMPS: [&str; 2] = ["panic: ", "fatal error: "];
+
 /// A parallel test pauses at once, and is counted when it continues.
 const VERDICTS: [(&str, Ending); 4] = [
     ("--- PASS: ", Ending::Passed),
@@ -26,6 +29,8 @@ pub struct Test {
     /// A file for each network that the test made.
     pub recordings: Vec<PathBuf>,
     output: VecDeque<u8>,
+    /// The size of the dump with which the process has ended.
+    dump_bytes: Option<usize>,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -48,6 +53,12 @@ impl Test {
     }
 
     fn push(&mut self, text: &str) {
+        // Of a dump, the start is kept, because it has the reason.
+        let begins_dump = DUMPS.iter().any(|words| text.starts_with(words));
+        self.dump_bytes = self.dump_bytes.or(begins_dump.then_some(0)).map(|it| it + text.len());
+        if self.dump_bytes > Some(MAX_OUTPUT_BYTES / 2) {
+            return;
+        }
         self.output.extend(text.as_bytes());
         self.output.drain(..self.output.len().saturating_sub(MAX_OUTPUT_BYTES));
     }
@@ -96,6 +107,15 @@ pub fn split(
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_long_dump_does_not_displace_its_reason() {
+        let dump = "goroutine 7 [select]:\n".repeat(MAX_OUTPUT_BYTES / 20);
+        let text = format!("=== RUN   TestA\npanic: test timed out after 8s\n{dump}");
+        let mut output = String::new();
+        split(text.as_bytes(), Path::new("d"), |mut test| output = test.output()).unwrap();
+        assert!(output.contains("timed out"));
+    }
 
     #[test]
     fn tests_are_split_at_top_level_markers() {
