@@ -1,6 +1,7 @@
 //! Runs a product's servers as processes, and records everything that is done to them.
 
 use crate::error::{Error, Result};
+use crate::network::Network;
 use crate::node::{FOUNDERS, NAMES, Node};
 use crate::probe::Probe;
 use crate::product::{Driver, Product};
@@ -21,6 +22,9 @@ pub struct Cluster {
     pub driver: Arc<dyn Driver>,
     pub nodes: Vec<Node>,
     pub truth: Truth,
+    pub network: Network,
+    /// The server that is not expected to have a leader, because its links are broken.
+    pub cut_off: Option<usize>,
     processes: [Option<Child>; NAMES.len()],
     probes: [Option<Probe>; NAMES.len()],
     write_sender: Sender<Interval>,
@@ -36,13 +40,18 @@ pub fn log_name(server: usize) -> String {
 
 impl Cluster {
     /// Starts three servers that log into this folder, and waits until all are voters.
-    pub fn start(product: Product, logs: &Path) -> Result<Self> {
+    ///
+    /// Without proxies no link can be broken, but a dead server's port refuses connections.
+    pub fn start(product: Product, has_proxies: bool, logs: &Path) -> Result<Self> {
         let (data, driver) = (tempfile::tempdir()?, product.driver());
         let (write_sender, writes) = mpsc::channel();
+        let nodes = NAMES.iter().map(|name| Node::new(name, data.path(), has_proxies));
         let mut cluster = Self {
             driver: driver.clone(),
-            nodes: NAMES.iter().map(|name| Node::new(name, data.path())).collect::<Result<_>>()?,
+            nodes: nodes.collect::<Result<_>>()?,
             truth: Truth::default(),
+            network: Network::default(),
+            cut_off: None,
             processes: Default::default(),
             probes: Default::default(),
             write_sender,
@@ -50,14 +59,19 @@ impl Cluster {
             logs: logs.to_owned(),
             _data: data,
         };
-        (0..FOUNDERS).try_for_each(|server| cluster.spawn(server))?;
+        for server in 0..FOUNDERS {
+            if has_proxies {
+                cluster.network.add_proxy(server, &cluster.nodes[server])?;
+            }
+            cluster.spawn(server)?;
+        }
         poll("the cluster is initialized", || driver.initialize(&mut cluster.nodes))?;
         (0..FOUNDERS).try_for_each(|server| cluster.activate(server))?;
         cluster.wait_for_voters(FOUNDERS)?;
         Ok(cluster)
     }
 
-    /// Kills all servers and returns the record. The logs end just before, because one server may
+    /// Kills all servers and returns the record. The record and the logs end just before, because one server may
     /// report another's end, which is no part of the incident.
     pub fn finish(mut self) -> Result<Truth> {
         let mut logs = Vec::new();
@@ -65,9 +79,10 @@ impl Cluster {
             let log = File::options().write(true).open(self.logs.join(log_name(server)))?;
             logs.push((log.metadata()?.len(), log));
         }
+        let truth = mem::take(&mut self.truth);
         self.kill_all();
         logs.iter().try_for_each(|(length, log)| log.set_len(*length))?;
-        Ok(Truth { writes: self.writes.try_iter().collect(), ..mem::take(&mut self.truth) })
+        Ok(Truth { writes: self.writes.try_iter().collect(), ..truth })
     }
 
     /// Starts a server's process, and does not wait for it.
@@ -93,7 +108,9 @@ impl Cluster {
         self.record(server, ProcessState::Changing);
         let process = command.stdout(log.try_clone()?).stderr(log).spawn();
         let program = command.get_program().display().to_string();
-        self.processes[server] = Some(process.map_err(|error| Error::Start(program, error))?);
+        let process = process.map_err(|error| Error::Start(program, error))?;
+        self.network.set_process(server, process.id());
+        self.processes[server] = Some(process);
         Ok(())
     }
 
@@ -148,12 +165,12 @@ impl Cluster {
         self.truth.changes.push(Change { at_us: now_us(), server, state });
     }
 
-    /// Waits until every running server has a leader, and that leader commits a write.
+    /// Waits until every connected server has a leader, and that leader commits a write.
     pub fn wait_for_leader(&mut self) -> Result<usize> {
         let status = |server: usize| self.driver.status(&self.nodes[server]);
         let leader = poll("the servers have a leader", || {
             let informed = |it| Some((it, status(it).filter(|it| it.knows_leader)?));
-            let mut statuses: Vec<_> = self.running().map(informed).collect::<Option<_>>()?;
+            let mut statuses: Vec<_> = self.connected().map(informed).collect::<Option<_>>()?;
             statuses.retain(|(_, status)| status.is_leader);
             let [(server, before)] = statuses[..] else { return None };
             let at_us = now_us();
@@ -173,14 +190,14 @@ impl Cluster {
     }
 
     /// Records an outage from now, when the leader has just failed, until the last moment at which
-    /// no running server's log had grown.
+    /// no connected server's log had grown.
     pub fn record_election(&mut self) -> Result<()> {
         let start = now_us();
         // The old leader's last messages may still be in flight.
         thread::sleep(2 * POLL_INTERVAL);
         let highest = || {
             let status = |it: usize| self.driver.status(&self.nodes[it]).filter(|it| !it.is_leader);
-            self.running().try_fold(0, |index, it| Some(status(it)?.index.max(index)))
+            self.connected().try_fold(0, |index, it| Some(status(it)?.index.max(index)))
         };
         let (before, mut end) = (highest(), start);
         poll("a new leader appends an entry", || {
@@ -197,6 +214,10 @@ impl Cluster {
 
     fn running(&self) -> impl Iterator<Item = usize> {
         (0..NAMES.len()).filter(|server| self.state(*server) == Some(ProcessState::Running))
+    }
+
+    fn connected(&self) -> impl Iterator<Item = usize> {
+        self.running().filter(|server| Some(*server) != self.cut_off)
     }
 
     fn state(&self, server: usize) -> Option<ProcessState> {

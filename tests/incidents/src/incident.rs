@@ -2,6 +2,7 @@
 
 use crate::cluster::{Cluster, poll};
 use crate::error::Result;
+use crate::network::{Fault, Link};
 use crate::node::FOUNDERS;
 use crate::product::Product;
 use crate::truth::{ProcessState, Truth, now_us};
@@ -13,7 +14,7 @@ use std::{fs, thread};
 /// The time between two steps of an incident.
 const STEP: Duration = Duration::from_secs(3);
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, ValueEnum)]
 pub enum Incident {
     /// No fault.
     Calm,
@@ -37,12 +38,39 @@ pub enum Incident {
     Membership,
     /// The leader is asked to transfer its leadership.
     Handover,
+    /// A follower's links hold all bytes for 18 seconds.
+    CutFollower,
+    /// The leader's links hold all bytes, until 15 seconds after there is another leader.
+    CutLeader,
+    /// The same, but its connections are closed.
+    CloseLeader,
+    /// The leader is cut off until the logs end.
+    CutForGood,
+    /// All links hold all bytes for 18 seconds.
+    CutAll,
+    /// The link between the leader and one follower holds all bytes for 18 seconds.
+    CutLink,
+    /// For 18 seconds, nothing that the leader sends arrives.
+    MuteLeader,
+    /// For 18 seconds, nothing arrives at the leader.
+    DeafLeader,
+    /// For 18 seconds, nothing arrives at a follower.
+    DeafFollower,
+    /// The first leader's links break four times, for three election timeouts each.
+    Flapping,
+    /// For 30 seconds, every link takes an election timeout and a half.
+    SlowLinks,
 }
 
 impl Incident {
+    /// Whether only links fail, while all servers keep running.
+    pub fn is_of_network(self) -> bool {
+        self >= Self::CutFollower
+    }
+
     /// Stages the incident on a new cluster, whose logs go into this folder.
     pub fn stage(self, product: Product, logs: &Path) -> Result<Truth> {
-        let mut cluster = Cluster::start(product, logs)?;
+        let mut cluster = Cluster::start(product, self.is_of_network(), logs)?;
         let leader = settle(&mut cluster)?;
         cluster.truth.subjects = self.play(&mut cluster, leader)?;
         if self != Self::NoRecovery {
@@ -54,6 +82,7 @@ impl Incident {
     /// Runs the script, and returns the servers that it affected.
     fn play(self, cluster: &mut Cluster, leader: usize) -> Result<Vec<usize>> {
         let [follower, other] = [1, 2].map(|step| (leader + step) % FOUNDERS);
+        let all_links = [to(leader), to(follower), to(other)].concat();
         match self {
             Self::Calm => Ok(Vec::new()),
             Self::KillLeader => kill(cluster, leader, leader),
@@ -66,6 +95,19 @@ impl Incident {
             Self::RollingRestart => restart(cluster, [follower, other, leader]),
             Self::Membership => replace(cluster, follower, leader),
             Self::Handover => hand_over(cluster, leader, follower),
+            Self::CutFollower => Ok(cut(cluster, &around(follower), [follower])),
+            Self::CutLeader => cut_leader(cluster, leader, Fault::Hold, true),
+            Self::CloseLeader => cut_leader(cluster, leader, Fault::Close, true),
+            Self::CutForGood => cut_leader(cluster, leader, Fault::Hold, false),
+            Self::CutAll => Ok(cut_all(cluster, &all_links)),
+            Self::CutLink => {
+                Ok(cut(cluster, &[(leader, follower), (follower, leader)], [leader, follower]))
+            }
+            Self::MuteLeader => Ok(cut(cluster, &from(leader), [leader])),
+            Self::DeafLeader => Ok(cut(cluster, &to(leader), [leader])),
+            Self::DeafFollower => Ok(cut(cluster, &to(follower), [follower])),
+            Self::Flapping => Ok(flap(cluster, leader)),
+            Self::SlowLinks => Ok(slow_down(cluster, &all_links)),
         }
     }
 }
@@ -146,4 +188,67 @@ fn hand_over(cluster: &mut Cluster, leader: usize, to: usize) -> Result<Vec<usiz
     let (driver, nodes) = (&cluster.driver, &cluster.nodes);
     poll("the transfer is accepted", || driver.hand_over(&nodes[leader], &nodes[to]))?;
     Ok(vec![leader])
+}
+
+fn to(server: usize) -> Vec<Link> {
+    (0..FOUNDERS).filter(|peer| *peer != server).map(|peer| (peer, server)).collect()
+}
+
+fn from(server: usize) -> Vec<Link> {
+    to(server).into_iter().map(|(peer, _)| (server, peer)).collect()
+}
+
+fn around(server: usize) -> Vec<Link> {
+    [to(server), from(server)].concat()
+}
+
+fn break_for(cluster: &Cluster, links: &[Link], fault: Fault, duration: Duration) {
+    cluster.network.break_links(links, fault);
+    thread::sleep(duration);
+    cluster.network.heal();
+}
+
+fn cut(cluster: &Cluster, links: &[Link], subjects: impl Into<Vec<usize>>) -> Vec<usize> {
+    break_for(cluster, links, Fault::Hold, 6 * STEP);
+    subjects.into()
+}
+
+fn cut_leader(
+    cluster: &mut Cluster,
+    leader: usize,
+    fault: Fault,
+    heals: bool,
+) -> Result<Vec<usize>> {
+    cluster.network.break_links(&around(leader), fault);
+    cluster.cut_off = Some(leader);
+    cluster.record_election()?;
+    settle(cluster)?;
+    thread::sleep(4 * STEP);
+    if heals {
+        cluster.network.heal();
+        cluster.cut_off = None;
+    }
+    Ok(vec![leader])
+}
+
+fn cut_all(cluster: &mut Cluster, links: &[Link]) -> Vec<usize> {
+    let start = now_us();
+    let subjects = cut(cluster, links, Vec::from_iter(0..FOUNDERS));
+    cluster.truth.outages.push(start..now_us());
+    subjects
+}
+
+fn flap(cluster: &Cluster, server: usize) -> Vec<usize> {
+    let period = 3 * cluster.driver.election_timeout();
+    for _ in 0..4 {
+        break_for(cluster, &around(server), Fault::Hold, period);
+        thread::sleep(period);
+    }
+    vec![server]
+}
+
+fn slow_down(cluster: &Cluster, links: &[Link]) -> Vec<usize> {
+    let delay = cluster.driver.election_timeout() * 3 / 2;
+    break_for(cluster, links, Fault::Delay(delay), 10 * STEP);
+    (0..FOUNDERS).collect()
 }

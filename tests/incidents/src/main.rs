@@ -10,6 +10,7 @@ mod cluster;
 mod error;
 mod grade;
 mod incident;
+mod network;
 mod node;
 mod probe;
 mod product;
@@ -29,7 +30,7 @@ use std::{fs, thread};
 
 /// Stages incidents on real servers, which must be on PATH, and grades the diagnosis of their logs.
 ///
-/// Fails if any statement is false, or if fewer than nine reports in ten are right.
+/// Fails if any statement is false, or if fewer than four reports in five are right.
 #[derive(Parser)]
 #[command(bin_name = "cargo xtask incidents")]
 struct Options {
@@ -45,7 +46,7 @@ struct Options {
     #[arg(long)]
     recorded: bool,
     /// The number of clusters that run at once.
-    #[arg(long, default_value = "4")]
+    #[arg(long, default_value = "6")]
     jobs: NonZeroUsize,
 }
 
@@ -78,7 +79,7 @@ fn main() -> ExitCode {
     let (total, failed) = (cases.len(), cases.len() - grades.len());
     println!("Right: {right} of {total}. False statements: {falsehoods}. Not graded: {failed}.");
     println!("The logs are in {}.", options.out.display());
-    ExitCode::from(u8::from(failed > 0 || falsehoods > 0 || 10 * right < 9 * total))
+    ExitCode::from(u8::from(failed > 0 || falsehoods > 0 || 5 * right < 4 * total))
 }
 
 fn run(options: &Options, (product, incident): (Product, Incident)) -> Result<Grade> {

@@ -21,6 +21,8 @@ pub struct Node {
     pub folder: PathBuf,
     pub api_port: u16,
     pub raft_port: u16,
+    /// The port that its peers connect to: `raft_port`, or that of a proxy.
+    pub advertised_port: u16,
     pub gossip_port: u16,
     /// The bearer token, for a product that needs one.
     pub token: Option<String>,
@@ -28,12 +30,14 @@ pub struct Node {
 }
 
 impl Node {
-    pub fn new(name: &'static str, parent: &Path) -> Result<Self> {
+    pub fn new(name: &'static str, parent: &Path, has_proxy: bool) -> Result<Self> {
+        let raft_port = free_port()?;
         Ok(Self {
             name,
             folder: parent.join(name),
             api_port: free_port()?,
-            raft_port: free_port()?,
+            raft_port,
+            advertised_port: if has_proxy { free_port()? } else { raft_port },
             gossip_port: free_port()?,
             token: None,
             timeout: Duration::from_secs(3),

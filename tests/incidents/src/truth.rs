@@ -17,7 +17,7 @@ pub struct Truth {
     pub writes: Vec<Interval>,
     /// The intervals in which the cluster certainly could not commit.
     pub outages: Vec<Interval>,
-    /// The servers that a right report names.
+    /// The servers that the incident affected. A right report names them, and blames no other.
     pub subjects: Vec<usize>,
 }
 

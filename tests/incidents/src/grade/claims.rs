@@ -1,5 +1,6 @@
 //! Translates an analysis into the truth's clock and server numbers.
 
+use super::collection::pod_name;
 use crate::node::NAMES;
 use crate::truth::Interval;
 use raftbank_logs::{Analysis, CauseKind, ClusterState, Health, Log, Server, ServerState};
@@ -9,8 +10,9 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug, Default)]
 pub struct Claims {
     pub headline: String,
-    /// All sentences of the account and the causes.
-    pub text: String,
+    /// All sentences of the headline, the account and the causes, with their suggestions.
+    pub sentences: Vec<String>,
+    pub notices: String,
     pub violations: usize,
     /// The state at the end, for each cluster found.
     pub health: Vec<Health>,
@@ -39,6 +41,7 @@ impl Aliases {
     pub fn new(all_files: &Analysis) -> Self {
         let log = &all_files.report.log;
         let mut aliases: BTreeMap<_, _> = NAMES.map(str::to_owned).into_iter().zip(0..).collect();
+        aliases.extend((0..NAMES.len()).map(|server| (pod_name(server), server)));
         for run in log.run_details() {
             for event in &log.events[run.events.clone()] {
                 let id = log.id_in(run, event.server).to_owned();
@@ -55,7 +58,7 @@ impl Claims {
         let origin = origin_us(log);
         let interval = |from: u64, until: u64| origin + from..origin + until;
         let violations = analysis.report.findings.len() + analysis.suspicions.len();
-        let mut claims = Self { violations, ..Self::default() };
+        let mut claims = Self { violations, notices: log.notices().concat(), ..Self::default() };
         for (run, diagnosis) in log.run_details().iter().zip(&analysis.diagnoses) {
             let real = |server: Server| {
                 let names = [log.name_in(run, server), log.id_in(run, server)];
@@ -65,7 +68,10 @@ impl Claims {
             };
             claims.headline += &diagnosis.headline;
             let shown = diagnosis.causes.iter().flat_map(|cause| &cause.shown);
-            claims.text.extend(diagnosis.account.iter().chain(shown).map(|it| &*it.text));
+            let statements = diagnosis.account.iter().chain(shown).map(|it| &*it.text);
+            let suggestions = diagnosis.causes.iter().filter_map(|it| it.suggests.as_deref());
+            let texts = statements.chain(suggestions).chain(diagnosis.headline.split(". "));
+            claims.sentences.extend(texts.map(str::to_owned));
             claims.health.push(diagnosis.health);
             claims.causes.extend(diagnosis.causes.iter().map(|cause| cause.kind));
             for timeline in &diagnosis.servers {
@@ -97,7 +103,7 @@ impl Claims {
 
 /// Returns the server whose file has this line.
 fn author(log: &Log, line: u32) -> Option<usize> {
-    log.locate(line)?.0.name.strip_suffix(".log")?.parse().ok()
+    log.locate(line)?.0.name.split('.').next()?.parse().ok()
 }
 
 /// Returns the Unix time of the log's time 0. It is a median, because the reader moves some events

@@ -1,18 +1,30 @@
 //! Finds the claims that the truth contradicts.
 
 use super::claims::Claims;
-use super::{SECOND_US, SLACK_US, overlap_us, show};
+use super::{SECOND_US, Slack, overlap_us, show};
 use crate::incident::Incident;
 use crate::node::NAMES;
 use crate::truth::{Interval, ProcessState, Truth};
 use raftbank_logs::{CauseKind, ClusterState, Health, ServerState};
 use std::collections::BTreeSet;
 
-/// Describes each false claim. A point in time may be off by `slack_us`.
-pub fn find(claims: &Claims, incident: Incident, truth: &Truth, slack_us: u64) -> Vec<String> {
-    let mut check = Check { claims, truth, slack_us, found: Vec::new() };
+/// The words with which a sentence says that the servers before them were not running.
+const DOWN: [&str; 4] = [" was down", " were down", " went down", " had stopped"];
+
+/// The words with which it blames them for anything else.
+const AT_FAULT: [&str; 4] = [" was cut off", " were cut off", " stopped responding", " was paused"];
+
+/// Describes each false claim.
+pub(super) fn find(
+    claims: &Claims,
+    incident: Incident,
+    truth: &Truth,
+    slack: Slack,
+) -> Vec<String> {
+    let mut check = Check { claims, truth, slack, found: Vec::new() };
     check.verdicts(incident);
     check.servers();
+    check.blame();
     check.cluster();
     check.outages();
     check.leaders();
@@ -22,7 +34,7 @@ pub fn find(claims: &Claims, incident: Incident, truth: &Truth, slack_us: u64) -
 struct Check<'a> {
     claims: &'a Claims,
     truth: &'a Truth,
-    slack_us: u64,
+    slack: Slack,
     found: Vec<String>,
 }
 
@@ -33,7 +45,7 @@ impl Check<'_> {
 
     /// Returns the part of an interval that is claimed even if its ends are off.
     fn inner(&self, interval: &Interval) -> Interval {
-        interval.start + self.slack_us..interval.end.saturating_sub(self.slack_us)
+        interval.start + self.slack.point_us..interval.end.saturating_sub(self.slack.point_us)
     }
 
     fn verdicts(&mut self, incident: Incident) {
@@ -51,7 +63,8 @@ impl Check<'_> {
         let mut seen = BTreeSet::new();
         for (name, real) in &self.claims.servers {
             let is_distinct = real.is_some_and(|it| seen.insert(it));
-            self.refute(!is_distinct, format!("{name} was one more server"));
+            let is_hedged = self.claims.notices.contains("counted twice");
+            self.refute(!is_distinct && !is_hedged, format!("{name} was one more server"));
         }
         for (server, state, interval) in &self.claims.server_states {
             let excluded: &[_] = match state {
@@ -67,6 +80,30 @@ impl Check<'_> {
                 format!("{} was {} {}", NAMES[*server], state.name(), show(interval)),
             );
         }
+    }
+
+    /// Tests the servers that sentences blame. "Down, paused or cut off" is true of any of those.
+    fn blame(&mut self) {
+        let has_stopped = |server| {
+            self.truth.states(server).iter().any(|(state, _)| *state == ProcessState::Stopped)
+        };
+        let mut wrong = BTreeSet::new();
+        for sentence in &self.claims.sentences {
+            for words in DOWN.into_iter().chain(AT_FAULT) {
+                let Some((subject, rest)) = sentence.split_once(words) else { continue };
+                let must_have_stopped = DOWN.contains(&words) && !rest.contains(" or ");
+                let is_named = |name: &str| subject.split([' ', ',']).any(|word| word == name);
+                let named = self.claims.servers.iter().filter(|(name, _)| is_named(name));
+                let is_innocent = |server| {
+                    !self.truth.subjects.contains(&server)
+                        || must_have_stopped && !has_stopped(server)
+                };
+                if named.filter_map(|(_, real)| *real).any(is_innocent) {
+                    wrong.insert(sentence.clone());
+                }
+            }
+        }
+        self.found.extend(wrong);
     }
 
     fn cluster(&mut self) {
@@ -93,7 +130,7 @@ impl Check<'_> {
             let real = self.truth.outages.iter().filter(|it| overlap_us(it, &inner) > 0);
             let least_us: u64 = real.map(|it| it.end - it.start).sum();
             if let Some(most_us) = outage.most_us {
-                self.refute(most_us + SLACK_US < least_us, claim("most", most_us));
+                self.refute(most_us + self.slack.length_us < least_us, claim("most", most_us));
             }
             let gaps = self.truth.write_gaps().filter(|it| overlap_us(it, window) > 0);
             // A short-lived leader may split an outage. The gaps between ordinary writes cover all
@@ -105,7 +142,7 @@ impl Check<'_> {
                 .reduce(u64::saturating_add)
                 .or(short.into_iter().max())
                 .unwrap_or(0);
-            let is_false = outage.least_us.saturating_sub(SLACK_US) > most_us;
+            let is_false = outage.least_us.saturating_sub(self.slack.length_us) > most_us;
             self.refute(is_false, claim("least", outage.least_us));
         }
     }
@@ -132,7 +169,10 @@ fn is_possible(cause: CauseKind, incident: Incident) -> bool {
         CauseKind::PlannedTransfer => matches!(incident, Handover | RollingRestart),
         CauseKind::MembershipChange | CauseKind::NotAVoter => matches!(incident, Membership | Wipe),
         CauseKind::LeaderStopped => matches!(incident, KillLeader | TwoDown | RollingRestart),
-        CauseKind::ServerDown => !matches!(incident, Calm | Pause | Handover),
+        CauseKind::ServerDown => {
+            !incident.is_of_network() && !matches!(incident, Calm | Pause | Handover)
+        }
+        CauseKind::CutOff => incident.is_of_network(),
         _ => true,
     }
 }

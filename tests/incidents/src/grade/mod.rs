@@ -1,10 +1,10 @@
 //! Grades the log reader's diagnosis of an incident against the truth.
 //!
-//! `falsehoods` tests the diagnosis of all files, and of each file alone. `omissions` tests only the
-//! first, because one server's log may not show the incident. Both test the typed facts from which
-//! the sentences are built, and not their wording.
+//! The logs are read in every form of `collection`. `falsehoods` tests each report. `omissions` tests
+//! only those from complete logs, because a part may not show the incident.
 
 mod claims;
+mod collection;
 mod falsehoods;
 mod omissions;
 #[cfg(test)]
@@ -17,7 +17,8 @@ use crate::node::NAMES;
 use crate::product::Product;
 use crate::truth::{Interval, Truth};
 use claims::{Aliases, Claims};
-use raftbank_logs::{Analysis, Examination, FileSet, Options};
+use collection::Collection;
+use raftbank_logs::{Analysis, Examination, FileSet, Health, Options};
 use std::path::Path;
 use std::{fmt, fs};
 
@@ -26,6 +27,28 @@ const SECOND_US: u64 = 1_000_000;
 /// The allowance for the delay between an event and its timestamp, in a log or in the truth.
 const SLACK_US: u64 = 100_000;
 
+/// The amounts by which a report's times may be off.
+#[derive(Clone, Copy)]
+struct Slack {
+    point_us: u64,
+    length_us: u64,
+}
+
+impl Slack {
+    fn new(product: Product, collection: Collection, claims: &Claims) -> Self {
+        // A wrong clock excuses only a report which says that it relies on the clocks.
+        let skew_us = match collection {
+            Collection::Skewed { seconds, .. } if claims.notices.contains("clocks") => {
+                seconds.unsigned_abs() * SECOND_US
+            }
+            _ => 0,
+        };
+        // Raft's lines in etcd's text logs have whole seconds. Lengths must account for that.
+        let rounding_us = if product == Product::EtcdText { SECOND_US } else { 0 };
+        Self { point_us: SLACK_US + skew_us + rounding_us, length_us: SLACK_US + 2 * skew_us }
+    }
+}
+
 pub struct Grade {
     headline: String,
     pub falsehoods: Vec<String>,
@@ -33,21 +56,40 @@ pub struct Grade {
 }
 
 impl Grade {
-    pub fn new(product: Product, incident: Incident, truth: &Truth, logs: &Path) -> Result<Self> {
-        let servers: Vec<_> = (0..NAMES.len()).filter(|it| !truth.states(*it).is_empty()).collect();
-        // Raft's lines in etcd's text logs have whole seconds.
-        let slack_us = SLACK_US + if product == Product::EtcdText { SECOND_US } else { 0 };
-        let analysis = analyze(logs, &servers)?;
-        let aliases = Aliases::new(&analysis);
-        let whole = Claims::new(&analysis, &aliases);
-        let mut falsehoods = falsehoods::find(&whole, incident, truth, slack_us);
-        for server in servers {
-            let claims = Claims::new(&analyze(logs, &[server])?, &aliases);
-            let found = falsehoods::find(&claims, incident, truth, slack_us);
-            falsehoods.extend(found.iter().map(|it| format!("{} alone: {it}", log_name(server))));
+    pub fn new(product: Product, incident: Incident, truth: &Truth, folder: &Path) -> Result<Self> {
+        let servers = (0..NAMES.len()).filter(|it| !truth.states(*it).is_empty());
+        let read = |server| Ok((server, fs::read_to_string(folder.join(log_name(server)))?));
+        let logs = servers.map(read).collect::<Result<Vec<_>>>()?;
+        let plain = analyze(&Collection::Plain.files(&logs))?;
+        let aliases = Aliases::new(&plain);
+        let headline = Claims::new(&plain, &aliases).headline;
+        let mut grade = Self { headline, falsehoods: Vec::new(), omissions: Vec::new() };
+        for collection in Collection::all(&logs) {
+            let files = collection.files(&logs);
+            // A calm cluster may print no warning.
+            if files.iter().all(|(_, text)| text.is_empty()) {
+                continue;
+            }
+            let mut claims = Claims::new(&analyze(&files)?, &aliases);
+            let labelled = |text| format!("{collection}: {text}");
+            let slack = Slack::new(product, collection, &claims);
+            // A server that is cut off for good is stuck, and its own log shows no more than that.
+            if incident == Incident::CutForGood
+                && collection == Collection::Alone(truth.subjects[0])
+            {
+                claims.health.retain(|health| *health != Health::Stuck);
+            }
+            let falsehoods = falsehoods::find(&claims, incident, truth, slack);
+            if !falsehoods.is_empty() {
+                keep(&files, &folder.with_file_name(collection.to_string()))?;
+            }
+            grade.falsehoods.extend(falsehoods.into_iter().map(labelled));
+            if collection.is_complete() {
+                let omissions = omissions::find(&claims, incident, truth);
+                grade.omissions.extend(omissions.into_iter().map(labelled));
+            }
         }
-        let omissions = omissions::find(&whole, incident, truth);
-        Ok(Self { headline: whole.headline, falsehoods, omissions })
+        Ok(grade)
     }
 
     pub fn is_right(&self) -> bool {
@@ -63,13 +105,19 @@ impl fmt::Display for Grade {
     }
 }
 
-fn analyze(logs: &Path, servers: &[usize]) -> Result<Analysis> {
-    let mut files = FileSet::new(&Options::default());
-    for name in servers.iter().copied().map(log_name) {
-        files.begin_file(&name);
-        files.push(&fs::read(logs.join(name))?);
+/// Saves the files of a false report, for `raftbank check`.
+fn keep(files: &[(String, String)], folder: &Path) -> Result<()> {
+    fs::create_dir_all(folder)?;
+    Ok(files.iter().try_for_each(|(name, text)| fs::write(folder.join(name), text))?)
+}
+
+fn analyze(files: &[(String, String)]) -> Result<Analysis> {
+    let mut set = FileSet::new(&Options::default());
+    for (name, text) in files {
+        set.begin_file(name);
+        set.push(text.as_bytes());
     }
-    Ok(Examination::new(files.finish()?).analyze())
+    Ok(Examination::new(set.finish()?).analyze())
 }
 
 fn overlap_us(a: &Interval, b: &Interval) -> u64 {

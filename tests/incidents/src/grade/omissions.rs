@@ -17,7 +17,11 @@ pub fn find(claims: &Claims, incident: Incident, truth: &Truth) -> Vec<String> {
         require(real.is_none_or(|it| NAMES[it] == name), format!("the name of {name}"));
     }
     for name in truth.subjects.iter().map(|server| NAMES[*server]) {
-        require(claims.text.contains(name), format!("what happened to {name}"));
+        let is_named = claims.sentences.iter().any(|sentence| sentence.contains(name));
+        require(is_named, format!("what happened to {name}"));
+    }
+    if incident.is_of_network() {
+        require(!claims.headline.contains("cannot tell"), "the length of the outage".to_owned());
     }
     for outage in truth.outages.iter().filter(|it| !it.is_empty()) {
         let length_us = outage.end - outage.start;
@@ -36,6 +40,8 @@ pub fn find(claims: &Claims, incident: Incident, truth: &Truth) -> Vec<String> {
     require(has_cause, format!("one of the causes {causes:?}"));
     let ends_right = match incident {
         Incident::NoRecovery => claims.health == [Health::Stuck],
+        // Without pre-votes, a bad link changes the leader again and again.
+        _ if claims.leaders.len() > 3 && claims.health == [Health::Unstable] => true,
         _ => matches!(claims.health[..], [Health::Steady | Health::Recovered]),
     };
     require(ends_right, format!("the state at the end, which it calls {:?}", claims.health));
@@ -59,5 +65,15 @@ fn right_causes(incident: Incident) -> &'static [CauseKind] {
         Incident::RollingRestart => &[PlannedTransfer, LeaderStopped],
         Incident::Membership => &[MembershipChange],
         Incident::Handover => &[PlannedTransfer],
+        Incident::CutFollower
+        | Incident::CutLeader
+        | Incident::CloseLeader
+        | Incident::CutForGood
+        | Incident::DeafLeader
+        | Incident::DeafFollower
+        | Incident::Flapping => &[CutOff],
+        // A leader that hears of its successor is never without a leader.
+        Incident::CutLink | Incident::MuteLeader => &[CutOff, Unreachable],
+        Incident::CutAll | Incident::SlowLinks => &[MajorityLost, Unanswered],
     }
 }

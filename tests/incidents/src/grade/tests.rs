@@ -27,9 +27,9 @@ fn grade(edit: fn(&mut Claims)) -> (Vec<String>, Vec<String>) {
         subjects: vec![0],
     };
     let mut claims = Claims {
-        text: "alpha was down.".to_owned(),
+        sentences: vec!["alpha was down.".to_owned()],
         health: vec![Health::Recovered],
-        servers: vec![("alpha".to_owned(), Some(0))],
+        servers: vec![("alpha".to_owned(), Some(0)), ("bravo".to_owned(), Some(1))],
         server_states: vec![(0, ServerState::Down, seconds(11, 22))],
         cluster_states: vec![(ClusterState::Unavailable, seconds(11, 23))],
         outages: vec![Outage { window: seconds(9, 23), least_us: 12 * SECOND_US, most_us: None }],
@@ -40,7 +40,12 @@ fn grade(edit: fn(&mut Claims)) -> (Vec<String>, Vec<String>) {
     edit(&mut claims);
     let incident = Incident::TwoDown;
     (
-        falsehoods::find(&claims, incident, &truth, SLACK_US),
+        falsehoods::find(
+            &claims,
+            incident,
+            &truth,
+            Slack { point_us: SLACK_US, length_us: SLACK_US },
+        ),
         omissions::find(&claims, incident, &truth),
     )
 }
@@ -54,7 +59,7 @@ fn a_right_report_passes() {
 
 #[test]
 fn each_false_claim_is_found() {
-    let cases: [Case; 12] = [
+    let cases: [Case; 15] = [
         ("violated", |it| it.violations = 1),
         ("several clusters", |it| it.health.push(Health::Steady)),
         ("stuck", |it| it.health[0] = Health::Stuck),
@@ -66,6 +71,9 @@ fn each_false_claim_is_found() {
         ("was unavailable", |it| it.cluster_states[0].1 = seconds(11, 25)),
         ("at most", |it| it.outages[0].most_us = Some(548_000)),
         ("at least", |it| it.outages[0].least_us = 17 * SECOND_US),
+        ("cut-off", |it| it.causes.push(CauseKind::CutOff)),
+        ("were down", |it| it.sentences.push("alpha and bravo were down.".to_owned())),
+        ("responding", |it| it.sentences.push("bravo stopped responding.".to_owned())),
         ("bravo led", |it| it.leaders[0].0 = 1),
     ];
     for (expected, edit) in cases {
@@ -78,7 +86,7 @@ fn each_false_claim_is_found() {
 fn each_omission_is_found() {
     let cases: [Case; 6] = [
         ("the name", |it| it.servers[0].0 = "3f1c".to_owned()),
-        ("happened to alpha", |it| it.text.clear()),
+        ("happened to alpha", |it| it.sentences.clear()),
         ("the outage", |it| it.outages[0].least_us = SECOND_US),
         ("alpha led", |it| it.leaders.clear()),
         ("causes", |it| it.causes.clear()),
@@ -88,4 +96,24 @@ fn each_omission_is_found() {
         let (_, found) = grade(edit);
         assert!(matches!(&found[..], [it] if it.contains(expected)), "{expected}: {found:?}");
     }
+}
+
+#[test]
+fn each_collection_changes_the_logs_as_it_says() {
+    let first = "2026/12/31 23:59:58 WARN: a\n2026-12-31T23:59:59.250Z [INFO] b\n";
+    let logs = [(0, first.to_owned()), (1, "2026-12-31 23:59:58.500 I | c\n".to_owned())];
+    let text = |collection: Collection| {
+        collection.files(&logs).into_iter().map(|(_, text)| text).collect::<String>()
+    };
+    assert!(
+        text(Collection::Skewed { server: 0, seconds: 3 })
+            .starts_with("2027/01/01 00:00:01 WARN: a\n2027-01-01T00:00:02.250Z [INFO] b\n2026")
+    );
+    assert_eq!(text(Collection::Warnings), "2026/12/31 23:59:58 WARN: a\n");
+    assert_eq!(
+        text(Collection::Stern).lines().nth(1),
+        Some("raft-1 server 2026-12-31 23:59:58.500 I | c")
+    );
+    let rotated = Collection::Rotated.files(&logs[..1]);
+    assert_eq!(rotated.iter().rev().map(|(_, text)| &**text).collect::<String>(), first);
 }

@@ -13,15 +13,16 @@ pub struct Etcd(pub &'static [&'static str]);
 
 impl Driver for Etcd {
     fn command(&self, node: &Node, members: &[Node], is_new_cluster: bool) -> Result<Command> {
-        let (client, peer) = (url(node.api_port), url(node.raft_port));
+        let client = url(node.api_port);
         let all: Vec<_> =
-            members.iter().map(|it| format!("{}={}", it.name, url(it.raft_port))).collect();
+            members.iter().map(|it| format!("{}={}", it.name, url(it.advertised_port))).collect();
         let mut command = Command::new("etcd");
         command
             .args(["--name", node.name, "--initial-cluster", &all.join(",")])
             .args(["--initial-cluster-state", if is_new_cluster { "new" } else { "existing" }])
             .args(["--listen-client-urls", &client, "--advertise-client-urls", &client])
-            .args(["--listen-peer-urls", &peer, "--initial-advertise-peer-urls", &peer])
+            .args(["--listen-peer-urls", &url(node.raft_port)])
+            .args(["--initial-advertise-peer-urls", &url(node.advertised_port)])
             .args(self.0)
             // Before 3.5, etcd does not start on ARM without it.
             .env("ETCD_UNSUPPORTED_ARCH", "arm64");
@@ -51,7 +52,7 @@ impl Driver for Etcd {
     }
 
     fn add(&self, leader: &Node, node: &Node) -> Option<()> {
-        let member = json!({ "peerURLs": [url(node.raft_port)] });
+        let member = json!({ "peerURLs": [url(node.advertised_port)] });
         leader.post("/v3/cluster/member/add", member).map(drop)
     }
 

@@ -10,6 +10,7 @@ use clap::ValueEnum;
 use serde_json::Value;
 use std::process::Command;
 use std::sync::Arc;
+use std::time::Duration;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub enum Product {
@@ -46,6 +47,10 @@ pub struct Status {
 pub trait Driver: Send + Sync {
     /// Writes the node's configuration and returns the command that starts it.
     fn command(&self, node: &Node, members: &[Node], is_new_cluster: bool) -> Result<Command>;
+
+    fn election_timeout(&self) -> Duration {
+        Duration::from_secs(1)
+    }
 
     /// Sets up a new cluster through its first node.
     fn initialize(&self, _nodes: &mut [Node]) -> Option<()> {

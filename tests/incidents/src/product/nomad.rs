@@ -17,7 +17,10 @@ impl Driver for Nomad {
             "name": node.name,
             "data_dir": node.folder.join("data"),
             "bind_addr": "127.0.0.1",
-            "advertise": { "http": "127.0.0.1", "rpc": "127.0.0.1", "serf": "127.0.0.1" },
+            "advertise": {
+                "http": "127.0.0.1", "serf": "127.0.0.1",
+                "rpc": format!("127.0.0.1:{}", node.advertised_port),
+            },
             "ports": { "http": node.api_port, "rpc": node.raft_port, "serf": node.gossip_port },
             "disable_update_check": true,
             "leave_on_interrupt": true,
@@ -56,6 +59,6 @@ impl Driver for Nomad {
 
     fn hand_over(&self, leader: &Node, to: &Node) -> Option<Value> {
         let path = "/v1/operator/raft/transfer-leadership";
-        leader.post(&format!("{path}?address=127.0.0.1:{}", to.raft_port), json!({}))
+        leader.post(&format!("{path}?address=127.0.0.1:{}", to.advertised_port), json!({}))
     }
 }

@@ -19,7 +19,7 @@ pub struct Vault {
 
 impl Driver for Vault {
     fn command(&self, node: &Node, members: &[Node], is_new_cluster: bool) -> Result<Command> {
-        let Node { name, api_port, raft_port, .. } = node;
+        let Node { name, api_port, raft_port, advertised_port, .. } = node;
         let peers = if is_new_cluster { &members[..1] } else { members };
         let joins: String = (peers.iter().filter(|it| it.name != node.name))
             .map(|it| format!("retry_join {{ leader_api_addr = \"{}\" }}\n", url(it.api_port)))
@@ -28,7 +28,7 @@ impl Driver for Vault {
             r#"
             disable_mlock = true
             api_addr = "http://127.0.0.1:{api_port}"
-            cluster_addr = "https://127.0.0.1:{raft_port}"
+            cluster_addr = "https://127.0.0.1:{advertised_port}"
             listener "tcp" {{
                 address = "127.0.0.1:{api_port}"
                 cluster_address = "127.0.0.1:{raft_port}"
@@ -45,6 +45,10 @@ impl Driver for Vault {
         let mut command = Command::new("vault");
         command.args(["server", "-config=config.hcl"]);
         Ok(command)
+    }
+
+    fn election_timeout(&self) -> Duration {
+        Duration::from_secs(5)
     }
 
     fn initialize(&self, nodes: &mut [Node]) -> Option<()> {

@@ -1,0 +1,147 @@
+//! The forms in which the logs of an incident may reach the person who reads them.
+
+use crate::cluster::log_name;
+use jiff::SignedDuration;
+use jiff::civil::DateTime;
+use regex::{Captures, Regex};
+use std::fmt;
+use std::sync::LazyLock;
+
+/// The errors of one server's clock that are tried, in seconds.
+const SKEWS: [i64; 4] = [-40, -3, 3, 40];
+
+/// The marks of a warning or worse in each logger's lines.
+const WARNINGS: [&str; 11] = [
+    r#""level":"warn""#,
+    r#""level":"error""#,
+    r#""level":"fatal""#,
+    r#""level":"panic""#,
+    " W | ",
+    " E | ",
+    " C | ",
+    " WARN: ",
+    "[WARN]",
+    "[ERROR]",
+    "panic: ",
+];
+
+static TIME: LazyLock<Regex> = LazyLock::new(|| {
+    Regex::new(r"(\d{4})([-/])(\d\d)[-/](\d\d)([T ])(\d\d:\d\d:\d\d(?:\.\d+)?)")
+        .expect("the regex is valid")
+});
+
+/// A server and the text of its log.
+pub type ServerLog = (usize, String);
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Collection {
+    /// One file for each server, as it was written.
+    Plain,
+    Alone(usize),
+    /// Three files for each server, in the order of their names.
+    Rotated,
+    /// One file for all, with the pod and the container before each line.
+    Stern,
+    /// Only warnings and errors.
+    Warnings,
+    Skewed {
+        server: usize,
+        seconds: i64,
+    },
+}
+
+impl Collection {
+    pub fn all(logs: &[ServerLog]) -> Vec<Self> {
+        let mut all = vec![Self::Plain, Self::Rotated, Self::Stern, Self::Warnings];
+        for &(server, _) in logs {
+            all.push(Self::Alone(server));
+            all.extend(SKEWS.map(|seconds| Self::Skewed { server, seconds }));
+        }
+        all
+    }
+
+    /// Whether it has every line with its true time, so that a report must be right.
+    pub fn is_complete(self) -> bool {
+        matches!(self, Self::Plain | Self::Rotated | Self::Stern)
+    }
+
+    /// Returns the name and the text of each file.
+    pub fn files(self, logs: &[ServerLog]) -> Vec<(String, String)> {
+        if self == Self::Stern {
+            return vec![("stern.txt".to_owned(), interleave(logs))];
+        }
+        let files = logs.iter().flat_map(|(own, text)| {
+            let name = log_name(*own);
+            match self {
+                Self::Alone(server) if server != *own => Vec::new(),
+                Self::Rotated => rotate(&name, text),
+                Self::Warnings => vec![(name, warnings(text))],
+                Self::Skewed { server, seconds } if server == *own => {
+                    vec![(name, shift(text, seconds))]
+                }
+                _ => vec![(name, text.clone())],
+            }
+        });
+        files.collect()
+    }
+}
+
+impl fmt::Display for Collection {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Plain => f.write_str("all files"),
+            Self::Alone(server) => write!(f, "{} alone", log_name(*server)),
+            Self::Rotated => f.write_str("rotated"),
+            Self::Stern => f.write_str("with stern's prefixes"),
+            Self::Warnings => f.write_str("warnings only"),
+            Self::Skewed { server, seconds } => {
+                write!(f, "{} at {seconds:+} s", log_name(*server))
+            }
+        }
+    }
+}
+
+pub fn pod_name(server: usize) -> String {
+    format!("raft-{server}")
+}
+
+fn rotate(name: &str, text: &str) -> Vec<(String, String)> {
+    let lines: Vec<_> = text.split_inclusive('\n').collect();
+    // The first half of a log is mostly its server's start.
+    let (half, three_quarters) = (lines.len() / 2, lines.len() * 3 / 4);
+    let parts = [("", three_quarters..lines.len()), (".1", half..three_quarters), (".2", 0..half)];
+    parts.map(|(suffix, part)| (format!("{name}{suffix}"), lines[part].concat())).into()
+}
+
+fn interleave(logs: &[ServerLog]) -> String {
+    let mut lines = Vec::new();
+    for (server, text) in logs {
+        let mut latest = None;
+        for line in text.lines() {
+            latest = latest.max(TIME.captures(line).map(|found| parse(&found)));
+            lines.push((latest, format!("{} server {line}\n", pod_name(*server))));
+        }
+    }
+    lines.sort_by_key(|(time, _)| *time);
+    lines.into_iter().map(|(_, line)| line).collect()
+}
+
+fn warnings(text: &str) -> String {
+    let lines = text.split_inclusive('\n');
+    lines.filter(|line| WARNINGS.iter().any(|mark| line.contains(mark))).collect()
+}
+
+fn shift(text: &str, seconds: i64) -> String {
+    let shifted = TIME.replace_all(text, |found: &Captures| {
+        let time = parse(found) + SignedDuration::from_secs(seconds);
+        let format = format!("%Y{0}%m{0}%d{1}%H:%M:%S", &found[2], &found[5]);
+        let fraction = found[6].find('.').map_or("", |at| &found[6][at..]);
+        format!("{}{fraction}", time.strftime(&format))
+    });
+    shifted.into_owned()
+}
+
+fn parse(found: &Captures) -> DateTime {
+    let text = format!("{}-{}-{}T{}", &found[1], &found[3], &found[4], &found[6]);
+    text.parse().expect("servers print valid times")
+}
