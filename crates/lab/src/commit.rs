@@ -45,9 +45,10 @@ impl Commit {
         if !logs.is_known(leader) {
             return Err(CommitError::UnknownLog);
         }
-        let (log, highest) = (&logs[leader], logs.highest_term());
+        let (log, highest, current) = (&logs[leader], logs.highest_term(), logs.current_term());
         let is_newest = !log.is_empty() && logs.iter().all(|(_, it)| last(it) <= last(log));
-        let term = term.unwrap_or(if is_newest { highest } else { highest.next() });
+        let term =
+            term.unwrap_or(if is_newest && highest == current { current } else { current.next() });
         let lowest = last(log).term.max(Term(1));
         if term < lowest {
             return Err(CommitError::TermTooLow(lowest));
@@ -60,7 +61,7 @@ impl Commit {
         let of_own_term = |entry: Option<Position>| Some(entry.filter(|it| it.term == term)?.index);
         let replicated = last_on(logs.majority());
         let at_best = last_on(logs.majority().saturating_sub(logs.unknown_servers().len()));
-        let certain = of_own_term(replicated).filter(|_| term >= highest);
+        let certain = of_own_term(replicated).filter(|_| term >= current);
         Ok(Self { leader, term, certain, possible: of_own_term(at_best), replicated })
     }
 }

@@ -1,7 +1,9 @@
 //! The facts that an exercise gives besides its logs, and their form in a link.
 
+use crate::layout::Clash;
 use crate::{Backup, Layout, Logs, parse_term};
-use raftbank_raft::base::{ServerId, Term};
+use raftbank_raft::Position;
+use raftbank_raft::base::{Index, ServerId, Term};
 use std::collections::BTreeMap;
 
 /// The link's keys for the fields of an AppendEntries, in the order of
@@ -77,6 +79,7 @@ impl Layout {
         layout.set_names(value("names").unwrap_or_default().replace('+', " ").split('.'));
         layout.set_first_index(value("first").and_then(|it| it.parse().ok()).unwrap_or(1));
         layout.set_cluster_size(value("servers").and_then(|it| it.parse().ok()));
+        layout.set_clash(value("commands").and_then(Clash::from_link));
         layout
     }
 
@@ -86,7 +89,24 @@ impl Layout {
             ("names", dotted(self.typed_names()).trim_end_matches('.').replace(' ', "+")),
             ("first", dotted(Some(self.first_index()).filter(|index| *index != 1))),
             ("servers", dotted(self.cluster_size())),
+            ("commands", dotted(self.clash().map(Clash::to_link))),
         ])
+    }
+}
+
+impl Clash {
+    fn from_link(text: &str) -> Option<Self> {
+        let [one, other, index, term] = text.split('.').collect::<Vec<_>>()[..] else {
+            return None;
+        };
+        let servers = [ServerId::of_bank(one).ok()?, ServerId::of_bank(other).ok()?];
+        let index = Index(index.parse::<u8>().ok().filter(|index| *index > 0)?.into());
+        Some(Self { servers, entry: Position { term: parse_term(term).ok()?, index } })
+    }
+
+    fn to_link(self) -> String {
+        let Self { servers: [one, other], entry } = self;
+        format!("{one}.{other}.{}.{}", entry.index, entry.term)
     }
 }
 

@@ -1,6 +1,7 @@
 //! The parts of an exercise that surround its logs: server names, first index and cluster size.
 
 use crate::logs::MAX_LOGS;
+use raftbank_raft::Position;
 use raftbank_raft::base::{Index, ServerId};
 
 /// The maximum number of characters in a server's name.
@@ -20,6 +21,14 @@ pub struct Layout {
     /// The first index, less 1.
     offset: i64,
     cluster_size: Option<usize>,
+    clash: Option<Clash>,
+}
+
+/// An entry for which the text gave two servers different commands. The logs hold only terms.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Clash {
+    pub servers: [ServerId; 2],
+    pub entry: Position,
 }
 
 impl Layout {
@@ -105,6 +114,19 @@ impl Layout {
 
     pub fn cluster_size(&self) -> Option<usize> {
         self.cluster_size
+    }
+
+    /// Forgets what the text said about commands, as is needed once the logs are edited.
+    pub fn forget_commands(&mut self) {
+        self.clash = None;
+    }
+
+    pub(crate) fn set_clash(&mut self, clash: Option<Clash>) {
+        self.clash = clash;
+    }
+
+    pub(crate) fn clash(&self) -> Option<Clash> {
+        self.clash
     }
 }
 

@@ -15,8 +15,8 @@
 //!
 //! The rules are those of the paper's Figure 2, without extensions: a new leader need not append an
 //! entry, and one AppendEntries may carry only some of the entries that a follower lacks. All
-//! servers have just restarted in the highest term of their logs. So there is no leader, no message
-//! is in flight, and every server may vote in the next term.
+//! servers have just restarted in the highest term that is given, in a log or as a current term. So
+//! there is no leader, no message is in flight, and every server may vote in the next term.
 //!
 //! A server's terms only increase, so the events of any execution can be sorted by term. A past or
 //! a future is therefore a list of [`Round`]s: in each, a leader is elected, appends entries, and

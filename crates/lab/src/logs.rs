@@ -3,6 +3,7 @@
 use crate::Layout;
 use raftbank_raft::Position;
 use raftbank_raft::base::{Index, MAX_SERVERS, ServerId, Term, majority, shared_sort};
+use std::collections::BTreeMap;
 use std::ops;
 
 pub const MAX_LOGS: usize = MAX_SERVERS as usize;
@@ -21,6 +22,8 @@ pub const MAX_TERM: u64 = 999;
 pub struct Logs {
     pub(crate) terms: Vec<Vec<Term>>,
     layout: Layout,
+    /// The current terms that the exercise gives.
+    current_terms: BTreeMap<ServerId, Term>,
 }
 
 impl Logs {
@@ -47,7 +50,7 @@ impl Logs {
     }
 
     pub(crate) fn new(terms: Vec<Vec<Term>>) -> Self {
-        Self { terms, layout: Layout::default() }
+        Self { terms, layout: Layout::default(), current_terms: BTreeMap::new() }
     }
 
     pub(crate) fn empty(servers: usize) -> Self {
@@ -56,6 +59,11 @@ impl Logs {
 
     pub fn with_layout(self, layout: Layout) -> Self {
         Self { layout, ..self }
+    }
+
+    /// Returns the same logs with the current terms of some servers.
+    pub fn with_current_terms(self, current_terms: BTreeMap<ServerId, Term>) -> Self {
+        Self { current_terms, ..self }
     }
 
     pub fn layout(&self) -> &Layout {
@@ -111,6 +119,16 @@ impl Logs {
 
     pub fn highest_term(&self) -> Term {
         self.terms.iter().flatten().copied().max().unwrap_or_default()
+    }
+
+    /// Returns the highest term that is known to have begun, in a log or as a server's current term.
+    pub fn current_term(&self) -> Term {
+        self.current_terms.values().copied().fold(self.highest_term(), Term::max)
+    }
+
+    /// Whether a server may have been in a term, as far as its given current term tells.
+    pub(crate) fn has_reached(&self, server: ServerId, term: Term) -> bool {
+        self.current_terms.get(&server).is_none_or(|current| *current >= term)
     }
 
     /// Returns the length of the longest log.

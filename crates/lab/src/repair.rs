@@ -98,7 +98,7 @@ impl Repair {
         } else if Election::new(logs, &[]).can_win(leader) == Some(false) {
             return Err(RepairError::NotElectable(leader));
         }
-        let term = logs.highest_term().next();
+        let term = logs.current_term().next();
         let mut repair = Self { leader, follower, term, exchanges: Vec::new() };
         let (mut logs, end) = (logs.clone(), logs[leader].len());
         let mut previous = end;

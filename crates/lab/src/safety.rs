@@ -84,7 +84,7 @@ impl Safety {
     /// certainly unsafe.
     pub fn overwrite(&self, entry: Position) -> Option<Vec<Round>> {
         let leader = *self.leaders.iter().find(|it| !has(&self.logs[**it], entry))?;
-        let term = self.logs.highest_term();
+        let term = self.logs.current_term();
         let mut future = Future { logs: self.logs.clone(), term, rounds: Vec::new() };
         future.make_electable(leader);
         let end = future.logs[leader].len() + 1;
@@ -104,7 +104,7 @@ fn safe_in_any_cluster(logs: &Logs) -> Vec<Term> {
     let is_safe = |entry: &Position| {
         logs.holders(*entry).len() >= logs.majority()
             && logs.iter().all(|(_, log)| last(log) < *entry || has(log, *entry))
-            && (entry.term.0 + 1..=logs.highest_term().0).all(appears)
+            && (entry.term.0 + 1..=logs.current_term().0).all(appears)
     };
     let length = entries(top).filter(is_safe).last().map_or(0, |entry| entry.index.0);
     top[..length as usize].to_vec()

@@ -1,5 +1,6 @@
 //! The Raft properties that an impossible set of logs violates.
 
+use crate::layout::Clash;
 use crate::logs::{Logs, entries, has, shared};
 use raftbank_raft::Position;
 use raftbank_raft::base::{Index, ServerId, Term};
@@ -10,7 +11,7 @@ use std::collections::BTreeSet;
 pub enum Violation {
     /// An entry has a lower term than the one before it.
     FallingTerm { server: ServerId, entry: Position, before: Term },
-    /// Two logs have the same entry, and differ at an earlier index.
+    /// Two logs have the same entry, and differ at an earlier index, or in that entry's command.
     LogMatching { servers: [ServerId; 2], entry: Position, differ_at: Index },
     /// The entries of one term begin at two different indexes.
     TwoLeaders { servers: [ServerId; 2], first_entries: [Position; 2] },
@@ -68,10 +69,19 @@ impl Logs {
 
     /// Iterates over the violations of Log Matching, one for each pair of logs.
     fn mismatches(&self) -> impl Iterator<Item = Violation> {
-        self.pairs().filter_map(|(servers, [one, other])| {
+        let clash = self.layout().clash().filter(|Clash { servers, entry }| {
+            servers.iter().all(|server| self.is_known(*server) && has(&self[*server], *entry))
+        });
+        let of_commands = clash.map(|Clash { servers, entry }| Violation::LogMatching {
+            servers,
+            entry,
+            differ_at: entry.index,
+        });
+        let of_terms = self.pairs().filter_map(|(servers, [one, other])| {
             let (entry, differ_at) = (mismatch(one, other)?, Index(shared(one, other) as u64 + 1));
             Some(Violation::LogMatching { servers, entry, differ_at })
-        })
+        });
+        of_terms.chain(of_commands)
     }
 
     /// Returns each pair of different indexes at which one term begins, unless a violation of Log

@@ -9,7 +9,7 @@ use super::bound::Bound;
 use super::tree::{Node, ROOT, Tree};
 use crate::{Logs, Round};
 use fixedbitset::FixedBitSet;
-use raftbank_raft::base::{Term, shared_sort};
+use raftbank_raft::base::{ServerId, Term, shared_sort};
 
 /// The maximum number of terms that one search examines.
 const BUDGET: usize = 2_000;
@@ -45,7 +45,9 @@ fn play(tree: &Tree, election: &Election, logs: &mut Logs) -> Round {
         .filter_map(|((server, _), options)| Some((server, longest_copy(tree, options, end)?)))
         .map(|(server, copy)| (server, tree.length(copy)))
         .collect();
-    logs.lead(term, leader, tree.length(end) - tree.length(start), copies)
+    let mut round = logs.lead(term, leader, tree.length(end) - tree.length(start), copies);
+    round.voters.retain(|voter| tree.logs.has_reached(*voter, term));
+    round
 }
 
 /// Returns the longest of a server's options that it can copy from a leader with this log.
@@ -89,11 +91,16 @@ impl Search<'_, '_> {
         end: Node,
     ) -> Option<Vec<Election>> {
         self.budget = self.budget.checked_sub(1)?;
-        let before: Options = after.iter().map(|it| self.before_copying(term, it, end)).collect();
+        let (mut before, members) = (after.clone(), self.members(term));
+        for server in members.iter().copied() {
+            before[server] = self.before_copying(term, &after[server], end);
+        }
         // Servers with the same options are interchangeable. One that keeps the log is tried first.
-        let is_new = |server: &usize| !after[..*server].contains(&after[*server]);
+        let is_new = |server: &usize| {
+            !members.iter().any(|other| other < server && after[*other] == after[*server])
+        };
         let mut leaders: Vec<_> =
-            (0..after.len()).filter(|it| after[*it].contains(end)).filter(is_new).collect();
+            members.iter().copied().filter(|it| after[*it].contains(end)).filter(is_new).collect();
         shared_sort::sort_by_key(&mut leaders, |server| after[*server].contains(ROOT));
         leaders.into_iter().find_map(|leader| {
             let mut before = before.clone();
@@ -113,7 +120,9 @@ impl Search<'_, '_> {
         start: Node,
     ) -> Option<Vec<Election>> {
         let votes = |node: Option<Node>| node.is_some_and(|node| node <= start);
-        let (certain, mut possible): (Vec<_>, Vec<_>) = (0..before.len())
+        let (certain, mut possible): (Vec<_>, Vec<_>) = self
+            .members(term)
+            .into_iter()
             .filter(|server| votes(before[*server].minimum()))
             .partition(|server| votes(before[*server].maximum()));
         let missing = self.tree.logs.majority().saturating_sub(certain.len());
@@ -138,6 +147,13 @@ impl Search<'_, '_> {
         }
         before.remove_range(tree.before(term).end..);
         before
+    }
+
+    /// Returns the servers that can take part in a term.
+    fn members(&self, term: Term) -> Vec<usize> {
+        let logs = self.tree.logs;
+        let servers = ServerId::first(u8::MAX).take(logs.cluster_size()).enumerate();
+        servers.filter(|(_, server)| logs.has_reached(*server, term)).map(|(at, _)| at).collect()
     }
 
     fn only(&self, node: Node) -> FixedBitSet {

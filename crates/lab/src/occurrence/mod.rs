@@ -18,12 +18,13 @@ mod tree;
 use crate::{Logs, MAX_LOGS, Round, Violation};
 use bound::Bound;
 use raftbank_raft::base::Term;
+use std::collections::BTreeMap;
 use tree::Tree;
 
 /// The answer to "Can these logs occur?".
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Occurrence {
-    /// This history produces the logs without going beyond their highest term.
+    /// This history produces the logs without going beyond their [current term](Logs::current_term).
     Possible(Vec<Round>),
     /// No history produces the logs by their highest term. This one does, with later elections
     /// whose winners append nothing.
@@ -46,10 +47,18 @@ impl Occurrence {
         // Each extra election frees at least one server from having had its log earlier, so one per
         // server is enough.
         let latest = Term(highest.0 + logs.size() as u64);
-        match history::find(&tree, Bound::new(&tree), latest) {
-            Some(history) => Self::OnlyLater(violation, history),
-            None => Self::Impossible(violation),
+        let find = |until| history::find(&tree, Bound::new(&tree), until);
+        if logs.current_term() == highest {
+            return find(latest)
+                .map_or(Self::Impossible(violation), |it| Self::OnlyLater(violation, it));
         }
+        // The violation ignores the later terms that are given, so it is no answer by itself.
+        find(logs.current_term().min(latest)).map(Self::Possible).unwrap_or_else(|| match Self::of(
+            &logs.clone().with_current_terms(BTreeMap::new()),
+        ) {
+            impossible @ Self::Impossible(_) => impossible,
+            _ => Self::Unknown,
+        })
     }
 
     pub fn history(&self) -> Option<&[Round]> {

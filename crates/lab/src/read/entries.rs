@@ -1,5 +1,6 @@
 //! Splits the body of a row into entries, and finds the numbers and the command of each.
 
+use super::commands::normalize;
 use super::token::{self, Kind, Token};
 use crate::parse::is_blank;
 
@@ -13,6 +14,8 @@ pub struct Entry<'a> {
     pub numbers: Vec<&'a str>,
     pub shape: Shape,
     pub has_command: bool,
+    /// The command, apart from one that is a plain number. Empty if there is none.
+    pub command: String,
     /// The first word of a command such as `add`. Unlike `x←3`, it may be a mistyped term.
     pub bare_command: Option<&'a str>,
 }
@@ -24,6 +27,8 @@ pub enum Shape {
     Other,
     /// `1:40`, where the second number is often a command.
     Colon,
+    /// `3.2`.
+    Dot,
     /// `(index=2, term=1)`. The numbers are put in the order term, index.
     Named,
 }
@@ -31,6 +36,11 @@ pub enum Shape {
 impl<'a> Entry<'a> {
     fn new(text: &'a str, numbers: Vec<&'a str>) -> Self {
         Self { text, numbers, ..Self::default() }
+    }
+
+    fn add_command(&mut self, tokens: &[Token]) {
+        self.has_command = true;
+        self.command += &normalize(tokens);
     }
 
     pub fn is_blank(&self) -> bool {
@@ -96,7 +106,9 @@ fn entries_of_cell<'a>(cell: &[Token<'a>], is_one_entry: bool, depth: usize) -> 
         let command = command_length(token, after);
         match (entries.last_mut(), command) {
             (last, Some(length)) => {
-                last.into_iter().for_each(|entry| entry.has_command = true);
+                if let Some(last) = last {
+                    last.add_command(&[&[*token], &after[..length]].concat());
+                }
                 rest = &after[length..];
             }
             (Some(last), None) if token.is(Kind::Mark) => {
@@ -107,14 +119,17 @@ fn entries_of_cell<'a>(cell: &[Token<'a>], is_one_entry: bool, depth: usize) -> 
                 last.has_command |= number.is_none();
                 let is_word =
                     after.first().is_some_and(|it| command_length(it, &after[1..]).is_none());
-                rest = &after[usize::from(is_word)..];
+                let (word, after) = after.split_at(usize::from(is_word));
+                last.command += &normalize(if number.is_none() { word } else { &[] });
+                rest = after;
             }
-            (Some(last), None) if is_attached_command(token, last) => last.has_command = true,
+            (Some(last), None) if is_attached_command(token, last) => last.add_command(&[*token]),
             _ if token.is(Kind::Group) => entries.push(tuple(token, depth + 1)),
             (Some(last), None) if is_bare_command(token) && !last.numbers.is_empty() => {
                 last.bare_command.get_or_insert(token.text);
-                last.has_command = true;
-                rest = if is_one_entry { &[] } else { after };
+                let (words, after) = after.split_at(if is_one_entry { after.len() } else { 0 });
+                last.add_command(&[&[*token], words].concat());
+                rest = after;
             }
             _ => entries.push(word(token.text)),
         }
@@ -145,7 +160,8 @@ fn command_length(token: &Token, after: &[Token]) -> Option<usize> {
 fn word(text: &str) -> Entry<'_> {
     let numbers: Vec<_> = text.strip_suffix('.').unwrap_or(text).split(['.', '/', '@']).collect();
     let is_valid = numbers.len() <= 2 && numbers.iter().all(|it| token::is_number(it));
-    Entry::new(text, if is_valid { numbers } else { Vec::new() })
+    let shape = if numbers.len() == 2 && text.contains('.') { Shape::Dot } else { Shape::Other };
+    Entry { shape, ..Entry::new(text, if is_valid { numbers } else { Vec::new() }) }
 }
 
 /// Reads a group as one entry.
@@ -164,7 +180,12 @@ fn tuple<'a>(group: &Token<'a>, depth: usize) -> Entry<'a> {
     };
     if let Some(term) = named(&["term"]) {
         let numbers = [term].into_iter().chain(named(&["index", "idx"])).collect();
-        return Entry { shape: Shape::Named, ..Entry::new(group.text, numbers) };
+        let is_command = |field: &&[Token]| {
+            field.first().is_some_and(|key| key.is_one_of(&["cmd", "command", "op"]))
+        };
+        let command = inner.split(Token::is_separator).find(is_command).map(normalize);
+        let command = command.unwrap_or_default();
+        return Entry { shape: Shape::Named, command, ..Entry::new(group.text, numbers) };
     }
     // A field that begins with a word is a command, whatever numbers follow in it.
     let fields =
@@ -172,5 +193,11 @@ fn tuple<'a>(group: &Token<'a>, depth: usize) -> Entry<'a> {
     let parts: Vec<_> = fields.flat_map(|field| entries_of_cell(field, true, depth)).collect();
     let numbers = parts.iter().flat_map(|part| part.numbers.iter().copied()).collect();
     let has_command = inner.iter().any(Token::is_text);
-    Entry { has_command, ..Entry::new(if inner.is_empty() { "" } else { group.text }, numbers) }
+    let words = inner.iter().position(Token::is_text).map_or(&[][..], |at| &inner[at..]);
+    let command = normalize(words.split(Token::is_separator).next().unwrap_or_default());
+    Entry {
+        has_command,
+        command,
+        ..Entry::new(if inner.is_empty() { "" } else { group.text }, numbers)
+    }
 }

@@ -1,4 +1,5 @@
-//! Recognizes a table's heading, which gives the first index and may name extra columns.
+//! Recognizes a table's heading, which gives the first index and may name extra columns, and asks
+//! about a first or last row that may be a log or not.
 
 use super::label::{self, SERVER_WORDS, is_server_name};
 use super::notes::{self, LOG_WORDS};
@@ -6,9 +7,12 @@ use super::rows::Row;
 use super::token::{self, Kind, Token};
 use super::{Notation, ReadError};
 use crate::layout::key;
+use crate::parse::quote;
 
 const INDEX_WORDS: [&str; 8] =
     ["index", "indexes", "indices", "idx", "logindex", "slot", "position", "entry"];
+
+const TOTAL_WORDS: [&str; 6] = ["total", "totals", "sum", "count", "copies", "majority"];
 
 /// Removes the headings from the rows, and returns the first index that they give.
 pub fn take(rows: &mut Vec<Row>, choices: &[Notation]) -> Result<Option<u64>, ReadError> {
@@ -32,6 +36,34 @@ pub fn take(rows: &mut Vec<Row>, choices: &[Notation]) -> Result<Option<u64>, Re
     firsts.retain(Option::is_some);
     firsts.dedup();
     if firsts.len() > 1 { Err(ReadError::Indexes) } else { Ok(firsts.pop().flatten()) }
+}
+
+/// Removes a last row such as `Total`, if so chosen, and returns its text. Below rows that are named
+/// like servers, it is refused later instead.
+pub fn take_footer(rows: &mut Vec<Row>, choices: &[Notation]) -> Result<Option<String>, ReadError> {
+    let [others @ .., last] = &rows[..] else { return Ok(None) };
+    let text = quote(&token::join(&last.tokens));
+    if choices.contains(&Notation::Footer) {
+        return Ok(rows.pop().map(|_| text));
+    }
+    let (numbers, others) = (indexes(last), others.iter().map(indexes));
+    let is_unlike = others.len() > 1
+        && others.clone().all(|row| row.len() <= numbers.len() && row.first() != numbers.first());
+    let is_total = last.tokens.iter().any(|token| token.is_one_of(&TOTAL_WORDS));
+    let has_free_names = has_free_name(&rows[0]) && has_free_name(last);
+    if (is_total || is_unlike) && has_free_names && !choices.contains(&Notation::Terms) {
+        return Err(ReadError::ambiguous([
+            (Notation::Footer, format!("without the row “{text}”")),
+            (Notation::Terms, format!("with “{text}” as a log")),
+        ]));
+    }
+    Ok(None)
+}
+
+/// Whether a row of a text begins with a word such as `Ann`, which may name a server or anything.
+fn has_free_name(row: &Row) -> bool {
+    let name = label::split(&row.tokens).0.map(|label| label.name);
+    !row.is_separate && name.is_some_and(|name| !name.is_empty() && !is_server_name(&name))
 }
 
 fn counts_up(numbers: &[u64]) -> bool {
@@ -102,18 +134,20 @@ fn is_first_row_heading(rows: &[Row], choices: &[Notation]) -> Result<bool, Read
     } else if first.is_above_rule {
         let name = first.cells().first().map(|cell| token::join(cell)).unwrap_or_default();
         return Ok(!is_server_name(&name));
-    } else if !is_bare || numbers.is_empty() || choices.contains(&Notation::Terms) {
+    } else if numbers.is_empty() || choices.contains(&Notation::Terms) {
         return Ok(false);
-    } else if is_named(&rows[1]) {
+    } else if is_bare && is_named(&rows[1]) {
         return Ok(numbers.len() > 1 || first.tokens[0].is_separator());
     }
-    // Consecutive numbers above unnamed logs are suspect if they are too high to be their terms.
+    // Consecutive numbers that span the table may be its indexes, whatever word comes before them.
     let others: Vec<_> = rows[1..].iter().map(indexes).collect();
-    let is_widest = others.iter().all(|row| row.len() <= numbers.len());
+    let is_widest = numbers.len() > 1 && others.iter().all(|row| row.len() <= numbers.len());
     let compared = if numbers.len() > 2 { 1 } else { 2 };
     let mut starts = others.iter().flat_map(|row| row.iter().take(compared)).peekable();
     let is_too_high = starts.peek().is_some() && starts.all(|it| *it < numbers[0]);
-    if numbers.len() > 1 && is_widest && is_too_high {
+    let is_table = !first.is_separate && numbers.len() > 2 && first.cells().len() > 1;
+    let is_shared = others.iter().any(|row| row.get(..2) == numbers.get(..2));
+    if is_widest && (has_free_name(first) || is_bare && (is_too_high || is_table && !is_shared)) {
         let text = token::join(&first.tokens);
         return Err(ReadError::ambiguous([
             (Notation::Heading, format!("with “{text}” as the indexes")),

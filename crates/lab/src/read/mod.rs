@@ -6,10 +6,12 @@
 //! 2. [`rows`] finds the rows, and [`heading`] the indexes and the extra columns of a table.
 //! 3. [`label`] and [`notes`] separate each row's name and remarks from its entries.
 //! 4. [`entries`] finds the numbers of each entry, and [`notation`] decides which one is the term.
+//! 5. [`commands`] compares the entries' commands, which the questions otherwise ignore.
 //!
 //! Two rules hold throughout. A row that is not clearly a log is an error, never a server. And if
 //! two readings are plausible, the reader names both and takes neither.
 
+mod commands;
 mod entries;
 mod heading;
 mod label;
@@ -55,6 +57,10 @@ pub enum Notation {
     IndexTerm,
     TermIndex,
     TermCommand,
+    /// `3.2` is the second entry of term 3.
+    TermCount,
+    /// The last row is no log, but a total or the like.
+    Footer,
 }
 
 impl Notation {
@@ -66,6 +72,8 @@ impl Notation {
         Self::IndexTerm,
         Self::TermIndex,
         Self::TermCommand,
+        Self::TermCount,
+        Self::Footer,
     ];
 
     /// Returns the notation's name on the command line and in JSON.
@@ -78,6 +86,8 @@ impl Notation {
             Self::IndexTerm => "index-term",
             Self::TermIndex => "term-index",
             Self::TermCommand => "term-command",
+            Self::TermCount => "term-count",
+            Self::Footer => "footer",
         }
     }
 }
@@ -161,6 +171,7 @@ impl<'a> Table<'a> {
     fn of_rows(mut rows: Vec<Row<'a>>, choices: &[Notation]) -> Result<Self, ReadError> {
         let mut unused = rows::take_comments(&mut rows);
         let heading = heading::take(&mut rows, choices)?;
+        unused.extend(heading::take_footer(&mut rows, choices)?);
         let (servers, general) = servers::collect(rows, choices)?;
         let bodies: Vec<_> = servers.iter().map(|server| server.body.as_slice()).collect();
         let terms = notation::read(&bodies, heading, choices)?;
@@ -170,6 +181,7 @@ impl<'a> Table<'a> {
         let mut layout = Layout::default();
         layout.set_names(servers::names(&servers)?);
         layout.set_first_index(terms.first_index);
+        layout.set_clash(commands::find_clash(&terms, &servers, &mut unused));
         let all_notes = || [&general].into_iter().chain(servers.iter().map(|it| &it.notes));
         layout.set_cluster_size(all_notes().find_map(|notes| notes.cluster_size));
         for note in all_notes().flat_map(|notes| &notes.unused) {

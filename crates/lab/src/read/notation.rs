@@ -10,6 +10,8 @@ const LIKELY_TERM_MAX: u64 = 20;
 
 pub struct Terms<'a> {
     pub rows: Vec<Vec<&'a str>>,
+    /// The command of each entry, or an empty one.
+    pub commands: Vec<Vec<String>>,
     pub first_index: u64,
     pub notation: Notation,
 }
@@ -36,7 +38,7 @@ pub fn read<'a>(
     let words = |entry: &Entry<'a>| {
         let term = match (notation, entry.numbers.as_slice()) {
             (Notation::IndexTerm, [_, term, ..]) | (Notation::TermIndex, [term, _, ..]) => *term,
-            (Notation::TermCommand, [term, ..]) => term,
+            (Notation::TermCommand | Notation::TermCount, [term, ..]) => term,
             (Notation::Terms, [term, ..]) if is_single(entry) => term,
             // The text of `2:5` is only its first number.
             _ if entry.shape == Shape::Colon => ":",
@@ -45,9 +47,15 @@ pub fn read<'a>(
         // Unless every entry has a command, a word is more likely a mistake.
         [term].into_iter().chain(entry.bare_command.filter(|_| !has_commands))
     };
+    let command = |entry: &Entry| {
+        let numbers =
+            entry.numbers.iter().skip(if notation == Notation::TermCommand { 1 } else { 2 });
+        numbers.fold(entry.command.clone(), |command, number| command + number)
+    };
+    let commands = rows.iter().map(|row| row.iter().map(command).collect()).collect();
     let rows = rows.iter().map(|row| row.iter().flat_map(words).collect()).collect();
     let first_index = first_index.or(heading).unwrap_or(1);
-    let terms = Terms { rows, first_index, notation }.without_placeholder();
+    let terms = Terms { rows, commands, first_index, notation }.without_placeholder();
     if notation == Notation::Terms { terms.with_digits(choices) } else { Ok(terms) }
 }
 
@@ -81,6 +89,18 @@ fn first_of_count(rows: &Rows, column: usize) -> Option<u64> {
     rows.iter().all(|row| row.iter().enumerate().all(fits)).then_some(first)
 }
 
+/// Whether the entries look like `2.1 2.2 3.1`, where the second number counts within each term.
+fn counts_within_terms(rows: &Rows) -> bool {
+    let counts = |term: &[Entry]| {
+        let is_nth = |(entry, n): (&Entry, u64)| {
+            entry.shape == Shape::Dot && entry.numbers.get(1).and_then(|it| value(it)) == Some(n)
+        };
+        term.iter().zip(1..).all(is_nth)
+    };
+    let same_term = |one: &Entry, next: &Entry| one.numbers.first() == next.numbers.first();
+    rows.iter().all(|row| row.chunk_by(same_term).all(counts))
+}
+
 /// Chooses the notation of entries with two numbers, and returns it with the first index.
 fn pair_notation(
     rows: &Rows,
@@ -107,11 +127,18 @@ fn pair_notation(
     let from_one = readings.iter().find(|(_, first)| *first == heading.or(Some(1))).copied();
     let are_terms = all().all(|it| value(it.numbers[1]).is_some_and(|it| it <= LIKELY_TERM_MAX));
     let is_colon = has_shape(Shape::Colon);
+    // If the second number is the index too, both readings give the same logs.
+    let with_count = (Notation::TermCount, None);
+    let is_count = counts_within_terms(rows) && !readings.contains(&(Notation::TermIndex, Some(1)));
     let readings = match (readings.as_slice(), from_one) {
         _ if readings.iter().any(|it| choices.contains(&it.0)) => {
             readings.retain(|it| choices.contains(&it.0));
             return Ok(readings[0]);
         }
+        ([reading, ..], _) if is_count && !choices.contains(&with_count.0) => {
+            [*reading, with_count]
+        }
+        _ if is_count => return Ok(with_count),
         (_, Some(reading @ (Notation::IndexTerm, _))) if is_colon && !are_terms => {
             [reading, with_command]
         }
@@ -128,6 +155,7 @@ fn pair_notation(
         let meaning = match notation {
             Notation::IndexTerm => format!("index {one} and term {other}"),
             Notation::TermIndex => format!("term {one} and index {other}"),
+            Notation::TermCount => format!("term {one} and number {other} within that term"),
             _ => format!("term {one} and command {other}"),
         };
         (notation, format!("with {meaning} in the first entry"))
@@ -139,6 +167,7 @@ impl Terms<'_> {
     fn without_placeholder(mut self) -> Self {
         if self.first_index == 0 && self.rows.iter().all(|row| row.first() == Some(&"0")) {
             self.rows.iter_mut().for_each(|row| drop(row.drain(..1)));
+            self.commands.iter_mut().for_each(|row| drop(row.drain(..1)));
             self.first_index = 1;
         }
         self

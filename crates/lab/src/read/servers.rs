@@ -1,5 +1,6 @@
 //! Decides which rows are servers, and collects their names and notes.
 
+use super::commands;
 use super::label::{self, Label, is_server_name};
 use super::notes::{Notes, ROLES, listed_variable};
 use super::rows::Row;
@@ -20,6 +21,8 @@ pub struct Server<'a> {
     pub notes: Notes,
     /// The tokens of its entries.
     pub body: Vec<Token<'a>>,
+    /// The commands in a row of their own below the log.
+    pub commands: Option<Vec<String>>,
     is_marked: bool,
     row: Row<'a>,
 }
@@ -45,7 +48,9 @@ pub fn collect<'a>(
         let is_note = server.name.is_empty() && !server.has_content() && !is_empty_row;
         let is_doubtful = server.name.is_empty() && are_named && !server.row.is_separate;
         match servers.last_mut() {
-            _ if COMMAND_ROWS.contains(&key(&server.name).as_str()) => {}
+            last if COMMAND_ROWS.contains(&key(&server.name).as_str()) => {
+                last.into_iter().for_each(|last| last.commands = Some(server.cells()));
+            }
             Some(last) if is_note => last.notes.merge(server.notes),
             None if is_note => general.merge(server.notes),
             // A name on a row of its own, followed by a row such as `term: 1 1 2`.
@@ -140,7 +145,8 @@ impl<'a> Server<'a> {
     fn of(row: Row<'a>) -> Self {
         if let Some(variable) = listed_variable(&row.tokens) {
             let notes = Notes { unused: vec![variable], ..Notes::default() };
-            return Self { name: String::new(), notes, body: Vec::new(), is_marked: false, row };
+            let (name, body, commands, is_marked) = Default::default();
+            return Self { name, notes, body, commands, is_marked, row };
         }
         let is_term = |token: &Token| token.is_one_of(&["term"]);
         let (label, rest) = match row.tokens.as_slice() {
@@ -167,7 +173,7 @@ impl<'a> Server<'a> {
             notes = trial;
         }
         let body = without_remarks(body, &mut notes);
-        Self { name, notes, body, is_marked, row }
+        Self { name, notes, body, commands: None, is_marked, row }
     }
 
     /// Turns a row such as `Term: 4` into a note.
@@ -179,6 +185,19 @@ impl<'a> Server<'a> {
             self.notes.current_term = Some(term);
             self.body.clear();
         }
+    }
+
+    /// Splits the body at its separators, or else at its spaces.
+    fn cells(&self) -> Vec<String> {
+        let has_separators = self.body.iter().any(Token::is_separator);
+        let mut cells: Vec<_> = match has_separators {
+            true => self.body.split(Token::is_separator).map(commands::normalize).collect(),
+            false => {
+                self.body.chunk_by(|_, next| next.is_attached).map(commands::normalize).collect()
+            }
+        };
+        while cells.pop_if(|cell| cell.is_empty()).is_some() {}
+        cells
     }
 
     fn quote(&self) -> String {

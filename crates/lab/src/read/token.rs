@@ -104,7 +104,8 @@ pub fn split(text: &str) -> Vec<Token<'_>> {
     let (mut tokens, mut rest, mut is_attached) = (Vec::new(), text, false);
     while let Some(letter) = rest.chars().next() {
         let starts_row = tokens.last().is_none_or(|it: &Token| it.is(Kind::Newline));
-        let found = next(rest, letter, !is_attached && is_comment(rest, starts_row));
+        let found =
+            next(rest, letter, (starts_row || !is_attached) && is_comment(rest, starts_row));
         let (text, after) = rest.split_at(found.map_or(letter.len_utf8(), |(_, length)| length));
         tokens.extend(found.map(|(kind, _)| unquote(Token { kind, text, is_attached })));
         tokens.pop_if(|token| token.text == "\"\"");

@@ -1,7 +1,7 @@
 //! Tests of the reader, on logs as exams print them and as people save them.
 
 use super::server;
-use crate::{Givens, Layout, Notation, ReadError, Table, words};
+use crate::{Givens, Layout, Notation, Occurrence, ReadError, Safety, Table, words};
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed};
 use raftbank_raft::base::Term;
@@ -28,6 +28,7 @@ fn every_notation_gives_the_same_logs() {
     let texts = [
         "1.1 3.2 3.3; 1.1 3.2; 1.1",
         "1.1 2.3 3.3; 1.1 2.3; 1.1",
+        "1.1 3.1 3.2; 1.1 3.1; 1.1",
         "1/1, 3/2, 3/3; 1/1, 3/2; 1/1",
         "(1,1) (2,3) (3,3); (1,1) (2,3); (1,1)",
         "S1: [1,1] [3,2] [3,3]; S2: [1,1] [3,2]; S3: [1,1]",
@@ -44,7 +45,7 @@ fn every_notation_gives_the_same_logs() {
         "(1, x=3) (3, y=1) (3, x=9); (1, x=3) (3, y=1); (1, x=3)",
         "1 k←5, 3 m←2, 3 k←8; 1 k←5, 3 m←2; 1 k←5",
         "1 a <- 5 3 b <- 2 3 a <- 8; 1 a <- 5 3 b <- 2; 1 a <- 5",
-        "1 put x 5 | 3 put y 2 | 3 get x\n1 put x 5 | 3 put y 2 |\n1 add | |",
+        "1 add | 3 put y 2 | 3 get x\n1 add | 3 put y 2 |\n1 add | |",
         "1(add) 3(cmp) 3(ret); 1(add) 3(cmp); 1(add)",
         "1 add 3 cmp 3 ret; 1 add 3 cmp; 1 add",
         "S1: (term=1, index=1) (term=3, index=2) (term=3, index=3)\nS2: (index 1, term 1) (index 2, term 3)\nS3: (term=1, index=1)",
@@ -99,6 +100,7 @@ fn no_note_becomes_a_server() {
         "S1: 1 3 3 commit index 2\nS2: 1 3 (follower, term 5, votedFor: S1)\nS3: 1 <- crashed twice",
         "S1 (leader, term 5): 1 3 3\ncommitIndex: 2\nS2: 1 3 # 2 entries\nS3: 1 // 1 entry",
         "# Question 4\nS1: term=5, log=[1,3,3], nextIndex=[4,3,2]\nS2: [1,3] slow, colour=7\nS3: [1] - down",
+        "# Quiz 2\n# Spring term\nServer,1,2,3\nS1,1,3,3\nS2,1,3,\nS3,1,,",
         "Logs:\n1 3 3 leader\n1 3\n1",
         "S1: 1, (leader) 3, (crash + leader) 3,\nS2: 1    (leader) 3\nS3: 1",
         "S1: 1, leader 3, leader 3\nS2: 1 3\nS3: 1",
@@ -186,10 +188,59 @@ fn an_ambiguous_text_offers_two_readings_that_both_work() {
         ("(4,7) (5,8)", ["7.8&first=4", "4.5&first=7"]),
         ("S1: 1 3\n  40 41\nS2: 1", ["1.3-1", "1.3-40.41-1&names=S1..S2"]),
         ("1:40 2:41", ["40.41", "1.2"]),
+        ("1.1 2.1 3.1; 1.1 2.1", ["1.1.1-1.1", "1.2.3-1.2"]),
+        ("Box,1,2\nAnn,1,1\nBen,1,", ["1.1-1&names=Ann.Ben", "1.2-1.1-1&names=Box.Ann.Ben"]),
+        ("1,2,3\n1,1,2\n1,1,", ["1.1.2-1.1", "1.2.3-1.1.2-1.1"]),
+        ("Ann,1,1\nBen,1,\nAll,2,1", ["1.1-1&names=Ann.Ben", "1.1-1-2.1&names=Ann.Ben.All"]),
+        ("Ann: 1 1\nTotal: 1 1", ["1.1&names=Ann", "1.1-1.1&names=Ann.Total"]),
     ] {
         let Err(ReadError::Ambiguous(offered)) = read(text, &[]) else { panic!("{text}") };
         assert_eq!(offered.map(|it| read(text, &[it.notation]).unwrap()), readings, "{text}");
     }
+}
+
+#[test]
+fn different_commands_at_one_index_and_term_cannot_occur() {
+    for (text, [same, other]) in [
+        ("1 a←2, 3 b←5; 1 a←2, 3 C", ["b <- 5", "b←8"]),
+        ("1:40 3:41; 1:40 3:C", ["41", "42"]),
+        ("1:add 3:ret; 1:add 3:C", ["RET", "jmp"]),
+        ("1 put x 1 | 3 put y 2\n1 put x 1 | 3 put y C", ["2", "3"]),
+        ("1(add) 3(ret); 1(add) 3(C)", ["ret", "jmp"]),
+        ("<1,1,inc> <3,2,x+1>; <1,1,inc> <3,2,C>", ["x+1", "x-1"]),
+        ("S1: {term: 1} {term: 3, cmd: 7}\nS2: {term: 1} {term: 3, cmd: C}", ["7", "8"]),
+        ("S1: 1 3\ncommand: a b\nS2: 1 3\ncommand: a C", ["b", "c"]),
+    ] {
+        let reasons = |command| {
+            let logs = Table::read(&text.replace('C', command), &[]).unwrap().logs().unwrap();
+            // The answer survives a link.
+            let link = logs.layout().to_link();
+            let layout = Layout::from_link(|key| link.strip_prefix(&format!("&{key}=")));
+            let logs = logs.with_layout(layout);
+            (words::reasons(&logs, &Occurrence::of(&logs)).concat(), Safety::of(&logs).is_ok())
+        };
+        assert_eq!(reasons(same), ("Here is one history that ends with these logs.".into(), true));
+        let (reason, has_answer) = reasons(other);
+        assert!(reason.contains("different commands in t3 at index 2") && !has_answer, "{text}");
+    }
+}
+
+#[test]
+fn noted_current_terms_bound_the_past_and_begin_the_future() {
+    let logs = |text| {
+        let table = Table::read(text, &[]).unwrap();
+        table.logs().unwrap().with_current_terms(table.givens.current_terms)
+    };
+    let ahead = logs("S1: 2 2 currentTerm=9; S2: 2; S3: 2 currentTerm=8");
+    assert!(words::assumption(&ahead).contains("in term 9"));
+    let future = Safety::of(&ahead).unwrap().overwrite(crate::last(&ahead[server(1)])).unwrap();
+    assert_eq!(future[0].term, Term(10));
+
+    // Only S1 has reached term 3, so it cannot have won that term.
+    let alone = logs("S1: 1 3; S2: 1 currentTerm=2; S3: 1 currentTerm=2");
+    assert_eq!(Occurrence::of(&alone).history(), None);
+    let helped = Occurrence::of(&logs("S1: 1 3; S2: 1 currentTerm=2; S3: 1"));
+    assert_eq!(helped.history().unwrap()[1].voters, [server(1), server(3)]);
 }
 
 #[test]

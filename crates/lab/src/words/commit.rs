@@ -40,11 +40,11 @@ pub fn commit_reason(logs: &Logs, commit: &Commit) -> String {
         ),
         _ => String::new(),
     };
-    if commit.possible != commit.certain && term < logs.highest_term() {
+    if commit.possible != commit.certain && term < logs.current_term() {
         text += &format!(
             " Term {} has begun, so a later leader may have made the copies. Only acknowledgements \
              from term {term} count.",
-            logs.highest_term()
+            logs.current_term()
         );
     } else if commit.possible != commit.certain {
         let entry = entry_in(layout, last(&logs[commit.leader]));

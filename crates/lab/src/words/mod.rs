@@ -54,8 +54,9 @@ pub fn names_in(layout: &Layout, servers: &[ServerId]) -> String {
 
 /// States the assumption of the questions on elections, safety and histories.
 pub fn assumption(logs: &Logs) -> String {
-    let term = logs.highest_term();
-    format!("All servers have just restarted in term {term}, the highest in these logs.")
+    let term = logs.current_term();
+    let highest = if term == logs.highest_term() { "in these logs" } else { "current term given" };
+    format!("All servers have just restarted in term {term}, the highest {highest}.")
 }
 
 /// States the cluster's size, and what is assumed about the logs and entries that are not shown.
@@ -89,6 +90,8 @@ pub fn reading(table: &Table) -> String {
         Notation::IndexTerm => "each entry is an index, then a term",
         Notation::TermIndex => "each entry is a term, then an index",
         Notation::TermCommand => "each entry is a term and a command",
+        Notation::TermCount => "each entry is a term, then its number within that term",
+        Notation::Footer => "the last row is no log",
     };
     let (layout, givens) = (&table.layout, &table.givens);
     let (logs, first) = (count(table.rows.len(), "log"), layout.first_index());

@@ -79,6 +79,13 @@ pub fn violation_in(layout: &Layout, violation: &Violation) -> String {
             layout.name(server),
             entry_in(layout, entry)
         ),
+        Violation::LogMatching { servers, entry, differ_at } if differ_at == entry.index => {
+            format!(
+                "{} have different commands in {}. A term’s leader writes only one entry at an index.",
+                names_in(layout, &servers),
+                entry_in(layout, entry)
+            )
+        }
         Violation::LogMatching { servers, entry, differ_at } => format!(
             "{} both have {}, so their logs must agree up to there. They differ at index {}.",
             names_in(layout, &servers),

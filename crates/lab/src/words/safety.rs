@@ -67,7 +67,7 @@ pub fn outlook(safety: &Safety, entries: [Position; 2]) -> String {
 fn is_committed(logs: &Logs, entry: Position) -> bool {
     let commits = |later: &Position| {
         let holders = logs.holders(*later);
-        later.term == logs.highest_term()
+        later.term == logs.current_term()
             && later.index >= entry.index
             && holders.len() >= logs.majority()
             && logs.holders(entry).contains(&holders[0])

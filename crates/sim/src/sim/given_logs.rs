@@ -14,6 +14,14 @@ const DIFFICULTY: u8 = 6;
 /// # Panics
 /// If the terms of a log decrease.
 pub fn start(logs: &[&[Term]], seed: u64) -> Result<Simulation, WorldError> {
+    start_in_term(logs, Term(0), seed)
+}
+
+/// Like [`start`], but the servers restart in `term` if that is higher than any in their logs.
+///
+/// # Panics
+/// If the terms of a log decrease.
+pub fn start_in_term(logs: &[&[Term]], term: Term, seed: u64) -> Result<Simulation, WorldError> {
     let config = Config {
         servers: u8::try_from(logs.len()).unwrap_or(u8::MAX),
         difficulty: DIFFICULTY,
@@ -25,7 +33,7 @@ pub fn start(logs: &[&[Term]], seed: u64) -> Result<Simulation, WorldError> {
         return Err(WorldError::Config(errors));
     }
     let setup = config.setup(seed);
-    let highest = logs.iter().filter_map(|log| log.last().copied()).max().unwrap_or_default();
+    let highest = logs.iter().filter_map(|log| log.last().copied()).fold(term, Term::max);
     let images = logs.iter().map(|log| disk_image(highest, &mine(&setup, log)));
     let disks = Disks { servers: config.server_ids().zip(images).collect(), clients: Map::new() };
     Simulation::new(config, seed, disks)

@@ -126,6 +126,7 @@ impl Lab {
                     return self.step = None;
                 }
                 self.reading = None;
+                self.layout.forget_commands();
             }
             Change::ClusterSize(size) => self.layout.set_cluster_size(size),
             Change::FirstIndex(text) => self.renumber(text),
@@ -203,7 +204,7 @@ impl Lab {
         let down = quiz.givens.down.clone();
         let candidate = explained.or(quiz.givens.leader).filter(|it| !down.contains(it));
         let logs = quiz.logs.iter().map(|(_, log)| log.to_vec()).collect();
-        Some(LabStart { logs, candidate, down })
+        Some(LabStart { logs, term: quiz.logs.current_term(), candidate, down })
     }
 
     /// Sets the first index. Ignores a text that is neither empty nor a valid index.
@@ -217,7 +218,12 @@ impl Lab {
 
     fn parse(&self) -> Result<Logs, ReadError> {
         match self.cells.logs() {
-            Ok(logs) => Ok(logs.with_layout(self.layout.clone())),
+            Ok(logs) => {
+                let mut givens = self.givens.clone();
+                let logs = logs.with_layout(self.layout.clone());
+                givens.fit(&logs);
+                Ok(logs.with_current_terms(givens.current_terms))
+            }
             Err(error) => Err(ReadError::in_layout(error, &self.layout)),
         }
     }

@@ -47,6 +47,16 @@ fn the_first_mistake_is_explained_and_an_edit_clears_the_answer() {
 }
 
 #[test]
+fn a_given_current_term_is_asked_about_and_played() {
+    let lab = Lab::open("lab=2.2-2-2&terms=S1-9&ask=occur");
+    assert_eq!(lab.quiz.as_ref().unwrap().choices[1].label, "Only with an election after term 9");
+    let start = lab.playable().unwrap();
+    let logs: Vec<_> = start.logs.iter().map(Vec::as_slice).collect();
+    let simulation = raftbank_engine::sim::given_logs::start_in_term(&logs, start.term, 1).unwrap();
+    assert_eq!(simulation.world().view().servers[2].term.map(|term| term.0), Some(9));
+}
+
+#[test]
 fn an_unsafe_entry_comes_with_the_future_that_overwrites_it() {
     let mut lab = Lab::open("lab=1.2.4-1.2-1.2-1-1.3&ask=safe");
     answer(&mut lab, &[0, 1]);

@@ -50,6 +50,8 @@ pub enum ToolRequest {
 pub struct LabStart {
     /// The terms of the entries in each server's log.
     pub logs: Vec<Vec<Term>>,
+    /// The current term of all servers.
+    pub term: Term,
     /// The server that times out first.
     pub candidate: Option<ServerId>,
     pub down: Vec<ServerId>,

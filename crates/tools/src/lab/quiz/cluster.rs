@@ -89,7 +89,7 @@ impl Quiz {
             Occurrence::Impossible(_) => Some(2),
             Occurrence::Unknown => None,
         };
-        let later = format!("Only with an election after term {}", self.logs.highest_term());
+        let later = format!("Only with an election after term {}", self.logs.current_term());
         Self {
             prompt: "Is there a history, under Raft’s rules, that ends with these logs?".to_owned(),
             choices: one_of(["Yes".to_owned(), later, "No".to_owned()], right),

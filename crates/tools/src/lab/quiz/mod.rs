@@ -113,9 +113,12 @@ impl Quiz {
     pub(super) fn new(logs: Logs, question: Question, givens: &Givens) -> Self {
         let mut givens = givens.clone();
         givens.fit(&logs);
+        // Every answer may depend on the current terms.
+        let mut used = Givens::default();
+        used.current_terms.clone_from(&givens.current_terms);
         let quiz = Self {
             logs,
-            givens: Givens::default(),
+            givens: used,
             prompt: String::new(),
             choices: Vec::new(),
             answer: String::new(),

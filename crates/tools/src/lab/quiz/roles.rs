@@ -21,7 +21,6 @@ impl Quiz {
         let leader = givens.leader.unwrap_or_else(|| newest(&self.logs));
         let term = givens.current_terms.get(&leader).copied();
         self.givens.leader = Some(leader);
-        self.givens.current_terms.extend(term.map(|term| (leader, term)));
         let logs = &self.logs;
         let commit = match Commit::of(logs, leader, term) {
             Ok(commit) => commit,
@@ -34,7 +33,7 @@ impl Quiz {
             Some(index) => format!("To index {}", logs.layout().index(*index)),
             None => "Not at all".to_owned(),
         };
-        let may_be_open = !logs.is_whole_cluster() || commit.term < logs.highest_term();
+        let may_be_open = !logs.is_whole_cluster() || commit.term < logs.current_term();
         let labels = ends.iter().map(label).chain(may_be_open.then(|| "Cannot tell".to_owned()));
         let right = match (commit.certain, commit.possible) {
             (None, Some(_)) => Some(ends.len()),
@@ -72,7 +71,6 @@ impl Quiz {
             AppendEntries::FIELDS.iter().zip(&fields).filter(|(_, it)| !it.trim().is_empty());
         let given: Vec<_> = given.map(|(name, value)| format!("{name} {}", value.trim())).collect();
         (self.givens.follower, self.givens.message) = (Some(follower), Some(fields));
-        self.givens.current_terms.extend(term.map(|term| (follower, term)));
         let (delivery, message) = match outcome {
             Ok(outcome) => outcome,
             Err(error) => return Self { prompt: format!("{error}."), ..self },

@@ -96,9 +96,9 @@ impl Driver {
     }
 
     /// Starts a cluster from the lab's logs.
-    pub(super) fn play_logs(&mut self, LabStart { logs, candidate, down }: LabStart) {
+    pub(super) fn play_logs(&mut self, LabStart { logs, term, candidate, down }: LabStart) {
         let terms: Vec<_> = logs.iter().map(Vec::as_slice).collect();
-        let simulation = match given_logs::start(&terms, browser::random()) {
+        let simulation = match given_logs::start_in_term(&terms, term, browser::random()) {
             Ok(simulation) => simulation,
             Err(error) => return self.screen.notice = Some(sentence(&error.to_string()).into()),
         };

@@ -210,6 +210,8 @@ impl Exercise {
             givens.down.push(find(name, logs.cluster_size())?);
         }
         givens.fit(logs);
+        // `--term` is a premise of the leader's questions, and no fact about these logs.
+        self.logs = self.logs.clone().with_current_terms(givens.current_terms.clone());
         if let Some(term) = arguments.term {
             givens.current_terms.insert(givens.leader.ok_or(LabError::NoLeader("--term"))?, term);
         }
