@@ -169,8 +169,8 @@ pub async fn an_exam_question_is_pasted(page: &Page) {
 
     ask(page, "Who can win the next election?").await;
     sidebar.button("Ann is down").click().await;
-    wait_for_fragment(page, "#lab=2.2.3-2.2.3&names=Ann.Bo&first=7&servers=3&ask=election&down=S1")
-        .await;
+    let logs_part = "#lab=2.2.3-2.2.3&names=Ann.Bo&first=7&servers=3";
+    wait_for_fragment(page, &format!("{logs_part}&ask=election&down=S1&terms=S1-4")).await;
     page.reload().await;
     sidebar.button("Check my answer").click().await;
     logs.text_field("Bo, index 9").appears().await;
