@@ -72,6 +72,29 @@ fn a_network_fault_is_measured_and_kills_nobody() {
 }
 
 #[test]
+fn two_servers_that_were_cut_off_share_no_count() {
+    let (a, b, c) = ("a1b2c3d4e5f60718", "b7e1f00d12345678", "c0ffee0011223344");
+    let line = |second: u32, text: String| {
+        format!(r#"{{"level":"info","ts":"2031-05-06T09:10:{second:02}.100Z","msg":"{text}"}}"#)
+            + "\n"
+    };
+    let follows =
+        |own, second| line(second, format!("raft.node: {own} elected leader {a} at term 2"));
+    let follower = |own, cuts: &[u32]| {
+        let cut = |second: &u32| {
+            line(*second, format!("{own} became pre-candidate at term 2"))
+                + &follows(own, second + 5)
+        };
+        follows(own, 1) + &cuts.iter().map(cut).collect::<String>()
+    };
+    let leader = line(1, format!("{a} became leader at term 2"))
+        + &[11, 21, 31, 41, 59].map(|second| follows(a, second)).concat();
+    let files = [("a", leader), ("b", follower(b, &[10, 20, 30])), ("c", follower(c, &[40]))];
+    let headline = diagnose(&files.map(|(name, text)| (name.to_owned(), text)).into()).headline;
+    assert!(headline.contains(&format!("{b} and {c} were cut off from the leader.")), "{headline}");
+}
+
+#[test]
 fn a_leader_that_is_elected_during_a_partition_has_its_period() {
     let diagnosis = diagnose(&read("cut-off-member-blames-leader"));
     let last = diagnosis.periods.last().unwrap();

@@ -26,7 +26,8 @@ pub(super) fn explain(cx: &RunContext) -> Option<(Explanation, Vec<TimeRange>)> 
         [] => return None,
         [(cut, _)] if cut.is_ongoing => format!(" for the last {}", Span(cut.range.length_us())),
         [(cut, _)] => format!(" for {}", Span(cut.range.length_us())),
-        _ => repeatedly(cuts.len() / servers.len()),
+        _ if servers.len() == 1 => repeatedly(cuts.len()),
+        _ => String::new(),
     };
     let verb = plural(servers.len(), "was", "were");
     let summary = format!("{} {verb} cut off from the leader{extent}.", cx.names(servers));
