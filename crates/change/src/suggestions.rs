@@ -114,3 +114,14 @@ pub const SUGGESTIONS: [Suggestion; 14] = [
         "command: command });\n    answer_client(command);\n",
     ),
 ];
+
+#[cfg(test)]
+mod tests {
+    use super::FIGURE_2;
+
+    /// Suggestions look for `\n`, and the page's text field returns nothing else.
+    #[test]
+    fn figure_2_has_no_carriage_return() {
+        assert!(!FIGURE_2.contains('\r'), "figure2.rhai must have LF, as .gitattributes asks");
+    }
+}
