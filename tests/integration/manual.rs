@@ -78,3 +78,19 @@ fn has_heading(page: &Path, anchor: &str) -> bool {
         title.replace(|it: char| !it.is_alphanumeric() && it != '-', "") == anchor
     })
 }
+
+/// `cmd.exe` passes single quotes on to the program, and splits the value between them.
+#[test]
+fn no_example_puts_an_argument_in_single_quotes() {
+    let docs = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("docs")).unwrap();
+    for page in docs.map(|entry| entry.unwrap().path()).filter(|path| path.is_file()) {
+        let text = fs::read_to_string(&page).unwrap();
+        // `raftbank test` does not run on Windows.
+        let is_portable =
+            |line: &&str| line.starts_with("raftbank ") && !line.starts_with("raftbank test");
+        for line in text.lines().filter(is_portable) {
+            let command = line.split_once(" # ").map_or(line, |(command, _comment)| command);
+            assert!(!command.contains(" '"), "{}: {line}", page.display());
+        }
+    }
+}

@@ -133,6 +133,30 @@ fn a_folder_holds_the_evidence_of_one_run() {
 }
 
 #[test]
+fn a_folder_stands_for_its_json_files() {
+    // The folder also holds the scenario, which is no evidence.
+    let (run, _) = Evidence::of("", PAYS);
+    let folder = [run.0.path().display().to_string()];
+    assert_eq!(audit(&folder, 0), audit(&json_files(run.0.path()), 0));
+
+    let (other, _) = Evidence::of("", PAYS_OTHER);
+    fs::copy(other.file("Alice-1"), run.file(".hidden")).unwrap();
+    audit(&folder, 0);
+    fs::create_dir(run.0.path().join("more")).unwrap();
+    fs::copy(other.file("Alice-1"), run.0.path().join("more/RECEIPT.JSON")).unwrap();
+    assert!(audit(&folder, 1).contains("RECEIPT.JSON"));
+}
+
+#[test]
+fn a_folder_without_evidence_is_not_passed_over() {
+    let folder = TempDir::new().unwrap();
+    fs::write(folder.path().join("notes.txt"), "Alice paid.").unwrap();
+    let receipt = "tests/released/fa2ac1b/receipt.json".to_owned();
+    let report = audit(&[receipt, folder.path().display().to_string()], 2);
+    assert!(report.contains("proves nothing: the folder has no .json files"), "{report}");
+}
+
+#[test]
 fn why_names_a_removal_that_the_server_missed() {
     let (_, printed) =
         Evidence::of("", "isolate S4\nmembers S1-S2-S3\nrun 2s\nheal\nrun 2s\nwhy S4\nwhy S2");

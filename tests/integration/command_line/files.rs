@@ -1,10 +1,11 @@
-//! Tests input files in other encodings and line endings, oversized files, and terminal escapes.
+//! Tests input files in other encodings and line endings, oversized files, folders, file patterns,
+//! and terminal escapes.
 
 use super::{check_input, raftbank, text};
 use serde_json::Value;
 use std::fs;
 use std::process::{Command, Stdio};
-use tempfile::NamedTempFile;
+use tempfile::{NamedTempFile, TempDir};
 
 const SCENARIO: &str = "# A claim.\ntitle \"One less\"\ncluster servers=3 leader=S1\ncrash S2\n\
                         change S2 state '\"term\":1' to '\"term\":2'\nrestart S2\nrun 500ms\n";
@@ -123,6 +124,103 @@ fn a_link_to_a_lesson_plays_it() {
     assert!(linked.status.success());
     assert_eq!(linked.stdout, raftbank(&["run", "terms"]).stdout);
     assert!(text(&raftbank(&["run", "#lesson=none"]).stderr).contains("no lesson 'none'"));
+}
+
+/// Makes a folder with these files.
+fn folder_with(files: &[(&str, &str)]) -> TempDir {
+    let folder = TempDir::new().unwrap();
+    for (name, content) in files {
+        let path = folder.path().join(name);
+        fs::create_dir_all(path.parent().unwrap()).unwrap();
+        fs::write(path, content).unwrap();
+    }
+    folder
+}
+
+/// Runs the program in a folder, without a shell. Returns the exit code and the output.
+fn result_in(folder: &TempDir, arguments: &[&str]) -> (Option<i32>, String) {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_raftbank"));
+    let output = command.current_dir(folder).args(arguments).output().unwrap();
+    (output.status.code(), text(&output.stdout) + &text(&output.stderr))
+}
+
+#[test]
+fn a_folder_in_place_of_a_file_is_called_a_folder() {
+    let folder = folder_with(&[("work/a.log", "1 LEAD S1 term=1\n")]);
+    for (arguments, expected_code) in [
+        (&["run", "work"][..], 1),
+        (&["compare", "work"], 2),
+        (&["change", "work"], 2),
+        (&["grade", "work"], 1),
+        (&["check", "work", "--patterns", "work"], 2),
+    ] {
+        let (code, printed) = result_in(&folder, arguments);
+        assert!(printed.contains("it is a folder"), "{arguments:?}: {printed}");
+        assert_eq!(code, Some(expected_code), "{arguments:?}: {printed}");
+    }
+}
+
+#[test]
+fn a_folder_does_not_hide_a_lesson() {
+    let folder = folder_with(&[("terms/notes.txt", "Terms are a logical clock.")]);
+    let (code, printed) = result_in(&folder, &["run", "terms"]);
+    assert!(code == Some(0) && printed.contains("S1 leads term 1"), "{printed}");
+}
+
+#[cfg(windows)]
+#[test]
+fn file_patterns_are_expanded_on_windows() {
+    let receipt = released("fa2ac1b/receipt.json");
+    let folder = folder_with(&[
+        ("a.log", "1 LEAD S1 term=1\n"),
+        ("B.LOG", "2 LEAD S2 term=1\n"),
+        ("proofs [1]/one.json", receipt.as_str()),
+        ("proofs [1]/two.json", receipt.as_str()),
+        ("class1.txt", "forgot it"),
+        ("class2.txt", "lost it"),
+    ]);
+    for (arguments, expected_code, expected_text) in [
+        (["check", "*.log"], 1, "both led term 1"),
+        (["audit", "proofs [1]/*.json"], 0, "the 2 files"),
+        (["audit", r"proofs [1]\*.json"], 0, "the 2 files"),
+        (["audit", "proofs*"], 0, "the 2 files"),
+        (["grade", "class?.txt"], 1, "class2.txt:1"),
+        (["check", "*.gz"], 2, "*.gz: no file matches"),
+        (["audit", "*.json"], 2, "*.json: no file matches"),
+    ] {
+        let (code, printed) = result_in(&folder, &arguments);
+        assert!(printed.contains(expected_text), "{arguments:?}: {printed}");
+        assert_eq!(code, Some(expected_code), "{arguments:?}: {printed}");
+    }
+}
+
+/// A pattern that reaches the program was quoted, and so is a file's name.
+#[cfg(unix)]
+#[test]
+fn file_patterns_are_left_to_a_unix_shell() {
+    let folder = folder_with(&[("*.log", "1 LEAD S1 term=1\n"), ("b.log", "2 LEAD S2 term=1\n")]);
+    let (_, printed) = result_in(&folder, &["check", "--json", "*.log"]);
+    assert!(printed.contains(r#""servers":["S1"]"#) && !printed.contains("b.log"), "{printed}");
+}
+
+#[test]
+fn only_file_arguments_are_taken_for_patterns() {
+    // Read as a pattern, each argument with `*` or `?` below would match one of these names.
+    let folder = folder_with(&[
+        ("a.log", "* 1 won 3\n* 2 won 3\n"),
+        ("LEAD=x {server} won {term}", "x"),
+        ("no leader", "x"),
+        ("x#lesson=terms", "x"),
+    ]);
+    for (arguments, expected_text) in [
+        (&["check", "a.log", "--line", "LEAD=* {server} won {term}"][..], "both led term 3"),
+        (&["run", "terms", "--why", "no l*"], "'no l*' is not a question"),
+        (&["run", "terms", "--link", "?#lesson=terms"], "?#lesson=terms"),
+        (&["grade", "?#lesson=terms"], "neither answers nor a solution"),
+    ] {
+        let (_, printed) = result_in(&folder, arguments);
+        assert!(printed.contains(expected_text), "{arguments:?}: {printed}");
+    }
 }
 
 #[test]

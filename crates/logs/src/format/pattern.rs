@@ -45,7 +45,7 @@ pub struct Pattern {
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum PatternError {
-    #[error("begin with a kind and '=', as in 'LEAD=node {{server}} won term {{term}}'")]
+    #[error("begin with a kind and '=', as in \"LEAD=node {{server}} won term {{term}}\"")]
     NoKind,
     #[error(
         "'{0}' is not a line kind; use one of {kinds}",

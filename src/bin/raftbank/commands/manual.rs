@@ -9,6 +9,9 @@ This page is generated from the program's own help, which `raftbank help COMMAND
 
 Every command exits with 2 if its arguments are invalid, and with 141 if its output pipe closes before
 it has a result. Files may be UTF-8 or UTF-16, with any line endings.
+
+Put a link, or a value with spaces, in double quotes: `cmd.exe` does not understand single ones. On
+Windows, `audit`, `check` and `grade` expand `*` and `?` in file names themselves.
 ";
 
 #[test]

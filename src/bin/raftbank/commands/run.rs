@@ -28,7 +28,7 @@ pub struct Arguments {
     /// Prints the Raft events as log lines that 'raftbank check' reads.
     #[arg(long, conflicts_with = "trace")]
     lines: bool,
-    /// Explains the state at the end: 'no leader', 'S1', 'S2 vote S1', 'S1 block 7' or 'Alice #1'.
+    /// Explains the state at the end: "no leader", "S1", "S2 vote S1", "S1 block 7" or "Alice #1".
     /// Can be given several times.
     #[arg(long, value_name = "QUESTION")]
     why: Vec<Question>,

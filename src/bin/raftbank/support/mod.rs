@@ -1,7 +1,10 @@
 //! Code that several subcommands share.
 
+// Only `raftbank test` has such flags.
+#[cfg(unix)]
 pub mod duration;
 pub mod evidence;
+pub mod files;
 pub mod findings;
 pub mod homework;
 pub mod open_run;

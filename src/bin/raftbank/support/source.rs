@@ -19,6 +19,8 @@ pub enum SourceError {
     Input(#[from] InputError),
     #[error(transparent)]
     Link(#[from] LinkError),
+    #[error("it is a folder. Name a file in it")]
+    Folder,
     #[error("{0}; {LIST}")]
     NotFound(io::Error),
     #[error("there is no lesson '{0}'; {LIST}")]
@@ -49,6 +51,10 @@ pub enum SourceError {
 }
 
 pub fn read_file(path: impl AsRef<Path>) -> Result<String, SourceError> {
+    // The systems' own errors differ, and that of Windows is "Access denied".
+    if path.as_ref().is_dir() {
+        return Err(SourceError::Folder);
+    }
     read_input(File::open(path)?)
 }
 
@@ -70,6 +76,8 @@ pub fn read_playable(argument: &str) -> Result<(String, LinkOptions), SourceErro
             let missing = || without_run(argument).unwrap_or(SourceError::NotFound(error));
             return lesson(argument).map(plain).ok_or_else(missing);
         }
+        // A folder does not hide the lesson of the same name.
+        Err(SourceError::Folder) => return lesson(argument).map(plain).ok_or(SourceError::Folder),
         other => other?,
     };
     match Kind::of(&text) {

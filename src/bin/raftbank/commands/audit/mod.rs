@@ -2,20 +2,22 @@
 
 mod text;
 
-use crate::support::source;
 use crate::support::terminal::{self, errln};
+use crate::support::{files, source};
 use clap::Args;
 use raftbank::audit::{Conviction, Excerpt, Lie, NoProof, Report};
 use raftbank::base::verdict::Verdict;
 use raftbank::sim::chain_of_file;
 use serde_json::json;
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 #[derive(Args)]
 pub struct Arguments {
-    /// Receipts and server disks saved from the page, or the files of 'raftbank run --evidence'.
+    /// Receipts and server disks saved from the page, or the files of 'raftbank run --evidence'. A
+    /// folder stands for the .json files in it and below it.
     #[arg(required = true, value_name = "FILE")]
-    files: Vec<String>,
+    files: Vec<PathBuf>,
     /// Prints the result as one line of JSON.
     #[arg(long)]
     json: bool,
@@ -27,27 +29,37 @@ pub struct Arguments {
 /// Audits files. The exit code is 0 if they verify and agree, 1 if they contradict each other, and
 /// 2 if the evidence cannot tell.
 pub fn main(arguments: &Arguments) -> ExitCode {
-    let mut names = arguments.files.clone();
+    let mut inputs: Vec<_> = arguments.files.iter().flat_map(|path| read_all(path)).collect();
     // JSON results must keep the order of the arguments.
     if !arguments.json {
-        names.sort();
-        names.dedup();
+        inputs.sort_by(|(one, _), (other, _)| one.cmp(other));
+        inputs.dedup_by(|(one, _), (other, _)| one == other);
     }
-    let files: Vec<_> = names.iter().map(|name| read(name)).collect();
-    let report = Report::of(&files);
+    let (names, excerpts): (Vec<_>, Vec<_>) = inputs.into_iter().unzip();
+    let report = Report::of(&excerpts);
     let text = match arguments.json {
         true => as_json(&names, &report),
         false => text::render(&names, &report, arguments.all),
     };
     terminal::try_print(&(text + "\n"));
-    if let (0, Some(Err(why))) = (report.banks, files.first()) {
+    if let (0, Some(Err(why))) = (report.banks, excerpts.first()) {
         errln!("{}: {why}", names[0]);
     }
     ExitCode::from(report.verdict().exit_code())
 }
 
-fn read(name: &str) -> Result<Excerpt, NoProof> {
-    let text = source::read_file(name).map_err(|error| NoProof::Unreadable(error.to_string()))?;
+/// Returns the name and the content of each file that an argument names. An argument that names none
+/// counts as one unreadable file, so that the verdict cannot pass over it.
+fn read_all(argument: &Path) -> Vec<(String, Result<Excerpt, NoProof>)> {
+    let name = |path: &Path| path.display().to_string();
+    match files::find(argument, Some("json")) {
+        Ok(paths) => paths.iter().map(|path| (name(path), read(path))).collect(),
+        Err(error) => vec![(name(argument), Err(NoProof::Unreadable(error.to_string())))],
+    }
+}
+
+fn read(path: &Path) -> Result<Excerpt, NoProof> {
+    let text = source::read_file(path).map_err(|error| NoProof::Unreadable(error.to_string()))?;
     let parsed = if Excerpt::is_one(&text) { text.parse() } else { chain_of_file(&text) };
     parsed.map_err(NoProof::Unreadable)
 }

@@ -1,26 +1,21 @@
 //! Finds and reads the files that `check` is given.
 
+use crate::support::files::{self, FindError};
 use crate::support::source::{self, SourceError};
 use raftbank::logs::{FileSet, Log, MAX_BYTES, Options, Pattern, PatternError, Unusable};
 use serde_json::json;
 use std::fs::File;
 use std::io::{self, Read};
-use std::path::{Path, PathBuf};
-use walkdir::WalkDir;
+use std::path::{MAIN_SEPARATOR, Path, PathBuf};
 
 const PIECE_BYTES: usize = 1 << 20;
-
-/// A limit that a cluster's logs stay under, but that stops a scan of a whole home folder.
-const MAX_FILES: usize = 10_000;
 
 #[derive(Debug, thiserror::Error)]
 pub enum Error {
     #[error("{}: {}", .0.display(), .1)]
     Io(PathBuf, io::Error),
-    #[error("{}: the folder has no files", .0.display())]
-    EmptyFolder(PathBuf),
-    #[error("{}: the folder has more than {MAX_FILES} files. Name the logs", .0.display())]
-    TooManyFiles(PathBuf),
+    #[error("{}: {}", .0.display(), .1)]
+    Find(PathBuf, FindError),
     #[error("{}: {}", .0.display(), .1)]
     Read(PathBuf, SourceError),
     #[error("{}: {}", .0.display(), .1)]
@@ -39,33 +34,34 @@ impl Error {
     }
 }
 
-/// The files to read, with folders expanded in name order.
+/// The files to read, with folders and file patterns expanded in name order.
 pub struct Inputs(Vec<PathBuf>);
 
 impl Inputs {
     pub fn find(paths: &[PathBuf]) -> Result<Self, Error> {
-        let mut files = Vec::new();
+        let mut inputs = Vec::new();
         for path in paths {
-            if path.as_os_str() == "-" || !path.is_dir() {
-                files.push(path.clone());
+            if path.as_os_str() == "-" {
+                inputs.push(path.clone());
             } else {
-                files.extend(files_in(path)?);
+                let found = files::find(path, None);
+                inputs.extend(found.map_err(|error| Error::Find(path.clone(), error))?);
             }
         }
-        Ok(Self(files))
+        Ok(Self(inputs))
     }
 
-    /// The files' names without the folders that they all share.
+    /// The files' names without the folders that they all share. Folders are separated by `/`, so
+    /// that a report is the same on every system.
     fn names(&self) -> Vec<String> {
         let is_shared = |folder: &&Path| self.0.iter().all(|file| file.starts_with(folder));
         let shared = self.0.first().and_then(|first| first.ancestors().skip(1).find(is_shared));
-        let name = |file: &PathBuf| match file.as_os_str() == "-" {
-            true => "stdin".to_owned(),
-            false => shared
-                .and_then(|it| file.strip_prefix(it).ok())
-                .unwrap_or(file)
-                .display()
-                .to_string(),
+        let name = |file: &PathBuf| {
+            if file.as_os_str() == "-" {
+                return "stdin".to_owned();
+            }
+            let relative = shared.and_then(|folder| file.strip_prefix(folder).ok()).unwrap_or(file);
+            relative.to_string_lossy().replace(MAIN_SEPARATOR, "/")
         };
         self.0.iter().map(name).collect()
     }
@@ -110,25 +106,6 @@ impl Inputs {
 /// A file, or the standard input for `-`.
 fn open(path: &Path) -> io::Result<Box<dyn Read>> {
     Ok(if path.as_os_str() == "-" { Box::new(io::stdin()) } else { Box::new(File::open(path)?) })
-}
-
-/// The regular files in a folder and below it, except hidden ones.
-fn files_in(folder: &Path) -> Result<Vec<PathBuf>, Error> {
-    let walk = WalkDir::new(folder).sort_by_file_name().into_iter();
-    let visible = walk
-        .filter_entry(|it| it.depth() == 0 || !it.file_name().as_encoded_bytes().starts_with(b"."));
-    let mut files = Vec::new();
-    for entry in visible {
-        let path = entry.map_err(|error| Error::Io(folder.to_owned(), error.into()))?.into_path();
-        // Follow symbolic links, which Kubernetes uses for its logs.
-        if path.is_file() {
-            files.push(path);
-        }
-        if files.len() > MAX_FILES {
-            return Err(Error::TooManyFiles(folder.to_owned()));
-        }
-    }
-    if files.is_empty() { Err(Error::EmptyFolder(folder.to_owned())) } else { Ok(files) }
 }
 
 pub fn patterns(path: &Path) -> Result<Vec<Pattern>, Error> {

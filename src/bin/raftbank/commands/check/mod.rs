@@ -23,7 +23,7 @@ pub struct Arguments {
     /// Maps a word in the log to a kind of line. May be given several times.
     #[arg(long, value_name = "WORD=KIND", value_parser = parse_word)]
     word: Vec<(String, String)>,
-    /// A kind and the wording of its lines: 'LEAD=node {server} won term {term}'. May be given
+    /// A kind and the wording of its lines: "LEAD=node {server} won term {term}". May be given
     /// several times.
     #[arg(long, value_name = "KIND=PATTERN")]
     line: Vec<Pattern>,

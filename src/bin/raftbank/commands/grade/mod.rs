@@ -4,10 +4,11 @@ mod links;
 mod table;
 mod work;
 
-use crate::support::source;
 use crate::support::terminal::{Progress, errln, outln};
+use crate::support::{files, source};
 use clap::Args;
 use raftbank::input::Link;
+use std::path::Path;
 use std::process::ExitCode;
 use work::{Grader, Row};
 
@@ -28,7 +29,8 @@ pub struct Arguments {
 pub fn main(arguments: &Arguments) -> ExitCode {
     let (mut grader, mut rows) = (Grader::default(), Vec::new());
     let mut progress = Progress::start("grading");
-    for (number, argument) in (1..).zip(&arguments.sources) {
+    let sources: Vec<_> = arguments.sources.iter().flat_map(|argument| expand(argument)).collect();
+    for (number, argument) in (1..).zip(&sources) {
         let before = rows.len();
         match read(argument) {
             Ok(Source::Link) => rows.push(grader.row(format!("link {number}"), argument)),
@@ -57,6 +59,14 @@ pub fn main(arguments: &Arguments) -> ExitCode {
         errln!("{unread} of {} could not be read.", rows.len());
     }
     ExitCode::from(u8::from(unread > 0))
+}
+
+/// Replaces a file pattern by its matches. A link may contain `?` or `*` too, and stays as it is.
+fn expand(argument: &str) -> Vec<String> {
+    if Link::find(argument).is_some() {
+        return vec![argument.to_owned()];
+    }
+    files::expand(Path::new(argument)).iter().map(|path| path.display().to_string()).collect()
 }
 
 enum Source {

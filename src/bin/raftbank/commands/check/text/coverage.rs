@@ -88,7 +88,7 @@ fn unread(analysis: &Analysis) -> String {
     let is_enough = analysis.report.verdicts.iter().all(|it| it.is_checked());
     let is_production = log.formats().iter().any(|it| it.is_production());
     if !is_enough && !is_production && !log.unread_shapes().is_empty() {
-        text += "Lines that were not understood; --line 'KIND=PATTERN' gives one a meaning:\n";
+        text += "Lines that were not understood; --line \"KIND=PATTERN\" gives one a meaning:\n";
         let shapes = log.unread_shapes().iter().take(ITEMS_SHOWN);
         text.extend(
             shapes.map(|it| format!("  {:>7}  {}\n", format!("{}×", it.count), it.template)),
