@@ -8,6 +8,7 @@ mod process;
 mod program;
 mod real_time;
 mod search;
+mod shrink_limit;
 mod summary;
 
 pub use arguments::Arguments;

@@ -4,6 +4,7 @@
 
 use super::lockstep::Pool;
 use super::program::Program;
+use super::shrink_limit::ShrinkLimit;
 use super::summary::{Found, Summary};
 use super::{Error, real_time};
 use crate::support::terminal::{Progress, errln};
@@ -16,8 +17,6 @@ use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 use std::sync::mpsc;
 use std::thread;
 use std::time::{Duration, Instant};
-
-const SHRINK_TIMEOUT: Duration = Duration::from_secs(30);
 
 pub struct Scope {
     pub seeds: Range<u64>,
@@ -273,17 +272,22 @@ impl<'a> Tester<'a> {
 
     fn shrink(&mut self, found: &mut Found) -> Result<(), Error> {
         errln!("{} fails; shrinking its {} items", found.plan.name(), found.items_before);
-        let (property, began) = (found.failure.property, Instant::now());
+        let property = found.failure.property;
+        let mut limit = ShrinkLimit::new(self.needs_fresh);
         let mut pool = Pool::new(self.program, self.needs_fresh);
         let plan = raftbank_tester::shrink(&found.plan, found.failure.at_ms, |plan| {
-            let run =
-                (began.elapsed() < SHRINK_TIMEOUT).then(|| execute(plan, self.program, &mut pool));
-            run?.ok()?.0.broken_at_ms(property)
+            if !limit.begin_attempt() {
+                return None;
+            }
+            let (report, _) = execute(plan, self.program, &mut pool).ok()?;
+            if report.broken_at_ms(Property::NoHang).is_some() {
+                limit.count_hang();
+            }
+            report.broken_at_ms(property)
         });
-        if began.elapsed() >= SHRINK_TIMEOUT {
+        if let Some(attempts) = limit.stopped_after() {
             self.summary.notices.push(format!(
-                "Shrinking stopped after {} s, so a shorter plan may fail too.",
-                SHRINK_TIMEOUT.as_secs()
+                "Shrinking stopped after {attempts} attempts, so a shorter plan may fail too."
             ));
         }
         match self.run_fresh(&plan)?.0.failure.filter(|it| it.property == property) {
