@@ -1,9 +1,12 @@
-//! Runs the logging helper of each language in `docs/log-samples`, and reads its output. `cargo
-//! xtask test` provides the compilers.
+//! Runs the logging helper of each language in `docs/log-samples`, and reads its output.
+//! `cargo xtask test --all` provides the compilers.
 
 use raftbank::logs::{self, Property};
 use std::fs;
 use std::process::Command;
+
+/// On Windows, `python3` is usually missing or only opens the Microsoft Store.
+const PYTHON: &str = if cfg!(windows) { "python" } else { "python3" };
 
 /// Runs a program that includes a helper, and checks the lines that it prints.
 fn check(language: &str, file: &str, program: &str, steps: &[&[&str]]) {
@@ -27,14 +30,14 @@ fn check(language: &str, file: &str, program: &str, steps: &[&[&str]]) {
 }
 
 #[test]
-#[ignore = "needs Python; `cargo xtask test` runs it"]
+#[ignore = "needs Python; `cargo xtask test --all` runs it"]
 fn the_python_helper_prints_readable_lines() {
     let helper = include_str!("../../docs/log-samples/say.py");
     let program = format!(
         "{helper}\n\nme, peer, term = 1, 2, 4\nsay(f'VOTE S{{me}} -> S{{peer}} term={{term}}')\n\
          say('LEAD S1 term=4')\nsay('LEAD S3 term=4')\n"
     );
-    check("Python", "say.py", &program, &[&["python3", "say.py"]]);
+    check("Python", "say.py", &program, &[&[PYTHON, "say.py"]]);
 }
 
 #[test]
@@ -50,7 +53,7 @@ fn the_rust_helper_prints_readable_lines() {
 }
 
 #[test]
-#[ignore = "needs Java; `cargo xtask test` runs it"]
+#[ignore = "needs Java; `cargo xtask test --all` runs it"]
 fn the_java_helper_prints_readable_lines() {
     let helper = include_str!("../../docs/log-samples/Say.java");
     let program = format!(
@@ -62,7 +65,7 @@ fn the_java_helper_prints_readable_lines() {
 }
 
 #[test]
-#[ignore = "needs Go; `cargo xtask test` runs it"]
+#[ignore = "needs Go; `cargo xtask test --all` runs it"]
 fn the_go_helper_prints_readable_lines() {
     let helper = include_str!("../../docs/log-samples/say.go");
     let helper = helper.replace("package raft", "package main");

@@ -86,7 +86,7 @@ fn assert_has(whole: impl ToString, part: &str) {
 }
 
 #[test]
-#[ignore = "needs Go; `cargo xtask test` runs it"]
+#[ignore = "needs Go; `cargo xtask test --all` runs it"]
 fn a_correct_lab_passes_and_no_file_changes() {
     let lab = Lab::new();
     let before = files(lab.0.path());
@@ -98,7 +98,7 @@ fn a_correct_lab_passes_and_no_file_changes() {
 }
 
 #[test]
-#[ignore = "needs Go; `cargo xtask test` runs it"]
+#[ignore = "needs Go; `cargo xtask test --all` runs it"]
 fn each_planted_bug_is_named() {
     let result = Lab::new().test("src", "-- -run Bug", 1);
     let line = |it: &Value| {
@@ -126,7 +126,7 @@ fn each_planted_bug_is_named() {
 }
 
 #[test]
-#[ignore = "needs Go; `cargo xtask test` runs it"]
+#[ignore = "needs Go; `cargo xtask test --all` runs it"]
 fn a_failure_is_printed_as_in_the_guide_and_saved_for_the_page() {
     let lab = Lab::new();
     let report = printed(&mut lab.command(".", "test --go-test --out out -- -run ForgetsVote"), 1);
@@ -147,7 +147,7 @@ fn a_failure_is_printed_as_in_the_guide_and_saved_for_the_page() {
 }
 
 #[test]
-#[ignore = "needs Go; `cargo xtask test` runs it"]
+#[ignore = "needs Go; `cargo xtask test --all` runs it"]
 fn ctrl_c_reports_the_hung_test_and_those_that_have_failed() {
     let lab = Lab::new();
     let failing =
@@ -175,7 +175,7 @@ fn ctrl_c_reports_the_hung_test_and_those_that_have_failed() {
 }
 
 #[test]
-#[ignore = "needs Go; `cargo xtask test` runs it"]
+#[ignore = "needs Go; `cargo xtask test --all` runs it"]
 fn labs_without_modules_are_recorded() {
     for import in ["labrpc", "../labrpc"] {
         let lab = Lab::new();
@@ -193,7 +193,7 @@ fn labs_without_modules_are_recorded() {
 }
 
 #[test]
-#[ignore = "needs Go; `cargo xtask test` runs it"]
+#[ignore = "needs Go; `cargo xtask test --all` runs it"]
 fn the_servers_program_is_built_outside_the_lab() {
     let lab = Lab::new();
     fs::rename(lab.path("src/raft"), lab.path("src/raft1")).unwrap();
@@ -208,7 +208,7 @@ fn the_servers_program_is_built_outside_the_lab() {
 }
 
 #[test]
-#[ignore = "needs Go; `cargo xtask test` runs it"]
+#[ignore = "needs Go; `cargo xtask test --all` runs it"]
 fn a_lab_that_cannot_be_checked_gets_the_reason() {
     let lab = Lab::new();
     let reason = |words| lab.test(".", words, 2)["reason"].take();
@@ -237,7 +237,7 @@ fn a_missing_go_or_lab_is_named() {
 }
 
 #[test]
-#[ignore = "needs Go; `cargo xtask test` runs it"]
+#[ignore = "needs Go; `cargo xtask test --all` runs it"]
 fn our_go_passes_gofmt_and_vet() {
     let (lab, ours) = (Lab::new(), Path::new(ROOT).join("crates/tester/go"));
     assert_eq!(printed(Command::new("gofmt").arg("-l").args([&ours, &lab.path("src")]), 0), "");

@@ -241,7 +241,7 @@ fn a_bad_snapshot_is_refused_and_changes_nothing() {
 }
 
 #[test]
-#[ignore = "needs 2 GB of memory"]
+#[ignore = "needs 2 GB of memory; `cargo xtask test --explore` runs it"]
 fn an_oversized_snapshot_is_refused() {
     let mut oversized = snapshot(1, 1, b"").unwrap();
     oversized.data = vec![0; MAX_SNAPSHOT_BYTES as usize + 1].into();

@@ -14,7 +14,7 @@ fn with_code_before(place: &str, code: &str) -> Folder {
 }
 
 #[test]
-#[ignore = "needs Node.js; `cargo xtask test` runs it"]
+#[ignore = "needs Node.js; `cargo xtask test --all` runs it"]
 fn an_early_first_election_is_not_taken_for_the_timeout() {
     let eager = "if (this.term === 0) return void (this.io.wakeAt = this.io.now + 20 + 30 * this.io.random());";
     let folder = with_code_before("this.io.wakeAt = this.io.now + Math.floor", eager);
@@ -34,7 +34,7 @@ fn an_early_first_election_is_not_taken_for_the_timeout() {
 }
 
 #[test]
-#[ignore = "needs Node.js; `cargo xtask test` runs it"]
+#[ignore = "needs Node.js; `cargo xtask test --all` runs it"]
 fn pre_votes_and_snapshots_leave_all_invariants_checked() {
     let extension = include_str!("../../../data/tester/extended.mjs");
     let folder = with_code_before("/** The network, the disk", extension);
@@ -51,7 +51,7 @@ fn pre_votes_and_snapshots_leave_all_invariants_checked() {
 }
 
 #[test]
-#[ignore = "needs Node.js; `cargo xtask test` runs it"]
+#[ignore = "needs Node.js; `cargo xtask test --all` runs it"]
 fn neither_an_unknown_message_nor_a_debug_line_hides_a_double_vote() {
     let code = "this.io.send(this.io.peers[0], { type: 'saveVote', term: this.term, data: [1] });
         console.error(`TIMEOUT ${this.io.id} term=${this.term}`);";
@@ -64,7 +64,7 @@ fn neither_an_unknown_message_nor_a_debug_line_hides_a_double_vote() {
 }
 
 #[test]
-#[ignore = "needs Node.js; `cargo xtask test` runs it"]
+#[ignore = "needs Node.js; `cargo xtask test --all` runs it"]
 fn reads_may_wait_for_a_write_but_not_for_ever() {
     let refusal = r#"if (request.type === "read" && this.log.at(-1).term < this.term)
         return this.io.reply(client, request, { type: "error", code: 11, text: "not\nready" });"#;
@@ -79,7 +79,7 @@ fn reads_may_wait_for_a_write_but_not_for_ever() {
 }
 
 #[test]
-#[ignore = "needs Node.js; `cargo xtask test` runs it"]
+#[ignore = "needs Node.js; `cargo xtask test --all` runs it"]
 fn a_failure_of_progress_says_that_nobody_led() {
     let folder = with_code_before(WINS, "return;");
     for (nodes, cause) in [(1, "its own vote"), (3, "elections reached term")] {
@@ -91,7 +91,7 @@ fn a_failure_of_progress_says_that_nobody_led() {
 }
 
 #[test]
-#[ignore = "needs Node.js; `cargo xtask test` runs it"]
+#[ignore = "needs Node.js; `cargo xtask test --all` runs it"]
 fn only_faults_that_took_effect_count() {
     let folder = Folder::with_raft();
     let search = |flags: &str, code| {
@@ -112,7 +112,7 @@ fn only_faults_that_took_effect_count() {
 }
 
 #[test]
-#[ignore = "needs Node.js; `cargo xtask test` runs it"]
+#[ignore = "needs Node.js; `cargo xtask test --all` runs it"]
 fn a_death_in_the_forced_election_rules_out_a_pass() {
     let folder = with_code_before("this.term += 1;", "if (this.leader) process.exit(7);");
     let result = folder.test("--lockstep --test-count 1 --faults none -- node raft.mjs", 2);

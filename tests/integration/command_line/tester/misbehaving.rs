@@ -83,7 +83,7 @@ fn log_stderr_shows_notes_as_text() {
 }
 
 #[test]
-#[ignore = "needs Python; `cargo xtask test` runs it"]
+#[ignore = "needs Python; `cargo xtask test --all` runs it"]
 fn a_program_that_does_not_flush_gets_a_hint() {
     let folder = with_node("pass");
     folder.edit("node.py", "flush=True", "file=open('/dev/null', 'w')");
@@ -94,7 +94,7 @@ fn a_program_that_does_not_flush_gets_a_hint() {
 }
 
 #[test]
-#[ignore = "needs Python; `cargo xtask test` runs it"]
+#[ignore = "needs Python; `cargo xtask test --all` runs it"]
 fn a_bad_line_is_quoted() {
     for mode in MODES {
         for (code, expected) in [
@@ -110,7 +110,7 @@ fn a_bad_line_is_quoted() {
 }
 
 #[test]
-#[ignore = "needs Python; `cargo xtask test` runs it"]
+#[ignore = "needs Python; `cargo xtask test --all` runs it"]
 fn a_death_is_a_failure_with_the_last_input_and_notes() {
     for mode in MODES {
         let folder = with_node("raise KeyError('boom')");
@@ -123,7 +123,7 @@ fn a_death_is_a_failure_with_the_last_input_and_notes() {
 }
 
 #[test]
-#[ignore = "needs Python; `cargo xtask test` runs it"]
+#[ignore = "needs Python; `cargo xtask test --all` runs it"]
 fn a_step_without_done_is_a_failure_however_much_it_notes() {
     let failure =
         run("--lockstep", "while True: sys.stderr.write('note\\n' * 999)", 1)["failure"].take();
@@ -131,7 +131,7 @@ fn a_step_without_done_is_a_failure_however_much_it_notes() {
 }
 
 #[test]
-#[ignore = "needs Python; `cargo xtask test` runs it"]
+#[ignore = "needs Python; `cargo xtask test --all` runs it"]
 fn floods_end_at_a_named_limit() {
     let lines = "while True: print('\\n' * 999, flush=True)";
     assert_contains(&run("--lockstep", lines, 2)["reason"], "more than 200000 lines");
@@ -143,14 +143,14 @@ fn floods_end_at_a_named_limit() {
 }
 
 #[test]
-#[ignore = "needs Python; `cargo xtask test` runs it"]
+#[ignore = "needs Python; `cargo xtask test --all` runs it"]
 fn a_cluster_that_never_answers_makes_no_progress() {
     let refuses = "send(message['src'], type='error', code=11, in_reply_to=body['msg_id'])";
     assert_eq!(run("--lockstep", refuses, 1)["failure"]["property"], "progress");
 }
 
 #[test]
-#[ignore = "needs Python; `cargo xtask test` runs it"]
+#[ignore = "needs Python; `cargo xtask test --all` runs it"]
 fn a_node_that_does_not_repeat_is_not_shrunk() {
     let folder = with_node("send('raftbank', type='save', key='k', value=random.random())");
     let result = folder.test("--lockstep --node-count 3 --faults none -- python3 node.py", 1);
@@ -163,7 +163,7 @@ fn a_node_that_does_not_repeat_is_not_shrunk() {
 }
 
 #[test]
-#[ignore = "needs Python; `cargo xtask test` runs it"]
+#[ignore = "needs Python; `cargo xtask test --all` runs it"]
 fn a_node_that_does_not_forget_is_not_accused() {
     let folder = with_node("pass");
     folder.edit("node.py", "\"init\": store = {}", "\"init\": pass");

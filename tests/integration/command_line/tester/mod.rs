@@ -1,5 +1,5 @@
 //! Tests `raftbank test` with real programs as nodes. Most tests need Python, Node.js or Go, and so
-//! are ignored unless `cargo xtask test` runs them.
+//! are ignored unless `cargo xtask test --all` runs them.
 
 mod evidence;
 mod misbehaving;
@@ -77,7 +77,7 @@ fn assert_contains(value: &Value, part: &str) {
 }
 
 #[test]
-#[ignore = "needs Node.js; `cargo xtask test` runs it"]
+#[ignore = "needs Node.js; `cargo xtask test --all` runs it"]
 fn a_correct_raft_passes_in_lockstep() {
     let result = Folder::with_raft().test("--lockstep --seeds 100..130 -- node raft.mjs", 0);
     assert_eq!(result["seeds"], serde_json::json!([100, 130]));
@@ -88,7 +88,7 @@ fn a_correct_raft_passes_in_lockstep() {
 }
 
 #[test]
-#[ignore = "needs Node.js; `cargo xtask test` runs it"]
+#[ignore = "needs Node.js; `cargo xtask test --all` runs it"]
 fn maelstroms_flags_run_a_node_in_real_time() {
     let flags = "-w lin-kv --bin node --node-count 3 --time-limit 2 --rate 20 --concurrency 2n \
                  --latency 2 --nemesis partition --nemesis-interval 1 --test-count 2 raft.mjs";
@@ -120,7 +120,7 @@ fn other_flags_are_refused_by_name() {
 }
 
 #[test]
-#[ignore = "needs Node.js; `cargo xtask test` runs it"]
+#[ignore = "needs Node.js; `cargo xtask test --all` runs it"]
 fn a_failure_repeats_byte_for_byte_and_check_agrees() {
     let folder = Folder::with_raft();
     let found =
@@ -147,10 +147,9 @@ fn a_failure_repeats_byte_for_byte_and_check_agrees() {
 }
 
 #[test]
-#[ignore = "needs Node.js; `cargo xtask test` runs it"]
+#[ignore = "needs Node.js; `cargo xtask test --all` runs it"]
 fn the_result_does_not_depend_on_the_jobs() {
     let folder = Folder::with_raft();
-    // Shrinking has a time limit, so this must be a failure that shrinks quickly.
     let search =
         |jobs| folder.test(&format!("--lockstep --jobs {jobs} -- node raft.mjs reads-locally"), 1);
     let failure = search(1)["failure"].take();
@@ -159,7 +158,7 @@ fn the_result_does_not_depend_on_the_jobs() {
 }
 
 #[test]
-#[ignore = "needs Node.js; `cargo xtask test` runs it"]
+#[ignore = "needs Node.js; `cargo xtask test --all` runs it"]
 fn with_unknown_appends_only_votes_and_answers_are_checked() {
     let folder = Folder::with_raft();
     folder.edit("raft.mjs", "prevLogIndex", "before");
@@ -172,7 +171,7 @@ fn with_unknown_appends_only_votes_and_answers_are_checked() {
 }
 
 #[test]
-#[ignore = "needs Node.js; `cargo xtask test` runs it"]
+#[ignore = "needs Node.js; `cargo xtask test --all` runs it"]
 fn printed_lines_are_checked_too() {
     let folder = Folder::with_raft();
     let wins = r#"[this.role, this.leader] = ["leader", this.io.id];"#;
@@ -185,7 +184,7 @@ fn printed_lines_are_checked_too() {
 }
 
 #[test]
-#[ignore = "needs Node.js; `cargo xtask test` runs it"]
+#[ignore = "needs Node.js; `cargo xtask test --all` runs it"]
 fn files_of_the_user_are_left_alone() {
     let folder = Folder::with_raft();
     folder.write("failure.log", "my notes");

@@ -6,7 +6,7 @@
 use super::Folder;
 
 #[test]
-#[ignore = "needs Node.js; `cargo xtask test` runs it"]
+#[ignore = "needs Node.js; `cargo xtask test --all` runs it"]
 fn a_crash_between_two_lines_finds_an_early_acknowledgement() {
     let search = "--lockstep --faults crash -- node raft.mjs acknowledges-before-saving";
     let failure = Folder::with_raft().test(search, 1)["failure"].take();
@@ -14,7 +14,7 @@ fn a_crash_between_two_lines_finds_an_early_acknowledgement() {
 }
 
 #[test]
-#[ignore = "a measurement of several minutes"]
+#[ignore = "takes several minutes; `cargo xtask test --explore` runs it"]
 fn most_planted_bugs_are_found_and_shrunk() {
     let folder = Folder::with_raft();
     let source = folder.read("raft.mjs");

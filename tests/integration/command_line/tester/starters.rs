@@ -45,7 +45,7 @@ fn check(Starter { language, file, build, command, durable }: Starter) {
 }
 
 #[test]
-#[ignore = "needs Python; `cargo xtask test` runs it"]
+#[ignore = "needs Python; `cargo xtask test --all` runs it"]
 fn python() {
     check(Starter {
         language: "python",
@@ -70,7 +70,7 @@ fn python() {
 }
 
 #[test]
-#[ignore = "needs Node.js; `cargo xtask test` runs it"]
+#[ignore = "needs Node.js; `cargo xtask test --all` runs it"]
 fn javascript() {
     check(Starter {
         language: "javascript",
@@ -96,7 +96,7 @@ fn javascript() {
 }
 
 #[test]
-#[ignore = "needs Go; `cargo xtask test` runs it"]
+#[ignore = "needs Go; `cargo xtask test --all` runs it"]
 fn go() {
     check(Starter {
         language: "go",
