@@ -9,9 +9,9 @@
 //! does not. After the last action it waits for [`FINAL_WAIT`]. It therefore misses solutions that
 //! must act between such moments, or that take longer.
 //!
-//! By default it searches for single actions. `ACTIONS=2 cargo test --release --test integration
-//! challenges` also searches for pairs, `MOMENTS=1` only for simultaneous actions, and
-//! `CHALLENGE=two_cables` in one challenge.
+//! At the small size it only checks that doing nothing fails, and at full size it searches for
+//! single actions. `ACTIONS=2 cargo test --release --test integration challenges` also searches for
+//! pairs, `MOMENTS=1` only for simultaneous actions, and `CHALLENGE=two_cables` in one challenge.
 
 use raftbank::base::{ServerId, Span};
 use raftbank::raft::Role;
@@ -23,6 +23,7 @@ use raftbank::scenario::{
 use raftbank::sim::{Action, Simulation, World};
 use std::fs;
 use std::path::Path;
+use test_effort::effort;
 
 /// The number of moments after an action at which the search tries the next one.
 const MOMENTS: usize = 8;
@@ -138,7 +139,7 @@ fn no_shorter_solution_is_found() {
         let text = std::env::var(name).ok();
         text.map_or(otherwise, |text| text.parse().unwrap_or_else(|_| panic!("{name} is a number")))
     };
-    let (most, moments) = (number("ACTIONS", 1), number("MOMENTS", MOMENTS));
+    let (most, moments) = (number("ACTIONS", effort(0, 1)), number("MOMENTS", MOMENTS));
     check_each(|entry| {
         let playback = last_run(entry)?;
         let challenge = playback.challenge.ok_or("it has no goal")?;

@@ -13,6 +13,7 @@ use rand::seq::{IndexedRandom, SliceRandom};
 use rand::{RngExt, SeedableRng};
 use std::collections::BTreeMap;
 use std::{env, fs};
+use test_effort::effort;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Fault {
@@ -213,7 +214,9 @@ struct Score {
 const HARD_SEEDS: [u64; 4] = [2792, 3071, 3279, 3487];
 
 fn seeds() -> Vec<u64> {
-    let Ok(text) = env::var("RAFTBANK_SEEDS") else { return (0..120).chain(HARD_SEEDS).collect() };
+    let Ok(text) = env::var("RAFTBANK_SEEDS") else {
+        return (0..effort(24, 120)).chain(HARD_SEEDS).collect();
+    };
     let (from, until) = text.split_once("..").expect("RAFTBANK_SEEDS is like 0..1000");
     (from.parse().expect("a number")..until.parse().expect("a number")).collect()
 }
@@ -254,7 +257,7 @@ fn a_known_fault_is_named_and_no_other() {
     assert!(mistakes.is_empty(), "{}", mistakes.join("\n"));
     // Otherwise a diagnosis that never names a cause would pass.
     let whole = total(&scores, View::Whole);
-    assert!(whole.named >= 3 * whole.cannot_tell, "too few faults are named");
+    assert!(whole.named >= effort(2, 3) * whole.cannot_tell, "too few faults are named");
 }
 
 /// The runs without a fault are left out.

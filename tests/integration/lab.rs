@@ -5,6 +5,7 @@ use raftbank::raft::Role;
 use raftbank::server::Server;
 use raftbank::sim::{Action, Chaos, Config, Disks, LoadRate, Simulation, given_logs};
 use raftbank_lab::{Logs, Occurrence, Safety};
+use test_effort::effort;
 
 fn start(logs: &Logs, seed: u64) -> Simulation {
     given_logs::start(&logs.iter().map(|(_, log)| log).collect::<Vec<_>>(), seed).unwrap()
@@ -54,7 +55,7 @@ fn real_elections_end_as_the_lab_says_and_keep_the_safe_entries() {
 #[test]
 fn the_logs_of_real_runs_can_occur_and_what_is_committed_is_safe() {
     let mut with_conflicts = 0;
-    for seed in 0..40 {
+    for seed in 0..effort(12, 40) {
         let rules = Rules::ALL_ON.without(Rule::PreVote);
         let config =
             Config { difficulty: 0, servers: 3 + seed as u8 % 3, rules, ..Config::default() };
@@ -78,5 +79,5 @@ fn the_logs_of_real_runs_can_occur_and_what_is_committed_is_safe() {
             with_conflicts += usize::from(logs.distinct_entries().len() > logs.longest());
         }
     }
-    assert!(with_conflicts > 10, "{with_conflicts}");
+    assert!(with_conflicts > effort(0, 10), "{with_conflicts}");
 }

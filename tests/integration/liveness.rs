@@ -7,10 +7,14 @@ use raftbank::scenario::{Scenario, play_exactly};
 use raftbank::server::{Fact, Server};
 use raftbank::sim::{Action, Simulation};
 use raftbank::trace::EventKind;
-
-const SEEDS: u64 = 12;
+use std::ops::Range;
+use test_effort::effort;
 
 const FAR: &str = "link S1 -> S3 delay=500ms-500ms\nlink S3 -> S1 delay=500ms-500ms";
+
+fn seeds() -> Range<u64> {
+    0..effort(4, 12)
+}
 
 fn id(number: u8) -> ServerId {
     ServerId::new(number).expect("the number of a server")
@@ -66,7 +70,7 @@ fn a_stopped_leader_hands_over_to_a_voter_that_answers() {
         "load 100/s\nrun 500ms\ncrash S5",
         "crash S5\nrun 10s\nrestart S5\ncut S5 -> S1",
     ] {
-        for seed in 0..SEEDS {
+        for seed in seeds() {
             let signs = if seed % 4 == 0 { "on=signatures" } else { "" };
             let mut simulation = cluster(&format!("servers=5 seed={seed} {signs}"), fault);
             let began = simulation.world().now();
@@ -82,7 +86,7 @@ fn a_stopped_leader_hands_over_to_a_voter_that_answers() {
 
 #[test]
 fn a_successor_that_dies_is_replaced_before_the_leader_stops() {
-    for seed in 0..SEEDS {
+    for seed in seeds() {
         let mut simulation = cluster(&format!("servers=5 seed={seed}"), "stop S1");
         let successor = loop {
             match server(&simulation, 1).raft().transferee() {
@@ -108,7 +112,7 @@ fn a_leader_that_nobody_answers_stops_all_the_same() {
 
 #[test]
 fn only_revision_1_is_without_a_leader_for_an_election_timeout() {
-    for seed in 0..SEEDS {
+    for seed in seeds() {
         let leaderless = |revision| {
             let settings = format!("servers=5 seed={seed} revision={revision}");
             stop_leader(&mut cluster(&settings, "crash S5\nrun 10s")).1

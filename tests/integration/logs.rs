@@ -13,6 +13,7 @@ use rand::{RngExt, SeedableRng};
 use std::collections::BTreeSet;
 use std::ops::Range;
 use std::{env, fs, panic};
+use test_effort::effort;
 
 /// The seeds to play.
 fn seeds(default: Range<u64>) -> Range<u64> {
@@ -45,7 +46,7 @@ fn examine(text: &str) -> Report {
 
 #[test]
 fn correct_runs_are_never_accused() {
-    for seed in seeds(0..30) {
+    for seed in seeds(0..effort(6, 30)) {
         let (text, simulation) = lines(swarm::sample(seed, Rules::ALL_ON));
         assert!(simulation.checkers().is_clean(), "seed {seed}");
         let report = examine(&text);
@@ -127,7 +128,7 @@ fn analyze(files: &[String]) -> Option<Analysis> {
 fn missing_lines_and_skewed_clocks_accuse_nobody() {
     let (mut logs, mut accused) = (0, Vec::new());
     // In the last two, a server changes its log without a line that says so.
-    for seed in seeds(0..12).chain([398, 670]) {
+    for seed in seeds(0..effort(1, 12)).chain([398, 670]) {
         let (text, _) = lines(swarm::sample(seed, Rules::ALL_ON));
         for (damage, files) in damaged(&text, &mut ChaCha8Rng::seed_from_u64(seed)) {
             let Some(analysis) = analyze(&files) else { continue };
@@ -192,7 +193,8 @@ const SHARED: [(logs::Property, Property, bool); 5] = [
 #[test]
 fn the_log_reader_and_the_engine_agree_on_violations() {
     let mut broken = [0; SHARED.len()];
-    for (rule, seed) in RULES.into_iter().flat_map(|rule| seeds(0..20).map(move |it| (rule, it))) {
+    let runs_without = |rule: Rule| seeds(0..effort(2, 20)).map(move |seed| (rule, seed));
+    for (rule, seed) in RULES.into_iter().flat_map(runs_without) {
         // With a rule off, an assertion in the core may fail.
         let rules = Rules::ALL_ON.without(rule);
         let Ok((text, simulation)) = panic::catch_unwind(|| lines(swarm::sample(seed, rules)))
@@ -210,7 +212,8 @@ fn the_log_reader_and_the_engine_agree_on_violations() {
         }
     }
     // Our core's leaders never drop anything, whatever rule is off.
-    assert!(broken[..4].iter().all(|count| *count > 0), "{broken:?}");
+    let violated = broken[..4].iter().filter(|count| **count > 0).count();
+    assert!(violated >= effort(1, 4), "{broken:?}");
 }
 
 /// Each log in `tests/data/logs` violates the invariant that it is named after. Most come from our

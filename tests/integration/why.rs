@@ -15,9 +15,7 @@ use raftbank::sim::{Action, Node, Simulation, World, swarm};
 use raftbank::trace::{DiskRecord, Event, EventId, EventKind, Trace};
 use raftbank::why::{Answer, Claim, Question, Reason, Remedy, answer};
 use rand::RngExt;
-
-/// The number of random runs.
-const RUNS: u64 = 60;
+use test_effort::effort;
 
 /// The approximate number of moments per run at which questions are asked.
 const MOMENTS: u64 = 20;
@@ -25,10 +23,10 @@ const MOMENTS: u64 = 20;
 #[test]
 fn every_answer_is_true() {
     let mut claim_kinds = Set::new();
-    for seed in 0..RUNS {
+    for seed in 0..effort(3, 60) {
         claim_kinds.extend(check_run(seed, Rules::ALL_ON));
     }
-    // This many runs produce every kind of claim.
+    // The full number of runs produces every kind of claim.
     let kinds = [
         "nothing",
         "no_leader",
@@ -46,13 +44,14 @@ fn every_answer_is_true() {
         "waits",
         "answered",
     ];
-    assert_eq!(claim_kinds, kinds.map(str::to_owned).into());
+    assert!(claim_kinds.iter().all(|kind| kinds.contains(&kind.as_str())), "{claim_kinds:?}");
+    assert!(claim_kinds.len() >= effort(6, kinds.len()), "{claim_kinds:?}");
 }
 
 /// With a rule off, invariants may be violated, but every question must still get an answer.
 #[test]
 fn questions_are_answered_with_any_rule_off() {
-    for (seed, rule) in Rule::ALL.into_iter().enumerate() {
+    for (seed, rule) in Rule::ALL.into_iter().enumerate().step_by(effort(5, 1)) {
         check_run(seed as u64, Rules::ALL_ON.without(rule));
     }
 }

@@ -2,10 +2,11 @@
 
 use super::run::random;
 use raftbank::check::Property;
+use test_effort::effort;
 
 #[test]
 fn random_runs_with_faults_violate_no_invariant() {
-    for seed in 0..24 {
+    for seed in 0..effort(6, 24) {
         let servers = [3, 5, 1, 4, 7, 2][seed as usize % 6];
         let checkers = random(seed, servers, 250).checked();
         let violations: Vec<_> = checkers.violations().map(ToString::to_string).collect();

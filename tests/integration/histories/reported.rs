@@ -11,6 +11,7 @@ use raftbank::client;
 use raftbank::sim::swarm::{self, Options};
 use raftbank::sim::{Config, Disks, Run, World};
 use raftbank::trace::{Event, EventKind};
+use test_effort::effort;
 
 #[test]
 fn the_checkers_and_porcupine_agree_on_small_histories() {
@@ -34,7 +35,8 @@ fn porcupine_confirms_the_violations_in_swarm_runs() {
     let (mut confirmed, mut too_hard) = (0, 0);
     let is_safety = |rule: &Rule| matches!(RuleEffect::of(*rule), RuleEffect::Safety(_));
     for rule in Rule::ALL.into_iter().filter(is_safety) {
-        let seeds = seeds.unwrap_or(if rule == Rule::ReadConfirmation { 120 } else { 8 });
+        let usual = if rule == Rule::ReadConfirmation { effort(40, 120) } else { effort(2, 8) };
+        let seeds = seeds.unwrap_or(usual);
         let rules = Rules::ALL_ON.without(rule);
         let options = Options { rules, digest: false, sought: Some(Property::Linearizability) };
         for failure in (0..seeds).filter_map(|seed| swarm::run_with(seed, &options).err()) {
@@ -55,7 +57,7 @@ fn porcupine_confirms_the_violations_in_swarm_runs() {
         }
     }
     println!("{confirmed} confirmed, {too_hard} too hard for Porcupine");
-    assert!(confirmed >= 4 && too_hard * 4 <= confirmed, "{confirmed}, {too_hard}");
+    assert!(confirmed >= effort(1, 4) && too_hard * 4 <= confirmed, "{confirmed}, {too_hard}");
 }
 
 /// Reduces a history to one reply, and the payments that overlap it with endless funds. Earlier

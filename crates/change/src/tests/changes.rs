@@ -1,8 +1,10 @@
 //! What the search says about changes whose effect is known.
 
-use super::{changed, failure, search, search_briefly};
+use super::{changed, failure, search_briefly};
+use crate::search::{FULL_BUDGET, search_within};
 use crate::{FIGURE_2, Failure, Property, SUGGESTIONS, script_of_link};
 use expect_test::expect_file;
+use test_effort::effort;
 
 /// Each harmful suggestion with its first failure, the servers, and the most steps that it may take.
 const HARMFUL: [(&str, &[Property], u8, usize); 11] = [
@@ -50,19 +52,22 @@ fn no_other_suggestion_is_accused() {
     let others =
         SUGGESTIONS.iter().filter(|other| HARMFUL.iter().all(|(name, ..)| *name != other.name));
     assert_eq!(others.clone().count(), 3);
+    let budget = effort(FULL_BUDGET / 10, FULL_BUDGET);
     for suggestion in others {
         assert_ne!(suggestion.script(), FIGURE_2);
-        let report = search(&suggestion.script()).unwrap();
+        let report = search_within(&suggestion.script(), 0, budget, &mut |_| {}).unwrap();
         assert_eq!(report.failure, None, "{}", suggestion.name);
-        assert_eq!(
-            (&*report.searched.servers, report.searched.exhaustive_steps),
-            (&[3, 4, 5][..], 3)
-        );
+        assert_eq!(&*report.searched.servers, &[3, 4, 5][..]);
+        // A smaller budget may run out before every short run has been tried.
+        if budget == FULL_BUDGET {
+            assert_eq!(report.searched.exhaustive_steps, 3);
+        }
         assert!(!(report.headline() + &report.searched.description()).contains("safe"));
     }
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --all` runs it"]
 fn unchanged_raft_passes_ten_million_steps() {
     let (mut steps, mut seed) = (0, 0);
     while steps < 10_000_000 {

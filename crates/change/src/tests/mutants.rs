@@ -57,6 +57,7 @@ fn mutants() -> Vec<(String, String)> {
 
 /// The search replays a run with a fresh interpreter before it reports it.
 #[test]
+#[ignore = "slow; `cargo xtask test --all` runs it"]
 fn every_mutant_is_accused_or_listed() {
     let rows = include_str!("mutants.txt")
         .lines()

@@ -8,6 +8,7 @@ use crate::sim::run::LATEST;
 use crate::sim::swarm;
 use crate::sim::{Disks, Stamped};
 use crate::trace::{EventId, RunDigest};
+use test_effort::effort;
 
 /// Plays a scenario to its end and returns the simulation.
 fn played(text: &str) -> Simulation {
@@ -94,7 +95,7 @@ fn actions_keep_their_order_among_simultaneous_steps() {
 
 #[test]
 fn random_runs_play_to_the_same_events() {
-    for seed in 0..40 {
+    for seed in 0..effort(8, 40) {
         let run = swarm::sample(seed, Rules::ALL_ON);
         let text = to_text(&run, "A random run.").unwrap();
         let again = played(&text);
@@ -131,7 +132,8 @@ fn an_export_warns_if_the_disks_were_not_empty() {
 fn a_run_with_contradictory_timestamps_cannot_be_exported() {
     let simulation = Simulation::new(Config::default(), 1, Disks::default()).unwrap();
     let mut run = simulation.to_run();
-    for until in [Time(5_000_000), LATEST] {
+    // With the latest time, the export has to take all of the million steps below.
+    for until in effort(vec![Time(5_000_000)], vec![Time(5_000_000), LATEST]) {
         run.until = until;
         assert_eq!(
             to_text(&run, "A claim."),

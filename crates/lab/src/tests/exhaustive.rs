@@ -6,6 +6,7 @@ use crate::{Logs, Occurrence, Safety};
 use raftbank_raft::base::random::stream;
 use rand::RngExt;
 use std::collections::BTreeSet;
+use test_effort::effort;
 
 /// Checks the verdict for every combination of logs within these limits.
 fn check_occurrence(servers: usize, terms: u8, longest: usize) {
@@ -34,9 +35,11 @@ fn check_occurrence(servers: usize, terms: u8, longest: usize) {
 
 #[test]
 fn all_small_logs_get_the_right_verdict() {
-    for (servers, terms, longest) in
-        [(1, 4, 3), (2, 4, 3), (3, 4, 3), (3, 5, 2), (4, 4, 2), (5, 3, 2)]
-    {
+    let limits = effort(
+        vec![(1, 4, 3), (2, 4, 3), (3, 3, 2)],
+        vec![(1, 4, 3), (2, 4, 3), (3, 4, 3), (3, 5, 2), (4, 4, 2), (5, 3, 2)],
+    );
+    for (servers, terms, longest) in limits {
         check_occurrence(servers, terms, longest);
     }
 }
@@ -71,6 +74,7 @@ fn check_futures(logs: &Logs, safety: &Safety) -> usize {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --all` runs it"]
 fn the_safe_index_is_the_one_that_a_search_of_all_futures_finds() {
     let mut several_leaders = 0;
     for (servers, terms, longest, future) in

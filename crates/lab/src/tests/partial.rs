@@ -5,6 +5,7 @@ use super::{logs, server};
 use crate::{Commit, Election, Logs, Occurrence, Safety, words};
 use raftbank_raft::base::ServerId;
 use std::collections::BTreeSet;
+use test_effort::effort;
 
 /// Returns the reachable states of a cluster after each term.
 fn reachable(servers: usize, terms: u8, longest: usize) -> Vec<BTreeSet<State>> {
@@ -30,9 +31,11 @@ fn completions(part: &State, states: &BTreeSet<State>) -> Vec<Logs> {
 #[test]
 fn an_answer_about_a_part_holds_in_every_cluster_that_contains_it() {
     let mut verdicts = BTreeSet::new();
-    for (servers, known, terms, longest) in
-        [(3, 1, 4, 3), (3, 2, 4, 3), (4, 3, 3, 2), (5, 3, 3, 2), (5, 4, 3, 2)]
-    {
+    let limits = effort(
+        vec![(3, 1, 3, 2), (3, 2, 3, 2)],
+        vec![(3, 1, 4, 3), (3, 2, 4, 3), (4, 3, 3, 2), (5, 3, 3, 2), (5, 4, 3, 2)],
+    );
+    for (servers, known, terms, longest) in limits {
         let reached = reachable(servers, terms, longest);
         for state in all_states(known, terms, longest) {
             let part = to_logs(&state).in_cluster_of(servers);

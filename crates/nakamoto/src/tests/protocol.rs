@@ -3,6 +3,7 @@ use crate::network::Network;
 use crate::{Protocol, Settings, Status};
 use raftbank_bank::bank::{Invalid, Verdict};
 use raftbank_bank::base::{ServerId, Span};
+use test_effort::effort;
 
 fn five(seed: u64) -> Network {
     miners(5, Settings::default(), seed)
@@ -127,19 +128,26 @@ fn a_client_leaves_a_server_that_crashes_after_accepting() {
 /// blocks on lowers them a little.
 #[test]
 fn the_block_interval_holds_and_sets_the_share_of_stale_blocks() {
+    let intervals: u64 = effort(500, 5000);
+    // About three standard deviations of the number of blocks.
+    let tolerance = effort(80, 220);
     for (ms, expected) in [(50, 0.22), (100, 0.13), (250, 0.059), (500, 0.031), (1000, 0.016)] {
         let settings = Settings::new(Protocol::LongestChain, Span::ms(ms), 3).unwrap();
         let mut network = miners(5, settings, ms);
-        network.run(Span::ms(ms * 5000));
+        network.run(Span::ms(ms * intervals));
         let summary = network.summary();
         let share = summary.stale_blocks as f64 / summary.blocks as f64;
         println!("{ms} ms: {:.1}% of {} blocks are stale", share * 100.0, summary.blocks);
-        let error = (expected / 5000.0_f64).sqrt();
+        let error = f64::sqrt(expected / intervals as f64);
         assert!(
             (0.9 * expected - 3.0 * error..expected + 3.0 * error).contains(&share),
             "{ms} ms: {share}"
         );
-        assert!(summary.blocks.abs_diff(5000) < 220, "{ms} ms: {} blocks", summary.blocks);
-        assert!(summary.hashes.abs_diff(5000 << 8) < 10, "{}", summary.hashes);
+        assert!(
+            summary.blocks.abs_diff(intervals as usize) < tolerance,
+            "{ms} ms: {} blocks",
+            summary.blocks
+        );
+        assert!(summary.hashes.abs_diff(intervals << 8) < 10, "{}", summary.hashes);
     }
 }

@@ -1,5 +1,6 @@
 use crate::{Attack, AttackStage, Race, RaceSettings, Tally};
 use raftbank_bank::base::{Span, Time};
+use test_effort::effort;
 
 /// The attacker's share, the confirmations, and the exact probability to four places.
 const TABLE: [(f64, u32, f64); 5] =
@@ -24,7 +25,8 @@ fn the_formula_gives_the_published_values() {
 /// `RAFTBANK_TRIALS=10000` runs more.
 #[test]
 fn counted_attacks_are_within_three_standard_errors_of_the_formula() {
-    let trials = std::env::var("RAFTBANK_TRIALS").map_or(500, |text| text.parse().unwrap());
+    let trials =
+        std::env::var("RAFTBANK_TRIALS").map_or(effort(100, 500), |text| text.parse().unwrap());
     for (share, confirmations, expected) in TABLE {
         let tally = count(RaceSettings::new(share, confirmations).unwrap(), trials);
         let rate = tally.rate();
@@ -38,10 +40,11 @@ fn counted_attacks_are_within_three_standard_errors_of_the_formula() {
 }
 
 /// One attempt of this attacker takes most of a block interval. With attempts in fixed steps, 1.63%
-/// succeeded, which this many trials tell from 2%.
+/// succeeded, which 20,000 trials tell from 2%.
 #[test]
 fn a_weak_attacker_succeeds_as_often_as_the_formula_says() {
-    let trials = std::env::var("RAFTBANK_TRIALS").map_or(20_000, |text| text.parse().unwrap());
+    let trials = std::env::var("RAFTBANK_TRIALS")
+        .map_or(effort(1_000, 20_000), |text| text.parse().unwrap());
     let rate = count(RaceSettings::new(0.01, 1).unwrap(), trials).rate();
     let errors = (rate - 0.02) / (0.02 * 0.98 / trials as f64).sqrt();
     println!("q = 0.01, z = 1: {rate:.4} against 0.02, {errors:+.1} standard errors");

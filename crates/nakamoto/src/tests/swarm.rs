@@ -7,10 +7,11 @@ use raftbank_bank::bank::Outcome;
 use raftbank_bank::base::random::{Rng, span_between, stream};
 use raftbank_bank::base::{AccountId, ServerId, Span};
 use rand::RngExt;
+use test_effort::effort;
 
 #[test]
 fn the_invariants_hold_under_faults_and_everything_settles_after_healing() {
-    let seeds = std::env::var("RAFTBANK_SEEDS").unwrap_or("0..150".to_owned());
+    let seeds = std::env::var("RAFTBANK_SEEDS").unwrap_or(effort("0..50", "0..150").to_owned());
     let (first, end) = seeds.split_once("..").expect("RAFTBANK_SEEDS is a range, such as 0..100");
     let seeds = first.parse().unwrap()..end.parse().unwrap();
     let reversed: usize = seeds.map(run).sum();

@@ -9,6 +9,7 @@ use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::TestRunner;
 use raftbank_raft::base::Term;
+use test_effort::effort;
 
 fn settings() -> ProptestConfig {
     // Turn a failure into a named test here instead of keeping a file of seeds.
@@ -22,7 +23,7 @@ fn random_runs_cover_the_interesting_events() {
     let mut runner = TestRunner::deterministic();
     let strategy = (cluster_spec(), prop::collection::vec(honest_step(), 400));
     let mut trace = Vec::new();
-    for seed in 0..100 {
+    for seed in 0..effort(25, 100) {
         let (spec, steps) = strategy.new_tree(&mut runner).expect("no filters").current();
         let mut run = Run::new(&spec, seed);
         steps.into_iter().for_each(|step| run.take(step));
@@ -47,6 +48,8 @@ fn random_runs_cover_the_interesting_events() {
         (&["applies", "learners"], 8),
     ];
     for (words, least) in minimum_counts {
+        // A small sample may lack the rarest events.
+        let least = effort(least / 10, least);
         let has = |line: &&String| words.iter().all(|word| line.contains(word));
         let count = trace.iter().filter(has).count();
         assert!(count >= least, "{words:?} only {count} times in {} lines", trace.len());

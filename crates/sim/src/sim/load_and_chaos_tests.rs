@@ -10,6 +10,7 @@ use crate::client;
 use crate::trace::{EventKind, RunDigest};
 use rand::RngExt;
 use std::collections::BTreeMap;
+use test_effort::effort;
 
 fn start(config: Config, seed: u64) -> Simulation {
     Simulation::new(config, seed, Disks::default()).expect("the settings are valid")
@@ -214,7 +215,7 @@ fn random_load_and_chaos(seed: u64) -> SwarmRun {
 /// No invariant is violated under any load and chaos, and the cluster recovers once they are off.
 #[test]
 fn hostile_runs_are_safe_and_recover() {
-    for seed in 0..24 {
+    for seed in 0..effort(8, 24) {
         let mut driver = random_load_and_chaos(seed);
         assert!(driver.act(chaos(Chaos::Off)));
         assert_calm(&driver.simulation, &format!("seed {seed}"));
@@ -224,7 +225,7 @@ fn hostile_runs_are_safe_and_recover() {
 
 #[test]
 fn a_run_with_load_and_chaos_replays_exactly() {
-    for seed in 0..8 {
+    for seed in 0..effort(3, 8) {
         let live = random_load_and_chaos(seed).simulation;
         let run = Run::from_json(&live.to_run().to_json()).expect("the run parses");
         let mut replay = run.replay().expect("the replay starts");

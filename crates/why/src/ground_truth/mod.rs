@@ -27,9 +27,10 @@ use rand::RngExt;
 use rand::seq::IndexedRandom;
 use recording::Recording;
 use std::cell::RefCell;
-use std::ops::Range;
+use test_effort::effort;
 
-const SEEDS: Range<u64> = 0..128;
+/// The number of runs in which every common kind of fact is stated.
+const FULL_RUNS: u64 = 128;
 
 /// The expected number of evenly spread question times in a run. Up to as many again follow right
 /// after faults, and one follows each step of a repair.
@@ -57,10 +58,11 @@ struct Report {
 
 #[test]
 fn every_stated_fact_is_true() {
-    let seeds = std::env::var("WHY_SEEDS").map_or(SEEDS, |text| {
+    let seeds = std::env::var("WHY_SEEDS").map_or(0..effort(8, FULL_RUNS), |text| {
         let (first, end) = text.split_once("..").expect("WHY_SEEDS is FIRST..END");
         first.parse().expect("a seed")..end.parse().expect("a seed")
     });
+    let is_full = seeds.end.saturating_sub(seeds.start) >= FULL_RUNS;
     let report = RefCell::new(Report::default());
     seeds.for_each(|seed| check_run(seed, &report));
     let Report { moments, questions, facts, errors } = report.into_inner();
@@ -69,6 +71,10 @@ fn every_stated_fact_is_true() {
     let errors: Vec<String> =
         errors.iter().map(|(kind, (count, first))| format!("{count} × {kind}: {first}")).collect();
     assert!(errors.is_empty(), "false facts:\n{}", errors.join("\n\n"));
+    if !is_full {
+        assert!(facts.len() >= 10, "only these kinds were stated: {facts:?}");
+        return;
+    }
     assert!(moments >= 2_000, "only {moments} moments");
     // `KINDS` omits the kinds that occur in only a few runs per hundred. They are still checked.
     let kinds = [

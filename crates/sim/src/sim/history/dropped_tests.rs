@@ -5,6 +5,7 @@ use super::super::{History, Moment};
 use super::*;
 use crate::sim::Run;
 use crate::sim::swarm::hostile_run;
+use test_effort::effort;
 
 fn history_of(run: &Run) -> History {
     let mut replay = History::replay(run.clone()).expect("the replay starts");
@@ -22,7 +23,7 @@ fn facts(history: &History) -> impl Iterator<Item = &Fact> {
 #[test]
 fn dropped_blocks_were_never_committed() {
     let (mut overwritten, mut crashed) = (0, 0);
-    for seed in 0..64 {
+    for seed in 0..effort(24, 64) {
         let history = history_of(&hostile_run(seed));
         let turn = history.tip().world().turn();
         for dropped in history.dropped().up_to(turn) {
@@ -40,12 +41,14 @@ fn dropped_blocks_were_never_committed() {
         }
         assert!(history.dropped().up_to(turn).count() <= DROPPED_MAX);
     }
-    assert!(overwritten > 5 && crashed > 0, "{overwritten} overwritten, {crashed} crashed");
+    assert!(overwritten > effort(0, 5), "only {overwritten} were overwritten");
+    // A small sample may have no crash that drops a block.
+    assert!(crashed >= effort(0, 1), "no crash dropped a block");
 }
 
 #[test]
 fn a_branch_knows_blocks_that_were_dropped_before_it() {
-    for seed in 0..12 {
+    for seed in 0..effort(6, 12) {
         let history = history_of(&hostile_run(seed));
         let turn = history.tip().world().turn() / 2;
         let mut seek = history.seek(Moment::Turn(turn), None);

@@ -9,6 +9,7 @@ use crate::disk::{Disk, MemoryDisk};
 use crate::sim::swarm::hostile_run;
 use crate::sim::{Chaos, Config, Disks, LoadRate, Mirror, Stamped};
 use rand::RngExt;
+use test_effort::effort;
 
 /// Dense checkpoints, so that most seeks in a short random run start in its middle.
 const PACE: Pace = Pace { between: 200, lead_in: 100 };
@@ -66,8 +67,8 @@ fn run_with_chaos(seed: u64) -> Run {
 #[test]
 fn a_seek_reproduces_the_past_state() {
     let mut midway = 0;
-    let hostile = (0..24).map(|seed| (seed, hostile_run(seed)));
-    let chaotic = (0..6).map(|seed| (seed, run_with_chaos(seed)));
+    let hostile = (0..effort(6, 24)).map(|seed| (seed, hostile_run(seed)));
+    let chaotic = (0..effort(2, 6)).map(|seed| (seed, run_with_chaos(seed)));
     for (seed, run) in hostile.chain(chaotic) {
         let history = history_of(&run);
         let (tip, turns) = (history.tip(), history.tip().world().turn());
@@ -111,7 +112,10 @@ fn a_seek_reproduces_the_past_state() {
             assert!(end.metrics() == tip.metrics(), "{label}: the metrics at the end");
         }
     }
-    assert!(midway > 30, "only {midway} of these moments were reached from the middle of a run");
+    assert!(
+        midway > effort(2, 30),
+        "only {midway} of these moments were reached from the middle of a run"
+    );
 }
 
 #[test]

@@ -5,6 +5,7 @@ use super::link::{self, LinkError, Packed};
 use super::*;
 use crate::base::{Hash, ServerId, Span};
 use crate::sim::{Action, swarm};
+use test_effort::effort;
 
 fn sealed(run: &Run) -> Run {
     let mut replay = run.clone().replay_sealing().expect("the replay starts");
@@ -31,7 +32,7 @@ fn small() -> Run {
 
 #[test]
 fn random_runs_survive_files_and_links() {
-    for seed in 0..60 {
+    for seed in 0..effort(6, 60) {
         let (simulation, hash) = swarm::draw(seed);
         let run = sealed(&simulation.to_run());
         let events = simulation.trace().last_id().0;

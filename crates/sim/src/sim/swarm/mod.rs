@@ -305,12 +305,13 @@ pub(in crate::sim) fn draw(seed: u64) -> (Simulation, Hash) {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use test_effort::effort;
 
     /// An exported run replays to the same events, whatever happened in it.
     #[test]
     fn every_run_replays_exactly() {
         // Seed 755 peeks at the schedule while a server is paused.
-        for seed in (0..100).chain([755]) {
+        for seed in (0..effort(10, 100)).chain([755]) {
             let (live, _) = draw(seed);
             let live = &live;
             let run = Run::from_json(&live.to_run().to_json()).expect("the run parses");
@@ -359,6 +360,13 @@ mod tests {
     fn a_bank_may_stay_closed_if_a_reload_hides_that_a_damaged_disk_was_unused() {
         let options = Options { rules: Rules::ALL_ON, digest: false, sought: None };
         assert_eq!(run_with(8_000_213, &options).err().map(|failure| failure.wrong), None);
+    }
+
+    #[test]
+    fn an_unsynced_block_does_not_count_as_a_copy_without_signatures() {
+        // This run failed until the check of a closed bank stopped counting unsynced blocks.
+        let options = Options { rules: Rules::ALL_ON, digest: false, sought: None };
+        assert_eq!(run_with(8_190_025, &options).err().map(|failure| failure.wrong), None);
     }
 
     #[test]

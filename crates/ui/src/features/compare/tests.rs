@@ -5,6 +5,7 @@ use crate::base::{Rule, Rules, Span};
 use crate::nakamoto::{Example, Settings};
 use crate::sim::swarm::{Options, run_with};
 use crate::testing::{act, fresh, run_ms, sample_random_run};
+use test_effort::effort;
 
 /// The width of the picture on a laptop, and on a phone.
 const WIDE: f64 = 896.0;
@@ -128,7 +129,7 @@ pub(crate) fn check_grid(grid: &Grid, record: &Record, width: f64) -> Result<(),
 #[test]
 fn every_link_leads_to_the_true_parent_in_random_runs() {
     let (mut pictures, mut forks) = (0, 0);
-    for seed in 0..24 {
+    for seed in 0..effort(6, 24) {
         let mut comparison: Option<Comparison> = None;
         sample_random_run(seed, 150, |run| {
             let comparison =
@@ -146,7 +147,8 @@ fn every_link_leads_to_the_true_parent_in_random_runs() {
             }
         });
     }
-    assert!(pictures > 3_000 && forks > 500, "{pictures} pictures, {forks} with a fork");
+    assert!(pictures > effort(200, 3_000), "only {pictures} pictures");
+    assert!(forks > effort(0, 500), "only {forks} pictures have a fork");
 }
 
 #[test]

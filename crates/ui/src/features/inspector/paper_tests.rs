@@ -16,6 +16,7 @@ use crate::sim::{Simulation, World, swarm};
 use crate::testing::{act, fresh, run_ms};
 use crate::trace::{Envelope, EventKind, MessageId};
 use crate::why::{Decision, Delivery, DeliveryOutcome, Response, delivery};
+use test_effort::effort;
 
 fn inspect(simulation: &Simulation, selection: Selection) -> Inspector {
     let view_state = ViewState { selection: Some(selection), ..ViewState::default() };
@@ -273,12 +274,13 @@ fn checks_and_replies_are_those_of_the_engine() {
         .chain(off.map(|rule| on.without(rule)))
         .collect();
     let mut counts = Counts::new();
-    for (seed, rules) in (0..44).zip(all.into_iter().cycle()) {
+    for (seed, rules) in (0..effort(6, 44)).zip(all.into_iter().cycle()) {
         examine(seed, rules, &mut counts);
     }
     println!("{counts:#?}");
     let count = |key: &str| counts.get(key).copied().unwrap_or_default();
-    for key in [
+    let common = vec!["Accepted", "forecast", "reply Sent"];
+    let every_outcome = vec![
         "Accepted",
         "StaleTerm",
         "LeaderIsAlive",
@@ -291,10 +293,15 @@ fn checks_and_replies_are_those_of_the_engine() {
         "reply Sent",
         "reply Due",
         "reply Nothing",
-    ] {
+    ];
+    for key in effort(common, every_outcome) {
         assert!(count(key) > 0, "no {key}");
     }
-    assert!(100 * count("Unknown") < count("all"), "it can nearly always tell");
+    let unknown_percent_max = effort(5, 1);
+    assert!(
+        100 * count("Unknown") < unknown_percent_max * count("all"),
+        "it can nearly always tell"
+    );
 }
 
 fn value(paper: &InPaper, name: &str) -> Option<String> {

@@ -12,12 +12,13 @@ use crate::server::Packet;
 use crate::sim::{Config, Simulation, World};
 use crate::testing::{act, new_simulation, run_ms};
 use crate::why::holds;
+use test_effort::effort;
 
 const STEP_MS: u64 = 5;
 
 #[test]
 fn the_cause_is_named_all_the_time_while_a_payment_is_stuck() {
-    for (seed, followers) in (0..12).flat_map(|seed| [(seed, 0), (seed, 1)]) {
+    for (seed, followers) in (0..effort(2, 12)).flat_map(|seed| [(seed, 0), (seed, 1)]) {
         let mut simulation = new_simulation(Config::default(), seed);
         run_ms(&mut simulation, 1_000);
         while leader_id(simulation.world()).is_none() {

@@ -17,9 +17,9 @@ use crate::text::time::format_exact;
 use crate::trace::{EventId, MessageId, Trace};
 use crate::why::Question;
 use rand::RngExt;
+use test_effort::effort;
 
-/// Number of runs, and approximate number of moments per run.
-const RUNS: u64 = 20;
+/// Approximate number of moments per run.
 const MOMENTS: u64 = 12;
 
 /// Maximum number of words per sentence.
@@ -28,7 +28,7 @@ const WORDS: usize = 20;
 #[test]
 fn statements_are_true_and_offered_actions_are_accepted() {
     let mut kinds = Set::new();
-    for seed in 0..RUNS {
+    for seed in 0..effort(2, 20) {
         let run = swarm::sample(seed, Rules::ALL_ON);
         let pace = (run.steps / MOMENTS).max(1);
         let mut rng = stream(seed, "selections");
@@ -63,7 +63,9 @@ fn statements_are_true_and_offered_actions_are_accepted() {
         "Invariant",
         "Why?",
     ];
-    assert_eq!(kinds, all.into());
+    assert!(kinds.iter().all(|kind| all.contains(kind)), "{kinds:?}");
+    // A small sample may lack payments or balance checks.
+    assert!(kinds.len() >= effort(all.len() - 2, all.len()), "{kinds:?}");
 }
 
 /// Lists every possible selection and question, plus some that refer to nothing.

@@ -17,6 +17,7 @@ use crate::platform::address::Display;
 use crate::sim::history::{Branches, History};
 use crate::sim::swarm;
 use record::Record;
+use test_effort::effort;
 
 /// The view models of one moment.
 #[derive(Clone)]
@@ -62,7 +63,7 @@ fn visit(seed: u64, mut inspect: impl FnMut(&Branches, &Record, &Page) -> bool) 
 #[test]
 fn pictures_and_sentences_agree_with_the_trace() {
     let (mut moments, mut forks, mut detours, mut lettered) = (0, 0, 0, 0);
-    for seed in 100..160 {
+    for seed in 100..effort(108, 160) {
         let mut places = None;
         visit(seed, |bank, record, page| {
             let context = format!("seed {seed} at {}", bank.shown().world().now());
@@ -82,7 +83,9 @@ fn pictures_and_sentences_agree_with_the_trace() {
     println!(
         "{moments} moments: {forks} with a fork, {detours} with a dead end, {lettered} with letters"
     );
-    assert!(moments > 3_000 && forks.min(detours).min(lettered) > 20);
+    assert!(moments > effort(100, 3_000));
+    // A small sample may lack one of these situations.
+    assert!(forks.min(detours).min(lettered) >= effort(0, 21));
 }
 
 /// A mistake that the page could make, with the start of the complaint that it must cause.
@@ -136,6 +139,9 @@ fn each_planted_fault_is_found() {
             });
             !hidden.is_empty()
         });
+        if hidden.is_empty() {
+            break;
+        }
     }
     assert_eq!(hidden.iter().map(|(complaint, _)| *complaint).collect::<Vec<_>>(), [""; 0]);
 }

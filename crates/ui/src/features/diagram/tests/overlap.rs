@@ -10,6 +10,7 @@ use super::*;
 use crate::bank::Operation;
 use crate::base::{AccountId, ClientId, Endpoint};
 use crate::sim::LoadRate;
+use test_effort::effort;
 
 /// Minimum distance between a group's backdrop and the sides of the pane.
 const MARGIN: f64 = 2.0;
@@ -138,7 +139,8 @@ fn pane(rng: &mut XorShift) -> Pane {
 fn nothing_overlaps_or_leaves_the_pane() {
     let mut rng = XorShift(7);
     let mut seen = 0;
-    for seed in 0..54 {
+    let seeds: u64 = effort(18, 54);
+    for seed in 0..seeds {
         let (servers, clients) = (1 + seed % 9, 1 + (seed / 3) % 8);
         let config = Config { servers: servers as u8, clients: clients as u8, ..Config::default() };
         let mut simulation = Simulation::new(config, seed, Disks::default()).expect("valid");
@@ -164,7 +166,7 @@ fn nothing_overlaps_or_leaves_the_pane() {
             seen += 1;
         }
     }
-    assert_eq!(seen, 54 * 60);
+    assert_eq!(seen, seeds * 60);
 }
 
 fn layout(

@@ -13,6 +13,7 @@ use crate::scenario::{Scenario, library, parse_action, prepare_lesson};
 use crate::sim::{Config, Simulation};
 use crate::testing::{act, new_simulation, run_ms, sample_random_run};
 use std::rc::Rc;
+use test_effort::effort;
 
 /// A visitor's attempt at one round.
 struct Visit {
@@ -88,7 +89,7 @@ impl Visit {
 #[test]
 fn with_all_rules_on_random_runs_lose_nothing_unless_every_copy_is_edited_away() {
     let mut longest = 0;
-    for seed in 0..24 {
+    for seed in 0..effort(6, 24) {
         sample_random_run(seed, 7, |simulation| {
             let world = simulation.world();
             for loss in losses(world) {
@@ -98,7 +99,7 @@ fn with_all_rules_on_random_runs_lose_nothing_unless_every_copy_is_edited_away()
             longest = longest.max(simulation.checkers().committed().height().0);
         });
     }
-    assert!(longest > 10, "the runs commit payments");
+    assert!(longest > effort(3, 10), "the runs commit payments");
 }
 
 #[test]

@@ -20,6 +20,7 @@ use crate::sim::swarm;
 use crate::testing::{act, fresh, run_ms};
 use crate::text::typeset::typeset;
 use crate::why::{self, Question};
+use test_effort::effort;
 
 fn inspector(simulation: &Simulation, id: ServerId) -> String {
     let view_state = ViewState { selection: Some(Selection::Server(id)), ..ViewState::default() };
@@ -167,7 +168,7 @@ fn check_blocks(bank: &Branches, diagram: &ClusterDiagram, context: &str) {
 #[test]
 fn all_parts_agree_at_random_moments() {
     let (mut moments, mut paused, mut joint, mut blocked) = (0, 0, 0, 0);
-    for seed in 0..40 {
+    for seed in 0..effort(4, 40) {
         let mut replay = History::replay(swarm::sample(seed, Rules::ALL_ON)).unwrap();
         while !replay.advance(41).unwrap() {
             let bank = Branches::new(replay.clone().into_history());
@@ -184,7 +185,9 @@ fn all_parts_agree_at_random_moments() {
         }
     }
     println!("{moments} moments: {paused} paused, {joint} joint, {blocked} with a blocked leader");
-    assert!(moments > 2_000 && paused.min(joint).min(blocked) > 20);
+    assert!(moments > effort(50, 2_000));
+    // A small sample may lack one of these situations.
+    assert!(paused.min(joint).min(blocked) >= effort(0, 21));
 }
 
 #[test]

@@ -11,6 +11,7 @@ use crate::sim::history::History;
 use crate::sim::swarm;
 use crate::testing::{at, sample_random_run};
 use expect_test::expect;
+use test_effort::effort;
 
 #[test]
 fn charts_show_load_and_then_a_partition() {
@@ -87,7 +88,7 @@ fn nothing_waits_once_a_request_is_answered() {
 #[test]
 fn waiting_matches_the_clients_at_any_moment_of_random_runs() {
     let mut busy = 0;
-    for seed in 0..12 {
+    for seed in 0..effort(4, 12) {
         let mut samples = Vec::new();
         sample_random_run(seed, 1, |it| samples.push((it.world().now(), pending_in(it))));
         let mut replay = History::replay(swarm::sample(seed, Rules::ALL_ON)).expect("it is valid");
@@ -104,7 +105,7 @@ fn waiting_matches_the_clients_at_any_moment_of_random_runs() {
             busy += usize::from(pending > 0.0 && chart.exactly_at(time).is_some());
         }
     }
-    assert!(busy > 1_000, "only {busy} moments had pending requests");
+    assert!(busy > effort(50, 1_000), "only {busy} moments had pending requests");
 }
 
 #[test]

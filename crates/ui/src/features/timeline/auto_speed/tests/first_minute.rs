@@ -4,16 +4,18 @@ use super::*;
 use crate::features::sidebar::Headline;
 use crate::server::{Mining, PacketKind};
 use crate::trace::MessageId;
+use test_effort::effort;
 
 /// Returns each set-up with its name, its frames per second and its number of seeds.
 fn setups() -> Vec<(&'static str, Config, u32, u64)> {
+    let seeds = effort(3, 30);
     vec![
-        ("5 servers", Config::default(), 60, 120),
-        ("5 servers, 10 fps", Config::default(), 10, 30),
-        ("1 server", with_servers(1), 60, 30),
-        ("3 servers", with_servers(3), 60, 30),
-        ("9 servers", with_servers(9), 60, 30),
-        ("original", Config::original(), 60, 30),
+        ("5 servers", Config::default(), 60, 4 * seeds),
+        ("5 servers, 10 fps", Config::default(), 10, seeds),
+        ("1 server", with_servers(1), 60, seeds),
+        ("3 servers", with_servers(3), 60, seeds),
+        ("9 servers", with_servers(9), 60, seeds),
+        ("original", Config::original(), 60, seeds),
     ]
 }
 
@@ -81,7 +83,7 @@ fn a_payment_takes_three_to_eight_seconds_and_its_mining_is_seen() {
 #[test]
 fn a_payment_behind_another_block_still_takes_at_most_eight_seconds() {
     let (mut early, mut mining, mut second) = (Vec::new(), Vec::new(), Vec::new());
-    for seed in 0..120 {
+    for seed in 0..effort(10, 120) {
         // The leader is still mining or replicating the first block of its term.
         let mut visit = Visit::of(new_simulation(Config::default(), seed), 60);
         visit.until(has_leader);
@@ -137,7 +139,7 @@ fn a_payment_after_the_leaders_crash_takes_at_most_eighteen_seconds() {
 #[test]
 fn a_partition_leaves_time_to_fork_the_chain_and_see_it_healed() {
     let (mut payments, mut forks, mut heals) = (Vec::new(), Vec::new(), Vec::new());
-    for mut visit in visits(&Config::default(), 60, 60) {
+    for mut visit in visits(&Config::default(), 60, effort(6, 60)) {
         visit.request(PAY);
         visit.partition();
         visit.watch((visit.world().seed() % 6) as f64);
@@ -159,7 +161,7 @@ fn a_partition_leaves_time_to_fork_the_chain_and_see_it_healed() {
 fn a_payment_is_answered_under_load_and_chaos() {
     let config = Config::default();
     for (setting, most) in [("load 20/s", 8.0), ("load 200/s", 15.0), ("chaos hostile", 25.0)] {
-        let payments = visits(&config, 60, 20).map(|mut visit| {
+        let payments = visits(&config, 60, effort(2, 20)).map(|mut visit| {
             visit.act(setting);
             visit.watch(5.0);
             visit.request(PAY)
@@ -171,7 +173,7 @@ fn a_payment_is_answered_under_load_and_chaos() {
 #[test]
 fn headlines_and_labels_stay_long_enough_to_be_read() {
     let (mut headlines, mut labels) = (Vec::new(), Vec::new());
-    for seed in 0..30 {
+    for seed in 0..effort(4, 30) {
         let mut visit = Visit::of(new_simulation(Config::default(), seed), 60);
         let mut flying: Vec<(MessageId, f64)> = Vec::new();
         let (mut shown, mut since, mut now) = (Headline::of(visit.world()), 0.0, 0.0);

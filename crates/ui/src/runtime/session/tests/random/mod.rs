@@ -19,9 +19,10 @@ use crate::sim::{Config, Simulation};
 use checks::{Payment, stored_payments};
 use rand::RngExt;
 use rand::seq::IndexedRandom;
+use test_effort::effort;
 
-/// The number of sequences, unless `SESSION_SEEDS` is set.
-const SEEDS: u64 = 120;
+/// The number of sequences that reaches every kind of state. `SESSION_SEEDS` sets another number.
+const FULL_SEEDS: u64 = 120;
 const STEPS: usize = 60;
 const HOME: &str = "https://example.org/";
 
@@ -82,7 +83,8 @@ const WEIGHTS: [(Step, usize); 37] = {
 
 #[test]
 fn a_payment_that_was_shown_as_saved_is_always_in_its_bank() {
-    let seeds = std::env::var("SESSION_SEEDS").map_or(SEEDS, |seeds| seeds.parse().unwrap());
+    let seeds = std::env::var("SESSION_SEEDS")
+        .map_or(effort(12, FULL_SEEDS), |seeds| seeds.parse().unwrap());
     let mut seen = Set::new();
     for seed in 0..seeds {
         let mut tab = Tab::new(seed);
@@ -95,7 +97,11 @@ fn a_payment_that_was_shown_as_saved_is_always_in_its_bank() {
         }
         tab.check_every_bank_opens();
     }
-    // The sequences must reach the states that the checks are about.
+    // The sequences must reach the states that the checks are about. A few reach only some.
+    if seeds < FULL_SEEDS {
+        assert!(seen.iter().any(|message| message.contains("Your old bank is kept")), "{seen:?}");
+        return;
+    }
     for expected in [
         "started. Your old bank is kept",
         "rules. Your old bank is kept",
