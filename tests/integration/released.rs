@@ -1,6 +1,8 @@
 //! Compatibility tests: files from earlier releases still open, and programs written for them still
 //! work.
 
+#[path = "../released/46b5c647/api/mod.rs"]
+mod api_46b5c647;
 #[path = "../released/610e3e1/api/mod.rs"]
 mod api_610e3e1;
 #[path = "../released/b2d0f07/api/mod.rs"]
@@ -11,23 +13,24 @@ mod api_bef1916;
 #[allow(deprecated, reason = "it was written for the names of that release")]
 #[path = "../released/fa2ac1b/api.rs"]
 mod api_fa2ac1b;
+mod change;
 mod command_line;
 #[path = "../released/610e3e1/paths.rs"]
 mod paths_610e3e1;
+mod saved_banks;
 #[path = "../released/fa2ac1b/ui_paths.rs"]
 mod ui_paths_fa2ac1b;
 
 use raftbank::base::verdict::Verdict;
-use raftbank::base::{Revision, Span, Time};
-use raftbank::disk::{Disk, MemoryDisk, record};
+use raftbank::base::{Revision, Time};
+use raftbank::check::Property;
 use raftbank::scenario::{Scenario, library, play, prepare, to_text};
 use raftbank::sim::run::link;
-use raftbank::sim::{Cluster, Disks, Replay, Run, RunError, Simulation};
+use raftbank::sim::{Replay, Run, RunError, Simulation};
 use serde_json::{Value, json};
-use std::collections::BTreeMap;
-use std::sync::Arc;
 
-/// The releases in the order of their engine revisions.
+/// The releases up to 0.3.0, in the order of their engine revisions. They have the same set of
+/// files, which 0.4.0 (46b5c647) does not share.
 const RELEASES: [&str; 4] = ["bef1916", "fa2ac1b", "b2d0f07", "610e3e1"];
 
 fn read(path: &str) -> String {
@@ -35,8 +38,12 @@ fn read(path: &str) -> String {
     std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"))
 }
 
+fn read_json(path: &str) -> Value {
+    serde_json::from_str(&read(path)).unwrap_or_else(|error| panic!("{path}: {error}"))
+}
+
 fn expected(release: &str) -> Value {
-    serde_json::from_str(&read(&format!("{release}/expected.json"))).unwrap()
+    read_json(&format!("{release}/expected.json"))
 }
 
 fn unpack(link: &str) -> String {
@@ -77,6 +84,28 @@ fn every_released_run_replays_to_its_seal() {
     }
     for golden in ["../data/golden/link.txt", "../data/golden/link_v2.txt"] {
         assert_eq!(open(&unpack(&read(golden))).unwrap().verdict(), Verdict::Holds, "{golden}");
+    }
+}
+
+#[test]
+fn runs_of_revision_4_replay_to_their_seals_and_keep_their_violations() {
+    for (name, expected_violation) in [
+        ("payments", None),
+        ("faults", None),
+        ("members", None),
+        ("balance_goes_back", Some(Property::Linearizability)),
+    ] {
+        let replay = open(&unpack(&read(&format!("46b5c647/{name}.link")))).unwrap();
+        assert_eq!(replay.verdict(), Verdict::Holds, "{name}");
+        let simulation = replay.simulation();
+        assert_eq!(simulation.world().config().rules.revision, Revision(4), "{name}");
+
+        let violations = simulation.checkers().violations();
+        let violated: Vec<_> = violations.map(|violation| violation.property).collect();
+        match expected_violation {
+            Some(property) => assert!(violated.contains(&property), "{name}: {violated:?}"),
+            None => assert!(violated.is_empty(), "{name}: {violated:?}"),
+        }
     }
 }
 
@@ -221,38 +250,6 @@ fn an_older_engine_that_violates_an_invariant_is_no_fallback() {
     // A text that expects the violation was written for that engine.
     let expecting = Scenario::parse(&format!("{text}\nexpect broken \"Durability\"")).unwrap();
     assert!(!play(&expecting).unwrap().1.checkers().is_clean());
-}
-
-fn saved_keys(release: &str) -> BTreeMap<Arc<str>, Arc<str>> {
-    serde_json::from_str(&read(&format!("{release}/localStorage.json"))).unwrap()
-}
-
-/// Starts every server of a saved bank, and returns the balances.
-fn balances_after_start(keys: BTreeMap<Arc<str>, Arc<str>>) -> Value {
-    let storage = MemoryDisk::from_image(keys.into_iter().collect());
-    let cluster = storage.read("raftbank/cluster").unwrap().unwrap();
-    let Cluster { config, seed, .. } = record::read(&cluster).unwrap();
-    let mut simulation = Simulation::new(config, seed, Disks::load(&storage).unwrap()).unwrap();
-    simulation.run_until(Time::ZERO + Span::secs(3));
-    assert!(simulation.world().nodes().all(|(_, node)| node.server().is_some()));
-    balances(&simulation)
-}
-
-#[test]
-fn saved_banks_start_with_all_their_money() {
-    for release in RELEASES {
-        let balances = balances_after_start(saved_keys(release));
-        assert_eq!(balances, expected(release)["balances"], "{release}");
-    }
-}
-
-#[test]
-fn a_previous_bank_starts_with_all_its_money() {
-    let previous = saved_keys("610e3e1").into_iter().filter_map(|(key, value)| {
-        Some((format!("raftbank/{}", key.strip_prefix("raftbank/previous/")?).into(), value))
-    });
-    let balances = balances_after_start(previous.collect());
-    assert_eq!(balances, expected("610e3e1")["previous"]["balances"]);
 }
 
 /// Both releases wrote every setting into a run's text, but no revision.

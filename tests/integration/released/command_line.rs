@@ -5,25 +5,26 @@ use super::read;
 use clap::Args;
 use raftbank::input::Fragment;
 use serde_json::Value;
+use std::collections::BTreeMap;
 use std::fs;
 use std::mem::discriminant;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-/// The releases whose command line was recorded.
+/// The releases with a transcript of their help, a receipt, links to a lesson and a tester's plan.
 const RELEASES: [&str; 2] = ["b2d0f07", "610e3e1"];
 
 /// JSON fields whose values may change, but not their types: prose and measured time.
 const UNSTABLE_VALUES: [&str; 9] =
     ["headline", "next", "print", "proves", "read_as", "reason", "seconds", "summary", "text"];
 
-fn folder(path: &str) -> PathBuf {
+pub(super) fn folder(path: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released").join(path)
 }
 
 /// Runs the program in a folder, checks its exit code, and returns its standard output.
 #[track_caller]
-fn run_in(folder: &Path, arguments: &[&str], code: i32) -> String {
+pub(super) fn run_in(folder: &Path, arguments: &[&str], code: i32) -> String {
     let mut command = Command::new(env!("CARGO_BIN_EXE_raftbank"));
     let output = command.current_dir(folder).args(arguments).output().unwrap();
     let [stdout, stderr] = [output.stdout, output.stderr].map(|it| String::from_utf8(it).unwrap());
@@ -85,14 +86,29 @@ fn every_command_and_flag_still_exists() {
     for release in RELEASES {
         let transcript = read(&format!("{release}/cli.txt"));
         let sections = transcript.split("$ raftbank ").skip(1);
-        let count: usize = sections.map(|section| compare_help(release, section)).sum();
+        let sections = sections.map(|section| section.split_once('\n').unwrap());
+        let count: usize = sections.map(|(line, help)| compare_help(release, line, help)).sum();
         assert!(count > 60, "only {count} commands and flags of {release} were read");
     }
 }
 
-/// Checks that today's help has the options of one section of `cli.txt`, and returns their number.
-fn compare_help(release: &str, section: &str) -> usize {
-    let (line, released) = section.split_once('\n').unwrap();
+/// The `cli.txt` of 0.4.0 has no command lines, so each command is read from its usage line.
+#[test]
+fn every_command_and_flag_of_release_0_4_still_exists() {
+    let helps = read("46b5c647/cli.txt");
+    let sections: Vec<_> = helps.split("Usage: raftbank ").skip(1).collect();
+    assert_eq!(sections.len(), 12);
+    let mut count = 0;
+    for section in sections {
+        let (command, help) = section.split_once(' ').unwrap();
+        count += compare_help("46b5c647", &format!("{command} --help"), help);
+    }
+    assert!(count > 60, "only {count} flags were read");
+}
+
+/// Checks that today's output for a command line has the options of its released output, and returns
+/// their number.
+fn compare_help(release: &str, line: &str, released: &str) -> usize {
     let output = match line {
         // The tests build the program without the page, and so without these flags.
         "serve --help" => raftbank_host::Options::augment_args(clap::Command::new("serve"))
@@ -152,6 +168,28 @@ fn the_link_to_a_step_opens_its_lesson() {
     for release in RELEASES {
         let link = read(&format!("{release}/lesson_step.link"));
         assert_eq!(run(release, &["run", &link]), run(release, &["run", "terms"]), "{release}");
+    }
+}
+
+/// Parses CSV, and returns the cells of each row under the names of their columns.
+fn csv_rows(text: &str) -> Vec<BTreeMap<String, String>> {
+    let mut reader = csv::Reader::from_reader(text.as_bytes());
+    reader.deserialize().collect::<Result<_, _>>().unwrap()
+}
+
+#[test]
+fn handed_in_work_gets_the_same_grade() {
+    let link = read("46b5c647/hand_in.link");
+    let table = run("46b5c647", &["grade", link.trim()]);
+    let words = table.split_whitespace().collect::<Vec<_>>().join(" ");
+    assert!(words.contains("Alice terms 1 of 1 right"), "{table}");
+
+    // New columns are allowed.
+    let released = csv_rows(&read("46b5c647/grade.expected.csv"));
+    let actual = csv_rows(&run("46b5c647", &["grade", "--csv", link.trim()]));
+    assert_eq!((actual.len(), released.len()), (1, 1));
+    for (column, cell) in &released[0] {
+        assert_eq!(actual[0].get(column), Some(cell), "{column}");
     }
 }
 
