@@ -1,17 +1,15 @@
 //! `cargo xtask semver`: compares the public API of each library crate with the last release's.
 
-mod split;
-
 use crate::build_env::BuildEnv;
 use crate::child::{output_of, run};
 use crate::error::TaskError;
 use crate::tools::{self, Need};
 
-/// The commit of the last release, 0.3.0.
-pub const BASELINE: &str = "610e3e1bcd14846da9dbd912cb49719f090f5447";
+/// The commit of the last release, 0.4.0.
+pub const BASELINE: &str = "46b5c647e456ab826dd73c9783970494953d8365";
 
-/// The library crates of that release, and those that were split from its engine.
-pub const CRATES: [&str; 15] = [
+/// The library crates of that release. `raftbank-ui` and `raftbank-tools` are the page's own code.
+pub const CRATES: [&str; 16] = [
     "raftbank-raft",
     "raftbank-text",
     "raftbank-view",
@@ -19,6 +17,7 @@ pub const CRATES: [&str; 15] = [
     "raftbank-logs",
     "raftbank-log-worker",
     "raftbank-lab",
+    "raftbank-change",
     "raftbank-bank",
     "raftbank-sim",
     "raftbank-why",
@@ -47,18 +46,14 @@ pub fn check(mut build_env: BuildEnv, only: &[String]) -> Result<(), SemverError
     require_commit(&build_env, BASELINE)?;
     tools::provide(&mut build_env, Need::SemverChecks)?;
     let mut failed = Vec::new();
-    for name in
-        CRATES.into_iter().filter(|name| only.is_empty() || only.iter().any(|it| it == name))
-    {
+    let is_chosen = |name: &&str| only.is_empty() || only.iter().any(|chosen| chosen == name);
+    for name in CRATES.into_iter().filter(is_chosen) {
         // Called directly, because cargo would prefer another version in its own bin folder.
         let mut command = build_env.command("cargo-semver-checks");
         command.args(["semver-checks", "--package", name]);
-        match split::baseline(&build_env, name)? {
-            Some(file) => command.arg("--baseline-rustdoc").arg(file),
-            // The features add no documented item, and `page` would build the whole page.
-            None => command.args(["--baseline-rev", BASELINE, "--default-features"]),
-        };
-        // Otherwise a step from 0.3 to 0.4 would allow every break.
+        // The features add no documented item, and `page` would build the whole page.
+        command.args(["--baseline-rev", BASELINE, "--default-features"]);
+        // Otherwise a step from 0.4 to 0.5 would allow every break.
         command.args(["--release-type", "minor"]);
         if let Err(reason) = run(&mut command) {
             eprintln!("{reason}");
