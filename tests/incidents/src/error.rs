@@ -1,6 +1,7 @@
 //! The reasons why an incident cannot be staged or graded.
 
 use std::io;
+use std::path::PathBuf;
 
 pub type Result<T> = std::result::Result<T, Error>;
 
@@ -8,6 +9,17 @@ pub type Result<T> = std::result::Result<T, Error>;
 pub enum Error {
     #[error("cannot start {0}, which must be on PATH: {1}")]
     Start(String, io::Error),
+    #[error("cannot find etcd's version in the output of `etcd --version`: {0:?}")]
+    UnknownVersion(String),
+    #[error(
+        "etcd-text needs etcd 3.4, but etcd {0} is on PATH, which writes JSON and no text logs. Put \
+         etcd 3.4 first on PATH, or name only the product etcd"
+    )]
+    NoTextLogs(String),
+    #[error("cannot unpack {}: {}", .0.display(), .1)]
+    Unpack(PathBuf, io::Error),
+    #[error("cannot save {}: {}", .0.display(), .1)]
+    Save(PathBuf, io::Error),
     #[error("gave up waiting until {0}")]
     Timeout(&'static str),
     #[error("cannot send SIG{0} to a server")]

@@ -2,6 +2,7 @@
 //!
 //! Each `incident` runs on a new `cluster` on 127.0.0.1, which records the `truth` from signals,
 //! status requests and writes. `grade` then compares the diagnosis of the logs with that record.
+//! A `recording` keeps the logs and the truth, so that they can be graded without the servers.
 
 // Real servers run in real time.
 #![allow(clippy::disallowed_types)]
@@ -14,15 +15,16 @@ mod network;
 mod node;
 mod probe;
 mod product;
+mod recording;
 mod truth;
 
 use clap::{Parser, ValueEnum};
-use error::Result;
+use error::{Error, Result};
 use grade::Grade;
 use incident::Incident;
 use product::Product;
 use std::num::NonZeroUsize;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::mpsc;
@@ -45,24 +47,89 @@ struct Options {
     /// Grades the incidents in that folder instead of staging new ones.
     #[arg(long)]
     recorded: bool,
+    /// Takes the recorded incidents from this archive, such as tests/incidents/etcd.tar.gz.
+    #[arg(long, value_name = "FILE", requires = "recorded", conflicts_with = "out")]
+    archive: Option<PathBuf>,
+    /// Packs the incidents into such an archive, if all of them could be graded.
+    #[arg(long, value_name = "FILE")]
+    save: Option<PathBuf>,
+    /// The number of reports that must be right, instead of four in five.
+    #[arg(long, value_name = "NUMBER")]
+    min_right: Option<usize>,
     /// The number of clusters that run at once.
     #[arg(long, default_value = "6")]
     jobs: NonZeroUsize,
 }
 
+type Case = (Product, Incident);
+
 fn main() -> ExitCode {
-    let options = Options::parse();
+    match run(&Options::parse()) {
+        Ok(true) => ExitCode::SUCCESS,
+        Ok(false) => ExitCode::FAILURE,
+        Err(error) => {
+            eprintln!("{error}");
+            ExitCode::FAILURE
+        }
+    }
+}
+
+/// Grades the chosen incidents, and returns whether the log reader passed.
+fn run(options: &Options) -> Result<bool> {
     let incidents =
         if options.only.is_empty() { Incident::value_variants() } else { &options.only };
-    let cases: Vec<_> = (options.products.iter())
+    let cases: Vec<Case> = (options.products.iter())
         .flat_map(|product| incidents.iter().map(|incident| (*product, *incident)))
         .collect();
-    let (next, (sender, results)) = (AtomicUsize::new(0), mpsc::channel());
+    if !options.recorded {
+        options.products.iter().try_for_each(|product| product.check_version())?;
+    }
+    let unpack = |archive: &PathBuf| {
+        recording::unpack(archive).map_err(|error| Error::Unpack(archive.clone(), error))
+    };
+    let unpacked = options.archive.as_ref().map(unpack).transpose()?;
+    let out = unpacked.as_ref().map_or(options.out.as_path(), |folder| folder.path()).to_owned();
+
+    let grades = grade_all(options, &out, &cases);
+    let right = grades.iter().filter(|grade| grade.is_right()).count();
+    let falsehoods: usize = grades.iter().map(|grade| grade.falsehoods.len()).sum();
+    let total = cases.len();
+    let failed = total - grades.len();
+    println!("Right: {right} of {total}. False statements: {falsehoods}. Not graded: {failed}.");
+    let min_right = options.min_right.unwrap_or((4 * total).div_ceil(5));
+    if right < min_right {
+        println!("At least {min_right} must be right.");
+    }
+    let passed = failed == 0 && falsehoods == 0 && right >= min_right;
+
+    if let Some(archive) = &options.save {
+        if failed == 0 {
+            let names: Vec<_> = cases.iter().copied().map(name).collect();
+            let packed = recording::pack(&out, &names, archive);
+            packed.map_err(|error| Error::Save(archive.clone(), error))?;
+            println!("The recording is in {}.", archive.display());
+        } else {
+            println!("{} was not written, because an incident is missing.", archive.display());
+        }
+    }
+    match unpacked {
+        // An archive's files are kept only if there is a failure to look into.
+        Some(_) if passed => {}
+        Some(folder) => println!("The logs are in {}.", folder.keep().display()),
+        None => println!("The logs are in {}.", out.display()),
+    }
+    Ok(passed)
+}
+
+/// Prints each case's grade or error, and returns the grades.
+fn grade_all(options: &Options, out: &Path, cases: &[Case]) -> Vec<Grade> {
+    let next = AtomicUsize::new(0);
+    let (sender, results) = mpsc::channel();
     thread::scope(|scope| {
         for _ in 0..options.jobs.get().min(cases.len()) {
             scope.spawn(|| {
                 while let Some(case) = cases.get(next.fetch_add(1, Ordering::Relaxed)) {
-                    match run(&options, *case) {
+                    match grade_one(options, out, *case) {
                         Ok(grade) => {
                             println!("{}: {grade}", name(*case));
                             _ = sender.send(grade);
@@ -73,18 +140,14 @@ fn main() -> ExitCode {
             });
         }
     });
-    let grades: Vec<_> = results.try_iter().collect();
-    let right = grades.iter().filter(|it| it.is_right()).count();
-    let falsehoods: usize = grades.iter().map(|it| it.falsehoods.len()).sum();
-    let (total, failed) = (cases.len(), cases.len() - grades.len());
-    println!("Right: {right} of {total}. False statements: {falsehoods}. Not graded: {failed}.");
-    println!("The logs are in {}.", options.out.display());
-    ExitCode::from(u8::from(failed > 0 || falsehoods > 0 || 5 * right < 4 * total))
+    results.try_iter().collect()
 }
 
-fn run(options: &Options, (product, incident): (Product, Incident)) -> Result<Grade> {
-    let folder = options.out.join(name((product, incident)));
-    let (logs, record) = (folder.join("logs"), folder.join("truth.json"));
+/// Stages a case unless it is recorded, and grades it.
+fn grade_one(options: &Options, out: &Path, (product, incident): Case) -> Result<Grade> {
+    let folder = out.join(name((product, incident)));
+    let logs = folder.join(recording::LOGS);
+    let record = folder.join(recording::TRUTH);
     if !options.recorded {
         fs::create_dir_all(&logs)?;
         // Emptied first, so that a failure leaves no earlier truth beside the new logs.
@@ -94,7 +157,7 @@ fn run(options: &Options, (product, incident): (Product, Incident)) -> Result<Gr
     Grade::new(product, incident, &serde_json::from_slice(&fs::read(record)?)?, &logs)
 }
 
-fn name((product, incident): (Product, Incident)) -> String {
+fn name((product, incident): Case) -> String {
     let values = [product.to_possible_value(), incident.to_possible_value()];
     values.iter().flatten().map(|it| it.get_name()).collect::<Vec<_>>().join("-")
 }

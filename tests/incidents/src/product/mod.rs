@@ -31,6 +31,11 @@ impl Product {
             Self::Vault => Arc::new(vault::Vault::default()),
         }
     }
+
+    /// Checks that the version on PATH writes the kind of log that this product stands for.
+    pub fn check_version(self) -> Result<()> {
+        if self == Self::EtcdText { etcd::require_text_logs() } else { Ok(()) }
+    }
 }
 
 /// A server's own report of its state.
