@@ -24,9 +24,11 @@ pub enum Question {
     Request(RequestId),
 }
 
-/// The accepted forms of a question, for error messages.
-const FORMS: &str = "ask 'no leader', about a server ('S1'), a vote ('S2 vote S1'), a block ('S1 \
-                     block 7' or 'block 00a3f2c9'), or a request ('Alice #3')";
+/// The accepted forms of a question, for error messages. Double quotes work in every shell.
+const FORMS: &str = concat!(
+    r#"ask "no leader", about a server ("S1"), a vote ("S2 vote S1"), "#,
+    r#"a block ("S1 block 7" or "block 00a3f2c9"), or a request ("Alice #3")"#,
+);
 
 /// The allowed lengths of a hash prefix.
 const HASH_DIGITS: std::ops::RangeInclusive<usize> = 4..=64;
@@ -129,7 +131,7 @@ mod tests {
     #[test]
     fn an_invalid_question_gets_a_helpful_error() {
         for (text, expected) in [
-            ("", "'' is not a question: ask 'no leader'"),
+            ("", "'' is not a question: ask \"no leader\""),
             ("S10", "'S10' is not a question"),
             ("Mallory #1", "'Mallory #1' is not a question"),
             ("Alice #x", "'Alice #x' is not a question"),

@@ -166,7 +166,7 @@ fn why_is_asked_at_the_end_of_a_run() {
     assert_eq!(output.status.code(), Some(2));
     let error = text(&output.stderr);
     assert!(
-        error.contains("'the moon' is not a question") && error.contains("'Alice #3'"),
+        error.contains("'the moon' is not a question") && error.contains("\"Alice #3\""),
         "{error}"
     );
 }
