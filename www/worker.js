@@ -6,6 +6,9 @@
 // visitor: a newer one is loaded out of sight, and shown once somebody asks for it, or with the
 // first visit while no other window is open. A version that the host has withdrawn stops waiting.
 //
+// A host that has a new version has lost the side tools of the old one. So a link to a tool opens the
+// new version, and a window that asks for such a tool is offered it.
+//
 // A version counts once each of its files is here and is what it should be. While a new version is
 // being published, or the host is being mended, many hosts answer with some other page and call it
 // a success.
@@ -20,6 +23,11 @@ const STATE = `${PREFIX}state`;
 const BESIDE = ["manifest.webmanifest", "icon.svg", "icon-192.png"];
 // The side tools are large and few visitors need them, so they are kept only once they were used.
 const ON_DEMAND = "raftbank-tools";
+// The addresses that open a side tool: see crates/ui/src/platform/address.rs.
+const TOOL_LINK = /[#&](change|lab|own-raft)([=&]|$)/;
+// A page that misses its tools shows the text of this file, above the button "Try again".
+const TOOLS_STATUS = `${SCOPE}${ON_DEMAND}.status`;
+const OUTDATED = "Raftbank has been updated. Try again to load the new version. As in any reload, only what is saved stays.";
 // What is fetched last stands for the rest: a version without it is not whole.
 const HOME = SCOPE;
 // One file has one content here, whatever is asked along with it.
@@ -48,6 +56,10 @@ self.addEventListener("fetch", (event) => {
     const page = home(event).catch(fromHost);
     event.respondWith(page);
     event.waitUntil(page.then(look).catch(() => {})); // Without a network there is no newer version.
+  } else if (request.url === TOOLS_STATUS) {
+    event.respondWith(toolsStatus(event).catch(fromHost));
+  } else if (request.url.startsWith(SCOPE + ON_DEMAND) && pathname.endsWith(".wasm")) {
+    event.respondWith(toolsModule(event).catch(fromHost));
   } else if ((origin + pathname).startsWith(SCOPE)) {
     event.respondWith(file(request).catch(fromHost));
   }
@@ -70,6 +82,8 @@ self.addEventListener("message", (event) => {
 
 // The page itself.
 async function home(event) {
+  // Tools that are not kept need the network anyway, so the visitor can wait for its answer.
+  if (TOOL_LINK.test(event.request.url) && !(await hasTools())) await showNewest().catch(() => {});
   const newer = await waiting();
   if (newer) {
     const windows = await self.clients.matchAll({ type: "window" });
@@ -88,13 +102,43 @@ async function file(request) {
   return (await cache?.match(request, ANY)) ?? (await keptBefore(request)) ?? fetch(request);
 }
 
+// The tools' module. If a new version has taken it from the host, the window is told so. If it then
+// asks again, it loads that version. Pages of release 0.4.0 understand both steps.
+async function toolsModule({ request, clientId }) {
+  const response = await file(request);
+  if (isFile(response)) return response;
+  await showNewest();
+  if ((await toolsOf(await shown())).includes(request.url)) return response;
+  if ((await read("outdated")) === clientId) (await self.clients.get(clientId)).postMessage("load it");
+  await write("outdated", clientId);
+  return response;
+}
+
+async function toolsStatus({ request, clientId }) {
+  return (await read("outdated")) === clientId ? new Response(OUTDATED) : fetch(request);
+}
+
+// The addresses of a version's tools.
+async function toolsOf(version) {
+  const index = await caches.match(HOME, { cacheName: PREFIX + version });
+  return namesIn(await index.text()).filter((name) => name.startsWith(ON_DEMAND)).map((name) => SCOPE + name);
+}
+
+// Whether the version that is shown has its tools here.
+async function hasTools() {
+  return (await Promise.all((await toolsOf(await shown())).map(keptBefore))).every(Boolean);
+}
+
+async function showNewest() {
+  if (await look()) await show(await waiting());
+}
+
 // Adds the tools to the version that is shown, and to the one that waits.
 async function keepTools() {
   for (const version of [await shown(), await waiting()].filter(Boolean)) {
     const cache = await caches.open(PREFIX + version);
-    const names = namesIn(await (await cache.match(HOME)).text());
-    for (const name of names.filter((name) => name.startsWith(ON_DEMAND))) {
-      if (!(await cache.match(SCOPE + name, ANY))) await cache.put(SCOPE + name, await whole(SCOPE + name));
+    for (const address of await toolsOf(version)) {
+      if (!(await cache.match(address, ANY))) await cache.put(address, await whole(address));
     }
   }
 }
@@ -160,9 +204,13 @@ function integrities(text) {
 async function whole(address, integrity) {
   const get = (cache) => fetch(address, { cache, integrity: integrity ?? "" });
   const response = await (integrity ? get("default").catch(() => get("reload")) : get("no-cache"));
-  const type = response.headers.get("Content-Type") ?? "";
-  if (!response.ok || type.startsWith("text/html")) throw new Error(`${address} is not there yet`);
+  if (!isFile(response)) throw new Error(`${address} is not there yet`);
   return response;
+}
+
+// Whether the host has sent a file, and not an error or some page in its place.
+function isFile(response) {
+  return response.ok && !response.headers.get("Content-Type")?.startsWith("text/html");
 }
 
 // Brings the newest version; true if it is not the one shown. It waits for an earlier look instead

@@ -19,7 +19,7 @@ window.raftbankTools = (() => {
 
   /** Returns if the missing module is being built, and throws the reason otherwise. */
   async function explainAbsence() {
-    // Only `cargo xtask serve` writes this file.
+    // A server that is still building the module writes this file. The offline worker answers for it too.
     const status = await (await get("raftbank-tools.status"))?.text();
     if (status === "building") return;
     throw status ?? "The server does not have it for this version of the page. Load the page again.";
