@@ -28,6 +28,6 @@ pub fn panel(send: &Callback<Command>) -> Html {
 }
 
 /// Renders a link that opens in a new tab, because leaving the page would stop the bank.
-fn link(text: &'static str, address: &'static str) -> Html {
+pub(super) fn link(text: &'static str, address: &'static str) -> Html {
     html! { <a class="why" href={address} target="_blank" rel="noopener noreferrer">{ text }</a> }
 }

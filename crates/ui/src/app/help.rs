@@ -16,6 +16,9 @@ use yew::prelude::*;
 /// prefix: see [`crate::disk::layout`].
 const KEY: &str = "raftbank-keys";
 
+/// The manual's address. Only the published site has one, and says so with a `link` in its head.
+const MANUAL: &str = "manual/index.html";
+
 pub fn shortcuts_enabled() -> bool {
     browser::storage_get(KEY).as_deref() != Some("off")
 }
@@ -80,6 +83,9 @@ pub fn legend(status: &SaveStatus, send: &Callback<Command>) -> Html {
             { legend::all() }
             <p class="note">{ saving }</p>
             { link(Panel::Glossary, "Glossary: our words and the Raft paper’s") }
+            if browser::element_exists("link[rel=help]") {
+                <p class="note">{ super::about::link("The manual", MANUAL) }</p>
+            }
             { link(Panel::About, "About Raftbank") }
         </>
     }
