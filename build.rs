@@ -5,7 +5,7 @@
 use std::error::Error;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::{env, fs};
+use std::{env, fs, io};
 
 fn main() -> Result<(), Box<dyn Error>> {
     println!("cargo::rerun-if-changed=build.rs");
@@ -30,12 +30,23 @@ fn main() -> Result<(), Box<dyn Error>> {
         return Err(format!("{} holds no built page", site.display()).into());
     }
     let mut files = Vec::new();
-    for entry in fs::read_dir(site)? {
-        let entry = entry?;
-        files.push(format!("({:?}, include_bytes!({:?}))", entry.file_name(), entry.path()));
-    }
+    list_files(&site, "", &mut files)?;
     files.sort();
     Ok(fs::write(out.join("page.rs"), format!("&[{}]", files.join(",")))?)
+}
+
+/// Adds the Rust expression for the name and the content of each file in and below a folder.
+fn list_files(folder: &Path, prefix: &str, files: &mut Vec<String>) -> io::Result<()> {
+    for entry in fs::read_dir(folder)? {
+        let entry = entry?;
+        let name = format!("{prefix}{}", entry.file_name().display());
+        if entry.path().is_dir() {
+            list_files(&entry.path(), &format!("{name}/"), files)?;
+        } else {
+            files.push(format!("({name:?}, include_bytes!({:?}))", entry.path()));
+        }
+    }
+    Ok(())
 }
 
 fn build_page(out: &Path) -> Result<PathBuf, Box<dyn Error>> {
@@ -45,11 +56,11 @@ fn build_page(out: &Path) -> Result<PathBuf, Box<dyn Error>> {
     let site = out.join("site");
     let mut cargo = Command::new(env::var("CARGO")?);
     cargo.args(["run", "--locked", "--package", "xtask", "--no-default-features"]);
-    cargo.args(["--", "build", "--local"]).arg(&site);
-    // The outer build holds the lock of its own folders.
-    cargo
-        .env("CARGO_TARGET_DIR", out.join("target"))
-        .env("CARGO_BUILD_BUILD_DIR", out.join("target"));
+    cargo.arg("--").arg(&site);
+    // The outer build holds the lock of its own folders. This one is beside them and not inside
+    // `OUT_DIR`, because Windows limits a path to 260 characters.
+    let target = out.ancestors().nth(3).unwrap_or(out).join("page");
+    cargo.env("CARGO_TARGET_DIR", &target).env("CARGO_BUILD_BUILD_DIR", &target);
     // Nothing is edited between two builds, so incremental state would only cost time.
     cargo.env("CARGO_INCREMENTAL", "0");
     // The outer settings are for the native program. The flags would replace those in .cargo/config.toml.

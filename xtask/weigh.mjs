@@ -3,7 +3,7 @@
 
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { brotliCompressSync } from "node:zlib";
+import { brotliCompressSync, gzipSync } from "node:zlib";
 
 /** The limit for a first visit: about a second at 10 Mbit/s. */
 const LIMIT_KB = 1300;
@@ -27,13 +27,19 @@ const fail = (message) => {
 
 const folder = process.argv[2] ?? "dist";
 let firstVisit = 0;
-for (const name of readdirSync(folder)) {
+let firstVisitWithGzip = 0;
+// The only folder is the manual, which the page does not load.
+for (const { name } of readdirSync(folder, { withFileTypes: true }).filter((entry) => entry.isFile())) {
+  const content = readFileSync(join(folder, name));
   // The default is Brotli's best quality, which static hosts precompress with.
-  const kilobytes = brotliCompressSync(readFileSync(join(folder, name))).length / 1000;
+  const kilobytes = brotliCompressSync(content).length / 1000;
   const isOnDemand = ON_DEMAND.test(name);
   print(name, kilobytes, isOnDemand ? ", on demand" : "");
-  if (!isOnDemand) firstVisit += kilobytes;
+  if (isOnDemand) continue;
+  firstVisit += kilobytes;
+  firstVisitWithGzip += gzipSync(content).length / 1000;
 }
 print("a first visit, with Brotli", firstVisit);
+print("a first visit, on a host that has only gzip", firstVisitWithGzip);
 if (firstVisit === 0) fail(`${folder} holds no page.`);
 if (firstVisit > LIMIT_KB) fail(`A first visit may load at most ${LIMIT_KB} KB.`);

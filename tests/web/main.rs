@@ -1,6 +1,6 @@
-//! What needs a real browser: run in headless Chromium, and nothing at all natively.
+//! What needs a real browser: run in headless Chromium or Firefox, and nothing at all natively.
 //!
-//! `cargo test --target wasm32-unknown-unknown --test web`
+//! `cargo xtask test --only browser`, or `cargo test --target wasm32-unknown-unknown --test web`
 
 #![cfg(target_arch = "wasm32")]
 

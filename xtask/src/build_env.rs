@@ -1,11 +1,12 @@
 //! The build environment: the clone, its target folder, the user's cache and the tools on PATH.
 
+use crate::child::output;
 use crate::error::{Result, TaskError};
+use serde_json::Value;
 use std::env;
 use std::ffi::{OsStr, OsString};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
-use std::sync::OnceLock;
 
 /// Paths and tools that all child processes share.
 pub struct BuildEnv {
@@ -13,31 +14,24 @@ pub struct BuildEnv {
     pub root: PathBuf,
     /// Cargo's target folder.
     pub target: PathBuf,
-    /// Chromium and its driver, once they have been found.
-    pub browser: Option<crate::browser::Browser>,
-    /// The program that generates the JavaScript glue.
-    pub bindgen: PathBuf,
-    /// The program with the end-to-end tests, once it has been built.
-    pub e2e: OnceLock<PathBuf>,
     /// Folders that children search before PATH: the tools that were found in the cache.
     folders: Vec<PathBuf>,
 }
 
 impl BuildEnv {
     /// Opens the environment of the clone that this program was built from.
-    pub fn open() -> Self {
+    pub fn open() -> Result<Self> {
         let root = Path::new(env!("CARGO_MANIFEST_DIR"));
         let root = root.parent().expect("xtask is a folder of the clone").to_owned();
-        let target = env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into());
-        let target = root.join(target);
-        Self {
-            root,
-            target,
-            browser: None,
-            bindgen: "wasm-bindgen".into(),
-            e2e: OnceLock::new(),
-            folders: Vec::new(),
-        }
+        let mut build_env = Self { root, target: PathBuf::new(), folders: Vec::new() };
+
+        // A variable or any of the user's configuration files can move the target folder.
+        let metadata =
+            output(build_env.cargo().args(["metadata", "--no-deps", "--format-version=1"]))?;
+        let metadata: Value = serde_json::from_str(&metadata).unwrap_or_default();
+        let target = metadata["target_directory"].as_str();
+        build_env.target = target.ok_or(TaskError::NotReported("its target folder".into()))?.into();
+        Ok(build_env)
     }
 
     /// Puts a folder ahead of PATH for child processes.
@@ -47,9 +41,14 @@ impl BuildEnv {
         }
     }
 
+    /// Returns the path of a file or folder of xtask's own, inside the target folder.
+    pub fn work(&self, name: &str) -> PathBuf {
+        self.target.join("xtask").join(name)
+    }
+
     /// Returns the folder in which the tests build the published page.
     pub fn dist(&self) -> PathBuf {
-        self.target.join("xtask").join("dist")
+        self.work("dist")
     }
 
     /// A command in the clone's top folder, with the tools on its PATH and no standard input.
@@ -84,6 +83,19 @@ impl BuildEnv {
 pub fn find_on_path(name: &str) -> Option<PathBuf> {
     let file = format!("{name}{}", env::consts::EXE_SUFFIX);
     env::split_paths(&env::var_os("PATH")?).map(|folder| folder.join(&file)).find(|it| it.is_file())
+}
+
+/// Returns the compiler flags that keep the builder's home folder out of a published file, as a TOML
+/// array. Panic messages would otherwise hold the path of each dependency's source.
+pub fn flags_without_home() -> String {
+    let cargo_home = env::var_os("CARGO_HOME").map(PathBuf::from);
+    // The last prefix that matches applies.
+    let folders = [(env::home_dir(), "~"), (cargo_home, "~/.cargo")];
+    let flags = folders.into_iter().filter_map(|(folder, name)| {
+        Some(format!("--remap-path-prefix={}={name}", folder?.display()))
+    });
+    // TOML reads a JSON array of strings.
+    flags.collect::<Value>().to_string()
 }
 
 /// The user's cache folder for Raftbank, outside any clone.

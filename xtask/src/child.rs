@@ -109,6 +109,14 @@ pub fn run_counting(command: &mut Command, test_counts: &mut TestCounts) -> Resu
     check(command, status)
 }
 
+/// Returns a program's standard output. Its errors pass through.
+pub fn output(command: &mut Command) -> Result<String> {
+    let output = command.stderr(Stdio::inherit()).output();
+    let output = output.map_err(|error| cannot_start(command, error))?;
+    check(command, output.status)?;
+    Ok(String::from_utf8_lossy(&output.stdout).trim().to_owned())
+}
+
 /// Returns a program's standard output, or `None` if it fails.
 pub fn output_of(command: &mut Command) -> Option<String> {
     let output = command.stderr(Stdio::null()).output().ok()?;
@@ -136,11 +144,11 @@ fn check(command: &Command, status: ExitStatus) -> Result<()> {
     if status.success() { Ok(()) } else { Err(TaskError::Exit { command: shown(command), status }) }
 }
 
-fn cannot_start(command: &Command, source: io::Error) -> TaskError {
+pub fn cannot_start(command: &Command, source: io::Error) -> TaskError {
     TaskError::Spawn { command: shown(command), source }
 }
 
-fn shown(command: &Command) -> String {
+pub fn shown(command: &Command) -> String {
     let words = std::iter::once(command.get_program()).chain(command.get_args());
     words.map(|word| word.to_string_lossy()).collect::<Vec<_>>().join(" ")
 }

@@ -14,8 +14,12 @@ pub enum TaskError {
     Spawn { command: String, source: io::Error },
     #[error("`{command}` ended with {status}")]
     Exit { command: String, status: ExitStatus },
-    #[error("step '{name}' failed: {source}")]
-    Step { name: &'static str, source: Box<Self> },
+    #[error("cargo did not report {0}")]
+    NotReported(String),
+    #[error("{0}\n`cargo xtask test --quick` needs only Rust.")]
+    CannotTest(Box<Self>),
+    #[error("some steps did not pass. To repeat them: {0}")]
+    StepsFailed(String),
 
     #[error("no place for tools: set HOME or XDG_CACHE_HOME to a folder")]
     NoCache,
@@ -30,15 +34,18 @@ pub enum TaskError {
     BrokenTool(&'static str),
     #[error("Cargo.lock names no wasm-bindgen")]
     NoWasmBindgen,
-    #[error("cargo did not name the program with the end-to-end tests")]
-    NoHarness,
-    #[error("these programs are missing, and only Debian's apt-get can install them for you:\n{0}")]
+    #[error("these programs are missing, and cannot be installed for you on this system:\n{0}")]
     MissingPrograms(String),
     #[error(
         "nothing was installed. Install the packages yourself, or repeat the command with --yes:\n  \
-         sudo apt-get install {0}\n`cargo xtask test --quick` needs none of them"
+         sudo apt-get install --no-install-recommends {0}"
     )]
     InstallDeclined(String),
+    #[error(
+        "git cannot find commit {0}, which is a release. In a shallow clone, run \
+         `git fetch --unshallow`"
+    )]
+    MissingRelease(&'static str),
 
     #[error("{} holds other files, which a build would delete", .0.display())]
     FolderInUse(PathBuf),
@@ -48,11 +55,21 @@ pub enum TaskError {
     Snippets,
     #[error("index.html has a directive that xtask/src/page does not understand: {0}")]
     Directive(String),
+    #[error("README.md has no table of pages under the heading Documentation")]
+    NoManualIndex,
+    #[error("{} holds no page that `cargo xtask build` has made", .0.display())]
+    NoPage(PathBuf),
+    #[error("the tag is {0}, but Cargo.toml has version {version}", version = env!("CARGO_PKG_VERSION"))]
+    WrongTag(String),
+    #[error("{} contains the builder's home folder", .0.display())]
+    HomeFolderPublished(PathBuf),
 
     #[error("{} no longer contains '{text}', which the benchmark edits", file.display())]
     MissingText { text: &'static str, file: PathBuf },
-    #[error("`cargo xtask serve` failed before it printed '{0}'")]
-    ServeFailed(&'static str),
+    #[error("`{command}` failed before it printed '{awaited}'")]
+    ServerFailed { command: String, awaited: &'static str },
+    #[error("{address} does not serve the page: {reason}")]
+    NotServed { address: String, reason: String },
 }
 
 /// Returns a function that wraps an I/O error with what was attempted: `cannot read PATH: …`.

@@ -4,13 +4,13 @@
 //! system service: apt-get runs with service starts disabled, and etcd, whose package exists to run
 //! one, is only unpacked into the user's cache.
 
-use crate::browser;
+use crate::browser::{self, Browser};
 use crate::build_env::{BuildEnv, cache_folder, find_on_path};
 use crate::child::{output_of, run};
 use crate::error::{Result, TaskError, cannot};
-use crate::tools::Need;
+use crate::tools::{NPM, Need};
 use std::io::{self, BufRead, IsTerminal};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::{env, fs};
 
 /// Settings that stop package scripts from starting or restarting services, under systemd, System V
@@ -23,6 +23,7 @@ const NO_SERVICES: [&str; 4] =
 struct Missing {
     /// The program, and how to provide it without apt-get.
     advice: &'static str,
+    /// The packages that have the program. There are none if apt-get cannot provide it.
     packages: &'static [&'static str],
 }
 
@@ -51,15 +52,16 @@ impl Permission {
 
 /// Installs all missing packages for these needs at once. `is_approved` is the flag `--yes`.
 pub fn provide(build_env: &BuildEnv, needs: &[Need], is_approved: bool) -> Result<()> {
-    let missing = find_missing(needs)?;
-    if missing.is_empty() {
+    let missing = find_missing(build_env, needs)?;
+    let unavailable = missing.iter().filter(|program| !has_apt() || program.packages.is_empty());
+    let advice: Vec<_> = unavailable.map(|program| format!("  {}", program.advice)).collect();
+    if !advice.is_empty() {
+        return Err(TaskError::MissingPrograms(advice.join("\n")));
+    }
+    let packages: Vec<_> = missing.iter().flat_map(|program| program.packages).copied().collect();
+    if packages.is_empty() {
         return Ok(());
     }
-    if !has_apt() {
-        let lines: Vec<_> = missing.iter().map(|it| format!("  {}", it.advice)).collect();
-        return Err(TaskError::MissingPrograms(lines.join("\n")));
-    }
-    let packages: Vec<_> = missing.iter().flat_map(|it| it.packages).copied().collect();
     let is_root = output_of(build_env.command("id").arg("-u")).as_deref() == Some("0");
     let is_ci = env::var("CI").is_ok_and(|value| !["", "0", "false"].contains(&&*value));
     let permission = Permission::of(is_root, is_approved || is_ci, io::stdin().is_terminal());
@@ -74,7 +76,8 @@ pub fn provide(build_env: &BuildEnv, needs: &[Need], is_approved: bool) -> Resul
         return Err(TaskError::InstallDeclined(packages.join(" ")));
     }
     println!("Installing them with apt-get (once; a few minutes).");
-    for arguments in [vec!["update"], [&["install", "-y"], &packages[..]].concat()] {
+    let install = [&["install", "-y", "--no-install-recommends"], &packages[..]].concat();
+    for arguments in [vec!["update"], install] {
         let words = apt_command(permission, &arguments);
         run(build_env.command(words[0]).args(&words[1..]))?;
     }
@@ -86,17 +89,18 @@ pub fn provide_etcd(build_env: &mut BuildEnv) -> Result<()> {
     if !cfg!(target_os = "linux") || find_on_path("etcd").is_some() {
         return Ok(());
     }
-    let home = cache_folder()?.join("tools").join("etcd");
+    let home = etcd_home()?;
     let programs = home.join("usr").join("bin");
     if !programs.join("etcd").is_file() {
-        if !has_apt() {
-            return Err(TaskError::MissingPrograms("  etcd, on PATH".to_owned()));
-        }
         println!("Unpacking Debian's etcd into {} (once).", home.display());
         unpack(build_env, "etcd-server", &home)?;
     }
     build_env.add_folder(programs);
     Ok(())
+}
+
+fn etcd_home() -> Result<PathBuf> {
+    Ok(cache_folder()?.join("tools").join("etcd"))
 }
 
 /// Downloads a package and extracts its files into `home`, without running its scripts.
@@ -126,43 +130,62 @@ fn unpack(build_env: &BuildEnv, package: &str, home: &Path) -> Result<()> {
     fs::remove_dir_all(&work).map_err(cannot("empty", &work))
 }
 
-fn find_missing(needs: &[Need]) -> Result<Vec<Missing>> {
-    let lacks = |program| find_on_path(program).is_none();
+fn find_missing(build_env: &BuildEnv, needs: &[Need]) -> Result<Vec<Missing>> {
+    // Being on PATH proves little: macOS has a `javac` without Java, and Windows a `python` without
+    // Python.
+    let output = |program, argument| output_of(build_env.command(program).arg(argument));
+    let fails = |program, argument| output(program, argument).is_none();
+    let is_absent = |program| find_on_path(program).is_none();
+    let is_needed = |need| needs.contains(&need);
+    // Ubuntu's browsers are snaps, which cannot read the profiles that the tests make.
+    let unless_ubuntu = |packages| if is_ubuntu() { &[][..] } else { packages };
+
     let mut missing = Vec::new();
-    let mut add = |is_missing: bool, advice, packages| {
-        missing.extend(is_missing.then_some(Missing { advice, packages }));
-    };
-    for need in needs {
-        match need {
-            Need::Browser => add(
-                browser::find_chromium()?.is_none(),
-                browser::CHROMIUM_ADVICE,
-                &["chromium", "chromium-driver"],
-            ),
-            Need::Firefox => add(
-                !browser::has_firefox()?,
-                "Firefox, on PATH or named in the variable FIREFOX",
-                &["firefox-esr"],
-            ),
-            Need::WebKit => add(
-                lacks("WebKitWebDriver") || lacks("Xvfb"),
-                "WebKitWebDriver and Xvfb, on PATH",
-                &["webkit2gtk-driver", "xvfb"],
-            ),
-            Need::Npm => add(
-                lacks(if cfg!(windows) { "node" } else { "npm" }),
-                "Node.js with npm, on PATH",
-                &["npm"],
-            ),
-            Need::Languages => {
-                add(lacks("python3"), "python3, on PATH", &["python3"]);
-                add(lacks("javac"), "a Java compiler, on PATH", &["default-jdk-headless"]);
-                add(lacks("go"), "Go, on PATH", &["golang-go"]);
-            }
-            _ => {}
+    let mut add = |advice, packages| missing.push(Missing { advice, packages });
+    if is_needed(Need::Chromium) && !Browser::Chromium.is_installed()? {
+        add(browser::CHROMIUM_ADVICE, unless_ubuntu(&["chromium", "chromium-driver"]));
+    } else if is_needed(Need::AnyBrowser) && !Browser::preferred()?.is_installed()? {
+        add(browser::ANY_ADVICE, unless_ubuntu(&["chromium", "chromium-driver"]));
+    }
+    if is_needed(Need::Firefox) && !Browser::Firefox.is_installed()? {
+        add(browser::FIREFOX_ADVICE, unless_ubuntu(&["firefox-esr"]));
+    }
+    if is_needed(Need::WebKit) && (is_absent("WebKitWebDriver") || is_absent("Xvfb")) {
+        add("WebKitWebDriver and Xvfb, on PATH", &["webkit2gtk-driver", "xvfb"]);
+    }
+    if is_needed(Need::Fonts) && cfg!(target_os = "linux") {
+        let fonts = output("fc-list", ":family=Liberation Sans").unwrap_or_default();
+        if fonts.is_empty() {
+            add("the Liberation fonts, and fontconfig", &["fonts-liberation", "fontconfig"]);
         }
     }
+    if is_needed(Need::Npm) && fails(NPM, "--version") {
+        add("Node.js with npm, on PATH", &["npm"]);
+    } else if is_needed(Need::Node) && fails("node", "--version") {
+        add("Node.js, on PATH", &["nodejs"]);
+    }
+    if is_needed(Need::Languages) {
+        if fails(if cfg!(windows) { "python" } else { "python3" }, "--version") {
+            add("Python 3, on PATH", &["python3"]);
+        }
+        if fails("javac", "-version") {
+            add("a Java compiler, on PATH", &["default-jdk-headless"]);
+        }
+        if fails("go", "version") {
+            add("Go, on PATH", &["golang-go"]);
+        }
+    }
+    // With apt-get, `provide_etcd` unpacks it without installing anything.
+    let has_etcd = !is_absent("etcd") || etcd_home()?.is_dir();
+    if is_needed(Need::Etcd) && cfg!(target_os = "linux") && !has_etcd && !has_apt() {
+        add("etcd 3.4, on PATH", &[]);
+    }
     Ok(missing)
+}
+
+fn is_ubuntu() -> bool {
+    let release = fs::read_to_string("/etc/os-release").unwrap_or_default();
+    release.lines().any(|line| line.starts_with("ID") && line.contains("ubuntu"))
 }
 
 fn has_apt() -> bool {

@@ -1,9 +1,11 @@
 //! Finds or installs the tools that the build and the tests need besides cargo.
 
+use crate::browser::Browser;
 use crate::build_env::{BuildEnv, cache_folder, find_on_path};
 use crate::child::{Background, output_of, run, run_with_progress};
 use crate::error::{Result, TaskError, cannot};
-use crate::{browser, system_packages};
+use crate::system_packages;
+use sha2::{Digest, Sha256};
 use std::env;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -23,26 +25,41 @@ const GECKODRIVER: &str = "0.37.1";
 /// This version reads the rustdoc JSON of this project's Rust.
 const SEMVER_CHECKS: &str = "0.51.0";
 
+/// The mdBook that makes the manual's pages. conda-forge has this version too.
+const MDBOOK: &str = "0.5.2";
+
+/// The sources of [`small_bindgen`].
+const BINDGEN_SOURCES: [&str; 2] =
+    [include_str!("../bindgen/src/main.rs"), include_str!("../bindgen/Cargo.lock")];
+
 /// A prerequisite of a command or a test step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Need {
     /// rustfmt and clippy.
     Components,
-    /// Rust's standard library for WebAssembly.
-    WasmTarget,
-    /// The bundler of the page.
+    /// Rust's standard library for a target.
+    Target(&'static str),
+    /// Trunk, and the wasm-bindgen that it runs.
     Trunk,
-    /// The glue between WebAssembly and JavaScript, and its test runner.
-    WasmBindgen,
+    /// wasm-bindgen's test runner.
+    TestRunner,
+    /// The generator of the manual's pages.
+    MdBook,
+    /// The browser of [`Browser::preferred`], and its driver.
+    AnyBrowser,
     /// A Chromium or Chrome, and chromedriver.
-    Browser,
+    Chromium,
     /// Firefox, and geckodriver.
     Firefox,
+    /// The fonts with which the tests of the layout were written.
+    Fonts,
     /// WebKitGTK, its driver, and a virtual display for it.
     #[cfg_attr(not(target_os = "linux"), expect(dead_code))]
     WebKit,
     /// The packages of `package.json`.
     Npm,
+    /// Node.js.
+    Node,
     /// Python, Java and Go.
     Languages,
     /// The etcd server, whose logs a test reads on Linux.
@@ -61,20 +78,20 @@ pub fn provide_all(build_env: &mut BuildEnv, needs: &[Need], is_approved: bool) 
 pub fn provide(build_env: &mut BuildEnv, need: Need) -> Result<()> {
     match need {
         Need::Components => provide_components(build_env),
-        Need::WasmTarget => provide_wasm_target(build_env),
-        Need::Trunk => provide_tool(build_env, &trunk()),
-        Need::WasmBindgen => {
+        Need::Target(target) => provide_target(build_env, target),
+        Need::Trunk => {
+            provide(build_env, Need::TestRunner)?;
+            provide_tool(build_env, &trunk())
+        }
+        Need::TestRunner => {
             let tool = wasm_bindgen(&build_env.root)?;
             provide_tool(build_env, &tool)
         }
-        Need::Browser => {
-            let missing = || TaskError::MissingPrograms(format!("  {}", browser::CHROMIUM_ADVICE));
-            build_env.browser = Some(browser::find_chromium()?.ok_or_else(missing)?);
-            Ok(())
-        }
-        Need::Firefox => provide_tool(build_env, &geckodriver()),
+        Need::MdBook => provide_tool(build_env, &mdbook()),
+        Need::AnyBrowser if Browser::preferred()? == Browser::Chromium => Ok(()),
+        Need::AnyBrowser | Need::Firefox => provide_tool(build_env, &geckodriver()),
         // System packages are all that these need.
-        Need::WebKit | Need::Languages => Ok(()),
+        Need::Chromium | Need::Fonts | Need::WebKit | Need::Node | Need::Languages => Ok(()),
         Need::Npm => run(build_env.command(NPM).args([
             "ci",
             "--prefer-offline",
@@ -95,13 +112,14 @@ fn provide_components(build_env: &BuildEnv) -> Result<()> {
     with_rustup(build_env, &["component", "add", "rustfmt", "clippy"], "rustfmt and clippy")
 }
 
-fn provide_wasm_target(build_env: &BuildEnv) -> Result<()> {
-    let libraries =
-        output_of(build_env.command("rustc").args(["--print", "target-libdir", "--target", WASM]));
+/// Adds Rust's standard library for a target, unless it is installed.
+pub fn provide_target(build_env: &BuildEnv, target: &str) -> Result<()> {
+    let mut rustc = build_env.command("rustc");
+    let libraries = output_of(rustc.args(["--print", "target-libdir", "--target", target]));
     if libraries.is_some_and(|folder| Path::new(&folder).is_dir()) {
         return Ok(());
     }
-    with_rustup(build_env, &["target", "add", WASM], &format!("Rust's {WASM} target"))
+    with_rustup(build_env, &["target", "add", target], &format!("Rust's {target} target"))
 }
 
 fn with_rustup(build_env: &BuildEnv, args: &[&str], what: &str) -> Result<()> {
@@ -120,6 +138,8 @@ struct Tool {
     version: String,
     /// The binaries that we use from it.
     programs: &'static [&'static str],
+    /// The cargo features that we use. The default ones are off.
+    features: &'static str,
     /// The approximate installation time on a small machine.
     duration: &'static str,
     source: Source,
@@ -140,6 +160,7 @@ fn trunk() -> Tool {
         package: "trunk",
         version: TRUNK.to_owned(),
         programs: &["trunk"],
+        features: "",
         duration: "about 4 minutes",
         source: Source::RegistryOrCondaForge,
         is_optimised: false,
@@ -151,6 +172,19 @@ fn geckodriver() -> Tool {
         package: "geckodriver",
         version: GECKODRIVER.to_owned(),
         programs: &["geckodriver"],
+        features: "",
+        duration: "about a minute",
+        source: Source::RegistryOrCondaForge,
+        is_optimised: false,
+    }
+}
+
+fn mdbook() -> Tool {
+    Tool {
+        package: "mdbook",
+        version: MDBOOK.to_owned(),
+        programs: &["mdbook"],
+        features: "search",
         duration: "about a minute",
         source: Source::RegistryOrCondaForge,
         is_optimised: false,
@@ -162,6 +196,7 @@ fn semver_checks() -> Tool {
         package: "cargo-semver-checks",
         version: SEMVER_CHECKS.to_owned(),
         programs: &["cargo-semver-checks"],
+        features: "",
         duration: "about 3 minutes",
         source: Source::Registry,
         is_optimised: false,
@@ -176,13 +211,14 @@ fn wasm_bindgen(root: &Path) -> Result<Tool> {
         package: "wasm-bindgen-cli",
         version: locked_version(&lock, "wasm-bindgen").ok_or(TaskError::NoWasmBindgen)?.to_owned(),
         programs: &["wasm-bindgen", "wasm-bindgen-test-runner"],
+        features: "",
         duration: "about a minute",
         source: Source::Registry,
         is_optimised: false,
     })
 }
 
-/// The part of wasm-bindgen that building the page needs.
+/// The part of wasm-bindgen that building the page needs. It binds every module that xtask builds.
 fn small_bindgen(root: &Path) -> Result<Tool> {
     Ok(Tool {
         package: "raftbank-bindgen",
@@ -212,42 +248,40 @@ fn provide_tool(build_env: &mut BuildEnv, tool: &Tool) -> Result<()> {
     Ok(())
 }
 
-/// Finds wasm-bindgen, or else compiles [`small_bindgen`] on the cores that `meanwhile` leaves idle.
-pub fn provide_wasm_bindgen_during(
-    build_env: &mut BuildEnv,
-    meanwhile: impl FnOnce(&BuildEnv) -> Result<()>,
+/// Compiles [`small_bindgen`], if it is missing, on the cores that `meanwhile` leaves idle.
+pub fn provide_bindgen_during(
+    build_env: &BuildEnv,
+    meanwhile: impl FnOnce() -> Result<()>,
 ) -> Result<()> {
-    if use_fast_bindgen(build_env)? || wasm_bindgen(&build_env.root)?.find(build_env)? {
-        return meanwhile(build_env);
+    if bindgen(build_env)?.is_file() {
+        return meanwhile();
     }
     let tool = small_bindgen(&build_env.root)?;
-    build_env.bindgen = tool.package.into();
-    if tool.find(build_env)? {
-        return meanwhile(build_env);
-    }
     let compilation = Background::start(&mut tool.compilation(build_env)?)?;
-    meanwhile(build_env)?;
+    meanwhile()?;
     println!("Finishing {} {}.", tool.package, tool.version);
     compilation.wait()?;
     tool.check()
 }
 
-/// Switches to [`fast_bindgen`] and returns true, if that has been compiled.
-pub fn use_fast_bindgen(build_env: &mut BuildEnv) -> Result<bool> {
-    let tool = fast_bindgen(&build_env.root)?;
-    let home = tool.home()?;
-    let is_compiled = tool.is_in(&home);
-    if is_compiled {
-        build_env.bindgen = home.join("bin").join(tool.package);
-    }
-    Ok(is_compiled)
+/// Returns the path of [`fast_bindgen`] if that has been compiled, and otherwise of [`small_bindgen`].
+pub fn bindgen(build_env: &BuildEnv) -> Result<PathBuf> {
+    let fast = fast_bindgen(&build_env.root)?;
+    let tool = if fast.is_in(&fast.home()?) { fast } else { small_bindgen(&build_env.root)? };
+    Ok(tool.home()?.join("bin").join(format!("{}{}", tool.package, env::consts::EXE_SUFFIX)))
 }
 
-/// Starts compiling [`fast_bindgen`] on idle cores, unless it exists, or the user has installed a
-/// wasm-bindgen of their own.
+/// Returns a digest of the sources of [`small_bindgen`]. Its version is wasm-bindgen's, and so does
+/// not tell two of our releases apart.
+pub fn bindgen_digest() -> String {
+    let digest = Sha256::digest(BINDGEN_SOURCES.concat());
+    digest[..4].iter().map(|byte| format!("{byte:02x}")).collect()
+}
+
+/// Starts compiling [`fast_bindgen`] on idle cores, unless it exists.
 pub fn start_fast_bindgen(build_env: &BuildEnv) -> Result<Option<Background>> {
     let tool = fast_bindgen(&build_env.root)?;
-    if tool.is_in(&tool.home()?) || wasm_bindgen(&build_env.root)?.is_on_path() {
+    if tool.is_in(&tool.home()?) {
         return Ok(None);
     }
     Background::start(&mut tool.compilation(build_env)?).map(Some)
@@ -277,8 +311,14 @@ impl Tool {
 
     /// Returns the tool's folder in the user's cache.
     fn home(&self) -> Result<PathBuf> {
-        let suffix = if self.is_optimised { "-optimised" } else { "" };
-        Ok(cache_folder()?.join("tools").join(format!("{}-{}{suffix}", self.package, self.version)))
+        let mut name = format!("{}-{}", self.package, self.version);
+        if let Source::Folder(_) = self.source {
+            name = format!("{name}-{}", bindgen_digest());
+        }
+        if self.is_optimised {
+            name.push_str("-optimised");
+        }
+        Ok(cache_folder()?.join("tools").join(name))
     }
 
     fn is_on_path(&self) -> bool {
@@ -293,7 +333,8 @@ impl Tool {
     /// Whether `program --version` reports the pinned version.
     fn is_version_of(&self, program: &Path) -> bool {
         let output = output_of(Command::new(program).arg("--version").stdin(Stdio::null()));
-        output.is_some_and(|output| output.split_whitespace().nth(1) == Some(self.version.as_str()))
+        let version = output.as_deref().and_then(|output| output.split_whitespace().nth(1));
+        version.is_some_and(|version| version.trim_start_matches('v') == self.version)
     }
 
     fn check(&self) -> Result<()> {
@@ -305,8 +346,7 @@ impl Tool {
 
     /// The ways to get a prebuilt copy with the package managers that are installed.
     fn downloads(&self, build_env: &BuildEnv, home: &Path) -> impl Iterator<Item = Command> {
-        let is_published = !matches!(self.source, Source::Folder(_));
-        let binstall = find_on_path("cargo-binstall").filter(|_| is_published).map(|_| {
+        let binstall = find_on_path("cargo-binstall").map(|_| {
             let mut command = build_env.cargo();
             command.args(["binstall", "--no-confirm", "--disable-strategies", "compile", "--root"]);
             command.arg(home).arg(format!("{}@{}", self.package, self.version));
@@ -328,11 +368,12 @@ impl Tool {
         let (Self { package, version, duration, .. }, home) = (self, self.home()?);
         println!("Compiling {package} {version} into {} (once; {duration}).", home.display());
         let mut command = build_env.low_priority_cargo();
-        command.args(["install", "--locked", "--no-default-features", "--root"]);
-        command.arg(home);
+        command.args(["install", "--locked", "--no-default-features", "--features", self.features]);
+        command.arg("--root").arg(home);
+        // A folder of its own, because it would otherwise wait for the build of the page.
+        command.arg("--target-dir").arg(build_env.target.join("tools").join(package));
         if let Source::Folder(folder) = &self.source {
             command.arg("--path").arg(folder);
-            command.arg("--target-dir").arg(build_env.target.join(package));
         } else {
             command.args(["--version", version, package]);
         }
@@ -344,8 +385,7 @@ impl Tool {
             .env("CARGO_PROFILE_RELEASE_LTO", "off")
             .env("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", units)
             .env("CARGO_PROFILE_RELEASE_OPT_LEVEL", level);
-        // A shared target folder would make it wait for the build of the page.
-        command.env_remove("CARGO_TARGET_DIR").env_remove("CARGO_BUILD_BUILD_DIR");
+        command.env_remove("CARGO_BUILD_BUILD_DIR");
         // Away from the clone's .cargo and its pinned toolchain.
         command.current_dir(env::temp_dir());
         Ok(command)
@@ -366,9 +406,9 @@ mod tests {
 
     #[test]
     fn the_small_bindgen_has_the_version_of_the_workspaces_wasm_bindgen() {
-        let tool = small_bindgen(&BuildEnv::open().root).unwrap();
+        let tool = small_bindgen(&BuildEnv::open().unwrap().root).unwrap();
         for package in [tool.package, "wasm-bindgen-cli-support"] {
-            let locked = locked_version(include_str!("../bindgen/Cargo.lock"), package);
+            let locked = locked_version(BINDGEN_SOURCES[1], package);
             assert_eq!(locked, Some(tool.version.as_str()), "update xtask/bindgen");
         }
     }

@@ -6,19 +6,23 @@
 use std::error::Error;
 use wasm_bindgen_cli_support::Bindgen;
 
-const USAGE: &str = "usage: --target web --no-typescript --out-dir FOLDER MODULE";
+const USAGE: &str = "usage: raftbank-bindgen [--strip] MODULE FOLDER";
 
 fn main() -> Result<(), Box<dyn Error>> {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
     match arguments.iter().map(String::as_str).collect::<Vec<_>>()[..] {
         ["--version"] => println!("raftbank-bindgen {}", env!("CARGO_PKG_VERSION")),
-        ["--target", "web", "--no-typescript", "--out-dir", out, input] => {
+        ref words @ ([module, folder] | ["--strip", module, folder]) => {
+            // wasm-bindgen names the functions that it adds, even in a stripped module.
+            let is_stripped = words[0] == "--strip";
             Bindgen::new()
-                .input_path(input)
+                .input_path(module)
                 .web(true)?
                 .typescript(false)
                 .omit_default_module_path(false)
-                .generate(out)?;
+                .remove_name_section(is_stripped)
+                .remove_producers_section(is_stripped)
+                .generate(folder)?;
         }
         _ => return Err(USAGE.into()),
     }

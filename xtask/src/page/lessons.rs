@@ -1,10 +1,10 @@
 //! Bundles the texts of all lessons into one file, which the page fetches on demand.
 
-use super::{read_text, write};
 use crate::build_env::BuildEnv;
-use crate::error::{Result, TaskError, cannot};
+use crate::error::{Result, TaskError};
+use crate::files::{files_in, read_text, write};
+use std::env;
 use std::path::{Path, PathBuf};
-use std::{env, fs};
 
 /// The bundle's name in `www/js/lessons.js`. The published name also has a digest, so that a page
 /// always loads the lessons that it was built with.
@@ -21,24 +21,11 @@ pub fn for_trunk(build_env: &BuildEnv) -> Result<()> {
 
 /// Returns a JSON object that maps lesson names to their texts.
 pub fn texts(build_env: &BuildEnv) -> Result<String> {
-    let mut files = Vec::new();
-    find(&build_env.root.join(LIBRARY), &mut files)?;
-    files.sort();
+    let mut files = files_in(&build_env.root.join(LIBRARY))?;
+    files.retain(|file| file.extension().is_some_and(|ending| ending == "txt"));
     let text = |file: &PathBuf| {
         let name = file.file_stem().unwrap_or_default().to_string_lossy();
         Ok((name.into_owned(), read_text(file)?))
     };
     Ok(files.iter().map(text).collect::<Result<serde_json::Value>>()?.to_string())
-}
-
-fn find(folder: &Path, files: &mut Vec<PathBuf>) -> Result<()> {
-    for entry in fs::read_dir(folder).map_err(cannot("read", folder))? {
-        let path = entry.map_err(cannot("read", folder))?.path();
-        if path.is_dir() {
-            find(&path, files)?;
-        } else if path.extension().is_some_and(|ending| ending == "txt") {
-            files.push(path);
-        }
-    }
-    Ok(())
 }

@@ -3,8 +3,8 @@
 //! Open Graph requires absolute addresses, and most sites that draw previews ignore a relative
 //! image. Only the publisher knows the address, so `index.html` names the image relatively.
 
-use super::{read_text, write};
 use crate::error::Result;
+use crate::files::{read_text, write};
 use std::path::Path;
 use std::str::FromStr;
 

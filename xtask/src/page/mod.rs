@@ -7,18 +7,20 @@
 mod document;
 pub mod lessons;
 pub mod link_preview;
+mod manual;
 pub mod module;
 mod policy;
 pub mod side_tools;
 
 use crate::build_env::BuildEnv;
-use crate::error::{Result, cannot};
-use crate::tools::{Need, provide, provide_wasm_bindgen_during};
+use crate::error::{Result, TaskError, cannot};
+use crate::files::{read, read_text, remove, write};
+use crate::tools::{Need, provide};
 use document::{Code, File, assemble, without_comments};
 use module::{Bound, Module, PAGE, SIDE_TOOLS, compile};
 use std::fs;
 use std::path::Path;
-use std::thread;
+use std::{process, thread};
 
 /// The scripts in `www` that run a module in a Web Worker, without their extension.
 const WORKERS: [&str; 2] = ["search-worker", "log-worker"];
@@ -29,48 +31,60 @@ pub const PUBLISHED: &str = "page";
 /// The profile of a page that only this machine loads, so that its size does not matter.
 pub const LOCAL: &str = "local";
 
-/// The modules that a build includes.
+/// The parts that a build includes.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Extent {
-    Whole,
-    /// Only the bank. [`side_tools`] adds the rest once the page is open.
+    /// Only the bank. [`side_tools`] adds its module once the page is open.
     BankOnly,
+    WithTools,
+    /// The bank, the side tools and the manual.
+    Site,
 }
 
 impl Extent {
     fn modules(self) -> &'static [Module] {
         match self {
-            Self::Whole => &[PAGE, SIDE_TOOLS],
             Self::BankOnly => &[PAGE],
+            Self::WithTools | Self::Site => &[PAGE, SIDE_TOOLS],
         }
     }
 }
 
-/// Builds the page, installing missing tools in parallel.
-pub fn build_first(
-    build_env: &mut BuildEnv,
-    profile: &str,
-    extent: Extent,
-    dist: &Path,
-) -> Result<()> {
-    provide(build_env, Need::WasmTarget)?;
-    provide_wasm_bindgen_during(build_env, |build_env| {
-        compile(build_env, profile, extent.modules())
-    })?;
-    bundle(build_env, profile, extent, dist)
-}
-
-/// Builds the page with the tools that are already installed.
-pub fn build(build_env: &BuildEnv, profile: &str, extent: Extent, dist: &Path) -> Result<()> {
+/// Builds the page into `dist`, whose content it replaces, and installs the tools that are missing.
+pub fn build(build_env: &mut BuildEnv, profile: &str, extent: Extent, dist: &Path) -> Result<()> {
+    let is_in_use = dist.read_dir().is_ok_and(|mut files| files.next().is_some());
+    if dist.is_file() || is_in_use && !is_page(dist) {
+        return Err(TaskError::FolderInUse(dist.to_owned()));
+    }
+    if extent == Extent::Site {
+        provide(build_env, Need::MdBook)?;
+    }
     compile(build_env, profile, extent.modules())?;
-    bundle(build_env, profile, extent, dist)
+
+    // Build in a new folder, so that the old page can be served until the new one is complete.
+    let new = dist.with_added_extension(format!("{}.new", process::id()));
+    if let Some(parent) = new.parent() {
+        fs::create_dir_all(parent).map_err(cannot("create", parent))?;
+    }
+    fs::create_dir(&new).map_err(cannot("create", &new))?;
+    let result = bundle(build_env, profile, extent, &new).and_then(|()| {
+        remove(dist)?;
+        fs::rename(&new, dist).map_err(cannot("write", dist))
+    });
+    remove(&new)?;
+    result
 }
 
-/// Writes the compiled page to `dist`, replacing that folder's content.
-fn bundle(build_env: &BuildEnv, profile: &str, extent: Extent, dist: &Path) -> Result<()> {
+/// Whether a folder holds a built page.
+pub fn is_page(folder: &Path) -> bool {
+    ["index.html", "worker.js"].iter().all(|file| folder.join(file).is_file())
+}
+
+/// Writes the compiled page into the empty folder `new`.
+fn bundle(build_env: &BuildEnv, profile: &str, extent: Extent, new: &Path) -> Result<()> {
     let (page, tools) = thread::scope(|scope| {
-        let tools =
-            (extent == Extent::Whole).then(|| scope.spawn(|| SIDE_TOOLS.bind(build_env, profile)));
+        let tools = (extent != Extent::BankOnly)
+            .then(|| scope.spawn(|| SIDE_TOOLS.bind(build_env, profile)));
         let page = PAGE.bind(build_env, profile);
         (page, tools.map(|tools| tools.join().expect("binding does not panic")))
     });
@@ -97,11 +111,13 @@ fn bundle(build_env: &BuildEnv, profile: &str, extent: Extent, dist: &Path) -> R
         let text = read_text(&build_env.root.join(name))?;
         Ok(on_demand.iter().fold(text, |text, (plain, file)| text.replace(plain, &file.name)))
     };
-    let page = assemble(&read_text(&build_env.root.join("index.html"))?, &code, source)?;
+    let mut index = read_text(&build_env.root.join("index.html"))?;
+    if extent == Extent::Site {
+        manual::build(build_env, new)?;
+        index = manual::link_from(&index);
+    }
+    let page = assemble(&index, &code, source)?;
 
-    // Build in a new folder, so that the old page can be served until the new one is complete.
-    let new = dist.with_extension("new");
-    empty(&new)?;
     // Trunk copies the workers as they are. Here they have digests in their names.
     let is_worker = |path: &&String| on_demand.iter().any(|(name, _)| path.ends_with(name));
     for name in page.copies.iter().filter(|path| !is_worker(path)) {
@@ -118,28 +134,5 @@ fn bundle(build_env: &BuildEnv, profile: &str, extent: Extent, dist: &Path) -> R
     if extent == Extent::BankOnly {
         write(&new.join(side_tools::STATUS), side_tools::BUILDING.as_bytes())?;
     }
-    write(&new.join("index.html"), page.html.as_bytes())?;
-    if dist.exists() {
-        fs::remove_dir_all(dist).map_err(cannot("empty", dist))?;
-    }
-    fs::rename(&new, dist).map_err(cannot("write", dist))
-}
-
-fn empty(folder: &Path) -> Result<()> {
-    if folder.exists() {
-        fs::remove_dir_all(folder).map_err(cannot("empty", folder))?;
-    }
-    fs::create_dir_all(folder).map_err(cannot("create", folder))
-}
-
-fn read(file: &Path) -> Result<Vec<u8>> {
-    fs::read(file).map_err(cannot("read", file))
-}
-
-fn read_text(file: &Path) -> Result<String> {
-    fs::read_to_string(file).map_err(cannot("read", file))
-}
-
-fn write(file: &Path, content: &[u8]) -> Result<()> {
-    fs::write(file, content).map_err(cannot("write", file))
+    write(&new.join("index.html"), page.html.as_bytes())
 }

@@ -1,10 +1,11 @@
 //! Compiles a WebAssembly module, and generates its JavaScript glue.
 
-use super::{PUBLISHED, empty, read, write};
-use crate::build_env::BuildEnv;
+use super::PUBLISHED;
+use crate::build_env::{BuildEnv, flags_without_home};
 use crate::child::{run, run_with_progress};
 use crate::error::{Result, TaskError, cannot};
-use crate::tools::WASM;
+use crate::files::{empty, read, write};
+use crate::tools::{WASM, bindgen, bindgen_digest, provide_bindgen_during, provide_target};
 use std::fs;
 use std::process::Command;
 
@@ -17,22 +18,32 @@ pub struct Module {
 pub const PAGE: Module = Module { program: "raftbank-page" };
 pub const SIDE_TOOLS: Module = Module { program: "raftbank-tools" };
 
+/// The folder that keeps the glue of each module that has been bound.
+pub const GLUE: &str = "glue";
+
 /// A module after wasm-bindgen.
 pub struct Bound {
     pub script: Vec<u8>,
     pub wasm: Vec<u8>,
 }
 
-/// Compiles modules with the same flags as Trunk, so that the two share build results.
+/// Compiles modules, and installs what that and [`Module::bind`] need.
 pub fn compile(build_env: &BuildEnv, profile: &str, modules: &[Module]) -> Result<()> {
-    run_with_progress(&mut compilation(build_env.cargo(), profile, modules), "the page")
+    provide_target(build_env, WASM)?;
+    provide_bindgen_during(build_env, || {
+        run_with_progress(&mut compilation(build_env.cargo(), profile, modules), "the page")
+    })
 }
 
-/// Adds the arguments that compile these modules to a cargo command.
+/// Adds the arguments that compile these modules to a cargo command. Trunk gives the same ones for
+/// the local page, so the two share that build.
 pub fn compilation(mut command: Command, profile: &str, modules: &[Module]) -> Command {
     command.args(["build", "--target", WASM, "--profile", profile]);
     for Module { program } in modules {
         command.args(["--package", program, "--bin", program]);
+    }
+    if profile == PUBLISHED {
+        command.arg("--config").arg(format!("target.{WASM}.rustflags={}", flags_without_home()));
     }
     // RUSTFLAGS would silently replace the flags in .cargo/config.toml, simd128 with them.
     command.env_remove("RUSTFLAGS");
@@ -45,21 +56,18 @@ impl Module {
         let program = self.program;
         let folder = if profile == "dev" { "debug" } else { profile };
         let compiled = build_env.target.join(WASM).join(folder).join(format!("{program}.wasm"));
-        let glue = build_env.target.join("xtask").join("glue").join(folder).join(program);
+        let glue = build_env.work(GLUE).join(folder).join(program);
 
         // Cargo writes the module only when it links a new one.
         let modified = fs::metadata(&compiled).and_then(|file| file.modified());
-        let stamp = format!("{:?}", modified.map_err(cannot("read", &compiled))?);
+        let stamp =
+            format!("{:?} {}", modified.map_err(cannot("read", &compiled))?, bindgen_digest());
         let stamp_file = glue.join("stamp");
         if fs::read_to_string(&stamp_file).ok().as_ref() != Some(&stamp) {
             empty(&glue)?;
-            let mut command = build_env.command(&build_env.bindgen);
-            // wasm-bindgen names the functions that it adds, even in a stripped module.
-            if profile == PUBLISHED {
-                command.args(["--remove-name-section", "--remove-producers-section"]);
-            }
-            command.args(["--target", "web", "--no-typescript", "--out-dir"]);
-            run(command.arg(&glue).arg(&compiled))?;
+            let mut command = build_env.command(bindgen(build_env)?);
+            command.args((profile == PUBLISHED).then_some("--strip"));
+            run(command.arg(&compiled).arg(&glue))?;
             if glue.join("snippets").exists() {
                 return Err(TaskError::Snippets);
             }
@@ -67,5 +75,53 @@ impl Module {
         }
         let script = read(&glue.join(format!("{program}.js")))?;
         Ok(Bound { script, wasm: read(&glue.join(format!("{program}_bg.wasm")))? })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::child::output;
+    use std::collections::{BTreeMap, BTreeSet};
+
+    /// Returns each crate that a build compiles, with its features. A crate that is compiled both for
+    /// the browser and for a macro can have two sets of them.
+    fn features(packages: &[&str], edges: &str) -> BTreeMap<String, BTreeSet<String>> {
+        let mut tree = BuildEnv::open().unwrap().cargo();
+        tree.args([
+            "tree",
+            "--target",
+            WASM,
+            "--prefix=none",
+            "--format={p}|{f}",
+            "--edges",
+            edges,
+        ]);
+        tree.args(packages.iter().flat_map(|package| ["--package", package]));
+        let mut crates: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
+        for line in output(&mut tree).unwrap().lines() {
+            if let Some((name, features)) = line.trim_end_matches(" (*)").split_once('|') {
+                crates.entry(name.to_owned()).or_default().insert(features.to_owned());
+            }
+        }
+        crates
+    }
+
+    /// One feature more in a common crate compiles everything above it again, which takes minutes.
+    #[test]
+    fn the_side_tools_and_the_tests_in_the_browser_reuse_the_build_of_the_page() {
+        let web_tests = ["raftbank", PAGE.program];
+        for (packages, edges) in [(&[SIDE_TOOLS.program][..], "normal"), (&web_tests, "normal,dev")]
+        {
+            for kind in ["no-proc-macro", "build"] {
+                let page = features(&[PAGE.program], &format!("normal,{kind}"));
+                let other = features(packages, &format!("{edges},{kind}"));
+                assert!(page.keys().any(|name| name.starts_with("yew ")), "{page:?}");
+                for (name, features) in page.iter().filter(|(name, _)| !name.contains(PAGE.program))
+                {
+                    assert_eq!(other.get(name), Some(features), "{name} in {packages:?}");
+                }
+            }
+        }
     }
 }

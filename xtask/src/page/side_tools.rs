@@ -1,13 +1,15 @@
 //! Adds the side tools' module to a page that was built without it, for `serve` and for Trunk.
 
 use super::module::{Bound, SIDE_TOOLS, compilation, compile};
-use super::{PUBLISHED, write};
+use super::{LOCAL, PUBLISHED};
 use crate::build_env::BuildEnv;
-use crate::child::Background;
+use crate::child::{Background, cannot_start};
 use crate::error::{Result, TaskError, cannot};
-use crate::tools::{Need, provide};
-use std::path::Path;
-use std::{env, fs};
+use crate::files::{read_text, write};
+use std::fs::{self, File};
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+use std::{env, thread};
 
 /// The file names in `www/js/tools.js`. The published names also have digests.
 pub const SCRIPT: &str = "raftbank-tools.js";
@@ -17,14 +19,54 @@ pub const WASM: &str = "raftbank-tools_bg.wasm";
 pub const STATUS: &str = "raftbank-tools.status";
 pub const BUILDING: &str = "building";
 
-/// Builds the module into Trunk's staging folder.
-pub fn for_trunk(mut build_env: BuildEnv) -> Result<()> {
-    let folder = env::var_os("TRUNK_STAGING_DIR").ok_or(TaskError::NotInTrunk)?;
-    provide(&mut build_env, Need::WasmBindgen)?;
+/// The line that a server prints when it has the module.
+pub const BUILT: &str = "Change Raft, the Log lab and the log viewer are built.";
+
+/// A text in the script with which `trunk serve` reloads its page. `trunk build` adds no such script.
+const TRUNK_RELOAD: &str = "/.well-known/trunk/ws";
+
+/// Trunk's hook. For `trunk build` it builds the module into the staging folder. `trunk serve` serves
+/// nothing until its hooks end, so there it leaves the work to [`after_trunk`] in another process.
+pub fn for_trunk(build_env: &BuildEnv) -> Result<()> {
+    let staging = trunk_folder("TRUNK_STAGING_DIR")?;
+    if !read_text(&staging.join("index.html"))?.contains(TRUNK_RELOAD) {
+        compile(build_env, trunk_profile(), &[SIDE_TOOLS])?;
+        return add(build_env, trunk_profile(), &staging);
+    }
+    write(&staging.join(STATUS), BUILDING.as_bytes())?;
+    let xtask = env::current_exe().map_err(cannot("find", Path::new("xtask")))?;
+    let mut later = build_env.command(xtask);
+    later.args(["side-tools", "--after-trunk"]);
+    later.spawn().map(drop).map_err(|error| cannot_start(&later, error))
+}
+
+/// Adds the module to the page that `trunk serve` is serving.
+pub fn after_trunk(build_env: &BuildEnv) -> Result<()> {
+    // Trunk removes the staging folder once its files are in place. If its build fails, it does not.
+    let staging = trunk_folder("TRUNK_STAGING_DIR")?;
+    for _ in (0..600).take_while(|_| staging.exists()) {
+        thread::sleep(Duration::from_millis(100));
+    }
+
+    // Each rebuild starts one of these processes, and an older one must not finish last.
+    let lock_file = build_env.target.join("side-tools.lock");
+    let lock = File::create(&lock_file).map_err(cannot("create", &lock_file))?;
+    lock.lock().map_err(cannot("lock", &lock_file))?;
+
+    let compiled = compile(build_env, trunk_profile(), &[SIDE_TOOLS]);
+    finish(compiled, build_env, trunk_profile(), &trunk_folder("TRUNK_DIST_DIR")?)?;
+    println!("{BUILT}");
+    Ok(())
+}
+
+fn trunk_folder(variable: &str) -> Result<PathBuf> {
+    env::var_os(variable).map(PathBuf::from).ok_or(TaskError::NotInTrunk)
+}
+
+/// Returns the profile that `index.html` gives Trunk for the page.
+fn trunk_profile() -> &'static str {
     let is_release = env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release");
-    let profile = if is_release { PUBLISHED } else { "dev" };
-    compile(&build_env, profile, &[SIDE_TOOLS])?;
-    add(&build_env, profile, Path::new(&folder))
+    if is_release { PUBLISHED } else { LOCAL }
 }
 
 /// Starts compiling the module on the cores that other work leaves idle.
@@ -32,14 +74,14 @@ pub fn start(build_env: &BuildEnv, profile: &str) -> Result<Background> {
     Background::start(&mut compilation(build_env.low_priority_cargo(), profile, &[SIDE_TOOLS]))
 }
 
-/// Waits for the compilation, and adds the module to the page in `dist`, or else the reason why not.
+/// Adds the compiled module to the page in `dist`, or else the reason why there is none.
 pub fn finish(
-    compilation: Background,
+    compiled: Result<()>,
     build_env: &BuildEnv,
     profile: &str,
     dist: &Path,
 ) -> Result<()> {
-    let result = compilation.wait().and_then(|()| add(build_env, profile, dist));
+    let result = compiled.and_then(|()| add(build_env, profile, dist));
     if let Err(reason) = &result {
         let status = format!("Its build failed: {reason}. The terminal has the details.");
         write(&dist.join(STATUS), status.as_bytes())?;

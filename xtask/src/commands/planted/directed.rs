@@ -76,7 +76,7 @@ impl DirectedTest {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::planted::bugs::BUGS;
+    use crate::commands::planted::bugs::BUGS;
 
     #[test]
     fn every_directed_test_names_a_planted_bug() {

@@ -2,8 +2,8 @@
 
 use super::bugs::{BUGS, Mode};
 use super::{CONTROL, PlantedError, is_chosen, single_test};
-use crate::args::PlantedOptions;
 use crate::build_env::BuildEnv;
+use crate::commands::args::PlantedOptions;
 use crate::test_counts::TestCounts;
 use std::path::Path;
 

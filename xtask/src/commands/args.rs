@@ -1,34 +1,33 @@
 //! Command-line arguments of `cargo xtask`.
 
+use super::test::steps::STEPS;
+use super::{build_times, planted, semver};
 use crate::page::link_preview::SiteUrl;
-use crate::steps::STEPS;
-use crate::{build_times, planted, semver};
 use clap::builder::{PossibleValue, PossibleValuesParser};
 use clap::{Args, Parser, value_parser};
 use std::path::PathBuf;
 
 /// Builds, serves and tests Raftbank.
 ///
-/// The commands install what is missing: Rust's wasm target, and wasm-bindgen in the user's
-/// cache folder. The tests add trunk, geckodriver, etcd and the packages of package.json. On Debian
-/// and its relatives they also offer to install browsers, npm, Python, Java and Go. As root, or if
-/// CI is set, they do so without asking. They never start a system service.
+/// The commands install what is missing: Rust's targets with rustup, and tools such as wasm-bindgen
+/// and mdBook in the user's cache folder. On Debian and its relatives, the tests also offer to
+/// install a browser, and with --all npm, Python, Java and Go. As root, or if CI is set, they do so
+/// without asking. They never start a system service.
 ///
 /// CHROME, CHROMEDRIVER and FIREFOX name those programs if they are not on PATH.
 #[derive(Debug, Parser)]
 #[command(bin_name = "cargo xtask")]
 pub enum Task {
     /// Builds the page, serves it, and builds it again when a source changes.
-    #[cfg(feature = "serve")]
     Serve(ServeOptions),
-    /// Builds the page as it is published.
+    /// Builds the site as it is published: the page, and the manual.
     Build {
         /// The output folder, whose content is replaced. Default: dist.
         folder: Option<PathBuf>,
-        /// Builds without optimisation.
+        /// Builds without optimisation, and without the manual.
         #[arg(long)]
         debug: bool,
-        /// Builds sooner, but a page of twice the size, for use on this machine.
+        /// Builds sooner, but a page of twice the size and no manual, for use on this machine.
         #[arg(long, conflicts_with = "debug")]
         local: bool,
         /// The address at which the folder will be published. Link previews need it for their image.
@@ -36,8 +35,8 @@ pub enum Task {
         site_url: Option<SiteUrl>,
     },
     /// Builds an archive with the program and the static site, in target/dist.
-    Dist,
-    /// Runs every check that a change must pass. RAFTBANK_SEEDS=A..B chooses the swarm's seeds.
+    Dist(DistOptions),
+    /// Tests the bank natively and in one browser. RAFTBANK_SEEDS=A..B chooses the swarm's seeds.
     Test(TestOptions),
     /// Measures the page's weight, loading time, speed, frames and memory.
     Measure(MeasureOptions),
@@ -69,7 +68,17 @@ pub enum Task {
     Lessons,
     /// Puts the side tools beside the page that trunk builds.
     #[command(hide = true, alias = "log-worker")]
-    SideTools,
+    SideTools {
+        /// Adds them to the page that trunk serves already.
+        #[arg(long)]
+        after_trunk: bool,
+    },
+    /// Runs a WebAssembly test or benchmark in a browser. Cargo calls it: see .cargo/config.toml.
+    #[command(hide = true, disable_help_flag = true)]
+    WasmRunner {
+        #[arg(allow_hyphen_values = true)]
+        arguments: Vec<String>,
+    },
 }
 
 #[derive(Debug, Args)]
@@ -77,15 +86,36 @@ pub struct TestOptions {
     /// Runs only this step. Can be given several times.
     #[arg(long, value_name = "STEP", value_parser = step_names())]
     pub only: Vec<String>,
-    /// Runs the formatter's check, Clippy and the fast native tests. It needs nothing but Rust.
-    #[arg(long, conflicts_with = "only")]
+    /// Runs the formatter's check, Clippy and the native tests. It needs nothing but Rust.
+    #[arg(long, conflicts_with_all = ["only", "all", "explore"])]
     pub quick: bool,
+    /// Adds every other repeatable check, and runs the slow tests at full size.
+    #[arg(long, conflicts_with = "explore")]
+    pub all: bool,
+    /// Runs the checks whose results vary instead: new seeds, live clusters and long measurements.
+    #[arg(long)]
+    pub explore: bool,
     /// Installs missing system packages without asking.
     #[arg(long)]
     pub yes: bool,
 }
 
-#[cfg(feature = "serve")]
+#[derive(Debug, Args)]
+pub struct DistOptions {
+    /// Packs this site, which `cargo xtask build` has made, instead of building one.
+    #[arg(long, value_name = "FOLDER")]
+    pub page: Option<PathBuf>,
+    /// Builds the program for this target, such as x86_64-unknown-linux-musl. Default: this machine.
+    #[arg(long, value_name = "TRIPLE")]
+    pub target: Option<String>,
+    /// Fails unless this tag of a release is the version, with a "v" before it.
+    #[arg(long)]
+    pub tag: Option<String>,
+    /// Unpacks the archive in another folder, and checks that its program serves the page.
+    #[arg(long)]
+    pub check: bool,
+}
+
 #[derive(Debug, Args)]
 pub struct ServeOptions {
     #[command(flatten)]
@@ -109,8 +139,8 @@ pub struct MeasureOptions {
     /// Another build of the page, to compare loading, speed and frames with.
     #[arg(long, value_name = "FOLDER")]
     pub peer: Option<PathBuf>,
-    /// Measures only this part. Can be given several times.
-    #[arg(long, value_parser = ["paint", "steps", "speed", "frames", "search", "compare", "kills", "memory"])]
+    /// Measures only this part, such as "speed". A wrong name lists them. Can be given several times.
+    #[arg(long, value_name = "PART")]
     pub only: Vec<String>,
     /// Installs missing system packages without asking.
     #[arg(long)]
@@ -171,6 +201,11 @@ mod tests {
             ("xtask test --only everything", false),
             ("xtask test --quick --yes", true),
             ("xtask test --quick --only e2e", false),
+            ("xtask test --all --only native", true),
+            ("xtask test --all --explore", false),
+            ("xtask measure --only change", true),
+            ("xtask dist", true),
+            ("xtask wasm-runner test.wasm --bench --help", true),
         ] {
             assert_eq!(Task::try_parse_from(line.split(' ')).is_ok(), is_valid, "{line}");
         }

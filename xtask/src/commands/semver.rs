@@ -30,11 +30,6 @@ pub const CRATES: [&str; 16] = [
 
 #[derive(Debug, thiserror::Error)]
 pub enum SemverError {
-    #[error(
-        "git cannot find the release to compare with, commit {0}. In a shallow clone, run \
-         `git fetch --unshallow`"
-    )]
-    MissingBaseline(&'static str),
     #[error(transparent)]
     Task(#[from] TaskError),
     #[error("the API check failed for {}; the reasons are above", .0.join(", "))]
@@ -63,9 +58,10 @@ pub fn check(mut build_env: BuildEnv, only: &[String]) -> Result<(), SemverError
     if failed.is_empty() { Ok(()) } else { Err(SemverError::Failed(failed)) }
 }
 
-fn require_commit(build_env: &BuildEnv, commit: &'static str) -> Result<(), SemverError> {
+/// Fails unless the clone has a release's commit.
+pub fn require_commit(build_env: &BuildEnv, commit: &'static str) -> Result<(), TaskError> {
     let found = output_of(build_env.command("git").args(["cat-file", "-e", commit]));
-    found.map(drop).ok_or(SemverError::MissingBaseline(commit))
+    found.map(drop).ok_or(TaskError::MissingRelease(commit))
 }
 
 #[cfg(test)]
@@ -75,7 +71,7 @@ mod tests {
     #[test]
     fn a_missing_baseline_says_how_to_fetch_it() {
         let missing = "0123456789012345678901234567890123456789";
-        let error = require_commit(&BuildEnv::open(), missing).unwrap_err().to_string();
+        let error = require_commit(&BuildEnv::open().unwrap(), missing).unwrap_err().to_string();
         assert!(error.contains(missing) && error.contains("--unshallow"), "{error}");
     }
 }

@@ -1,26 +1,27 @@
 //! `cargo xtask measure`: measures the page's download size, the README's steps, speed and memory.
 
-use crate::args::MeasureOptions;
+use super::args::MeasureOptions;
+use super::programs;
+use super::test::weigh;
+use crate::browser::Browser;
 use crate::build_env::BuildEnv;
 use crate::child::run;
 use crate::error::Result;
 use crate::page::{self, Extent};
-use crate::steps::{check_weight, chromium, test_program};
-use crate::test_counts::TestCounts;
 use crate::tools::{Need, provide_all};
 
 /// Builds the page and measures it. Exceeding a limit is reported but is not an error, because a
 /// busy machine could cause it.
 pub fn measure(mut build_env: BuildEnv, options: &MeasureOptions) -> Result<()> {
-    provide_all(&mut build_env, &[Need::Browser, Need::Npm], options.yes)?;
+    provide_all(&mut build_env, &[Need::Chromium, Need::Node], options.yes)?;
+    let mut command = programs::command(&build_env, "--bin", "measure")?;
     if !options.built {
         let dist = build_env.dist();
-        page::build_first(&mut build_env, page::PUBLISHED, Extent::Whole, &dist)?;
+        page::build(&mut build_env, page::PUBLISHED, Extent::WithTools, &dist)?;
     }
-    if let Err(reason) = check_weight(&build_env, &mut TestCounts::default()) {
+    if let Err(reason) = weigh(&build_env) {
         println!("{reason}");
     }
-    let mut command = test_program(&build_env, "measure")?;
     command.arg(build_env.dist()).arg(options.hours.to_string());
     if let Some(peer) = &options.peer {
         command.arg("--peer").arg(peer);
@@ -29,9 +30,10 @@ pub fn measure(mut build_env: BuildEnv, options: &MeasureOptions) -> Result<()> 
         command.args(["--only", part]);
     }
     if options.only.is_empty() || options.only.iter().any(|part| part == "search") {
-        run(build_env.cargo().args(["build", "--release", "--bin", "raftbank"]))?;
-        command.arg("--native").arg(build_env.target.join("release").join("raftbank"));
+        let mut cargo = build_env.cargo();
+        cargo.args(["build", "--release", "--bin", "raftbank"]);
+        command.arg("--native").arg(programs::executable(&mut cargo, "raftbank")?);
     }
-    chromium(&build_env).pass_to(&mut command);
+    Browser::Chromium.pass_to(&mut command)?;
     run(&mut command)
 }

@@ -34,6 +34,8 @@ debug-assertions = false
 
 "#;
 
+const EFFORT: &str = "tests/effort";
+
 const DRIVER: &str = include_str!("driver.rs");
 
 /// Copies the engine of the checkout `sources` to `folder`, and plants all bugs there.
@@ -45,6 +47,11 @@ pub fn plant(sources: &Path, folder: &Path) -> Result<(), PlantedError> {
     for name in CRATES {
         let from = sources.join("crates").join(name);
         copy_folder(&from, &crates.join(name)).map_err(io_error(&from))?;
+    }
+    // The crates' tests use this one, except in a checkout of an earlier release.
+    let effort = sources.join(EFFORT);
+    if effort.is_dir() {
+        copy_folder(&effort, &folder.join(EFFORT)).map_err(io_error(&effort))?;
     }
     let shared = workspace_tables(&read(&sources.join("Cargo.toml"))?);
     write(&folder.join("Cargo.toml"), &format!("{MANIFEST}{shared}"))?;
@@ -112,7 +119,8 @@ mod tests {
     #[test]
     fn every_bug_replaces_a_text_that_occurs_once_in_the_sources() {
         let folder = tempfile::tempdir().unwrap();
-        plant(&BuildEnv::open().root, folder.path()).unwrap_or_else(|error| panic!("{error}"));
+        plant(&BuildEnv::open().unwrap().root, folder.path())
+            .unwrap_or_else(|error| panic!("{error}"));
         for Bug { name, file, .. } in BUGS {
             let planted = read(&folder.path().join("crates").join(file)).unwrap();
             assert!(planted.contains(&format!("bug == {name:?}")), "{name} has no switch");

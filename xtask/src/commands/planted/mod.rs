@@ -13,9 +13,9 @@ mod directed;
 mod longest_chain;
 mod single_test;
 
-use crate::args::PlantedOptions;
 use crate::build_env::BuildEnv;
 use crate::child::run_with_progress;
+use crate::commands::args::PlantedOptions;
 use crate::error::TaskError;
 use bugs::{BUGS, Mode};
 use directed::DIRECTED_TESTS;

@@ -1,17 +1,19 @@
 //! `cargo xtask build-times`: times the commands that people wait for, beside another commit.
 //!
-//! Each command runs in a fresh clone, first of the other commit and then of HEAD. `serve` and
-//! `install` also get an empty tool cache. CPU time is that of the whole machine, which must be
+//! Each command runs in a fresh clone with an empty tool cache, first of the other commit and then
+//! of HEAD. Only Trunk is installed beforehand. CPU time is that of the whole machine, which must be
 //! idle otherwise, because browsers and background builds are not charged to their parent.
 
-use crate::args::BuildTimesOptions;
+use super::args::BuildTimesOptions;
+use super::server::{SERVE, Server, trunk_serve};
 use crate::build_env::BuildEnv;
 use crate::child::{output_of, run};
 use crate::error::{Result, TaskError, cannot};
+use crate::files::read_text;
+use crate::tools::{Need, provide};
 use clap::ValueEnum;
-use std::io::{BufRead, BufReader, Lines};
 use std::path::{Path, PathBuf};
-use std::process::{Child, ChildStdout, Command, Stdio};
+use std::process::Command;
 use std::time::{Duration, Instant};
 use std::{env, fs, thread};
 
@@ -27,19 +29,24 @@ const EDITS: [(&str, &str, &str); 2] = [
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub enum Part {
     Serve,
+    Trunk,
     Install,
     Test,
+    TestAll,
 }
 
 /// The name of a figure, and its wall time and CPU time in seconds.
 type Timing = (&'static str, f64, f64);
 
-pub fn measure(build_env: &BuildEnv, options: &BuildTimesOptions) -> Result<()> {
+pub fn measure(mut build_env: BuildEnv, options: &BuildTimesOptions) -> Result<()> {
     let parts = if options.only.is_empty() { Part::value_variants() } else { &options.only };
+    if parts.contains(&Part::Trunk) {
+        provide(&mut build_env, Need::Trunk)?;
+    }
     let mut rows = Vec::new();
     for &part in parts {
-        let peer = Checkout::of(build_env, &options.peer)?.time(part)?;
-        let own = Checkout::of(build_env, "HEAD")?.time(part)?;
+        let peer = Checkout::of(&build_env, &options.peer)?.time(part)?;
+        let own = Checkout::of(&build_env, "HEAD")?.time(part)?;
         rows.extend(peer.into_iter().zip(own));
     }
     println!(
@@ -75,35 +82,54 @@ impl<'a> Checkout<'a> {
     }
 
     fn command(&self, program: &str) -> Command {
-        let mut command = self.build_env.command(program);
-        command.current_dir(self.root()).env_remove("CARGO_TARGET_DIR");
-        command
+        self.inside(self.build_env.command(program))
     }
 
-    fn cargo_without_tools(&self) -> Command {
-        let mut command = self.command("cargo");
+    /// Moves a command into this clone, with its own tool cache.
+    fn inside(&self, mut command: Command) -> Command {
+        command.current_dir(self.root()).env_remove("CARGO_TARGET_DIR");
         command.env("XDG_CACHE_HOME", self.folder.join("cache"));
         command
     }
 
     fn time(&self, part: Part) -> Result<Vec<Timing>> {
-        let timing = match part {
-            Part::Serve => return self.time_serve(),
-            Part::Install => {
-                let mut install = self.cargo_without_tools();
-                install.args(["install", "--locked", "--path", ".", "--features", "page"]);
-                install.arg("--root").arg(self.folder.join("installed"));
-                timed("install", || run(&mut install))?
+        let mut cargo = self.command("cargo");
+        match part {
+            Part::Serve => self.time_serve(),
+            Part::Trunk => {
+                let mut trunk = self.inside(trunk_serve(self.build_env)?);
+                let timing = timed("trunk serve", || Server::start(&mut trunk).map(drop))?;
+                wait_until_idle()?;
+                Ok(vec![timing])
             }
-            Part::Test => timed("test", || run(self.command("cargo").args(["xtask", "test"])))?,
-        };
-        Ok(vec![timing])
+            Part::Install => {
+                cargo.args(["install", "--locked", "--path", ".", "--features", "page", "--root"]);
+                cargo.arg(self.folder.join("installed"));
+                Ok(vec![timed("install", || run(&mut cargo))?])
+            }
+            Part::Test => {
+                cargo.args(["xtask", "test"]);
+                ["test", "its second run"]
+                    .into_iter()
+                    .map(|name| timed(name, || run(&mut cargo)))
+                    .collect()
+            }
+            Part::TestAll => {
+                // Up to release 0.4.0, the plain command ran everything.
+                let has_tiers = read_text(&self.root().join("README.md"))?.contains("test --all");
+                cargo.args(["xtask", "test"]).args(has_tiers.then_some("--all"));
+                Ok(vec![timed("test --all", || run(&mut cargo))?])
+            }
+        }
     }
 
     fn time_serve(&self) -> Result<Vec<Timing>> {
-        let mut serve = self.cargo_without_tools();
-        let mut server = Server::start(serve.args(["xtask", "serve", "--no-open", "--port", "0"]))?;
-        let mut timings = vec![timed("serve", || server.wait_for("The page is at"))?];
+        let mut server = None;
+        let mut timings = vec![timed("serve", || {
+            server = Some(Server::start(self.command("cargo").arg("xtask").args(SERVE))?);
+            Ok(())
+        })?];
+        let (server, _) = server.expect("it has started");
         for (name, ending, text) in EDITS {
             // A person reads the page before the next edit, so work in the background has ended.
             wait_until_idle()?;
@@ -117,7 +143,7 @@ impl<'a> Checkout<'a> {
             }
             timings.push(timed(name, || {
                 fs::write(&file, edited).map_err(cannot("write", &file))?;
-                server.wait_for("The page is rebuilt")
+                server.wait_for("The page is rebuilt").map(drop)
             })?);
         }
         wait_until_idle()?;
@@ -128,35 +154,6 @@ impl<'a> Checkout<'a> {
 impl Drop for Checkout<'_> {
     fn drop(&mut self) {
         let _ = fs::remove_dir_all(&self.folder);
-    }
-}
-
-/// A running `cargo xtask serve`, which is stopped when it is dropped.
-struct Server {
-    process: Child,
-    output: Lines<BufReader<ChildStdout>>,
-}
-
-impl Server {
-    fn start(command: &mut Command) -> Result<Self> {
-        let failed = |source| TaskError::Spawn { command: "cargo xtask serve".into(), source };
-        let mut process = command.stdout(Stdio::piped()).spawn().map_err(failed)?;
-        let output = BufReader::new(process.stdout.take().expect("its output is piped")).lines();
-        Ok(Self { process, output })
-    }
-
-    fn wait_for(&mut self, start: &'static str) -> Result<()> {
-        let lines = self.output.by_ref().map_while(Result::ok).inspect(|line| println!("{line}"));
-        let mut until_failure = lines.take_while(|line| !line.contains("previous build"));
-        let found = until_failure.find(|line| line.starts_with(start));
-        found.map(drop).ok_or(TaskError::ServeFailed(start))
-    }
-}
-
-impl Drop for Server {
-    fn drop(&mut self) {
-        let _ = self.process.kill();
-        let _ = self.process.wait();
     }
 }
 

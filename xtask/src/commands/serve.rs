@@ -1,10 +1,10 @@
 //! `cargo xtask serve`: the page on this machine, rebuilt when a source changes.
 
-use crate::args::ServeOptions;
+use super::args::ServeOptions;
 use crate::build_env::BuildEnv;
 use crate::error::TaskError;
 use crate::page::{self, Extent, side_tools};
-use crate::tools::{start_fast_bindgen, use_fast_bindgen};
+use crate::tools::start_fast_bindgen;
 use notify::{Event, RecommendedWatcher, RecursiveMode, Watcher};
 use raftbank_host::{NO_WORKER, Server, Site};
 use std::error::Error;
@@ -23,11 +23,11 @@ const DEBOUNCE: Duration = Duration::from_millis(200);
 pub fn serve(mut build_env: BuildEnv, options: &ServeOptions) -> Result<(), Box<dyn Error>> {
     let listener = options.server.listen()?;
     let profile = profile(options, listener.local_addr()?.ip());
-    let dist = build_env.target.join("xtask").join("serve");
+    let dist = build_env.work("serve");
     let replace_worker = || fs::write(dist.join(NO_WORKER.0), NO_WORKER.1);
     let (_watcher, changes) = watch(&build_env.root.canonicalize()?)?;
     println!("Building the page (a few minutes the first time).");
-    page::build_first(&mut build_env, profile, Extent::BankOnly, &dist)?;
+    page::build(&mut build_env, profile, Extent::BankOnly, &dist)?;
     replace_worker()?;
     options.server.notes(&listener).iter().for_each(|note| println!("{note}"));
     let server = Server::start(Site::folder(&dist), listener)?;
@@ -41,8 +41,7 @@ pub fn serve(mut build_env: BuildEnv, options: &ServeOptions) -> Result<(), Box<
         let changed = interruption.map_or_else(|| changes.recv(), Ok)?;
         println!("{} changed.", changed.display());
         while changes.recv_timeout(DEBOUNCE).is_ok() {}
-        use_fast_bindgen(&mut build_env)?;
-        interruption = match page::build(&build_env, profile, Extent::BankOnly, &dist) {
+        interruption = match page::build(&mut build_env, profile, Extent::BankOnly, &dist) {
             Ok(()) => {
                 replace_worker()?;
                 println!("The page is rebuilt. Reload it.");
@@ -70,9 +69,11 @@ fn add_side_tools(
             return Ok(Some(changed));
         }
     }
-    match side_tools::finish(compilation, build_env, profile, dist) {
-        Ok(()) => println!("The Log lab and the log viewer are built."),
-        Err(reason) => println!("{reason}. The Log lab and the log viewer cannot be opened."),
+    match side_tools::finish(compilation.wait(), build_env, profile, dist) {
+        Ok(()) => println!("{}", side_tools::BUILT),
+        Err(reason) => {
+            println!("{reason}. Change Raft, the Log lab and the log viewer cannot be opened.")
+        }
     }
     Ok(None)
 }
@@ -110,7 +111,7 @@ fn watch(root: &Path) -> notify::Result<(RecommendedWatcher, Receiver<PathBuf>)>
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::args::Task;
+    use crate::commands::args::Task;
     use clap::Parser;
 
     #[test]

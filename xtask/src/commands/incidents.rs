@@ -1,0 +1,14 @@
+//! `cargo xtask incidents`: builds and runs the program in `tests/incidents`.
+
+use super::programs;
+use crate::build_env::BuildEnv;
+use crate::child::run;
+use crate::error::Result;
+use crate::tools::{Need, provide_all};
+
+pub fn incidents(mut build_env: BuildEnv, arguments: &[String]) -> Result<()> {
+    if !arguments.iter().any(|argument| ["--recorded", "--help", "-h"].contains(&&**argument)) {
+        provide_all(&mut build_env, &[Need::Etcd], false)?;
+    }
+    run(programs::command(&build_env, "--bin", "incidents")?.args(arguments))
+}

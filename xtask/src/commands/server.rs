@@ -1,0 +1,102 @@
+//! Runs a command that serves the page, for the checks and the measurements.
+
+use crate::build_env::BuildEnv;
+use crate::child::{cannot_start, shown};
+use crate::error::{Result, TaskError};
+use std::io::{self, BufRead, BufReader, Read, Write};
+use std::net::{TcpListener, TcpStream};
+use std::process::{Child, Command, Stdio};
+use std::sync::mpsc::{Receiver, channel};
+use std::thread;
+use std::time::Duration;
+
+/// The arguments with which `raftbank` and `cargo xtask` serve the page on any free port.
+pub const SERVE: [&str; 4] = ["serve", "--no-open", "--port", "0"];
+
+/// The start of an address on this machine.
+const LOOPBACK: &str = "http://127.0.0.1:";
+
+/// Parts of the lines with which `cargo xtask serve` and Trunk report a failed build. They keep running.
+const FAILURES: [&str; 2] = ["previous build", "ERROR"];
+
+/// A server prints nothing while it compiles. After this long it counts as hanging.
+const SILENCE_LIMIT: Duration = Duration::from_secs(30 * 60);
+
+/// A running server, which is stopped when it is dropped.
+pub struct Server {
+    command: String,
+    process: Child,
+    lines: Receiver<String>,
+}
+
+impl Server {
+    /// Starts a server, and waits until it serves the page. Returns it with its address.
+    pub fn start(command: &mut Command) -> Result<(Self, String)> {
+        let spawned = command.stdout(Stdio::piped()).spawn();
+        let mut process = spawned.map_err(|error| cannot_start(command, error))?;
+        let output = BufReader::new(process.stdout.take().expect("its output is piped"));
+        let (sender, lines) = channel();
+        thread::spawn(move || {
+            for line in output.lines().map_while(Result::ok) {
+                println!("{line}");
+                let _ = sender.send(line);
+            }
+        });
+        let server = Self { command: shown(command), process, lines };
+
+        let line = server.wait_for(LOOPBACK)?;
+        let (_, rest) = line.split_once(LOOPBACK).expect("the line has the address");
+        let port: String = rest.chars().take_while(char::is_ascii_digit).collect();
+        let address = format!("{LOOPBACK}{port}/");
+        let reason = match first_page(&port) {
+            Ok(response) if response.contains("<title>Raftbank") => return Ok((server, address)),
+            Ok(response) => format!("it answers {:?}", response.lines().next().unwrap_or_default()),
+            Err(error) => error.to_string(),
+        };
+        Err(TaskError::NotServed { address, reason })
+    }
+
+    /// Waits for the next line that contains this text, and returns it.
+    pub fn wait_for(&self, awaited: &'static str) -> Result<String> {
+        while let Ok(line) = self.lines.recv_timeout(SILENCE_LIMIT) {
+            if line.contains(awaited) {
+                return Ok(line);
+            }
+            if FAILURES.iter().any(|failure| line.contains(failure)) {
+                break;
+            }
+        }
+        Err(TaskError::ServerFailed { command: self.command.clone(), awaited })
+    }
+}
+
+impl Drop for Server {
+    fn drop(&mut self) {
+        // Errors mean that the process has exited already.
+        let _ = self.process.kill();
+        let _ = self.process.wait();
+    }
+}
+
+/// Returns the command `trunk serve`, on a port that is free.
+pub fn trunk_serve(build_env: &BuildEnv) -> Result<Command> {
+    let mut trunk = build_env.command("trunk");
+    // Given port 0, Trunk does not print the port that it has got.
+    let socket = TcpListener::bind("127.0.0.1:0").and_then(|listener| listener.local_addr());
+    let port = socket.map_err(|error| cannot_start(&trunk, error))?.port();
+    trunk.args(["serve", "--offline", "--port", &port.to_string()]);
+    // RUSTFLAGS would silently replace the flags in .cargo/config.toml, simd128 with them. Trunk
+    // reads NO_COLOR as true or false, although to everyone else any value means true.
+    trunk.env_remove("RUSTFLAGS").env("NO_COLOR", "true");
+    Ok(trunk)
+}
+
+/// Requests `/` from a port of this machine, and returns the whole response.
+fn first_page(port: &str) -> io::Result<String> {
+    let mut stream = TcpStream::connect(format!("127.0.0.1:{port}"))?;
+    stream.set_read_timeout(Some(Duration::from_secs(60)))?;
+    stream.write_all(b"GET / HTTP/1.1\r\nHost: 127.0.0.1\r\nConnection: close\r\n\r\n")?;
+    let mut response = String::new();
+    stream.read_to_string(&mut response)?;
+    Ok(response)
+}

@@ -1,0 +1,121 @@
+//! The steps that run in a browser.
+
+use super::{Context, newcomer};
+use crate::browser::Browser;
+use crate::build_env::BuildEnv;
+use crate::child::{output_of, run_counting};
+use crate::commands::dist::Release;
+use crate::commands::programs;
+use crate::commands::server::{Server, trunk_serve};
+use crate::error::Result;
+use crate::files::temporary_folder;
+use crate::page::module::PAGE;
+use crate::page::{self, Extent, side_tools};
+use crate::tools::WASM;
+use std::process::Command;
+
+/// The test that pays Bob from the diagram.
+pub const PAYMENT: &str = "a_payment_is_made_from_the_diagram";
+
+/// The folder of the local page.
+const LOCAL_PAGE: &str = "local";
+
+pub fn harness(context: &mut Context) -> Result<()> {
+    programs::command(&context.build_env, "--test", "e2e").map(drop)
+}
+
+pub fn local_page(Context { build_env, .. }: &mut Context) -> Result<()> {
+    let folder = build_env.work(LOCAL_PAGE);
+    page::build(build_env, page::LOCAL, Extent::BankOnly, &folder)
+}
+
+pub fn mission(context: &mut Context) -> Result<()> {
+    let browser = Browser::preferred()?;
+    print_versions(&context.build_env, browser)?;
+    let mut tests = e2e(&context.build_env, browser, "")?;
+    tests.env("RAFTBANK_PAGE", context.build_env.work(LOCAL_PAGE)).env("RAFTBANK_SUITE", "mission");
+    run_counting(&mut tests, &mut context.test_counts)
+}
+
+/// Runs all of a browser's tests on the published page.
+pub fn published(context: &mut Context, browser: Browser) -> Result<()> {
+    print_versions(&context.build_env, browser)?;
+    let mut tests = e2e(&context.build_env, browser, "")?;
+    tests.env("RAFTBANK_OLD_PAGE", newcomer::old_page()?);
+    run_counting(&mut tests, &mut context.test_counts)
+}
+
+pub fn wasm_tests(context: &mut Context) -> Result<()> {
+    let mut cargo = context.build_env.cargo();
+    // With the page's profile and features, the tests reuse its build.
+    cargo.args(["test", "--target", WASM, "--profile", page::LOCAL, "--test", "web"]);
+    cargo.args(["--package", "raftbank", "--package", PAGE.program]).env_remove("RUSTFLAGS");
+    // These tests run none of this code.
+    for package in ["raftbank-lab", "raftbank-logs", "regex-automata", "aho-corasick"] {
+        cargo.arg("--config").arg(format!("profile.local.package.{package}.opt-level=0"));
+    }
+    // A slow test would otherwise be reported as one that was never found.
+    cargo.env("WASM_BINDGEN_TEST_TIMEOUT", "300");
+    // With the engine's own frames in it, a failure's message would be hard to find.
+    cargo.env("RUST_BACKTRACE", "0");
+    run_counting(&mut cargo, &mut context.test_counts)
+}
+
+pub fn trunk(context: &mut Context) -> Result<()> {
+    let mut trunk = trunk_serve(&context.build_env)?;
+    trunk.arg("--dist").arg(context.build_env.work("trunk"));
+    let (server, address) = Server::start(&mut trunk)?;
+    server.wait_for(side_tools::BUILT)?;
+    for test in ["the_page_opens", PAYMENT, "logs_are_typed"] {
+        run_at(context, Browser::Chromium, test, &address)?;
+    }
+    Ok(())
+}
+
+/// Tests the program in the archive of `cargo xtask dist`.
+pub fn program(context: &mut Context) -> Result<()> {
+    let folder = temporary_folder()?;
+    let program = Release::of(&context.build_env, None)?.unpack(folder.path())?;
+    for test in [
+        "the_bank_survives_a_reload",
+        "help_leads_to_the_manual",
+        "logs_are_taken_from_the_command_line",
+        "a_tests_failure_is_drawn",
+    ] {
+        let mut tests = e2e(&context.build_env, Browser::Chromium, test)?;
+        tests.arg("--exact").env("RAFTBANK_PROGRAM", &program);
+        run_counting(&mut tests, &mut context.test_counts)?;
+    }
+    Ok(())
+}
+
+/// Runs one end-to-end test on the page that is served at an address.
+pub fn run_at(context: &mut Context, browser: Browser, test: &str, address: &str) -> Result<()> {
+    let mut tests = e2e(&context.build_env, browser, test)?;
+    run_counting(tests.arg("--exact").env("RAFTBANK_ADDRESS", address), &mut context.test_counts)
+}
+
+/// Returns the command for a browser's end-to-end tests whose names start with `name`.
+fn e2e(build_env: &BuildEnv, browser: Browser, name: &str) -> Result<Command> {
+    let mut tests = programs::command(build_env, "--test", "e2e")?;
+    tests.arg(format!("{}{name}", browser.prefix())).env("RAFTBANK_PAGE", build_env.dist());
+    browser.pass_to(&mut tests)?;
+    Ok(tests)
+}
+
+/// Prints a browser's version, because a layout can depend on it.
+fn print_versions(build_env: &BuildEnv, browser: Browser) -> Result<()> {
+    // On Windows, Chrome would open a window instead.
+    if cfg!(windows) {
+        return Ok(());
+    }
+    let version = if browser == Browser::WebKit {
+        // Its driver has no such flag.
+        output_of(build_env.command("dpkg-query").args(["--show", "webkit2gtk-driver"]))
+    } else {
+        let program = browser.programs()?.into_iter().find_map(|(_, program)| program);
+        program.and_then(|program| output_of(build_env.command(program).arg("--version")))
+    };
+    println!("Browser: {}", version.as_deref().unwrap_or("its version is unknown"));
+    Ok(())
+}

@@ -1,0 +1,103 @@
+//! The steps that read the code without running it.
+
+use super::Context;
+use crate::build_env::BuildEnv;
+use crate::child::run;
+use crate::error::Result;
+use crate::files::{empty, write};
+use crate::tools::{NPM, WASM};
+use std::process::Command;
+
+pub const WINDOWS: &str = "x86_64-pc-windows-gnu";
+pub const MACOS: &str = "aarch64-apple-darwin";
+
+/// The generator of the page's JavaScript glue, which is outside the workspace.
+const BINDGEN_MANIFEST: &str = "xtask/bindgen/Cargo.toml";
+
+pub fn fmt(Context { build_env, .. }: &mut Context) -> Result<()> {
+    run(build_env.cargo().args(["fmt", "--all", "--check"]))?;
+    run(build_env.cargo().args(["fmt", "--check", "--manifest-path", BINDGEN_MANIFEST]))
+}
+
+pub fn scripts(Context { build_env, .. }: &mut Context) -> Result<()> {
+    run(build_env.command(NPM).args(["run", "--silent", "check"]))
+}
+
+pub fn clippy(Context { build_env, .. }: &mut Context) -> Result<()> {
+    deny_warnings(lint(build_env).args(["--workspace", "--all-targets"]))?;
+    // Naming a test keeps the features of the first command, so only the program is read again.
+    let mut with_page = lint(build_env);
+    with_page.args(["--workspace", "--bin", "raftbank", "--test", "e2e"]);
+    add_page(build_env, &mut with_page)?;
+    deny_warnings(&mut with_page)
+}
+
+pub fn clippy_glue(Context { build_env, .. }: &mut Context) -> Result<()> {
+    let mut cargo = lint(build_env);
+    cargo.args(["--manifest-path", BINDGEN_MANIFEST, "--target-dir"]).arg(&build_env.target);
+    deny_warnings(&mut cargo)?;
+    deny_warnings(lint(build_env).args(["--package", "xtask", "--no-default-features"]))
+}
+
+pub fn clippy_wasm(Context { build_env, .. }: &mut Context) -> Result<()> {
+    let mut cargo = lint(build_env);
+    cargo.args(["--target", WASM, "--lib", "--bins"]).env_remove("RUSTFLAGS");
+    for package in ["raftbank", "raftbank-page", "raftbank-ui", "raftbank-tools"] {
+        cargo.args(["--package", package]);
+    }
+    // Not --tests: unit tests and their dependencies only build natively.
+    deny_warnings(cargo.args(["--features", "raftbank/ui", "--test", "web"]))
+}
+
+pub fn windows(Context { build_env, .. }: &mut Context) -> Result<()> {
+    let mut cargo = lint(build_env);
+    cargo.args(["--target", WINDOWS, "--workspace", "--all-targets"]);
+    // Criterion compiles a C file. Nothing is linked, so this machine's compiler will do.
+    cargo.envs([("TARGET_CC", "cc"), ("TARGET_AR", "ar"), ("CRATE_CC_NO_DEFAULTS", "1")]);
+    add_page(build_env, &mut cargo)?;
+    deny_warnings(&mut cargo)
+}
+
+pub fn macos(Context { build_env, .. }: &mut Context) -> Result<()> {
+    let mut cargo = build_env.cargo();
+    cargo.args([
+        "check",
+        "--quiet",
+        "--target",
+        MACOS,
+        "--package",
+        "raftbank",
+        "--package",
+        "xtask",
+    ]);
+    add_page(build_env, &mut cargo)?;
+    run(&mut cargo)
+}
+
+pub fn docs(Context { build_env, .. }: &mut Context) -> Result<()> {
+    let mut cargo = build_env.cargo();
+    cargo.args(["doc", "--quiet", "--workspace", "--lib", "--no-deps", "--document-private-items"]);
+    // These docs are for contributors, so they may link to private modules.
+    run(cargo.env("RUSTDOCFLAGS", "-D warnings -A rustdoc::private_intra_doc_links"))
+}
+
+fn lint(build_env: &BuildEnv) -> Command {
+    let mut cargo = build_env.cargo();
+    cargo.args(["clippy", "--quiet"]);
+    cargo
+}
+
+fn deny_warnings(clippy: &mut Command) -> Result<()> {
+    run(clippy.args(["--", "-D", "warnings"]))
+}
+
+/// Switches on the program's feature `page`. Nothing runs, so the embedded page can be empty.
+fn add_page(build_env: &BuildEnv, cargo: &mut Command) -> Result<()> {
+    let folder = build_env.work("empty-page");
+    if !folder.join("index.html").is_file() {
+        empty(&folder)?;
+        write(&folder.join("index.html"), b"")?;
+    }
+    cargo.args(["--features", "raftbank/page"]).env("RAFTBANK_PAGE", folder);
+    Ok(())
+}

@@ -1,0 +1,131 @@
+//! The steps that need no browser.
+
+use super::Context;
+use crate::child::{run, run_counting};
+use crate::commands::programs;
+use crate::error::Result;
+use std::env;
+use std::process::Command;
+use std::time::{SystemTime, UNIX_EPOCH};
+
+/// Parts of the names of the tests that run `raftbank test`. Its limits are in real time, so these
+/// do not run beside the tests that keep every core busy.
+const TESTER_TESTS: [&str; 4] = [
+    "command_line::tester::",
+    "command_line::go_lab::",
+    "the_testers_plan_fails_the_same_node_again",
+    "a_go_lab_fails_with_the_same_report",
+];
+
+/// The ignored tests that only `--explore` runs.
+const LONG_TESTS: [&str; 2] = ["most_planted_bugs", "an_oversized_snapshot_is_refused"];
+
+pub fn tests(context: &mut Context) -> Result<()> {
+    let mut cargo = sized_tests(context, &["--tests"]);
+    run_counting(cargo.args(skipping(&TESTER_TESTS)), &mut context.test_counts)
+}
+
+pub fn tester(context: &mut Context) -> Result<()> {
+    let mut cargo = sized_tests(context, &["--test", "integration"]);
+    run_counting(cargo.args(TESTER_TESTS), &mut context.test_counts)
+}
+
+pub fn doctests(context: &mut Context) -> Result<()> {
+    run_counting(&mut cargo_test(context, &["--doc"]), &mut context.test_counts)
+}
+
+pub fn long_tests(context: &mut Context) -> Result<()> {
+    let mut cargo = cargo_test(context, &["--tests"]);
+    run_counting(cargo.arg("--ignored").args(LONG_TESTS), &mut context.test_counts)
+}
+
+/// Runs the native tests with other cases for their properties.
+pub fn new_cases(context: &mut Context) -> Result<()> {
+    let seed = env::var("RAFTBANK_CASES_SEED").unwrap_or_else(|_| new_seed().to_string());
+    println!("To repeat these cases: RAFTBANK_CASES_SEED={seed} cargo xtask test --only new-cases");
+    let mut cargo = cargo_test(context, &["--tests"]);
+    cargo.args(skipping(&TESTER_TESTS)).env("PROPTEST_RNG_SEED", seed);
+    run_counting(&mut cargo, &mut context.test_counts)
+}
+
+/// Returns `cargo test` for these targets of the workspace, ready for the test programs' arguments.
+fn cargo_test(context: &Context, targets: &[&str]) -> Command {
+    let mut cargo = context.build_env.cargo();
+    cargo.args(["test", "--no-fail-fast", "--workspace"]).args(targets).args(["--", "--quiet"]);
+    cargo
+}
+
+/// Like [`cargo_test`], at the size that the command line asks for.
+fn sized_tests(context: &Context, targets: &[&str]) -> Command {
+    let mut cargo = cargo_test(context, targets);
+    if context.is_full {
+        // The ignored tests are slow, or need other programs.
+        cargo.env("RAFTBANK_EFFORT", "full").arg("--include-ignored").args(skipping(&LONG_TESTS));
+    } else {
+        cargo.env("PROPTEST_CASES", "32");
+    }
+    cargo
+}
+
+fn skipping<'a>(names: &'a [&str]) -> impl Iterator<Item = &'a str> {
+    names.iter().flat_map(|name| ["--skip", name])
+}
+
+pub fn swarm(context: &mut Context) -> Result<()> {
+    run_swarm(context, if context.is_full { "0..500" } else { "0..200" })
+}
+
+pub fn new_seeds(context: &mut Context) -> Result<()> {
+    let first = new_seed();
+    run_swarm(context, &format!("{first}..{}", first + 10_000))
+}
+
+/// Runs the swarm. Its runs are not added to the test counts.
+fn run_swarm(context: &Context, default_seeds: &str) -> Result<()> {
+    let seeds = env::var("RAFTBANK_SEEDS").unwrap_or_else(|_| default_seeds.to_owned());
+    let mut raftbank = programs::command(&context.build_env, "--bin", "raftbank")?;
+    println!("To repeat these runs: RAFTBANK_SEEDS={seeds} cargo xtask test --only swarm");
+    run(raftbank.args(["swarm", "--seeds", &seeds]))
+}
+
+/// Returns a seed that earlier runs are unlikely to have used.
+fn new_seed() -> u64 {
+    SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default().as_secs()
+}
+
+pub fn planted(Context { build_env, .. }: &mut Context) -> Result<()> {
+    run(build_env.cargo().args(["xtask", "planted"]))
+}
+
+#[cfg(unix)]
+pub fn reference(Context { build_env, .. }: &mut Context) -> Result<()> {
+    let node = programs::command(build_env, "--example", "reference")?;
+    for mode in [["--lockstep", "--seeds=0..100"], ["--time-limit=3", "--rate=20"]] {
+        let mut raftbank = programs::command(build_env, "--bin", "raftbank")?;
+        raftbank.arg("test").args(mode).arg("--out").arg(&build_env.target);
+        run(raftbank.arg("--").arg(node.get_program()))?;
+    }
+    Ok(())
+}
+
+/// Grades the recorded incidents, and stages one, to show that staging still works.
+#[cfg(target_os = "linux")]
+pub fn incidents(Context { build_env, .. }: &mut Context) -> Result<()> {
+    let mut recorded = programs::command(build_env, "--bin", "incidents")?;
+    recorded.args(["--recorded", "--archive", "tests/incidents/etcd.tar.gz", "--min-right", "40"]);
+    run(&mut recorded)?;
+    run(staging(build_env)?.args(["etcd", "--only", "kill-follower"]))
+}
+
+#[cfg(target_os = "linux")]
+pub fn clusters(context: &mut Context) -> Result<()> {
+    run(&mut staging(&context.build_env)?)
+}
+
+/// Returns the command that stages incidents on live clusters.
+#[cfg(target_os = "linux")]
+fn staging(build_env: &crate::build_env::BuildEnv) -> Result<Command> {
+    let mut incidents = programs::command(build_env, "--bin", "incidents")?;
+    incidents.arg("--out").arg(build_env.target.join("incidents"));
+    Ok(incidents)
+}

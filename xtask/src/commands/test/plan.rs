@@ -1,0 +1,100 @@
+//! Chooses the steps that a test command runs.
+
+use super::steps::{STEPS, Step, Tier};
+use crate::commands::args::TestOptions;
+use crate::tools::Need;
+
+/// The steps of `--quick`.
+const QUICK: [&str; 4] = ["fmt", "clippy", "native", "tester"];
+
+/// The steps of one test command, in the order in which they run.
+pub struct Plan {
+    pub steps: Vec<&'static Step>,
+    is_full: bool,
+}
+
+impl Plan {
+    pub fn of(options: &TestOptions) -> Self {
+        let is_chosen = |step: &Step| match step.tier {
+            _ if options.quick => QUICK.contains(&step.name),
+            _ if !options.only.is_empty() => options.only.iter().any(|name| name == step.name),
+            Tier::Default => !options.explore,
+            Tier::All => options.all,
+            Tier::Explore => options.explore,
+        };
+        // A step needs only earlier ones, so one pass from the end finds them all.
+        let mut steps: Vec<&Step> = Vec::new();
+        for step in STEPS.iter().rev() {
+            if is_chosen(step) || steps.iter().any(|later| later.after.contains(&step.name)) {
+                steps.insert(0, step);
+            }
+        }
+        Self { steps, is_full: options.all }
+    }
+
+    /// Returns the prerequisites of all steps.
+    pub fn needs(&self) -> Vec<Need> {
+        self.steps.iter().flat_map(|step| step.needs(self.is_full)).collect()
+    }
+
+    /// Returns the command that repeats these steps at the same size.
+    pub fn repeating(&self, names: &[&str]) -> String {
+        let size = if self.is_full { " --all" } else { "" };
+        format!("cargo xtask test{size} --only {}", names.join(" --only "))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::commands::args::Task;
+    use crate::tools::WASM;
+    use clap::Parser;
+
+    fn plan(line: &str) -> Plan {
+        let Task::Test(options) = Task::parse_from(line.split(' ').skip(1)) else {
+            panic!("{line}")
+        };
+        Plan::of(&options)
+    }
+
+    fn names(line: &str) -> Vec<&'static str> {
+        plan(line).steps.iter().map(|step| step.name).collect()
+    }
+
+    #[test]
+    fn the_quick_steps_need_only_rust_and_the_default_ones_a_browser_too() {
+        assert_eq!(names("cargo xtask test --quick"), QUICK);
+        assert!(
+            plan("cargo xtask test --quick").needs().iter().all(|need| *need == Need::Components)
+        );
+        let allowed = [Need::AnyBrowser, Need::TestRunner, Need::Target(WASM)];
+        let needs = plan("cargo xtask test").needs();
+        assert!(needs.iter().all(|need| allowed.contains(need)), "{needs:?}");
+    }
+
+    #[test]
+    fn each_step_is_in_either_all_or_explore() {
+        let (all, explore) = (names("cargo xtask test --all"), names("cargo xtask test --explore"));
+        for Step { name, .. } in STEPS {
+            assert_ne!(all.contains(name), explore.contains(name), "{name}");
+        }
+        assert!(names("cargo xtask test").iter().all(|name| all.contains(name)));
+    }
+
+    #[test]
+    fn a_step_brings_the_earlier_steps_that_it_needs() {
+        assert_eq!(names("cargo xtask test --only weight"), ["build", "weight"]);
+        for step in STEPS {
+            let planned = names(&format!("cargo xtask test --only {}", step.name));
+            assert!(step.after.iter().all(|name| planned.contains(name)), "{}", step.name);
+        }
+    }
+
+    #[test]
+    fn the_last_line_repeats_the_failed_steps_at_the_same_size() {
+        let line = plan("cargo xtask test --all").repeating(&["fmt", "native"]);
+        assert_eq!(names(&line), ["fmt", "native"]);
+        assert!(plan(&line).is_full);
+    }
+}

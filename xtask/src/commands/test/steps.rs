@@ -1,0 +1,126 @@
+//! The table of the steps of `cargo xtask test`.
+
+use super::lints::{MACOS, WINDOWS};
+use super::{Context, browsers, lints, native, newcomer};
+use crate::browser::Browser;
+use crate::error::Result;
+use crate::tools::Need::{AnyBrowser, Chromium, Components, Fonts, Languages, Node, Npm, Target};
+use crate::tools::{Need, WASM};
+use Tier::{All, Default, Explore};
+
+/// The command that runs a step.
+#[derive(Clone, Copy)]
+pub enum Tier {
+    /// The plain command, and `--all`. It needs Rust and one browser, and passes on any later Rust.
+    Default,
+    /// `--all`: every other check that gives the same result each time.
+    All,
+    /// `--explore`: checks whose result depends on luck or on real time, and long measurements.
+    Explore,
+}
+
+/// One check of the test command.
+pub struct Step {
+    /// The name that `--only` takes.
+    pub name: &'static str,
+    /// A short description.
+    pub about: &'static str,
+    pub tier: Tier,
+    /// The earlier steps whose results this one uses.
+    pub after: &'static [&'static str],
+    needs: &'static [Need],
+    /// The further prerequisites at full size.
+    needs_when_full: &'static [Need],
+    pub run: fn(&mut Context) -> Result<()>,
+}
+
+impl Step {
+    const fn new(
+        tier: Tier,
+        name: &'static str,
+        about: &'static str,
+        run: fn(&mut Context) -> Result<()>,
+    ) -> Self {
+        Self { name, about, tier, after: &[], needs: &[], needs_when_full: &[], run }
+    }
+
+    const fn after(self, after: &'static [&'static str]) -> Self {
+        Self { after, ..self }
+    }
+
+    const fn with(self, needs: &'static [Need]) -> Self {
+        Self { needs, ..self }
+    }
+
+    const fn when_full_with(self, needs_when_full: &'static [Need]) -> Self {
+        Self { needs_when_full, ..self }
+    }
+
+    pub fn needs(&self, is_full: bool) -> impl Iterator<Item = Need> {
+        let further = if is_full { self.needs_when_full } else { &[] };
+        self.needs.iter().chain(further).copied()
+    }
+}
+
+/// All steps, in the order in which they run: the cheap ones first.
+#[rustfmt::skip]
+pub const STEPS: &[Step] = &[
+    Step::new(All, "fmt", "the formatting is rustfmt's", lints::fmt).with(&[Components]),
+    Step::new(All, "scripts", "the page's JavaScript passes ESLint and TypeScript", lints::scripts).with(&[Npm]),
+    Step::new(All, "clippy", "no warning natively", lints::clippy).with(&[Components]),
+
+    Step::new(Default, "swarm", "random runs with faults, from fixed seeds", native::swarm),
+    Step::new(Default, "native", "the tests that need no browser", native::tests).when_full_with(&[Languages]),
+    Step::new(Default, "tester", "the tests of `raftbank test`, which have real time limits", native::tester)
+        .when_full_with(&[Node, Languages]),
+    Step::new(Default, "harness", "the program that drives browsers builds", browsers::harness),
+    Step::new(Default, "page", "the page that `cargo xtask serve` builds", browsers::local_page),
+    Step::new(Default, "mission", "paying, crashing, partitioning and reloading on that page", browsers::mission)
+        .after(&["harness", "page"]).with(&[AnyBrowser]),
+    Step::new(Default, "browser", "the wasm-bindgen tests, inside a browser", browsers::wasm_tests)
+        .with(&[Target(WASM), AnyBrowser, Need::TestRunner]),
+
+    Step::new(All, "doctests", "the examples in the documentation", native::doctests),
+    #[cfg(unix)]
+    Step::new(All, "reference", "`raftbank test` does not accuse the reference node", native::reference),
+    #[cfg(target_os = "linux")]
+    Step::new(All, "incidents", "the log reader is right about recorded incidents, and a live one", native::incidents)
+        .with(&[Need::Etcd]),
+    Step::new(All, "clippy-glue", "no warning in the generator of the JavaScript glue", lints::clippy_glue)
+        .with(&[Components]),
+    Step::new(All, "clippy-wasm", "no warning in what the browser runs", lints::clippy_wasm)
+        .with(&[Components, Target(WASM)]),
+    Step::new(All, "windows", "no warning for Windows", lints::windows).with(&[Components, Target(WINDOWS)]),
+    Step::new(All, "macos", "the program and xtask pass type checking for macOS", lints::macos).with(&[Target(MACOS)]),
+    Step::new(All, "docs", "the documentation builds, and its links resolve", lints::docs),
+
+    Step::new(All, "xtask-serve", "`cargo xtask serve` works with only Rust and an empty tool cache", newcomer::serve)
+        .after(&["harness"]).with(&[AnyBrowser]),
+    Step::new(All, "trunk", "`trunk serve` serves the bank, and then the side tools", browsers::trunk)
+        .after(&["harness"]).with(&[Target(WASM), Need::Trunk, Chromium]),
+    Step::new(All, "build", "`cargo xtask build` works with only Rust and an empty tool cache", newcomer::build),
+    Step::new(All, "weight", "a first visit's download stays within its limit", |context| newcomer::weigh(&context.build_env))
+        .after(&["build"]).with(&[Node]),
+    Step::new(All, "old-release", "the page of release 0.4.0, and the tool cache that it leaves", newcomer::old_release),
+    Step::new(All, "dist", "`cargo xtask dist` works with only Rust and that cache", newcomer::dist)
+        .after(&["old-release"]),
+    Step::new(All, "serve", "the archive's program serves the page from another folder", browsers::program)
+        .after(&["harness", "build", "dist"]).with(&[Chromium, Fonts, Npm]),
+    Step::new(All, "firefox", "the cross-browser tests pass in Firefox", |context| browsers::published(context, Browser::Firefox))
+        .after(&["harness", "build"]).with(&[Need::Firefox, Fonts, Npm]),
+    // WebKitGTK exists for Linux alone.
+    #[cfg(target_os = "linux")]
+    Step::new(All, "webkit", "the same tests pass in WebKit", |context| browsers::published(context, Browser::WebKit))
+        .after(&["harness", "build"]).with(&[Need::WebKit, Fonts, Npm]),
+    Step::new(All, "e2e", "the published page, used as a person would", |context| browsers::published(context, Browser::Chromium))
+        .after(&["harness", "build", "old-release"]).with(&[Chromium, Fonts, Npm]),
+
+    Step::new(Explore, "new-seeds", "random runs with faults, from new seeds", native::new_seeds),
+    Step::new(Explore, "new-cases", "the property tests, from a new seed", native::new_cases),
+    #[cfg(target_os = "linux")]
+    Step::new(Explore, "clusters", "the log reader is right about incidents on live etcd clusters", native::clusters)
+        .with(&[Need::Etcd]),
+    Step::new(Explore, "long", "the tests that take minutes, or 2 GB of memory", native::long_tests).with(&[Node]),
+    Step::new(Explore, "install", "the README's `cargo install` works with only Rust and an empty tool cache", newcomer::install),
+    Step::new(Explore, "planted", "the swarm or a directed test finds each planted bug", native::planted),
+];

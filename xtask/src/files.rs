@@ -1,0 +1,67 @@
+//! File operations whose errors name the file.
+
+use crate::error::{Result, cannot};
+use std::fs;
+use std::path::{Path, PathBuf};
+
+pub fn read(file: &Path) -> Result<Vec<u8>> {
+    fs::read(file).map_err(cannot("read", file))
+}
+
+pub fn read_text(file: &Path) -> Result<String> {
+    fs::read_to_string(file).map_err(cannot("read", file))
+}
+
+pub fn write(file: &Path, content: &[u8]) -> Result<()> {
+    fs::write(file, content).map_err(cannot("write", file))
+}
+
+/// Copies a file with its permissions, and creates the folders above the copy.
+pub fn copy(from: &Path, to: &Path) -> Result<()> {
+    if let Some(folder) = to.parent() {
+        fs::create_dir_all(folder).map_err(cannot("create", folder))?;
+    }
+    fs::copy(from, to).map(drop).map_err(cannot("copy", from))
+}
+
+/// Removes a folder with its content, if it exists.
+pub fn remove(folder: &Path) -> Result<()> {
+    if folder.exists() {
+        fs::remove_dir_all(folder).map_err(cannot("remove", folder))?;
+    }
+    Ok(())
+}
+
+/// Empties a folder, or creates it.
+pub fn empty(folder: &Path) -> Result<()> {
+    remove(folder)?;
+    fs::create_dir_all(folder).map_err(cannot("create", folder))
+}
+
+/// Creates a folder outside the clone, which is removed when the value is dropped.
+#[cfg(feature = "commands")]
+pub fn temporary_folder() -> Result<tempfile::TempDir> {
+    tempfile::tempdir().map_err(cannot("create a folder in", &std::env::temp_dir()))
+}
+
+/// Returns a path that means the same in a child process, which may start in another folder.
+pub fn absolute(path: &Path) -> Result<PathBuf> {
+    let path = std::path::absolute(path).map_err(cannot("find", path))?;
+    // This drops a trailing slash.
+    Ok(path.components().collect())
+}
+
+/// Returns the files in a folder and in all folders below it, sorted by path.
+pub fn files_in(folder: &Path) -> Result<Vec<PathBuf>> {
+    let mut files = Vec::new();
+    for entry in fs::read_dir(folder).map_err(cannot("read", folder))? {
+        let path = entry.map_err(cannot("read", folder))?.path();
+        if path.is_dir() {
+            files.extend(files_in(&path)?);
+        } else {
+            files.push(path);
+        }
+    }
+    files.sort();
+    Ok(files)
+}

@@ -1,0 +1,156 @@
+//! Makes the manual's pages with mdBook.
+//!
+//! The README's table of documentation is the table of contents. Every other file that those pages
+//! link to is published with them, at its path in the clone, so that no link has to be rewritten.
+
+use crate::build_env::BuildEnv;
+use crate::child::run;
+use crate::error::{Result, TaskError};
+use crate::files::{copy, empty, read_text, write};
+use std::path::Path;
+
+/// The manual's folder in the site.
+const FOLDER: &str = "manual";
+
+const FIRST_PAGE: &str = "README.md";
+
+/// mdBook's settings. Its default preprocessors would rename each README and break the links to it,
+/// and its button that runs an example would send requests to another server.
+const SETTINGS: &str = r#"
+[book]
+title = "Raftbank"
+language = "en"
+
+[build]
+create-missing = false
+use-default-preprocessors = false
+
+[output.html]
+no-section-label = true
+default-theme = "light"
+preferred-dark-theme = "coal"
+input-404 = ""
+print.enable = false
+playground.runnable = false
+"#;
+
+/// Writes the manual into a site.
+pub fn build(build_env: &BuildEnv, site: &Path) -> Result<()> {
+    let book = build_env.work(FOLDER);
+    empty(&book)?;
+    let (summary, files) = contents(|name| read_text(&build_env.root.join(name)))?;
+    for name in files {
+        copy(&build_env.root.join(&name), &book.join("src").join(&name))?;
+    }
+    write(&book.join("src").join("SUMMARY.md"), summary.as_bytes())?;
+    write(&book.join("book.toml"), SETTINGS.as_bytes())?;
+    let mut mdbook = build_env.command("mdbook");
+    run(mdbook.arg("build").arg(&book).arg("--dest-dir").arg(site.join(FOLDER)))
+}
+
+/// Adds the tag by which Help knows that the site has a manual.
+pub fn link_from(index: &str) -> String {
+    index.replacen(
+        "</head>",
+        &format!("<link rel=\"help\" href=\"{FOLDER}/index.html\"></head>"),
+        1,
+    )
+}
+
+/// Returns mdBook's table of contents, and all files of the manual. `read` returns a page's text.
+fn contents(read: impl Fn(&str) -> Result<String>) -> Result<(String, Vec<String>)> {
+    let readme = read(FIRST_PAGE)?;
+    let (_, index) = readme.split_once("\n## Documentation\n").ok_or(TaskError::NoManualIndex)?;
+    let mut summary = format!("[Raftbank]({FIRST_PAGE})\n");
+    let mut files = vec![FIRST_PAGE.to_owned()];
+
+    // A row has the readers, unless they are those of the row above, and then a link.
+    for row in index.lines().filter(|line| line.starts_with('|')) {
+        let mut cells = row.split('|').skip(1).map(str::trim);
+        let (Some(readers), Some(link)) = (cells.next(), cells.next()) else { continue };
+        let Some(page) = links(FIRST_PAGE, link).next() else { continue };
+        if !readers.is_empty() {
+            summary += &format!("\n# For {readers}\n\n");
+        }
+        summary += &format!("- {link}\n");
+        files.push(page);
+    }
+
+    // Follow the links of each page. mdBook publishes a page only if the contents list it.
+    summary += "\n# Further pages\n\n";
+    let listed = files.len();
+    let mut next = 0;
+    while let Some(name) = files.get(next).cloned() {
+        if name.ends_with(".md") {
+            let text = read(&name)?;
+            if next >= listed {
+                let title = text.lines().find_map(|line| line.strip_prefix("# ")).unwrap_or(&name);
+                summary += &format!("- [{title}]({name})\n");
+            }
+            for target in links(&name, &text) {
+                if !files.contains(&target) {
+                    files.push(target);
+                }
+            }
+        }
+        next += 1;
+    }
+    Ok((summary, files))
+}
+
+/// Returns the files that a page's text links to, as paths from the clone's top folder.
+fn links<'a>(page: &'a str, text: &'a str) -> impl Iterator<Item = String> + 'a {
+    let targets = text.split("](").skip(1).filter_map(|rest| rest.split([')', '#']).next());
+    targets.filter(|target| !target.is_empty() && !target.contains("://")).map(move |target| {
+        let mut path: Vec<_> = page.split('/').collect();
+        path.pop();
+        for part in target.split('/') {
+            if part == ".." {
+                path.pop();
+            } else {
+                path.push(part);
+            }
+        }
+        path.join("/")
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_contents_follow_the_readmes_table_and_then_the_links() {
+        let readme = "![](a.png)\n## Documentation\n| for | page |\n|---|---|\n\
+                      | students | [One](docs/one.md) |\n| | [Two](docs/two.md) |\n";
+        let (summary, files) = contents(|name| {
+            Ok(match name {
+                "README.md" => readme,
+                "docs/one.md" => "[a](two.md#top) [b](#top) [c](https://example.org/x.md)",
+                "docs/two.md" => "[d](../crates/README.md)",
+                "crates/README.md" => "# The crates\n[e](../README.md) [f](x.rs)",
+                _ => panic!("{name} is no page"),
+            }
+            .to_owned())
+        })
+        .unwrap();
+        let expected = "[Raftbank](README.md)\n\n# For students\n\n- [One](docs/one.md)\n\
+                        - [Two](docs/two.md)\n\n# Further pages\n\n- [The crates](crates/README.md)\n";
+        assert_eq!(summary, expected);
+        assert_eq!(files[3..], ["a.png", "crates/README.md", "crates/x.rs"]);
+    }
+
+    #[test]
+    fn every_page_in_docs_is_published_and_every_link_leads_to_a_file() {
+        let root = BuildEnv::open().unwrap().root;
+        let (_, files) = contents(|name| read_text(&root.join(name))).unwrap();
+        let files: Vec<_> = files.iter().map(|name| root.join(name)).collect();
+        for file in &files {
+            assert!(file.is_file(), "{}", file.display());
+        }
+        for file in crate::files::files_in(&root.join("docs")).unwrap() {
+            let is_page = file.extension().is_some_and(|ending| ending == "md");
+            assert!(!is_page || files.contains(&file), "{}", file.display());
+        }
+    }
+}
