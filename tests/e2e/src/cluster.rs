@@ -40,9 +40,19 @@ impl Page {
         self.run(START, vec![servers.into(), rules_off.into()]).await;
     }
 
-    /// Starts *Find a failure* from the command palette.
+    /// Replaces the bank by a new, paused one with a fixed seed and fixed keys.
+    pub async fn start_fixed_bank(&self) {
+        const START: &str = "
+            const { version, config } = raftbank.export();
+            const run = { version, config: { ...config, identity: '0000000000000001' }, seed: 42 };
+            return raftbank.load({ ...run, actions: [], steps: 0, until: 0 }).then(() => null)";
+        self.run(START, vec![]).await;
+    }
+
+    /// Starts *Find a failure* from the command palette, with the same first seed in every run.
     pub async fn find_a_failure(&self) {
         self.state().await;
+        self.fix_random_numbers().await;
         self.run("document.activeElement.blur()", vec![]).await;
         self.type_keys("/").await;
         self.dialog().appears().await;
@@ -112,6 +122,23 @@ impl Page {
         let servers = state["servers"].as_array()?.iter().filter(|server| server["up"] == true);
         let best = servers.max_by_key(|server| server["commit"].as_u64())?;
         best["balances"][account].as_u64()
+    }
+
+    /// Waits until the journal in IndexedDB has flushed every change of the bank so far.
+    pub async fn wait_for_journal(&self) {
+        // The journal's batches, applied in order, must give the bank's keys in localStorage. A read
+        // starts only once the writes before it have been flushed.
+        const IS_COMPLETE: &str = "return (async () => {
+            const kept = new Map();
+            for (const [, ...changes] of await raftbankJournal.read(0)) {
+              while (changes.length) kept.set(changes.shift(), changes.shift());
+            }
+            const isOfBank = (key) => key.startsWith('raftbank/') && !key.includes('journal');
+            const keys = Object.keys(localStorage).filter(isOfBank);
+            return keys.length > 0 && keys.every((key) => kept.get(key) === localStorage.getItem(key));
+          })()";
+        let is_complete = async || self.run(IS_COMPLETE, vec![]).await == true;
+        self.wait_until("the journal has the whole bank", is_complete).await;
     }
 
     /// Fails if any invariant is violated.

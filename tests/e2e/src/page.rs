@@ -55,6 +55,14 @@ const TEN_FRAMES_A_SECOND: &str = "{
     window.cancelAnimationFrame = (id) => waiting.delete(id);
 }";
 
+/// Replaces the browser's random bytes by those of Park and Miller's generator.
+const FIXED_RANDOM_NUMBERS: &str = "
+    let state = 1;
+    crypto.getRandomValues = (array) => {
+        array.forEach((_, index) => (array[index] = state = (state * 48271) % 2147483647));
+        return array;
+    };";
+
 /// The rate at which a browser draws. Without a graphics card, each frame costs CPU time.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Frames {
@@ -282,8 +290,7 @@ impl Page {
 
     /// Saves a screenshot in `target/e2e`, if the browser gives one.
     pub async fn save_screenshot(&self, test: &str) {
-        let folder = env::var("CARGO_TARGET_DIR").unwrap_or_else(|_| "target".to_owned());
-        let screenshot = crate::repository().join(folder).join("e2e").join(format!("{test}.png"));
+        let screenshot = crate::target_folder().join("e2e").join(format!("{test}.png"));
         if let Ok(image) = self.client.screenshot().await {
             let folder = screenshot.parent().expect("the path has a parent");
             match fs::create_dir_all(folder).and_then(|()| fs::write(&screenshot, image)) {
@@ -298,6 +305,12 @@ impl Page {
     pub async fn add_init_script(&self, script: &str) -> Value {
         let source = json!({ "source": script });
         self.devtools("Page.addScriptToEvaluateOnNewDocument", source).await
+    }
+
+    /// Fixes the random numbers that the loaded page draws from now on, such as the seeds of a
+    /// search and of a new bank.
+    pub async fn fix_random_numbers(&self) {
+        self.run(FIXED_RANDOM_NUMBERS, vec![]).await;
     }
 
     /// Removes a script that [`Page::add_init_script`] registered.
@@ -318,11 +331,15 @@ impl Page {
         let _ = self.client.close().await;
     }
 
-    /// Kills the browser with SIGKILL, to simulate a power failure.
+    /// Kills the browser at once, to simulate a power failure.
     pub async fn kill(self) {
         let process = self.client.capabilities().and_then(|it| it.get("goog:processID"));
         let process = process.expect("Chromium names its process").to_string();
-        let killed = Command::new("kill").args(["-9", &process]).status();
+        let killed = if cfg!(windows) {
+            Command::new("taskkill").args(["/F", "/PID", &process]).status()
+        } else {
+            Command::new("kill").args(["-9", &process]).status()
+        };
         assert!(killed.is_ok_and(|status| status.success()), "process {process} can be killed");
         self.close().await;
     }

@@ -1,6 +1,7 @@
 //! Runs a `raftbank` command that serves the page, as a child process in an empty folder. The
 //! process is killed on drop.
 
+use std::env;
 use std::ffi::OsString;
 use std::io::{self, BufRead, BufReader};
 use std::process::{Child, Command, Stdio};
@@ -22,6 +23,8 @@ impl Program {
         let folder = tempfile::tempdir()?;
         let mut command = Command::new(path);
         command.args(arguments).current_dir(&folder).env_clear();
+        // Sockets need this variable on Windows.
+        command.envs(env::var_os("SystemRoot").map(|folder| ("SystemRoot", folder)));
         let mut child = command.stdout(Stdio::piped()).spawn()?;
         let lines = BufReader::new(child.stdout.as_mut().expect("it is piped")).lines();
         let address = lines.map_while(Result::ok).find_map(|line| {

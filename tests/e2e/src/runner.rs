@@ -1,9 +1,16 @@
 //! End-to-end test runner: drives the built page in a real browser.
 //!
 //! `cargo test --workspace --test e2e -- chromium::NAME` runs a test in a browser with a fresh
-//! profile. A few tests also exist as `firefox::` and `webkit::`. They use the page built by
-//! `cargo xtask test --only build`, or the folder in `RAFTBANK_PAGE`, or the `serve` command of the
-//! binary in `RAFTBANK_PROGRAM`.
+//! profile. A few tests also exist as `firefox::` and `webkit::`. These variables choose the page and
+//! the tests:
+//!
+//! | variable | meaning |
+//! |---|---|
+//! | `RAFTBANK_PAGE` | the page's folder, instead of that of `cargo xtask test --only build` |
+//! | `RAFTBANK_PROGRAM` | a `raftbank` whose `serve` command serves the page |
+//! | `RAFTBANK_ADDRESS` | the address of a server that is running already |
+//! | `RAFTBANK_OLD_PAGE` | the folder of release 0.4.0's page, for the tests of an update |
+//! | `RAFTBANK_SUITE=mission` | only the tests that are marked `Mission` |
 //!
 //! Elements are found by role and accessible name, so a test reads like instructions for a user:
 //!
@@ -24,7 +31,7 @@
 mod program;
 mod tests;
 
-use e2e::{Browser, Driver, Page, WAIT_TIMEOUT, repository};
+use e2e::{Browser, Driver, Page, WAIT_TIMEOUT, repository, target_folder};
 use libtest_mimic::{Arguments, Failed, Trial};
 use program::Program;
 use raftbank_host::{Server, Site};
@@ -33,7 +40,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::Duration;
-use tests::{FOR_EVERY_BROWSER, OVER_PLAIN_HTTP, TESTS, Test};
+use tests::{Mark, TESTS, Test};
 use tokio::runtime::Runtime;
 
 /// Ends a test whose browser hangs. Each wait has its own timeout, so this one leaves a long test
@@ -46,12 +53,12 @@ fn main() -> ExitCode {
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
     arguments.test_threads.get_or_insert((cores / 2).clamp(2, 4).min(cores));
     let mut trials = Vec::new();
-    for test in TESTS {
-        let everywhere = FOR_EVERY_BROWSER.contains(&test.name);
+    let is_mission = env::var("RAFTBANK_SUITE").is_ok_and(|suite| suite == "mission");
+    for test in TESTS.iter().filter(|test| !is_mission || test.marks.contains(&Mark::Mission)) {
         for (prefix, browser, applies) in [
             ("chromium", Browser::Chromium, true),
-            ("firefox", Browser::Firefox, everywhere || OVER_PLAIN_HTTP.contains(&test.name)),
-            ("webkit", Browser::WebKit, everywhere),
+            ("firefox", Browser::Firefox, is_mission || test.marks.contains(&Mark::Firefox)),
+            ("webkit", Browser::WebKit, test.marks.contains(&Mark::WebKit)),
         ] {
             let name = format!("{prefix}::{}", test.name);
             trials.extend(applies.then(|| Trial::test(name, move || run(browser, test))));
@@ -67,8 +74,10 @@ fn main() -> ExitCode {
 }
 
 fn built_page() -> PathBuf {
-    let folder =
-        repository().join(env::var_os("RAFTBANK_PAGE").unwrap_or("target/xtask/dist".into()));
+    let folder = match env::var_os("RAFTBANK_PAGE") {
+        Some(folder) => repository().join(folder),
+        None => target_folder().join("xtask").join("dist"),
+    };
     assert!(
         folder.is_dir(),
         "{} is missing: run `cargo xtask test --only build`",
@@ -79,12 +88,19 @@ fn built_page() -> PathBuf {
 
 /// Runs a test in its own browser, and closes the browser even if the test panics.
 fn run(browser: Browser, test: &Test) -> Result<(), Failed> {
-    let server = Server::local(Site::folder(built_page()))?;
-    let program = env::var_os("RAFTBANK_PROGRAM").map(Program::serve).transpose()?;
-    let address = program.as_ref().map_or(server.address(), |program| &program.address);
+    let (server, program);
+    let address = if let Ok(address) = env::var("RAFTBANK_ADDRESS") {
+        address
+    } else if let Some(path) = env::var_os("RAFTBANK_PROGRAM") {
+        program = Program::serve(path)?;
+        program.address.clone()
+    } else {
+        server = Server::local(Site::folder(built_page()))?;
+        server.address().to_owned()
+    };
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     let driver = Driver::start(browser);
-    let page = run_for(&runtime, TEST_TIMEOUT, Page::open(&driver, address, test.frames()))
+    let page = run_for(&runtime, TEST_TIMEOUT, Page::open(&driver, &address, test.frames()))
         .ok_or("the browser did not open the page")?;
     let result = catch_unwind(AssertUnwindSafe(|| {
         let errors = run_for(&runtime, TEST_TIMEOUT, async {

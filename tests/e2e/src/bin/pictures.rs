@@ -12,12 +12,6 @@ use std::path::PathBuf;
 use std::{fs, io};
 use tokio::runtime::Builder;
 
-/// Script that opens a new, paused bank with a fixed seed and fixed keys.
-const NEW_BANK: &str = "
-    const { version, config } = raftbank.export();
-    const run = { version, config: { ...config, identity: '0000000000000001' }, seed: 42 };
-    return raftbank.load({ ...run, actions: [], steps: 0, until: 0 }).then(() => null)";
-
 #[derive(Parser)]
 struct Arguments {
     /// The folder of the built page.
@@ -40,7 +34,7 @@ async fn take_pictures(page: &Page) -> io::Result<()> {
     page.set_viewport(1280, 720).await;
     page.set_color_scheme("light").await;
     page.state().await;
-    page.run(NEW_BANK, vec![]).await;
+    page.start_fixed_bank().await;
     pass(page, 1_000).await;
 
     page.action("Pay Bob 10").click().await;

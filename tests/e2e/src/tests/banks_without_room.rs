@@ -85,8 +85,7 @@ pub async fn both_banks_survive_a_killed_browser(page: &Page) {
     pay(&killed, 30).await;
     start_again(&killed).await;
     pay(&killed, 5).await;
-    // Long enough for the journal's next batch.
-    tokio::time::sleep(std::time::Duration::from_secs(1)).await;
+    killed.wait_for_journal().await;
     killed.kill().await;
 
     let reopened = page.open_in(profile.path()).await;

@@ -92,7 +92,7 @@ pub fn copy_built_page() -> tempfile::TempDir {
     folder
 }
 
-fn copy(from: &Path, to: &Path) {
+pub fn copy(from: &Path, to: &Path) {
     fs::create_dir_all(to).expect("the temporary folder is writable");
     for entry in fs::read_dir(from).expect("the built page is there") {
         let path = entry.expect("the built page can be listed").path();
@@ -200,7 +200,7 @@ pub async fn a_withdrawn_version_is_not_shown(page: &Page) {
 }
 
 /// Closes the tab, and continues in a new, empty one.
-async fn reopen_tab(page: &Page) {
+pub async fn reopen_tab(page: &Page) {
     let client = page.client();
     let new_tab = client.new_window(true).await.expect("another tab opens").handle;
     client.close_window().await.expect("a tab can be closed");
@@ -308,7 +308,8 @@ pub async fn a_first_visit_loads_only_what_is_weighed(page: &Page) {
         let is_loaded =
             loaded.contains(&json!(name)) || ["index.html", "worker.js"].contains(&&*name);
         let is_on_demand = name.starts_with("raftbank-tools-")
-            || ["preview.png", "icon-512.png", "icon-maskable.png"].contains(&name.as_str());
+            || ["manual", "preview.png", "icon-512.png", "icon-maskable.png"]
+                .contains(&name.as_str());
         assert_eq!(is_loaded, !is_on_demand, "{name}");
     }
 

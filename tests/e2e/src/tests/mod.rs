@@ -22,6 +22,7 @@ mod layout;
 mod learn;
 mod log_viewer;
 mod lose_money;
+mod manual;
 mod monkey;
 mod paper_terms;
 mod readable;
@@ -37,6 +38,7 @@ mod sidebar;
 mod single_writer;
 mod slow_machine;
 mod storage;
+mod updates;
 mod workspace;
 
 use e2e::{Frames, Page};
@@ -46,6 +48,7 @@ use std::pin::Pin;
 pub struct Test {
     topic: &'static str,
     pub name: &'static str,
+    pub marks: &'static [Mark],
     pub run: for<'a> fn(&'a Page) -> Pin<Box<dyn Future<Output = ()> + 'a>>,
 }
 
@@ -57,57 +60,47 @@ impl Test {
     }
 }
 
+/// A further use of a test, which otherwise runs only in Chromium, on the published page.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Mark {
+    /// The plain `cargo xtask test` runs it on the local page, in Chromium or Firefox. It must need
+    /// neither Chromium's DevTools protocol, nor npm's packages, nor the side tools.
+    Mission,
+    /// It also runs in Firefox, so it must not use the DevTools protocol.
+    Firefox,
+    /// It also runs in WebKit, which cannot resolve a host name for plain HTTP either.
+    WebKit,
+}
+
 /// Builds the list of tests, naming each after its function.
 macro_rules! tests {
-    ($($topic:ident::$name:ident),* $(,)?) => {
-        &[$(Test { topic: stringify!($topic), name: stringify!($name), run: |page| Box::pin($topic::$name(page)) }),*]
+    ($($topic:ident::$name:ident $([$($mark:ident),*])?),* $(,)?) => {
+        &[$(Test {
+            topic: stringify!($topic),
+            name: stringify!($name),
+            marks: &[$($(Mark::$mark),*)?],
+            run: |page| Box::pin($topic::$name(page)),
+        }),*]
     };
 }
 
-/// Tests that also run in Firefox and WebKit. They must not use Chromium's DevTools protocol.
-pub const FOR_EVERY_BROWSER: &[&str] = &[
-    "a_payment_is_made_from_the_diagram",
-    "the_bank_survives_a_reload",
-    "a_bank_is_renamed_downloaded_deleted_and_opened_from_its_file",
-    "buffered_writes_are_stored_before_they_are_shown",
-    "patched_drawings_equal_new_ones",
-    "a_cached_page_loses_no_payment",
-    "released_banks_stay_in_the_list",
-    "starting_again_in_a_full_storage_loses_nothing",
-    "a_lesson_is_answered_resumed_and_shared",
-    "the_page_works_by_keyboard",
-    "fast_typing_loses_no_key",
-    "the_past_can_be_branched",
-    "a_one_way_link_cut_shows_in_three_views",
-    "back_and_forward_stay_on_the_site",
-    "the_address_follows_a_burst_of_edits",
-    "a_search_finds_a_failure_and_leaves_the_bank_unchanged",
-    "an_edit_is_searched_survives_a_reload_and_is_a_link",
-    "a_script_that_exceeds_a_limit_is_refused",
-    "compare_acts_on_both_sides_and_leaves_the_bank_unchanged",
-];
-
-/// Tests that also run in Firefox, but not in WebKit, which cannot be configured to resolve a host
-/// name to loopback.
-pub const OVER_PLAIN_HTTP: &[&str] =
-    &["two_tabs_without_locks_lose_no_payment", "a_link_is_copied_over_plain_http"];
-
-/// All tests. Each runs in Chromium.
+/// All tests.
 pub const TESTS: &[Test] = tests![
+    // The longest test of the mission starts first.
+    first_minute::the_readmes_four_steps_work_at_the_default_speed [Mission],
     finder::finder_agrees_with_chromium,
     cleanup::a_stopped_driver_leaves_no_profile,
-    layout::the_page_opens,
+    layout::the_page_opens [Mission],
     layout::the_page_fits_its_window,
     layout::labels_do_not_overlap_in_a_large_cluster,
     layout::a_tablet_reaches_the_workspace,
     layout::the_theme_survives_a_reload,
-    first_minute::the_readmes_four_steps_work_at_the_default_speed,
     first_minute::a_speed_is_remembered_and_links_keep_theirs,
-    input::a_payment_is_made_from_the_diagram,
+    input::a_payment_is_made_from_the_diagram [Mission, Firefox, WebKit],
     clients::cards_answer_and_statements_survive_a_reload,
-    input::the_page_works_by_keyboard,
+    input::the_page_works_by_keyboard [Mission, Firefox, WebKit],
     input::the_top_bar_can_be_skipped,
-    input::fast_typing_loses_no_key,
+    input::fast_typing_loses_no_key [Firefox, WebKit],
     input::the_page_works_by_touch,
     input::the_script_api_drives_the_page,
     monkey::random_input_causes_no_panic,
@@ -131,19 +124,19 @@ pub const TESTS: &[Test] = tests![
     paper_terms::a_lesson_shows_the_papers_terms,
     paper_terms::the_papers_terms_are_found,
     paper_terms::a_phone_explains_the_symbols,
-    branches::the_past_can_be_branched,
+    branches::the_past_can_be_branched [Mission, Firefox, WebKit],
     branches::two_branches_are_compared,
     workspace::the_ledger_shows_all_logs,
     refusals::refused_payments_look_refused,
     workspace::a_stored_block_is_tampered_with,
-    chain_strip::a_block_is_tampered_with_in_place,
-    chain_strip::the_strip_forks_and_the_heal_overwrites_the_loser,
+    chain_strip::a_block_is_tampered_with_in_place [Mission],
+    chain_strip::the_strip_forks_and_the_heal_overwrites_the_loser [Mission],
     workspace::the_space_time_diagram_zooms_pans_and_selects,
     workspace::the_clients_history_shows_the_first_error,
     workspace::charts_show_values_and_jump_to_a_moment,
-    workspace::a_one_way_link_cut_shows_in_three_views,
+    workspace::a_one_way_link_cut_shows_in_three_views [Mission, Firefox, WebKit],
     learn::the_page_opens_a_lesson,
-    learn::a_lesson_is_answered_resumed_and_shared,
+    learn::a_lesson_is_answered_resumed_and_shared [Mission, Firefox, WebKit],
     learn::a_clicker_steps_through_a_lesson,
     learn::the_tour_fits_a_phone,
     learn::a_challenge_is_won,
@@ -155,8 +148,8 @@ pub const TESTS: &[Test] = tests![
     lab::logs_are_typed,
     lab::an_exam_question_is_pasted,
     lab::a_repair_is_followed_on_a_phone,
-    lab::back_and_forward_stay_on_the_site,
-    lab::the_address_follows_a_burst_of_edits,
+    lab::back_and_forward_stay_on_the_site [Firefox, WebKit],
+    lab::the_address_follows_a_burst_of_edits [Firefox, WebKit],
     side_tools::a_missing_tool_says_why_and_opens_later,
     side_tools::the_tools_work_offline_after_one_visit,
     slow_machine::a_slow_lab_loses_no_key,
@@ -173,7 +166,7 @@ pub const TESTS: &[Test] = tests![
     classroom::a_notice_stays_on_a_phone,
     classroom::the_projector_shows_a_quiz,
     classroom::the_editor_has_a_reference_and_hides_the_claim,
-    share::a_shared_link_shows_the_same_run,
+    share::a_shared_link_shows_the_same_run [Mission],
     share::a_broken_link_changes_nothing,
     share::a_file_is_imported,
     share::the_diagram_is_saved_as_svg_and_png,
@@ -183,12 +176,12 @@ pub const TESTS: &[Test] = tests![
     log_viewer::a_pattern_parses_unrecognized_lines,
     log_viewer::logs_are_taken_from_the_command_line,
     change::a_suggested_change_is_predicted_and_then_broken,
-    change::an_edit_is_searched_survives_a_reload_and_is_a_link,
+    change::an_edit_is_searched_survives_a_reload_and_is_a_link [Firefox, WebKit],
     change::a_search_for_a_change_can_be_cancelled_and_never_says_safe,
     change::a_change_gets_the_same_report_as_natively,
-    change::a_script_that_exceeds_a_limit_is_refused,
+    change::a_script_that_exceeds_a_limit_is_refused [Firefox, WebKit],
     change::a_lesson_leads_to_the_change_of_its_rule,
-    compare::compare_acts_on_both_sides_and_leaves_the_bank_unchanged,
+    compare::compare_acts_on_both_sides_and_leaves_the_bank_unchanged [Mission, Firefox, WebKit],
     compare::a_comparison_is_a_link,
     compare::the_double_spend_is_told_in_five_steps,
     compare::a_lesson_shows_compare_and_the_race,
@@ -198,26 +191,26 @@ pub const TESTS: &[Test] = tests![
     compare::counting_attacks_can_be_cancelled,
     compare::wrong_addresses_of_compare_and_the_race_name_the_range,
     compare::compare_and_the_race_are_accessible,
-    search::a_search_finds_a_failure_and_leaves_the_bank_unchanged,
+    search::a_search_finds_a_failure_and_leaves_the_bank_unchanged [Firefox, WebKit],
     search::a_search_is_cancelled,
     search::a_search_that_finds_nothing_says_so,
     search::a_failure_is_found_without_a_network,
     search::a_search_that_cannot_run_says_why,
     search::a_search_is_accessible,
     recovery::starting_again_and_leaving_a_lesson_can_be_undone,
-    recovery::the_bank_survives_a_reload,
+    recovery::the_bank_survives_a_reload [Mission, Firefox, WebKit],
     recovery::an_unanswered_request_survives_a_reload,
     recovery::a_killed_browser_loses_nothing,
     recovery::an_engine_panic_loses_nothing,
     recovery::a_trap_is_reported,
-    banks::released_banks_stay_in_the_list,
+    banks::released_banks_stay_in_the_list [Firefox, WebKit],
     banks::a_double_click_or_a_setting_costs_no_bank,
     banks::leaving_compare_cancels_a_rule_switch,
     banks::a_branch_says_that_it_is_not_saved_and_can_be_kept,
-    banks::a_bank_is_renamed_downloaded_deleted_and_opened_from_its_file,
+    banks::a_bank_is_renamed_downloaded_deleted_and_opened_from_its_file [Mission, Firefox, WebKit],
     banks::the_list_of_banks_is_accessible,
     banks::a_command_during_another_is_not_dropped,
-    banks_without_room::starting_again_in_a_full_storage_loses_nothing,
+    banks_without_room::starting_again_in_a_full_storage_loses_nothing [Firefox, WebKit],
     banks_without_room::starting_again_without_indexed_db_loses_nothing,
     banks_without_room::a_bank_that_fills_the_storage_can_be_left,
     banks_without_room::both_banks_survive_a_killed_browser,
@@ -230,31 +223,43 @@ pub const TESTS: &[Test] = tests![
     storage::damaged_keys_are_reported,
     storage::deleted_keys_are_reported,
     storage::blocked_or_full_storage_is_reported,
-    storage::a_second_tab_gets_an_unsaved_copy,
+    storage::a_second_tab_gets_an_unsaved_copy [Mission],
     storage::a_missing_journal_is_reported,
     storage::a_journal_that_never_answers_is_reported,
     storage::persistence_is_requested_with_the_first_payment,
-    high_speed::buffered_writes_are_stored_before_they_are_shown,
+    high_speed::buffered_writes_are_stored_before_they_are_shown [Firefox, WebKit],
     high_speed::half_a_batch_of_writes_is_rolled_back,
     high_speed::a_long_frame_goes_to_the_journal_before_it_is_drawn,
     high_speed::a_full_storage_stops_servers_at_top_speed,
-    high_speed::patched_drawings_equal_new_ones,
+    high_speed::patched_drawings_equal_new_ones [Firefox, WebKit],
     high_speed::the_controls_stay_in_place_when_the_page_falls_behind,
-    single_writer::a_cached_page_loses_no_payment,
-    single_writer::two_tabs_without_locks_lose_no_payment,
+    single_writer::a_cached_page_loses_no_payment [Firefox, WebKit],
+    single_writer::two_tabs_without_locks_lose_no_payment [Firefox],
     single_writer::a_superseded_tab_writes_nothing,
     released::released_runs_open_by_script_file_and_link,
     released::released_links_open_a_step_a_solution_and_the_lab,
     released::files_open_despite_encoding_and_line_wrapping,
     released::a_released_journal_restores_both_banks,
+    released::a_released_journal_restores_a_named_bank,
+    released::a_released_profile_keeps_its_three_banks,
+    released::a_released_bank_file_adds_a_bank,
+    released::a_released_hand_in_link_is_marked,
+    released::a_released_change_link_opens_its_script,
+    released::a_released_change_draft_is_opened_and_searched,
     released::a_newer_bank_is_left_untouched,
     faults::each_new_bank_has_its_own_keys,
-    share::a_link_is_copied_over_plain_http,
+    share::a_link_is_copied_over_plain_http [Firefox],
     layout::themes_work_without_css_light_dark,
     hosting::the_page_opens_without_a_network,
     hosting::an_unreadable_cache_does_not_keep_the_page_from_opening,
     hosting::a_half_published_version_is_not_shown,
     hosting::a_withdrawn_version_is_not_shown,
+    updates::a_link_to_a_tool_opens_after_an_update,
+    updates::a_tool_offers_the_new_version_to_a_visitor_who_is_at_work,
+    updates::a_visitor_of_release_0_4_0_reloads_and_gets_the_tool,
+    updates::a_visitor_of_release_0_4_0_tries_again_and_gets_the_tool,
+    manual::help_leads_to_the_manual,
+    manual::help_has_no_link_without_a_manual,
     hosting::a_slow_start_with_site_data_blocked_is_no_failure,
     settings::the_originals_set_up_is_one_press_and_can_be_undone,
     settings::saved_state_and_logs_are_two_presses_away,

@@ -32,9 +32,24 @@ const PRESS: &str = r#"
     else control.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }));
     return drawn(name(control));"#;
 
+/// Script that gives every frame the same time. The page may play, but only [`ADVANCE`] moves its
+/// virtual time, so that each press meets the same state in every run.
+const HOLD_CLOCK: &str = "
+    const request = requestAnimationFrame;
+    window.requestAnimationFrame = (callback) => request(() => callback(0));";
+
+/// Script that lets a tenth of a virtual second pass, and returns the page's report of a bug.
+const ADVANCE: &str = "
+    const report = () => document.querySelector('.bug')?.innerText;
+    return report() ?? raftbank.run(100).then(report, report)";
+
 /// No sequence of presses makes the engine panic.
 pub async fn random_input_causes_no_panic(page: &Page) {
-    page.set_real_time_speed().await;
+    page.state().await;
+    page.fix_random_numbers().await;
+    page.run(HOLD_CLOCK, vec![]).await;
+    page.start_fixed_bank().await;
+    page.run("return raftbank.run(2000).then(() => null)", vec![]).await;
     page.leader().await;
     let mut state: u64 = 1;
     let mut pressed = Vec::new();
@@ -44,7 +59,7 @@ pub async fn random_input_causes_no_panic(page: &Page) {
             // Park and Miller's generator.
             state = state * 48_271 % 2_147_483_647;
             pressed.push(page.run(PRESS, vec![json!(state)]).await);
-            let bug = page.run("return document.querySelector('.bug')?.innerText", vec![]).await;
+            let bug = page.run(ADVANCE, vec![]).await;
             assert!(bug.is_null(), "{bug}\nafter pressing {}", json!(pressed));
         }
     }

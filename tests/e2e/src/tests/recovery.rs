@@ -3,7 +3,6 @@
 use e2e::Page;
 use fantoccini::key::Key;
 use serde_json::{Value, json};
-use std::time::Duration;
 
 /// Starting again and leaving a lesson can both be undone, and a reload restores the run that was
 /// shown.
@@ -104,8 +103,8 @@ pub async fn an_unanswered_request_survives_a_reload(page: &Page) {
     page.assert_no_violations().await;
 }
 
-/// A payment shown as committed survives killing the browser a second later. At the first kill the
-/// browser has not flushed localStorage yet, and at the second it has only flushed older data.
+/// A payment shown as committed survives killing the browser once the journal has it. At the first
+/// kill the browser has not flushed localStorage yet, and at the second it has only flushed older data.
 pub async fn a_killed_browser_loses_nothing(page: &Page) {
     let profile = std::env::temp_dir().join(format!("raftbank-e2e-{}", std::process::id()));
     for balance in [90, 80] {
@@ -114,7 +113,7 @@ pub async fn a_killed_browser_loses_nothing(page: &Page) {
         killed.leader().await;
         killed.pay("Alice", "Bob", 10).await;
         assert_eq!(killed.balance("Alice").await, Some(balance));
-        tokio::time::sleep(Duration::from_secs(1)).await;
+        killed.wait_for_journal().await;
         killed.kill().await;
     }
     let reopened = page.open_in(&profile).await;

@@ -1,5 +1,5 @@
-//! Tests of *Find a failure*, the seed search in a web worker. Each search picks random seeds, so
-//! these tests switch off a rule without which about one run in four fails.
+//! Tests of *Find a failure*, the seed search in a web worker. They fix its first seed, and switch off
+//! a rule without which about one run in four fails.
 
 use super::hosting::{copy_built_page, wait_until_cached};
 use e2e::Page;
@@ -161,6 +161,7 @@ async fn switch_off_verification(page: &Page) {
     page.named("Rules").click().await;
     page.find("switch", RULE).click().await;
     page.sidebar().shows("One rule is off.").await;
+    page.fix_random_numbers().await;
 }
 
 /// Returns the current run and all of localStorage, except the chosen speed and the journal marker,

@@ -123,9 +123,15 @@ fn main() -> Result<(), Box<dyn Error>> {
 
 /// Serves a built page with compression, like a public host.
 fn serve(folder: &Path) -> Result<Server, Box<dyn Error>> {
-    let files = fs::read_dir(folder)?
-        .map(|entry| entry.and_then(|it| Ok((it.file_name(), fs::read(it.path())?))));
-    Ok(Server::local(Site::memory(files.collect::<Result<Vec<_>, _>>()?))?)
+    let mut files = Vec::new();
+    for entry in fs::read_dir(folder)? {
+        let entry = entry?;
+        // The only folder is the manual, which the page does not load.
+        if entry.path().is_file() {
+            files.push((entry.file_name(), fs::read(entry.path())?));
+        }
+    }
+    Ok(Server::local(Site::memory(files))?)
 }
 
 fn format_row(measurement: &Measurement) -> String {

@@ -1,0 +1,67 @@
+//! The manual's pages in the published site.
+
+use super::hosting::copy_built_page;
+use e2e::Page;
+use raftbank_host::{Server, Site};
+use serde_json::json;
+use std::fs;
+
+/// Script that follows every link within the manual. It returns the number of pages, the links that
+/// lead to no file or heading, and the files that a page would load from another server.
+const CRAWL: &str = "return (async () => {
+      const pages = new Map();
+      const load = async (address) => {
+        const response = await fetch(address);
+        const isPage = response.ok && address.endsWith('.html');
+        return isPage ? new DOMParser().parseFromString(await response.text(), 'text/html') : response.ok;
+      };
+      const faults = [];
+      pages.set(location.href, document);
+      for (const [address, page] of pages) {
+        for (const element of page.querySelectorAll?.('[href], [src]') ?? []) {
+          const url = new URL(element.getAttribute('href') ?? element.getAttribute('src'), address);
+          if (url.origin !== location.origin) {
+            if (element.localName !== 'a') faults.push(`${address} loads ${url}`);
+            continue;
+          }
+          const file = url.origin + url.pathname;
+          if (!pages.has(file)) pages.set(file, await load(file));
+          const target = pages.get(file);
+          const heading = decodeURIComponent(url.hash.slice(1));
+          if (!target || (heading && !target.getElementById(heading))) faults.push(`${address} links to ${url}`);
+        }
+      }
+      return { pages: [...pages.keys()].filter((address) => address.endsWith('.html')).length, faults };
+    })()";
+
+async fn open_help(page: &Page) {
+    page.state().await;
+    page.button("Help").click().await;
+    page.sidebar().button("About Raftbank").appears().await;
+}
+
+pub async fn help_leads_to_the_manual(page: &Page) {
+    open_help(page).await;
+    page.sidebar().find("link", "The manual").click().await;
+    let client = page.client();
+    let bank = client.window().await.expect("the bank has a tab");
+    let other_tab = async || client.windows().await.ok()?.into_iter().find(|tab| *tab != bank);
+    let manual = page.wait_for("a second tab opens", other_tab).await;
+    client.switch_to_window(manual).await.expect("the tab is open");
+    page.main().shows("A bank that you can break").await;
+
+    let found = page.run(CRAWL, vec![]).await;
+    assert_eq!(found["faults"], json!([]));
+    assert!(found["pages"].as_u64() > Some(20), "{found}");
+}
+
+pub async fn help_has_no_link_without_a_manual(page: &Page) {
+    let copy = copy_built_page();
+    let index = copy.path().join("index.html");
+    let html = fs::read_to_string(&index).expect("the page has an index");
+    fs::write(&index, html.replace("rel=\"help\"", "")).expect("the file is writable");
+    let server = Server::local(Site::folder(copy.path())).expect("some port is free");
+    page.go(server.address()).await;
+    open_help(page).await;
+    assert!(!page.sidebar().find("link", "The manual").exists().await);
+}
