@@ -1,0 +1,19 @@
+# New seeds and live clusters. A failure here is a finding, and blocks nothing.
+name: Explore
+
+on:
+  schedule:
+    - cron: "17 3 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  explore:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v7
+      - run: rustup toolchain install 1.95 && rustup default 1.95
+      - run: cargo xtask test --explore --yes
