@@ -28,7 +28,7 @@ impl Logs {
         appended: usize,
         copies: impl IntoIterator<Item = (ServerId, usize)>,
     ) -> Round {
-        debug_assert!(self.can_win(leader), "{leader} cannot win with {self:?}");
+        assert!(self.can_win(leader), "{leader} cannot win with {self:?}");
         let voters = self.voters(leader);
         self.log_mut(leader).extend(iter::repeat_n(term, appended));
         let log = self[leader].to_vec();

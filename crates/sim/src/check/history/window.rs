@@ -76,7 +76,7 @@ impl Window {
     }
 
     fn search(&self, unanswered: &[Call], only: Option<AccountId>) -> Finding {
-        debug_assert!(unanswered.iter().all(|call| call.returned == NEVER));
+        assert!(unanswered.iter().all(|call| call.returned == NEVER));
         let matters = |account| only.is_none_or(|only| only == account);
         let relaxed = self.answered.iter().chain(unanswered).filter_map(|call| {
             let is_checked = call.invoked > self.horizon && matters(call.account);

@@ -37,7 +37,7 @@ trait Frozen {
 /// Appends `template`, with each `{}` replaced by the next value.
 #[inline(never)]
 fn put(out: &mut Vec<u8>, template: &str, values: &[&dyn Frozen]) {
-    debug_assert_eq!(template.matches("{}").count(), values.len(), "{template}");
+    assert_eq!(template.matches("{}").count(), values.len(), "{template}");
     let mut rest = template.as_bytes();
     for value in values {
         let gap = rest.iter().position(|byte| *byte == b'{').expect("each value has a gap");
