@@ -35,7 +35,7 @@ fn porcupine_confirms_the_violations_in_swarm_runs() {
     let (mut confirmed, mut too_hard) = (0, 0);
     let is_safety = |rule: &Rule| matches!(RuleEffect::of(*rule), RuleEffect::Safety(_));
     for rule in Rule::ALL.into_iter().filter(is_safety) {
-        let usual = if rule == Rule::ReadConfirmation { effort(40, 120) } else { effort(2, 8) };
+        let usual = if rule == Rule::ReadConfirmation { 120 } else { effort(2, 8) };
         let seeds = seeds.unwrap_or(usual);
         let rules = Rules::ALL_ON.without(rule);
         let options = Options { rules, digest: false, sought: Some(Property::Linearizability) };

@@ -247,7 +247,8 @@ fn an_hour_of_chaos_under_load_is_safe() {
     let mut driver =
         SwarmRun::new(start(Config { servers: 3, ..Config::default() }, 1), false, None);
     assert!(driver.act(load(2)) && driver.act(chaos(Chaos::Hostile)));
-    for minute in 1..=60 {
+    let minutes = effort(3, 60);
+    for minute in 1..=minutes {
         let until = Time::ZERO + Span::secs(60 * minute);
         driver.run_until(until).unwrap_or_else(|reason| panic!("minute {minute}: {reason}"));
     }
@@ -255,7 +256,11 @@ fn an_hour_of_chaos_under_load_is_safe() {
         let nodes = driver.simulation.world().nodes();
         nodes.filter_map(|(_, node)| Some(node.server()?.applied().0)).max().unwrap_or(0)
     };
-    assert!(committed(&driver) > 1_000, "much was committed: {}", committed(&driver));
+    assert!(
+        committed(&driver) * 60 > 1_000 * minutes,
+        "much was committed: {}",
+        committed(&driver)
+    );
     assert!(driver.act(chaos(Chaos::Off)));
     assert_calm(&driver.simulation, "after an hour");
     driver.heal_and_check_liveness().unwrap_or_else(|reason| panic!("{reason}"));

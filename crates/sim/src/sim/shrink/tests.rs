@@ -15,6 +15,7 @@ fn failure(rule: Rule) -> Failure {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --all` runs it"]
 fn a_shrunk_run_violates_the_same_invariant_and_replays() {
     let failure = failure(Rule::ExactlyOnce);
     let shrunk = shrink(&failure, FEW);

@@ -260,6 +260,7 @@ mod tests {
     use crate::sim::{RepairStage, Run};
 
     #[test]
+    #[ignore = "slow; `cargo xtask test --all` runs it"]
     fn the_swarm_finds_both_faults_of_the_repair_in_revision_2() {
         let mut rules = Rules::ALL_ON;
         rules.revision = Revision(2);
