@@ -1,5 +1,6 @@
 //! The About panel: what Raftbank is, and its credits.
 
+use super::help::{external_link, head};
 use crate::model::command::Command;
 use yew::prelude::*;
 
@@ -8,26 +9,21 @@ const PAPER: &str = "In Search of an Understandable Consensus Algorithm";
 pub fn panel(send: &Callback<Command>) -> Html {
     html! {
         <>
-            { super::help::head("About", "Raftbank is a bank on a blockchain, replicated by Raft.", send) }
+            { head("About", "Raftbank is a bank on a blockchain, replicated by Raft.", send) }
             <div class="about">
                 <p>{ "Its servers, clients and network are simulated in this browser tab. The hashes and signatures are real; the money is not." }</p>
                 <h2>{ "Credits" }</h2>
                 <p>
-                    { "Raftbank began as a Python program by " }{ link("Zexi Huang", "https://github.com/zexihuang") }
-                    { " and " }{ link("Mert Kosan", "https://github.com/mertkosan") }{ "." }
+                    { "Raftbank began as a Python program by " }{ external_link("Zexi Huang", "https://github.com/zexihuang") }
+                    { " and " }{ external_link("Mert Kosan", "https://github.com/mertkosan") }{ "." }
                 </p>
                 <p>
                     { "Raft is the algorithm of Diego Ongaro and John Ousterhout: " }
-                    <cite>{ link(PAPER, "https://raft.github.io/raft.pdf") }</cite>{ "." }
+                    <cite>{ external_link(PAPER, "https://raft.github.io/raft.pdf") }</cite>{ "." }
                 </p>
                 <h2>{ "Version and licence" }</h2>
                 <p>{ concat!("Version ", env!("CARGO_PKG_VERSION"), ", under the ", env!("CARGO_PKG_LICENSE"), " licence.") }</p>
             </div>
         </>
     }
-}
-
-/// Renders a link that opens in a new tab, because leaving the page would stop the bank.
-pub(super) fn link(text: &'static str, address: &'static str) -> Html {
-    html! { <a class="why" href={address} target="_blank" rel="noopener noreferrer">{ text }</a> }
 }

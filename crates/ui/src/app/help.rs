@@ -32,6 +32,11 @@ pub(super) fn head(name: &str, summary: &str, send: &Callback<Command>) -> Html 
     }
 }
 
+/// Renders a link that opens in a new tab, because leaving the page would stop the bank.
+pub(super) fn external_link(text: &'static str, address: &'static str) -> Html {
+    html! { <a class="why" href={address} target="_blank" rel="noopener noreferrer">{ text }</a> }
+}
+
 pub fn shortcuts(send: &Callback<Command>) -> Html {
     let are_on = shortcuts_enabled();
     let switch = send.reform(move |_: MouseEvent| {
@@ -84,7 +89,7 @@ pub fn legend(status: &SaveStatus, send: &Callback<Command>) -> Html {
             <p class="note">{ saving }</p>
             { link(Panel::Glossary, "Glossary: our words and the Raft paper’s") }
             if browser::element_exists("link[rel=help]") {
-                <p class="note">{ super::about::link("The manual", MANUAL) }</p>
+                <p class="note">{ external_link("The manual", MANUAL) }</p>
             }
             { link(Panel::About, "About Raftbank") }
         </>
