@@ -36,7 +36,8 @@ const CRAWL: &str = "return (async () => {
 
 async fn open_help(page: &Page) {
     page.state().await;
-    page.button("Help").click().await;
+    page.button("More").click().await;
+    page.named("Help").click().await;
     page.sidebar().button("About Raftbank").appears().await;
 }
 

@@ -64,14 +64,14 @@ fn release_0_4_0() -> TempDir {
 }
 
 /// Waits for Change Raft, and checks that the bank behind it still has its payment.
-async fn the_tool_opens_and_the_bank_is_whole(page: &Page) {
+async fn the_tool_opens_and_the_bank_is_whole(page: &Page, host: &Host) {
     page.wait_patiently("Change Raft is open", async || {
         // The page may be reloading.
         let has_editor = "return Boolean(document.querySelector('#tool textarea'))";
         page.client().execute(has_editor, vec![]).await.is_ok_and(|found| found == true)
     })
     .await;
-    page.button("Close").click().await;
+    page.go(host.server.address()).await;
     page.named("Bob, 107").appears().await;
     let errors = page.console_errors().await;
     assert!(errors.iter().all(|error| error.contains("404")), "{errors:?}");
@@ -80,7 +80,7 @@ async fn the_tool_opens_and_the_bank_is_whole(page: &Page) {
 pub async fn a_link_to_a_tool_opens_after_an_update(page: &Page) {
     let host = Host::visited(page, earlier_build()).await;
     host.publish_and_open_tool(page).await;
-    the_tool_opens_and_the_bank_is_whole(page).await;
+    the_tool_opens_and_the_bank_is_whole(page, &host).await;
 }
 
 /// A reload could lose a branch or an unsaved run, so it waits for the visitor's press.
@@ -92,7 +92,7 @@ pub async fn a_tool_offers_the_new_version_to_a_visitor_who_is_at_work(page: &Pa
     page.sidebar().shows("Raftbank has been updated.").await;
     assert_eq!(page.run("return window.isOldDocument", vec![]).await, true);
     page.button("Try again").click().await;
-    the_tool_opens_and_the_bank_is_whole(page).await;
+    the_tool_opens_and_the_bank_is_whole(page, &host).await;
 }
 
 /// Opens the link with 0.4.0's worker in charge, and waits until the browser has replaced that worker.
@@ -112,18 +112,18 @@ async fn fail_with_release_0_4_0(page: &Page) -> Host {
 
 /// That release's message says "Load the page again".
 pub async fn a_visitor_of_release_0_4_0_reloads_and_gets_the_tool(page: &Page) {
-    let _host = fail_with_release_0_4_0(page).await;
+    let host = fail_with_release_0_4_0(page).await;
     page.reload().await;
-    the_tool_opens_and_the_bank_is_whole(page).await;
+    the_tool_opens_and_the_bank_is_whole(page, &host).await;
 }
 
 pub async fn a_visitor_of_release_0_4_0_tries_again_and_gets_the_tool(page: &Page) {
-    let _host = fail_with_release_0_4_0(page).await;
+    let host = fail_with_release_0_4_0(page).await;
     // The first request went to the old worker, unless the new one was very quick.
     if !page.sidebar().text().await.contains("has been updated") {
         page.button("Try again").click().await;
     }
     page.sidebar().shows("Raftbank has been updated.").await;
     page.button("Try again").click().await;
-    the_tool_opens_and_the_bank_is_whole(page).await;
+    the_tool_opens_and_the_bank_is_whole(page, &host).await;
 }
