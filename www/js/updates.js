@@ -2,7 +2,7 @@
 // frame of another page nothing is kept, and `trunk serve` loads the page anew by itself.
 addEventListener("TrunkApplicationStarted", async () => {
   const workers = navigator.serviceWorker;
-  const reloads = [...document.scripts].some((it) => it.text.includes("/.well-known/" + "trunk/ws"));
+  const reloads = [...document.scripts].some((it) => it.text.includes(".well-known/" + "trunk/ws"));
   if (!workers || reloads || /[#&]view=embed/.test(location.hash)) return;
   /** @param {string} what */
   const ask = (what) => workers.ready.then((it) => it.active?.postMessage(what));
