@@ -8,7 +8,7 @@ use std::net::{TcpListener, TcpStream};
 use std::process::{Child, Command, Stdio};
 use std::sync::mpsc::{Receiver, channel};
 use std::thread;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 /// The arguments with which `raftbank` and `cargo xtask` serve the page on any free port.
 pub const SERVE: [&str; 4] = ["serve", "--no-open", "--port", "0"];
@@ -21,6 +21,9 @@ const FAILURES: [&str; 2] = ["previous build", "ERROR"];
 
 /// A server prints nothing while it compiles. After this long it counts as hanging.
 const SILENCE_LIMIT: Duration = Duration::from_secs(30 * 60);
+
+/// The time in which a server that has printed its address must answer.
+const ANSWER_LIMIT: Duration = Duration::from_secs(60);
 
 /// A running server, which is stopped when it is dropped.
 pub struct Server {
@@ -93,8 +96,15 @@ pub fn trunk_serve(build_env: &BuildEnv) -> Result<Command> {
 
 /// Requests `/` from a port of this machine, and returns the whole response.
 fn first_page(port: &str) -> io::Result<String> {
-    let mut stream = TcpStream::connect(format!("127.0.0.1:{port}"))?;
-    stream.set_read_timeout(Some(Duration::from_secs(60)))?;
+    // Trunk prints its address just before it listens there.
+    let start = Instant::now();
+    let mut stream = loop {
+        match TcpStream::connect(format!("127.0.0.1:{port}")) {
+            Err(_) if start.elapsed() < ANSWER_LIMIT => thread::sleep(Duration::from_millis(50)),
+            result => break result?,
+        }
+    };
+    stream.set_read_timeout(Some(ANSWER_LIMIT))?;
     stream.write_all(b"GET / HTTP/1.1\r\nHost: 127.0.0.1\r\nConnection: close\r\n\r\n")?;
     let mut response = String::new();
     stream.read_to_string(&mut response)?;

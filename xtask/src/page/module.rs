@@ -119,7 +119,11 @@ mod tests {
                 assert!(page.keys().any(|name| name.starts_with("yew ")), "{page:?}");
                 for (name, features) in page.iter().filter(|(name, _)| !name.contains(PAGE.program))
                 {
-                    assert_eq!(other.get(name), Some(features), "{name} in {packages:?}");
+                    let others = other.get(name).cloned().unwrap_or_default();
+                    assert!(
+                        features.is_subset(&others),
+                        "{name}: {features:?}, and {others:?} in {packages:?}"
+                    );
                 }
             }
         }

@@ -23,7 +23,7 @@ pub const BUILDING: &str = "building";
 pub const BUILT: &str = "Change Raft, the Log lab and the log viewer are built.";
 
 /// A text in the script with which `trunk serve` reloads its page. `trunk build` adds no such script.
-const TRUNK_RELOAD: &str = "/.well-known/trunk/ws";
+const TRUNK_RELOAD: &str = ".well-known/trunk/ws";
 
 /// Trunk's hook. For `trunk build` it builds the module into the staging folder. `trunk serve` serves
 /// nothing until its hooks end, so there it leaves the work to [`after_trunk`] in another process.

@@ -51,7 +51,11 @@ pub fn clippy_wasm(Context { build_env, .. }: &mut Context) -> Result<()> {
 
 pub fn windows(Context { build_env, .. }: &mut Context) -> Result<()> {
     let mut cargo = lint(build_env);
-    cargo.args(["--target", WINDOWS, "--workspace", "--all-targets"]);
+    cargo.args(["--target", WINDOWS, "--all-targets"]);
+    // The other crates touch no system. Clippy reads them as dependencies, without their unit tests.
+    for package in ["raftbank", "raftbank-host", "raftbank-tester", "xtask", "e2e", "incidents"] {
+        cargo.args(["--package", package]);
+    }
     // Criterion compiles a C file. Nothing is linked, so this machine's compiler will do.
     cargo.envs([("TARGET_CC", "cc"), ("TARGET_AR", "ar"), ("CRATE_CC_NO_DEFAULTS", "1")]);
     add_page(build_env, &mut cargo)?;

@@ -12,7 +12,7 @@ use crate::build_env::BuildEnv;
 use crate::error::{Result, TaskError};
 use crate::system_packages;
 use crate::test_counts::TestCounts;
-use crate::tools::provide;
+use crate::tools::{Need, provide};
 use plan::Plan;
 use std::time::Instant;
 use steps::Step;
@@ -24,6 +24,8 @@ pub struct Context {
     build_env: BuildEnv,
     /// Whether the slow tests run at full size.
     is_full: bool,
+    /// The prerequisites that earlier steps have found or installed.
+    provided: Vec<Need>,
     test_counts: TestCounts,
 }
 
@@ -34,8 +36,12 @@ pub fn test(build_env: BuildEnv, options: &TestOptions) -> Result<()> {
     system_packages::provide(&build_env, &plan.needs(), options.yes)
         .map_err(|reason| TaskError::CannotTest(reason.into()))?;
 
-    let mut context =
-        Context { build_env, is_full: options.all, test_counts: TestCounts::default() };
+    let mut context = Context {
+        build_env,
+        is_full: options.all,
+        provided: Vec::new(),
+        test_counts: TestCounts::default(),
+    };
     let (mut failed, mut summary) = (Vec::new(), String::new());
     for step in &plan.steps {
         println!("\n== {}: {}", step.name, step.about);
@@ -63,12 +69,20 @@ const PASSED: &str = "passed";
 /// Installs a step's tools, and runs it.
 fn run_step(step: &Step, context: &mut Context) -> Result<()> {
     let failed_before = context.test_counts.failed;
-    let mut needs = step.needs(context.is_full);
-    let result = needs.try_for_each(|need| provide(&mut context.build_env, need));
-    let result = result.and_then(|()| (step.run)(context));
+    let result = provide_tools(step, context).and_then(|()| (step.run)(context));
     // A step that fails without reporting tests counts as one failure.
     if result.is_err() && context.test_counts.failed == failed_before {
         context.test_counts.failed += 1;
     }
     result
+}
+
+fn provide_tools(step: &Step, context: &mut Context) -> Result<()> {
+    for need in step.needs(context.is_full) {
+        if !context.provided.contains(&need) {
+            provide(&mut context.build_env, need)?;
+            context.provided.push(need);
+        }
+    }
+    Ok(())
 }

@@ -42,7 +42,10 @@ pub fn dist(Context { build_env, .. }: &mut Context) -> Result<()> {
         let name = file.strip_prefix(&old_cache).expect("the file is in the cache");
         copy(&file, &machine.cache().join(name))?;
     }
-    run(machine.cargo().args(["xtask", "dist", "--check"]))
+    let mut cargo = machine.cargo();
+    // Optimising the program would take many minutes, and needs no further tool.
+    cargo.env("CARGO_PROFILE_DIST_OPT_LEVEL", "0").env("CARGO_PROFILE_DIST_LTO", "off");
+    run(cargo.env("CARGO_PROFILE_DIST_CODEGEN_UNITS", "16").args(["xtask", "dist", "--check"]))
 }
 
 pub fn install(Context { build_env, .. }: &mut Context) -> Result<()> {
