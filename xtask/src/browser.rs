@@ -41,7 +41,6 @@ pub const ANY_ADVICE: &str = "Firefox, or Chrome with a chromedriver of the same
 pub enum Browser {
     Chromium,
     Firefox,
-    #[cfg_attr(not(target_os = "linux"), allow(dead_code, reason = "WebKitGTK is for Linux"))]
     WebKit,
 }
 

@@ -54,7 +54,6 @@ pub enum Need {
     /// The fonts with which the tests of the layout were written.
     Fonts,
     /// WebKitGTK, its driver, and a virtual display for it.
-    #[cfg_attr(not(target_os = "linux"), expect(dead_code))]
     WebKit,
     /// The packages of `package.json`.
     Npm,
