@@ -6,8 +6,8 @@ use test_effort::effort;
 const TABLE: [(f64, u32, f64); 5] =
     [(0.1, 1, 0.2), (0.1, 3, 0.0171), (0.3, 3, 0.3262), (0.3, 5, 0.1976), (0.3, 10, 0.0651)];
 
-fn count(settings: RaceSettings, trials: u64) -> Tally {
-    let mut race = Race::new(settings, 1);
+fn count(settings: RaceSettings, trials: u64, seed: u64) -> Tally {
+    let mut race = Race::new(settings, seed);
     (0..trials).for_each(|_| race.run_attack());
     race.tally()
 }
@@ -28,7 +28,7 @@ fn counted_attacks_are_within_three_standard_errors_of_the_formula() {
     let trials =
         std::env::var("RAFTBANK_TRIALS").map_or(effort(100, 500), |text| text.parse().unwrap());
     for (share, confirmations, expected) in TABLE {
-        let tally = count(RaceSettings::new(share, confirmations).unwrap(), trials);
+        let tally = count(RaceSettings::new(share, confirmations).unwrap(), trials, 1);
         let rate = tally.rate();
         let errors = (rate - expected) / (expected * (1.0 - expected) / trials as f64).sqrt();
         println!(
@@ -45,7 +45,12 @@ fn counted_attacks_are_within_three_standard_errors_of_the_formula() {
 fn a_weak_attacker_succeeds_as_often_as_the_formula_says() {
     let trials = std::env::var("RAFTBANK_TRIALS")
         .map_or(effort(1_000, 20_000), |text| text.parse().unwrap());
-    let rate = count(RaceSettings::new(0.01, 1).unwrap(), trials).rate();
+    let settings = RaceSettings::new(0.01, 1).unwrap();
+    // On one core, this test would go on for minutes after all the others.
+    let rate = std::thread::scope(|scope| {
+        let parts = [1, 2, 3, 4].map(|seed| scope.spawn(move || count(settings, trials / 4, seed)));
+        parts.map(|part| part.join().unwrap().rate()).iter().sum::<f64>() / 4.0
+    });
     let errors = (rate - 0.02) / (0.02 * 0.98 / trials as f64).sqrt();
     println!("q = 0.01, z = 1: {rate:.4} against 0.02, {errors:+.1} standard errors");
     assert!(errors.abs() < 3.0);
