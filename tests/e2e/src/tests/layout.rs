@@ -29,8 +29,7 @@ const RECORD_PLACEHOLDER: &str = "
     document.addEventListener('readystatechange',
       () => window.still ??= document.getElementById('boot').innerText);";
 
-/// The first screen has the diagram, the sidebar, the timeline and about twenty controls. The
-/// whole diagram is visible at each window size.
+/// The first screen has the diagram, the sidebar, the timeline and about twenty controls.
 pub async fn the_page_opens(page: &Page) {
     page.set_real_time_speed().await;
     page.leader().await;
@@ -39,6 +38,12 @@ pub async fn the_page_opens(page: &Page) {
     }
     let controls = page.run(CONTROLS, vec![]).await;
     assert!(controls.as_array().is_some_and(|all| (15..=22).contains(&all.len())), "{controls}");
+    page.assert_no_violations().await;
+}
+
+pub async fn the_first_screen_is_in_view_at_each_size_and_during_a_reload(page: &Page) {
+    page.set_real_time_speed().await;
+    page.leader().await;
     for (width, height) in [(1280, 720), (390, 844), (1440, 900), (360, 640), (1920, 1080)] {
         page.set_viewport(width, height).await;
         let expected = json!({ "out": [], "scrolls": false, "parts": 8 });

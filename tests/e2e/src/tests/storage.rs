@@ -211,8 +211,13 @@ pub async fn a_second_tab_gets_an_unsaved_copy(page: &Page) {
     let text = sidebar.texts().await.concat();
     assert!(!text.contains("another tab"), "the first tab keeps the bank: {text}");
     page.assert_no_violations().await;
+}
 
-    // A slow answer to the lock request must not be mistaken for another tab.
+pub async fn a_slow_lock_is_not_mistaken_for_another_tab(page: &Page) {
+    page.set_real_time_speed().await;
+    page.leader().await;
+    page.pay("Alice", "Bob", 5).await;
+    let sidebar = page.sidebar();
     let slow = "const { request } = LockManager.prototype;
                 LockManager.prototype.request = function (...all) {
                   return new Promise((answer) => setTimeout(answer, 1500)).then(() => request.apply(this, all));
