@@ -1,6 +1,7 @@
 //! File operations whose errors name the file.
 
 use crate::error::{Result, cannot};
+use sha2::{Digest, Sha256};
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -16,12 +17,25 @@ pub fn write(file: &Path, content: &[u8]) -> Result<()> {
     fs::write(file, content).map_err(cannot("write", file))
 }
 
+/// Returns the SHA-256 digest of a file's content, in hexadecimal digits.
+pub fn digest(content: &[u8]) -> String {
+    Sha256::digest(content).iter().map(|byte| format!("{byte:02x}")).collect()
+}
+
 /// Copies a file with its permissions, and creates the folders above the copy.
 pub fn copy(from: &Path, to: &Path) -> Result<()> {
     if let Some(folder) = to.parent() {
         fs::create_dir_all(folder).map_err(cannot("create", folder))?;
     }
     fs::copy(from, to).map(drop).map_err(cannot("copy", from))
+}
+
+/// Copies all files in and below a folder into another.
+pub fn copy_folder(from: &Path, to: &Path) -> Result<()> {
+    for file in files_in(from)? {
+        copy(&file, &to.join(file.strip_prefix(from).expect("the file is in the folder")))?;
+    }
+    Ok(())
 }
 
 /// Removes a folder with its content, if it exists.

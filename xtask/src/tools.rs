@@ -4,8 +4,8 @@ use crate::browser::Browser;
 use crate::build_env::{BuildEnv, cache_folder, find_on_path};
 use crate::child::{Background, output_of, run, run_with_progress};
 use crate::error::{Result, TaskError, cannot};
+use crate::files::digest;
 use crate::system_packages;
-use sha2::{Digest, Sha256};
 use std::env;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -273,8 +273,7 @@ pub fn bindgen(build_env: &BuildEnv) -> Result<PathBuf> {
 /// Returns a digest of the sources of [`small_bindgen`]. Its version is wasm-bindgen's, and so does
 /// not tell two of our releases apart.
 pub fn bindgen_digest() -> String {
-    let digest = Sha256::digest(BINDGEN_SOURCES.concat());
-    digest[..4].iter().map(|byte| format!("{byte:02x}")).collect()
+    digest(BINDGEN_SOURCES.concat().as_bytes())[..8].to_owned()
 }
 
 /// Starts compiling [`fast_bindgen`] on idle cores, unless it exists.

@@ -6,10 +6,9 @@ use super::{archive, programs};
 use crate::build_env::{BuildEnv, flags_without_home};
 use crate::child::output;
 use crate::error::{Result, TaskError};
-use crate::files::{absolute, copy, empty, files_in, read, temporary_folder, write};
+use crate::files::{absolute, copy, copy_folder, digest, empty, read, temporary_folder, write};
 use crate::page::{self, Extent};
 use crate::tools::provide_target;
-use sha2::{Digest, Sha256};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
@@ -94,17 +93,13 @@ impl Release {
     fn pack(&self, build_env: &BuildEnv, program: &Path, site: &Path) -> Result<()> {
         let folder = self.archive.with_file_name(&self.name);
         empty(&folder)?;
-        for file in files_in(site)? {
-            let name = file.strip_prefix(site).expect("the file is in the site");
-            copy(&file, &folder.join("site").join(name))?;
-        }
+        copy_folder(site, &folder.join("site"))?;
         copy(program, &folder.join(self.program()))?;
         copy(&build_env.root.join("LICENSE"), &folder.join("LICENSE"))?;
         write(&folder.join("README.txt"), include_bytes!("dist_readme.txt"))?;
         archive::pack(&folder, &self.archive)?;
 
-        let digest = Sha256::digest(read(&self.archive)?);
-        let digest: String = digest.iter().map(|byte| format!("{byte:02x}")).collect();
+        let digest = digest(&read(&self.archive)?);
         let line =
             format!("{digest}  {}\n", self.archive.file_name().unwrap_or_default().display());
         write(&self.archive.with_added_extension("sha256"), line.as_bytes())

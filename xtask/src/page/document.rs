@@ -3,7 +3,7 @@
 
 use super::policy::{integrity, with_policy};
 use crate::error::{Result, TaskError};
-use sha2::{Digest, Sha256};
+use crate::files::digest;
 
 /// The start of a Trunk directive in `index.html`.
 const DIRECTIVE: &str = "<link data-trunk ";
@@ -19,8 +19,7 @@ pub struct File {
 
 impl File {
     pub fn named_by_digest(stem: &str, ending: &str, content: Vec<u8>) -> Self {
-        let digest: String =
-            Sha256::digest(&content)[..8].iter().map(|byte| format!("{byte:02x}")).collect();
+        let digest = &digest(&content)[..16];
         Self { name: format!("{stem}-{digest}{ending}"), content }
     }
 }

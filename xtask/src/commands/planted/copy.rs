@@ -2,8 +2,9 @@
 
 use super::bugs::{BUGS, Bug};
 use super::{PlantedError, SWITCH, io_error};
+use crate::files::copy_folder;
+use std::fs;
 use std::path::Path;
-use std::{fs, io};
 
 /// The crates with bugs, and those that they depend on.
 const CRATES: [&str; 9] =
@@ -46,12 +47,12 @@ pub fn plant(sources: &Path, folder: &Path) -> Result<(), PlantedError> {
     }
     for name in CRATES {
         let from = sources.join("crates").join(name);
-        copy_folder(&from, &crates.join(name)).map_err(io_error(&from))?;
+        copy_folder(&from, &crates.join(name)).map_err(PlantedError::Build)?;
     }
     // The crates' tests use this one, except in a checkout of an earlier release.
     let effort = sources.join(EFFORT);
     if effort.is_dir() {
-        copy_folder(&effort, &folder.join(EFFORT)).map_err(io_error(&effort))?;
+        copy_folder(&effort, &folder.join(EFFORT)).map_err(PlantedError::Build)?;
     }
     let shared = workspace_tables(&read(&sources.join("Cargo.toml"))?);
     write(&folder.join("Cargo.toml"), &format!("{MANIFEST}{shared}"))?;
@@ -87,19 +88,6 @@ fn workspace_tables(manifest: &str) -> String {
         is_wanted
     });
     lines.collect()
-}
-
-fn copy_folder(from: &Path, to: &Path) -> io::Result<()> {
-    fs::create_dir_all(to)?;
-    for entry in fs::read_dir(from)? {
-        let entry = entry?;
-        let target = to.join(entry.file_name());
-        match entry.file_type()?.is_dir() {
-            true => copy_folder(&entry.path(), &target)?,
-            false => _ = fs::copy(entry.path(), target)?,
-        }
-    }
-    Ok(())
 }
 
 fn read(path: &Path) -> Result<String, PlantedError> {

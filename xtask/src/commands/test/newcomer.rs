@@ -12,7 +12,7 @@ use crate::commands::archive;
 use crate::commands::semver::require_commit;
 use crate::commands::server::{SERVE, Server};
 use crate::error::{Result, TaskError, cannot};
-use crate::files::{copy, empty, files_in, read, remove, temporary_folder};
+use crate::files::{copy_folder, empty, files_in, read, remove, temporary_folder};
 use crate::page::module::GLUE;
 use crate::tools::WASM;
 use std::path::{Path, PathBuf};
@@ -37,11 +37,7 @@ pub fn build(Context { build_env, .. }: &mut Context) -> Result<()> {
 
 pub fn dist(Context { build_env, .. }: &mut Context) -> Result<()> {
     let machine = Machine::new(build_env)?;
-    let old_cache = old_page()?.with_file_name("cache");
-    for file in files_in(&old_cache)? {
-        let name = file.strip_prefix(&old_cache).expect("the file is in the cache");
-        copy(&file, &machine.cache().join(name))?;
-    }
+    copy_folder(&old_page()?.with_file_name("cache"), &machine.cache())?;
     let mut cargo = machine.cargo();
     // Optimising the program would take many minutes, and needs no further tool.
     cargo.env("CARGO_PROFILE_DIST_OPT_LEVEL", "0").env("CARGO_PROFILE_DIST_LTO", "off");
