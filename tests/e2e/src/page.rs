@@ -55,13 +55,14 @@ const TEN_FRAMES_A_SECOND: &str = "{
     window.cancelAnimationFrame = (id) => waiting.delete(id);
 }";
 
-/// Replaces the browser's random bytes by those of Park and Miller's generator.
-const FIXED_RANDOM_NUMBERS: &str = "
-    let state = 1;
-    crypto.getRandomValues = (array) => {
+/// Returns a script that replaces the browser's random bytes by those of Park and Miller's generator.
+fn fixed_random_numbers(seed: u32) -> String {
+    const REPLACE: &str = "(state) => crypto.getRandomValues = (array) => {
         array.forEach((_, index) => (array[index] = state = (state * 48271) % 2147483647));
         return array;
-    };";
+    }";
+    format!("({REPLACE})({seed});")
+}
 
 /// The rate at which a browser draws. Without a graphics card, each frame costs CPU time.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -87,10 +88,17 @@ impl Page {
             Browser::WebKit => Capabilities::new(),
         };
         let page = Self::start(driver.address(), address, capabilities).await;
-        if frames == Frames::Few && driver.browser() == Browser::Chromium {
+        if driver.browser() != Browser::Chromium {
+            page.go(address).await;
+            return page;
+        }
+        if frames == Frames::Few {
             page.add_init_script(TEN_FRAMES_A_SECOND).await;
         }
+        // The first bank is the same in every run. Later loads and other tabs need numbers of their own.
+        let fixed = page.add_init_script(&fixed_random_numbers(2)).await;
         page.go(address).await;
+        page.remove_init_script(fixed).await;
         page
     }
 
@@ -310,7 +318,7 @@ impl Page {
     /// Fixes the random numbers that the loaded page draws from now on, such as the seeds of a
     /// search and of a new bank.
     pub async fn fix_random_numbers(&self) {
-        self.run(FIXED_RANDOM_NUMBERS, vec![]).await;
+        self.run(&fixed_random_numbers(1), vec![]).await;
     }
 
     /// Removes a script that [`Page::add_init_script`] registered.

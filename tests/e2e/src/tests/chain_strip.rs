@@ -19,7 +19,7 @@ pub async fn a_block_is_tampered_with_in_place(page: &Page) {
     strip.shows("tampered").await;
     page.type_keys(&char::from(Key::Escape).to_string()).await;
     page.button("Pause").appears().await;
-    strip.named("Block 2, term 1, committed").click().await;
+    strip.named("Block 2, term").click().await;
 
     strip.text_field("Amount").fill("50").await;
     tamper.shows("All five defences catch the change").await;
@@ -53,7 +53,8 @@ pub async fn the_strip_forks_and_the_heal_overwrites_the_loser(page: &Page) {
     page.run("arguments[0].forEach(action => raftbank.act(action))", vec![json!(actions)]).await;
     let strip = page.region("Blockchain");
     strip.shows(&format!("only on {leader}")).await;
-    strip.shows("The same payment is already committed in block 4").await;
+    // A new leader that already has the payment mines no empty block, so the height varies.
+    strip.shows("The same payment is already committed in block").await;
     page.named("Heal the network").click().await;
     strip.shows(&format!("discarded by {leader}")).await;
     page.wait_until("Bob is paid once", async || page.balance("Bob").await == Some(111)).await;
