@@ -224,6 +224,12 @@ mod tests {
     }
 
     #[test]
+    fn the_offline_worker_knows_the_addresses_of_the_side_tools() {
+        let worker = include_str!("../../../../www/worker.js");
+        assert!(worker.contains(&format!("TOOL_LINK = /[#&]({CHANGE}|{LAB}|{LOG_VIEWER})")));
+    }
+
+    #[test]
     fn every_destination_has_an_address() {
         let lab = Destination::Tool(Tool::Lab("lab=1.2-1&ask=safe".into()));
         let own = Destination::Tool(Tool::LogViewer);
