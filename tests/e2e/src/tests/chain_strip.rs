@@ -12,6 +12,10 @@ pub async fn a_block_is_tampered_with_in_place(page: &Page) {
     page.pay("Bob", "Carol", 15).await;
     let (strip, tamper) = (page.region("Blockchain"), page.region("Tamper"));
 
+    // The block's term depends on how the first election went.
+    let name = strip.named("Block 2").name().await;
+    let block_and_term = name.split(", ").take(2).collect::<Vec<_>>().join(", ");
+
     // Escape discards the edit, and the bank runs on.
     strip.named("Block 2").click().await;
     page.button("Play").appears().await;
@@ -19,7 +23,7 @@ pub async fn a_block_is_tampered_with_in_place(page: &Page) {
     strip.shows("tampered").await;
     page.type_keys(&char::from(Key::Escape).to_string()).await;
     page.button("Pause").appears().await;
-    strip.named("Block 2, term").click().await;
+    strip.named(&format!("{block_and_term}, committed")).click().await;
 
     strip.text_field("Amount").fill("50").await;
     tamper.shows("All five defences catch the change").await;
@@ -54,9 +58,18 @@ pub async fn the_strip_forks_and_the_heal_overwrites_the_loser(page: &Page) {
     let strip = page.region("Blockchain");
     strip.shows(&format!("only on {leader}")).await;
     // A new leader that already has the payment mines no empty block, so the height varies.
-    strip.shows("The same payment is already committed in block").await;
+    let height =
+        page.wait_for("the payment is committed", async || second_height(page).await).await;
+    strip.shows(&format!("The same payment is already committed in block {height}.")).await;
     page.named("Heal the network").click().await;
     strip.shows(&format!("discarded by {leader}")).await;
     page.wait_until("Bob is paid once", async || page.balance("Bob").await == Some(111)).await;
     page.assert_no_violations().await;
+}
+
+/// Returns the height of the block that holds Alice's second payment, once she has the reply.
+async fn second_height(page: &Page) -> Option<u64> {
+    let state = page.state().await;
+    let requests = state["clients"][0]["requests"].as_array()?;
+    requests.iter().find(|request| request["seq"] == 2)?["height"].as_u64()
 }
