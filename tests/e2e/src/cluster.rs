@@ -99,12 +99,17 @@ impl Page {
         form
     }
 
-    /// Counts the committed requests among those listed for a client.
-    pub async fn committed(&self, client: &str) -> usize {
+    /// Returns the requests that are listed for a client.
+    pub async fn requests(&self, client: &str) -> Vec<Value> {
         let state = self.state().await;
         let clients = state["clients"].as_array().cloned().unwrap_or_default();
-        let it = clients.into_iter().find(|it| it["name"] == client).expect("the client is there");
-        let requests = it["requests"].as_array().cloned().unwrap_or_default();
+        let found = clients.into_iter().find(|other| other["name"] == client);
+        found.expect("the client is there")["requests"].as_array().cloned().unwrap_or_default()
+    }
+
+    /// Counts the committed requests among those listed for a client.
+    pub async fn committed(&self, client: &str) -> usize {
+        let requests = self.requests(client).await;
         requests.iter().filter(|request| request["status"] == "committed").count()
     }
 

@@ -69,7 +69,6 @@ pub async fn the_strip_forks_and_the_heal_overwrites_the_loser(page: &Page) {
 
 /// Returns the height of the block that holds Alice's second payment, once she has the reply.
 async fn second_height(page: &Page) -> Option<u64> {
-    let state = page.state().await;
-    let requests = state["clients"][0]["requests"].as_array()?;
+    let requests = page.requests("Alice").await;
     requests.iter().find(|request| request["seq"] == 2)?["height"].as_u64()
 }

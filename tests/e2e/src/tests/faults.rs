@@ -101,10 +101,8 @@ pub async fn load_and_chaos_survive_a_reload(page: &Page) {
     page.named("Settings").click().await;
     let rates = page.find("radiogroup", "Payments per second");
     rates.find("radio", "20").click().await;
-    page.wait_until("clients pay by themselves", async || {
-        page.state().await["clients"][0]["requests"].as_array().is_some_and(|all| all.len() > 3)
-    })
-    .await;
+    page.wait_until("clients pay by themselves", async || page.requests("Alice").await.len() > 3)
+        .await;
     let faults = page.find("radiogroup", "Random faults");
     faults.find("radio", "Off").press(&char::from(Key::Left).to_string()).await;
     page.wait_until("faults come", async || page.state().await["chaos"] == "hostile").await;
