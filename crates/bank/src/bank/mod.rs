@@ -52,6 +52,7 @@ mod transaction;
 
 pub use amount::{AmountError, parse_amount};
 pub use ledger::{Inadmissible, Ledger, OpenError};
+pub(crate) use request::HIGHEST_SEQ;
 pub use request::{
     Invalid, MAX_OUTSTANDING, Operation, Refusal, Reply, Request, RequestId, Verdict, in_window,
 };

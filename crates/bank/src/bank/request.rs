@@ -9,6 +9,9 @@ use std::fmt;
 /// bounds the size of a session.
 pub const MAX_OUTSTANDING: u64 = 64;
 
+/// The highest sequence number: the largest integer that JavaScript represents exactly.
+pub(crate) const HIGHEST_SEQ: u64 = (1 << 53) - 1;
+
 /// Returns whether a client whose lowest unanswered sequence number is `lowest_unanswered` may use
 /// `seq`.
 ///

@@ -19,19 +19,20 @@
 //! # Choosing a server
 //!
 //! Any server relays a request to the leader, so a wrong guess costs time but not correctness. A
-//! client first tries the server that last sent it a transfer's outcome. After a timeout or `Busy`,
-//! it picks a random server that it has not yet tried for this request, and starts over once it has
-//! tried all. This finds the one working server even if all others were removed from the cluster.
+//! client first tries the server that last sent it a transfer's outcome, or else the one that
+//! answered its last balance check. After a timeout or `Busy`, it picks a random server that it has
+//! not yet tried for this request, and starts over once it has tried all. This finds the one working
+//! server even if all others were removed from the cluster.
 //! Retries use exponential backoff with jitter, within the bounds of [`Config`].
 //!
 //! # Caveats
 //!
 //! - A retry repeats the original request, including its `lowest_unanswered`. That value may be out
 //!   of date, which only makes the bank keep outcomes longer.
-//! - If the saved state is older than the bank's session, because someone restored an old copy, the
-//!   bank replies `Stale`. The request then ends without an outcome, and the client skips to unused
-//!   numbers. The bank detects a reused number only while the block with its first use is committed
-//!   and not yet compacted. Otherwise the client gets the earlier request's outcome.
+//! - The bank cannot tell a reused number from a retry, unless the client has acknowledged it or the
+//!   transfers differ. It then replies `Stale`, and otherwise with the earlier request's outcome. So
+//!   whoever starts a client whose saved state may be lost or outdated must raise
+//!   [`Saved::next_seq`] above every number in use. The simulator reads those from the servers' disks.
 
 mod retry;
 mod saved;
@@ -78,6 +79,8 @@ pub struct Client {
     finished: VecDeque<RequestState>,
     /// The server that sent the latest outcome, unless it has since timed out or been busy.
     leader_guess: Option<ServerId>,
+    /// The server that answered the latest balance check, with the same exception.
+    read_server: Option<ServerId>,
     /// Whether [`Saved`] has changed since it was last output.
     unsaved: bool,
     sends: Vec<(ServerId, Request)>,
@@ -148,6 +151,7 @@ impl Client {
             pending,
             finished: VecDeque::new(),
             leader_guess: None,
+            read_server: None,
             unsaved: false,
             sends: Vec::new(),
             events: Vec::new(),
@@ -183,7 +187,7 @@ impl Client {
             self.events.push(Event::Ignored { id, from, reason });
             return;
         }
-        self.update_leader_guess(from, &verdict);
+        self.remember_server(from, &verdict);
         if verdict.is_final() {
             self.finish(id, from, verdict, now);
         } else {
@@ -286,12 +290,15 @@ impl Client {
         }
     }
 
-    /// Updates the presumed leader. Only the leader sends outcomes; any server may send other
-    /// replies.
-    fn update_leader_guess(&mut self, from: ServerId, verdict: &Verdict) {
+    /// Remembers a server that works. Only the leader sends outcomes, and only a server that reaches
+    /// the leader sends a balance. Any server may send other replies.
+    fn remember_server(&mut self, from: ServerId, verdict: &Verdict) {
         match verdict {
             Verdict::Committed { .. } | Verdict::Refused { .. } => {
                 self.leader_guess = Some(from);
+            }
+            Verdict::Balance { .. } if self.rules.has(Change::RememberReadServer) => {
+                self.read_server = Some(from);
             }
             Verdict::Balance { .. }
             | Verdict::Invalid { .. }
@@ -344,19 +351,20 @@ impl Client {
         (to, state.attempts)
     }
 
-    /// Picks a target: the presumed leader, unless it just timed out or was busy. Otherwise tries
-    /// every server once before repeating any.
+    /// Picks a target: a server that is known to work, unless it just timed out or was busy.
+    /// Otherwise tries every server once before repeating any.
     fn choose_target(&mut self, seq: u64) -> ServerId {
         let Pending { state, tried, keeps_target, .. } = &self.pending[&seq];
         if let Some(pinned) = state.via.filter(|_| state.attempts == 0) {
             return pinned;
         }
         let last = state.last_target;
-        if !keeps_target && self.leader_guess == last {
-            self.leader_guess = None;
+        if !keeps_target {
+            self.leader_guess.take_if(|leader| Some(*leader) == last);
+            self.read_server.take_if(|server| Some(*server) == last);
         }
-        if let Some(leader) = self.leader_guess {
-            return leader;
+        if let Some(server) = self.leader_guess.or(self.read_server) {
+            return server;
         }
         let is_next = |server: &ServerId| Some(*server) != last && !tried.contains(server);
         let others: Vec<ServerId> = self.servers.iter().copied().filter(is_next).collect();

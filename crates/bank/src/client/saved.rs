@@ -1,12 +1,12 @@
 //! A client's persistent state, which survives a page reload.
 
 use super::MAX_UNANSWERED;
-use crate::bank::{MAX_OUTSTANDING, Request, RequestId};
+use crate::bank::{HIGHEST_SEQ, MAX_OUTSTANDING, Request, RequestId};
 use crate::base::ClientId;
 use serde::{Deserialize, Serialize};
 
 /// The highest sequence number: the largest integer that JavaScript represents exactly.
-pub const MAX_SEQ: u64 = (1 << 53) - 1;
+pub const MAX_SEQ: u64 = HIGHEST_SEQ;
 
 /// The part of a client's session that is saved to storage.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -166,6 +166,23 @@ fn the_presumed_leader_is_used_until_it_times_out() {
 }
 
 #[test]
+fn a_server_that_answered_a_balance_check_is_used_until_it_times_out() {
+    let mut client = client(9);
+    let balance = Verdict::Balance { committed: 1, pending: 1, height: Index(1) };
+    client.submit(Operation::Balance, None, Time(1)).unwrap();
+    for seq in 1..=5 {
+        client.receive(server(3), reply(seq, balance), Time(2));
+        client.take_output();
+        client.submit(Operation::Balance, None, Time(2)).unwrap();
+        assert_eq!(client.take_output().sends[0].0, server(3));
+    }
+    assert_eq!(client.leader_guess(), None, "a follower answers balance checks too");
+    for _ in 0..8 {
+        assert_ne!(wake(&mut client).1, [server(3)]);
+    }
+}
+
+#[test]
 fn a_single_server_gets_every_retry() {
     let mut client = client(1);
     client.submit(Operation::Balance, None, Time(1)).unwrap();

@@ -1,10 +1,16 @@
 //! Commit certificates: the leader builds them from signed acknowledgements, and followers advance
 //! their commit index only by them.
+//!
+//! A certificate can prove more than its leader has committed. While the members change, the leader
+//! needs a majority of the new voters too, but an earlier block is proved by the old voters alone.
+//! That block cannot be lost any more. A follower must still not apply it: a balance check there
+//! would show a payment that a later one at the leader misses. So a follower commits only up to the
+//! certificate's lowest acknowledgement, which is always at the leader's commit index.
 
 use super::Server;
 use super::rejection::Rejection;
 use super::signing::{MessageProof, Signing};
-use crate::base::{Index, Map, Membership, ServerId, shared_sort};
+use crate::base::{Change, Index, Map, Membership, ServerId, shared_sort};
 use crate::chain::Block;
 use crate::sign::{Answer, BlockId, CommitCertificate};
 use std::sync::Arc;
@@ -24,7 +30,7 @@ impl Server {
     /// advanced.
     ///
     /// It uses the lowest acknowledgements that suffice, so that followers have the blocks that
-    /// they name.
+    /// they name. The leader's own is for the commit index, and none is lower.
     pub(super) fn certify(&mut self) {
         let (commit, term) = (self.raft.commit(), self.raft.term());
         let Some(signing) = &self.signing else { return };
@@ -77,25 +83,36 @@ impl Server {
 
     fn apply_certificate(&mut self, certificate: Arc<CommitCertificate>) {
         let Some(signing) = &self.signing else { return };
-        let above = self.raft.commit().0 + 1..=self.raft.last_index().0;
-        let downwards = above.rev().map(|height| {
-            let height = Index(height);
-            (self.block(height).id(), self.raft.membership_at(height).1)
-        });
-        let proved = certificate.commits(downwards);
         let last = self.raft.last_index();
         let is_early = certificate.answers.values().any(|answer| answer.height > last);
-        let proved = proved.filter(|_| certificate.verify(&signing.verifier).is_ok());
-        if let Some(block) = proved {
-            self.raft.learn_commit(block.height);
-        }
+
+        // Signatures are costly, so they are verified only if the certificate brings news.
+        let commit = self.commit_by(&certificate);
+        let commit = commit.filter(|_| certificate.verify(&signing.verifier).is_ok());
+
         let signing = self.signing.as_mut().expect("signing was checked above");
-        if proved.is_some() {
+        if let Some(commit) = commit {
+            self.raft.learn_commit(commit);
             signing.certificate = Some(certificate.clone());
         }
         if is_early {
             signing.early = Some(certificate);
         }
+    }
+
+    /// Returns the higher commit index that a certificate allows, if its signatures are valid.
+    fn commit_by(&self, certificate: &CommitCertificate) -> Option<Index> {
+        let above = self.raft.commit().0 + 1..=self.raft.last_index().0;
+        let downwards = above.rev().map(|height| {
+            let height = Index(height);
+            (self.block(height).id(), self.raft.membership_at(height).1)
+        });
+        let proved = certificate.commits(downwards)?.height;
+        if !self.setup.rules.has(Change::CommitBehindLeader) {
+            return Some(proved);
+        }
+        let leader_commit = certificate.answers.values().map(|answer| answer.height).min()?;
+        Some(proved.min(leader_commit)).filter(|commit| *commit > self.raft.commit())
     }
 
     /// Checks that a block that changes the membership proves the previous change committed.

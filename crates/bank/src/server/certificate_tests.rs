@@ -82,6 +82,22 @@ fn a_flawed_commit_certificate_commits_nothing_even_if_it_arrives_early() {
     }
 }
 
+/// S2 and S3 have block 2, which proves it. But the leader also needed S4, which has only block 1.
+#[test]
+fn a_follower_commits_no_more_than_its_leader() {
+    let (mut follower, setup) = follower();
+    let blocks = chain(&setup, &[None, None]);
+    let of_both = commit(&setup, MAJORITY, blocks[1].id());
+    let mut of_first = CommitCertificate::clone(&of_both);
+    let lagging = commit(&setup, &[(4, 4)], blocks[0].id());
+    of_first.answers.insert(id(4), lagging.answers[&id(4)]);
+
+    send(&mut follower, &blocks, MessageProof::Commit(Arc::new(of_first)));
+    assert_eq!(follower.server.raft().commit(), Index(1));
+    send(&mut follower, &blocks, MessageProof::Commit(of_both));
+    assert_eq!(follower.server.raft().commit(), Index(2));
+}
+
 #[test]
 fn an_opening_block_with_a_flawed_election_certificate_is_refused() {
     let (_, setup) = follower();

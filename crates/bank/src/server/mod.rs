@@ -75,6 +75,7 @@ mod requests;
 mod setup;
 mod signing;
 pub(crate) mod storage;
+mod used_numbers;
 mod work;
 
 pub use checkpoint::{Checkpoint, CheckpointProof};
@@ -88,6 +89,8 @@ pub use setup::{Keys, Limits, Setup, Timing, Work};
 pub use signing::MessageProof;
 #[doc(hidden)]
 pub use storage::image as disk_image;
+#[doc(hidden)]
+pub use used_numbers::UsedNumbers;
 
 use crate::bank::{Ledger, RequestId};
 use crate::base::{Change, Endpoint, Hash, Index, Map, Membership, ServerId, Term, Time};

@@ -23,7 +23,7 @@ impl Revision {
     pub const UNSTATED: Self = Self(1);
 
     /// The revision of new runs.
-    pub const CURRENT: Self = Self(4);
+    pub const CURRENT: Self = Self(5);
 
     /// Fails if the revision is newer than this engine.
     pub fn check(self) -> Result<Self, NewerRevision> {
@@ -83,6 +83,12 @@ pub enum Change {
     DistrustDamagedLog,
     /// An edit of a repair's order only changes that key.
     PlainEdits,
+    /// A commit certificate advances a follower only as far as its leader has committed.
+    CommitBehindLeader,
+    /// A client starts above every request number on the servers' disks, whatever its record says.
+    SkipUsedNumbers,
+    /// A client that knows no leader asks the server that answered its last balance check.
+    RememberReadServer,
 }
 
 impl Change {
@@ -108,6 +114,9 @@ impl Change {
             | Self::RepairUnusedDisk
             | Self::DistrustDamagedLog
             | Self::PlainEdits => Revision(4),
+            Self::CommitBehindLeader | Self::SkipUsedNumbers | Self::RememberReadServer => {
+                Revision(5)
+            }
         }
     }
 }

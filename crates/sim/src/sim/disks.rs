@@ -61,7 +61,7 @@ pub struct LostSession {
 
 impl Disks {
     /// Removes and returns the client sessions that cannot be read. The bank still opens: these
-    /// clients start new sessions.
+    /// clients go on with unused request numbers.
     pub fn take_lost_sessions(
         &mut self,
         clients: impl Iterator<Item = ClientId>,

@@ -3,7 +3,9 @@
 use super::{Action, Config, Disks, Down, Simulation};
 use crate::audit::ELECTIONS_KEPT;
 use crate::bank::{Operation, RequestId, Verdict};
-use crate::base::{AccountId, ClientId, Index, Membership, Rule, Rules, ServerId, Span, Time};
+use crate::base::{AccountId, ClientId, Index, Membership, Revision, Rule, Rules};
+use crate::base::{ServerId, Span, Time};
+use crate::check::Property;
 use crate::client::Status;
 use crate::server::Server;
 use crate::trace::StopReason;
@@ -54,43 +56,95 @@ fn pay(simulation: &mut Simulation, amount: u64) -> (RequestId, Verdict) {
     (newest.request.id, verdict)
 }
 
-/// An older copy of Alice's record was restored, so her next sequence numbers belong to finished
-/// transfers. No new transfer may be mistaken for one of those.
-#[test]
-fn a_reused_sequence_number_is_never_reported_as_committed() {
-    let alice = ClientId::new(1).expect("Alice");
-    let config = Config { servers: 3, difficulty: 0, ..Config::default() };
-    let mut former =
-        Simulation::new(config.clone(), 1, Disks::default()).expect("the settings are valid");
-    former.run_until(Time::ZERO + Span::secs(2));
-    let mut records = Vec::new();
-    for amount in 1..=4 {
-        let record = former.world().client_record(alice).expect("Alice has a record");
-        records.push(record.clone());
-        pay(&mut former, amount);
+/// Starts three servers from these disks, and lets them elect a leader.
+fn start(revision: Revision, disks: Disks) -> Simulation {
+    let mut config = Config { servers: 3, difficulty: 0, ..Config::default() };
+    config.rules.revision = revision;
+    let mut simulation = Simulation::new(config, 1, disks).expect("the settings are valid");
+    simulation.run_until(Time::ZERO + Span::secs(2));
+    simulation
+}
+
+fn alice() -> ClientId {
+    ClientId::new(1).expect("Alice")
+}
+
+fn committed_balance(simulation: &Simulation) -> Option<u64> {
+    let committed = simulation.checkers().committed();
+    committed.balance_at(alice().account(), committed.height())
+}
+
+/// Returns the disks after Alice has paid 10 this many times, once for each older record of hers
+/// and once without any.
+fn disks_with_old_records(payments: u64, is_compacted: bool) -> Vec<Disks> {
+    let mut former = start(Revision::CURRENT, Disks::default());
+    let mut records = vec![None];
+    for _ in 0..payments {
+        records.push(former.world().client_record(alice()).cloned());
+        pay(&mut former, 10);
     }
-    for record in records {
+    if is_compacted {
+        ServerId::first(3).for_each(|server| former.act(Action::Snapshot { server }).unwrap());
+        former.run_until(former.world().now() + Span::secs(1));
+    }
+    let with_record = |record| {
         let mut disks = former.world().disks();
-        disks.clients.insert(alice, record);
-        let mut simulation =
-            Simulation::new(config.clone(), 2, disks).expect("the settings are valid");
-        simulation.run_until(Time::ZERO + Span::secs(2));
-        let (first, verdict) = pay(&mut simulation, 9);
-        assert_eq!(verdict, Verdict::Stale { lowest_accepted: 5 }, "{first}");
-        let (second, verdict) = pay(&mut simulation, 9);
-        assert!(matches!(verdict, Verdict::Committed { .. }), "{second}: {verdict:?}");
-        let mut violations = simulation.checkers().violations();
-        assert_eq!(violations.next(), None);
-        let leader = simulation.world().leader().expect("there is a leader");
-        let leader = simulation.world().server(leader).expect("the server is up");
-        let left = leader.committed_ledger().balance(alice.account());
-        assert_eq!(left, Some(former_balance(&config) - 1 - 2 - 3 - 4 - 9));
+        match record {
+            Some(record) => disks.clients.insert(alice(), record),
+            None => disks.clients.remove(&alice()),
+        };
+        disks
+    };
+    records.into_iter().map(with_record).collect()
+}
+
+#[test]
+fn a_client_with_a_lost_or_outdated_record_pays_under_an_unused_number() {
+    for (payments, is_compacted) in [(1, false), (1, true), (4, false), (4, true)] {
+        for disks in disks_with_old_records(payments, is_compacted) {
+            let mut simulation = start(Revision::CURRENT, disks);
+            let (id, verdict) = pay(&mut simulation, 10);
+            assert_eq!(id.seq, payments + 1);
+            assert!(matches!(verdict, Verdict::Committed { .. }), "{verdict:?}");
+            assert_eq!(committed_balance(&simulation), Some(90 - 10 * payments));
+            assert_eq!(simulation.checkers().violations().next(), None);
+        }
     }
 }
 
-fn former_balance(config: &Config) -> u64 {
-    let alice = AccountId::new(1).expect("Alice");
-    config.setup(1).opening.balance(alice).expect("Alice has an account")
+#[test]
+fn the_checkers_catch_the_reused_number_of_revision_4() {
+    for is_compacted in [false, true] {
+        for disks in disks_with_old_records(1, is_compacted) {
+            let mut simulation = start(Revision(4), disks);
+            let (id, verdict) = pay(&mut simulation, 10);
+            assert_eq!((id.seq, verdict), (1, Verdict::Committed { height: Index(2) }));
+            assert_eq!(committed_balance(&simulation), Some(90), "no money has moved");
+            let violated = simulation.checkers().violations().map(|found| found.property);
+            assert_eq!(violated.collect::<Vec<_>>(), [Property::AcknowledgedStays]);
+        }
+    }
+}
+
+/// Only the former leader has Alice's first payment. The others know nothing of it, and yet it is
+/// committed once that server leads again.
+#[test]
+fn a_client_without_its_record_skips_the_number_of_an_uncommitted_payment() {
+    let mut former = start(Revision::CURRENT, Disks::default());
+    let leader = former.world().leader().expect("there is a leader");
+    let operation = Operation::Transfer { to: AccountId::new(2).expect("Bob"), amount: 10 };
+    former.act(Action::Isolate { server: leader }).unwrap();
+    former.act(Action::Submit { client: alice(), operation, via: Some(leader) }).unwrap();
+    former.run_until(former.world().now() + Span::ms(100));
+    assert_eq!(committed_balance(&former), Some(100));
+
+    let mut disks = former.world().disks();
+    disks.clients.clear();
+    let mut simulation = Simulation::new(former.world().config().clone(), 1, disks).unwrap();
+    simulation.act(Action::Nudge { server: leader }).unwrap();
+    let (id, _) = pay(&mut simulation, 10);
+    assert_eq!((id.seq, committed_balance(&simulation)), (2, Some(80)));
+    assert_eq!(simulation.checkers().violations().next(), None);
 }
 
 /// The servers' disks prove Alice's payments, so she need not save her receipts.

@@ -18,7 +18,7 @@ use crate::channel::Channel;
 use crate::client::{Client, MAX_FINISHED, Saved};
 use crate::disk::layout::Key;
 use crate::disk::{MemoryDisk, record};
-use crate::server::{Server, Setup, Unreadable};
+use crate::server::{Server, Setup, Unreadable, UsedNumbers};
 use crate::sign::Signer;
 use crate::trace::{Event, EventId, MessageId, StopReason};
 use std::fmt;
@@ -148,6 +148,10 @@ impl World {
         // Beside a used disk, an empty one may have been wiped.
         let is_unused = servers.values().all(|disk| disk.is_empty())
             && world.config().rules.has(Change::RepairUnusedDisk);
+        let used_numbers = match world.config().rules.has(Change::SkipUsedNumbers) {
+            true => UsedNumbers::on(servers.values()),
+            false => UsedNumbers::default(),
+        };
         for id in world.origin.config.server_ids() {
             let mut disk = MemoryDisk::from_image(servers.remove(&id).unwrap_or_default());
             disk.set_quota(world.origin.config.disk_quota);
@@ -155,7 +159,7 @@ impl World {
             world.boot(id, None);
         }
         for id in world.origin.config.client_ids() {
-            world.add_client(id, clients.get(&id).cloned())?;
+            world.add_client(id, clients.get(&id).cloned(), used_numbers.first_unused(id))?;
         }
         world.restore_receipts();
         Ok(world)
@@ -190,15 +194,27 @@ impl World {
         self.sync_repair_state(id, cause);
     }
 
-    fn add_client(&mut self, id: ClientId, kept: Option<Arc<str>>) -> Result<(), WorldError> {
+    /// Starts a client from its record, if it has one. It uses no number below `first_unused`.
+    fn add_client(
+        &mut self,
+        id: ClientId,
+        mut kept: Option<Arc<str>>,
+        first_unused: u64,
+    ) -> Result<(), WorldError> {
         let unreadable = |why: String| {
             let key = Key::Requests(id).to_string();
             WorldError::Unreadable { key, why }
         };
-        let saved = match &kept {
+        let mut saved = match &kept {
             Some(text) => session(text, id).map_err(|error| unreadable(error.to_string()))?,
             None => Saved { client: Some(id), ..Saved::default() },
         };
+        // The record was lost, or is an old copy. A reused number would be taken for a retry.
+        if saved.next_seq < first_unused {
+            saved = Saved { client: Some(id), next_seq: first_unused, ..saved };
+            kept = None;
+            self.outbox.unsaved.insert(id);
+        }
         let record = kept.unwrap_or_else(|| record::write(&saved).into());
         let rng = stream(self.origin.seed, &id.to_string());
         let (servers, timing) = (self.origin.config.server_ids(), self.origin.config.client());

@@ -8,7 +8,7 @@ use crate::scenario::{Scenario, ScenarioError};
 pub const TEMPLATE: &str = "\
 # A payment is made once, even if its leader crashes.
 title \"A crash during a payment\"
-cluster servers=3 leader=S1 Alice=10 Bob=0 revision=4
+cluster servers=3 leader=S1 Alice=10 Bob=0 revision=5
 step \"Alice pays, and the leader crashes.\"
 predict \"Is Bob paid twice?\"
 answer \"No\" if Bob 4
