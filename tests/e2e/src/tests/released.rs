@@ -244,12 +244,17 @@ pub async fn a_released_profile_keeps_its_three_banks(page: &Page) {
     }
 }
 
-/// The profile already has the bank that was downloaded, so the file adds a second one of its name.
+/// The profile already has the bank that was downloaded, so the file adds it under another name.
 pub async fn a_released_bank_file_adds_a_bank(page: &Page) {
     open_profile(page).await;
     page.drop_file(read("46b5c647/downloaded.bank.json")).await;
     wait_for_bank(page, "Café “Zürich”").await;
-    wait_for_list(page, &["Café “Zürich”", "Holiday", "Café “Zürich”", "Rent"]).await;
+    let banks = page.run("return raftbank.banks()", vec![]).await;
+    let banks = banks.as_array().expect("it is a list");
+    let added = banks.iter().find(|bank| bank["open"] == true).expect("a bank is open");
+    assert_eq!(banks.len(), 4);
+    assert_eq!(added["name"], "Café “Zürich” (2)");
+    assert_eq!(added["payments"], expected_bank("Café “Zürich”")["payments"]);
 }
 
 pub async fn a_released_hand_in_link_is_marked(page: &Page) {

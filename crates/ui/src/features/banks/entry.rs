@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use std::fmt;
 
 /// The maximum length of a bank's name, in characters.
-const NAME_MAX: usize = 60;
+pub(crate) const NAME_MAX: usize = 60;
 
 /// A bank's name and a summary of its committed chain.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -8,6 +8,7 @@ pub mod component;
 mod entry;
 mod status;
 
+pub(crate) use entry::NAME_MAX;
 pub use entry::{Entry, NameError, PaymentCount, checked_name};
 pub use status::SaveStatus;
 

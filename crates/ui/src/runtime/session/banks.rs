@@ -5,7 +5,7 @@
 use super::archive::{ArchiveError, Reply, Request, Stop};
 use super::slots::{self, Slot};
 use super::switch::Switch;
-use super::{LoadTicket, Session, SessionError, bank, bank_file};
+use super::{LoadTicket, Session, SessionError, bank, bank_file, names};
 use crate::base::Hash;
 use crate::disk::Image;
 use crate::features::banks::{Entry, Listing, checked_name};
@@ -51,10 +51,7 @@ impl Session {
     /// Lists the user's banks.
     pub fn listing(&self) -> Listing {
         let own = &self.own_run().entry;
-        let strays = self.strays.iter().map(|stray| &stray.entry);
-        let strays = strays.filter(|stray| self.archive.get(&stray.id).is_none());
-        let others = self.archive.entries.iter().chain(strays).filter(|entry| entry.id != own.id);
-        let mut entries: Vec<Entry> = others.chain([own]).cloned().collect();
+        let mut entries: Vec<Entry> = self.listed_entries().cloned().collect();
         let newest_first = |entry: &Entry| (u64::MAX - entry.created_ms, entry.id.clone());
         crate::base::shared_sort::sort_by_key(&mut entries, newest_first);
         let problem = match (self.saver.storage(), &self.archive.problem) {
@@ -64,6 +61,15 @@ impl Session {
             }),
         };
         Listing { entries, open: own.id.clone(), problem: problem.as_deref().map(sentence) }
+    }
+
+    /// Returns one entry for each bank, wherever it is stored.
+    pub(super) fn listed_entries(&self) -> impl Iterator<Item = &Entry> {
+        let own = &self.own_run().entry;
+        let strays = self.strays.iter().map(|stray| &stray.entry);
+        let strays = strays.filter(move |stray| self.archive.get(&stray.id).is_none());
+        let others = self.archive.entries.iter().chain(strays);
+        others.filter(move |entry| entry.id != own.id).chain([own])
     }
 
     /// Reads the list of banks again.
@@ -156,6 +162,7 @@ impl Session {
         let mut storage = self.saver.storage().ok_or(SessionError::NoAccess)?;
         self.archive.list()?;
         self.separate_from_newer_copy();
+        self.settle_own_name();
         // A bank that cannot be read stays where it is, so that the user can mend it.
         let is_of_0_3 = |slot| slot != Slot::Open;
         self.archive_strays(is_of_0_3)?;
@@ -194,11 +201,13 @@ impl Session {
             // The same keys always get the same id, so an interrupted move makes no second copy.
             let hash = Hash::of(super::archive::to_json(&image).as_bytes());
             let id = BankId(hash.to_string().chars().take(16).collect());
-            let entry = match known.iter().find(|stray| stray.entry.id == id) {
+            let described = match known.iter().find(|stray| stray.entry.id == id) {
                 Some(stray) => stray.entry.clone(),
-                None => Entry { id, name: name.to_owned(), ..bank::describe(image.clone()) },
+                None => bank::describe(image.clone()),
             };
-            self.strays.push(Stray { slot, entry, image });
+            // The name is chosen each time, because the archive may have answered since.
+            let name = names::free(name, &self.taken_names(&id, true));
+            self.strays.push(Stray { slot, entry: Entry { id, name, ..described }, image });
         }
     }
 
@@ -219,6 +228,9 @@ impl Session {
 
     fn rename(&mut self, id: &BankId, typed: &str) -> Result<(), Stop> {
         let name = checked_name(typed)?.to_owned();
+        if self.taken_names(id, true).contains(&name.as_str()) {
+            return Err(SessionError::NameTaken.into());
+        }
         let own = self.own_bank();
         if own.entry.id == *id {
             let renamed = Entry { name, is_used: true, ..own.entry.clone() };

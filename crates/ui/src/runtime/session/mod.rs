@@ -22,6 +22,7 @@ mod banks;
 mod banners;
 mod commands;
 mod load;
+mod names;
 mod navigation;
 mod previous;
 mod run;
@@ -119,6 +120,8 @@ pub enum SessionError {
     File(#[from] FileError),
     #[error(transparent)]
     Name(#[from] NameError),
+    #[error("another bank has that name. Choose a different one")]
+    NameTaken,
     #[error("something else was opened meanwhile")]
     Cancelled,
     #[error(transparent)]

@@ -7,7 +7,7 @@ use super::archive::Stop;
 use super::banks::{Job, Output, Stray};
 use super::slots::{self, ExchangeError, Slot};
 use super::undo::{Fate, LeftBank};
-use super::{LoadTicket, OpenRun, Session, SessionError, Storage, Undo, bank};
+use super::{LoadTicket, OpenRun, Session, SessionError, Storage, Undo, bank, names};
 use crate::disk::{DiskError, Image, MemoryDisk};
 use crate::features::banks::{Entry, checked_name};
 use crate::features::sidebar::banner::Banner;
@@ -105,6 +105,7 @@ impl Session {
         self.archive.list()?;
         self.archive.check_writes()?;
         self.separate_from_newer_copy();
+        self.settle_own_name();
         // If the bank has changed while the archive was writing, it is written again.
         if !self.archive.has_stored(&self.own_run().entry.id, image) {
             let used_ms = (self.environment.unix_ms)();
@@ -125,9 +126,10 @@ impl Session {
         let own = &self.own_run().entry;
         if self.archive.get(&own.id).is_some_and(|copy| copy.version > own.version) {
             let id = BankId::from_number((self.environment.random)());
+            self.own_bank().entry.id.clone_from(&id);
+            let name = names::of_copy(&self.own_run().entry.name, &self.taken_names(&id, true));
             let own = self.own_bank();
-            own.entry.id = id;
-            own.entry.name = format!("{} (copy)", own.entry.name);
+            own.entry.name = name;
             let _ = own.write_entry();
         }
     }
@@ -162,13 +164,16 @@ impl Session {
         };
         let mut entry = Entry { used_ms: 0, ..known };
         entry.update(simulation);
+        let keeps_own = fate != Fate::Dropped;
         if entry.id == BankId::default() {
-            let Entry { id, name, created_ms, .. } =
-                self.new_entry(name.as_deref(), fate != Fate::Dropped);
+            let Entry { id, name, created_ms, .. } = self.new_entry(name.as_deref(), keeps_own);
             entry = Entry { id, name, created_ms, ..entry };
         } else if let Some(archived) = self.archive.get(&entry.id) {
             // The user may have renamed the bank since it was left.
             entry.name.clone_from(&archived.name);
+        } else {
+            // Undo can return to a bank that was dropped, and whose name another has taken since.
+            entry.name = names::free(&entry.name, &self.taken_names(&entry.id, keeps_own));
         }
         Ok((entry, image))
     }
@@ -277,19 +282,16 @@ impl Session {
         })
     }
 
-    /// Returns the entry of a new bank. Unless `name` is valid, the bank gets the next number.
+    /// Returns the entry of a new bank, under a name of its own. Unless `name` is valid, the bank gets
+    /// the next number.
     pub(super) fn new_entry(&mut self, name: Option<&str>, keeps_own: bool) -> Entry {
-        let own = keeps_own.then(|| &self.own_run().entry);
-        let numbers = self.archive.entries.iter().chain(own).filter_map(|entry| {
-            entry.name.strip_prefix("Bank ")?.parse::<u32>().ok().map(u64::from)
-        });
-        let numbered = format!("Bank {}", numbers.max().unwrap_or(0) + 1);
-        Entry {
-            id: BankId::from_number((self.environment.random)()),
-            name: name.and_then(|name| checked_name(name).ok()).map_or(numbered, str::to_owned),
-            created_ms: (self.environment.unix_ms)(),
-            ..Entry::default()
-        }
+        let id = BankId::from_number((self.environment.random)());
+        let taken = self.taken_names(&id, keeps_own);
+        let name = match name.and_then(|name| checked_name(name).ok()) {
+            Some(name) => names::free(name, &taken),
+            None => names::next_numbered(&taken),
+        };
+        Entry { id, name, created_ms: (self.environment.unix_ms)(), ..Entry::default() }
     }
 
     fn offer_undo(&mut self, left: LeftBank, fate: Fate, change: Change, earlier: Option<Undo>) {

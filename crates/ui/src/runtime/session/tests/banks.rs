@@ -1,8 +1,8 @@
 //! Tests of the commands that add, open, rename and delete banks, one case each.
 
 use super::browser::{
-    START_AGAIN, Site, balance, pay, show_imported, small_config, step_back, stored_balances,
-    used_bank, wait,
+    START_AGAIN, Site, balance, names, pay, show_imported, small_config, step_back,
+    stored_balances, used_bank, wait,
 };
 use crate::base::Rule;
 use crate::features::banks::{NameError, SaveStatus};
@@ -10,10 +10,6 @@ use crate::features::sidebar::banner::Banner;
 use crate::model::command::{BankId, BanksCommand, Command, Travel};
 use crate::runtime::session::{Output, Session, SessionError};
 use crate::sim::Config;
-
-fn names(session: &Session) -> Vec<String> {
-    session.listing().entries.into_iter().map(|entry| entry.name).collect()
-}
 
 fn switched(session: &Session, rule: Rule) -> Command {
     let rules = session.run.branches.shown().world().config().rules;

@@ -290,6 +290,11 @@ pub fn balance(session: &Session) -> u64 {
     session.run.branches.shown().checkers().committed().balances()[0].1
 }
 
+/// Returns the names in the list of banks, newest first.
+pub fn names(session: &Session) -> Vec<String> {
+    session.listing().entries.into_iter().map(|entry| entry.name).collect()
+}
+
 /// Opens every bank of the list in a copy of the site, and returns Alice's balances, newest first.
 pub fn stored_balances(site: &Site) -> Vec<u64> {
     let site = site.copy();

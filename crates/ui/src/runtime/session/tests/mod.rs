@@ -3,6 +3,7 @@
 mod banks;
 mod browser;
 mod files;
+mod naming;
 mod navigation;
 mod previous;
 mod random;
