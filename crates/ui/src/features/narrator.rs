@@ -65,6 +65,8 @@ pub struct Narrator {
     pub checked: Option<usize>,
     /// The result of checking a receipt, while it is shown.
     pub receipt: Option<Narration>,
+    /// Whether this tab saves nothing, and so cannot keep an imported run.
+    pub(crate) is_read_only: bool,
     /// The undoable operation, with the action count and the time at which it was first offered.
     undone: Option<(String, usize, f64)>,
 }
@@ -168,7 +170,9 @@ impl Narrator {
             ..Narration::default()
         };
         let narration = match input.guest {
-            Some(imported) if !input.looks_back => for_imported_run(narration, imported, input),
+            Some(imported) if !input.looks_back => {
+                for_imported_run(narration, imported, input, self.is_read_only)
+            }
             _ => narration,
         };
         let is_cover = !narration.has_tracker;
@@ -212,6 +216,7 @@ fn for_imported_run(
     narration: Narration,
     imported: &ImportedRun,
     input: &NarrationInput,
+    is_read_only: bool,
 ) -> Narration {
     let (name, caption) = (imported.name.as_deref(), imported.caption.as_deref());
     let footer = match input.lesson {
@@ -221,6 +226,9 @@ fn for_imported_run(
             "",
             vec![FooterButton::new("Back to the Log lab", ButtonStyle::Button, Command::Lab(None))],
         ),
+        None if is_read_only => {
+            Footer::new("Your own bank is unchanged. This tab can’t save this run.", vec![])
+        }
         None => Footer::new(
             "Your own bank is unchanged.",
             vec![FooterButton::new("Keep this one", ButtonStyle::Button, Command::Adopt)],

@@ -199,6 +199,13 @@ pub async fn a_second_tab_gets_an_unsaved_copy(page: &Page) {
     page.set_real_time_speed().await;
     page.leader().await;
     page.pay("Alice", "Carol", 7).await;
+
+    // This tab cannot save a shared run, so it does not offer to.
+    page.drop_file(super::released::read("610e3e1/payments.run.json")).await;
+    super::released::wait_for_alice_balance(page, 90).await;
+    page.run("return raftbank.run(1000).then(() => null)", vec![]).await;
+    sidebar.shows("This tab can’t save this run").await;
+    assert!(!sidebar.button("Keep this one").exists().await);
     page.client().close_window().await.expect("a tab can be closed");
 
     page.client().switch_to_window(first).await.expect("the first tab is still there");

@@ -94,6 +94,7 @@ impl Driver {
             undone: undone.as_deref(),
             is_frame: self.screen.display == Display::Embed,
         };
+        self.screen.narrator.is_read_only = !self.session.can_save();
         let mut narration = self.screen.narrator.narration(&input);
         // The diagram keeps its layout while an alarm, a banner or loading replaces a lesson's text.
         narration.is_about_raft = input.lesson.is_some_and(|lesson| lesson.is_about_raft())

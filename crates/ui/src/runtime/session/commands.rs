@@ -36,6 +36,7 @@ impl Session {
             }
             Command::Rules(rules) => return self.switch_rules(*rules),
             Command::Undo => self.undo()?,
+            Command::Adopt if !self.can_save() => return Err(SessionError::NoAccess),
             Command::Adopt if self.own.is_some() && self.run.script.reader.is_none() => {
                 self.begin_switch(Target::Imported, Change::Kept);
             }

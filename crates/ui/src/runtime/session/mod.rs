@@ -112,7 +112,7 @@ pub enum SessionError {
     Damaged(String),
     #[error("this site’s storage has no room for that bank. Remove other data of this site")]
     NoRoom,
-    #[error("this tab saves nothing, so it can’t list or change your other banks")]
+    #[error("this tab saves nothing, so it can’t list, add or change your banks")]
     NoAccess,
     #[error(transparent)]
     Archive(#[from] ArchiveError),
@@ -190,7 +190,7 @@ impl Session {
             (Some(_), _) if self.run.compare.is_some_and(|it| it.step.is_some()) => {
                 SaveStatus::Example
             }
-            (_, Some(reason)) if self.own.is_none() || self.saver.storage().is_none() => {
+            (_, Some(reason)) if self.own.is_none() || !self.can_save() => {
                 SaveStatus::Storage(reason.clone())
             }
             (_, None) if !self.saver.is_saved() => SaveStatus::Embed,
@@ -205,6 +205,11 @@ impl Session {
     /// Returns whether the browser saves the live branch of the run that is shown.
     pub fn saves_live_branch(&self) -> bool {
         self.own.is_none() && self.saver.is_saved()
+    }
+
+    /// Returns whether this tab may write to the browser's storage.
+    pub(crate) fn can_save(&self) -> bool {
+        self.saver.storage().is_some()
     }
 
     /// Brings the entry of the user's own bank up to date. The driver calls this after every other

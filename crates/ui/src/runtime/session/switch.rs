@@ -99,7 +99,7 @@ impl Session {
         if !self.own_run().entry.is_used {
             return Ok(Fate::Dropped);
         }
-        if self.saver.storage().is_none() {
+        if !self.can_save() {
             return Ok(Fate::Unsaved);
         }
         self.archive.list()?;

@@ -52,14 +52,20 @@ impl Session {
                     Change::Replayed => "A new bank has replayed the run under these rules.",
                     Change::Loaded => "The run is open as a new bank.",
                     Change::Opened | Change::Returned => "Another bank is open.",
-                    Change::Kept => "This is your bank now.",
+                    Change::Kept if self.can_save() => "This is your bank now.",
+                    Change::Kept => "You go on with this run.",
                 };
-                let old = match fate {
+                let stored = match fate {
                     Fate::Kept if is_listed => " Your old bank is kept in Your banks.",
-                    Fate::Kept | Fate::Unsaved => " The old one is not saved.",
-                    Fate::Dropped => "",
+                    // Something has removed it from the archive since.
+                    Fate::Kept => " The old one is no longer in Your banks.",
+                    Fate::Dropped if self.can_save() => "",
+                    // The bank that was left may be a copy of one that another tab saves.
+                    Fate::Dropped | Fate::Unsaved => {
+                        " This tab doesn’t save it, and leaves your saved banks as they are."
+                    }
                 };
-                return Some(format!("{what}{old}"));
+                return Some(format!("{what}{stored}"));
             }
             Undo::Replaced(_) => "The run has started again.",
             // Compare is one press away anyway.

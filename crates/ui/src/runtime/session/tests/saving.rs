@@ -1,10 +1,13 @@
 //! Tests of a storage or an archive that is full, blocked, damaged or another tab's.
 
-use super::browser::{QUOTA, START_AGAIN, Site, balance, pay, stored_balances, used_bank, wait};
+use super::browser::{
+    QUOTA, START_AGAIN, Site, balance, pay, show_imported, step_back, stored_balances, used_bank,
+    wait,
+};
 use crate::disk::{Disk, DiskError, Image, format};
 use crate::features::banks::SaveStatus;
 use crate::features::sidebar::banner::Banner;
-use crate::model::command::{BanksCommand, Command};
+use crate::model::command::{BanksCommand, Command, Travel};
 use crate::runtime::session::{Access, ArchiveError, Output, STEP_KEY, SessionError, Storage};
 use crate::scenario::parse_action;
 use crate::sim::Action;
@@ -120,12 +123,32 @@ fn a_second_tab_and_a_superseded_one_write_nothing() {
             assert_eq!(site.send(&mut session, command), [Output::Failed(SessionError::NoAccess)]);
         }
         site.send(&mut session, START_AGAIN);
-        let message = "A new bank has started. The old one is not saved.";
+        let message = "A new bank has started. This tab doesn’t save it, and leaves your saved banks as they are.";
         assert_eq!(session.undo_message().as_deref(), Some(message));
         site.send(&mut session, Command::Undo);
         assert_eq!((balance(&session), session.status()), (69, SaveStatus::Storage(reason)));
     }
     assert_eq!(site.take_snapshots().len(), 0);
+}
+
+#[test]
+fn a_second_tab_keeps_no_run_and_calls_no_branch_your_bank() {
+    let (site, _) = used_bank();
+    let mut second = site.open_with(Access::Read(Storage::new(site.clone())));
+    show_imported(&mut second, 2);
+    assert_eq!(site.send(&mut second, Command::Adopt), [Output::Failed(SessionError::NoAccess)]);
+    assert!(second.run.imported.is_some());
+    assert_eq!(second.undo_message(), None);
+
+    site.send(&mut second, Command::Return);
+    wait(&mut second);
+    step_back(&mut second, 1);
+    pay(&mut second, 5);
+    let branch = second.run.branches.viewed().id();
+    site.send(&mut second, Command::Travel(Travel::GoOn(branch)));
+    let message = second.undo_message().unwrap();
+    assert!(message.starts_with("You go on with this run. This tab doesn’t save it"), "{message}");
+    assert_eq!(stored_balances(&site), [70]);
 }
 
 #[test]

@@ -108,7 +108,7 @@ fn a_payment_that_was_shown_as_saved_is_always_in_its_bank() {
         "new bank. Your old bank is kept",
         "open. Your old bank is kept",
         "now. Your old bank is kept",
-        "The old one is not saved",
+        "This tab doesn’t save it",
         "Branch(",
         "is full",
         "blocks IndexedDB",
