@@ -1,8 +1,11 @@
 //! Thin wrappers around browser APIs: files, the clipboard, storage, focus and the window.
 
 mod history;
+mod persistence;
 
 pub use history::{address, reload, set_address, visit, was_visited};
+pub use persistence::request_persistence;
+pub(crate) use persistence::{check_persistence, is_persistent};
 
 use crate::input;
 use crate::platform::address::Display;
@@ -228,15 +231,6 @@ pub fn try_storage_set(key: &str, text: &str) -> bool {
 /// Stops both [`storage_set`] and the scripts in `www/js` from writing to `localStorage`.
 pub fn make_storage_read_only() {
     set_root_attribute("data-read-only", "true");
-}
-
-/// Asks the browser not to evict this site's data. It may refuse, and the data is kept as before.
-pub fn request_persistence() {
-    if navigator_has("storage")
-        && let Ok(answer) = window().navigator().storage().persist()
-    {
-        spawn_local(async move { drop(JsFuture::from(answer).await) });
-    }
 }
 
 pub fn storage_remove(key: &str) {

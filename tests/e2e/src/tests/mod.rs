@@ -229,6 +229,7 @@ pub const TESTS: &[Test] = tests![
     storage::a_missing_journal_is_reported,
     storage::a_journal_that_never_answers_is_reported,
     storage::persistence_is_requested_with_the_first_payment,
+    storage::the_list_warns_unless_the_storage_is_persistent,
     high_speed::buffered_writes_are_stored_before_they_are_shown [Firefox, WebKit],
     high_speed::half_a_batch_of_writes_is_rolled_back,
     high_speed::a_long_frame_goes_to_the_journal_before_it_is_drawn,

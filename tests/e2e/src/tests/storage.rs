@@ -277,3 +277,21 @@ pub async fn persistence_is_requested_with_the_first_payment(page: &Page) {
         page.pay("Alice", "Bob", 1).await;
     }
 }
+
+pub async fn the_list_warns_unless_the_storage_is_persistent(page: &Page) {
+    const WARNING: &str = "This browser may delete your banks";
+    // The answers to `persisted()` when the page opens, and to `persist()` at the first payment.
+    for (was_granted, is_granted) in [(false, false), (false, true), (true, false)] {
+        let answers = format!(
+            "navigator.storage.persisted = async () => {was_granted};
+             navigator.storage.persist = async () => {is_granted}"
+        );
+        let script = page.add_init_script(&answers).await;
+        page.reload().await;
+        super::banks::pay(page, 1).await;
+        super::banks::open_list(page).await;
+        let text = sidebar_text(page).await;
+        assert_eq!(text.contains(WARNING), !was_granted && !is_granted, "{text}");
+        page.remove_init_script(script).await;
+    }
+}

@@ -43,7 +43,7 @@ pub fn panel(list: &BankList, context: &Context, send: &Callback<Command>) -> Ht
     let Context { status, notice, seed } = context;
     let headline = match status.advice() {
         Some(advice) => format!("Not saved. {advice}"),
-        None => "A bank that you have used stays here until you delete it.".to_owned(),
+        None => "Raftbank keeps a bank that you have used until you delete it.".to_owned(),
     };
     let shows_own = list.rows.iter().any(|row| row.is_shown);
     html! {

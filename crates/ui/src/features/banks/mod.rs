@@ -31,6 +31,7 @@ pub struct Listing {
 #[derive(Clone, Debug, PartialEq)]
 pub struct BankList {
     pub rows: Vec<Row>,
+    /// The warning above the rows.
     pub problem: Option<String>,
 }
 
@@ -82,6 +83,14 @@ impl BankList {
             Row::of(entry, &last_use, is_open && shows_own)
         };
         Self { rows: listing.entries.iter().map(row).collect(), problem: listing.problem }
+    }
+
+    /// Warns that the browser may evict the banks, unless the list has a more pressing problem.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn warning_of_eviction(self) -> Self {
+        let warning = "This browser may delete your banks, for example when it runs short of space. \
+                       Download those that matter.";
+        Self { problem: self.problem.or_else(|| Some(warning.to_owned())), ..self }
     }
 }
 

@@ -106,7 +106,8 @@ impl Driver {
             let branches = self.branches();
             let shows_own = self.session.run.imported.is_none()
                 && branches.viewed().id() == branches.live().id();
-            BankList::of(self.session.listing(), shows_own, browser::unix_ms())
+            let list = BankList::of(self.session.listing(), shows_own, browser::unix_ms());
+            if browser::is_persistent() { list } else { list.warning_of_eviction() }
         })
     }
 }

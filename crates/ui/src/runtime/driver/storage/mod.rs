@@ -36,6 +36,7 @@ thread_local! {
 pub async fn prepare() {
     claim::resolve().await;
     if !is_elsewhere() && !is_newer() && Display::of(&browser::address()) != Display::Embed {
+        browser::check_persistence();
         fence::acquire().await;
         PREPARED.set(journal::open().await);
     }
