@@ -10,6 +10,9 @@
 //! | `banks()`, `openBank(id)` | lists the user's banks, or opens one |
 //! | `why(question)` | explains the current state |
 //! | `panic(why)` | panics, to test the page's panic handling |
+//!
+//! A missing or wrong argument changes nothing. `load` and `openBank` then reject, and the others
+//! throw, with a sentence that says what to pass.
 
 use crate::base::{Span, Time};
 use crate::model::command::BankId;
@@ -21,12 +24,16 @@ use crate::scenario::parse_action;
 use crate::sim::{Action, Simulation};
 use crate::why::{self, Question};
 use js_sys::{Object, Promise, Reflect};
+use raftbank_text::sentence;
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::future_to_promise;
 
 const NAME: &str = "raftbank";
+
+/// The longest virtual time that a script may name.
+const MS_MAX: f64 = 1e12;
 
 type Function = fn(&Runtime, &JsValue) -> Result<JsValue, JsValue>;
 
@@ -42,6 +49,29 @@ const FUNCTIONS: [(&str, Function); 10] = [
     ("why", Runtime::why),
     ("panic", Runtime::panic),
 ];
+
+/// An argument that is missing, or of the wrong type.
+#[derive(Clone, Copy, Debug, thiserror::Error)]
+enum ArgumentError {
+    #[error("pass an action as text, such as 'crash S1', or as a plain object")]
+    Action,
+    #[error("pass a number of milliseconds of virtual time, from 0 to {MS_MAX:e}")]
+    Milliseconds,
+    #[error("pass a run, as export() returns it, or its JSON text")]
+    Run,
+    #[error("pass the id of a bank, as banks() lists it")]
+    BankId,
+    #[error("pass a question as text, such as 'no leader'")]
+    Question,
+    #[error("pass the reason for the panic as text")]
+    Reason,
+}
+
+impl From<ArgumentError> for JsValue {
+    fn from(cause: ArgumentError) -> Self {
+        error(&cause.to_string())
+    }
+}
 
 /// A guard that removes `window.raftbank` when it is dropped.
 pub struct Exposed {
@@ -75,7 +105,7 @@ fn stopped() -> JsValue {
 }
 
 fn error(message: &str) -> JsValue {
-    js_sys::Error::new(message).into()
+    js_sys::Error::new(&sentence(message)).into()
 }
 
 fn to_js(value: &impl Serialize) -> Result<JsValue, JsValue> {
@@ -83,10 +113,19 @@ fn to_js(value: &impl Serialize) -> Result<JsValue, JsValue> {
 }
 
 /// Converts a non-negative number of milliseconds to virtual microseconds.
-fn microseconds(ms: &JsValue) -> Result<u64, JsValue> {
-    let ms = ms.as_f64().filter(|ms| (0.0..=1e12).contains(ms));
-    let ms = ms.ok_or_else(|| error("expected milliseconds of virtual time, from 0 on"))?;
-    Ok((ms * 1000.0) as u64)
+fn microseconds(ms: &JsValue) -> Result<u64, ArgumentError> {
+    let ms = ms.as_f64().filter(|ms| (0.0..=MS_MAX).contains(ms));
+    Ok((ms.ok_or(ArgumentError::Milliseconds)? * 1000.0) as u64)
+}
+
+/// Returns an object as JSON. Returns `None` for any other value, and for an object that JSON cannot
+/// hold, such as one with a cycle.
+fn json_of(value: &JsValue) -> Option<String> {
+    if !value.is_object() {
+        return None;
+    }
+    // Despite its type, the result can be `undefined`.
+    JsValue::from(js_sys::JSON::stringify(value).ok()?).as_string()
 }
 
 impl Runtime {
@@ -102,8 +141,9 @@ impl Runtime {
         let action: Action = match action.as_string() {
             Some(text) => parse_action(&text).map_err(|cause| error(&cause.to_string()))?,
             None => {
-                let text = String::from(js_sys::JSON::stringify(action)?);
-                serde_json::from_str(&text).map_err(|cause| error(&cause.to_string()))?
+                let text = json_of(action).ok_or(ArgumentError::Action)?;
+                serde_json::from_str(&text)
+                    .map_err(|cause| error(&format!("this object is not an action: {cause}")))?
             }
         };
         let acted = self.with(|driver| driver.act_for_script(action)).ok_or_else(stopped)?;
@@ -141,8 +181,9 @@ impl Runtime {
     }
 
     fn open_bank_by_id(&self, id: &JsValue) -> Result<JsValue, JsValue> {
-        let (runtime, id) = (self.clone(), BankId(id.as_string().unwrap_or_default()));
+        let (runtime, id) = (self.clone(), id.as_string());
         let opened = async move {
+            let id = BankId(id.ok_or(ArgumentError::BankId)?);
             runtime.open_bank(id).await.map_err(|cause| error(&cause.to_string()))?;
             runtime.state()
         };
@@ -150,7 +191,7 @@ impl Runtime {
     }
 
     fn why(&self, question: &JsValue) -> Result<JsValue, JsValue> {
-        let text = question.as_string().unwrap_or_default();
+        let text = question.as_string().ok_or(ArgumentError::Question)?;
         let question: Question = text.parse().map_err(|cause: String| error(&cause))?;
         let ask = |simulation: &Simulation| {
             why::answer(simulation.world(), simulation.trace(), &question)
@@ -161,15 +202,14 @@ impl Runtime {
 
     /// Panics as a bug would, so that panic handling can be tested.
     fn panic(&self, why: &JsValue) -> Result<JsValue, JsValue> {
-        let why = why.as_string().unwrap_or_default();
+        let why = why.as_string().ok_or(ArgumentError::Reason)?;
         let panics = |_: &mut Driver| -> Result<JsValue, JsValue> { panic!("{why}") };
         self.with(panics).ok_or_else(stopped)?
     }
 
     fn load(&self, run: &JsValue) -> Result<JsValue, JsValue> {
-        let text = match run.as_string() {
-            Some(text) => text,
-            None => js_sys::JSON::stringify(run)?.into(),
+        let Some(text) = run.as_string().or_else(|| json_of(run)) else {
+            return Ok(Promise::reject(&JsValue::from(ArgumentError::Run)).into());
         };
         let runtime = self.clone();
         let promise = Promise::new(&mut |resolve, reject| {

@@ -229,7 +229,7 @@ pub async fn a_bank_is_renamed_downloaded_deleted_and_opened_from_its_file(page:
     reload_to(page, 70).await;
     assert_eq!(listed(page, "name").await, json!([NAME]));
     let unknown = "return raftbank.openBank('nobody').catch((error) => error.message)";
-    assert_eq!(page.run(unknown, vec![]).await, "there is no such bank");
+    assert_eq!(page.run(unknown, vec![]).await, "There is no such bank.");
 }
 
 pub async fn the_list_of_banks_is_accessible(page: &Page) {

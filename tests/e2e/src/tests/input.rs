@@ -223,3 +223,37 @@ pub async fn the_script_api_drives_the_page(page: &Page) {
     assert_eq!(state["servers"][0]["up"], json!(false));
     page.assert_no_violations().await;
 }
+
+/// Each function that takes an argument refuses a missing or wrong one, and says what to pass.
+pub async fn the_script_api_answers_a_wrong_argument_with_a_sentence(page: &Page) {
+    const CALL: &str = "const call = raftbank[arguments[0]];
+        const cycle = {};
+        cycle.self = cycle;
+        const wrong = [undefined, null, true, NaN, -1, 1n, Symbol(), () => {}, cycle, { toJSON() {} }];
+        return Promise.all(wrong.map((argument) => {
+          try {
+            return Promise.resolve(call(argument)).then(() => 'accepts', (error) => `rejects: ${error.message}`);
+          } catch (error) {
+            return `throws: ${error.message}`;
+          }
+        }))";
+    page.state().await;
+    for (function, expected) in [
+        ("act", "throws: Pass an action"),
+        ("run", "throws: Pass a number of milliseconds"),
+        ("seek", "throws: Pass a number of milliseconds"),
+        ("why", "throws: Pass a question"),
+        ("panic", "throws: Pass the reason"),
+        ("load", "rejects: Pass a run"),
+        ("openBank", "rejects: Pass the id of a bank"),
+    ] {
+        let answers = page.run(CALL, vec![function.into()]).await;
+        for answer in answers.as_array().expect("there is an answer for each argument") {
+            let answer = answer.as_str().unwrap_or_default();
+            assert!(answer.starts_with(expected), "{function}: {answers}");
+            assert!(answer.ends_with('.'), "{function}: {answers}");
+        }
+    }
+    page.set_real_time_speed().await;
+    page.pay("Alice", "Bob", 1).await;
+}

@@ -104,6 +104,7 @@ pub const TESTS: &[Test] = tests![
     input::fast_typing_loses_no_key [Firefox, WebKit],
     input::the_page_works_by_touch,
     input::the_script_api_drives_the_page,
+    input::the_script_api_answers_a_wrong_argument_with_a_sentence,
     monkey::random_input_causes_no_panic,
     accessibility::axe_finds_no_serious_violation,
     accessibility::motion_can_be_reduced,
