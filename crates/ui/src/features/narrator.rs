@@ -65,6 +65,8 @@ pub struct Narrator {
     pub checked: Option<usize>,
     /// The result of checking a receipt, while it is shown.
     pub receipt: Option<Narration>,
+    /// The notice about a bank that `localStorage` had lost, until it is dismissed.
+    pub(crate) rescue: Option<Narration>,
     /// Whether this tab saves nothing, and so cannot keep an imported run.
     pub(crate) is_read_only: bool,
     /// The undoable operation, with the action count and the time at which it was first offered.
@@ -113,7 +115,11 @@ impl Narrator {
             let leave = narration.leave.clone().filter(|_| !input.is_frame);
             return Narration { leave, asks_for_play, ..narration };
         }
-        banner::urgent(input.banners).unwrap_or_else(|| self.now(input))
+        // A rescue explains why the own bank is a new one. Only a stopped tab matters more.
+        let urgent = banner::urgent(input.banners);
+        let is_stopped = urgent.as_ref().is_some_and(|banner| banner.comes_first);
+        let rescue = self.rescue.clone().filter(|_| input.guest.is_none() && !is_stopped);
+        rescue.or(urgent).unwrap_or_else(|| self.now(input))
     }
 
     /// Returns the first proved lie or violation that has not been dismissed.

@@ -9,6 +9,7 @@ mod chain_strip;
 mod change;
 mod classroom;
 mod cleanup;
+mod cleared_storage;
 mod clients;
 mod compare;
 mod faults;
@@ -231,6 +232,9 @@ pub const TESTS: &[Test] = tests![
     storage::a_journal_that_never_answers_is_reported,
     storage::persistence_is_requested_with_the_first_payment,
     storage::the_list_warns_unless_the_storage_is_persistent,
+    cleared_storage::a_neighbour_that_clears_the_storage_costs_no_bank [Firefox, WebKit],
+    cleared_storage::a_copy_that_cannot_be_listed_waits_for_the_next_visit,
+    cleared_storage::the_journal_outlasts_a_deletion_while_the_page_is_open,
     high_speed::buffered_writes_are_stored_before_they_are_shown [Firefox, WebKit],
     high_speed::half_a_batch_of_writes_is_rolled_back,
     high_speed::a_long_frame_goes_to_the_journal_before_it_is_drawn,

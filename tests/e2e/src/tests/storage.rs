@@ -65,6 +65,7 @@ pub async fn deleted_keys_are_reported(page: &Page) {
     let sidebar = page.sidebar();
     sidebar.shows("Your saved bank was deleted").await;
     sidebar.named("Save it again").click().await;
+    super::banks::expect_status(page, "Saved").await;
     page.reload().await;
     page.set_real_time_speed().await;
     page.leader().await;
@@ -110,13 +111,14 @@ pub async fn deleted_keys_are_reported(page: &Page) {
     page.reload().await;
     sidebar.shows(&format!("something removed {}", key.as_str().expect("a key"))).await;
 
-    // Everything is deleted just before a reload. The bank is not restored.
+    // Everything is deleted just before a reload. A new bank opens, and the old one is listed.
     page.run("localStorage.clear()", vec![]).await;
     page.reload().await;
     page.set_real_time_speed().await;
     page.leader().await;
     assert_eq!(page.balance("Alice").await, Some(100), "the bank is not restored");
-    assert!(!sidebar_text(page).await.contains("saved bank"));
+    sidebar.shows("a copy is in Your banks").await;
+    assert_eq!(super::banks::listed(page, "balances.Alice").await[1], 67);
     page.assert_no_violations().await;
 }
 

@@ -218,7 +218,8 @@ impl Banner {
             Self::Emptied => (
                 SAVED_BANK,
                 "Your saved bank was deleted. This tab still has all of it.",
-                "Until it is saved again, a reload starts a new bank.".into(),
+                "Until it is saved again, a reload starts a new bank, and loses what you do here now."
+                    .into(),
             ),
             Self::NotRestored { why } => (
                 SAVED_BANK,

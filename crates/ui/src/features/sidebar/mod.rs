@@ -13,6 +13,8 @@ pub mod imported_run;
 pub(super) mod lie;
 pub mod receipt;
 pub mod recovery;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod rescue;
 pub(super) mod rules;
 pub mod start;
 #[cfg(all(test, not(target_arch = "wasm32")))]

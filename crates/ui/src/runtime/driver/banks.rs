@@ -123,7 +123,7 @@ async fn answer(runtime: Runtime, request: Request) {
             }
         });
     });
-    let reply = send(&request).await.map_err(|error| archive_error(&error));
+    let reply = ask_archive(request).await;
     drop(announcement);
     runtime.with(|driver| {
         driver.screen.notice.take_if(|notice| **notice == *WAITING);
@@ -132,6 +132,11 @@ async fn answer(runtime: Runtime, request: Request) {
         driver.screen.needs_paint = true;
         driver.refresh();
     });
+}
+
+/// Carries out a request in IndexedDB.
+pub(super) async fn ask_archive(request: Request) -> Result<Reply, ArchiveError> {
+    send(&request).await.map_err(|error| archive_error(&error))
 }
 
 async fn send(request: &Request) -> Result<Reply, JsValue> {

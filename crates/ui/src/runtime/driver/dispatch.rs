@@ -4,6 +4,7 @@ use super::{Driver, Runtime, course, storage};
 use crate::base::{ServerId, Time};
 use crate::features::inspector::rejoin;
 use crate::features::lesson::player::PlaybackRequest;
+use crate::features::sidebar::rescue;
 use crate::features::timeline::branch_name;
 use crate::features::workspace::axis::AxisCommand;
 use crate::features::workspace::{Tab, WorkspaceCommand};
@@ -56,6 +57,9 @@ impl Driver {
                 | Command::Dock(WorkspaceCommand::Resize(..))
         ) {
             self.screen.notice = None;
+        }
+        if rescue::is_ended_by(&command) {
+            self.screen.narrator.rescue = None;
         }
         let was_racing = matches!(self.navigation.tool, Some(Tool::Race(_)));
         self.prepare_for(&command);

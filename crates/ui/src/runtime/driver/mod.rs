@@ -153,6 +153,7 @@ impl Runtime {
         };
         let runtime = Self { driver: Rc::new(RefCell::new(driver)), commands: Rc::default() };
         runtime.with(|driver| {
+            driver.screen.narrator.rescue = storage::take_rescue_notice();
             driver.skip_to_first_election();
             driver.set_display_class();
             driver.start_at_address(&runtime);

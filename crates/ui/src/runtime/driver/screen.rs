@@ -72,7 +72,10 @@ impl Screen {
     /// Clears the state that refers to the previous run.
     pub(super) fn reset_for_new_run(&mut self) {
         self.state = std::mem::take(&mut self.state).for_new_run();
+        // A rescue concerns the list of banks, so its notice outlasts the run.
+        let rescue = self.narrator.rescue.take();
         self.narrator = Narrator::default();
+        self.narrator.rescue = rescue;
         self.follower = Follower::default();
         self.announced_up_to = EventId(0);
     }

@@ -6,6 +6,7 @@
 //! it is then, so nothing that happened meanwhile is missed.
 
 use super::SessionError;
+use crate::base::Hash;
 use crate::disk::Image;
 use crate::features::banks::Entry;
 use crate::model::command::BankId;
@@ -168,6 +169,12 @@ fn parse_entry(id: &BankId, text: &str) -> Entry {
         is_used: true,
         ..serde_json::from_str(text).unwrap_or_else(|_| damaged())
     }
+}
+
+/// Returns an id for a bank that has none. The same keys always get the same id, so an interrupted
+/// move to the archive makes no second copy.
+pub(super) fn id_of(image: &Image) -> BankId {
+    BankId(Hash::of(to_json(image).as_bytes()).to_string().chars().take(16).collect())
 }
 
 pub(super) fn to_json(value: &impl serde::Serialize) -> String {

@@ -86,8 +86,7 @@ pub(super) fn open(image: Image, storage: Option<Storage>) -> Result<Option<Open
     })?;
     let mut run = OpenRun::new(History::new(simulation));
     // Nobody can tell whether a bank without an entry was used.
-    let entry = image.get(ENTRY_KEY).and_then(|entry| serde_json::from_str(entry).ok());
-    run.entry = entry.unwrap_or_else(|| Entry { is_used: true, ..Entry::default() });
+    run.entry = stored_entry(&image).unwrap_or_else(|| Entry { is_used: true, ..Entry::default() });
     let mut storage = storage.unwrap_or_else(|| Storage::memory(image));
     run.sticky_banners = lost.into_iter().map(|lost| set_aside(&mut storage, lost)).collect();
     run.mirror = Mirror::new(storage);
@@ -107,6 +106,11 @@ pub(super) fn describe(image: Image) -> Entry {
         entry.update(run.branches.shown());
     }
     entry
+}
+
+/// Returns the entry among a bank's keys, if it has one that can be read.
+pub(super) fn stored_entry(image: &Image) -> Option<Entry> {
+    serde_json::from_str(image.get(ENTRY_KEY)?).ok()
 }
 
 /// Adds a bank's entry to its keys.

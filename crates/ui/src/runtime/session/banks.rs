@@ -2,11 +2,10 @@
 //!
 //! Jobs run one at a time, in the order of their commands. Most of them wait for the `archive`.
 
-use super::archive::{ArchiveError, Reply, Request, Stop};
+use super::archive::{ArchiveError, Reply, Request, Stop, id_of};
 use super::slots::{self, Slot};
 use super::switch::Switch;
 use super::{LoadTicket, Session, SessionError, bank, bank_file, names};
-use crate::base::Hash;
 use crate::disk::Image;
 use crate::features::banks::{Entry, Listing, checked_name};
 use crate::features::sidebar::banner::Banner;
@@ -22,6 +21,8 @@ pub(super) enum Job {
     Delete(BankId),
     /// Saves the user's own bank, which lives in memory.
     Save,
+    /// Archives the user's own bank, which `localStorage` has lost. It holds the keys to write.
+    ArchiveDeleted(Option<Image>),
 }
 
 /// A result of the session's work, for the driver.
@@ -130,8 +131,8 @@ impl Session {
             self.find_strays();
             match (job, result) {
                 (Job::Switch(switch), result) => self.end_switch(switch, result),
-                // The list itself shows why it could not be read.
-                (Job::List, _) | (_, Ok(())) => {}
+                // Nobody has asked for these two, and the list itself shows the archive's problem.
+                (Job::List | Job::ArchiveDeleted(_), _) | (_, Ok(())) => {}
                 (_, Err(error)) => self.outputs.push(Output::Failed(error)),
             }
         }
@@ -155,7 +156,23 @@ impl Session {
                 self.archive_strays(|slot| slot == Slot::Open)?;
                 Ok(self.save_own()?)
             }
+            Job::ArchiveDeleted(image) => self.archive_deleted(image),
         }
+    }
+
+    /// Archives the user's own bank as it is when the archive first answers. Time does not stand still
+    /// for this job, so one that followed every change might never end.
+    fn archive_deleted(&mut self, first_image: &mut Option<Image>) -> Result<(), Stop> {
+        // An earlier job may have saved the bank again, or opened another.
+        if self.saver.is_saved() || !self.can_save() {
+            return Ok(());
+        }
+        self.archive.list()?;
+        let image = match first_image.take() {
+            Some(image) => image,
+            None => self.own_run().image()?,
+        };
+        self.archive_own(first_image.insert(image)).map(drop)
     }
 
     fn list(&mut self) -> Result<(), Stop> {
@@ -198,9 +215,7 @@ impl Session {
             };
             let image = is_candidate.then(|| slots::read(&storage, slot).ok()).flatten();
             let Some(image) = image.filter(|image| !image.is_empty()) else { continue };
-            // The same keys always get the same id, so an interrupted move makes no second copy.
-            let hash = Hash::of(super::archive::to_json(&image).as_bytes());
-            let id = BankId(hash.to_string().chars().take(16).collect());
+            let id = id_of(&image);
             let described = match known.iter().find(|stray| stray.entry.id == id) {
                 Some(stray) => stray.entry.clone(),
                 None => bank::describe(image.clone()),
@@ -271,13 +286,22 @@ impl Session {
         let was_saved = self.saver.is_saved();
         if was_saved {
             self.store(&Image::new(), None)?;
+        }
+
+        // The journal keeps a bank that `localStorage` has lost until another is saved. It would
+        // bring this one back at the next visit.
+        let was_lost = self.saver.reason() == Some(&Banner::Emptied)
+            && self.strays.iter().all(|stray| stray.slot != Slot::Open);
+        let saves_next = was_saved || was_lost;
+        if saves_next {
             self.saver.warn(Banner::NoRoom);
         }
+
         let mut run = self.first_bank();
         run.entry = self.new_entry(None, false);
         self.close_imported();
         self.show_successor(run);
-        if was_saved {
+        if saves_next {
             // If there is no room, the status says so.
             let _ = self.save_own();
         }

@@ -25,6 +25,8 @@ mod load;
 mod names;
 mod navigation;
 mod previous;
+#[cfg(any(target_arch = "wasm32", test))]
+mod rescue;
 mod run;
 mod saver;
 mod slots;
@@ -41,6 +43,8 @@ pub use banks::Output;
 pub use commands::Acted;
 pub use load::{Load, OpenMode};
 pub use navigation::{LoadTicket, Place, Route, Visit};
+#[cfg(any(target_arch = "wasm32", test))]
+pub(crate) use rescue::rescue;
 pub use run::{Arrival, OpenRun, Script, Seeking};
 pub use slots::{PROBE_KEY, STEP_KEY};
 pub use storage::Storage;
@@ -284,12 +288,13 @@ impl Session {
         own.playing = false;
     }
 
-    /// Checks whether the saved bank has been deleted, and returns true if so. The driver calls this
-    /// before every other operation.
+    /// Checks whether the saved bank has been deleted. If so, starts to archive it, and returns true.
+    /// The driver calls this before every other operation.
     pub fn detect_deletion(&mut self) -> bool {
         let is_deleted = self.saver.detect_deletion();
         if is_deleted {
             self.own_bank().move_to_memory();
+            self.start(Job::ArchiveDeleted(None));
         }
         is_deleted
     }

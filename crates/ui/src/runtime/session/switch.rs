@@ -95,7 +95,7 @@ impl Session {
     }
 
     /// Archives the user's own bank, which has these keys, unless it may be dropped.
-    fn archive_own(&mut self, image: &Image) -> Result<Fate, Stop> {
+    pub(super) fn archive_own(&mut self, image: &Image) -> Result<Fate, Stop> {
         if !self.own_run().entry.is_used {
             return Ok(Fate::Dropped);
         }

@@ -3,8 +3,12 @@
 //!
 //! Nothing waits for the journal. Changed keys are collected for a moment and written as one batch,
 //! while the next batch is being collected.
+//!
+//! If the bank vanishes from `localStorage`, the journal may hold its only copy. It is then left as it
+//! is until the session saves a bank, or until the next visit has archived the copy (`rescue`).
 
 use super::fence::is_writer;
+use super::rescue::{self, RescueError};
 use crate::disk::journal::{
     Batch, BatchBuilder, Journal, JournalStatus, Mark, Next, missing, recover,
 };
@@ -70,14 +74,24 @@ struct Writer {
     since: f64,
     /// Whether a batch is being collected or written.
     is_busy: bool,
-    /// Whether a bank has been seen in the storage.
-    has_bank: bool,
+    contents: Contents,
     /// The number of batches written since the journal was opened, reset or had an error.
     written: u64,
 }
 
-/// Opens the journal, and restores any writes that `localStorage` has lost. Returns an optional
-/// banner, or an error if the bank must not be changed.
+/// What the journal holds.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Contents {
+    /// No bank, or one that the session has left or deleted. Any batch may replace it.
+    Dispensable,
+    /// The bank that was in the storage at the last batch.
+    StoredBank,
+    /// A bank that has vanished from the storage. Only a batch with a bank may replace it.
+    DeletedBank,
+}
+
+/// Opens the journal. Restores any writes that `localStorage` has lost, or archives the whole bank if
+/// that is gone. Returns an optional banner, or an error if the bank must not be changed.
 pub async fn open() -> Result<Option<Banner>, Banner> {
     let Some(opened) = STORE.with(|store| store.as_ref().map(Store::open)) else { return Ok(None) };
     let (newest, since, at) = match JsFuture::from(opened).await {
@@ -91,6 +105,8 @@ pub async fn open() -> Result<Option<Banner>, Banner> {
             return Ok(Some(Banner::NoJournal));
         }
     };
+
+    // A killed browser may have taken the storage back in time.
     let mark: Option<Mark> = browser::storage_get(MARK).and_then(|text| text.parse().ok());
     let journal = Journal { newest, age_ms: at - since };
     let banner = match journal.compare(mark, browser::storage_len(), !bank_exists()) {
@@ -98,23 +114,51 @@ pub async fn open() -> Result<Option<Banner>, Banner> {
         JournalStatus::Behind { batch } => catch_up(batch).await?,
         JournalStatus::Fewer => report_missing_keys().await,
     };
-    let since = match bank_exists() {
-        true => since,
-        false => Date::now(),
-    };
-    let newest = mark.map_or(newest, |mark| newest.max(mark.batch));
-    let (gathering, has_bank) = (BatchBuilder::after(newest), bank_exists());
+
+    // The first batch replaces the journal, so a bank that only the journal has must be archived now.
+    // Without a mark, the bank in the storage may be another one than the journal's.
+    let has_bank = bank_exists();
+    let may_have_only_copy = newest > 0 && (!has_bank || mark.is_none());
+    if may_have_only_copy && let Err(error) = archive_copy().await {
+        return Ok(Some(postpone_rescue(&error)));
+    }
+
     WRITER.set(Some(Writer {
-        gathering,
+        gathering: BatchBuilder::after(mark.map_or(newest, |mark| newest.max(mark.batch))),
         due_ms: 0.0,
-        since,
+        since: if has_bank { since } else { Date::now() },
         is_busy: false,
-        has_bank,
+        contents: if has_bank { Contents::StoredBank } else { Contents::Dispensable },
         written: 0,
     }));
     browser::listen_forever("pagehide", flush);
     spawn_local(poll_for_deletion());
-    Ok(banner)
+
+    // These banners describe the bank that opens, and do not apply to a new one.
+    Ok(banner.filter(|_| has_bank))
+}
+
+/// Closes the journal if the bank has been deleted since [`open`], and returns the banner for that.
+/// The session would otherwise save a new bank over the only copy.
+pub fn close_if_deleted() -> Option<Banner> {
+    detect_deletion().then(|| postpone_rescue(&RescueError::ClearedMeanwhile))
+}
+
+/// Archives the journal's bank if the storage lacks it. A superseded tab leaves that to its successor.
+async fn archive_copy() -> Result<(), RescueError> {
+    let batches = read(0).await.map_err(|error| RescueError::Unreadable(error_text(&error)))?;
+    if !is_writer() {
+        return Ok(());
+    }
+    rescue::archive_lost_banks(batches).await
+}
+
+/// Leaves the journal untouched during this visit, and returns the banner for that. The next visit
+/// finds no mark, and so tries again.
+fn postpone_rescue(error: &RescueError) -> Banner {
+    disable();
+    rescue::report_failure(error);
+    Banner::NoJournal
 }
 
 /// Sets the listener for a deleted bank and for journal failures.
@@ -133,6 +177,10 @@ pub fn note<'a>(changes: impl IntoIterator<Item = (&'a str, Option<&'a str>)>) {
             if key == STEP_KEY {
                 // The user may have deleted keys unnoticed, so a replacement starts from a full copy.
                 writer.gathering.begin_anew();
+                // The session replaces a stored bank only after archiving it, or to delete it.
+                if value.is_some() && has_settings() {
+                    writer.contents = Contents::Dispensable;
+                }
             }
             writer.gathering.note(key, key.len() + value.map_or(0, str::len));
         }
@@ -204,7 +252,9 @@ fn write_next() -> Option<Promise> {
         return None;
     }
     let (Next { number, keys }, since) = with(|writer| {
-        writer.has_bank |= bank_exists();
+        if bank_exists() {
+            writer.contents = Contents::StoredBank;
+        }
         (writer.gathering.take(), writer.since)
     })?;
     set_mark(number, Some(browser::storage_len()));
@@ -239,22 +289,26 @@ async fn poll_for_deletion() {
     }
 }
 
-/// Whether the bank has been deleted. If so, resets the journal and notifies the listener.
+/// Returns whether the storage lacks the journal's bank. If so, drops the changes that were collected,
+/// and notifies the listener the first time.
 fn detect_deletion() -> bool {
-    let deleted = with(|writer| {
-        let is_deleted = writer.has_bank && !bank_exists();
-        if is_deleted {
-            set_mark(writer.gathering.newest(), None);
-            writer.gathering = BatchBuilder::after(writer.gathering.newest());
-            (writer.has_bank, writer.is_busy, writer.since) = (false, false, Date::now());
-            writer.written = 0;
+    let before_deletion = with(|writer| {
+        if writer.contents == Contents::Dispensable || bank_exists() {
+            return None;
         }
-        is_deleted
-    });
-    if deleted == Some(true) {
+        // A current mark tells the next visit that this was no crash.
+        set_mark(writer.gathering.newest(), None);
+        writer.gathering = BatchBuilder::after(writer.gathering.newest());
+        writer.is_busy = false;
+        writer.since = Date::now();
+        writer.written = 0;
+        Some(std::mem::replace(&mut writer.contents, Contents::DeletedBank))
+    })
+    .flatten();
+    if before_deletion == Some(Contents::StoredBank) {
         notify(Event::BankDeleted);
     }
-    deleted == Some(true)
+    before_deletion.is_some()
 }
 
 fn disable() {
@@ -323,8 +377,11 @@ fn with<T>(operation: impl FnOnce(&mut Writer) -> T) -> Option<T> {
 
 /// Returns whether the storage holds a bank. During a replacement its settings may be in transit.
 fn bank_exists() -> bool {
+    has_settings() || browser::storage_get(STEP_KEY).is_some()
+}
+
+fn has_settings() -> bool {
     browser::storage_get(&Key::Cluster.to_string()).is_some()
-        || browser::storage_get(STEP_KEY).is_some()
 }
 
 fn set_mark(batch: u64, keys: Option<u32>) {

@@ -1,15 +1,18 @@
 //! The browser's `localStorage`, as a disk for the session.
 //!
 //! [`prepare`] runs before the page is drawn. It finds out whether another tab owns the bank
-//! (`claim`), shuts out earlier writers (`fence`), and recovers writes that were lost in a browser
-//! crash (`journal`). The session then writes without knowing about any of these.
+//! (`claim`), shuts out earlier writers (`fence`), recovers writes that were lost in a browser crash
+//! (`journal`), and archives a bank that another page has deleted (`rescue`). The session then writes
+//! without knowing about any of these.
 
 mod claim;
 mod fence;
 mod journal;
+mod rescue;
 
 pub use fence::is_superseded;
 pub use journal::{Event, listen};
+pub use rescue::take_rescue_notice;
 
 use crate::disk::{Disk, DiskError, LocalStorageDisk, format};
 use crate::features::sidebar::banner::Banner;
@@ -63,7 +66,7 @@ pub fn open(display: Display) -> (Access, Option<Banner>) {
         (Ok(banner), Ok(disk)) if is_writer() => {
             let disk = Rc::new(RefCell::new(WriteBuffer::new(JournaledDisk(disk))));
             DISK.set(Some(disk.clone()));
-            (Access::Write(Storage::shared(disk)), banner)
+            (Access::Write(Storage::shared(disk)), journal::close_if_deleted().or(banner))
         }
         (Ok(_), Ok(disk)) => (Access::Read(Storage::new(disk)), None),
     }

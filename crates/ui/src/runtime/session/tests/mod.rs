@@ -2,6 +2,7 @@
 
 mod banks;
 mod browser;
+mod cleared;
 mod files;
 mod naming;
 mod navigation;

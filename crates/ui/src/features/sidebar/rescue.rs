@@ -1,0 +1,51 @@
+//! The notice that `localStorage` has lost the saved bank, and what became of the journal's copy.
+
+use super::{ButtonStyle, Footer, FooterButton, Narration, Suggestion, Tone};
+use crate::model::command::Command;
+use crate::model::selection::Panel;
+use crate::widgets::Icon;
+use raftbank_text::sentence;
+
+/// The position by which [`Command::Dismiss`] names this notice. No banner has it.
+const POSITION: usize = usize::MAX;
+
+/// Says that the copy is in the list of banks, under this name.
+pub(crate) fn listed(name: &str) -> Narration {
+    let list = Command::Show(Some(Panel::Banks));
+    notice(
+        "Your saved bank was deleted, but a copy is in Your banks.",
+        format!(
+            "Something cleared this site’s localStorage, perhaps another page on the same host. \
+             The copy is named “{name}”."
+        ),
+        Suggestion::new(Icon::Show, "See your banks", "to open the copy", list),
+    )
+}
+
+/// Says that the copy could not be listed, for this reason.
+pub(crate) fn postponed(why: &str) -> Narration {
+    notice(
+        "An earlier bank can’t be recovered yet. Its copy is unchanged.",
+        sentence(why),
+        Suggestion::new(Icon::Restart, "Reload", "to try again", Command::Reload),
+    )
+}
+
+/// Returns whether a command ends the notice. Opening the list does, because the user may rename or
+/// delete the copy there.
+pub(crate) fn is_ended_by(command: &Command) -> bool {
+    matches!(command, Command::Dismiss(POSITION) | Command::Show(Some(Panel::Banks)))
+}
+
+fn notice(says: &str, because: String, suggestion: Suggestion) -> Narration {
+    let proceed = FooterButton::new("Continue", ButtonStyle::Main, Command::Dismiss(POSITION));
+    Narration {
+        who: "Your saved bank".to_owned(),
+        tone: Tone::Name,
+        says: says.to_owned(),
+        because: Some(("", because)),
+        deeds: vec![suggestion],
+        foot: Footer::new("", vec![proceed]),
+        ..Narration::default()
+    }
+}

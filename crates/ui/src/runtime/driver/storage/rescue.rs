@@ -1,0 +1,45 @@
+//! Carries out the session's [`rescue`] of the journal's copy, and keeps the notice about it until
+//! the page is drawn.
+
+use crate::disk::LocalStorageDisk;
+use crate::disk::journal::Batch;
+use crate::features::sidebar::Narration;
+use crate::features::sidebar::rescue::{listed, postponed};
+use crate::platform::browser;
+use crate::runtime::driver::banks::ask_archive;
+use crate::runtime::session::{SessionError, rescue};
+use std::cell::RefCell;
+
+thread_local! {
+    static NOTICE: RefCell<Option<Narration>> = const { RefCell::new(None) };
+}
+
+/// A reason why the journal's copy has to wait for the next visit.
+#[derive(Debug, thiserror::Error)]
+pub enum RescueError {
+    /// With the browser's own message.
+    #[error("the journal, which holds the copy, can’t be read ({0})")]
+    Unreadable(String),
+    #[error("something cleared this site’s localStorage while the page was opening")]
+    ClearedMeanwhile,
+    #[error(transparent)]
+    NotArchived(#[from] SessionError),
+}
+
+/// Archives the banks that the journal holds and `localStorage` lacks.
+pub async fn archive_lost_banks(journal: Vec<Batch>) -> Result<(), RescueError> {
+    // With a blocked storage nothing is saved, so nothing replaces the journal either.
+    let Ok(storage) = LocalStorageDisk::open() else { return Ok(()) };
+    let name = rescue(journal, &storage, browser::unix_ms(), ask_archive).await?;
+    NOTICE.set(name.as_deref().map(listed));
+    Ok(())
+}
+
+pub fn report_failure(error: &RescueError) {
+    NOTICE.set(Some(postponed(&error.to_string())));
+}
+
+/// Takes the notice about a rescue, if there was one.
+pub fn take_rescue_notice() -> Option<Narration> {
+    NOTICE.take()
+}
