@@ -2,7 +2,8 @@
 
 use super::read::Reader;
 use super::{
-    Entry, HardState, Log, Progress, Raft, ReadId, ReadStage, Role, Round, Snapshot, State, Timer,
+    Entry, HardState, Incarnation, Log, Progress, Raft, ReadId, ReadStage, Role, Round, Snapshot,
+    State, Timer,
 };
 use crate::base::{Index, Map, Membership, ServerId, Term};
 
@@ -65,6 +66,18 @@ impl<E: Entry> Raft<E> {
     /// Returns the index up to which the log is durable.
     pub fn durable(&self) -> Index {
         self.durability.last_index()
+    }
+
+    /// Whether a `Ready` is not persisted yet, so that its output and all later output is held.
+    #[doc(hidden)]
+    pub fn is_persisting(&self) -> bool {
+        self.durability.is_waiting()
+    }
+
+    /// Returns the number that this run of the server puts into its read-index requests.
+    #[doc(hidden)]
+    pub fn incarnation(&self) -> Incarnation {
+        self.incarnation
     }
 
     /// Returns the index of the last entry, durable or not.

@@ -204,6 +204,15 @@ impl<E: Entry> Raft<E> {
         }
     }
 
+    /// For a forwarded read, returns the number of rounds that have started since it was last sent,
+    /// and the number after which it is sent again.
+    #[doc(hidden)]
+    pub fn rounds_without_read_index(&self, id: ReadId) -> Option<(u64, u64)> {
+        let State::Follower(follower) = &self.state else { return None };
+        let read = follower.reads.iter().find(|read| read.id == id)?;
+        Some((follower.round.0.saturating_sub(read.sent_in.0), ROUNDS_UNTIL_LOST))
+    }
+
     fn forward_read(&mut self, to: ServerId, id: ReadId) {
         let request = ReadIndex { term: self.term(), id, incarnation: self.incarnation };
         self.messages.push((to, Message::ReadIndex(request)));
