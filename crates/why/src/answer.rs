@@ -138,7 +138,8 @@ struct MergeTemplate {
 /// One leg of a request's path.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Leg {
-    /// The request's location: `client`, `channel`, `mempool`, `mining`, `replication`, …
+    /// The request's location: `client`, `channel`, `mempool`, `mining`, `replication`, `reply`, …
+    /// A balance check has `election`, `commit`, `disk`, `confirmation` and `apply` at its server.
     pub part: &'static str,
     pub took: Span,
     /// Whether the request is still in this leg.

@@ -4,7 +4,8 @@ use super::facts::{AttemptFailure, RequestFact};
 use super::request_history::RequestHistory;
 use super::tracked_message::{MessageOutcome, TrackedMessage};
 use super::words::timestamp;
-use super::{Reason, handover, request};
+use super::{Reason, handover, read, request};
+use crate::bank::Operation;
 use crate::base::{Endpoint, ServerId};
 use crate::trace::{Event, EventKind};
 use raftbank_bank::server::{Fact, Packet};
@@ -123,7 +124,11 @@ impl<'a> RequestHistory<'a> {
             let all_along = cut_off(arrival, true).filter(|_| cut_off(ended, true).is_some());
             return all_along.unwrap_or(AttemptFailure::WentDown(server, ended));
         }
-        let handing_over = || {
+        // A leader that transfers its leadership mines nothing, but still confirms reads.
+        let at_server = || {
+            if carries_balance_check(arrival) {
+                return read::attempt_failure(self, arrival, retry);
+            }
             let transfer = handover::newest(context, server, retry.id)?;
             let overlaps = transfer.ended.is_none_or(|end| end.id > arrival.id);
             overlaps.then_some(AttemptFailure::HandingOver {
@@ -132,7 +137,7 @@ impl<'a> RequestHistory<'a> {
                 began: transfer.began,
             })
         };
-        let fault = cut_off(retry, true).or_else(|| cut_off(arrival, false)).or_else(handing_over);
+        let fault = cut_off(retry, true).or_else(|| cut_off(arrival, false)).or_else(at_server);
         fault.unwrap_or(AttemptFailure::Unknown)
     }
 
@@ -161,4 +166,13 @@ impl<'a> RequestHistory<'a> {
         }
         holders
     }
+}
+
+fn carries_balance_check(event: &Event) -> bool {
+    event.what.envelope().is_some_and(|envelope| match &*envelope.packet {
+        Packet::Request(request) | Packet::Relay { request, .. } => {
+            request.operation == Operation::Balance
+        }
+        Packet::Raft(..) | Packet::Reply(..) => false,
+    })
 }

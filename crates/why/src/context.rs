@@ -197,6 +197,15 @@ pub fn goes_down(kind: &EventKind, id: ServerId) -> bool {
     matches!(kind, EventKind::Crashed { server, .. } | EventKind::Stopped(server, _) if *server == id)
 }
 
+/// Returns the input (an arrival, a timer, a sync or an action) that an event is, or that led a
+/// server to report it.
+pub fn input_of(event: &Event) -> EventId {
+    match event.what {
+        EventKind::Server(..) => event.cause.unwrap_or(event.id),
+        _ => event.id,
+    }
+}
+
 pub fn is_leader(server: &Server) -> bool {
     server.raft().role() == Role::Leader
 }

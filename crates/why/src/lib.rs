@@ -18,7 +18,9 @@
 //! explains the absence.
 //!
 //! Other causes involve no lost message: a leadership transfer ([`handover`]), a follower that
-//! needs a snapshot or refuses blocks ([`lag`]), and a removed server ([`removal`]).
+//! needs a snapshot or refuses blocks ([`lag`]), a removed server ([`removal`]), and output that
+//! waits for a sync ([`disk_wait`]). A balance check can also be dropped without any event
+//! ([`read`]).
 //!
 //! # Evidence
 //!
@@ -46,6 +48,7 @@ mod context;
 mod damage;
 mod delivery;
 mod denial;
+mod disk_wait;
 mod facts;
 mod follow;
 #[cfg(test)]
@@ -63,6 +66,7 @@ mod progress;
 mod question;
 mod reach;
 mod read;
+mod refusal;
 mod removal;
 mod replication;
 mod reply;
@@ -112,8 +116,10 @@ fn explain(context: &ExplainContext<'_>, question: &Question) -> Answer {
         Question::NoLeader => leader::answer(context),
         Question::Server(server) => server::answer(context, *server),
         Question::Vote { voter, candidate } => vote::answer(context, *voter, *candidate),
-        Question::Block { server, height } => block::answer(context, *server, *height),
-        Question::Hash(prefix) => block::answer_hash(context, prefix),
+        Question::Block { server, height } => {
+            refusal::amend(context, block::answer(context, *server, *height))
+        }
+        Question::Hash(prefix) => refusal::amend(context, block::answer_hash(context, prefix)),
         Question::Request(id) => request::answer(context, *id),
     };
     answer.normalize(context.trace);

@@ -5,8 +5,8 @@ use super::facts::{Holding, RequestFact};
 use super::past::PastState;
 use super::request::Location;
 use super::request_history::RequestHistory;
-use super::tracked_message::MessageOutcome;
-use super::{Reason, missing_block};
+use super::tracked_message::{MessageOutcome, TrackedMessage};
+use super::{Reason, missing_block, read};
 use crate::base::{Endpoint, ServerId};
 use crate::trace::{Event, EventKind};
 use raftbank_bank::server::{Fact, Packet};
@@ -23,16 +23,11 @@ pub fn transfer(context: &ExplainContext<'_>, history: &RequestHistory<'_>) -> L
         )
     });
     let reason = match last.map(|last| (last, &last.what)) {
-        Some((_, EventKind::Server(who, Fact::Relayed(_, to)))) => {
-            let relay = context.newest_message(|envelope| {
-                envelope.from == Endpoint::Server(*who)
-                    && matches!(&*envelope.packet, Packet::Relay { request, .. } if request.id == history.id)
-            });
-            relay.and_then(|relay| match relay.outcome {
+        Some((_, EventKind::Server(who, Fact::Relayed(_, to)))) => newest_relay(history, *who)
+            .and_then(|relay| match relay.outcome {
                 MessageOutcome::Arrived(arrival) => not_kept(context, history, arrival),
                 _ => context.not_arrived(&relay, &format!("{who}'s relay to {to}")),
-            })
-        }
+            }),
         Some((mined, EventKind::Server(who, Fact::Mined { block, .. }))) => {
             let inner = match context.server(*who) {
                 None => super::block::answer(context, *who, block.height()),
@@ -49,15 +44,33 @@ pub fn transfer(context: &ExplainContext<'_>, history: &RequestHistory<'_>) -> L
     nowhere(context, history).because(reason)
 }
 
-/// Explains where a balance check was last seen. Servers emit no event when they drop one.
+/// Explains where a balance check was last seen.
 pub fn balance_check(context: &ExplainContext<'_>, history: &RequestHistory<'_>) -> Location {
-    let reason = last_arrival(history).and_then(|got| {
-        let Endpoint::Server(server) = got.what.envelope()?.to else { return None };
-        let fact =
-            RequestFact::Forgotten { id: history.id, server, got, holding: Holding::Unknown };
-        Some(context.describe(fact))
+    let reason = read::last_arrival(history).and_then(|got| {
+        let server = read::receiver(got)?;
+        match read::departure(history, server, got).map(|left| &left.what) {
+            Some(EventKind::Server(_, Fact::Relayed(_, to))) => {
+                let relay = newest_relay(history, server)?;
+                context.not_arrived(&relay, &format!("{server}'s relay to {to}"))
+            }
+            // The server was too busy, which the answer reports with the attempts.
+            Some(_) => None,
+            None => read::loss(history, got).or_else(|| {
+                let holding = Holding::Unknown;
+                let fact = RequestFact::Forgotten { id: history.id, server, got, holding };
+                Some(context.describe(fact))
+            }),
+        }
     });
     nowhere(context, history).because(reason)
+}
+
+/// Tracks the latest message in which a server relayed the request.
+fn newest_relay<'a>(history: &RequestHistory<'a>, server: ServerId) -> Option<TrackedMessage<'a>> {
+    history.context.newest_message(|envelope| {
+        envelope.from == Endpoint::Server(server)
+            && matches!(&*envelope.packet, Packet::Relay { request, .. } if request.id == history.id)
+    })
 }
 
 fn nowhere(context: &ExplainContext<'_>, history: &RequestHistory<'_>) -> Location {

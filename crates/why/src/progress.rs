@@ -2,7 +2,7 @@
 
 use super::context::ExplainContext;
 use super::request;
-use super::request_history::RequestHistory;
+use super::request_history::{RequestHistory, outcome_in};
 use crate::bank::{Outcome, Request, RequestId, Verdict};
 use crate::base::{Index, Membership, ServerId, Set, shared_sort};
 use crate::chain::Block;
@@ -45,7 +45,8 @@ pub enum Milestone {
         /// The voters that had stored it by then. `None` if the trace cannot tell who they were.
         copies: Option<Tally>,
     },
-    /// A server was the first to learn that a block with the request is committed.
+    /// A server was the first to learn that a block with the request is committed. `outcome` says
+    /// whether the payment in it was made or refused.
     Committed {
         server: ServerId,
         index: Index,
@@ -174,8 +175,7 @@ impl<'a> RequestHistory<'a> {
     }
 
     fn commit(&self, applied: &Event, server: ServerId, block: &Block) -> Option<Milestone> {
-        let body = block.body();
-        let position = body.transactions.iter().position(|payment| payment.id == self.id)?;
+        let outcome = outcome_in(block, self.id)?;
         let mined = self.events.iter().find(|event| {
             matches!(&event.what, EventKind::Server(_, Fact::Mined { block: mined, .. }) if mined == block)
         });
@@ -183,7 +183,6 @@ impl<'a> RequestHistory<'a> {
             let writes = self.writes(mined, block);
             Tally::of(&members, |id| writes.iter().any(|(_, writer)| *writer == id))
         });
-        let outcome = *body.outcomes.get(position)?;
         Some(Milestone::Committed { server, index: block.height(), outcome, copies })
     }
 

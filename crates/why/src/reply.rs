@@ -111,7 +111,7 @@ pub fn find(
 
 /// Whether an event proves that none of a server's messages was waiting for its disk: the server
 /// has just started, or sent a message without a sync.
-fn shows_empty_queue(context: &ExplainContext<'_>, server: ServerId, event: &Event) -> bool {
+pub fn shows_empty_queue(context: &ExplainContext<'_>, server: ServerId, event: &Event) -> bool {
     match &event.what {
         EventKind::Server(who, Fact::Recovered { .. }) => *who == server,
         EventKind::Sent(sent)

@@ -2,14 +2,14 @@
 
 use super::block::{self, being_mined};
 use super::context::{ExplainContext, is_leader};
-use super::facts::RequestFact;
-use super::request_history::{RequestHistory, holds};
+use super::facts::{Execution, RequestFact};
+use super::request_history::{RequestHistory, holds, outcome_in};
 use super::tracked_message::{MessageOutcome, TrackedMessage};
 use super::words::took;
 use super::{
-    Answer, Claim, Reason, Remedy, Stage, committed, handover, leader, lost_request, read,
+    Answer, Claim, Reason, Remedy, Stage, committed, handover, leader, lost_request, read, refusal,
 };
-use crate::bank::{Operation, RequestId, Seen, Verdict};
+use crate::bank::{Operation, Outcome, Refusal, RequestId, Seen, Verdict};
 use crate::base::{Endpoint, Index, Rule, ServerId, Set};
 use crate::chain::Block;
 use crate::client::{self, RequestState, Status};
@@ -82,7 +82,7 @@ impl Location {
         Self { stage, text: text.into(), reasons: Vec::new(), remedies: Vec::new() }
     }
 
-    fn at(self, stage: Stage) -> Self {
+    pub fn at(self, stage: Stage) -> Self {
         Self { stage, ..self }
     }
 
@@ -163,6 +163,7 @@ fn stuck(
     stage: Stage,
 ) -> Option<(ServerId, Reason)> {
     let holders = match stage {
+        Stage::Reading(at) if read::reaches_able_leader(context, at) => Vec::new(),
         Stage::Held(at)
         | Stage::InLine(at)
         | Stage::Mining(at, _)
@@ -195,12 +196,7 @@ fn answered(
         Verdict::Committed { height } => committed_at(context, *height),
         Verdict::Refused { .. } if !context.is_on(Rule::ReceiptsInLog) => None,
         Verdict::Balance { .. } if !context.is_on(Rule::ReadConfirmation) => None,
-        Verdict::Refused { height, .. } => Some(
-            Reason::new(format!(
-                "At its position in block {height}, the account had insufficient funds."
-            ))
-            .because(committed_at(context, *height)),
-        ),
+        Verdict::Refused { height, refusal } => Some(refused_at(context, *height, *refusal)),
         Verdict::Balance { .. } => Some(Reason::new(
             "Before it was read, a majority confirmed the leader (dissertation §6.4).",
         )),
@@ -213,15 +209,26 @@ fn answered(
         )),
         Verdict::Busy => None,
     };
-    let accepted = history.answered().and_then(|event| context.send_event(context.cause(event)?));
-    let by = accepted.and_then(|sent| {
+    let by = history.accepted_reply().and_then(|sent| {
         Some(context.describe(RequestFact::Answered {
             id,
             server: sent.what.envelope()?.from,
             sent,
         }))
     });
-    answer.because(reason).because(by).because(history.failed_attempts(MAX_LISTED_FAILURES))
+    let mut answer = answer.because(reason);
+    if state.request.operation == Operation::Balance {
+        answer = answer.because(read::relay(history)).because(read::slow_syncs(history));
+    }
+    answer.because(by).because(history.failed_attempts(MAX_LISTED_FAILURES))
+}
+
+/// Explains why the committed block at an index refuses a transfer.
+fn refused_at(context: &ExplainContext<'_>, height: Index, refusal: Refusal) -> Reason {
+    Reason::new(format!(
+        "At its position in block {height}, the account had {refusal}, so no money moved."
+    ))
+    .because(committed_at(context, height))
 }
 
 /// Explains how the block at an index was committed.
@@ -235,16 +242,19 @@ fn committed_at(context: &ExplainContext<'_>, height: Index) -> Option<Reason> {
 
 /// Locates a pending transfer at the furthest stage that it has reached.
 fn transfer(context: &ExplainContext<'_>, history: &RequestHistory<'_>, id: RequestId) -> Location {
-    if let Some(height) = executed(context, history, id) {
-        let location = missing_reply(context, history, Some(height))
-            .unwrap_or_else(|| no_reply(context, history, height));
-        return location.because(committed_at(context, height));
+    if let Some(execution) = executed(context, history, id) {
+        let location = missing_reply(context, history, Some(execution))
+            .unwrap_or_else(|| no_reply(context, history, execution));
+        return location.because(match execution.outcome {
+            Outcome::Applied => committed_at(context, execution.height),
+            Outcome::Refused(refusal) => Some(refused_at(context, execution.height, refusal)),
+        });
     }
     let logged = in_a_log(context, history, id);
     // A copy in a log other than the leader's is left over from an earlier attempt.
     let leads = |holder: ServerId| context.leader().is_some_and(|it| it.id() == holder);
     if let Some((holder, block)) = logged.filter(|(holder, _)| leads(*holder)) {
-        return in_block(context, holder, block);
+        return in_block(context, id, holder, block);
     }
     let miner = context.up().find(|server| {
         let body = server.mining().map(|mining| mining.candidate().body());
@@ -260,14 +270,19 @@ fn transfer(context: &ExplainContext<'_>, history: &RequestHistory<'_>, id: Requ
     in_a_queue(context, history, id)
         .or_else(|| reply_under_way(context, history))
         .or_else(|| under_way(context, id, "transfer"))
-        .or_else(|| logged.map(|(holder, block)| in_block(context, holder, block)))
+        .or_else(|| logged.map(|(holder, block)| in_block(context, id, holder, block)))
         .or_else(|| missing_reply(context, history, None))
         .or_else(|| rejected_as_busy(context, history, id))
         .unwrap_or_else(|| lost_request::transfer(context, history))
 }
 
 /// Describes a transfer in an uncommitted block.
-fn in_block(context: &ExplainContext<'_>, holder: ServerId, block: &Block) -> Location {
+fn in_block(
+    context: &ExplainContext<'_>,
+    id: RequestId,
+    holder: ServerId,
+    block: &Block,
+) -> Location {
     let inner = block::about(context, holder, block);
     let status = match inner.claim {
         Claim::Committed { .. } => "is not applied yet".to_owned(),
@@ -276,21 +291,25 @@ fn in_block(context: &ExplainContext<'_>, holder: ServerId, block: &Block) -> Lo
     let text = format!("it is in block {} of {holder}, which {status}.", block.height());
     Location::new(text)
         .at(Stage::InLog(holder, block.height()))
+        .because(refusal::recorded(block, id))
         .because([Reason::new(inner.headline).because(inner.reasons)])
         .with_remedies(inner.remedies)
 }
 
-/// Returns the index of the committed block that decided the request.
+/// Returns the committed block that decided the request, with its outcome.
 fn executed(
     context: &ExplainContext<'_>,
     history: &RequestHistory<'_>,
     id: RequestId,
-) -> Option<Index> {
+) -> Option<Execution> {
     let known = context.up().find_map(|server| match server.committed_ledger().seen(id) {
-        Seen::Recorded { height, .. } => Some(height),
+        Seen::Recorded { height, outcome } => Some(Execution { height, outcome }),
         Seen::Fresh | Seen::Forgotten { .. } => None,
     });
-    known.or_else(|| history.applied().map(|(_, block)| block.height()))
+    known.or_else(|| {
+        let (_, block) = history.applied()?;
+        Some(Execution { height: block.height(), outcome: outcome_in(block, id)? })
+    })
 }
 
 /// Finds an unapplied block with the transfer, preferring the logs of the leader and of the block's
@@ -406,10 +425,15 @@ fn sending<'a>(context: &ExplainContext<'a>, message: MessageId) -> Option<Track
     }
 }
 
-/// Explains a committed transfer to which the trace holds no reply.
-fn no_reply(context: &ExplainContext<'_>, history: &RequestHistory<'_>, height: Index) -> Location {
+/// Explains a decided transfer to which the trace holds no reply.
+fn no_reply(
+    context: &ExplainContext<'_>,
+    history: &RequestHistory<'_>,
+    execution: Execution,
+) -> Location {
     let is_certain = history.submitted().is_some();
-    let text = context.describe(RequestFact::NoReply { id: history.id, height, is_certain }).text;
+    let text =
+        context.describe(RequestFact::NoReply { id: history.id, execution, is_certain }).text;
     let rule = "Only a server that leads when it applies the block answers by itself. A leader \
         that gets \
                 the request again answers at once.";
@@ -446,19 +470,16 @@ pub fn is_busy(reply: &TrackedMessage<'_>) -> bool {
 
 /// Locates a pending balance check.
 fn balance(context: &ExplainContext<'_>, history: &RequestHistory<'_>, id: RequestId) -> Location {
-    let reader = context.up().find_map(|server| {
-        let (read, _) = server.waiting_reads().find(|(_, request)| *request == id)?;
-        Some((server, read))
-    });
-    if let Some((server, read)) = reader {
-        return read::location(context, server, read).at(Stage::Reading(server.id()));
-    }
-    in_a_queue(context, history, id)
-        .or_else(|| reply_under_way(context, history))
+    // A reply in flight ends the wait, whatever became of the other attempts.
+    reply_under_way(context, history)
+        .or_else(|| read::location(history))
+        .or_else(|| in_a_queue(context, history, id))
         .or_else(|| under_way(context, id, "balance check"))
         .or_else(|| missing_reply(context, history, None))
         .or_else(|| rejected_as_busy(context, history, id))
+        .or_else(|| read::aborted(history))
         .unwrap_or_else(|| lost_request::balance_check(context, history))
+        .because(read::relay(history))
 }
 
 /// Finds a reply, other than "busy", that is still in flight.
@@ -468,12 +489,12 @@ fn reply_in_flight<'a>(history: &RequestHistory<'a>) -> Option<TrackedMessage<'a
         .find(|reply| !is_busy(reply) && matches!(reply.outcome, MessageOutcome::OnItsWay(..)))
 }
 
-/// Explains a request whose reply is in flight or was lost. `height` is set for a committed
-/// transfer.
+/// Explains a request whose reply is in flight or was lost. `execution` is set for a transfer
+/// in a committed block.
 fn missing_reply(
     context: &ExplainContext<'_>,
     history: &RequestHistory<'_>,
-    height: Option<Index>,
+    execution: Option<Execution>,
 ) -> Option<Location> {
     let is_dropped =
         |reply: &TrackedMessage<'_>| matches!(reply.outcome, MessageOutcome::Dropped(..));
@@ -481,7 +502,7 @@ fn missing_reply(
     let reply = reply_in_flight(history).or_else(lost)?;
     let fact = RequestFact::ReplyMissing {
         id: history.id,
-        height,
+        execution,
         sent: reply.sent,
         is_lost: is_dropped(&reply),
     };

@@ -1,10 +1,9 @@
 //! Collects the trace events about one client request, and divides its path into timed legs.
 
-use super::Leg;
 use super::context::ExplainContext;
 use super::tracked_message::TrackedMessage;
-
-use crate::bank::{Operation, RequestId};
+use super::{Leg, read};
+use crate::bank::{Operation, Outcome, RequestId};
 use crate::base::{Endpoint, Index, ServerId, Time};
 use crate::chain::Block;
 use crate::client;
@@ -85,6 +84,11 @@ impl<'a> RequestHistory<'a> {
         })
     }
 
+    /// Returns the sending of the reply that the client accepted.
+    pub fn accepted_reply(&self) -> Option<&'a Event> {
+        self.context.send_event(self.context.cause(self.answered()?)?)
+    }
+
     /// Returns the newest final reply, up to the client's answer.
     fn replied(&self) -> Option<&'a Event> {
         self.newest(self.answered().map(|event| event.id), |kind| {
@@ -117,7 +121,7 @@ impl<'a> RequestHistory<'a> {
     pub fn legs(&self, operation: &Operation) -> Vec<Leg> {
         let mut legs = match operation {
             Operation::Transfer { .. } => self.transfer_legs(),
-            Operation::Balance => self.balance_legs(),
+            Operation::Balance => read::legs(self),
         };
         legs.retain(|leg| !leg.under_way || self.is_still_in(leg));
         legs
@@ -141,9 +145,6 @@ impl<'a> RequestHistory<'a> {
                         .nodes()
                         .any(|(id, _)| context.on_disk(id, height) == Some(block.hash()))
             }),
-            "confirmation" => {
-                context.up().any(|it| queues(it) || it.waiting_reads().any(|(_, read)| read == id))
-            }
             _ => true,
         }
     }
@@ -180,43 +181,15 @@ impl<'a> RequestHistory<'a> {
         legs
     }
 
-    /// Returns the legs of a balance check, which needs no block: a majority confirms the leader
-    /// instead.
-    fn balance_legs(&self) -> Vec<Leg> {
-        let mut legs = Vec::new();
-        let answered = self.answered().map(|event| event.id);
-        let replied =
-            self.newest(answered, |kind| matches!(kind, EventKind::Server(_, Fact::Replied(_))));
-        let reader = replied.and_then(|event| event.what.server());
-        let before = replied.map(|event| event.id);
-        let arrived = self.newest(before, |kind| match kind {
-            EventKind::Arrived(envelope) => match envelope.to {
-                Endpoint::Server(to) => reader.is_none_or(|reader| reader == to),
-                Endpoint::Client(_) => false,
-            },
-            _ => false,
-        });
-        let Some(arrived) = arrived else {
-            self.add_inbound_legs(None, &mut legs);
-            return legs;
-        };
-        if let Some(origin) = self.origin(arrived) {
-            self.add_origin_legs(origin, arrived, &mut legs);
+    /// Adds the legs from the client to an arrival of the request at a server.
+    pub fn add_legs_to(&self, arrival: &'a Event, legs: &mut Vec<Leg>) {
+        if let Some(origin) = self.origin(arrival) {
+            self.add_origin_legs(origin, arrival, legs);
         }
-        legs.push(self.leg(
-            "confirmation",
-            arrived,
-            replied,
-            "a majority confirms the leader".to_owned(),
-        ));
-        if let Some(replied) = replied {
-            self.add_reply_leg(replied, &mut legs);
-        }
-        legs
     }
 
     /// Adds the legs from the client to the server that accepted the request.
-    fn add_inbound_legs(&self, taken: Option<&'a Event>, legs: &mut Vec<Leg>) {
+    pub fn add_inbound_legs(&self, taken: Option<&'a Event>, legs: &mut Vec<Leg>) {
         if let Some(taken) = taken {
             if let Some(origin) = self.context.cause(taken).and_then(|cause| self.origin(cause)) {
                 self.add_origin_legs(origin, taken, legs);
@@ -270,7 +243,7 @@ impl<'a> RequestHistory<'a> {
     }
 
     /// Adds the leg from a server back to the client.
-    fn add_reply_leg(&self, from: &'a Event, legs: &mut Vec<Leg>) {
+    pub fn add_reply_leg(&self, from: &'a Event, legs: &mut Vec<Leg>) {
         let answered = self.answered();
         let text = match self.replies().count() {
             0 | 1 => "back to the client".to_owned(),
@@ -343,7 +316,7 @@ impl<'a> RequestHistory<'a> {
         delays.iter().map(|delay| format!(", delayed by `{}`", delay.action)).collect()
     }
 
-    fn leg(&self, part: &'static str, from: &Event, to: Option<&Event>, text: String) -> Leg {
+    pub fn leg(&self, part: &'static str, from: &Event, to: Option<&Event>, text: String) -> Leg {
         let end = to.map_or(self.context.now(), |event| event.at);
         // A skipped leg would end before it begins.
         let took = end.since(from.at.min(end));
@@ -385,6 +358,11 @@ pub fn is_about(event: &Event, id: RequestId) -> bool {
             Packet::Raft(..) => false,
         }),
     }
+}
+
+/// Returns the outcome that a block records for a request.
+pub fn outcome_in(block: &Block, id: RequestId) -> Option<Outcome> {
+    block.receipts().find(|(transaction, _)| transaction.id == id).map(|(_, outcome)| outcome)
 }
 
 /// True if a block contains a request.

@@ -17,6 +17,7 @@ mod block;
 mod disk;
 mod election;
 mod network;
+mod read;
 mod replication;
 mod request;
 mod server;
@@ -25,8 +26,9 @@ pub use block::{BlockFact, BlockLoss, CommitBasis, Decider};
 pub use disk::DiskFact;
 pub use election::{BallotState, ElectionFact, HandoverOutcome, LeaderLoss, NoReply, Trigger};
 pub use network::{DropCause, Label, NetworkFact, Whereabouts};
+pub use read::{Awaited, HeldOutput, Phase, ReadFact, ReadLoss, RoleChange};
 pub use replication::{Hold, Rejection, ReplicationFact};
-pub use request::{AttemptFailure, Holding, RequestFact};
+pub use request::{AttemptFailure, Execution, Holding, RequestFact};
 pub use server::{Contact, CrashCause, MemberStatus, ServerFact};
 
 use super::Reason;
@@ -42,6 +44,7 @@ pub enum AnyFact<'a> {
     Block(BlockFact<'a>),
     Replication(ReplicationFact<'a>),
     Request(RequestFact<'a>),
+    Read(ReadFact<'a>),
 }
 
 macro_rules! kinds {
@@ -70,5 +73,6 @@ kinds!(
     Election(ElectionFact),
     Block(BlockFact),
     Replication(ReplicationFact),
-    Request(RequestFact)
+    Request(RequestFact),
+    Read(ReadFact)
 );

@@ -1,7 +1,8 @@
 //! Facts about a client's request, and their wording.
 
+use super::{Awaited, ReadLoss};
 use crate::Reason;
-use crate::bank::RequestId;
+use crate::bank::{Outcome, RequestId, refusals};
 use crate::base::{Endpoint, Index, ServerId, Time};
 use crate::channel::DropReason;
 use crate::trace::Event;
@@ -22,14 +23,21 @@ pub enum RequestFact<'a> {
     Stuck { id: RequestId, server: ServerId, has_it: bool, is_paused: bool },
     /// The request is decided (in a block, if it is a transfer), but the reply sent in `sent` has
     /// not reached the client. If `is_lost`, all other replies were lost too. Worded as a clause.
-    ReplyMissing { id: RequestId, height: Option<Index>, sent: &'a Event, is_lost: bool },
-    /// The transfer is committed, but the trace holds no reply. If `is_certain`, none was sent.
-    /// Worded as a clause.
-    NoReply { id: RequestId, height: Index, is_certain: bool },
+    ReplyMissing { id: RequestId, execution: Option<Execution>, sent: &'a Event, is_lost: bool },
+    /// The transfer is in a committed block, but the trace holds no reply. If `is_certain`, none
+    /// was sent. Worded as a clause.
+    NoReply { id: RequestId, execution: Execution, is_certain: bool },
     /// The request is neither in flight nor at a server that is up. Worded as a clause.
     Nowhere { id: RequestId, is_any_server_down: bool },
     /// A server received or queued the request in the event `got`, but no longer has it.
     Forgotten { id: RequestId, server: ServerId, got: &'a Event, holding: Holding<'a> },
+}
+
+/// The committed block that decided a transfer, and the outcome that it records.
+#[derive(Clone, Copy, Debug)]
+pub struct Execution {
+    pub height: Index,
+    pub outcome: Outcome,
 }
 
 /// The reason why an attempt went unanswered. Every cause precedes the client's retry.
@@ -65,6 +73,16 @@ pub enum AttemptFailure<'a> {
         server: ServerId,
         to: ServerId,
         began: &'a Event,
+    },
+    /// The server that received the balance check had dropped it.
+    ReadLost {
+        server: ServerId,
+        loss: ReadLoss<'a>,
+    },
+    /// The server that received the balance check still had it, and was waiting.
+    ReadWaiting {
+        server: ServerId,
+        awaited: Awaited,
     },
     Unknown,
 }
@@ -105,9 +123,9 @@ impl RequestFact<'_> {
                     false => format!("{id} is stuck: it was sent to {server}, which {trouble}."),
                 })
             }
-            Self::ReplyMissing { height, sent, is_lost, .. } => {
-                let decided = match (height, is_lost) {
-                    (Some(height), _) => format!("it is committed in block {height}"),
+            Self::ReplyMissing { execution, sent, is_lost, .. } => {
+                let decided = match (execution, is_lost) {
+                    (Some(execution), _) => execution.clause(),
                     (None, true) => "it was answered".to_owned(),
                     (None, false) => "it is answered".to_owned(),
                 };
@@ -115,12 +133,12 @@ impl RequestFact<'_> {
                     if is_lost { "but the reply was lost" } else { "and the reply is on its way" };
                 Reason::new(format!("{decided}, {reply}.")).citing([sent])
             }
-            Self::NoReply { height, is_certain, .. } => {
+            Self::NoReply { execution, is_certain, .. } => {
                 let but = match is_certain {
                     true => "nobody has answered yet",
                     false => "the trace cannot tell whether anybody answered",
                 };
-                Reason::new(format!("it is committed in block {height}, but {but}."))
+                Reason::new(format!("{}, but {but}.", execution.clause()))
             }
             Self::Nowhere { id, is_any_server_down } => {
                 let nobody = if is_any_server_down { "no server that is up" } else { "nobody" };
@@ -146,6 +164,16 @@ impl RequestFact<'_> {
     }
 }
 
+impl Execution {
+    fn clause(self) -> String {
+        let height = self.height;
+        match refusals::of_outcome(self.outcome) {
+            None => format!("it is committed in block {height}"),
+            Some(why) => format!("it is refused in block {height} for {why}"),
+        }
+    }
+}
+
 impl AttemptFailure<'_> {
     fn clause(self) -> Reason {
         let (text, event) = match self {
@@ -167,6 +195,10 @@ impl AttemptFailure<'_> {
             }
             Self::HandingOver { server, to, began } => {
                 (format!("{server} was transferring leadership to {to}"), Some(began))
+            }
+            Self::ReadLost { server, loss } => (loss.clause(server), Some(loss.evidence())),
+            Self::ReadWaiting { server, awaited } => {
+                (format!("it was still waiting for {}", awaited.noun(server)), None)
             }
             Self::Unknown => ("no reply came in time".to_owned(), None),
         };

@@ -9,6 +9,7 @@
 mod block;
 mod election;
 mod network;
+mod read;
 mod recording;
 mod replication;
 mod request;
@@ -84,6 +85,7 @@ fn every_stated_fact_is_true() {
         block::KINDS,
         replication::KINDS,
         request::KINDS,
+        read::KINDS,
     ];
     let missing: Vec<_> =
         kinds.concat().into_iter().filter(|kind| !facts.contains_key(kind)).collect();
@@ -221,6 +223,7 @@ impl GroundTruth<'_> {
             AnyFact::Block(fact) => self.block(fact),
             AnyFact::Replication(fact) => self.replication(fact),
             AnyFact::Request(fact) => self.request(fact),
+            AnyFact::Read(fact) => self.read(fact),
         }
     }
 }

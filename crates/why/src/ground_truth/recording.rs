@@ -2,11 +2,11 @@
 //! simulation turn.
 
 use crate::bank::RequestId;
-use crate::base::{Endpoint, Hash, Index, Map, Membership, MessageId, ServerId, Set, Term};
+use crate::base::{Endpoint, Hash, Index, Map, Membership, MessageId, ServerId, Set, Term, Time};
 use crate::chain::Block;
 use crate::channel::Channel;
 use crate::disk::Image;
-use crate::raft::{Message, Position, Role};
+use crate::raft::{Message, Position, ReadStage, Role};
 use crate::sim::{Action, Node, Simulation};
 use crate::trace::{Envelope, Event, EventId, EventKind};
 use raftbank_bank::server::{Fact, Packet};
@@ -53,11 +53,17 @@ pub struct State {
     pub vote_threshold: Option<Position>,
     pub members: Option<Membership>,
     pub queue: Vec<RequestId>,
+    /// The balance checks that it has started a read for. One that Raft has aborted has no stage.
+    pub reads: Map<RequestId, Option<ReadStage>>,
+    /// Whether it holds output back until its disk has synced.
+    pub is_persisting: bool,
+    /// The time on its own clock at which it entered this state.
+    pub clock: Time,
     pub disk: Rc<Image>,
 }
 
 impl State {
-    fn of(node: &Node, disk: Rc<Image>) -> Self {
+    fn of(node: &Node, disk: Rc<Image>, now: Time) -> Self {
         let Some(server) = node.server() else { return Self { disk, ..Self::default() } };
         let raft = server.raft();
         Self {
@@ -76,6 +82,9 @@ impl State {
             vote_threshold: raft.vote_threshold(),
             members: Some(raft.membership().clone()),
             queue: server.mempool().iter().map(|request| request.id).collect(),
+            reads: server.waiting_reads().map(|(read, id)| (id, raft.read_stage(read))).collect(),
+            is_persisting: raft.is_persisting(),
+            clock: node.clock().local(now),
             disk,
         }
     }
@@ -147,7 +156,9 @@ impl Recording {
                 EventKind::Arrived(envelope) => envelope.to == Endpoint::Server(id),
                 other => other.server() == Some(id),
             };
-            if new.iter().any(touches) {
+            // A read times out without any event.
+            let reads = node.server().map_or(0, |server| server.waiting_reads().count());
+            if new.iter().any(touches) || reads != self.now(id).reads.len() {
                 let stored = &self.now(id).disk;
                 let may_write = new.iter().any(|it| {
                     !matches!(it.what, EventKind::Server(..)) && it.what.envelope().is_none()
@@ -156,7 +167,7 @@ impl Recording {
                     true => Rc::new(node.disk().image().clone()),
                     false => stored.clone(),
                 };
-                self.push_state(id, turn, State::of(node, disk));
+                self.push_state(id, turn, State::of(node, disk, world.now()));
             }
         }
         &self.events[known..]

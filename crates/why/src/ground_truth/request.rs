@@ -2,12 +2,12 @@
 
 use super::network::is_broken;
 use super::recording::is_majority;
-use super::{CheckResult, GroundTruth};
+use super::{CheckResult, GroundTruth, read};
 use crate::bank::{RequestId, Seen, Verdict};
-use crate::base::{Endpoint, Index, ServerId};
+use crate::base::{Endpoint, ServerId};
 use crate::chain::Block;
 use crate::client;
-use crate::facts::{AttemptFailure, Holding, RequestFact};
+use crate::facts::{AttemptFailure, Execution, Holding, RequestFact};
 use crate::trace::{Envelope, Event, EventId, EventKind};
 use raftbank_bank::server::{Fact, Packet};
 
@@ -84,7 +84,7 @@ impl GroundTruth<'_> {
                         && (!has_it || self.has(server, id)),
                 )
             }
-            RequestFact::ReplyMissing { id, height, sent, is_lost } => {
+            RequestFact::ReplyMissing { id, execution, sent, is_lost } => {
                 let is_true = is_decisive_reply(sent, id)
                     && recording.arrival(sent).is_none()
                     && recording.is_lost_before(sent, NOW) == is_lost;
@@ -96,20 +96,20 @@ impl GroundTruth<'_> {
                         .all(|it| recording.is_lost_before(it, NOW))
                 };
                 let is_true =
-                    is_true && height.is_none_or(|height| self.is_committed_at(id, height));
+                    is_true && execution.is_none_or(|execution| self.is_executed(id, execution));
                 if is_lost {
                     ("reply lost", is_true && all_lost())
                 } else {
                     ("reply in flight", is_true)
                 }
             }
-            RequestFact::NoReply { id, height, is_certain: true } => (
+            RequestFact::NoReply { id, execution, is_certain: true } => (
                 "no reply",
-                self.is_committed_at(id, height)
+                self.is_executed(id, execution)
                     && !recording.events.iter().any(|it| is_decisive_reply(it, id)),
             ),
-            RequestFact::NoReply { id, height, is_certain: false } => {
-                ("reply unknown", self.is_committed_at(id, height) && self.has_forgotten())
+            RequestFact::NoReply { id, execution, is_certain: false } => {
+                ("reply unknown", self.is_executed(id, execution) && self.has_forgotten())
             }
             RequestFact::Nowhere { id, is_any_server_down } => {
                 let is_in_flight = self
@@ -158,13 +158,18 @@ impl GroundTruth<'_> {
         })
     }
 
-    fn is_committed_at(&self, id: RequestId, height: Index) -> bool {
-        let applies = |event: &Event| matches!(&event.what, EventKind::Server(_, Fact::Applied { block, .. }) if block.height() == height && contains(block, id));
+    /// True if a committed block at this index records this outcome for the request.
+    fn is_executed(&self, id: RequestId, Execution { height, outcome }: Execution) -> bool {
+        let applies = |event: &Event| match &event.what {
+            EventKind::Server(_, Fact::Applied { block, .. }) if block.height() == height => {
+                block.receipts().any(|(payment, recorded)| (payment.id, recorded) == (id, outcome))
+            }
+            _ => false,
+        };
         let mut ledgers =
             self.world.nodes().filter_map(|(_, node)| Some(node.server()?.committed_ledger()));
         self.recording.events.iter().rev().any(applies)
-            || ledgers
-                .any(|it| matches!(it.seen(id), Seen::Recorded { height: at, .. } if at == height))
+            || ledgers.any(|ledger| ledger.seen(id) == Seen::Recorded { height, outcome })
     }
 
     fn attempt(
@@ -251,6 +256,19 @@ impl GroundTruth<'_> {
                 let hands_over =
                     recording.states(server, sent, Some(retry)).any(|it| it.transferee == Some(to));
                 ("attempt: handover", is_unanswered && hands_over && got_it(server, retry))
+            }
+            AttemptFailure::ReadLost { server, loss } => {
+                let (_, is_lost) = self.read_loss(id, server, loss);
+                let is_earlier = loss.evidence().id < retry.id;
+                (
+                    "attempt: read lost",
+                    is_unanswered && got_it(server, retry) && is_lost && is_earlier,
+                )
+            }
+            AttemptFailure::ReadWaiting { server, awaited } => {
+                let state = recording.before(read::subject(server, awaited), retry);
+                let waits = read::shows(state, id, awaited);
+                ("attempt: read waiting", is_unanswered && got_it(server, retry) && waits)
             }
             AttemptFailure::Unknown => ("attempt: unknown", is_unanswered),
         }

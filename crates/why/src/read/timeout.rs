@@ -1,0 +1,68 @@
+//! Finds the point in the trace at which a balance check timed out, which has no event of its own.
+
+use super::visit::pending_read;
+use crate::base::{Change, Endpoint, ServerId, Span};
+use crate::context::ExplainContext;
+use crate::past;
+use crate::request_history::RequestHistory;
+use crate::sim::ActionKind;
+use crate::trace::{Event, EventId, EventKind};
+
+/// The timeout of a balance check, in maximum election timeouts, as the bank's server sets it.
+const READ_TIMEOUTS: u64 = 4;
+
+/// Returns the timeout of a balance check. The first engine revisions have none.
+pub fn duration(context: &ExplainContext<'_>) -> Option<Span> {
+    let setup = context.world.setup();
+    let timeout = setup.timing.election_timeout_max.times(READ_TIMEOUTS);
+    setup.rules.has(Change::ReadTimeout).then_some(timeout)
+}
+
+/// Returns the id of the first event, past or future, before which a read that started in an event
+/// has timed out, unless something else ended it. `None` if its time is not up.
+pub fn expiry(
+    history: &RequestHistory<'_>,
+    server: ServerId,
+    started: &Event,
+    timeout: Span,
+) -> Option<EventId> {
+    let context = &history.context;
+    let local = past::clock(context, server);
+    let deadline = local(started.at) + timeout;
+    let mut is_paused = false;
+    let mut resumed_at = None;
+    for event in context.trace.after(started.id) {
+        // A running server is woken at the deadline. A paused one notices it only when it resumes.
+        let now = local(event.at);
+        if now > deadline && !is_paused && resumed_at != Some(event.at) {
+            return Some(event.id);
+        }
+        // A server handles an input first, and drops its overdue reads afterwards.
+        if now >= deadline && is_input(event, server) {
+            return Some(EventId(event.id.0 + 1));
+        }
+        let EventKind::Acted(action) = &event.what else { continue };
+        match action.kind() {
+            ActionKind::Pause { server: who } if who == server => is_paused = true,
+            ActionKind::Resume { server: who } if who == server => {
+                is_paused = false;
+                resumed_at = Some(event.at);
+            }
+            _ => {}
+        }
+    }
+
+    // No event has followed the deadline, so only the server's state can tell.
+    let is_gone = context.server(server).and_then(|up| pending_read(up, history.id)).is_none();
+    (is_gone && local(context.now()) >= deadline).then(|| EventId(context.trace.last_id().0 + 1))
+}
+
+/// Whether a server handles a message, a timer or a sync in this event.
+fn is_input(event: &Event, server: ServerId) -> bool {
+    match &event.what {
+        EventKind::Arrived(envelope) => envelope.to == Endpoint::Server(server),
+        EventKind::Timer(whose) => *whose == Endpoint::Server(server),
+        EventKind::Persisted(whose, _) => *whose == server,
+        _ => false,
+    }
+}
