@@ -15,6 +15,8 @@ const ROWS_MAX: usize = 8;
 const MINED: &str = "Mined into a block";
 const REPLICATED: &str = "Replicated to a majority";
 const COMMITTED: &str = "Committed";
+/// The same step for a refused payment, of which only the block is committed.
+const BLOCK_COMMITTED: &str = "Block committed";
 const FORGOTTEN: &str = "Earlier steps are no longer recorded";
 
 fn row(state: RowState, text: impl Into<String>) -> Row {
@@ -31,7 +33,11 @@ pub fn preview() -> Vec<Row> {
 }
 
 pub fn from_chain(index: Index, refusal: Option<&'static str>) -> Vec<Row> {
-    let committed = row(RowState::Done, format!("Committed in block {index}"));
+    let text = match refusal {
+        Some(_) => format!("Block {index} committed"),
+        None => format!("Committed in block {index}"),
+    };
+    let committed = row(RowState::Done, text);
     [row(RowState::Later, FORGOTTEN), committed].into_iter().chain(refusal.map(refused)).collect()
 }
 
@@ -122,7 +128,8 @@ impl Builder<'_> {
             true => row(RowState::Done, replicated(copies)),
             false => row(RowState::Failed, "Not stored by a majority"),
         }));
-        self.rows.push(row(RowState::Done, COMMITTED));
+        let text = if refusal.is_some() { BLOCK_COMMITTED } else { COMMITTED };
+        self.rows.push(row(RowState::Done, text));
         self.rows.extend(refusal.map(refused));
     }
 
@@ -166,19 +173,24 @@ impl Builder<'_> {
     fn steps_to_commit(&self) -> Vec<Row> {
         let later = |text: &str| row(RowState::Later, text);
         let mut milestones = self.progress.milestones.iter().rev();
-        let copies = milestones.find_map(|(_, milestone)| match milestone {
-            Milestone::Mined(MinedBlock { fate: BlockFate::Replicating(copies), .. }) => {
-                Some(copies)
+        let replicating = milestones.find_map(|(_, milestone)| match milestone {
+            Milestone::Mined(MinedBlock {
+                fate: BlockFate::Replicating(copies), block, ..
+            }) => {
+                let is_refused = block.receipts().any(|(payment, outcome)| {
+                    payment.id == self.progress.request.id && outcome != Outcome::Applied
+                });
+                Some((copies, if is_refused { BLOCK_COMMITTED } else { COMMITTED }))
             }
             _ => None,
         });
-        match (copies, self.progress.mining) {
-            (Some(copies), _) if copies.is_quorum() => {
-                vec![row(RowState::Done, replicated(copies)), later(COMMITTED)]
+        match (replicating, self.progress.mining) {
+            (Some((copies, commit)), _) if copies.is_quorum() => {
+                vec![row(RowState::Done, replicated(copies)), later(commit)]
             }
-            (Some(copies), _) => {
+            (Some((copies, commit)), _) => {
                 let note = format!("{} so far", copies.counted.len());
-                vec![noted(RowState::Later, replicated(copies), note), later(COMMITTED)]
+                vec![noted(RowState::Later, replicated(copies), note), later(commit)]
             }
             (None, Some((miner, index))) => {
                 let (text, note) =

@@ -107,7 +107,7 @@ fn detours_add_rows() {
           Done: Sent to S2
           Done: Mined into block 3  3,610 tries
           Done: Replicated to 3 of 5 servers
-          Done: Committed
+          Done: Block committed
           Failed: Refused: insufficient funds
           Done: Reply delivered to Alice
         Alice pays Bob 5000: refused
@@ -173,6 +173,16 @@ fn a_phone_keeps_the_detours_and_the_current_step() {
         tracker.rows.iter().zip(tracker.essential(4)).filter(|(_, is_essential)| *is_essential);
     let states: Vec<String> = rows.map(|(row, _)| format!("{:?}", row.state)).collect();
     assert_eq!(states, ["DeadEnd", "Retry", "Current", "Later"]);
+}
+
+#[test]
+fn only_the_block_of_a_refused_payment_is_called_committed() {
+    let run = "cluster leader=S2; run until quiet; Alice: transfer Bob 150 via S2";
+    for end in ["S2 mined 2", "S2 commits 2", "Alice answered"] {
+        let rows = tracked(&[format!("{run}; run until {end}")]);
+        assert!(rows.contains("Block committed"), "{rows}");
+        assert!(!rows.contains("Committed") && !rows.contains("150: committed"), "{rows}");
+    }
 }
 
 #[test]
