@@ -1,7 +1,12 @@
 //! Checks the answers of "Why?" against the world: asks every question at random moments of random
 //! runs, and verifies each answer's claim, evidence and remedies.
 //!
-//! The full text of sample answers is in `tests/data/why`, which `scenarios.rs` plays.
+//! The full text of sample answers is in `tests/data/why`, which `scenarios.rs` plays. The
+//! submodules assert the key sentences of answers about requests.
+
+mod balance_checks;
+mod refused_payments;
+mod sentences;
 
 use raftbank::bank::RequestId;
 use raftbank::base::random::stream;
