@@ -1,5 +1,5 @@
-//! Checks replies against the committed chain: Acknowledged Stays, No Phantom Replies, and part of
-//! Exactly Once.
+//! Checks replies against their requests and the committed chain: Acknowledged Stays, No Phantom
+//! Replies, and part of Exactly Once.
 
 use super::Property::{AcknowledgedStays, ExactlyOnce, NoPhantoms};
 use super::committed::Committed;
@@ -14,9 +14,23 @@ use crate::chain::Block;
 pub(super) struct Answers {
     /// The acknowledged transfers in the kept blocks, by index.
     acknowledged: Map<Index, Set<RequestId>>,
+    /// The unanswered requests that have the id of an earlier one, and are in no block of their own.
+    reused: Set<RequestId>,
 }
 
 impl Answers {
+    /// Records that a new request has the id of an earlier one.
+    pub fn number_reused(&mut self, id: RequestId) {
+        self.reused.insert(id);
+    }
+
+    /// Records that the requests in a block may have outcomes from now on.
+    pub fn mined(&mut self, block: &Block) {
+        for transaction in &block.body().transactions {
+            self.reused.remove(&transaction.id);
+        }
+    }
+
     /// Checks a reply that a client has received. `asked` is the original operation, if known.
     pub fn answered(
         &mut self,
@@ -25,6 +39,13 @@ impl Answers {
         (id, asked): (RequestId, Option<Operation>),
         verdict: Verdict,
     ) {
+        let is_reused = self.reused.remove(&id);
+        if let Some(asked) = asked {
+            let mismatch = mismatch(committed, id, asked, is_reused, verdict);
+            violations.check_request(AcknowledgedStays, id, mismatch.is_none(), || {
+                format!("{id} asked {}, but {}", describe(asked), mismatch.unwrap_or_default())
+            });
+        }
         match verdict {
             Verdict::Committed { height } => {
                 self.acknowledge(violations, committed, id, height, Outcome::Applied);
@@ -113,18 +134,57 @@ impl Answers {
     }
 }
 
+/// Says how a reply fails to answer what was asked, if it does. `is_reused` is true if only an
+/// earlier request with this id can be in a block.
+fn mismatch(
+    committed: &Committed,
+    id: RequestId,
+    asked: Operation,
+    is_reused: bool,
+    verdict: Verdict,
+) -> Option<String> {
+    let height = match verdict {
+        Verdict::Committed { height } | Verdict::Refused { height, .. } => height,
+        Verdict::Balance { .. } if asked != Operation::Balance => {
+            return Some("got a balance".to_owned());
+        }
+        _ => return None,
+    };
+    let other = operation_at(committed, id, height).filter(|executed| *executed != asked);
+    match other {
+        Some(other) => {
+            Some(format!("got the outcome of a request {}, in block {height}", describe(other)))
+        }
+        None if asked == Operation::Balance => Some("got the outcome of a transfer".to_owned()),
+        None if is_reused => Some(format!(
+            "got the outcome of an earlier request with that number, in block {height}"
+        )),
+        None => None,
+    }
+}
+
+/// Completes the sentence "a client asked …".
+fn describe(operation: Operation) -> String {
+    match operation {
+        Operation::Transfer { to, amount } => format!("to pay {to} {amount}"),
+        Operation::Balance => "for its balance".to_owned(),
+    }
+}
+
+/// Returns the transfer that a committed block holds under this id, if the block is kept.
+fn operation_at(committed: &Committed, id: RequestId, height: Index) -> Option<Operation> {
+    let transactions = &committed.block(height)?.body().transactions;
+    let found = transactions.iter().find(|transaction| transaction.id == id);
+    found.map(|transaction| transaction.to_request().operation)
+}
+
 /// Returns whether the client has acknowledged this sequence number, or used it for a different
 /// committed transfer.
 fn is_used(committed: &Committed, id: RequestId, asked: Option<Operation>) -> bool {
-    let operation_at = |height| {
-        let mut receipts = committed.block(height)?.receipts();
-        let found = receipts.find(|(transaction, _)| transaction.id == id);
-        found.map(|(transaction, _)| transaction.to_request().operation)
-    };
+    let is_other =
+        |height| operation_at(committed, id, height).is_none_or(|executed| Some(executed) != asked);
     let replay = committed.replay();
-    let index = replay.index_of(id);
-    replay.is_acknowledged(id)
-        || index.is_some_and(|at| operation_at(at).is_none_or(|it| Some(it) != asked))
+    replay.is_acknowledged(id) || replay.index_of(id).is_some_and(is_other)
 }
 
 /// Checks a balance that a client has received against the committed chain.

@@ -158,10 +158,7 @@ impl Disks {
         self.compare(committed);
         let Replica { id, log, .. } = first;
         let height = committed.height();
-        // A certificate's signatures can prove a block before the leader has committed it. They
-        // count under the membership at that block, which every later quorum overlaps.
-        let at_block = committed.membership_at(height).filter(|_| !first.leads());
-        let membership = at_block.unwrap_or(log.membership());
+        let membership = log.membership();
         let is_own = !first.leads() || self.may_hold(*id, height);
         let holds = is_own && is_quorum(membership, |server| self.may_hold(server, height));
         violations.check(Durability, holds, || match is_own {

@@ -158,3 +158,33 @@ fn push_bounded<T>(queue: &mut VecDeque<T>, item: T) {
     }
     queue.push_back(item);
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::bank::Ledger;
+    use crate::base::AccountId;
+    use crate::chain;
+
+    /// The administrator's request is lost in the reload. A repair then demotes the same server, and
+    /// may restore it. Without the reload, its request would be a retry of the administrator's.
+    #[test]
+    fn a_request_after_a_reload_is_no_retry() {
+        let opening = Ledger::open(&AccountId::first(1).zip([1]).collect()).unwrap();
+        let committed = |members| Committed::new(&opening, &chain::genesis(&opening), members);
+        let server = ServerId::new(3).unwrap();
+        let all = Membership::of(ServerId::first(3));
+        let demoted = Seat::Learner.given_to(server, &all).unwrap();
+        for reloads in [false, true] {
+            let mut requests = MemberRequests::default();
+            requests.requested(&committed(&all), &demoted, false);
+            if reloads {
+                requests.reloaded();
+            }
+            requests.repair_requested(server);
+            requests.requested(&committed(&all), &demoted, true);
+            requests.requested(&committed(&demoted), &all, true);
+            assert_eq!(requests.justified.contains(&all), reloads);
+        }
+    }
+}

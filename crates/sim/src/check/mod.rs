@@ -15,7 +15,7 @@
 //! The committed chain is whatever servers *report* as committed. The first report for an index
 //! defines the block, and a different later report is a violation. [`Property::ALL`] lists the
 //! invariants, and each file here checks a few related ones. [`history`] checks linearizability,
-//! and proves its method sound.
+//! and proves its method sound. [`phantom_reads`] finds a stale balance before a client reads it.
 //!
 //! # Cost per event
 //!
@@ -71,6 +71,7 @@ mod logs;
 mod matching;
 mod members;
 mod money;
+mod phantom_reads;
 mod progress;
 mod property;
 mod replica;
@@ -105,6 +106,7 @@ use history::Live;
 use lies::Tricks;
 use matching::LogEntries;
 use members::MemberRequests;
+use phantom_reads::PhantomReads;
 use replica::{Prefix, Replica, Role};
 use violations::{Moment, Violations};
 
@@ -134,6 +136,7 @@ pub struct Checkers {
     members: MemberRequests,
     answers: Answers,
     live: Live,
+    phantom_reads: PhantomReads,
     /// The accountability check, if signatures are enabled.
     accountability: Option<Accountability>,
     tricks: Tricks,
@@ -176,6 +179,7 @@ impl Checkers {
             members: MemberRequests::default(),
             answers: Answers::default(),
             live: Live::new(opening),
+            phantom_reads: PhantomReads::default(),
             accountability: None,
             tricks: Tricks::default(),
         }
@@ -203,7 +207,13 @@ impl Checkers {
             self.observe_lies(event);
         }
         match &event.what {
-            EventKind::Server(server, fact) => self.observe_fact(*server, fact, event.into()),
+            EventKind::Server(server, fact) => {
+                self.observe_fact(*server, fact, event.into());
+                // A commit index that was just reported has not reached the model yet.
+                if self.claim.is_none() {
+                    self.phantom_reads.check(&mut self.violations, &self.committed, &self.replicas);
+                }
+            }
             EventKind::Client(_, event) => self.observe_client(event),
             EventKind::Crashed { server, kept, .. } => {
                 self.written(*server, kept);
@@ -270,6 +280,13 @@ impl Checkers {
             && self.members.first_violation == Some(violation.event)
     }
 
+    /// Returns whether a violation is a stale balance that no client has asked for.
+    #[doc(hidden)]
+    pub fn is_phantom_read(&self, violation: &Violation) -> bool {
+        violation.property == Property::NoPhantoms
+            && self.phantom_reads.first_violation == Some(violation.event)
+    }
+
     /// Describes the first reply or transfer that contradicts the commit order, unless a lie
     /// excuses it. Clients may be unable to notice it, but the safety rules prevent it.
     pub(crate) fn commit_order_objection(&self) -> Option<&str> {
@@ -320,9 +337,12 @@ impl Checkers {
                 self.claim = Some(CommitReport { server, height: *height, moment, is_inherited });
             }
             Fact::Applied { block, balances } => self.applied(server, block, balances),
-            Fact::Mined { block, .. } if block.body().membership.is_some() => {
-                let before = self.replica(server).log.membership().clone();
-                self.members.mined(block, &before);
+            Fact::Mined { block, .. } => {
+                self.answers.mined(block);
+                if block.body().membership.is_some() {
+                    let before = self.replica(server).log.membership().clone();
+                    self.members.mined(block, &before);
+                }
             }
             Fact::Voted(..)
             | Fact::BecamePreCandidate(_)
@@ -331,7 +351,6 @@ impl Checkers {
             | Fact::TransferBegan(_)
             | Fact::TransferGivenUp(_)
             | Fact::MiningBegan { .. }
-            | Fact::Mined { .. }
             | Fact::MiningDropped { .. }
             | Fact::BlockRefused { .. }
             | Fact::Queued(_)
@@ -342,7 +361,13 @@ impl Checkers {
 
     fn observe_client(&mut self, event: &client::Event) {
         match event {
-            client::Event::Submitted { request, .. } => self.live.invoked(request),
+            client::Event::Submitted { request, .. } => {
+                let id = request.id;
+                if self.live.knows(id) || self.committed.replay().index_of(id).is_some() {
+                    self.answers.number_reused(id);
+                }
+                self.live.invoked(request);
+            }
             client::Event::Resent { id, .. } => self.live.resent(*id),
             client::Event::Answered { id, verdict, .. } => {
                 let asked = (*id, self.live.asked(*id));
@@ -400,6 +425,7 @@ impl Checkers {
         self.claim = None;
         self.violations.set_moment(moment);
         self.commit(server, height, is_inherited);
+        self.phantom_reads.check(&mut self.violations, &self.committed, &self.replicas);
     }
 
     /// Handles a server's new commit index.

@@ -27,7 +27,8 @@ pub enum Property {
     NoOverdraft,
     /// No request takes effect twice.
     ExactlyOnce,
-    /// Every result that a client received is in the committed chain, and stays there.
+    /// Every result that a client received belongs to its request, is in the committed chain, and
+    /// stays there.
     AcknowledgedStays,
     /// All servers have the same balances at the same index.
     ReplicaAgreement,
@@ -43,7 +44,7 @@ pub enum Property {
     /// A snapshot matches the committed chain and its balances at the snapshot's index.
     TrueSnapshot,
     /// A server reports a transfer's outcome only once it is committed, and a pending balance
-    /// follows from its log.
+    /// follows from its log. No server could answer a balance check with a stale balance.
     NoPhantoms,
     /// A committed block is on the disks of the leader and a quorum, and no quorum ever lacks it.
     /// No disk records a higher commit index than its server knew. No repair erases the last copy
@@ -165,7 +166,8 @@ impl Property {
             }
             Self::ExactlyOnce => "No request takes effect twice.",
             Self::AcknowledgedStays => {
-                "Every result that a client received is in the committed chain, and stays there."
+                "Every result that a client received belongs to its request, is in the committed \
+                 chain, and stays there."
             }
             Self::ReplicaAgreement => "All servers have the same balances at the same index.",
             Self::Linearizability => {
@@ -183,7 +185,8 @@ impl Property {
             }
             Self::NoPhantoms => {
                 "A server reports a transfer's outcome only once it is committed, and a pending \
-                 balance follows from its log."
+                 balance follows from its log. No server could answer a balance check with a stale \
+                 balance."
             }
             Self::Durability => {
                 "A committed block is on the disks of the leader and a quorum, and no quorum ever \
@@ -213,7 +216,7 @@ impl Property {
             Self::NothingGoesBack => "etcd-io/raft, TLA+ specification",
             Self::OrderedHeights => "openraft, log state invariants",
             Self::TrueSnapshot => "Raft paper, §7",
-            Self::NoPhantoms => "Raft paper, §8",
+            Self::NoPhantoms => "Raft paper, §8; dissertation, §6.4",
             Self::Durability => "etcd-io/raft and openraft; Raft paper, §5.3 and §6",
             Self::SoundDisk => "Raft paper, figure 2 and §7",
         }

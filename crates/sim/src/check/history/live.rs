@@ -159,6 +159,11 @@ impl Live {
         }
     }
 
+    /// Returns whether a request with this id is unanswered, or was found on an earlier run's disks.
+    pub fn knows(&self, id: RequestId) -> bool {
+        self.open.contains_key(&id) || self.before.contains_key(&id)
+    }
+
     /// Returns the operation of an unanswered request, if known.
     pub fn asked(&self, id: RequestId) -> Option<Operation> {
         self.open.get(&id)?.asked.map(|request| request.operation)

@@ -28,6 +28,45 @@ fn a_reply_that_contradicts_the_chain_violates_acknowledged_stays() {
 }
 
 #[test]
+fn a_reply_must_answer_what_was_asked() {
+    let height = Index(1);
+    let committed = Verdict::Committed { height };
+    let balance = Verdict::Balance { committed: 90, pending: 90, height };
+    let message = |asked: Option<_>, verdict| {
+        let (mut trace, _) = TestTrace::after_first_block(&[paid(1, 1, 2, 10)], [90, 110, 100]);
+        trace.answered(1, 1, committed).assert_clean();
+        match asked {
+            Some(transfer) => trace.asked(&[transfer]),
+            None => trace.asks_balance(1, 1),
+        };
+        trace.answered(1, 1, verdict);
+        let mut violations = trace.checkers.violations();
+        violations.find(|found| found.property == AcknowledgedStays).map(|found| found.what.clone())
+    };
+    for (asked, verdict, expected) in [
+        (
+            Some(paid(1, 1, 3, 50)),
+            committed,
+            "to pay Carol 50, but got the outcome of a request to pay Bob 10, in block 1",
+        ),
+        (
+            Some(paid(1, 1, 2, 10)),
+            committed,
+            "to pay Bob 10, but got the outcome of an earlier request with that number, in block 1",
+        ),
+        (Some(paid(1, 1, 2, 10)), balance, "to pay Bob 10, but got a balance"),
+        (
+            None,
+            committed,
+            "for its balance, but got the outcome of a request to pay Bob 10, in block 1",
+        ),
+    ] {
+        assert_eq!(message(asked, verdict), Some(format!("Alice #1 asked {expected}")));
+    }
+    assert_eq!(message(None, balance), None);
+}
+
+#[test]
 fn a_balance_at_genesis_is_checked() {
     for (balance, expected) in [(100, &[][..]), (99, &[AcknowledgedStays, Linearizability])] {
         let mut trace = TestTrace::new();

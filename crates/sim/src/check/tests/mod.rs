@@ -9,6 +9,7 @@ mod disks;
 mod earlier_run;
 mod lies;
 mod money;
+mod phantom_reads;
 mod progress;
 mod snapshots;
 

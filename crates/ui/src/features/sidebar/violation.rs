@@ -89,6 +89,13 @@ pub fn describe(simulation: &Simulation, found: &Violation) -> String {
         (Property::Linearizability, Some(event)) => stale(simulation, event),
         (Property::ExactlyOnce, _) => twice(world),
         (Property::ValidChain, _) => unasked_members(simulation, found),
+        (Property::NoPhantoms, _) if simulation.checkers().is_phantom_read(found) => {
+            Some("A balance check could now miss a payment that is committed.".to_owned())
+        }
+        // Of this invariant's checks, only the comparison with what was asked names a request.
+        (Property::AcknowledgedStays, _) => {
+            found.request.map(|id| format!("{} got the reply to another request.", id.client))
+        }
         _ => None,
     };
     in_detail.unwrap_or_else(|| {

@@ -41,7 +41,7 @@ pub fn sentence(property: Property) -> &'static str {
         }
         Property::TrueSnapshot => "A snapshot shows the same balances as the blocks it replaces.",
         Property::NoPhantoms => {
-            "A valid payment is answered only from a committed block. An impossible one, such as more than the bank holds, is refused at once."
+            "A valid payment is answered only from a committed block. An impossible one, such as more than the bank holds, is refused at once. A balance check would miss no committed payment."
         }
         Property::Durability => {
             "A committed block is on the disks of a majority, and no repair erases its last copy."

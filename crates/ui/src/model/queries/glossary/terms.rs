@@ -123,7 +123,7 @@ pub const SECTIONS: [(&str, &[Term]); 8] = [
         term("Exactly Once", "", "", "exactly_once paid_twice",
             "No request takes effect twice."),
         term("No Phantom Replies", "", "", "receipts_in_log",
-            "A server reports a payment's outcome only once it is committed."),
+            "A server reports a payment's outcome only once it is committed, and could report no stale balance."),
         term("Valid Chain", "", "", "verification tampering",
             "Every block links to its parent, has valid proof of work, and matches its contents."),
         term("Conservation of Money", "", "", "a_loose_cable",
