@@ -2,14 +2,14 @@
 
 #![expect(clippy::disallowed_types, reason = "time limits and progress use real time")]
 
-use crate::support::findings::{self, Outcome};
+use crate::support::findings::{self, Outcome, SituationCounts};
 use crate::support::seed_thread::{report_panics, with_seed};
 use crate::support::terminal::{errln, outln};
 use clap::Args;
 use raftbank::base::{Revision, Rule, Rules, Span};
 use raftbank::check::RuleEffect;
 use raftbank::sim::shrink;
-use raftbank::sim::swarm::{self, Failure, Options};
+use raftbank::sim::swarm::{self, Failure, Options, Report, Situation};
 use std::path::PathBuf;
 use std::process::ExitCode;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
@@ -37,6 +37,9 @@ pub struct Arguments {
     /// Adds the hash of all events to each line, which takes as long as the run itself.
     #[arg(long)]
     digest: bool,
+    /// Prints how many seeds reached each of the rare situations that the swarm aims at.
+    #[arg(long, conflicts_with = "prove")]
+    situations: bool,
     /// The folder for failing runs.
     #[arg(long, default_value = "target/swarm")]
     out: PathBuf,
@@ -111,10 +114,15 @@ fn run_seeds(arguments: &Arguments) -> bool {
     let rules = off.fold(first, |rules, rule| rules.without(*rule));
     let mut totals = findings::Totals::default();
     let options = Options { rules, digest: arguments.digest, sought: None };
-    search(arguments, &options, arguments.first, |outcome| {
+    let mut situations = SituationCounts::default();
+    search(arguments, &options, arguments.first, |outcome, reached| {
         totals.add(outcome);
+        situations.add(reached);
         findings::print(outcome, arguments.json, &arguments.out, arguments.shrink);
     });
+    if arguments.situations {
+        situations.print(arguments.json);
+    }
     totals.print(arguments.json);
     totals.failed == 0
 }
@@ -131,7 +139,7 @@ fn prove(arguments: &Arguments) -> bool {
         let rules = Rules::ALL_ON.without(rule);
         let options = Options { rules, digest: false, sought: Some(property) };
         let mut first: Option<Failure> = None;
-        search(arguments, &options, true, |outcome| {
+        search(arguments, &options, true, |outcome, _| {
             let Outcome::Failed(failure) = outcome else { return };
             if first.as_ref().is_none_or(|first| failure.seed < first.seed) {
                 first = Some(failure.clone());
@@ -147,13 +155,13 @@ fn prove(arguments: &Arguments) -> bool {
     all
 }
 
-/// Runs seeds in parallel, and passes each outcome to `each` as it arrives. With `until_failure`,
-/// every seed below the first failing one is still run.
+/// Runs seeds in parallel, and passes each outcome to `each` as it arrives, with its situations if
+/// they were requested. With `until_failure`, every seed below the first failing one is still run.
 fn search(
     arguments: &Arguments,
     options: &Options,
     until_failure: bool,
-    mut each: impl FnMut(&Outcome),
+    mut each: impl FnMut(&Outcome, &[Situation]),
 ) {
     let jobs = arguments.jobs.map_or_else(processors, usize::from).max(1);
     let Seeds { first, end } = arguments.seeds;
@@ -162,19 +170,23 @@ fn search(
     let began = Instant::now();
     let limit = arguments.minutes.map(|limit| Duration::from_micros(limit.0));
     let (mut progress_at, mut done, mut events) = (began, 0_u64, 0_u64);
+    let run = |seed| match arguments.situations {
+        true => swarm::run_with_situations(seed, options),
+        false => (swarm::run_with(seed, options), Vec::new()),
+    };
     thread::scope(|scope| {
         for _ in 0..jobs {
             let (sender, next, stop) = (sender.clone(), &next, &stop);
-            scope.spawn(move || work(next, end, stop, options, &sender));
+            scope.spawn(move || work(next, end, stop, run, &sender));
         }
         drop(sender);
-        for outcome in outcomes {
+        for (outcome, situations) in outcomes {
             (done, events) = (done + 1, events + outcome.events());
             let late = limit.is_some_and(|limit| began.elapsed() >= limit);
             if late || (until_failure && outcome.failed()) {
                 stop.store(true, Ordering::Relaxed);
             }
-            each(&outcome);
+            each(&outcome, &situations);
             if progress_at.elapsed() >= PROGRESS_EVERY {
                 progress_at = Instant::now();
                 progress(done, end - first, events, began.elapsed());
@@ -198,19 +210,17 @@ fn work(
     next: &AtomicU64,
     end: u64,
     stop: &AtomicBool,
-    options: &Options,
-    outcomes: &Sender<Outcome>,
+    run: impl Fn(u64) -> (Result<Report, Failure>, Vec<Situation>) + Sync,
+    outcomes: &Sender<(Outcome, Vec<Situation>)>,
 ) {
     while !stop.load(Ordering::Relaxed) {
         let seed = next.fetch_add(1, Ordering::Relaxed);
         if seed >= end {
             return;
         }
-        let outcome = match with_seed(seed, || swarm::run_with(seed, options)) {
-            Ok(report) => Outcome::Passed(report),
-            Err(failure) => Outcome::Failed(failure),
-        };
-        if outcomes.send(outcome).is_err() {
+        let (result, situations) = with_seed(seed, || run(seed));
+        let outcome = result.map_or_else(Outcome::Failed, Outcome::Passed);
+        if outcomes.send((outcome, situations)).is_err() {
             return;
         }
     }

@@ -6,8 +6,9 @@ use raftbank::base::{Revision, Rule};
 use raftbank::scenario::to_text;
 use raftbank::sim::run::OPEN_END;
 use raftbank::sim::shrink::{Shrunk, shrink};
-use raftbank::sim::swarm::{Failure, FailureKind, Report};
+use raftbank::sim::swarm::{Failure, FailureKind, Report, Situation};
 use serde_json::json;
+use std::collections::BTreeMap;
 use std::fs;
 use std::panic::{self, AssertUnwindSafe};
 use std::path::{Path, PathBuf};
@@ -70,6 +71,41 @@ impl Totals {
         } else {
             outln!("{events} events checked in {} s of virtual time", virtual_us / 1_000_000);
             outln!("{passed} passed, {failed} failed");
+        }
+    }
+}
+
+/// The number of seeds that have reached each situation.
+#[derive(Default)]
+pub struct SituationCounts {
+    seeds: BTreeMap<Situation, u64>,
+}
+
+impl SituationCounts {
+    /// Adds the situations of one seed.
+    pub fn add(&mut self, reached: &[Situation]) {
+        for situation in reached {
+            *self.seeds.entry(*situation).or_default() += 1;
+        }
+    }
+
+    /// Prints a line for each situation, even if no seed has reached it.
+    pub fn print(&self, as_json: bool) {
+        if !as_json {
+            outln!("{:>8}  situation", "seeds");
+        }
+        for situation in Situation::ALL {
+            let seeds = self.seeds.get(situation).copied().unwrap_or(0);
+            let description = situation.description();
+            if as_json {
+                let name = format!("{situation:?}");
+                outln!(
+                    "{}",
+                    json!({ "situation": name, "description": description, "seeds": seeds })
+                );
+            } else {
+                outln!("{seeds:>8}  {description}");
+            }
         }
     }
 }

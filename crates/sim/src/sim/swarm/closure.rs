@@ -70,3 +70,51 @@ fn is_too_damaged(world: &World) -> bool {
         || !world.can_elect(&after_a_crash)
         || !in_logs.chain(requested).chain(&world.requested_members).all(has_quorum)
 }
+
+#[cfg(test)]
+mod tests {
+    use super::super::SwarmRun;
+    use super::*;
+    use crate::sim::Simulation;
+
+    /// Plays lines in a bank of two servers.
+    fn play(lines: &[&str]) -> SwarmRun {
+        let mut driver = SwarmRun::small(2, 0);
+        driver.play(lines);
+        driver
+    }
+
+    fn edit(driver: &mut SwarmRun, key: &str, value: Option<&str>) {
+        let server = "S1".parse().unwrap();
+        assert!(driver.act(Action::edit(server, key, value.map(str::to_owned))));
+    }
+
+    /// S1 loses block 2. If S2 crashes too, no log reaches the end that S1 has recorded.
+    #[test]
+    fn an_unsynced_block_does_not_count_as_a_copy() {
+        for (disk, expected) in
+            [("disk S2 1ms", Closure::Forbidden), ("disk S2 2s", Closure::Excused)]
+        {
+            let pay = "Alice: transfer Bob 1 via S1";
+            let mut driver = play(&["nudge S1", "1000", disk, pay, "150", "crash S1"]);
+            let follower = driver.simulation.world().server("S2".parse().unwrap());
+            assert_eq!(follower.map(|server| server.raft().last_index().0), Some(2));
+            edit(&mut driver, "block/2", None);
+            assert_eq!(driver.closure, expected, "{disk}");
+        }
+    }
+
+    #[test]
+    fn a_bank_may_stay_closed_if_a_reload_hides_that_a_damaged_disk_was_unused() {
+        let mut driver = play(&["crash S1"]);
+        edit(&mut driver, "stray", Some("garbage"));
+        assert_eq!(driver.closure, Closure::Forbidden);
+
+        let world = driver.simulation.world();
+        let reloaded = Simulation::new(world.config().clone(), 1, world.disks()).unwrap();
+        driver.continue_in(reloaded);
+        assert_eq!(driver.closure, Closure::Excused);
+        assert_eq!(driver.heal_and_check_liveness(), Ok(()));
+        assert_eq!(driver.simulation.world().leader(), None);
+    }
+}

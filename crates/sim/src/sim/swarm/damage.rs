@@ -278,18 +278,6 @@ mod tests {
     }
 
     #[test]
-    fn a_proved_commit_and_a_lost_unsynced_copy_are_no_failures() {
-        let rules = Rules::ALL_ON.with(crate::base::Rule::Signatures);
-        let options = Options { rules, digest: false, sought: None };
-        // In the first, a follower learns a commit from a certificate while the members change. In
-        // the second, a crash loses the only other copy of a damaged server's last block.
-        for seed in [9_000_905, 9_014_803] {
-            let failure = run_with(seed, &options).err().map(|failure| failure.wrong.to_string());
-            assert_eq!(failure, None, "seed {seed}");
-        }
-    }
-
-    #[test]
     fn the_swarm_finds_that_members_during_a_repair_close_the_bank_in_revision_3() {
         let mut rules = Rules::ALL_ON;
         rules.revision = Revision(3);

@@ -3,7 +3,8 @@
 
 use super::super::{Action, Simulation};
 use super::closure::{Closure, is_damage};
-use crate::base::{Span, Time};
+use super::situation::{Observer, Situation};
+use crate::base::{Set, Span, Time};
 use crate::check::{Accountability, Checkers, Property, RuleEffect};
 use crate::trace::{EventId, RunDigest};
 use std::fmt;
@@ -99,6 +100,8 @@ pub struct SwarmRun {
     pub(in crate::sim) steps_max: u64,
     /// Whether the bank may stay closed.
     pub(super) closure: Closure,
+    /// The observer of rare situations, if they were requested.
+    pub(super) observer: Option<Box<Observer>>,
 }
 
 impl SwarmRun {
@@ -117,7 +120,18 @@ impl SwarmRun {
             sought,
             healed_at: None,
             steps_max: u64::MAX,
+            observer: None,
         }
+    }
+
+    /// Starts to collect the situations that the run reaches. Call it before the first step.
+    pub(super) fn observe_situations(&mut self) {
+        self.observer = Some(Box::new(Observer::new(self.simulation.world())));
+    }
+
+    /// Returns the situations that were reached so far, if they are collected.
+    pub(super) fn situations(&self) -> Set<Situation> {
+        self.observer.as_ref().map(|observer| observer.reached().clone()).unwrap_or_default()
     }
 
     /// Adds the checkers of a previous world, which then check this one too.
@@ -242,13 +256,16 @@ impl SwarmRun {
     }
 
     pub(super) fn observe_events(&mut self) {
-        let Self { simulation, digest, witness, seen, .. } = self;
+        let Self { simulation, digest, witness, observer, seen, .. } = self;
         for event in simulation.trace().after(*seen) {
             if let Some(digest) = digest {
                 digest.add(event);
             }
             if let Some(checkers) = witness {
                 checkers.observe(event);
+            }
+            if let Some(observer) = observer {
+                observer.observe(event);
             }
         }
         *seen = simulation.trace().last_id();

@@ -2,7 +2,9 @@
 
 use super::*;
 use crate::base::Time;
+use crate::server::Fact;
 use crate::sim::{Disks, Simulation};
+use crate::trace::EventKind;
 
 /// Returns a settled cluster of three, and its leader.
 fn settled(config: Config) -> (SwarmRun, ServerId) {
@@ -59,4 +61,41 @@ fn a_spare_that_received_no_message_needs_no_state() {
     let spare = driver.simulation.world().nodes().last().expect("there are three").1;
     assert!(spare.disk().image().is_empty());
     assert_eq!(driver.find_leak(), None);
+}
+
+/// Returns the number of facts of this kind since the healing began.
+fn count_after_healing(driver: &SwarmRun, is_wanted: impl Fn(&Fact) -> bool) -> usize {
+    let events =
+        driver.simulation.trace().iter().filter(|event| Some(event.at) >= driver.healed_at);
+    events
+        .filter(|event| matches!(&event.what, EventKind::Server(_, fact) if is_wanted(fact)))
+        .count()
+}
+
+#[test]
+fn appends_that_are_tampered_with_after_healing_are_no_failure() {
+    let (mut driver, from) = settled(Config::default());
+    for to in ServerId::first(3).filter(|server| *server != from) {
+        assert!(driver.act(Action::Tamper { from, to }));
+    }
+    assert_eq!(driver.heal_and_check_liveness(), Ok(()));
+    assert_eq!(count_after_healing(&driver, |fact| matches!(fact, Fact::BlockRefused { .. })), 2);
+}
+
+/// The cluster looks settled, but the follower is about to forget its leader, and any balance check.
+#[test]
+fn the_timed_checks_wait_for_a_follower_whose_election_timeout_is_due() {
+    let (mut driver, leader) = settled(Config::default());
+    let server = ServerId::first(3).find(|server| *server != leader).expect("there are three");
+    assert!(driver.act(Action::Isolate { server }));
+    let timeout = driver.simulation.world().server(server).and_then(Server::next_wake);
+    let timeout = timeout.expect("a follower has an election timer");
+    driver.run_until(Time(timeout.0 - 1)).expect("no invariant is violated");
+    assert!(driver.is_settled());
+
+    assert_eq!(driver.heal_and_check_liveness(), Ok(()));
+    let mut events = driver.simulation.trace().iter().filter(|event| event.at == timeout);
+    assert!(
+        events.any(|event| matches!(event.what, EventKind::Server(_, Fact::BecamePreCandidate(_))))
+    );
 }

@@ -7,7 +7,7 @@
 //! 1. **Safety (the hostile phase).** Any fault may happen, and the checkers verify the invariants
 //!    on every event. In a third of all runs, everything but the disks is lost at its end, clients
 //!    included, and a second hostile phase starts from the disks ([`reload`]) under the same
-//!    checkers. Some runs then set up one of the [`races`].
+//!    checkers. Some clients lose their records there. Some runs then set up one of the [`races`].
 //! 2. **Liveness.** Links are restored, clocks corrected, servers restarted, and no message is lost
 //!    any more. The cluster must then recover, as [`liveness`] specifies: every request is
 //!    answered, all members hold the same committed log, and each later request completes as
@@ -21,13 +21,15 @@
 //! that is being taken or sent.
 //!
 //! The draws depend on the seed alone, never on which rules are on, so a failing seed is a bug
-//! report. [`shrink`](super::shrink) makes it short.
+//! report. [`shrink`](super::shrink) makes it short. [`Situation`] lists the rare cases that the runs
+//! must reach.
 
 mod audit;
 mod bounds;
 mod closure;
 mod damage;
 mod driver;
+mod joint_race;
 mod leaders;
 mod liars;
 mod liveness;
@@ -41,12 +43,18 @@ mod races;
 mod reads;
 mod reload;
 pub mod search;
+mod situation;
 mod slow_disks;
+#[cfg(test)]
+mod testing;
+#[cfg(test)]
+mod tests;
 mod votes;
 
 pub(super) use driver::guarded;
 pub use driver::{FailureKind, FailureReason, SwarmRun};
 pub use plan::Plan;
+pub use situation::Situation;
 
 pub use crate::legacy::sim::swarm::*;
 
@@ -117,34 +125,22 @@ pub fn run(seed: u64) -> Result<Report, Failure> {
 /// Runs one seed. One seed in sixteen switches signatures on, unless the options change other
 /// rules.
 pub fn run_with(seed: u64, options: &Options) -> Result<Report, Failure> {
-    let signs = seed % 16 == 15 && options.rules.are_usual();
-    let rules = if signs { options.rules.with(Rule::Signatures) } else { options.rules };
-    let mut swarm = Swarm::new(seed, &Options { rules, ..*options });
-    let outcome = guarded(|| {
-        swarm.run_hostile_phase()?;
-        swarm.reload()?;
-        if swarm.liars.has_any() {
-            return Ok(());
-        }
-        swarm.race()?;
-        swarm.driver.heal_and_check_liveness()
-    });
-    let Swarm { driver, plan, requests, before, .. } = swarm;
-    match outcome {
-        Ok(()) => Ok(report(&driver, &plan, requests)),
-        Err(wrong) if wrong.kind.is_liveness() && options.sought.is_some() => {
-            Ok(report(&driver, &plan, requests))
-        }
-        Err(wrong) => Err(Failure {
-            seed,
-            wrong,
-            run: Box::new(driver.simulation.to_run()),
-            peace_at: driver.healed_at,
-            events: driver.events(),
-            sought: options.sought,
-            before,
-        }),
-    }
+    Swarm::for_seed(seed, options).run(options)
+}
+
+/// Like [`run_with`], and also returns the situations that the run has reached.
+pub fn run_with_situations(
+    seed: u64,
+    options: &Options,
+) -> (Result<Report, Failure>, Vec<Situation>) {
+    let mut swarm = Swarm::for_seed(seed, options);
+    swarm.driver.observe_situations();
+    let outcome = swarm.run(options);
+    (outcome, swarm.driver.situations().into_iter().collect())
+}
+
+fn signs_by_default(seed: u64) -> bool {
+    seed % 16 == 15
 }
 
 /// Returns the run of a seed with both phases but no reload or race, whether it passes or not.
@@ -152,21 +148,6 @@ pub fn sample(seed: u64, rules: Rules) -> Run {
     let mut swarm = Swarm::new(seed, &Options { rules, digest: false, sought: None });
     let _ = swarm.run_hostile_phase().and_then(|()| swarm.driver.heal_and_check_liveness());
     swarm.driver.simulation.to_run()
-}
-
-fn report(driver: &SwarmRun, plan: &Plan, requests: u64) -> Report {
-    let world = driver.simulation.world();
-    let (events, time) = driver.totals();
-    let heights = world.nodes().filter_map(|(_, node)| Some(node.server()?.applied()));
-    Report {
-        seed: world.seed(),
-        servers: plan.config.servers,
-        events,
-        time: Time::ZERO + time,
-        height: heights.max().unwrap_or_default(),
-        requests,
-        digest: driver.digest(),
-    }
 }
 
 /// Returns the hostile phase of a seed's run, as input for other tests.
@@ -192,6 +173,13 @@ struct Swarm {
 }
 
 impl Swarm {
+    /// Like [`Self::new`], with signatures if the seed switches them on.
+    fn for_seed(seed: u64, options: &Options) -> Self {
+        let signs = signs_by_default(seed) && options.rules.are_usual();
+        let rules = if signs { options.rules.with(Rule::Signatures) } else { options.rules };
+        Self::new(seed, &Options { rules, ..*options })
+    }
+
     fn new(seed: u64, options: &Options) -> Self {
         Self::with_plan(seed, options, Plan::draw)
     }
@@ -207,6 +195,47 @@ impl Swarm {
         let damage = Damage::draw(seed, &plan.config);
         let slow_disks = slow_disks::draw(seed, &plan.config);
         Self { driver, rng, plan, requests: 0, liars, damage, slow_disks, before: None }
+    }
+
+    /// Runs all phases, until the first failure.
+    fn run(&mut self, options: &Options) -> Result<Report, Failure> {
+        let outcome = guarded(|| {
+            self.run_hostile_phase()?;
+            self.reload()?;
+            if self.liars.has_any() {
+                return Ok(());
+            }
+            self.race()?;
+            self.driver.heal_and_check_liveness()
+        });
+        match outcome {
+            Ok(()) => Ok(self.report()),
+            Err(wrong) if wrong.kind.is_liveness() && options.sought.is_some() => Ok(self.report()),
+            Err(wrong) => Err(Failure {
+                seed: self.driver.simulation.world().seed(),
+                wrong,
+                run: Box::new(self.driver.simulation.to_run()),
+                peace_at: self.driver.healed_at,
+                events: self.driver.events(),
+                sought: options.sought,
+                before: self.before.take(),
+            }),
+        }
+    }
+
+    fn report(&self) -> Report {
+        let world = self.driver.simulation.world();
+        let (events, time) = self.driver.totals();
+        let heights = world.nodes().filter_map(|(_, node)| Some(node.server()?.applied()));
+        Report {
+            seed: world.seed(),
+            servers: self.plan.config.servers,
+            events,
+            time: Time::ZERO + time,
+            height: heights.max().unwrap_or_default(),
+            requests: self.requests,
+            digest: self.driver.digest(),
+        }
     }
 
     /// Runs the hostile phase: injects one fault after another until the plan's end time.
@@ -300,79 +329,4 @@ pub(in crate::sim) fn draw(seed: u64) -> (Simulation, Hash) {
     played.expect("no invariant is violated");
     let digest = swarm.driver.digest().expect("the digest was requested");
     (swarm.driver.simulation, digest)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use test_effort::effort;
-
-    /// An exported run replays to the same events, whatever happened in it.
-    #[test]
-    fn every_run_replays_exactly() {
-        // Seed 755 peeks at the schedule while a server is paused.
-        for seed in (0..effort(10, 100)).chain([755]) {
-            let (live, _) = draw(seed);
-            let live = &live;
-            let run = Run::from_json(&live.to_run().to_json()).expect("the run parses");
-            let mut replay = run.replay().expect("the replay starts");
-            while !replay.advance(1000).unwrap_or_else(|error| panic!("seed {seed}: {error}")) {}
-            let again = replay.into_simulation();
-            assert_eq!(again.trace().last_id(), live.trace().last_id(), "seed {seed}");
-            assert_eq!(again.world().now(), live.world().now(), "seed {seed}");
-            let events =
-                |it: &Simulation| it.trace().iter().map(|it| it.to_string()).collect::<Vec<_>>();
-            assert!(events(&again) == events(live), "seed {seed}");
-        }
-    }
-
-    /// Asserts that a seed passes with signatures on.
-    fn pass_signed(seed: u64) {
-        let rules = Rules::ALL_ON.with(Rule::Signatures);
-        let outcome = run_with(seed, &Options { rules, digest: false, sought: None });
-        outcome.unwrap_or_else(|failure| panic!("seed {seed}: {}", failure.wrong));
-    }
-
-    #[test]
-    fn lies_before_a_reload_excuse_conflicts_after_it() {
-        // In run 114 servers lie before the power cut, and contradict each other after it.
-        pass_signed(114);
-    }
-
-    #[test]
-    fn liveness_checks_wait_for_a_heartbeat_after_healing() {
-        // With seed 9511, a follower got a request just before its election timeout, and dropped
-        // it.
-        pass_signed(9511);
-    }
-
-    #[test]
-    fn leftovers_of_an_earlier_phase_cause_no_false_failure() {
-        // In the first run, two appends are tampered with after healing. In the others, a repair
-        // requests the same membership as a request that a power cut has lost.
-        for seed in [6_115_956, 6_140_823, 6_150_837, 6_161_447, 6_166_485] {
-            let options = Options { rules: Rules::ALL_ON, digest: false, sought: None };
-            assert_eq!(run_with(seed, &options).err().map(|it| it.wrong), None, "seed {seed}");
-        }
-    }
-
-    #[test]
-    fn a_bank_may_stay_closed_if_a_reload_hides_that_a_damaged_disk_was_unused() {
-        let options = Options { rules: Rules::ALL_ON, digest: false, sought: None };
-        assert_eq!(run_with(8_000_213, &options).err().map(|failure| failure.wrong), None);
-    }
-
-    #[test]
-    fn an_unsynced_block_does_not_count_as_a_copy_without_signatures() {
-        // This run failed until the check of a closed bank stopped counting unsynced blocks.
-        let options = Options { rules: Rules::ALL_ON, digest: false, sought: None };
-        assert_eq!(run_with(8_190_025, &options).err().map(|failure| failure.wrong), None);
-    }
-
-    #[test]
-    fn a_signed_snapshot_reaches_a_follower_in_time() {
-        // Leaders of these runs keep hardly any blocks, and their snapshots hold the votes of many
-        // terms. Sent in small parts, one at a time, such a snapshot took too long.
-        [3394, 6513].into_iter().for_each(pass_signed);
-    }
 }

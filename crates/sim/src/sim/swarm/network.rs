@@ -88,7 +88,7 @@ impl Swarm {
         }
     }
 
-    fn cut_link(&mut self, from: ServerId, to: ServerId) {
+    pub(super) fn cut_link(&mut self, from: ServerId, to: ServerId) {
         self.act(Action::Cut { from: Endpoint::Server(from), to: Endpoint::Server(to) });
     }
 

@@ -1,12 +1,12 @@
 //! Scripted races that need several faults at exact moments, which random injection almost never
 //! produces.
 //!
-//! Each needs a working cluster. So one run in four is healed after its hostile phase, and then
-//! goes through one of them.
+//! Each needs a working cluster. So about one run in three is healed after its hostile phase, and
+//! then goes through one of them.
 
 use super::super::{Action, RATE_SLOWEST, World};
 use super::machines::in_flight;
-use super::{FailureReason, Swarm};
+use super::{FailureReason, Swarm, signs_by_default};
 use crate::bank::Operation;
 use crate::base::random::{CERTAIN, happens};
 use crate::base::{Endpoint, Membership, ServerId, Span, Time};
@@ -18,15 +18,18 @@ use rand::RngExt;
 const TIMEOUTS_MAX: u64 = 4;
 
 impl Swarm {
-    /// Heals the cluster and sets up one race around its leader, in a third of the runs without
-    /// disk damage.
+    /// Heals the cluster and sets up one race around its leader, in some runs without disk damage.
     pub(super) fn race(&mut self) -> Result<(), FailureReason> {
-        if self.damage.is_on() || !happens(&mut self.rng, CERTAIN / 3) {
+        // Few seeds sign unless they are told to, so all of those race for their certificates.
+        let is_joint = happens(&mut self.rng, CERTAIN / 16)
+            || signs_by_default(self.driver.simulation.world().seed());
+        if self.damage.is_on() || !(is_joint || happens(&mut self.rng, CERTAIN / 3)) {
             return Ok(());
         }
         self.driver.heal_all();
         let Some(leader) = self.established_leader() else { return self.driver.verdict() };
         match self.rng.random_range(0..3u32) {
+            _ if is_joint => self.commit_while_new_voters_lag(leader)?,
             0 => self.read_during_round(leader)?,
             1 => self.truncate_during_write(leader)?,
             _ => self.strand_removal(leader)?,
@@ -136,7 +139,7 @@ impl Swarm {
 
     /// Waits for a leader that has committed its whole log, and has no administrative request
     /// pending.
-    fn established_leader(&mut self) -> Option<ServerId> {
+    pub(super) fn established_leader(&mut self) -> Option<ServerId> {
         let established = |world: &World| {
             let raft = world.server(world.leader()?)?.raft();
             let is_idle = raft.last_term() == raft.term() && raft.commit() == raft.last_index();
@@ -154,7 +157,7 @@ impl Swarm {
         others.get(chosen as usize).map(|voter| **voter)
     }
 
-    fn wait_long(&mut self, done: impl Fn(&World) -> bool) {
+    pub(super) fn wait_long(&mut self, done: impl Fn(&World) -> bool) {
         self.wait_for(self.plan.config.election_timeout_max.times(TIMEOUTS_MAX), done);
     }
 }

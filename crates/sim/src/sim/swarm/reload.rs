@@ -4,10 +4,18 @@
 //! The new world's checkers know only what the disks say. So the previous world's checkers keep
 //! running too: whatever was committed, voted for or answered there must also hold in the new
 //! world.
+//!
+//! Some clients lose their record in the reload, or get an old copy of it. Such a client may then ask
+//! for what it asked for before, which the bank could take for a retry.
 
-use super::super::{Action, Simulation};
+use super::super::{Action, Disks, Simulation};
 use super::{FailureKind, FailureReason, Swarm};
-use crate::base::random::{CERTAIN, happens};
+use crate::bank::Operation;
+use crate::base::ClientId;
+use crate::base::random::{CERTAIN, happens, stream};
+use crate::client::Saved;
+use crate::disk::record;
+use rand::seq::IndexedRandom;
 
 impl Swarm {
     /// In a third of all runs, crashes everything and runs another hostile phase from the disks.
@@ -21,13 +29,49 @@ impl Swarm {
         self.driver.verdict()?;
         let (world, checkers) = (self.driver.simulation.world(), self.driver.simulation.checkers());
         self.before = Some(Box::new(checkers.clone()));
-        let (config, seed, disks) = (self.plan.config.clone(), world.seed(), world.disks());
+        let (config, seed, mut disks) = (self.plan.config.clone(), world.seed(), world.disks());
+        let repeated = self.lose_records(&mut disks);
         let simulation = Simulation::new(config, seed, disks).map_err(|error| FailureReason {
             kind: FailureKind::Stuck,
             why: format!("the disks cannot be read after a reload: {error}"),
         })?;
         self.driver.continue_in(simulation);
+        for (client, operation) in repeated {
+            self.submit(client, operation, None);
+        }
         self.run_hostile_phase()
+    }
+
+    /// Removes the records of some clients, or sets them back to before one of their latest requests.
+    /// Returns the first forgotten request of those that repeat it.
+    fn lose_records(&mut self, disks: &mut Disks) -> Vec<(ClientId, Operation)> {
+        let world = self.driver.simulation.world();
+        let mut rng = stream(world.seed(), "records");
+        let mut repeated = Vec::new();
+        for client in world.clients() {
+            let (id, requests) = (client.id(), client.requests());
+            let latest = &requests[requests.len().saturating_sub(4)..];
+            let Some(recent) = latest.choose(&mut rng) else { continue };
+            if !happens(&mut rng, CERTAIN / 4) {
+                continue;
+            }
+            let forgotten = if happens(&mut rng, CERTAIN / 2) {
+                disks.clients.remove(&id);
+                requests[0].request
+            } else {
+                let next_seq = recent.request.id.seq;
+                let old_copy = Saved { client: Some(id), next_seq, unanswered: Vec::new() };
+                disks.clients.insert(id, record::write(&old_copy).into());
+                recent.request
+            };
+            if happens(&mut rng, CERTAIN / 2) {
+                repeated.push((id, forgotten.operation));
+            }
+            if let Some(observer) = &mut self.driver.observer {
+                observer.loses_record(id);
+            }
+        }
+        repeated
     }
 }
 
@@ -35,10 +79,9 @@ impl Swarm {
 mod tests {
     use super::super::SwarmRun;
     use super::*;
-    use crate::bank::Operation;
-    use crate::base::{ClientId, ServerId, Span};
+    use crate::base::{ServerId, Span};
     use crate::check::Property::{self, *};
-    use crate::sim::{Config, Disks};
+    use crate::sim::Config;
 
     /// Returns a run in which Alice's payment to Bob was acknowledged, and then all servers
     /// crashed.
