@@ -12,7 +12,7 @@
 //! | `panic(why)` | panics, to test the page's panic handling |
 //!
 //! A missing or wrong argument changes nothing. `load` and `openBank` then reject, and the others
-//! throw, with a sentence that says what to pass.
+//! throw, with a sentence that says what to pass. `panic` needs no argument.
 
 use crate::base::{Span, Time};
 use crate::model::command::BankId;
@@ -63,8 +63,6 @@ enum ArgumentError {
     BankId,
     #[error("pass a question as text, such as 'no leader'")]
     Question,
-    #[error("pass the reason for the panic as text")]
-    Reason,
 }
 
 impl From<ArgumentError> for JsValue {
@@ -202,7 +200,7 @@ impl Runtime {
 
     /// Panics as a bug would, so that panic handling can be tested.
     fn panic(&self, why: &JsValue) -> Result<JsValue, JsValue> {
-        let why = why.as_string().ok_or(ArgumentError::Reason)?;
+        let why = why.as_string().unwrap_or_default();
         let panics = |_: &mut Driver| -> Result<JsValue, JsValue> { panic!("{why}") };
         self.with(panics).ok_or_else(stopped)?
     }

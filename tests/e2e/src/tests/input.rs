@@ -224,7 +224,7 @@ pub async fn the_script_api_drives_the_page(page: &Page) {
     page.assert_no_violations().await;
 }
 
-/// Each function that takes an argument refuses a missing or wrong one, and says what to pass.
+/// Each function that needs an argument refuses a missing or wrong one, and says what to pass.
 pub async fn the_script_api_answers_a_wrong_argument_with_a_sentence(page: &Page) {
     const CALL: &str = "const call = raftbank[arguments[0]];
         const cycle = {};
@@ -243,7 +243,6 @@ pub async fn the_script_api_answers_a_wrong_argument_with_a_sentence(page: &Page
         ("run", "throws: Pass a number of milliseconds"),
         ("seek", "throws: Pass a number of milliseconds"),
         ("why", "throws: Pass a question"),
-        ("panic", "throws: Pass the reason"),
         ("load", "rejects: Pass a run"),
         ("openBank", "rejects: Pass the id of a bank"),
     ] {
