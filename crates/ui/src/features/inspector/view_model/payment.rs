@@ -1,7 +1,7 @@
 //! Builds the inspector for a payment or balance check: why it is waiting, or how it completed.
 
 use super::request_history::{causes, cut_off};
-use crate::bank::{Invalid, Operation, Refusal, RequestId, Verdict};
+use crate::bank::{Invalid, Operation, Outcome, Refusal, RequestId, Verdict};
 use crate::base::{Index, ServerId};
 use crate::chain::Block;
 use crate::client::{Client, RequestState, Status};
@@ -39,6 +39,8 @@ pub fn of(simulation: &Simulation, id: RequestId) -> Inspector {
         _ => None,
     });
     let block = blocks.next_back().filter(|_| state.status == Status::Pending);
+    let mut receipts = block.into_iter().flat_map(Block::receipts);
+    let is_refused = receipts.any(|(paid, outcome)| paid.id == id && outcome != Outcome::Applied);
     let stuck_at = match answer.claim {
         Claim::Waits { stuck_at, .. } => stuck_at,
         _ => None,
@@ -49,7 +51,7 @@ pub fn of(simulation: &Simulation, id: RequestId) -> Inspector {
         request: Some(RequestSummary::of(state)),
         copies: block.map(|block| copies_of(simulation, block)),
         causes,
-        next: next(world, state, stuck_at),
+        next: next(world, state, stuck_at, is_refused),
         deeds: remedies(&answer).chain([follow(id)]).chain(receipt(world, id)).collect(),
         way: answer.path,
         ..Inspector::only(kind, name, explanation)
@@ -146,7 +148,9 @@ fn waits(simulation: &Simulation, what: &str, state: &RequestState, stage: Stage
         Stage::Held(at) => format!("{what} waits at {at}, which knows no leader."),
         Stage::InLine(at) => format!("{what} is queued for {at}'s next block."),
         Stage::Mining(at, index) => format!("{at} is mining block {index} with {what}."),
-        Stage::Reading(at) => format!("{at} checks who leads before it tells the balance."),
+        Stage::Reading(at) => {
+            format!("{at} tells the balance once it knows that it is up to date.")
+        }
         Stage::Decided => format!("The bank is done with {what}, but {client} has no answer yet."),
         Stage::InLog(at, index) => {
             let leading = leader(simulation.world()).map(Server::id);
@@ -187,7 +191,13 @@ fn copying(simulation: &Simulation, what: &str, leader: ServerId, index: Index) 
     }
 }
 
-fn next(world: &World, state: &RequestState, stuck_at: Option<ServerId>) -> Option<String> {
+/// Says what happens next. `is_refused` is true if the payment's block records it as refused.
+fn next(
+    world: &World,
+    state: &RequestState,
+    stuck_at: Option<ServerId>,
+    is_refused: bool,
+) -> Option<String> {
     if state.status != Status::Pending {
         return None;
     }
@@ -202,6 +212,9 @@ fn next(world: &World, state: &RequestState, stuck_at: Option<ServerId>) -> Opti
         _ => format!("If no answer comes, {} asks again in {left}.", id.client),
     };
     Some(match state.request.operation {
+        Operation::Transfer { .. } if is_refused => {
+            format!("{again} Its block records it as refused, so it moves no money there.")
+        }
         Operation::Transfer { to, .. } => {
             format!("{again} {to} gets the money once, however often {} asks.", id.client)
         }
