@@ -12,9 +12,9 @@ use raftbank::sim::Replay;
 
 /// Swarm seeds, each with the digest of all events of its run.
 pub const DIGESTS: [(u64, &str); 4] = [
-    (1, "caf7ff4c2ca27182bd976ea0e9db453859938b594bbe74ccd687c67f98389787"),
-    (6, "297c5018097f68bd0a7750c2b822751652a82f8a7bededc67ecc6660c8597d39"),
-    (10, "04900df87a7ae9d9db6065aef748d60e4bb9a3b3e76a58ee5bba081434e47ca6"),
+    (1, "38d50bde14bb6fb6d040609e62fbcd6ad05f7df13db3ad6f095208998cc92f8d"),
+    (6, "0a4a00b35cf5c0a63484cd7bcdf02339cdd4eafecdf844f68fe59341d3cba2ec"),
+    (10, "96bf8a73f660f83ff1e76e761bbe0165ab1086ab77e4accfa9994d1ba8351b03"),
     (37, "4ff1f0e18908c3b3d5ed53188e8ffcbd84876b88f890075cc07874afcf2957ed"),
 ];
 
@@ -35,7 +35,7 @@ check
 ";
 
 /// The digest of all events of that scenario.
-pub const CHAOS_DIGEST: &str = "f16274fcfe206da0332002e349a4a6e73c8bc6deff71e424407dc50403301a49";
+pub const CHAOS_DIGEST: &str = "32026ff294036e0ed406a286fcef2b7e0f63fea8e12492dfb23eddffda9de13f";
 
 /// Computes the digest of that scenario on this machine.
 pub fn chaos_digest() -> String {
@@ -52,7 +52,7 @@ fn replay_chaos() -> Replay {
 
 /// The digest of that scenario under the longest-chain rule, and of a race.
 pub const LONGEST_CHAIN_DIGEST: &str =
-    "eb1c02b2212862ff8b96981ffb3b192415c2fed9714df6fbe2b3e348cd1bb557";
+    "39f2412a09404c99950c6ce2a8080c6f2fbc15ac3dcabe10dea79abf3f041a30";
 
 /// Computes that digest on this machine, from every block, answer and attack.
 pub fn longest_chain_digest() -> String {
