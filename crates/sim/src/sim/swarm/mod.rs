@@ -45,6 +45,7 @@ mod reload;
 pub mod search;
 mod situation;
 mod slow_disks;
+mod snapshot_race;
 #[cfg(test)]
 mod testing;
 #[cfg(test)]

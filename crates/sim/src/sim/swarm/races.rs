@@ -21,15 +21,19 @@ impl Swarm {
     /// Heals the cluster and sets up one race around its leader, in some runs without disk damage.
     pub(super) fn race(&mut self) -> Result<(), FailureReason> {
         // Few seeds sign unless they are told to, so all of those race for their certificates.
-        let is_joint = happens(&mut self.rng, CERTAIN / 16)
+        let is_for_certificates = happens(&mut self.rng, CERTAIN / 16)
             || signs_by_default(self.driver.simulation.world().seed());
-        if self.damage.is_on() || !(is_joint || happens(&mut self.rng, CERTAIN / 3)) {
+        if self.damage.is_on() || !(is_for_certificates || happens(&mut self.rng, CERTAIN / 3)) {
             return Ok(());
         }
         self.driver.heal_all();
         let Some(leader) = self.established_leader() else { return self.driver.verdict() };
         match self.rng.random_range(0..3u32) {
-            _ if is_joint => self.commit_while_new_voters_lag(leader)?,
+            // The first of these needs two new voters beside three old ones.
+            _ if is_for_certificates && self.plan.config.servers >= 5 => {
+                self.commit_while_new_voters_lag(leader)?;
+            }
+            _ if is_for_certificates => self.interrupt_snapshot(leader)?,
             0 => self.read_during_round(leader)?,
             1 => self.truncate_during_write(leader)?,
             _ => self.strand_removal(leader)?,
@@ -150,7 +154,7 @@ impl Swarm {
         established(self.driver.simulation.world())
     }
 
-    fn other_voter(&mut self, leader: ServerId) -> Option<ServerId> {
+    pub(super) fn other_voter(&mut self, leader: ServerId) -> Option<ServerId> {
         let members = self.members_of(leader);
         let others: Vec<_> = members.voters().iter().filter(|it| **it != leader).collect();
         let chosen = self.rng.random_range(0..others.len().max(1) as u64);

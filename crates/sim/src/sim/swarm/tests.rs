@@ -12,12 +12,11 @@ const SIGNED: Options = Options { rules: Rules::ALL_ON.with(Rule::Signatures), .
 /// An exported run replays to the same events, whatever happened in it.
 #[test]
 fn every_run_replays_exactly() {
-    // Seed 755 peeks at the schedule while a server is paused.
-    let (paused, _) = draw(755);
     let is_pause = |stamped: &Stamped| matches!(stamped.action, Action::Pause { .. });
-    assert!(paused.world().actions().iter().any(is_pause));
-    for seed in (0..effort(10, 100)).chain([755]) {
+    let mut has_pause = false;
+    for seed in 0..effort(10, 100) {
         let (live, _) = draw(seed);
+        has_pause |= live.world().actions().iter().any(is_pause);
         let live = &live;
         let run = Run::from_json(&live.to_run().to_json()).expect("the run parses");
         let mut replay = run.replay().expect("the replay starts");
@@ -29,6 +28,10 @@ fn every_run_replays_exactly() {
             |it: &Simulation| it.trace().iter().map(|it| it.to_string()).collect::<Vec<_>>();
         assert!(events(&again) == events(live), "seed {seed}");
     }
+    assert!(
+        has_pause,
+        "a replay looks at a paused server's schedule at other moments than the run"
+    );
 }
 
 /// Returns the first of these seeds whose failure on revision 4 has this text, and checks that the
@@ -46,8 +49,9 @@ fn first_failure_of_revision_4(seeds: impl Iterator<Item = u64>, text: &str) -> 
 #[test]
 fn the_swarm_finds_the_early_commit_of_revision_4() {
     let seeds = (0..2_000).filter(|seed| signs_by_default(*seed));
-    let failure = first_failure_of_revision_4(seeds, "not a quorum");
-    let (_, reached) = run_with_situations(failure.seed, &PLAIN);
+    let failure = first_failure_of_revision_4(seeds, "a balance check at");
+    let options = Options { rules: failure.run.config.rules, ..PLAIN };
+    let (_, reached) = run_with_situations(failure.seed, &options);
     assert!(reached.contains(&Situation::CertificateAheadOfLeader), "{reached:?}");
 }
 
@@ -59,7 +63,7 @@ fn the_swarm_finds_the_reused_number_of_revision_4() {
 
 #[test]
 fn lies_before_a_reload_excuse_conflicts_after_it() {
-    let mut swarm = Swarm::for_seed(114, &SIGNED);
+    let mut swarm = Swarm::for_seed(42, &SIGNED);
     assert_eq!(swarm.run(&SIGNED).err().map(|failure| failure.wrong), None);
     assert!(swarm.before.is_some_and(|before| before.has_heard_lie()));
     let after = swarm.driver.simulation.checkers();
