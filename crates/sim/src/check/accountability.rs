@@ -4,7 +4,7 @@
 //! however many servers are Byzantine, even all of them:
 //!
 //! - No honest server applies a payment that its payer has not signed.
-//! - No honest server accepts a forged certificate ([`certificates`]).
+//! - No honest server accepts a forged certificate, or sends one ([`certificates`]).
 //! - If honest servers commit conflicting blocks, a lie is proven by then, and a lie explains this
 //!   particular fork ([`forks`](super::forks)).
 //! - No honest server is ever proven to lie.
@@ -199,7 +199,10 @@ impl Accountability {
                 let text = Text::Answer(BlockId { term: reply.term, height: *height, hash: *hash });
                 self.add(from, text, signature)
             }
-            (_, MessageProof::Commit(certificate)) => self.record_commit(certificate),
+            (_, MessageProof::Commit(certificate)) => {
+                let invalid = self.invalid_certificate(from, certificate);
+                self.record_commit(certificate).or(invalid)
+            }
             _ => None,
         };
         from_proof.or(violation)
@@ -227,8 +230,27 @@ impl Accountability {
         self.add(*maker, Text::Block(election.last), signature).or(violation)
     }
 
+    /// Checks the certificate that an honest leader sends. Its followers would refuse an invalid
+    /// one, and commit nothing until the next.
+    fn invalid_certificate(
+        &self,
+        leader: ServerId,
+        certificate: &Arc<CommitCertificate>,
+    ) -> Option<String> {
+        if self.liars.contains(&leader) || self.is_recorded(certificate) {
+            return None;
+        }
+        let signer = certificates::invalid_signer(&self.verifier, certificate)?;
+        Some(format!("{leader} is honest, yet sends a certificate that {signer} has not signed"))
+    }
+
+    /// Whether this is the certificate that was recorded last. Every heartbeat repeats it.
+    fn is_recorded(&self, certificate: &Arc<CommitCertificate>) -> bool {
+        self.last_certificate.as_ref().is_some_and(|last| Arc::ptr_eq(last, certificate))
+    }
+
     fn record_commit(&mut self, certificate: &Arc<CommitCertificate>) -> Option<String> {
-        if self.last_certificate.as_ref().is_some_and(|last| Arc::ptr_eq(last, certificate)) {
+        if self.is_recorded(certificate) {
             return None;
         }
         self.last_certificate = Some(certificate.clone());

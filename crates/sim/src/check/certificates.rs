@@ -1,10 +1,10 @@
-//! Checks that no honest server accepts a forged certificate, however many servers lie.
+//! Checks that no honest server accepts or sends a forged certificate, however many servers lie.
 //!
 //! The signers are counted again here, so that a check missing from the engine cannot hide itself.
 //! Each function returns the flaw that it finds, if any.
 
 use super::replica::{Log, is_quorum};
-use crate::base::{Endpoint, Membership};
+use crate::base::{Endpoint, Membership, ServerId};
 use crate::chain::Block;
 use crate::server::Checkpoint;
 use crate::sign::{BlockId, CommitCertificate, ElectionCertificate, Text, Verifier};
@@ -43,6 +43,18 @@ pub(super) fn snapshot_flaw(verifier: &Verifier, checkpoint: &Checkpoint) -> Opt
     }
     let is_forged = proof.elections.iter().any(|election| has_forged_vote(verifier, election));
     is_forged.then_some("it holds forged votes")
+}
+
+/// Returns a server whose signature in the certificate is not valid.
+pub(super) fn invalid_signer(
+    verifier: &Verifier,
+    certificate: &CommitCertificate,
+) -> Option<ServerId> {
+    let invalid = certificate.answers.iter().find(|(server, answer)| {
+        let text = Text::Answer(certificate.block(answer));
+        !verifier.verify(Endpoint::Server(**server), &text, &answer.signature)
+    });
+    invalid.map(|(server, _)| *server)
 }
 
 fn is_answered_by_quorum(

@@ -54,7 +54,7 @@ impl Swarm {
     }
 
     /// Has a client pay the next one, and returns the end of the leader's log once it has grown.
-    fn mine_payment(&mut self, leader: ServerId) -> Index {
+    pub(super) fn mine_payment(&mut self, leader: ServerId) -> Index {
         let before = last_index(self.driver.simulation.world(), leader);
         let client = self.any_client();
         let to = AccountId::new(client.number() % self.plan.config.clients + 1);

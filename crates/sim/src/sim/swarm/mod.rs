@@ -41,6 +41,7 @@ mod network;
 mod plan;
 mod races;
 mod reads;
+mod reelection_race;
 mod reload;
 pub mod search;
 mod situation;

@@ -9,7 +9,7 @@ use super::machines::in_flight;
 use super::{FailureReason, Swarm, signs_by_default};
 use crate::bank::Operation;
 use crate::base::random::{CERTAIN, happens};
-use crate::base::{Endpoint, Membership, ServerId, Span, Time};
+use crate::base::{Endpoint, Membership, Rule, ServerId, Span, Time};
 use crate::disk::Write;
 use crate::server::{PacketKind, Server};
 use rand::RngExt;
@@ -28,13 +28,14 @@ impl Swarm {
         }
         self.driver.heal_all();
         let Some(leader) = self.established_leader() else { return self.driver.verdict() };
+        // Some races need two servers beside a majority.
+        let is_large = self.plan.config.servers >= 5;
+        let signs = self.plan.config.rules.is_on(Rule::Signatures);
         match self.rng.random_range(0..3u32) {
-            // The first of these needs two new voters beside three old ones.
-            _ if is_for_certificates && self.plan.config.servers >= 5 => {
-                self.commit_while_new_voters_lag(leader)?;
-            }
+            _ if is_for_certificates && is_large => self.commit_while_new_voters_lag(leader)?,
             _ if is_for_certificates => self.interrupt_snapshot(leader)?,
             0 => self.read_during_round(leader)?,
+            1 if signs && is_large => self.reelect_after_truncation(leader)?,
             1 => self.truncate_during_write(leader)?,
             _ => self.strand_removal(leader)?,
         }
