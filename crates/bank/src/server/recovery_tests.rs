@@ -6,7 +6,8 @@ use crate::base::random::stream;
 use crate::base::{AccountId, ClientId, Hash, Membership, Rules, Span};
 use crate::chain::{self, Candidate, Header, Miner};
 use crate::disk::MemoryDisk;
-use crate::server::{Limits, Timing, Work};
+use crate::server::testing::{TestServer, id};
+use crate::server::{Fact, Limits, Timing, Work};
 
 pub const DIFFICULTY: u8 = 4;
 
@@ -199,4 +200,28 @@ fn a_snapshot_at_an_impossible_position_is_refused() {
 #[test]
 fn an_unknown_key_is_reported() {
     assert_unreadable(|disk, _| disk.write("blocks", "[]").unwrap(), "blocks", "not a key");
+}
+
+/// The blocks that are left on a damaged disk may be forged, so no balance may come from them.
+#[test]
+fn a_server_that_has_lost_blocks_relays_balance_checks() {
+    for has_lost_block in [false, true] {
+        let mut follower = TestServer::new(3, Rules::ALL_ON);
+        let setup = follower.server.setup().clone();
+        let (first, ledger) = block(&setup.genesis, &setup.opening, DIFFICULTY);
+        let (second, _) = block(&first, &ledger, DIFFICULTY);
+        follower.receive_blocks(vec![first.clone(), second]);
+        if has_lost_block {
+            follower.disk.remove("block/2").unwrap();
+        }
+        follower.server = recover(setup, &follower.disk).unwrap();
+        follower.receive_block(&first);
+
+        let request = follower.request_balance();
+        let relay = follower.facts.iter().find_map(|fact| match fact {
+            Fact::Relayed(request, to) => Some((*request, *to)),
+            _ => None,
+        });
+        assert_eq!(relay, has_lost_block.then_some((request, id(2))));
+    }
 }

@@ -114,6 +114,15 @@ impl TestServer {
         self.run(Span::ms(100));
     }
 
+    pub fn request_balance(&mut self) -> RequestId {
+        let client = ClientId::new(1).expect("Alice");
+        let (id, operation) = (RequestId { client, seq: 1 }, Operation::Balance);
+        let request = Request { id, lowest_unanswered: 1, operation, signature: None };
+        self.server.receive(Endpoint::Client(client), &Packet::Request(request), self.now);
+        self.process_output();
+        id
+    }
+
     pub fn verdicts(&self) -> Vec<Verdict> {
         let replies = self.facts.iter().filter_map(|fact| match fact {
             Fact::Replied(reply) => Some(reply.verdict),
@@ -124,12 +133,17 @@ impl TestServer {
 
     /// Delivers the first block from S2, the leader of term 1.
     pub fn receive_block(&mut self, block: &Block) {
+        self.receive_blocks(vec![block.clone()]);
+    }
+
+    /// Delivers a log from the same leader. Only its first block is committed.
+    pub fn receive_blocks(&mut self, entries: Vec<Block>) {
         self.receive(
             2,
             Message::AppendEntries(AppendEntries {
                 term: Term(1),
                 prev_log: Position::default(),
-                entries: vec![block.clone()],
+                entries,
                 leader_commit: Index(1),
                 round: Round(1),
             }),

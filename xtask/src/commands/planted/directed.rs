@@ -30,6 +30,11 @@ pub const DIRECTED_TESTS: &[DirectedTest] = &[
         name: "chain::verify::tests::a_block_must_link_to_its_parent",
     },
     DirectedTest {
+        bug: "damaged-server-answers-reads",
+        target: BANK,
+        name: "server::recovery::tests::a_server_that_has_lost_blocks_relays_balance_checks",
+    },
+    DirectedTest {
         bug: "signed-reset-in-leaders-term",
         target: ENGINE,
         name: "scenario::repair_tests::a_server_that_signed_in_a_term_that_no_other_disk_has_is_not_convicted",
