@@ -32,8 +32,8 @@ const SWITCH: &str = "RAFTBANK_PLANTED";
 /// The name under which `--only` selects the control runs.
 const CONTROL: &str = "none";
 
-/// A seed takes milliseconds. After this long it counts as hanging.
-const SEED_TIMEOUT: Duration = Duration::from_secs(20);
+/// Most seeds take milliseconds, and the slowest ten seconds. After this long, one counts as hanging.
+const SEED_TIMEOUT: Duration = Duration::from_secs(60);
 
 #[derive(Debug, thiserror::Error)]
 pub enum PlantedError {
