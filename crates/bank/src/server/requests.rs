@@ -3,9 +3,9 @@
 
 use super::mempool::Offer;
 use super::packet::MAX_HOPS;
-use super::{Fact, Packet, Server};
+use super::{Fact, Packet, Server, Setup};
 use crate::bank::{Ledger, Operation, Refusal, Reply, Request, RequestId, Seen, Verdict};
-use crate::base::{Change, Endpoint, Map, Rule, Time};
+use crate::base::{Change, Endpoint, Map, Rule, Span, Time};
 use crate::chain::Block;
 use crate::raft::ReadId;
 use std::sync::Arc;
@@ -14,6 +14,15 @@ use std::sync::Arc;
 /// trips: one already in progress, the leader's to a majority, and the follower's to the leader. If
 /// any of them took longer than an election timeout, there would be no stable leader.
 const READ_TIMEOUTS: u64 = 4;
+
+impl Setup {
+    /// Returns the timeout of a balance check. The first engine revisions have none.
+    #[doc(hidden)]
+    pub fn read_timeout(&self) -> Option<Span> {
+        let timeout = self.timing.election_timeout_max.times(READ_TIMEOUTS);
+        self.rules.has(Change::ReadTimeout).then_some(timeout)
+    }
+}
 
 /// Balance checks that are waiting for their read index to be confirmed and applied.
 #[derive(Clone, Debug, Default)]
@@ -222,8 +231,7 @@ impl Server {
         if self.reads.len() >= self.setup.limits.reads {
             return self.reply(id, Verdict::Busy);
         }
-        let timeout = self.setup.timing.election_timeout_max.times(READ_TIMEOUTS);
-        let deadline = self.setup.rules.has(Change::ReadTimeout).then(|| now + timeout);
+        let deadline = self.setup.read_timeout().map(|timeout| now + timeout);
         let read = self.reads.ask(id, deadline);
         if self.raft.read(read).is_err() {
             self.reads.end(read);

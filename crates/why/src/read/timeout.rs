@@ -1,22 +1,11 @@
 //! Finds the point in the trace at which a balance check timed out, which has no event of its own.
 
 use super::visit::pending_read;
-use crate::base::{Change, Endpoint, ServerId, Span};
-use crate::context::ExplainContext;
+use crate::base::{Endpoint, ServerId, Span};
 use crate::past;
 use crate::request_history::RequestHistory;
 use crate::sim::ActionKind;
 use crate::trace::{Event, EventId, EventKind};
-
-/// The timeout of a balance check, in maximum election timeouts, as the bank's server sets it.
-const READ_TIMEOUTS: u64 = 4;
-
-/// Returns the timeout of a balance check. The first engine revisions have none.
-pub fn duration(context: &ExplainContext<'_>) -> Option<Span> {
-    let setup = context.world.setup();
-    let timeout = setup.timing.election_timeout_max.times(READ_TIMEOUTS);
-    setup.rules.has(Change::ReadTimeout).then_some(timeout)
-}
 
 /// Returns the id of the first event, past or future, before which a read that started in an event
 /// has timed out, unless something else ended it. `None` if its time is not up.

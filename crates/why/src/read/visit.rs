@@ -154,7 +154,7 @@ fn end_of<'a>(history: &RequestHistory<'a>, server: ServerId, read: Read<'a>) ->
     let started = read.started;
 
     // These three end any read. Each has the point at which it would, and a tie goes to the first.
-    let timed_out = timeout::duration(context).and_then(|timeout| {
+    let timed_out = context.world.setup().read_timeout().and_then(|timeout| {
         let by = timeout::expiry(history, server, started, timeout)?;
         Some((by, End::Lost { loss: ReadLoss::TimedOut { started, timeout }, by }))
     });
