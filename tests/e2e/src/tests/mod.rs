@@ -224,6 +224,7 @@ pub const TESTS: &[Test] = tests![
     repair::one_disk_can_be_slow,
     repair::a_server_without_its_vote_comes_back_as_a_learner,
     storage::damaged_keys_are_reported,
+    storage::a_client_without_its_record_pays_again,
     storage::deleted_keys_are_reported,
     storage::blocked_or_full_storage_is_reported,
     storage::a_second_tab_gets_an_unsaved_copy [Mission],

@@ -53,6 +53,19 @@ pub async fn damaged_keys_are_reported(page: &Page) {
     page.assert_no_violations().await;
 }
 
+/// The same payment again is a new one, although the client has forgotten its request numbers.
+pub async fn a_client_without_its_record_pays_again(page: &Page) {
+    super::banks::pay(page, 10).await;
+    page.pause().await;
+    page.wait_for_journal().await;
+    page.run("localStorage.removeItem('raftbank/Alice/requests')", vec![]).await;
+    page.reload().await;
+    page.sidebar().shows("raftbank/Alice/requests: it is gone").await;
+    super::banks::pay(page, 10).await;
+    super::released::wait_for_alice_balance(page, 80).await;
+    page.assert_no_violations().await;
+}
+
 /// The page reports it when some or all of its stored keys are deleted.
 pub async fn deleted_keys_are_reported(page: &Page) {
     page.set_real_time_speed().await;
