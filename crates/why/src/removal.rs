@@ -31,13 +31,16 @@ pub fn removal(context: &ExplainContext<'_>, id: ServerId) -> Option<Reason> {
         matches!(kind, EventKind::Server(_, Fact::Applied { block, .. })
             if block.height() > most_advanced.commit() && block.body().membership.is_some())
     };
-    // If the trace has forgotten that too, a later change in any log may be committed.
-    let has_later = |id| {
-        matches!(context.world.fitness(id), Fitness::Sound { end, members: theirs, .. }
-            if end.index > most_advanced.commit() && theirs != *members)
+    // If the trace has forgotten that too, a later change in any log may be committed. A damaged disk
+    // may have held one.
+    let may_have_later = |id| match context.world.fitness(id) {
+        Fitness::Sound { end, members: theirs, .. } => {
+            end.index > most_advanced.commit() && theirs != *members
+        }
+        _ => true,
     };
     if context.newest(is_later).is_some()
-        || (!context.is_complete() && context.world.nodes().any(|(id, _)| has_later(id)))
+        || (!context.is_complete() && context.world.nodes().any(|(id, _)| may_have_later(id)))
     {
         return None;
     }

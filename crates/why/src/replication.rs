@@ -189,14 +189,17 @@ fn unsent(
     never_sent: bool,
 ) -> Option<Reason> {
     let (id, progress) = (leader.id(), leader.raft().progress(voter)?);
+    let is_writing = context.world.node(id)?.disk().staged().len() > 0;
     let hold = match progress.flow() {
         _ if leader.raft().durable() < block.height() => Hold::OwnDisk,
         Flow::Snapshot { snapshot, .. } => Hold::Snapshot(snapshot.last.index),
         Flow::Probe { .. } => Hold::Probing,
         Flow::Replicate { .. } if progress.next_index() > block.height() && never_sent => {
-            Hold::OwnDisk
+            // A lying leader may have held it back instead.
+            is_writing.then_some(Hold::OwnDisk)?
         }
         Flow::Replicate { .. } if progress.next_index() > block.height() => Hold::Sent,
+        Flow::Replicate { in_flight } if in_flight.is_empty() => return None,
         Flow::Replicate { in_flight } => Hold::Window(in_flight.len()),
     };
     let link = context.link_broken(id, voter).or_else(|| lag::slow_link(context, id, voter));

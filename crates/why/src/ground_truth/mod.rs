@@ -31,7 +31,7 @@ use std::cell::RefCell;
 use test_effort::effort;
 
 /// The number of runs in which every common kind of fact is stated.
-const FULL_RUNS: u64 = 128;
+const FULL_RUNS: u64 = 256;
 
 /// The expected number of evenly spread question times in a run. Up to as many again follow right
 /// after faults, and one follows each step of a repair.
