@@ -28,9 +28,11 @@ const SEMVER_CHECKS: &str = "0.51.0";
 /// The mdBook that makes the manual's pages. conda-forge has this version too.
 const MDBOOK: &str = "0.5.2";
 
+const BINDGEN_LOCK: &str = include_str!("../bindgen/Cargo.lock");
+
 /// The sources of [`small_bindgen`].
-const BINDGEN_SOURCES: [&str; 2] =
-    [include_str!("../bindgen/src/main.rs"), include_str!("../bindgen/Cargo.lock")];
+const BINDGEN_SOURCES: [&str; 3] =
+    [include_str!("../bindgen/src/main.rs"), include_str!("../bindgen/src/order.rs"), BINDGEN_LOCK];
 
 /// A prerequisite of a command or a test step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -406,7 +408,7 @@ mod tests {
     fn the_small_bindgen_has_the_version_of_the_workspaces_wasm_bindgen() {
         let tool = small_bindgen(&BuildEnv::open().unwrap().root).unwrap();
         for package in [tool.package, "wasm-bindgen-cli-support"] {
-            let locked = locked_version(BINDGEN_SOURCES[1], package);
+            let locked = locked_version(BINDGEN_LOCK, package);
             assert_eq!(locked, Some(tool.version.as_str()), "update xtask/bindgen");
         }
     }

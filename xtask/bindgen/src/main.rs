@@ -3,7 +3,11 @@
 //! wasm-bindgen-cli also contains a test runner with a web server and an HTTP client, which a first
 //! build would have to compile.
 
+mod order;
+
 use std::error::Error;
+use std::fs;
+use std::path::Path;
 use wasm_bindgen_cli_support::Bindgen;
 
 const USAGE: &str = "usage: raftbank-bindgen [--strip] MODULE FOLDER";
@@ -23,6 +27,12 @@ fn main() -> Result<(), Box<dyn Error>> {
                 .remove_name_section(is_stripped)
                 .remove_producers_section(is_stripped)
                 .generate(folder)?;
+            // Only the published module is stripped, and only its size is worth the time.
+            if is_stripped {
+                let name = Path::new(module).file_stem().ok_or(USAGE)?.display();
+                let bound = Path::new(folder).join(format!("{name}_bg.wasm"));
+                fs::write(&bound, order::sort_functions(&fs::read(&bound)?)?)?;
+            }
         }
         _ => return Err(USAGE.into()),
     }
