@@ -55,7 +55,7 @@ const FUNCTIONS: [(&str, Function); 10] = [
 enum ArgumentError {
     #[error("pass an action as text, such as 'crash S1', or as a plain object")]
     Action,
-    #[error("pass a number of milliseconds of virtual time, from 0 to {MS_MAX:e}")]
+    #[error("pass a number of milliseconds of virtual time, from 0 to {}", MS_MAX as u64)]
     Milliseconds,
     #[error("pass a run, as export() returns it, or its JSON text")]
     Run,
