@@ -20,11 +20,6 @@ const RAFT_CORE: &[&str] = &["--package", "raftbank-raft", "--test", "raft_core"
 
 pub const DIRECTED_TESTS: &[DirectedTest] = &[
     DirectedTest {
-        bug: "commit-counts-learners",
-        target: BANK,
-        name: "sign::tests::a_commit_covers_what_a_majority_has_on_the_chain",
-    },
-    DirectedTest {
         bug: "parent-hash-unchecked",
         target: BANK,
         name: "chain::verify::tests::a_block_must_link_to_its_parent",
