@@ -28,7 +28,7 @@ pub enum ReadFact<'a> {
 pub enum ReadLoss<'a> {
     /// The server had it when it went down in this event.
     WentDown(&'a Event),
-    /// It arrived in this event, when the server knew no leader and its queue was full.
+    /// The request arrived in this event, at a server without a leader and with a full queue.
     NoRoom(&'a Event),
     /// The server's role or term changed while `leader`, which may be the server itself, had not
     /// confirmed the read.
@@ -71,7 +71,7 @@ pub struct Phase<'a> {
     pub until: Option<&'a Event>,
 }
 
-/// What a balance check at a server waits for.
+/// The reason why a balance check is waiting at a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Awaited {
     /// The server knows no leader.

@@ -25,7 +25,7 @@ fn every_run_replays_exactly() {
         assert_eq!(again.trace().last_id(), live.trace().last_id(), "seed {seed}");
         assert_eq!(again.world().now(), live.world().now(), "seed {seed}");
         let events =
-            |it: &Simulation| it.trace().iter().map(|it| it.to_string()).collect::<Vec<_>>();
+            |run: &Simulation| run.trace().iter().map(ToString::to_string).collect::<Vec<_>>();
         assert!(events(&again) == events(live), "seed {seed}");
     }
     assert!(

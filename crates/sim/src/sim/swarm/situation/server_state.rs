@@ -1,4 +1,4 @@
-//! What the trace has shown of one server, as far as the situations need it.
+//! The state of one server, derived from the trace for recognizing situations.
 
 use crate::base::{Index, Map, Membership, Term};
 use crate::chain::Block;

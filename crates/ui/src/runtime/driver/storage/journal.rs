@@ -79,7 +79,7 @@ struct Writer {
     written: u64,
 }
 
-/// What the journal holds.
+/// The kind of bank in the journal, which decides whether a batch may replace it.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Contents {
     /// No bank, or one that the session has left or deleted. Any batch may replace it.
