@@ -5,6 +5,7 @@ mod track;
 
 pub use track::TrackView;
 
+use super::awaited::ClockNote;
 use super::{RunTab, SPEEDS, Speed, Tab, TimelineBar};
 use crate::model::command::{Command, SearchCommand, Travel};
 use crate::model::workspace::axis::Window;
@@ -31,7 +32,21 @@ pub fn timeline_bar(
     window: Option<Window>,
     send: &Callback<Command>,
 ) -> Html {
+    timeline_bar_with_note(timeline, playback, None, window, send)
+}
+
+/// Like [`timeline_bar`], with a note under the clock on why it stands still.
+pub(crate) fn timeline_bar_with_note(
+    timeline: &TimelineBar,
+    playback: Playback,
+    note: Option<ClockNote>,
+    window: Option<Window>,
+    send: &Callback<Command>,
+) -> Html {
     let Playback { playing, speed, reached } = playback;
+    // The other notes would follow every result, or interrupt somebody who is only reading.
+    let waits = matches!(note, Some(ClockNote::Waits(_)));
+    let is_silent = note.is_some() && !waits;
     let (icon, name) = if playing { (Icon::Pause, "Pause") } else { (Icon::Play, "Play") };
     let choose_speed = send.reform(|speed| match speed {
         Speed::Auto => Command::SlowDown(true),
@@ -39,7 +54,7 @@ pub fn timeline_bar(
     });
     let step_back = Command::Travel(Travel::StepBack);
     html! {
-        <section class="time" aria-label="Timeline">
+        <section class={classes!("time", note.map(|_| "noted"), waits.then_some("waits"))} aria-label="Timeline">
             { branches(timeline, send) }
             { icon_button("play", icon, name, press(send, Command::Play(!playing))) }
             if !playing || timeline.is_past {
@@ -48,7 +63,8 @@ pub fn timeline_bar(
                     { icon_button("", Icon::Step, "Step", press(send, Command::Step)) }
                 </span>
             }
-            <output class="clock" aria-label="Virtual time">{ &timeline.now }{ " " }<small>{ timeline.unit }</small></output>
+            <span class="clock"><span class="sr">{ "Virtual time " }</span>{ &timeline.now }{ " " }<small>{ timeline.unit }</small></span>
+            <small class="clock-note" aria-live={if is_silent { "off" } else { "polite" }}>{ note.map_or("", ClockNote::text) }</small>
             <TrackView film={timeline.film.clone()} {window} send={send.reform(Command::from)} />
             if timeline.is_past {
                 <button class="button now" onclick={press(send, Command::Travel(Travel::Now))}>{ "Now" }<kbd aria-hidden="true">{ "0" }</kbd></button>
@@ -56,6 +72,16 @@ pub fn timeline_bar(
             { speed_choice(speed, &choose_speed) }
             <>{ for reached.map(lag) }</>
         </section>
+    }
+}
+
+/// Renders the offer to play, for the part of the sidebar whose subject waits.
+pub(crate) fn play_offer(send: &Callback<Command>) -> Html {
+    html! {
+        <p class="feedback play-offer">
+            { "The clock is paused." }
+            <button type="button" class="button go" onclick={press(send, Command::Play(true))}>{ "Play to continue" }</button>
+        </p>
     }
 }
 

@@ -5,9 +5,13 @@
 //! and the points where branches fork.
 
 pub mod auto_speed;
+#[cfg(any(target_arch = "wasm32", test))]
+pub(crate) mod awaited;
 #[cfg(target_arch = "wasm32")]
 pub mod component;
 pub mod lag;
+#[cfg(any(target_arch = "wasm32", test))]
+pub(crate) mod rest;
 mod speed;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;

@@ -27,6 +27,7 @@ mod speeds;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
+pub(super) use situation::progress;
 pub use speeds::Speeds;
 
 use crate::base::{Span, Time};
@@ -36,7 +37,7 @@ use crate::trace::MessageId;
 use haste::{ELECTION_HASTE, LOAD_HASTE, Presses, QUEUE_HASTE, REQUEST_HASTE, WAIT_HASTE};
 use mining::MiningSpeed;
 use reading::{HeadlineTime, LABEL_MS, Labels, Steps};
-use situation::{Situation, progress};
+use situation::Situation;
 
 /// The longest real time for which one speed is used, so that acceleration is smooth in long frames.
 const SLICE_MS: f64 = 20.0;

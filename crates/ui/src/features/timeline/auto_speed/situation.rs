@@ -217,7 +217,7 @@ pub(super) fn awaits_answer(world: &World) -> bool {
 }
 
 /// Returns a number that changes when the user acts, or a log or a commit index changes.
-pub(super) fn progress(world: &World) -> u64 {
+pub(crate) fn progress(world: &World) -> u64 {
     let servers = world.nodes().filter_map(|(_, node)| node.server());
     let indexes = servers.flat_map(|it| [it.raft().commit().0, it.raft().last_index().0]);
     indexes.fold(world.actions().len() as u64, u64::wrapping_add)

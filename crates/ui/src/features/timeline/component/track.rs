@@ -87,7 +87,7 @@ pub fn TrackView(props: &Props) -> Html {
                 }
                 <>{ for props.labels.iter().filter_map(|label| view_label(label, &at)) }</>
                 if track.shows_restart(CHAR_WIDTH * RESTART.len() as f64, *width) {
-                    <text x="0" y="44">{ RESTART }</text>
+                    <text class="restart-name" x="0" y="44">{ RESTART }</text>
                 }
                 <path class="tick" d={ticks(&track.commits, &at)} />
                 <path class="cutspan" d={lines(&track.cuts, &at, TOP + HEIGHT + 15.0, 0.0)} />
