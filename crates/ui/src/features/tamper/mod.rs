@@ -152,10 +152,14 @@ impl TamperPanel {
     fn describe_written(&mut self, logs: &Logs, edit: &Tampering, links: &[(Block, BlockStatus)]) {
         let (server, index) = (self.server, self.index);
         let is_on_disk = edit.is_on_disk(logs.world);
+        let is_repairing = logs.world.repair_stage(server).is_some();
         self.headline = match Reaction::of(logs.world, edit) {
+            Reaction::Down | Reaction::Refuses { .. } if is_repairing => {
+                format!("{server} stays down until its repair can go on.")
+            }
             Reaction::Down if is_on_disk => {
                 self.offer(&format!("Restart {server}"), TamperCommand::Restart);
-                self.notes.extend(forecast(logs, edit, links, "Once restarted"));
+                self.notes.extend(forecast(logs, edit, links, "When it reads your edit"));
                 format!(
                     "Your edit is on {server}’s disk. {server} is down, and reads it when it restarts."
                 )
@@ -174,12 +178,16 @@ impl TamperPanel {
         if needs_repair(logs.world, server) {
             self.offer(REPAIR, TamperCommand::Repair);
         }
-        if is_on_disk {
+        if edit.is_in_effect(logs.world) {
             self.offer("Undo", TamperCommand::Undo);
             self.links.push(("Close and leave it tampered".to_owned(), TamperCommand::Leave));
         } else {
             self.defences.clear();
-            self.offer("Done", TamperCommand::Close);
+            self.offer("Done", TamperCommand::Leave);
+            // A repair may wait for ever, as in a bank of one server.
+            if is_on_disk && is_repairing {
+                self.links.push(("Undo".to_owned(), TamperCommand::Undo));
+            }
         }
     }
 }
@@ -197,7 +205,7 @@ fn forecast(
     let (_, reaction) = edit.forecast.as_ref().filter(|_| edit.mining.is_none())?;
     let reaction = match reaction.as_ref()? {
         Reaction::Refuses { block, reason } => {
-            format!("will refuse to restart: {}", failed_check(logs, *block, reason, links))
+            format!("will refuse to start: {}", failed_check(logs, *block, reason, links))
         }
         Reaction::Abstains => format!("will start, but {ABSTAINS}"),
         Reaction::Believes => format!("will believe your block {index}"),

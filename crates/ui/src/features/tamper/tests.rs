@@ -87,7 +87,7 @@ fn mining_again_beats_the_first_two_defences_only() {
           The leader’s signature: Catches. It signed the hash `000a86`, not `aa0a68`.
           The other servers’ copies: Catches. S1 and S3 still have 6.
           Mining block 3 again takes about 4,096 hashes.
-          If you write this to disk, S2 will refuse to restart: block 3 fails its proof of work.
+          If you write this to disk, S2 will refuse to start: block 3 fails its proof of work.
           [Mine again]  [Write to disk]  [Undo]  [Mine both blocks again]
         You mined block 3 again. Four defences catch the change.
           Proof of work: Passed. The hash `00031d` starts with `000`.
@@ -96,7 +96,7 @@ fn mining_again_beats_the_first_two_defences_only() {
           The leader’s signature: Catches. It signed the hash `000a86`, not `00031d`.
           The other servers’ copies: Catches. S1 and S3 still have 6.
           Mining block 4 again takes about 4,096 hashes.
-          If you write this to disk, S2 will refuse to restart: the leader never signed your block 3.
+          If you write this to disk, S2 will refuse to start: the leader never signed your block 3.
           [Mine again]  [Write to disk]  [Undo]
         You mined blocks 3 and 4 again. Three defences catch the change.
           Proof of work: Passed. The hash `00031d` starts with `000`.
@@ -104,9 +104,10 @@ fn mining_again_beats_the_first_two_defences_only() {
           Alice’s signature: Catches. Alice signed 6, not 50.
           The leader’s signature: Catches. It signed the hash `000a86`, not `00031d`.
           The other servers’ copies: Catches. S1 and S3 still have 6.
-          If you write this to disk, S2 will refuse to restart: the leader never signed your block 3.
+          If you write this to disk, S2 will refuse to start: the leader never signed your block 3.
           [Write to disk]  [Undo]
-    "#]].assert_eq(&all);
+    "#]]
+    .assert_eq(&all);
 }
 
 #[test]
@@ -140,7 +141,7 @@ fn an_amount_above_the_supply_is_not_mined() {
           The leader’s signature: Catches. It signed the hash `000dbd`, not `7f6dff`.
           The other servers’ copies: Catches. S1 and S3 still have 7.
           Mining cannot help: no valid block moves more than the bank’s 300.
-          If you write this to disk, S2 will refuse to restart: block 4 fails its proof of work.
+          If you write this to disk, S2 will refuse to start: block 4 fails its proof of work.
           [Write to disk]  [Undo]
     "#]]
     .assert_eq(&text(&bank, &mut edit));
@@ -160,21 +161,42 @@ fn a_written_edit_is_refused_and_repaired() {
     act(&mut bank, "restart S2");
     all += &text(&bank, &mut edit);
     assert_eq!(rows(&bank, &edit), 2, "the Chain view shows the forged disk");
+    assert!(edit.holds_clock(bank.shown().world()));
     bank.act(Action::repair(edit.server));
+    assert!(!edit.holds_clock(bank.shown().world()), "the repair needs time");
+    all += &text(&bank, &mut edit);
     advance(&mut bank, 3_000);
     all += &text(&bank, &mut edit);
     expect![[r#"
         Your edit is on S2’s disk. S2 is down, and reads it when it restarts.
-          Once restarted, S2 will refuse to restart: the leader never signed your block 2.
+          When it reads your edit, S2 will refuse to start: the leader never signed your block 2.
           [Restart S2]  [Undo]  [Close and leave it tampered]
         S2 refuses to start: the leader never signed your block 2.
           [Repair from the others]  [Undo]  [Close and leave it tampered]
+        S2 has no block 2, and waits for a leader’s copy.
+          [Done]
         S2 has the real block 2 again.
           [Done]
     "#]]
     .assert_eq(&all);
     assert_eq!(rows(&bank, &edit), 1, "the forged disk is gone from the Chain view");
     assert_eq!(edit.differences(&Logs::of(bank.shown().world())), None);
+}
+
+#[test]
+fn a_repair_that_needs_an_election_lets_the_clock_run() {
+    let mut bank = bank_with("servers=3 on=signatures");
+    let mut edit = edit(&bank, 1, 2, "50");
+    assert!(edit.holds_clock(bank.shown().world()));
+    write(&mut bank, &mut edit);
+    act(&mut bank, "restart S1");
+    bank.act(Action::repair(edit.server));
+    assert!(!edit.holds_clock(bank.shown().world()));
+    let waiting = panel(&bank, &mut edit);
+    assert_eq!(waiting.defences, []);
+    assert!(waiting.buttons.iter().map(|(label, _)| label).eq(["Done"]), "{waiting:?}");
+    advance(&mut bank, 5_000);
+    assert_eq!(panel(&bank, &mut edit).headline, "S1 has the real block 2 again.");
 }
 
 #[test]
@@ -189,7 +211,7 @@ fn every_forecast_comes_true() {
             write(&mut bank, &mut edit);
             act(&mut bank, "restart S1");
             let is_up = bank.shown().world().server(edit.server).is_some();
-            assert_eq!(forecast.contains("refuse to restart"), !is_up, "{settings}: {forecast}");
+            assert_eq!(forecast.contains("refuse to start"), !is_up, "{settings}: {forecast}");
             let reaction = Reaction::of(bank.shown().world(), &edit);
             assert_eq!(forecast.contains("stops voting"), reaction == Reaction::Abstains);
             let check = |sentence: &str| sentence.split_once("start: ").map(|it| it.1.to_owned());
@@ -198,20 +220,20 @@ fn every_forecast_comes_true() {
         }
     }
     expect![[r#"
-        servers=3 on=signatures, block 2, 0 mined: If you write this to disk, S1 will refuse to restart: block 2 fails its proof of work.
-        servers=3 on=signatures, block 2, 1 mined: If you write this to disk, S1 will refuse to restart: the leader never signed your block 2.
-        servers=3 on=signatures, block 2, 3 mined: If you write this to disk, S1 will refuse to restart: the leader never signed your block 2.
-        servers=3 on=signatures, block 4, 0 mined: If you write this to disk, S1 will refuse to restart: block 4 fails its proof of work.
-        servers=3 on=signatures, block 4, 1 mined: If you write this to disk, S1 will refuse to restart: the leader never signed your block 4.
-        servers=3, block 2, 0 mined: If you write this to disk, S1 will refuse to restart: block 2 fails its proof of work.
-        servers=3, block 2, 1 mined: If you write this to disk, S1 will refuse to restart: block 3’s parent hash does not match.
+        servers=3 on=signatures, block 2, 0 mined: If you write this to disk, S1 will refuse to start: block 2 fails its proof of work.
+        servers=3 on=signatures, block 2, 1 mined: If you write this to disk, S1 will refuse to start: the leader never signed your block 2.
+        servers=3 on=signatures, block 2, 3 mined: If you write this to disk, S1 will refuse to start: the leader never signed your block 2.
+        servers=3 on=signatures, block 4, 0 mined: If you write this to disk, S1 will refuse to start: block 4 fails its proof of work.
+        servers=3 on=signatures, block 4, 1 mined: If you write this to disk, S1 will refuse to start: the leader never signed your block 4.
+        servers=3, block 2, 0 mined: If you write this to disk, S1 will refuse to start: block 2 fails its proof of work.
+        servers=3, block 2, 1 mined: If you write this to disk, S1 will refuse to start: block 3’s parent hash does not match.
         servers=3, block 2, 3 mined: If you write this to disk, S1 will start, but it sees that its chain was replaced, and stops voting.
-        servers=3, block 4, 0 mined: If you write this to disk, S1 will refuse to restart: block 4 fails its proof of work.
+        servers=3, block 4, 0 mined: If you write this to disk, S1 will refuse to start: block 4 fails its proof of work.
         servers=3, block 4, 1 mined: If you write this to disk, S1 will start, but it sees that its chain was replaced, and stops voting.
-        servers=1 difficulty=0, block 2, 0 mined: If you write this to disk, S1 will refuse to restart: in block 2, it leads to the state db0312d3, but says that it leads to 60241ee6.
-        servers=1 difficulty=0, block 2, 1 mined: If you write this to disk, S1 will refuse to restart: block 3’s parent hash does not match.
+        servers=1 difficulty=0, block 2, 0 mined: If you write this to disk, S1 will refuse to start: in block 2, it leads to the state db0312d3, but says that it leads to 60241ee6.
+        servers=1 difficulty=0, block 2, 1 mined: If you write this to disk, S1 will refuse to start: block 3’s parent hash does not match.
         servers=1 difficulty=0, block 2, 3 mined: If you write this to disk, S1 will start, but it sees that its chain was replaced, and stops voting.
-        servers=1 difficulty=0, block 4, 0 mined: If you write this to disk, S1 will refuse to restart: in block 4, it leads to the state f51ee6db, but says that it leads to 56a76df6.
+        servers=1 difficulty=0, block 4, 0 mined: If you write this to disk, S1 will refuse to start: in block 4, it leads to the state f51ee6db, but says that it leads to 56a76df6.
         servers=1 difficulty=0, block 4, 1 mined: If you write this to disk, S1 will start, but it sees that its chain was replaced, and stops voting.
     "#]].assert_eq(&seen.concat());
 }

@@ -26,7 +26,7 @@ const ATTEMPTS_MAX: u64 = 1 << 24;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum TamperCommand {
-    /// Pauses, and starts editing a server's block. A block that cannot be edited is selected.
+    /// Starts editing a server's block. A block that cannot be edited is selected.
     Begin(ServerId, Index),
     /// Sets the amount, as typed, of the block's payment at this index.
     Amount(usize, String),
@@ -39,7 +39,7 @@ pub enum TamperCommand {
     /// Writes the changed blocks to the disk. A running server is crashed first.
     Write,
     Restart,
-    /// Repairs the server from the others, and plays so that it can copy their blocks.
+    /// Repairs the server from the others.
     Repair,
     /// Discards the edit, and restores the disk if it was written.
     Undo,
@@ -69,7 +69,8 @@ pub struct Tampering {
     pub chosen: usize,
     /// The predicted reaction to a restart, and the server's last index when it was predicted.
     pub forecast: Option<(Index, Option<Reaction>)>,
-    /// Whether the simulation was playing when tampering began.
+    #[doc(hidden)]
+    #[deprecated(note = "always false: tampering no longer changes whether the run is paused")]
     pub was_playing: bool,
 }
 
@@ -100,6 +101,7 @@ pub enum BlockStatus {
 impl Tampering {
     /// Starts editing a block. Returns `None` unless it has a payment and the server still has its
     /// parent.
+    #[allow(deprecated)]
     pub fn begin(world: &World, server: ServerId, index: Index) -> Option<Self> {
         let logs = Logs::of(world);
         let log = logs.get(server)?;
@@ -141,6 +143,19 @@ impl Tampering {
         let key = ServerKey::Block(self.height()).to_string();
         let stored = world.node(self.server).and_then(|it| it.disk().image().get(key.as_str()));
         self.is_written() && stored.cloned() == self.changed().first().map(Block::text)
+    }
+
+    /// Whether the edit is on the disk, and neither a repair nor the server itself is removing it.
+    pub(crate) fn is_in_effect(&self, world: &World) -> bool {
+        self.is_on_disk(world)
+            && world.repair_stage(self.server).is_none()
+            && !matches!(Reaction::of(world, self), Reaction::Lacks | Reaction::Restored)
+    }
+
+    /// Whether time must stand still, so that the block and the server's reaction stay as shown.
+    #[cfg(any(target_arch = "wasm32", test))]
+    pub(crate) fn holds_clock(&self, world: &World) -> bool {
+        !self.is_written() || self.is_in_effect(world)
     }
 
     pub fn height(&self) -> Index {
