@@ -1,4 +1,4 @@
-//! Window event listeners: keyboard shortcuts, dropped files and focus handling.
+//! Window event listeners: keyboard shortcuts, dropped files, focus handling and waking.
 
 use super::help::shortcuts_enabled;
 use crate::features::palette::component::Palette;
@@ -6,7 +6,7 @@ use crate::model::command::Command;
 use crate::model::shortcuts::{self, Focus, Press, Shortcut};
 use crate::platform::address::Display;
 use crate::platform::browser;
-use crate::runtime::driver::Runtime;
+use crate::runtime::driver::{Driver, Runtime};
 use wasm_bindgen::prelude::*;
 use yew::prelude::*;
 
@@ -14,6 +14,19 @@ use yew::prelude::*;
 pub fn watch(event: &'static str, command: Command, runtime: &Runtime) -> Listener {
     let runtime = runtime.clone();
     listen(event, move |_| runtime.send(command.clone()))
+}
+
+/// Wakes a resting bank on any sign of the visitor. A screen reader may send only `click` and
+/// `focusin`.
+pub fn wake_on_input(runtime: &Runtime) -> [Listener; 7] {
+    let events =
+        ["pointermove", "pointerdown", "wheel", "keydown", "click", "focusin", "visibilitychange"];
+    events.map(|event| {
+        let runtime = runtime.clone();
+        listen(event, move |_| {
+            runtime.with(Driver::wake);
+        })
+    })
 }
 
 /// Handles keyboard shortcuts. An open palette receives all keys instead.

@@ -24,7 +24,7 @@ use crate::features::palette::component::use_palette;
 use crate::features::race::component::{RacePage, picture};
 use crate::features::share::component as share;
 use crate::features::sidebar::component::actions;
-use crate::features::timeline::component::timeline_bar;
+use crate::features::timeline::component::timeline_bar_with_note;
 use crate::features::workspace::ViewModel;
 use crate::features::workspace::component::workspace_view;
 use crate::model::command::Command;
@@ -84,13 +84,14 @@ pub fn App() -> Html {
             let left = events::watch("pagehide", Command::Leave, &opened);
             let pressed = (events::watch_keys(&opened, palette, find), events::blur_after_clicks());
             let dropped = events::watch_drops(&opened);
+            let touched = events::wake_on_input(&opened);
             let print_events = [("beforeprint", true), ("afterprint", false)];
             let printed = print_events.map(|(event, is_printing)| {
                 events::watch(event, Command::Print(is_printing), &opened)
             });
             *runtime.borrow_mut() = Some(opened);
             move || {
-                drop((expose, resized, newer, moved, left, pressed, dropped, printed));
+                drop((expose, resized, newer, moved, left, pressed, dropped, touched, printed));
                 if let Some(runtime) = runtime.take() {
                     runtime.close();
                 }
@@ -169,7 +170,7 @@ pub fn App() -> Html {
                     { workspace_view(&page.state, &page.views, headline, &send) }
                 }
                 if !has_steps {
-                    { timeline_bar(&page.timeline, page.playback, window, &send) }
+                    { timeline_bar_with_note(&page.timeline, page.playback, page.clock_note, window, &send) }
                 }
             </main>
         }

@@ -12,7 +12,8 @@
 //! | `panic(why)` | panics, to test the page's panic handling |
 //!
 //! A missing or wrong argument changes nothing. `load` and `openBank` then reject, and the others
-//! throw, with a sentence that says what to pass. `panic` needs no argument.
+//! throw, with a sentence that says what to pass. `panic` needs no argument. Every call wakes a
+//! resting bank.
 
 use crate::base::{Span, Time};
 use crate::model::command::BankId;
@@ -88,7 +89,10 @@ pub fn expose(runtime: &Runtime) -> Exposed {
     for (name, call) in FUNCTIONS {
         let handle = runtime.clone();
         let function = Closure::<dyn Fn(JsValue) -> Result<JsValue, JsValue>>::new(
-            move |argument: JsValue| call(&handle, &argument),
+            move |argument: JsValue| {
+                handle.with(Driver::wake);
+                call(&handle, &argument)
+            },
         );
         let function = function.into_js_value();
         let _ = Reflect::set(&object, &name.into(), &function);

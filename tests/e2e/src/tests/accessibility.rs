@@ -61,15 +61,18 @@ pub async fn axe_finds_no_serious_violation(page: &Page) {
     }
 }
 
-/// With `prefers-reduced-motion`, nothing has a transition or an animation, but messages are still
-/// drawn at their current positions.
+/// With `prefers-reduced-motion`, the clock runs only until an action has its result. Nothing has a
+/// transition or an animation, but messages are still drawn at their current positions.
 pub async fn motion_can_be_reduced(page: &Page) {
     let media = json!({ "features": [{ "name": "prefers-reduced-motion", "value": "reduce" }] });
     page.devtools("Emulation.setEmulatedMedia", media).await;
     page.set_real_time_speed().await;
     page.leader().await;
-    page.run("raftbank.act('Alice: transfer Bob 5')", vec![]).await;
-    page.button("Pause").click().await;
+    let timeline = page.region("Timeline");
+    timeline.shows("Paused for reduced motion.").await;
+    page.action("Pay Bob 10").click().await;
+    page.wait_until("the payment is committed", async || page.committed("Alice").await == 1).await;
+    timeline.shows("Paused for reduced motion.").await;
     page.wait_until("something is in flight", async || {
         page.button("Step").click().await;
         page.state().await["channel"]["in_flight"].as_u64() > Some(1)

@@ -31,8 +31,7 @@ pub async fn a_shared_link_shows_the_same_run(page: &Page) {
     page.button("Close").click().await;
     page.type_keys("0").await;
 
-    // Advance the user's own bank, then pause it.
-    page.button("Play").click().await;
+    // Back in the present, the user's own bank runs on. Advance it, then pause it.
     page.pay("Bob", "Carol", 5).await;
     page.button("Pause").click().await;
     let stored = stored_blocks(page).await;

@@ -248,7 +248,7 @@ impl Driver {
         comparing.result = comparing.comparison.advance_while(run, |steps| {
             !(steps + 1).is_multiple_of(STEPS_PER_CLOCK_CHECK) || browser::clock_ms() < deadline
         });
-        if was_behind && !self.session.run.playing {
+        if was_behind && !self.is_advancing() {
             self.screen.schedule.request_full_refresh();
         }
     }

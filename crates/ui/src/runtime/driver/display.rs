@@ -78,7 +78,7 @@ impl Driver {
             reader.observe_tour(self.session.run.branches.shown(), has_forged);
         }
         let banners = self.session.banners();
-        let us_per_ms = if self.session.run.playing { self.narration_speed() } else { 0 };
+        let us_per_ms = if self.is_playing() { self.narration_speed() } else { 0 };
         let undone = self.session.undo_message();
         let input = NarrationInput {
             simulation: self.session.run.branches.shown(),

@@ -3,7 +3,7 @@
 //! During playback, each animation frame advances the simulation by the elapsed real time
 //! multiplied by the speed, within a work budget. A late frame, from a background tab or a busy
 //! engine, counts as a short one, so the simulation falls behind real time and never jumps. While
-//! nothing moves, no frames are requested.
+//! nothing moves, no frames are requested: the run is paused, held or resting (`clock`).
 //!
 //! Moving shapes are painted in every frame. The rest of the page is refreshed up to ten times a
 //! second, one part per frame (`render`, [`render_schedule`](crate::model::render_schedule)).
@@ -18,6 +18,7 @@
 //! actions, and continues normally from the end of the branch.
 
 mod banks;
+mod clock;
 mod compare;
 mod course;
 mod diagram;
@@ -95,6 +96,7 @@ pub(crate) struct Driver {
     /// The requested animation frame, if any, and the time of the last one in milliseconds.
     frame: Option<AnimationFrame>,
     last_frame: Option<f64>,
+    clock: clock::Clock,
     lessons: LessonState,
     opening: open_run::Opening,
     sharing: Option<share::Sharing>,
@@ -143,6 +145,7 @@ impl Runtime {
             navigation: navigation::Navigation::default(),
             frame: None,
             last_frame: None,
+            clock: clock::Clock::default(),
             lessons: LessonState::saved(),
             opening: open_run::Opening::default(),
             sharing: None,
@@ -220,6 +223,7 @@ impl Runtime {
             driver.carry_out_outputs(self);
             driver.record_place();
             let Some(command) = self.commands.borrow_mut().pop_front() else { break };
+            driver.wake();
             driver.dispatch(command, self);
         }
         self.request_frame(driver);
@@ -262,7 +266,7 @@ impl Driver {
 
     fn needs_frame(&self) -> bool {
         let (run, screen) = (&self.session.run, &self.screen);
-        let time_passes = run.playing || run.script.fast_forward_to.is_some();
+        let time_passes = self.is_advancing() || run.script.fast_forward_to.is_some();
         let is_at_work =
             run.seeking.is_some() || run.forgery.is_some() || self.lessons.loading.is_some();
         time_passes
@@ -278,7 +282,7 @@ impl Driver {
         self.screen.needs_paint = false;
         let before = self.last_frame.replace(at).unwrap_or(at);
         let passed = (at - before).clamp(0.0, FRAME_MS_MAX);
-        let played = self.session.run.playing;
+        let played = self.is_advancing();
         let was_rushing = self.session.run.script.fast_forward_to.is_some();
         let mut is_at_top_speed = false;
         if self.lessons.loading.is_some() {
@@ -292,15 +296,17 @@ impl Driver {
             is_at_top_speed =
                 self.play_frame(passed, at - before) || self.lessons.scripted_runs > 0;
             self.pause_at_event();
+            self.clock.rest.pass(passed);
         }
         self.continue_mining();
         self.advance_comparison();
+        self.sync_clock();
         let has_rushed = was_rushing && self.session.run.script.fast_forward_to.is_none();
-        if (played || has_rushed) && !self.session.run.playing {
-            // A lesson or a challenge has just reached a stop, and no later frame would show that.
+        if (played || has_rushed) && !self.is_advancing() {
+            // The clock has just stopped, and no later frame would show that.
             self.screen.schedule.request_full_refresh();
         }
-        if is_at_top_speed && self.session.run.playing {
+        if is_at_top_speed && self.is_advancing() {
             self.show_progress();
         } else {
             self.show_frame(at);

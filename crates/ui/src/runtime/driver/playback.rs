@@ -67,8 +67,8 @@ impl Driver {
     pub(super) fn playback(&self) -> Playback {
         let run = &self.session.run;
         Playback {
-            playing: run.playing,
-            reached: run.lag.shortfall().filter(|_| run.playing),
+            playing: self.is_playing(),
+            reached: run.lag.shortfall().filter(|_| self.is_advancing()),
             speed: run.speed,
         }
     }
@@ -170,7 +170,7 @@ impl Playhead for Frame<'_> {
         self.calls += 1;
         let is_late = self.calls.is_multiple_of(STEPS_PER_CLOCK_CHECK)
             && browser::clock_ms() >= self.deadline_ms;
-        if is_late || !self.driver.session.run.playing {
+        if is_late || !self.driver.is_playing() {
             return Advance::Stopped;
         }
         let limit = limit.min(self.until);

@@ -22,6 +22,7 @@ use crate::features::sidebar::Narration;
 use crate::features::sidebar::happened::{self, Happening};
 use crate::features::tamper::TamperPanel;
 use crate::features::timeline::TimelineBar;
+use crate::features::timeline::awaited::ClockNote;
 use crate::features::timeline::component::Playback;
 use crate::features::tracker::Tracker;
 use crate::features::workspace::ViewModel;
@@ -65,6 +66,8 @@ pub struct PageModel {
     pub has_message: bool,
     pub state: UiState,
     pub playback: Playback,
+    /// The reason to point out that the clock stands still, if there is one.
+    pub(crate) clock_note: Option<ClockNote>,
     /// Whether what is shown is saved.
     pub status: SaveStatus,
     /// The list of banks, while it is open.
@@ -103,6 +106,11 @@ impl PageModel {
     pub fn is_phone(&self) -> bool {
         self.state.form == ScreenSize::Narrow && self.display == Display::Page
     }
+
+    /// Whether the sidebar offers Play for something that waits. A challenge has its own button.
+    pub(crate) fn offers_play(&self) -> bool {
+        matches!(self.clock_note, Some(ClockNote::Waits(_))) && !self.narration.asks_for_play
+    }
 }
 
 impl Driver {
@@ -110,7 +118,8 @@ impl Driver {
     pub(super) fn show_frame(&mut self, at: f64) {
         let events =
             self.simulation().trace().last_id().0.saturating_sub(self.screen.announced_up_to.0);
-        match self.screen.schedule.take_after_events(events, at, self.session.run.playing) {
+        let is_advancing = self.is_advancing();
+        match self.screen.schedule.take_after_events(events, at, is_advancing) {
             Refresh::Rest => self.paint(),
             Refresh::Head => self.refresh_head(),
             Refresh::Part(part) => {
@@ -211,6 +220,7 @@ impl Driver {
     fn process_events(&mut self) {
         self.sync_reader_branch();
         self.sync_tampering();
+        self.sync_clock();
         self.update_announcement();
     }
 
@@ -261,6 +271,7 @@ impl Driver {
                 || self.loading_progress().is_some(),
             state: self.screen.state.clone(),
             playback: self.playback(),
+            clock_note: self.clock_note(),
             status: self.status(),
             banks: self.bank_list().map(Rc::new),
             settings: Rc::new(SettingsSummary::of(

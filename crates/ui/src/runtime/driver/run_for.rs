@@ -19,9 +19,13 @@ impl Runtime {
         self.with(|driver| driver.simulation().world().now())
     }
 
-    /// Seeks to a past moment, and resolves when it is shown.
+    /// Seeks to a past moment, and resolves when it is shown. The run is paused and not only held,
+    /// so that a branch which the script begins there moves only when the script says so.
     pub async fn seek_to(&self, time: Time) {
-        self.with(|driver| driver.start_seek(Moment::Time(time)));
+        self.with(|driver| {
+            driver.play(false);
+            driver.start_seek(Moment::Time(time));
+        });
         self.wait_for_seek().await;
         self.with(|driver| {
             driver.refresh();
@@ -43,6 +47,7 @@ impl Runtime {
         }
         self.with(|driver| {
             driver.lessons.scripted_runs -= 1;
+            driver.clock.scripted_turn = Some(driver.simulation().world().turn());
             driver.refresh();
             driver.screen.needs_paint = true;
         });

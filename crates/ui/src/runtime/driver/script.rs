@@ -81,13 +81,15 @@ impl Driver {
         world.steps() >= moment.steps && world.actions().len() >= moment.actions
     }
 
-    /// Drops the rest of the script, because the user has acted.
+    /// Drops the rest of the script, because the user has acted. A lesson that is left in this way
+    /// ends its own pause, since its Next button is gone.
     pub(super) fn abandon_script(&mut self) {
         self.session.run.script.steps.clear();
-        self.session.run.script.is_waiting = false;
+        let was_waiting = std::mem::take(&mut self.session.run.script.is_waiting);
         self.session.run.script.fast_forward_to = None;
         if let Some(reader) = &mut self.session.run.script.reader {
             reader.act();
+            self.session.run.playing |= was_waiting && reader.is_away();
         }
     }
 }

@@ -7,6 +7,7 @@ use crate::features::search::{Message, Replayed, Retry, Search, Status, View, se
 use crate::features::sidebar::imported_run::{ImportedRun, Origin};
 use crate::features::timeline::{RunTab, Speed, TimelineBar, nearest_speed};
 use crate::model::command::{SearchCommand, SearchTab, Travel};
+use crate::model::holds::Owner;
 use crate::model::selection::Panel;
 use crate::platform::address::Display;
 use crate::platform::browser;
@@ -62,7 +63,7 @@ impl Driver {
             }
             None => settings(self.simulation().world()),
         };
-        self.play(false);
+        self.clock.holds.renew(Owner::Search);
         self.make_room_for_search();
         let mut search = Search::new(config, browser::random() % FIRST_SEED_END);
         let runtime = runtime.clone();
@@ -170,6 +171,11 @@ impl Driver {
     /// Cancels a search that has no result yet, because another run is shown.
     pub(super) fn cancel_search(&mut self) {
         self.search.take_if(|active| active.search.failure.is_none());
+    }
+
+    /// Whether the sidebar shows a search that has found no failure.
+    pub(super) fn is_searching(&self) -> bool {
+        self.search.as_ref().is_some_and(|active| active.search.failure.is_none())
     }
 
     fn shows_search_result(&self) -> bool {

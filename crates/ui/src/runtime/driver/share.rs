@@ -63,9 +63,11 @@ impl Driver {
             return self.sharing.take().is_some();
         }
         if self.sharing.is_none() {
+            // The panel's hold must be in force before the first link is built.
+            self.sync_clock();
             self.sharing = Some(self.begin_sharing());
         }
-        let is_moving = self.session.run.playing || self.session.run.seeking.is_some();
+        let is_moving = self.is_playing() || self.session.run.seeking.is_some();
         let source = (!is_moving).then(|| self.source());
         let Some(sharing) = self.sharing.as_mut().filter(|it| it.source != source) else {
             return false;

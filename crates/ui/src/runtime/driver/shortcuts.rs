@@ -21,7 +21,7 @@ impl Driver {
     ) -> Option<Command> {
         let world = self.simulation().world();
         Some(match shortcut {
-            Shortcut::PlayOrPause => Command::Play(!self.session.run.playing),
+            Shortcut::PlayOrPause => Command::Play(!self.is_playing()),
             Shortcut::Step => Command::Step,
             Shortcut::StepBack => Command::Travel(Travel::StepBack),
             Shortcut::PreviousMark => Command::Travel(Travel::PreviousMark),

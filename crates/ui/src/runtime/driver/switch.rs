@@ -4,6 +4,7 @@
 use super::{Driver, Runtime, WORK_MS, open_run};
 use crate::features::sidebar::banner::Banner;
 use crate::features::sidebar::imported_run::ImportedRun;
+use crate::features::timeline::rest::Rest;
 use crate::features::timeline::start_time;
 use crate::model::command::Command;
 use crate::model::selection::Selection;
@@ -38,7 +39,8 @@ impl Driver {
         if arrival.skips_idle_time {
             self.skip_to_first_election();
         }
-        self.play(self.session.run.playing);
+        self.reset_playback();
+        self.clock.rest = Rest::default();
     }
 
     /// Passes a command to the session, and shows the error if it is refused.

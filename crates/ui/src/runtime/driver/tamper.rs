@@ -3,6 +3,7 @@
 use super::Driver;
 use crate::base::{Index, ServerId};
 use crate::features::tamper::TamperPanel;
+use crate::model::holds::Owner;
 use crate::model::queries::logs::Logs;
 use crate::model::selection::Selection;
 use crate::model::tamper::{TamperCommand, Tampering};
@@ -36,21 +37,18 @@ impl Driver {
             TamperCommand::Mine => self.mine_again(&mut edit, usize::MAX),
             TamperCommand::Write => self.write_tampered(&mut edit),
             TamperCommand::Restart => self.act(Action::Restart { server }),
-            TamperCommand::Repair => {
-                self.act(Action::repair(server));
-                self.play(true);
-            }
+            TamperCommand::Repair => self.act(Action::repair(server)),
             TamperCommand::Undo => {
                 self.restore_disk(&edit);
                 let again = Tampering::begin(self.simulation().world(), server, index);
-                let Some(again) = again else { return self.close_tampering(&edit) };
-                edit = Tampering { chosen: edit.chosen, was_playing: edit.was_playing, ..again };
+                let Some(again) = again else { return self.close_tampering() };
+                edit = Tampering { chosen: edit.chosen, ..again };
             }
             TamperCommand::Close => {
                 self.restore_disk(&edit);
-                return self.close_tampering(&edit);
+                return self.close_tampering();
             }
-            TamperCommand::Leave => return self.close_tampering(&edit),
+            TamperCommand::Leave => return self.close_tampering(),
         }
         self.screen.state.tampering = Some(Rc::new(edit));
     }
@@ -62,41 +60,30 @@ impl Driver {
             (state.strip.other_copy, state.look.panel, state.why) = (None, None, None);
             return;
         }
-        let before = state.tampering.take();
+        state.tampering = None;
         state.strip.other_copy = None;
-        let was_playing = self.session.run.playing || before.is_some_and(|it| it.was_playing);
         self.select(Some(Selection::Block(server, index)));
-        let Some(edit) = Tampering::begin(self.simulation().world(), server, index) else {
-            return self.resume_after_tampering(was_playing);
-        };
-        self.play(false);
+        let Some(edit) = Tampering::begin(self.simulation().world(), server, index) else { return };
+        self.clock.holds.renew(Owner::Tamper);
         self.follow_edit_in_strip(index);
         let state = &mut self.screen.state;
         state.look.paying = None;
         // On a phone, the workspace would hide the panel.
         state.look.workspace &= state.form != ScreenSize::Narrow;
-        state.tampering = Some(Rc::new(Tampering { was_playing, ..edit }));
+        state.tampering = Some(Rc::new(edit));
     }
 
-    fn close_tampering(&mut self, edit: &Tampering) {
+    fn close_tampering(&mut self) {
         self.screen.state.strip = self.screen.state.strip.rewound();
         self.select(None);
-        self.resume_after_tampering(edit.was_playing);
     }
 
     /// Ends tampering because something else is selected. A written edit stays on the disk.
     pub(super) fn end_tampering(&mut self) {
         let state = &mut self.screen.state;
         self.session.run.forgery = None;
-        if let Some(edit) = state.tampering.take() {
+        if state.tampering.take().is_some() {
             state.strip = state.strip.rewound();
-            self.resume_after_tampering(edit.was_playing);
-        }
-    }
-
-    fn resume_after_tampering(&mut self, was_playing: bool) {
-        if was_playing && !self.session.run.playing && !self.session.run.script.is_waiting {
-            self.play(true);
         }
     }
 

@@ -7,6 +7,7 @@
 use super::{Driver, WORK_MS};
 use crate::base::Time;
 use crate::model::command::Travel;
+use crate::model::holds::Owner;
 use crate::platform::{browser, crash_journal};
 use crate::runtime::session::Seeking;
 use crate::sim::history::{BranchId, Moment};
@@ -53,9 +54,10 @@ impl Driver {
         }
     }
 
-    /// Pauses, and starts seeking to a moment of the viewed branch.
+    /// Starts seeking to a moment of the viewed branch. The clock is held while the past is shown.
     pub(super) fn start_seek(&mut self, to: Moment) {
-        self.play(false);
+        self.pause_bounded_playback();
+        self.clock.holds.renew(Owner::Past);
         let viewed = self.session.run.branches.viewed();
         self.session.run.seeking = Some(Seeking { branch: viewed.id(), seek: viewed.seek(to) });
         self.continue_seek(WORK_MS);

@@ -1,0 +1,132 @@
+//! Decides whether the clock runs: pauses, the [`Holds`] of the page's parts, and a calm bank's
+//! [`Rest`].
+
+use super::Driver;
+use crate::features::timeline::auto_speed::Demand;
+use crate::features::timeline::awaited::{Awaited, ClockNote};
+use crate::features::timeline::rest::Rest;
+use crate::model::holds::{Holds, Owner};
+use crate::model::selection::Panel;
+use crate::platform::address::Display;
+use crate::platform::browser;
+
+/// The reasons for which a run that is not paused stands still.
+#[derive(Debug, Default)]
+pub(super) struct Clock {
+    pub(super) holds: Holds,
+    pub(super) rest: Rest,
+    /// The turn at which the last `raftbank.run` ended.
+    pub(super) scripted_turn: Option<u64>,
+}
+
+impl Driver {
+    /// Pauses the run, or plays it. Playing also overrules whoever holds the clock now.
+    pub(super) fn play(&mut self, playing: bool) {
+        self.session.run.playing = playing;
+        self.reset_playback();
+        if playing {
+            self.sync_clock();
+            self.clock.holds.overrule();
+        } else {
+            self.frame = None;
+        }
+    }
+
+    /// Forgets where playback was heading, and when it drew last.
+    pub(super) fn reset_playback(&mut self) {
+        self.session.run.script.fast_forward_to = None;
+        self.session.run.pause_after_turn = None;
+        self.last_frame = None;
+    }
+
+    /// Pauses playback that was to stop at some moment, because the visitor goes elsewhere in time.
+    /// It could not resume without passing that moment.
+    pub(super) fn pause_bounded_playback(&mut self) {
+        let run = &self.session.run;
+        let has_end_time = run.pauses_at.is_some() || run.script.fast_forward_to.is_some();
+        if has_end_time || run.pause_after_turn.is_some() {
+            self.play(false);
+        }
+    }
+
+    /// Whether the run is neither paused nor held. A resting bank counts as playing.
+    pub(super) fn is_playing(&self) -> bool {
+        self.session.run.playing && !self.clock.holds.is_held()
+    }
+
+    /// Whether a frame advances virtual time.
+    pub(super) fn is_advancing(&self) -> bool {
+        self.is_playing() && !self.clock.rest.is_resting()
+    }
+
+    /// Records an input, which ends a rest in the next frame.
+    pub(crate) fn wake(&mut self) {
+        if self.clock.rest.is_resting() {
+            self.screen.schedule.request_full_refresh();
+        }
+        self.clock.rest.touch();
+    }
+
+    /// Derives the holds and the calm from the page as it is now.
+    pub(super) fn sync_clock(&mut self) {
+        let (run, state) = (&self.session.run, &self.screen.state);
+        let world = run.branches.shown().world();
+        let is_in_past = self.is_in_past();
+
+        // A presentation must not freeze before its audience, and a replay has more to show.
+        let demand = run.script.demand(world.now(), self.is_in_script());
+        let is_needed = self.screen.display == Display::Lecture
+            || is_in_past
+            || matches!(demand, Demand::Step(_) | Demand::Clock)
+            || run.pauses_at.is_some_and(|end| world.now() < end);
+        self.clock.rest.observe(world, is_needed);
+
+        // In Compare, the other side has its result many blocks after Raft is calm.
+        let has_result = self.clock.rest.has_result() && !self.is_diagram_replaced();
+        let reasons = [
+            (Owner::Share, state.look.panel == Some(Panel::Share)),
+            (Owner::Tamper, state.tampering.as_ref().is_some_and(|edit| edit.holds_clock(world))),
+            (Owner::Past, is_in_past),
+            (Owner::Search, self.is_searching()),
+            (Owner::Tool, self.navigation.tool.is_some()),
+            (Owner::ReducedMotion, has_result && browser::prefers_reduced_motion()),
+        ];
+        for (owner, has_reason) in reasons {
+            self.clock.holds.set(owner, has_reason);
+        }
+
+        // The first frame after a stop counts for no time.
+        if !self.is_advancing() {
+            self.last_frame = None;
+        }
+    }
+
+    /// Returns the timeline's note on a clock that stands still, if it needs one.
+    pub(super) fn clock_note(&self) -> Option<ClockNote> {
+        if self.is_playing() {
+            return self.clock.rest.is_resting().then_some(ClockNote::Resting);
+        }
+        // Nothing waits for Play in the past, or where a lesson's Next or a script moves time.
+        let (run, world) = (&self.session.run, self.simulation().world());
+        let is_lessons_turn =
+            self.is_in_script() && (run.script.is_waiting || run.script.fast_forward_to.is_some());
+        let is_scripts_turn =
+            self.lessons.scripted_runs > 0 || self.clock.scripted_turn == Some(world.turn());
+        if self.is_in_past() || is_lessons_turn || is_scripts_turn {
+            return None;
+        }
+        if run.playing && self.clock.holds.is_held_by(Owner::ReducedMotion) {
+            return Some(ClockNote::ReducedMotion);
+        }
+        // A panel's hold ends by itself, so only a request is worth pointing out meanwhile.
+        let awaited = Awaited::of(world).filter(|awaited| !run.playing || awaited.is_request());
+        awaited.map(ClockNote::Waits)
+    }
+
+    /// Whether the viewed branch shows its past, or a seek is on the way there.
+    fn is_in_past(&self) -> bool {
+        let viewed = self.branches().viewed();
+        let seeking = self.session.run.seeking.as_ref();
+        viewed.looks_back() || seeking.is_some_and(|seeking| seeking.branch == viewed.id())
+    }
+}
