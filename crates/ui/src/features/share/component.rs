@@ -177,14 +177,15 @@ fn print_form(options: &ShareOptions, send: &Callback<Command>) -> Html {
 
 /// Renders `view` once the link is ready, and a progress message until then.
 fn when_ready(share: &Share, view: impl FnOnce(&LinkReady) -> Html) -> Html {
-    let message = match &share.link {
+    let (message, progress) = match &share.link {
         Link::Ready(ready) => return view(ready),
-        Link::Waiting => "Pause to create the link.".to_owned(),
+        Link::Waiting => ("Pause to create the link.", String::new()),
         Link::Sealing(part) => {
-            format!("Checking that the run can be repeated: {}\u{a0}%", whole(part * 100.0))
+            ("Checking that the run can be repeated", format!(": {}\u{a0}%", whole(part * 100.0)))
         }
     };
-    html! { <p class="same" role="status">{ message }</p> }
+    // The percentage stays outside the live region, which would announce each of its values.
+    html! { <p class="same"><span role="status">{ message }</span>{ progress }</p> }
 }
 
 fn link(share: &Share, send: &Callback<Command>) -> Html {
