@@ -12,6 +12,7 @@ mod change;
 mod compare;
 mod frame_rate;
 mod frames;
+mod idle;
 mod kills;
 mod memory;
 mod paint;
@@ -84,7 +85,7 @@ struct Arguments {
     /// Number of failure searches for each rule.
     #[arg(long, default_value_t = 5)]
     searches: usize,
-    #[arg(long, value_parser = ["paint", "steps", "speed", "frames", "search", "compare", "change", "banks", "kills", "memory"])]
+    #[arg(long, value_parser = ["paint", "steps", "speed", "frames", "idle", "search", "compare", "change", "banks", "kills", "memory"])]
     only: Vec<String>,
 }
 
@@ -107,6 +108,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     part("steps", &steps::measure);
     part("speed", &|bench| speed::measure(bench, peer.as_ref()));
     part("frames", &|bench| frames::measure(bench, peer.as_ref()));
+    part("idle", &idle::measure);
     part("search", &|bench| search::measure(bench, &native, searches));
     part("compare", &compare::measure);
     part("change", &change::measure);
