@@ -8,7 +8,7 @@ use crate::widgets::press::press;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The number of rows that a phone's sheet has room for.
+/// The number of rows that a tall phone has room for. The stylesheet tells no further ranks apart.
 const PHONE_ROWS: usize = 5;
 
 #[derive(Properties, PartialEq)]
@@ -19,8 +19,7 @@ pub struct Props {
 
 #[component]
 pub fn TrackerView(Props { tracker, send }: &Props) -> Html {
-    let (focus, essential) = (tracker.focus(), tracker.essential(PHONE_ROWS));
-    let rows = tracker.rows.iter().zip(essential).enumerate();
+    let rows = tracker.rows.iter().zip(tracker.ranks());
     html! {
         <section class={classes!("tracker", tracker.request.is_none().then_some("is-empty"))} aria-label="Payment">
             <h2>
@@ -31,15 +30,15 @@ pub fn TrackerView(Props { tracker, send }: &Props) -> Html {
                     { &tracker.title }
                 }
             </h2>
-            <ol>{ for rows.map(|(position, (row, is_essential))| item(row, position == focus, is_essential)) }</ol>
+            <ol>{ for rows.map(|(row, rank)| item(row, rank)) }</ol>
         </section>
     }
 }
 
-fn item(row: &Row, is_focus: bool, is_essential: bool) -> Html {
+fn item(row: &Row, rank: usize) -> Html {
     let (class, spoken, icon) = style(row.state);
     html! {
-        <li class={classes!(class, is_focus.then_some("is-focus"), (!is_essential).then_some("is-minor"))}
+        <li class={classes!(class, (rank == 0).then_some("is-focus"))} data-rank={rank.min(PHONE_ROWS).to_string()}
             aria-current={(row.state == RowState::Current).then_some("step")}>
             <i role="img" aria-label={spoken}>{ for icon.map(Icon::view) }</i>
             <span>{ &row.text }</span>

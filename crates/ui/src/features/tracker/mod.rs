@@ -1,8 +1,9 @@
 //! The payment tracker: the steps of one request, which stay on screen and fill in.
 //!
-//! It follows the user's latest request, or another one that they have pressed since. Its rows are
-//! derived from [`why::progress`], as the inspector's history is. Detours add rows: a request that
-//! was sent again, or a block that did not become part of the chain.
+//! It follows the user's latest request, or another one that they have pressed since. After a
+//! reload, it shows the newest payment in the chain. Its rows are derived from [`why::progress`], as
+//! the inspector's history is. Detours add rows: a request that was sent again, or a block that did
+//! not become part of the chain.
 
 #[cfg(target_arch = "wasm32")]
 pub mod component;
@@ -11,12 +12,21 @@ mod rows;
 mod tests;
 
 use crate::bank::{Operation, RequestId, Verdict};
+use crate::base::{Index, Rule};
 use crate::client::Status;
 use crate::features::clients::Account;
+use crate::server::Server;
 use crate::sim::history::{BranchId, Branches};
-use crate::sim::{ActionKind, Simulation, World};
+use crate::sim::{ActionKind, Simulation, Stamped, World};
 use crate::why::{self, BlockFate, Milestone, RequestProgress};
 use std::rc::Rc;
+
+/// The number of blocks that are searched for the newest payment.
+const SEARCH_MAX: u64 = 64;
+
+/// The titles without a request: for a bank that is known to have no payment, and for any other.
+const NO_PAYMENT: &str = "No payment yet";
+const NEXT_PAYMENT: &str = "Your next payment";
 
 /// The view model of the tracker.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -40,6 +50,8 @@ pub struct Row {
     /// A detail at the end of the row: `2 so far`.
     pub note: String,
     pub state: RowState,
+    /// Whether it names the block that the steps below it are about.
+    names_block: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -73,19 +85,50 @@ impl Tracker {
             title: title(id, progress.request.operation),
             status,
             tone,
-            rows: rows::of(&progress),
+            rows: rows::of(&progress, lacks_leader(simulation.world(), progress.request.operation)),
             // With a rule switched off, a late copy of the request may be carried out again.
             is_final: progress.reply.is_some()
                 && is_settled
-                && simulation.world().config().rules.is_on(crate::base::Rule::ExactlyOnce),
+                && simulation.world().config().rules.is_on(Rule::ExactlyOnce),
         })
     }
 
+    /// Builds the tracker for a run in which the user has asked for nothing: the newest payment that
+    /// the bank has recovered, or else the steps that a payment will take.
+    fn without_request(simulation: &Simulation) -> Self {
+        let (world, committed) = (simulation.world(), simulation.checkers().committed());
+        let makes_requests = |stamped: &Stamped| {
+            matches!(stamped.action.kind(), ActionKind::Submit { .. } | ActionKind::Load { .. })
+        };
+        // The payments of a load pass too quickly to be followed.
+        if world.load().is_on() || world.actions().iter().any(makes_requests) {
+            return Self::preview(NEXT_PAYMENT);
+        }
+        for index in (1..=committed.height().0).rev() {
+            // The blocks that were not read may have payments, so the title must not deny them.
+            let is_in_reach = committed.height().0 - index < SEARCH_MAX;
+            let Some(block) = committed.block(Index(index)).filter(|_| is_in_reach) else {
+                return Self::preview(NEXT_PAYMENT);
+            };
+            if let Some(payment) = block.body().transactions.last() {
+                let recovered = Self::from_chain(simulation, payment.id);
+                return recovered.unwrap_or_else(|| Self::preview(NEXT_PAYMENT));
+            }
+        }
+        // The disks may hold a payment that no server knows to be committed yet.
+        let has_payment = |server: &Server| {
+            let open = committed.height().0 + 1..=server.raft().last_index().0;
+            let mut blocks = open.filter_map(|index| server.block_at(Index(index)));
+            blocks.any(|block| !block.body().transactions.is_empty())
+        };
+        let mut servers = world.nodes().filter_map(|(_, node)| node.server());
+        Self::preview(if servers.any(has_payment) { NEXT_PAYMENT } else { NO_PAYMENT })
+    }
+
     /// Returns the steps that a payment will take.
-    pub fn empty() -> Self {
-        let title = "No payment yet".to_owned();
+    fn preview(title: &str) -> Self {
         let (rows, tone) = (rows::preview(), RowState::Later);
-        Self { request: None, title, status: "", tone, rows, is_final: false }
+        Self { request: None, title: title.to_owned(), status: "", tone, rows, is_final: false }
     }
 
     /// Builds the tracker of a payment that only the chain remembers, as after a reload.
@@ -113,22 +156,37 @@ impl Tracker {
         current.or_else(failed).or(last).unwrap_or_default()
     }
 
-    /// Says for each row whether it is among the `count` that matter most. Finished steps give way
-    /// first, then the steps furthest ahead, then the oldest detours.
-    pub fn essential(&self, count: usize) -> Vec<bool> {
-        let with_state = |state: RowState| {
-            (0..self.rows.len()).filter(move |position| self.rows[*position].state == state)
+    /// Ranks each row by how much it matters, from 0 for the focus. A small screen shows the first
+    /// few ranks.
+    ///
+    /// Finished steps give way first, then the steps furthest ahead, then the oldest detours. The row
+    /// that names the payment's block outlasts every dead end, or the steps below it would seem to be
+    /// about the dead end's block.
+    pub fn ranks(&self) -> Vec<usize> {
+        let (rows, focus) = (&self.rows, self.focus());
+        let last_retry = rows.iter().rposition(|row| row.state == RowState::Retry);
+        let importance = |position: usize| match rows[position].state {
+            _ if position == focus => (5, position),
+            RowState::Done if rows[position].names_block => (3, position),
+            RowState::Done => (0, position),
+            RowState::Later => (1, rows.len() - position),
+            RowState::Retry if Some(position) == last_retry => (4, position),
+            RowState::Retry | RowState::DeadEnd => (2, position),
+            RowState::Current | RowState::Failed => (4, position),
         };
-        let order = with_state(RowState::Done).chain(with_state(RowState::Later).rev());
-        let order = order.chain(0..self.rows.len()).filter(|position| *position != self.focus());
-        let mut is_kept = vec![true; self.rows.len()];
-        for position in order {
-            if is_kept.iter().filter(|is_kept| **is_kept).count() > count {
-                is_kept[position] = false;
-            }
-        }
-        is_kept
+        let rank = |position: usize| {
+            (0..rows.len()).filter(|other| importance(*other) > importance(position)).count()
+        };
+        (0..rows.len()).map(rank).collect()
     }
+}
+
+/// Whether a request needs a leader that reaches a majority, and there is none.
+fn lacks_leader(world: &World, operation: Operation) -> bool {
+    let needs_majority =
+        operation != Operation::Balance || world.config().rules.is_on(Rule::ReadConfirmation);
+    let view = world.view();
+    needs_majority && !world.leaders().any(|leader| view.can_commit(leader.id()))
 }
 
 fn title(id: RequestId, operation: Operation) -> String {
@@ -175,12 +233,11 @@ impl Follower {
         let earlier = self.latest.take().filter(|(_, of, at)| *of == branch && *at <= turn);
         let earlier = earlier.map(|(tracker, ..)| tracker);
         let wanted = self.wanted(world).or(earlier.as_ref().and_then(|tracker| tracker.request));
-        let tracker = earlier
+        let followed = earlier
             .filter(|tracker| tracker.is_final && tracker.request == wanted)
-            .or_else(|| Tracker::of(simulation, wanted?).map(Rc::new))
-            .unwrap_or_else(|| Rc::new(Tracker::empty()));
-        self.latest = Some((tracker.clone(), branch, turn));
-        tracker
+            .or_else(|| Tracker::of(simulation, wanted?).map(Rc::new));
+        self.latest = followed.clone().map(|tracker| (tracker, branch, turn));
+        followed.unwrap_or_else(|| Rc::new(Tracker::without_request(simulation)))
     }
 
     fn wanted(&self, world: &World) -> Option<RequestId> {

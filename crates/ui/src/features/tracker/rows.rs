@@ -13,14 +13,22 @@ use raftbank_text::thousands;
 const ROWS_MAX: usize = 8;
 
 const MINED: &str = "Mined into a block";
+/// The same step while it is the current one and nobody mines, with a leader and without one.
+const AWAITS_MINING: &str = "Waiting to be mined";
+const AWAITS_LEADER: &str = "Waiting for a leader";
 const REPLICATED: &str = "Replicated to a majority";
 const COMMITTED: &str = "Committed";
 /// The same step for a refused payment, of which only the block is committed.
 const BLOCK_COMMITTED: &str = "Block committed";
+const READ: &str = "Read from the committed chain";
 const FORGOTTEN: &str = "Earlier steps are no longer recorded";
 
 fn row(state: RowState, text: impl Into<String>) -> Row {
-    Row { text: text.into(), note: String::new(), state }
+    Row { text: text.into(), note: String::new(), state, names_block: false }
+}
+
+fn naming_block(row: Row) -> Row {
+    Row { names_block: true, ..row }
 }
 
 fn noted(state: RowState, text: impl Into<String>, note: impl Into<String>) -> Row {
@@ -37,7 +45,7 @@ pub fn from_chain(index: Index, refusal: Option<&'static str>) -> Vec<Row> {
         Some(_) => format!("Block {index} committed"),
         None => format!("Committed in block {index}"),
     };
-    let committed = row(RowState::Done, text);
+    let committed = naming_block(row(RowState::Done, text));
     [row(RowState::Later, FORGOTTEN), committed].into_iter().chain(refusal.map(refused)).collect()
 }
 
@@ -49,9 +57,16 @@ pub fn times_paid(progress: &RequestProgress) -> usize {
     progress.milestones.iter().filter(is_payment).count()
 }
 
-pub fn of(progress: &RequestProgress) -> Vec<Row> {
-    let mut builder =
-        Builder { progress, rows: Vec::new(), retries: 0, busy_row: None, is_decided: false };
+/// Builds a request's rows. `lacks_leader` says that it can only go on after an election.
+pub fn of(progress: &RequestProgress, lacks_leader: bool) -> Vec<Row> {
+    let mut builder = Builder {
+        progress,
+        lacks_leader,
+        rows: Vec::new(),
+        retries: 0,
+        busy_row: None,
+        is_decided: false,
+    };
     if !matches!(progress.milestones.first(), Some((_, Milestone::Sent(_)))) {
         builder.rows.push(row(RowState::Later, FORGOTTEN));
     }
@@ -67,6 +82,7 @@ pub fn of(progress: &RequestProgress) -> Vec<Row> {
 
 struct Builder<'a> {
     progress: &'a RequestProgress,
+    lacks_leader: bool,
     rows: Vec<Row>,
     /// The number of times that the request has been sent again.
     retries: usize,
@@ -92,7 +108,7 @@ impl Builder<'_> {
                 self.rows.push(row(RowState::DeadEnd, format!("{server} was too busy")));
                 self.busy_row = Some(self.rows.len() - 1);
             }
-            Milestone::Mined(mined) => self.rows.push(mined_row(mined)),
+            Milestone::Mined(mined) => self.rows.push(naming_block(mined_row(mined))),
             Milestone::Committed { index, outcome, copies, .. } => {
                 self.add_commit(*index, *outcome, copies.as_ref());
             }
@@ -150,7 +166,10 @@ impl Builder<'_> {
         }
         let mut steps = match request.operation {
             _ if self.is_decided => Vec::new(),
-            Operation::Balance => vec![row(RowState::Later, "Read from the committed chain")],
+            Operation::Balance => {
+                let steps = self.lacks_leader.then_some(AWAITS_LEADER).into_iter().chain([READ]);
+                steps.map(|text| row(RowState::Later, text)).collect()
+            }
             Operation::Transfer { .. } => self.steps_to_commit(),
         };
         steps.push(row(RowState::Later, delivered(client)));
@@ -201,7 +220,10 @@ impl Builder<'_> {
             (None, None) if self.waits_on_stranded_block() => {
                 vec![later(REPLICATED), later(COMMITTED)]
             }
-            (None, None) => vec![later(MINED), later(REPLICATED), later(COMMITTED)],
+            (None, None) => {
+                let awaited = if self.lacks_leader { AWAITS_LEADER } else { AWAITS_MINING };
+                vec![later(awaited), later(REPLICATED), later(COMMITTED)]
+            }
         }
     }
 }
@@ -229,7 +251,7 @@ fn replicated(copies: &Tally) -> String {
 
 /// Returns the rows that a reply stands for.
 fn decision(verdict: Verdict) -> Vec<Row> {
-    let done = |text: String| Some(row(RowState::Done, text));
+    let done = |text: String| Some(naming_block(row(RowState::Done, text)));
     let first = match verdict {
         Verdict::Committed { height } => done(format!("Committed in block {height}")),
         // With a rule off, a refusal is in no block.

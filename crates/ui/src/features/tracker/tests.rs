@@ -1,7 +1,11 @@
 //! Tests of the tracker's rows, for each way that a request can go.
 
-use super::{Follower, Tracker};
-use crate::testing::play;
+use super::{Follower, RowState, Tracker};
+use crate::client::Status;
+use crate::features::workspace::testing::{Bank, advance, from_history};
+use crate::sim::Simulation;
+use crate::sim::history::{Branches, History};
+use crate::testing::{play, sample_random_run};
 use expect_test::expect;
 use std::fmt::Write as _;
 
@@ -99,7 +103,7 @@ fn detours_add_rows() {
         Alice pays Bob 10: pending
           Done: Sent to S2
           Retry: No reply. Sent again, to S1  attempt 11
-          Current: Mined into a block
+          Current: Waiting for a leader
           Later: Replicated to a majority
           Later: Committed
           Later: Reply delivered to Alice
@@ -162,17 +166,89 @@ fn a_pressed_request_is_followed_until_the_next_one() {
 #[test]
 fn generated_load_is_not_followed() {
     let tracker = Follower::default().tracker(&play("cluster leader=S1; load 50/s; run 1s"));
-    assert_eq!(*tracker, Tracker::empty());
+    assert_eq!((tracker.request, tracker.title.as_str()), (None, "Your next payment"));
+}
+
+/// Returns the texts of the rows that a screen with room for `count` of them shows.
+fn shown(tracker: &Tracker, count: usize) -> Vec<&str> {
+    let rows = tracker.rows.iter().zip(tracker.ranks()).filter(|(_, rank)| *rank < count);
+    rows.map(|(row, _)| row.text.as_str()).collect()
 }
 
 #[test]
 fn a_phone_keeps_the_detours_and_the_current_step() {
     let tracker =
         Follower::default().tracker(&play(&format!("{STRANDED}; run until Alice retries")));
-    let rows =
-        tracker.rows.iter().zip(tracker.essential(4)).filter(|(_, is_essential)| *is_essential);
+    let rows = tracker.rows.iter().zip(tracker.ranks()).filter(|(_, rank)| *rank < 4);
     let states: Vec<String> = rows.map(|(row, _)| format!("{:?}", row.state)).collect();
     assert_eq!(states, ["DeadEnd", "Retry", "Current", "Later"]);
+}
+
+#[test]
+fn a_phone_names_the_block_that_was_committed() {
+    let tracker =
+        Follower::default().tracker(&play(&format!("{STRANDED}; run until Alice answered")));
+    let (mined, retry) = ("Mined into block 2", "No reply. Sent again, to S5");
+    let reply = "Reply delivered to Alice";
+    assert_eq!(shown(&tracker, 5), [mined, retry, mined, "Committed", reply]);
+    assert_eq!(shown(&tracker, 3), [retry, mined, reply]);
+    assert_eq!(shown(&tracker, 2), [retry, reply]);
+}
+
+#[test]
+fn a_request_says_that_it_waits_for_a_leader() {
+    let no_majority = "cluster leader=S2; run until quiet; crash S1; crash S2; crash S3";
+    for request in ["transfer Bob 10", "balance"] {
+        let bank = play(&format!("{no_majority}; Alice: {request} via S4; run 100ms"));
+        assert_eq!(shown(&Follower::default().tracker(&bank), 1), ["Waiting for a leader"]);
+    }
+    assert_eq!(shown(&Follower::default().tracker(&play(PAY)), 1), ["Waiting to be mined"]);
+}
+
+#[test]
+fn in_random_runs_the_current_step_is_mining_only_while_a_server_mines() {
+    let mut waits_for_leader = 0;
+    for seed in 0..6 {
+        sample_random_run(seed, 97, |simulation| {
+            let world = simulation.world();
+            let mut servers = world.nodes().filter_map(|(_, node)| node.server());
+            let is_mining = servers.any(|server| server.mining().is_some());
+            let requests = world.clients().flat_map(|client| client.requests());
+            for state in requests.filter(|state| state.status == Status::Pending).take(2) {
+                let tracker = Tracker::of(simulation, state.request.id).unwrap();
+                let current = &tracker.rows[tracker.focus()];
+                assert_eq!(current.state, RowState::Current, "seed {seed}: {tracker:?}");
+                assert!(
+                    is_mining || !current.text.starts_with("Mined"),
+                    "seed {seed}: {tracker:?}"
+                );
+                waits_for_leader += usize::from(current.text == "Waiting for a leader");
+            }
+        });
+    }
+    assert!(waits_for_leader > 0, "no request had to wait for a leader");
+}
+
+/// Returns the bank that starts from the disks of another, as it does after a reload.
+fn reloaded(bank: &Branches) -> Bank {
+    let world = bank.shown().world();
+    let simulation = Simulation::new(world.config().clone(), 7, world.disks()).unwrap();
+    let mut bank = from_history(History::new(simulation));
+    advance(&mut bank, 2_000);
+    bank
+}
+
+#[test]
+fn after_a_reload_the_newest_payment_in_the_chain_is_shown() {
+    let paid = play(&format!("{PAY}; run until quiet; Bob: transfer Carol 5; run 1s"));
+    expect![[r#"
+        Bob pays Carol 5: committed
+          Later: Earlier steps are no longer recorded
+          Done: Committed in block 3
+    "#]]
+    .assert_eq(&text(&Follower::default().tracker(&reloaded(&paid))));
+    let unused = play("cluster leader=S2; run 1s");
+    assert_eq!(Follower::default().tracker(&reloaded(&unused)).title, "No payment yet");
 }
 
 #[test]
