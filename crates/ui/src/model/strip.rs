@@ -8,8 +8,6 @@ pub struct StripState {
     /// The width and height that the strip shares with the diagram, in CSS pixels.
     pub room: (u32, u32),
     pub position: Position,
-    /// Whether the fork is shown instead of the main chain, where only one row fits.
-    pub shows_fork: bool,
     /// While tampering: the server whose copy is shown, if not the tampered one.
     pub other_copy: Option<ServerId>,
 }
@@ -17,12 +15,7 @@ pub struct StripState {
 impl Default for StripState {
     /// The room in a window of 1440 by 900 pixels, used until the real one is measured.
     fn default() -> Self {
-        Self {
-            room: (1072, 764),
-            position: Position::default(),
-            shows_fork: false,
-            other_copy: None,
-        }
+        Self { room: (1072, 764), position: Position::default(), other_copy: None }
     }
 }
 
@@ -39,8 +32,6 @@ pub enum StripCommand {
     Resize(u32, u32),
     /// Pages to older or newer blocks.
     Show(Position),
-    /// Shows the fork, or the main chain.
-    ShowFork(bool),
     /// Shows a server's copy of the chain, while tampering.
     ShowCopy(ServerId),
 }

@@ -10,6 +10,7 @@ use crate::server::Server;
 use crate::view::ClusterView;
 
 const EMPTY: &str = "No payments";
+const NEW_LEADER: &str = "New leader, no payments";
 
 /// A block as a card: a header, two lines of content, and a foot with its hashes.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -134,7 +135,7 @@ impl BlockCard {
         if parent.is_some_and(|term| term.0 < self.term)
             && self.lines == [Line::Remark(EMPTY.to_owned())]
         {
-            self.lines = vec![Line::Remark("New leader, no payments".to_owned())];
+            self.lines = vec![Line::Remark(NEW_LEADER.to_owned())];
         }
         self
     }
@@ -169,6 +170,12 @@ impl BlockCard {
             was: Some(payment.amount).filter(|was| amount.as_ref() != Ok(was)),
             is_valid: amount.is_ok(),
         }];
+    }
+
+    /// Returns the content of a block without payments, in the words that fit a slim card.
+    pub fn brief(&self) -> &'static str {
+        let opens_term = matches!(&self.lines[..], [Line::Remark(text)] if text == NEW_LEADER);
+        if opens_term { "New leader" } else { EMPTY }
     }
 
     /// Returns the state as the header words it.

@@ -8,6 +8,7 @@ use crate::model::queries::logs::{Held, Log};
 use crate::sim::history::{Branches, Dropped, Loss};
 use crate::why::will_or_may;
 use raftbank_text::plural;
+use std::ops::Range;
 
 /// The number of blocks at the end of each log that are compared with the main chain.
 const DEPTH_MAX: u64 = 64;
@@ -40,6 +41,11 @@ impl Fork {
         let others = forks.len().saturating_sub(1);
         let best = forks.into_iter().max_by_key(|fork| (fork.miner.is_some(), fork.servers.len()));
         best.map(|fork| Self { others, ..fork }).or_else(|| Self::overwritten(branches, main))
+    }
+
+    /// Returns the indexes of its blocks, including one that is being mined.
+    pub fn indexes(&self) -> Range<u64> {
+        self.first.0..self.first.0 + self.blocks.len() as u64 + u64::from(self.miner.is_some())
     }
 
     /// Returns the end of a log that differs from the main chain. Once two logs agree at an index,

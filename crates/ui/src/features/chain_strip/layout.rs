@@ -2,18 +2,13 @@
 
 use crate::model::selection::UiState;
 use crate::platform::address::Display;
-use crate::platform::screen_size::ScreenSize;
-
-/// The widths of a card and of the chip for older blocks, in CSS pixels.
-const CARD: u32 = 192;
-const CHIP: u32 = 36;
-
-/// The horizontal padding of the strip, and the gap between cards, in a laptop's window.
-const PADDING: u32 = 32;
-const GAP: u32 = 16;
 
 /// The width below which there are two cards, as on a phone.
 const NARROW: u32 = 560;
+
+/// The widths in a laptop's strip, and in a phone's, whose chips are in its title.
+const WIDE_WIDTHS: Widths = Widths { card: 192, slim: 96, gap: 16, padding: 32, chip: 36 };
+const NARROW_WIDTHS: Widths = Widths { card: 156, slim: 34, gap: 10, padding: 14, chip: 0 };
 
 /// The least heights, for diagram and strip together, that leave room for the strip, for its title
 /// on a laptop and on a phone, and for a fork's row.
@@ -25,16 +20,34 @@ const HEIGHT_FOR_FORK: u32 = 520;
 /// The width at which a projector lays the strip out, before it is scaled to the screen.
 const PROJECTOR_WIDTH: u32 = 842;
 
+/// Widths in CSS pixels.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Widths {
+    /// A full card, and the slim one of a block without payments.
+    pub card: u32,
+    pub slim: u32,
+    /// The gap before each card.
+    pub gap: u32,
+    /// The part of the strip that neither a card nor its gap can use.
+    padding: u32,
+    /// A chip for older or newer blocks.
+    pub chip: u32,
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Layout {
+    /// The number of full cards that fit.
     pub cards: u64,
+    pub widths: Widths,
+    /// The width for all cards and their gaps, in CSS pixels.
+    pub room: u32,
     /// Whether the cards omit the term and the parent.
     pub is_narrow: bool,
     /// Whether the cards are lower, and the title is hidden.
     pub is_low: bool,
+    /// Whether a fork has a row of its own. Otherwise the two rows share the height of one, without
+    /// their hashes.
     pub has_room_for_fork: bool,
-    /// Whether two rows share the room of one, without their hashes.
-    pub is_halved: bool,
 }
 
 impl Layout {
@@ -48,17 +61,18 @@ impl Layout {
             }
             room => room,
         };
-        let is_phone = display == Display::Page && state.form == ScreenSize::Narrow;
-        let is_narrow = is_phone || width < NARROW;
+        let is_narrow = width < NARROW;
         let full_cards_need =
             if is_narrow { HEIGHT_FOR_NARROW_CARDS } else { HEIGHT_FOR_FULL_CARDS };
-        let spare = width.saturating_sub(PADDING + CHIP);
+        let widths = if is_narrow { NARROW_WIDTHS } else { WIDE_WIDTHS };
+        let room = width.saturating_sub(widths.padding + widths.chip);
         (is_tampering || height >= HEIGHT_MIN).then(|| Self {
-            cards: if is_narrow { 2 } else { u64::from(spare / (CARD + GAP)).max(2) },
+            cards: if is_narrow { 2 } else { u64::from(room / (widths.card + widths.gap)).max(2) },
+            widths,
+            room,
             is_narrow,
             is_low: !is_tampering && height < full_cards_need,
             has_room_for_fork: !is_narrow && height >= HEIGHT_FOR_FORK,
-            is_halved: false,
         })
     }
 }

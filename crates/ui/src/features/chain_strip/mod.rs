@@ -1,13 +1,15 @@
 //! The blockchain strip: the newest blocks as cards under the diagram, each linked to its parent.
 //!
 //! The main row is the chain that the bank goes on with. Blocks that some servers hold instead form
-//! a second row above it. While the user tampers with a block, the strip shows one server's copy.
+//! a second row above it, on every screen. While the user tampers with a block, the strip shows one
+//! server's copy.
 //!
 //! Everything is read from the moment that is shown, so the strip follows time travel. The card of
 //! a block that is being mined has the nonce that its miner tried at that virtual time, and the real
 //! hash of that attempt.
 
 pub mod card;
+pub mod columns;
 #[cfg(target_arch = "wasm32")]
 pub mod component;
 mod fork;
@@ -19,6 +21,7 @@ mod tests;
 
 use crate::bank::RequestId;
 use crate::base::{Index, ServerId};
+use crate::chain::Block;
 use crate::model::queries::logs::Logs;
 use crate::model::selection::{Selection, UiState};
 use crate::model::tamper::{Tampering, copy};
@@ -28,20 +31,25 @@ use crate::sim::history::Branches;
 use crate::text::prose::{count_in_words, holders, names};
 use crate::view::ClusterView;
 use card::{BlockCard, CardState};
+use columns::Column;
 use fork::Fork;
 use layout::Layout;
 use main_chain::{MainChain, holds};
+use std::ops::Range;
+
+/// The width of the strip's title with its hint, in CSS pixels.
+const TITLE_WIDTH: u32 = 280;
 
 /// The view model of the strip.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Strip {
     pub layout: Layout,
     pub indexes: IndexRange,
+    /// One column for each of the indexes, and empty ones after a short chain.
+    pub columns: Vec<Column>,
     /// The main chain, or the copy that is shown while tampering.
     pub cards: Vec<BlockCard>,
     pub fork: Option<ForkRow>,
-    /// Whether the fork's row replaces the main one, for lack of room.
-    pub shows_fork_only: bool,
     /// While tampering: all servers, and the one whose copy is shown.
     pub copy: Option<(Vec<ServerId>, ServerId)>,
     pub difficulty: u8,
@@ -55,8 +63,10 @@ pub struct ForkRow {
     pub cards: Vec<BlockCard>,
     /// The position of its first card among the main row's.
     pub column: usize,
-    /// Whether that card's parent is the main row's card to its left.
+    /// Whether that card has the same parent as the main row's card below it.
     pub is_attached: bool,
+    /// A few words for a strip that has no room for the note.
+    pub caption: &'static str,
     /// The explanation of what becomes of these blocks.
     pub note: String,
     /// The sentence about forked blocks that have no card, or empty.
@@ -67,27 +77,25 @@ impl Strip {
     /// Builds the strip for the moment that is shown. Returns `None` if there is no room for it.
     pub fn of(branches: &Branches, state: &UiState, display: Display) -> Option<Self> {
         let (shown, edit) = (branches.shown(), state.tampering.as_deref());
-        let mut layout = Layout::new(state, display)?;
+        let layout = Layout::new(state, display)?;
         let logs = Logs::with_commits(shown);
         let main = MainChain::of(&logs, shown.checkers().committed());
         let copy = edit.map(|edit| state.strip.other_copy.unwrap_or(edit.server));
-        let indexes = visible_indexes(&main, copy, state, layout.cards);
+        let fork = Fork::find(branches, &main).filter(|_| edit.is_none());
+        let mut indexes = visible_indexes(&main, copy, state, layout.cards);
+        let columns = fit_columns(&main, fork.as_ref(), &mut indexes, layout, edit.is_some());
         let view = shown.view(|_| indexes.first.saturating_sub(1)..=indexes.last);
         let cards = match edit.zip(copy) {
             Some((edit, server)) => copy_cards(&logs, &view, edit, server, &indexes),
             None => main_cards(&main, &view, &indexes),
         };
-        let fork = Fork::find(branches, &main).filter(|_| edit.is_none());
-        let fork = fork.and_then(|fork| fork_row(branches, &main, &fork, &indexes, layout));
-        // Nobody can switch between the branches on a projector.
-        if fork.is_some() && display == Display::Lecture && !layout.has_room_for_fork {
-            layout = Layout { has_room_for_fork: true, is_halved: true, ..layout };
-        }
+        let places = indexes.first..indexes.first + columns.len() as u64;
+        let fork = fork.and_then(|fork| fork_row(branches, &main, &fork, places, layout));
         let mut strip = Self {
             layout,
             indexes,
+            columns,
             cards,
-            shows_fork_only: fork.is_some() && !layout.has_room_for_fork && state.strip.shows_fork,
             fork,
             copy: copy.map(|server| (logs.all.iter().map(|log| log.id).collect(), server)),
             difficulty: logs.world.setup().work.difficulty,
@@ -140,6 +148,20 @@ impl Strip {
         }
     }
 
+    /// Returns the columns of the fork's row that have room for its note.
+    pub fn note_columns(&self) -> Option<Range<usize>> {
+        let fork = self.fork.as_ref()?;
+        columns::beside(&self.columns, fork.column..fork.column + fork.cards.len(), self.layout)
+    }
+
+    /// Whether the title has room at the left of the fork's cards and its note.
+    pub fn has_room_for_title(&self) -> bool {
+        self.fork.as_ref().is_none_or(|fork| {
+            let free = self.note_columns().map_or(fork.column, |note| note.start.min(fork.column));
+            columns::width(&self.columns[..free], self.layout) >= TITLE_WIDTH
+        })
+    }
+
     /// Returns the chips for the older and the newer blocks: a label such as `1–2`, and the
     /// position that it pages to. Blocks that a snapshot has replaced have no position.
     pub fn chips(&self) -> [Option<(String, Option<Position>)>; 2] {
@@ -148,7 +170,10 @@ impl Strip {
             0 => Some(from.to_string()),
             _ => Some(format!("{from}–{to}")),
         };
-        let [older, newer] = self.indexes.neighbours();
+        // The next page may have only full cards, and must not skip a block.
+        let full_page = (last + 1).saturating_sub(self.layout.cards).max(first);
+        let [older, _] = self.indexes.neighbours();
+        let [_, newer] = IndexRange { first: full_page, ..self.indexes }.neighbours();
         [
             label(1, first.saturating_sub(1)).map(|it| (it, older)),
             label(last + 1, newest).map(|it| (it, newer)),
@@ -179,6 +204,35 @@ fn visible_indexes(
         _ => None,
     };
     state.strip.position.heights((lowest, newest), cards, selected)
+}
+
+/// Chooses the columns, and adds the blocks to `indexes` that slim columns make room for.
+fn fit_columns(
+    main: &MainChain,
+    fork: Option<&Fork>,
+    indexes: &mut IndexRange,
+    layout: Layout,
+    is_tampering: bool,
+) -> Vec<Column> {
+    let forked = fork.map_or(0..0, Fork::indexes);
+    let is_fork_in_view = indexes.iter().any(|index| forked.contains(&index));
+    // A fork that servers still hold stays above the first column when its own are out of view.
+    let is_fork_pinned = fork.is_some_and(|fork| !fork.is_overwritten) && !is_fork_in_view;
+    // Tampering shows in every card's hashes. A phone needs a full column beside the fork's card.
+    let are_all_full = is_tampering || (layout.is_narrow && fork.is_some());
+    let is_slim = |index: u64| {
+        let is_settled = Index(index) <= main.committed_height() && !forked.contains(&index);
+        !are_all_full
+            && is_settled
+            && main.block(Index(index)).is_some_and(|block| is_empty(&block))
+    };
+    columns::fit(indexes, layout, is_fork_pinned, &is_slim)
+}
+
+/// Whether a block changes nothing. Block 0 has the opening balances.
+fn is_empty(block: &Block) -> bool {
+    let body = block.body();
+    block.height() > Index::ZERO && body.transactions.is_empty() && body.membership.is_none()
 }
 
 fn main_cards(main: &MainChain, view: &ClusterView, indexes: &IndexRange) -> Vec<BlockCard> {
@@ -216,17 +270,19 @@ fn copy_cards(
 }
 
 /// Places a fork's cards above the main row's with the same indexes. If none of those is visible,
-/// a fork that servers still hold stays in view at the left.
+/// a fork that servers still hold stays in view at the left. `columns` has the columns' indexes.
 fn fork_row(
     branches: &Branches,
     main: &MainChain,
     fork: &Fork,
-    indexes: &IndexRange,
+    columns: Range<u64>,
     layout: Layout,
 ) -> Option<ForkRow> {
-    let (logs, columns) = (main.logs, indexes.first..indexes.first + layout.cards);
-    let end = fork.first.0 + fork.blocks.len() as u64 + u64::from(fork.miner.is_some());
-    let aligned = fork.first.0.max(columns.start)..end.min(columns.end);
+    let (logs, end) = (main.logs, fork.indexes().end);
+    let start = fork.first.0.max(columns.start);
+    // A phone has room for one card, beside the title.
+    let limit = if layout.is_narrow { columns.end.min(start + 1) } else { columns.end };
+    let aligned = start..end.min(limit);
     let (visible, column) = match aligned.is_empty() {
         false => (aligned.clone(), (aligned.start - columns.start) as usize),
         true if fork.is_overwritten => return None,
@@ -260,6 +316,7 @@ fn fork_row(
         (_, 0) => format!("This branch has {}.", count_in_words(hidden as usize, "more block")),
         _ => "More forked blocks are in the Workspace.".to_owned(),
     };
-    let is_attached = column > 0 && visible.start == fork.first.0;
-    Some(ForkRow { cards, column, is_attached, note: fork.fate(main), omitted })
+    let is_attached = !aligned.is_empty() && start == fork.first.0;
+    let caption = if fork.is_overwritten { "The fork has ended." } else { "The chain has forked." };
+    Some(ForkRow { cards, column, is_attached, caption, note: fork.fate(main), omitted })
 }

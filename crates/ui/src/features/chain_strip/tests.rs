@@ -2,6 +2,7 @@
 
 use super::Strip;
 use super::card::{BlockCard, CardState, Line};
+use super::columns::width;
 use super::hash::{requirement, target};
 use super::layout::Layout;
 use crate::base::{Index, Rules, ServerId, Time};
@@ -13,6 +14,11 @@ use crate::platform::address::Display;
 use crate::sim::history::History;
 use crate::sim::swarm;
 use expect_test::expect;
+
+/// The room for diagram and strip on a laptop, a phone and a tablet, and at 200% zoom.
+const LAPTOP: (u32, u32) = (928, 596);
+const PHONE: (u32, u32) = (390, 406);
+const ROOMS: [(u32, u32); 4] = [LAPTOP, PHONE, (820, 616), (336, 260)];
 
 fn bank() -> Bank {
     from_scenario(
@@ -120,6 +126,63 @@ fn a_partition_forks_the_chain_and_the_heal_overwrites_the_loser() {
     assert_eq!(strip(&bank).fork, None, "the next action clears the overwritten block");
 }
 
+fn strip_in(bank: &Bank, room: (u32, u32)) -> Strip {
+    let mut state = UiState::default();
+    state.strip.room = room;
+    Strip::of(bank, &state, Display::Page).unwrap()
+}
+
+#[test]
+fn blocks_without_payments_are_slim_so_that_payments_stay_in_view() {
+    let mut bank = bank();
+    for next_leader in ["S2", "S3"] {
+        act(&mut bank, "Alice: transfer Bob 10");
+        advance(&mut bank, 500);
+        act(&mut bank, &format!("transfer leadership {next_leader}"));
+        advance(&mut bank, 500);
+    }
+    act(&mut bank, "Alice: transfer Bob 10");
+    advance(&mut bank, 500);
+    let shown = |room| -> Vec<(u64, bool)> {
+        let strip = strip_in(&bank, room);
+        let cards = strip.cards.iter().zip(&strip.columns);
+        cards.map(|(card, column)| (card.index, column.is_slim)).collect()
+    };
+    assert_eq!(shown(LAPTOP), [(2, false), (3, true), (4, false), (5, true), (6, false)]);
+    assert_eq!(shown(PHONE), [(4, false), (5, true), (6, false)]);
+}
+
+#[test]
+fn every_screen_shows_a_fork_above_the_block_that_replaces_it() {
+    let mut bank = bank();
+    act(&mut bank, "partition S1 S2 | S3 S4 S5");
+    act(&mut bank, "Alice: transfer Bob 10 via S1");
+    advance(&mut bank, 3_200);
+    for room in ROOMS {
+        let strip = strip_in(&bank, room);
+        let fork = strip.fork.as_ref().expect("the chain has forked");
+        assert_eq!((fork.cards[0].index, strip.cards[fork.column].index), (2, 2), "{room:?}");
+        assert!(fork.is_attached && strip.note_columns().is_some(), "{room:?}");
+        assert_eq!(strip.indexes.last, 3, "{room:?}: the committed payment is in view");
+    }
+}
+
+/// Checks that the columns fit the strip, and that no slim one has a card that needs more.
+fn assert_columns_fit(strip: &Strip, context: &str) {
+    let Strip { columns, layout, indexes, .. } = strip;
+    let is_least = columns.len() as u64 == layout.cards;
+    assert!(is_least || width(columns, *layout) <= layout.room, "{context}: {columns:?}");
+    for card in &strip.cards {
+        let column = columns[(card.index - indexes.first) as usize];
+        assert!(!column.is_slim || card.requests.is_empty(), "{context}: {card:?}");
+    }
+    if let Some(fork) = &strip.fork {
+        let below = &columns[fork.column..fork.column + fork.cards.len()];
+        assert!(below.iter().all(|column| !column.is_slim), "{context}: {fork:?}");
+        assert!(!layout.is_narrow || strip.note_columns().is_some(), "{context}: {fork:?}");
+    }
+}
+
 #[test]
 fn the_chips_page_through_the_whole_chain() {
     let mut bank = bank();
@@ -135,7 +198,7 @@ fn the_chips_page_through_the_whole_chain() {
         let Some((_, position)) = older else { break };
         state.strip.position = position.unwrap();
     }
-    assert_eq!(pages, ["1–6|", "1–2|7–10", "|5–10"]);
+    assert_eq!(pages, ["1–6|", "1–2|7–10", "|6–10"]);
     state.strip.position = Position::Newest;
     assert_eq!(Strip::of(&bank, &state, Display::Page).unwrap().indexes.last, 10);
 }
@@ -151,6 +214,9 @@ fn in_random_runs_the_main_row_is_linked_and_claims_only_real_commits() {
         let end = bank.shown().world().now();
         for part in 1..=12 {
             bank.look_at(bank.viewed().id(), Time(end.0 / 12 * part));
+            for room in ROOMS {
+                assert_columns_fit(&strip_in(&bank, room), &format!("seed {seed}, {room:?}"));
+            }
             let (strip, committed) = (strip(&bank), bank.shown().checkers().committed());
             for pair in strip.cards.windows(2).filter(|pair| pair[0].index > 0) {
                 assert_eq!(pair[0].hash, pair[1].parent, "seed {seed}:\n{}", text(&strip));
@@ -184,6 +250,7 @@ fn the_layout_drops_parts_as_the_room_shrinks() {
     assert_eq!(layout((1552, 944)), Some((7, false, false, true)), "1920 by 1080");
     assert_eq!(layout((944, 584)), Some((4, false, false, true)), "1280 by 720");
     assert_eq!(layout((944, 288)), Some((4, false, true, false)), "with the workspace");
+    assert_eq!(layout((820, 616)), Some((3, false, false, true)), "a tablet");
     assert_eq!(layout((390, 536)), Some((2, true, false, false)), "a phone");
     assert_eq!(layout((300, 150)), None, "a small embed");
 }

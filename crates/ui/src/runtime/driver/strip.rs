@@ -38,7 +38,6 @@ impl Driver {
         match command {
             StripCommand::Resize(width, height) => state.strip.room = (width, height),
             StripCommand::Show(position) => state.strip.position = position,
-            StripCommand::ShowFork(shows_fork) => state.strip.shows_fork = shows_fork,
             StripCommand::ShowCopy(server) => {
                 let Some(edit) = &state.tampering else { return };
                 let (world, index) = (self.session.run.branches.shown().world(), edit.height());
@@ -57,9 +56,11 @@ impl Driver {
         let strip = self.screen.shown.as_ref().and_then(|shown| shown.strip.as_ref());
         let shows_both =
             |it: &IndexRange| it.contains(index.0) && it.contains(it.newest.min(index.0 + 1));
-        let indexes = strip.map(|strip| strip.indexes).filter(shows_both);
-        self.screen.state.strip.position =
-            indexes.map_or(Position::NearSelected, |it| Position::UpTo(it.last));
+        // Tampering has only full cards, so fewer blocks may fit than now.
+        let last = strip
+            .filter(|strip| shows_both(&strip.indexes))
+            .map(|strip| strip.indexes.last.min(index.0 + strip.layout.cards - 1));
+        self.screen.state.strip.position = last.map_or(Position::NearSelected, Position::UpTo);
     }
 
     /// Pages the strip to a block that is about to be selected, unless it is visible.

@@ -7,7 +7,7 @@ use crate::model::queries::term_tint;
 use crate::model::tamper::TamperCommand;
 use crate::widgets::Glyph;
 use crate::widgets::press::{on, value_of};
-use raftbank_text::thousands;
+use raftbank_text::{count, thousands};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -77,6 +77,25 @@ pub fn content(card: &BlockCard, send: &Callback<Command>) -> Html {
     }
 }
 
+/// Renders the inside of a slim card, for a block without payments. A phone has room for its index.
+pub fn slim_content(card: &BlockCard, is_narrow: bool) -> Html {
+    if is_narrow {
+        return html! { <p class="block-head"><b>{ card.index }</b></p> };
+    }
+    html! {
+        <>
+            <p class="block-head">
+                <b>{ format!("Block {}", card.index) }</b>
+                if card.state == CardState::Committed {
+                    <em>{ Glyph::Committed.view() }</em>
+                }
+            </p>
+            <div class="block-lines"><p class="remark">{ card.brief() }</p></div>
+            <p class="block-foot"><span><small>{ "hash" }</small><code>{ hash(&card.hash) }</code></span></p>
+        </>
+    }
+}
+
 fn hash(hash: &ShortHash) -> Html {
     html! { <><b>{ &hash.zeros }</b>{ &hash.rest }</> }
 }
@@ -97,8 +116,10 @@ fn line(line: &Line, state: CardState, send: &Callback<Command>) -> Html {
                 <p>
                     { glyph.view() }
                     <span>{ parties }{ " " }if *is_refused { <s>{ amount }</s> } else { <b>{ amount }</b> }</span>
+                    // A small card shows only the count.
                     if *hidden > 0 {
-                        <em>{ format!("+{hidden}") }</em>
+                        <em class="further">{ format!("and {hidden} more") }</em>
+                        <b class="payment-count">{ count(hidden + 1, "payment") }</b>
                     }
                 </p>
             }

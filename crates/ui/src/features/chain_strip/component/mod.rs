@@ -3,6 +3,7 @@
 pub mod card;
 
 use super::card::{BlockCard, CardState, Line};
+use super::columns::Column;
 use super::hash::requirement;
 use super::{ForkRow, Strip};
 use crate::base::{Index, ServerId};
@@ -13,6 +14,7 @@ use crate::model::tamper::TamperCommand;
 use crate::model::workspace::heights::Position;
 use crate::widgets::press::{on, press};
 use crate::widgets::size::use_size;
+use std::ops::Range;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -55,56 +57,65 @@ struct Props {
 #[component]
 fn StripView(props: &Props) -> Html {
     let (strip, send) = (&*props.strip, &props.send);
-    let layout = strip.layout;
-    let fork_above = strip.fork.as_ref().filter(|_| layout.has_room_for_fork);
-    let fork_alone = strip.fork.as_ref().filter(|_| strip.shows_fork_only);
+    let (layout, fork) = (strip.layout, strip.fork.as_ref());
     let [older, newer] = strip.chips();
-    // In a narrow strip the chips are in the title, because the two cards need the whole width.
-    let in_row = |chip: &Option<_>| chip.is_some() && !layout.is_narrow && fork_alone.is_none();
+    // In a narrow strip the chips are in the title, because the cards need the whole width.
+    let in_row = |chip: &Option<_>| chip.is_some() && !layout.is_narrow;
     let first_column = 1 + usize::from(in_row(&older));
-    let cards = fork_alone.map_or(&strip.cards, |fork| &fork.cards);
     let style = columns(strip, in_row(&older), in_row(&newer));
     let chips = html! { <>{ chip("older", &older, send) }{ chip("newer", &newer, send) }</> };
-    let has_switch = strip.fork.is_some() && fork_above.is_none();
+    let grid_columns = |free: Range<usize>| {
+        format!("grid-column:{}/{}", first_column + free.start, first_column + free.end)
+    };
+    let note_style = strip.note_columns().map(grid_columns);
+    // In a narrow strip, the title takes the place of the fork's note.
+    let (title_style, note_style) =
+        if layout.is_narrow { (note_style, None) } else { (None, note_style) };
     let class = classes!(
         "strip",
         layout.is_narrow.then_some("narrow"),
         layout.is_low.then_some("low"),
         layout.has_room_for_fork.then_some("tall"),
-        layout.is_halved.then_some("halved"),
+        (fork.is_some() && !layout.has_room_for_fork).then_some("halved"),
         strip.copy.is_some().then_some("tampering"),
-        // A fork at the left takes the title's place.
-        fork_above.is_some_and(|fork| fork.column < 2 || layout.is_halved).then_some("untitled"),
+        (!layout.is_narrow && !strip.has_room_for_title()).then_some("untitled"),
         strip.cards.first().map(|card| term_tint(card.term))
     );
+    let starts_at_fork = fork.is_some_and(|fork| fork.is_attached && fork.column == 0);
+    let main_block = |card: &BlockCard| {
+        let position = (card.index - strip.indexes.first) as usize;
+        let place = Place {
+            column: first_column + position,
+            is_linked: first_column + position > 1 || starts_at_fork,
+            is_slim: strip.columns[position].is_slim,
+            is_narrow: layout.is_narrow,
+        };
+        block(card, place, send)
+    };
     html! {
         <section {class} aria-label="Blockchain" ~style={style}>
-            <header>
-                <h2>{ "Blockchain" }</h2>
+            <header ~style={title_style.unwrap_or_default()}>
+                <h2 class={classes!((layout.is_narrow && fork.is_some()).then_some("sr"))}>{ "Blockchain" }</h2>
                 if let Some((servers, shown)) = &strip.copy {
                     { copy_choice(servers, *shown, send) }
-                } else if has_switch {
-                    <button type="button" class="fork-switch" aria-pressed={strip.shows_fork_only.to_string()}
-                        onclick={press(send, Command::Strip(StripCommand::ShowFork(!strip.shows_fork_only)))}>{ "2 branches" }</button>
+                } else if let Some(fork) = fork.filter(|_| layout.is_narrow) {
+                    <p class="fork-caption">{ fork.caption }</p>
                 } else {
                     <p class="strip-hint">{ hint(strip) }</p>
                 }
                 if layout.is_narrow {
                     <span class="chips">{ chips.clone() }</span>
-                } else if fork_above.is_none() && (strip.copy.is_some() || cards.iter().any(is_mining)) {
+                } else if fork.is_none() && (strip.copy.is_some() || strip.cards.iter().any(is_mining)) {
                     <p class="difficulty">{ with_code(&difficulty(strip.difficulty)) }</p>
                 }
             </header>
-            if let Some(fork) = fork_above {
-                { fork_row(strip, fork, first_column, send) }
+            if let Some(fork) = fork {
+                { fork_row(fork, first_column + fork.column, note_style, send) }
             }
-            if !layout.is_narrow && fork_alone.is_none() {
+            if !layout.is_narrow {
                 { chips }
             }
-            <div class="strip-row">{ for cards.iter().zip(first_column..).map(|(it, column)| block(it, column, column > 1, send)) }</div>
-            if let Some(fork) = fork_alone.filter(|fork| (fork.cards.len() as u64) < layout.cards) {
-                <p class="fork-note beside">{ &fork.note }{ " " }{ &fork.omitted }</p>
-            }
+            <div class="strip-row">{ for strip.cards.iter().map(main_block) }</div>
         </section>
     }
 }
@@ -127,7 +138,12 @@ fn difficulty(bits: u8) -> String {
 /// Returns the grid's columns, which both rows share.
 fn columns(strip: &Strip, has_older: bool, has_newer: bool) -> String {
     let chip = |is_shown| if is_shown { " auto" } else { "" };
-    let cards = " var(--card)".repeat(strip.layout.cards as usize);
+    // The columns stretch in proportion. Only full ones may shrink, for a chip with long indexes.
+    let track = |&Column { is_slim, width }: &Column| {
+        let least = if is_slim { width } else { 0 };
+        format!(" minmax(calc({least} * var(--u) / 16),{width}fr)")
+    };
+    let cards: String = strip.columns.iter().map(track).collect();
     format!("grid-template-columns:{}{cards}{}", chip(has_older), chip(has_newer))
 }
 
@@ -165,30 +181,44 @@ fn copy_choice(servers: &[ServerId], shown: ServerId, send: &Callback<Command>) 
     }
 }
 
-/// Renders the row above the main one, with its note in the wider gap beside its cards.
-fn fork_row(strip: &Strip, fork: &ForkRow, first_column: usize, send: &Callback<Command>) -> Html {
-    let (start, end) = (first_column + fork.column, first_column + fork.column + fork.cards.len());
-    let last = first_column + strip.layout.cards as usize;
-    let note = match (last - end, fork.column) {
-        (0, 0) => None,
-        (0, _) => Some(format!("{}", start - 1)),
-        _ => Some(format!("{end}/-1")),
+/// Renders the row above the main one, from the grid's column `start`. Without a style that places
+/// it, the note is only for screen readers.
+fn fork_row(
+    fork: &ForkRow,
+    start: usize,
+    note_style: Option<String>,
+    send: &Callback<Command>,
+) -> Html {
+    let fork_block = |(card, column): (&BlockCard, usize)| {
+        let place = Place { column, is_linked: column > start, is_slim: false, is_narrow: false };
+        block(card, place, send)
     };
+    let class = if note_style.is_some() { "fork-note" } else { "sr" };
     html! {
         <div class="fork-row" role="group" aria-label="Fork">
-            <>{ for fork.cards.iter().zip(start..).map(|(it, column)| block(it, column, column > start, send)) }</>
+            <>{ for fork.cards.iter().zip(start..).map(fork_block) }</>
             if fork.is_attached {
                 <i class="fork-link" ~style={format!("grid-column:{start}")}></i>
             }
-            if let Some(column) = note {
-                <p class="fork-note" ~style={format!("grid-column:{column}")}>{ &fork.note }{ " " }{ &fork.omitted }</p>
-            }
+            <p {class} ~style={note_style.unwrap_or_default()}>{ &fork.note }{ " " }<span>{ &fork.omitted }</span></p>
         </div>
     }
 }
 
+/// The place of a card in the strip's grid.
+#[derive(Clone, Copy)]
+struct Place {
+    column: usize,
+    /// Whether a line leads from the left to the card.
+    is_linked: bool,
+    is_slim: bool,
+    /// Whether a slim card has room only for its index.
+    is_narrow: bool,
+}
+
 /// Renders a card as a button, unless it contains the field for an amount or nobody has the block.
-fn block(block: &BlockCard, column: usize, is_linked: bool, send: &Callback<Command>) -> Html {
+fn block(block: &BlockCard, place: Place, send: &Callback<Command>) -> Html {
+    let Place { column, is_linked, is_slim, is_narrow } = place;
     let has_field = matches!(block.lines.first(), Some(Line::Field { .. }));
     let open = block
         .holder
@@ -206,9 +236,9 @@ fn block(block: &BlockCard, column: usize, is_linked: bool, send: &Callback<Comm
     let (role, tabindex) = if open.is_some() { ("button", Some("0")) } else { ("group", None) };
     let title = block.copies.map(|(some, all)| format!("{some} of {all} servers have this block"));
     html! {
-        <div key={block.index} class={classes!(card::class(block), is_linked.then_some("is-linked"))} ~style={format!("grid-column:{column}")}
+        <div key={block.index} class={classes!(card::class(block), is_linked.then_some("is-linked"), is_slim.then_some("is-slim"))} ~style={format!("grid-column:{column}")}
             {role} {tabindex} aria-label={block.name()} {title} onclick={open.map(|open| press(send, open))} {onkeydown}>
-            { card::content(block, send) }
+            { if is_slim { card::slim_content(block, is_narrow) } else { card::content(block, send) } }
         </div>
     }
 }
