@@ -10,7 +10,7 @@ use crate::features::timeline::SPEEDS;
 use crate::model::command::{Command, Download};
 use crate::model::queries::{leader, most_advanced};
 use crate::model::tamper::TamperCommand;
-use crate::model::workspace::Query;
+use crate::model::workspace::{Query, Tab, WorkspaceCommand};
 use crate::sim::{Action, Chaos, Config, World};
 use crate::widgets::Icon;
 use std::cmp::Ordering;
@@ -81,11 +81,29 @@ pub fn of_client(client: ClientId) -> [Entry; 2] {
     [check, Entry { also: "account transactions", ..statement }]
 }
 
+/// Lists the downloads that belong to no single server.
+pub fn downloads() -> [Entry; 3] {
+    let about = "the Log view has the channel’s and each server’s";
+    let open = Command::Dock(WorkspaceCommand::Open(Tab::Log));
+    [
+        entry(Group::Show, Icon::Show, "Download logs", about, open),
+        download("the channel’s log", "every message", "logs", Download::ChannelLog),
+        download("the run", "a file that replays it", "", Download::Run),
+    ]
+}
+
 /// Lists the entries for what a server has recorded: its saved state and its log.
-pub fn records(server: ServerId) -> [Entry; 2] {
-    let (name, save) = (format!("Download {server}’s saved state"), Download::Persisted(server));
-    let state = entry(Group::Show, Icon::File, &name, "as JSON", Command::Download(save));
-    let (name, open) = (format!("{server}’s log"), Command::SearchLog(Query::server(server)));
-    let log = entry(Group::Show, Icon::Show, &name, "its events", open);
-    [Entry { also: "disk storage persistent", ..state }, Entry { also: "server", ..log }]
+pub fn records(server: ServerId) -> [Entry; 3] {
+    let (state, log) = (format!("{server}’s saved state"), format!("{server}’s log"));
+    let open = Command::SearchLog(Query::server(server));
+    [
+        download(&state, "as JSON", "disk storage persistent", Download::Persisted(server)),
+        Entry { also: "server", ..entry(Group::Show, Icon::Show, &log, "its events", open) },
+        download(&log, "as text", "logs", Download::ServerLog(server)),
+    ]
+}
+
+fn download(what: &str, about: &str, also: &'static str, file: Download) -> Entry {
+    let name = format!("Download {what}");
+    Entry { also, ..entry(Group::Show, Icon::File, &name, about, Command::Download(file)) }
 }

@@ -157,6 +157,9 @@ fn a_newcomers_words_find_their_part_of_the_page() {
         ("blockchain, blocks", "Chain"),
         ("channel, channel log", "Channel log"),
         ("s3 log", "S3’s log"),
+        ("download, download logs, download channel log", "Download the channel’s log"),
+        ("download s5 log, s5 logs", "Download S5’s log"),
+        ("download, download run", "Download the run"),
         ("dark mode, theme", "Theme"),
         ("keys, shortcuts, keyboard", "Keyboard shortcuts"),
         ("help, legend", "Help"),
@@ -222,6 +225,25 @@ fn a_payment_is_understood_in_plain_words() {
     assert_eq!(chosen(&world, "Carol pays Bob").command, Command::Pay(ClientId::new(3)));
     let found = typed_into(&world, "pay Bob 10").found;
     assert_eq!(found.iter().filter(|it| it.entry.name == "Pay Bob 10").count(), 1);
+}
+
+#[test]
+fn a_payment_that_is_not_possible_gets_its_reason() {
+    let world = paid_world();
+    for (typed, reason) in [
+        ("Alice pays Alice 5", "Alice cannot pay Alice: sender and receiver are the same."),
+        ("Alice pays Dave 5", "The bank has no account for Dave."),
+        ("send 5 from zoe to bob", "The bank has no account for Zoe."),
+        ("pay Bob 0", "The amount is zero: it must be at least 1."),
+        ("pay Bob -5", "The amount is negative: it must be at least 1."),
+    ] {
+        let entry = chosen(&world, typed);
+        assert_eq!(entry.name, reason);
+        assert!(matches!(entry.command, Command::Pay(Some(_))), "{typed}: {entry:?}");
+    }
+    for typed in ["send block 2", "Alice: transfer Bob 5", "pay attention", "pay Bob 5 coins"] {
+        assert!(typed::entries(&world, typed).is_empty(), "{typed} is no payment");
+    }
 }
 
 #[test]

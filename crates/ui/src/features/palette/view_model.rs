@@ -43,6 +43,7 @@ pub fn entries(world: &World, typed: &str) -> Vec<Entry> {
     }));
     entries.extend(terms(world, typed));
     entries.extend(views::entries());
+    entries.extend(controls::downloads());
     entries.extend(world.nodes().flat_map(|(id, _)| controls::records(id)));
     if !typed.is_empty() {
         let (name, find) = (format!("Find “{typed}” in the log"), Query::find(typed));
