@@ -10,9 +10,9 @@ use yew::prelude::*;
 pub fn view(race: &RaceView, control: Html) -> Html {
     html! {
         <>
-            <section class="attack" aria-label="One attack">
+            <section class="race-attack" aria-label="One attack">
                 { grid::view(&race.grid) }
-                <p class="waiting"><span>{ &race.waiting }</span>{ control }</p>
+                <p class="race-status"><span>{ &race.waiting }</span>{ control }</p>
             </section>
             if !race.chances.is_empty() {
                 { chances(race) }

@@ -109,10 +109,14 @@ fn row(row: &Row, send: &Callback<Command>) -> Html {
             <b class={waits.then_some("waits")}>{ row.took.as_deref().unwrap_or_default() }</b>
             <div>
                 { for row.bars.iter().map(bar) }
-                if let Some(note) = &row.note {
+                if let Some(note) = row.note.as_ref().filter(|_| !waits) {
                     <em class={row.is_lost.then_some("lost")} ~style={format!("left:{}%", percent(ends))}>{ note }</em>
                 }
             </div>
+            // The reason for a wait is a sentence, which does not fit beside its bar.
+            if let Some(reason) = row.note.as_ref().filter(|_| waits) {
+                <p>{ reason }</p>
+            }
         </li>
     }
 }
