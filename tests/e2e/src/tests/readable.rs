@@ -14,12 +14,12 @@ const PLACES: &str = "
       .map((shape) => shape.getBoundingClientRect())
       .map((box) => [box.x + box.width / 2, box.y + box.height / 2].map(Math.round))";
 
-async fn text_faults(page: &Page) -> Value {
+pub(super) async fn text_faults(page: &Page) -> Value {
     page.run(&format!("{TEXT_FAULTS}; return textFaults()"), vec![]).await
 }
 
 /// Applies actions, and lets time pass after each.
-async fn play(page: &Page, actions: &[(&str, u32)]) {
+pub(super) async fn play(page: &Page, actions: &[(&str, u32)]) {
     const PLAY: &str =
         "raftbank.act(arguments[0]); return raftbank.run(arguments[1]).then(() => null)";
     for (action, ms) in actions {
