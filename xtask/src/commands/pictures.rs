@@ -9,11 +9,14 @@ use crate::page::{self, Extent};
 use crate::tools::{Need, provide_all};
 
 /// Builds the page, and replaces `docs/images` and the link preview with screenshots of it.
+/// They include the README's animation.
 pub fn take(mut build_env: BuildEnv, may_install: bool) -> Result<()> {
     provide_all(&mut build_env, &[Need::Chromium], may_install)?;
     let dist = build_env.work("pictures");
     page::build(&mut build_env, page::LOCAL, Extent::WithTools, &dist)?;
-    let mut command = programs::command(&build_env, "--bin", "pictures")?;
+    let mut cargo = build_env.cargo();
+    cargo.args(["build", "--package", "e2e", "--features", "pictures", "--bin", "pictures"]);
+    let mut command = build_env.command(programs::executable(&mut cargo, "pictures")?);
     Browser::Chromium.pass_to(&mut command)?;
     run(command.arg(dist))
 }

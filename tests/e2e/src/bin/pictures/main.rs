@@ -1,7 +1,11 @@
-//! Takes the pictures of the documentation and of the link preview from the built page.
+//! Takes the documentation's pictures, the link preview and the README's animation from the built
+//! page.
 //!
 //! `cargo xtask pictures` builds the page and runs this program. The bank's seed and keys are fixed,
 //! so the pictures change only when the page does.
+
+mod animation;
+mod first_steps;
 
 use clap::Parser;
 use e2e::{Browser, Driver, Frames, Page, repository};
@@ -11,6 +15,12 @@ use std::error::Error;
 use std::path::PathBuf;
 use std::{fs, io};
 use tokio::runtime::Builder;
+
+/// Script that hides the offers to start the clock. It stands still only for the screenshots.
+const HIDE_PAUSE: &str = "
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync('.clock-note, .play-offer { display: none !important }');
+    document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];";
 
 #[derive(Parser)]
 struct Arguments {
@@ -25,17 +35,29 @@ fn main() -> Result<(), Box<dyn Error>> {
         let page = Page::open(&driver, server.address(), Frames::Full).await;
         let result = take_pictures(&page).await;
         page.close().await;
-        Ok(result?)
+        result?;
+
+        // The animation starts with a first visit, so it needs a browser of its own.
+        let page = Page::open(&driver, server.address(), Frames::Full).await;
+        let result = first_steps::film(&page).await;
+        page.close().await;
+        result
     })
+}
+
+/// Shows a paused bank that has just elected its first leader.
+async fn open_fixed_bank(page: &Page) {
+    page.set_viewport(1280, 720).await;
+    page.set_color_scheme("light").await;
+    page.state().await;
+    page.run(HIDE_PAUSE, vec![]).await;
+    page.start_fixed_bank().await;
+    pass(page, 1_000).await;
 }
 
 /// Follows the README's steps, and stops for a picture at each moment that the docs show.
 async fn take_pictures(page: &Page) -> io::Result<()> {
-    page.set_viewport(1280, 720).await;
-    page.set_color_scheme("light").await;
-    page.state().await;
-    page.start_fixed_bank().await;
-    pass(page, 1_000).await;
+    open_fixed_bank(page).await;
 
     page.action("Pay Bob 10").click().await;
     pass_until(page, "2 so far").await;
@@ -50,7 +72,6 @@ async fn take_pictures(page: &Page) -> io::Result<()> {
     page.action("Partition the network").click().await;
     page.action("Pay Bob 10").click().await;
     pass(page, 3_000).await;
-    save("docs/images/screenshot.png", page.screenshot().await)?;
     save("docs/images/fork.png", page.region("Blockchain").screenshot().await)?;
     page.set_viewport(1200, 630).await;
     save("www/icons/preview.png", page.screenshot().await)?;
