@@ -15,6 +15,6 @@ pub mod step_view;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 mod topic;
-mod tour;
+pub mod tour;
 
 pub use change::CHANGES;

@@ -10,15 +10,15 @@
 use super::challenge::rounds::{Round, RoundProgress};
 use super::challenge_progress::ChallengeProgress;
 use super::moves::{Move, moves};
-use super::tour::TourProgress;
+use super::tour::{self, TourProgress};
 use crate::base::Span;
 use crate::features::timeline::{SPEED_DEFAULT, SPEEDS};
 use crate::model::workspace::Tab;
-use crate::scenario::library::{Entry, LIBRARY, LOSE_MONEY, TOUR};
+use crate::scenario::library::{Entry, LIBRARY, LOSE_MONEY};
 use crate::scenario::{
     Difference, Grade, HandIn, LessonStep, Moment, Playback, PreparedLesson, Step, Submission, View,
 };
-use crate::sim::{Simulation, Stamped};
+use crate::sim::{Run, Simulation, Stamped};
 use std::rc::Rc;
 
 /// Longest real time that a step plays for, in milliseconds, unless the visitor chose a speed.
@@ -91,7 +91,11 @@ pub struct LessonPlayer {
     /// The progress in the current round, if the steps are the rounds of [`LOSE_MONEY`].
     round: Option<RoundProgress>,
     /// The progress in the current step, if this is the tour and the visitor makes its moves.
-    tour: Option<TourProgress>,
+    pub(super) tour: Option<TourProgress>,
+    /// Whether this is the tour on a projector, where each step plays at once and waits at its end.
+    pub(super) is_slide_show: bool,
+    /// The visitor's bank in the tour, while it is not shown.
+    pub(super) kept_bank: Option<Rc<Run>>,
     /// Whether the visitor has acted, so that the run has left the lesson's script.
     is_away: bool,
 }
@@ -109,6 +113,8 @@ impl LessonPlayer {
             progress: ChallengeProgress::default(),
             round: None,
             tour: None,
+            is_slide_show: false,
+            kept_bank: None,
             is_away: false,
             prepared,
         };
@@ -117,27 +123,35 @@ impl LessonPlayer {
         Self { round: has_rounds.then(RoundProgress::default), ..player }
     }
 
-    /// Decides who makes the moves of the tour: the visitor, or its script. Other lessons are not
-    /// affected.
+    /// Decides who makes the moves of the tour, whose bank has just been loaded: the visitor, or its
+    /// script. Other lessons are not affected.
     pub fn let_visitor_move(&mut self, is_visitors: bool) {
-        let is_tour = self.lesson().is_some_and(|lesson| lesson.name == TOUR);
-        self.tour = (is_tour && is_visitors).then(TourProgress::default);
+        if !tour::is_tour(self) {
+            return;
+        }
+        self.is_slide_show = !is_visitors;
+        self.tour = is_visitors.then(|| match self.kept_bank.take() {
+            Some(_) => TourProgress::default(),
+            None => TourProgress::in_new_bank(self.step_index),
+        });
+        let plays = self.is_slide_show && self.step().is_some();
+        self.phase = if plays { Phase::Watching } else { Phase::Reading };
     }
 
     /// Returns the progress in a step of the tour whose moves the visitor makes.
-    pub(super) fn tour(&self) -> Option<TourProgress> {
-        self.tour.filter(|_| self.step().is_some())
+    pub(super) fn tour(&self) -> Option<&TourProgress> {
+        self.tour.as_ref().filter(|_| self.step().is_some())
     }
 
     /// Whether time passes as soon as this step or round opens, and the visitor acts freely.
     pub fn is_hands_on(&self) -> bool {
-        self.has_rounds() || self.tour().is_some()
+        self.has_rounds() || self.tour.is_some()
     }
 
     /// Checks the task of the tour's step. `has_forged` says whether a block is being tampered with.
     pub fn observe_tour(&mut self, simulation: &Simulation, has_forged: bool) {
         if let Some(progress) = &mut self.tour {
-            progress.observe(self.step_index, simulation.world(), has_forged);
+            progress.observe(self.step_index, simulation, has_forged);
         }
     }
 
@@ -342,7 +356,17 @@ impl LessonPlayer {
             }
             _ if self.tour().is_some() => {
                 self.step_index += 1;
-                PlaybackRequest::From(self.from())
+                self.tour = Some(TourProgress::default());
+                PlaybackRequest::Play
+            }
+            Phase::Explained if self.is_slide_show => {
+                self.step_index += 1;
+                if self.step().is_none() {
+                    self.phase = Phase::Reading;
+                    return PlaybackRequest::Stay;
+                }
+                self.phase = Phase::Watching;
+                PlaybackRequest::Play
             }
             Phase::Reading => {
                 self.phase = Phase::Watching;
@@ -361,7 +385,7 @@ impl LessonPlayer {
     pub fn on_stop_reached(&mut self) -> PlaybackRequest {
         let asks = self.step().is_none_or(|step| step.question.is_some());
         match self.phase {
-            Phase::Watching if asks => self.phase = Phase::Explained,
+            Phase::Watching if asks || self.is_slide_show => self.phase = Phase::Explained,
             Phase::Watching => {
                 self.phase = Phase::Preparing;
                 return PlaybackRequest::Rush;
@@ -379,6 +403,7 @@ impl LessonPlayer {
     }
 
     /// Goes back to the start of this step, or to the previous step if this one has not started.
+    /// A slide always goes to the previous one.
     pub fn back(&mut self, simulation: &Simulation) -> PlaybackRequest {
         if let Some(review) = self.review.take() {
             let (handed_in, request) = (self.handed_in.take(), self.solve(simulation));
@@ -386,15 +411,23 @@ impl LessonPlayer {
             self.handed_in = handed_in;
             return request;
         }
-        if self.phase == Phase::Reading && !self.is_away && self.round.is_none() {
+        let goes_to_previous = self.phase == Phase::Reading || self.is_slide_show;
+        if goes_to_previous && !self.is_away && self.round.is_none() {
             self.step_index = self.step_index.saturating_sub(1);
         }
+        // Back keeps the tour's bank even if it could not be set up.
+        self.tour.iter_mut().for_each(|progress| *progress = TourProgress::default());
         self.restart(simulation)
     }
 
+    /// Starts the step again. The visitor's tour stays in its bank, unless that is beyond repair.
     pub fn restart(&mut self, simulation: &Simulation) -> PlaybackRequest {
         (self.is_away, self.phase, self.review) = (false, Phase::Reading, None);
         self.handed_in = None;
+        if let Some(progress) = self.tour.as_mut().filter(|progress| !progress.has_failed()) {
+            *progress = TourProgress::default();
+            return PlaybackRequest::Play;
+        }
         if let Some(chosen) = self.chosen.get_mut(self.step_index) {
             *chosen = None;
         }

@@ -4,7 +4,6 @@ use crate::base::{Rule, Span};
 use crate::features::lesson::narration;
 use crate::features::lesson::player::{LessonPlayer, Phase, PlaybackRequest, Source};
 use crate::features::sidebar::{AnswerState, Narration, Tone};
-use crate::model::command::Command;
 use crate::model::workspace::Tab;
 use crate::scenario::{
     Difference, Grading, Moment, Scenario, Submission, library, parse_action, prepare_lesson,
@@ -330,51 +329,4 @@ fn a_solution_can_be_watched() {
     );
     assert_eq!(player.restart(&simulation), PlaybackRequest::From(from));
     assert_eq!(player.stop(), None, "the visitor is in control again");
-}
-
-/// The tour is for first-time visitors, who will not wait long.
-#[test]
-fn each_step_of_the_tour_waits_until_its_moves_are_made() {
-    let mut player = reader(library::find(library::TOUR).expect("it exists").text());
-    let mut pressed = Vec::new();
-    for step in 0..8 {
-        player.let_visitor_move(true);
-        let mut replay = player.from().part_of(&player.playback().run).replay().unwrap();
-        while !replay.advance(1_000).unwrap() {}
-        let mut simulation = replay.into_simulation();
-        // The reader takes three seconds before each press.
-        let shown = loop {
-            let until = simulation.world().now() + Span::secs(3);
-            while simulation.step_by(until) {
-                player.observe(&simulation);
-            }
-            let shown = narration::narration(&player, &simulation).unwrap();
-            let Some(prompt) = &shown.prompt else { break shown };
-            assert_eq!(shown.foot.ways.last().unwrap().name, "Skip");
-            pressed.push(format!("{}. {}", step + 1, prompt.name));
-            match &prompt.command {
-                Command::Act(action) => simulation.act(action.clone()).unwrap(),
-                _ => player.observe_tour(&simulation, true),
-            }
-            player.act();
-            player.observe(&simulation);
-        };
-        assert_eq!(shown.foot.ways.last().unwrap().name, "Next", "step {}", step + 1);
-        assert_eq!((shown.hides_terms, shown.hides_hashes), (step < 4, step < 7));
-        assert!(matches!(player.proceed(), PlaybackRequest::From(_)));
-    }
-    assert!(player.is_done());
-    expect_test::expect![[r#"
-        1. Pay Bob 10
-        2. Crash S1
-        3. Pay Bob 10
-        4. Crash S5
-        4. Crash S4
-        4. Pay Bob 10
-        5. Crash S1
-        6. Cut S1 off
-        6. Pay Bob 10
-        7. Heal the network
-        8. Open S5’s copy of block 2"#]]
-    .assert_eq(&pressed.join("\n"));
 }

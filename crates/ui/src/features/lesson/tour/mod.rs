@@ -1,0 +1,175 @@
+//! The tour, which keeps one bank from its first payment to its last.
+//!
+//! Its text is an ordinary lesson. A projector plays that text as slides, each of which waits on its
+//! result. On the page the visitor makes the moves, so the bank soon differs from the text's. Next
+//! and Back therefore replay nothing. They [`set_up`] the step in the bank that is there, with
+//! ordinary actions, and the step then waits until its task is done.
+//!
+//! The text states only rules and instructions. Whatever is said about this particular bank is
+//! derived from it, and stands below the text.
+
+mod evidence;
+mod preparation;
+mod progress;
+mod task;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+
+pub(super) use progress::TourProgress;
+
+use super::narration::lesson_button;
+use super::player::{LessonPlayer, Phase};
+use crate::base::ServerId;
+use crate::disk::Disk;
+use crate::disk::layout::ServerKey;
+use crate::features::sidebar::{Actions, ButtonStyle, FooterButton, Narration};
+use crate::model::command::{Command, LessonCommand, Travel};
+use crate::model::queries::logs::Logs;
+use crate::model::queries::{leader_id, members};
+use crate::model::tamper::{BlockStatus, Tampering, copy};
+use crate::scenario::library::TOUR;
+use crate::sim::history::Branches;
+use crate::sim::{Action, Mirror, Run, Simulation, World};
+use progress::Stage;
+use std::rc::Rc;
+use task::{TASKS, Task};
+
+const BEYOND_REPAIR: &str = "The tour could not get this bank ready for this step.";
+
+/// Whether this is the tour. A link may hold an earlier text of it, with a new bank for some steps,
+/// which plays as any other lesson does.
+pub fn is_tour(player: &LessonPlayer) -> bool {
+    let has_one_bank = matches!(player.prepared().runs(), [run] if run.steps.len() == TASKS.len());
+    has_one_bank && player.lesson().is_some_and(|lesson| lesson.name == TOUR)
+}
+
+/// Makes the viewed branch ready for the visitor's step, unless that is done. The branch must show
+/// its end. It only grows, so every committed payment stays.
+pub fn set_up(player: &mut LessonPlayer, branches: &mut Branches, mirror: &mut Mirror<impl Disk>) {
+    let Some(task) = TASKS.get(player.step_index()).copied() else { return };
+    let Some(progress) = player.tour.as_mut().filter(|tour| tour.stage == Stage::Due) else {
+        return;
+    };
+    let actions_before = branches.shown().world().actions().len();
+    if preparation::prepare(task, branches, mirror).is_none() {
+        progress.stage = Stage::Failed;
+        return;
+    }
+    let simulation = branches.shown();
+    let report = preparation::report(&simulation.world().actions()[actions_before..]);
+    *progress = TourProgress::begin(task, simulation, progress.remark.take().or(report));
+}
+
+/// Begins the visitor's step again in another branch, which the tour goes on with.
+pub fn enter_branch(player: &mut LessonPlayer, tip: &Simulation) {
+    if let Some(task) = TASKS.get(player.step_index()).filter(|_| player.tour.is_some()) {
+        player.tour = Some(TourProgress::begin(*task, tip, None));
+    }
+}
+
+/// Keeps the visitor's bank while it is not shown: during a reload, or behind the slides.
+pub fn keep_bank(player: &mut LessonPlayer, run: Run) {
+    player.kept_bank = is_tour(player).then(|| Rc::new(run));
+}
+
+/// Returns the bank that the visitor's next step goes on with, if it is not the one that is shown.
+pub fn kept_bank(player: &LessonPlayer) -> Option<Run> {
+    player.kept_bank.as_deref().cloned()
+}
+
+/// Returns the forgery that a slide has written to a disk, as the edit that the blockchain strip
+/// draws.
+pub fn forgery(player: &LessonPlayer, world: &World) -> Option<Tampering> {
+    if !player.is_slide_show || player.phase() != Phase::Explained {
+        return None;
+    }
+    let logs = Logs::of(world);
+    let changed_block = |server: ServerId| {
+        let mut blocks = copy::read(&logs, server, None, 1..=u64::MAX).into_iter();
+        let (block, _) = blocks.find(|(_, status)| *status == BlockStatus::Changed)?;
+        Some((server, block))
+    };
+    let (server, forged) = world.nodes().find_map(|(id, _)| changed_block(id))?;
+
+    // The forged server no longer has the original, so the edit starts from the leader's.
+    let mut edit = Tampering::begin(world, leader_id(world)?, forged.height())?;
+    let payments = &forged.body().transactions;
+    let key = ServerKey::Block(forged.height()).to_string();
+    edit.server = server;
+    edit.amounts = payments.iter().map(|payment| payment.amount.to_string()).collect();
+    edit.restore = vec![Action::edit(server, &key, Some(edit.original.text().to_string()))];
+    Some(edit)
+}
+
+/// Adapts a step's narration: it says how the task stands, offers the next move, and *Next* once
+/// the task is done.
+pub(super) fn narration(
+    mut narration: Narration,
+    player: &LessonPlayer,
+    progress: &TourProgress,
+    simulation: &Simulation,
+) -> Narration {
+    let (world, step) = (simulation.world(), player.step_index());
+    let task = TASKS[step];
+    let next = if progress.result.is_some() {
+        lesson_button("Next", ButtonStyle::Main, LessonCommand::Next)
+    } else {
+        lesson_button("Skip", ButtonStyle::Button, LessonCommand::Next)
+    };
+    narration.foot.ways.pop();
+    narration.foot.ways.push(next);
+    if progress.stage == Stage::Failed {
+        narration.says = BEYOND_REPAIR.to_owned();
+    }
+
+    // The spotlight dims the servers that have yet to join. After Back, they have joined.
+    if members(world).voters().len() > 1 {
+        narration.lit.clear();
+    }
+
+    // Left alone, a client may ask another server than the one that the step is about.
+    let mut actions = Actions::of(world, simulation.trace());
+    if let Some(Command::Act(Action::Submit { via, .. })) = &mut actions.slots[0].command {
+        *via = task.payment_target(world);
+    }
+
+    let (feedback, prompt) = guidance(task, progress, world);
+    let title = player.step().and_then(|step| step.caption.as_deref()).unwrap_or_default();
+    Narration {
+        who: format!("{}. {}", step + 1, title.trim_end_matches('.')),
+        feedback,
+        prompt,
+        actions: Some(actions),
+        has_tracker: !matches!(task, Task::Crash | Task::Election | Task::Forge),
+        hides_terms: task < Task::Election,
+        hides_hashes: task < Task::Forge,
+        ..narration
+    }
+}
+
+/// Returns what to say below the step's text, and the button that leads on.
+fn guidance(
+    task: Task,
+    progress: &TourProgress,
+    world: &World,
+) -> (Option<String>, Option<FooterButton>) {
+    let again = |name| Some(lesson_button(name, ButtonStyle::Main, LessonCommand::Again));
+    if progress.stage == Stage::Failed {
+        return (None, again("Go on with a new bank"));
+    }
+    if progress.is_later_than(world) {
+        let now = FooterButton::new("Back to now", ButtonStyle::Main, Command::Travel(Travel::Now));
+        return (Some("This is an earlier moment.".to_owned()), Some(now));
+    }
+    if progress.result.is_some() {
+        return (progress.result.clone(), None);
+    }
+    let Some(obstacle) = task.obstacle(world, progress.fork.as_ref()) else {
+        return (progress.remark.clone(), task.next_move(world));
+    };
+    let feedback = match &progress.remark {
+        Some(remark) => format!("{remark} {obstacle}"),
+        None => obstacle.to_owned(),
+    };
+    (Some(feedback), again("Set this step up again"))
+}

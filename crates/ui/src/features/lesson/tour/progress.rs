@@ -1,0 +1,149 @@
+//! Follows the visitor through one step of the tour, and words its result.
+
+use super::evidence::{Fork, count_down, payments};
+use super::task::{TASKS, Task};
+use crate::base::{Term, Time};
+use crate::model::queries::{leader, members};
+use crate::sim::{Simulation, World};
+use crate::text::prose::{block, count_in_words};
+
+/// Whether the bank has been set up for a step.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) enum Stage {
+    #[default]
+    Due,
+    Ready,
+    Failed,
+}
+
+/// The visitor's progress in one step. Its sentences are about the past, so they stay true.
+#[derive(Clone, Debug, Default)]
+pub struct TourProgress {
+    pub(super) stage: Stage,
+    /// The time from which payments count for the task.
+    since: Time,
+    /// The highest term when the step began.
+    term: Term,
+    /// The fork with which the step began, if its task is to heal the network.
+    pub(super) fork: Option<Fork>,
+    /// The latest turn that was observed, and the number of actions up to it.
+    turn: u64,
+    actions: usize,
+    /// How the step was set up, or else the visitor's last action, if it was not the step's.
+    pub(super) remark: Option<String>,
+    /// What happened, once the task is done.
+    pub(super) result: Option<String>,
+}
+
+impl TourProgress {
+    /// Starts a step in the bank of the tour's text, which has none of the visitor's payments.
+    pub fn in_new_bank(step: usize) -> Self {
+        let remark = "This is a new bank, in which the tour has played the earlier steps.";
+        Self { remark: (step > 0).then(|| remark.to_owned()), ..Self::default() }
+    }
+
+    pub(super) fn begin(task: Task, simulation: &Simulation, remark: Option<String>) -> Self {
+        let world = simulation.world();
+        let mut progress = Self {
+            stage: Stage::Ready,
+            since: world.now(),
+            term: world.view().latest_term().unwrap_or_default(),
+            fork: Fork::find(simulation, Time::ZERO).filter(|_| task == Task::Heal),
+            turn: world.turn(),
+            actions: world.actions().len(),
+            remark,
+            result: None,
+        };
+        progress.result = progress.result_of(task, simulation);
+        progress
+    }
+
+    /// Whether the bank could not be set up for the step.
+    pub fn has_failed(&self) -> bool {
+        self.stage == Stage::Failed
+    }
+
+    /// Whether `world` is a past moment, as the timeline shows it.
+    pub(super) fn is_later_than(&self, world: &World) -> bool {
+        world.turn() < self.turn
+    }
+
+    /// Checks the visitor's last action, and whether the step's task is done. It then stays done.
+    pub fn observe(&mut self, step: usize, simulation: &Simulation, has_forged: bool) {
+        let world = simulation.world();
+        let Some(task) = TASKS.get(step).copied() else { return };
+        if self.stage != Stage::Ready {
+            return;
+        }
+        if task == Task::Forge && has_forged {
+            self.result = Some("Your edit gave that copy of the block another hash.".to_owned());
+        }
+        if self.is_later_than(world) {
+            return;
+        }
+        self.turn = world.turn();
+        if self.result.is_some() {
+            return;
+        }
+        if let Some(latest) = world.actions().get(self.actions..).and_then(<[_]>::last) {
+            self.remark = task.detour(&latest.action, world);
+            self.actions = world.actions().len();
+        }
+
+        // A payment counts only if two servers were down for its whole journey.
+        if task == Task::PayWithTwoDown && count_down(world) < 2 {
+            self.since = world.now();
+            return;
+        }
+        self.result = self.result_of(task, simulation);
+    }
+
+    /// Says what has happened, if that completes the task.
+    fn result_of(&self, task: Task, simulation: &Simulation) -> Option<String> {
+        let world = simulation.world();
+        match task {
+            Task::PayOnOneServer | Task::Pay | Task::PayWithTwoDown => {
+                let (payment, paid_in) = *payments(simulation, self.since).first()?;
+                let (payer, place) = (payment.id.client, block(paid_in.height()));
+                let despite =
+                    if task == Task::PayWithTwoDown { ", with two servers down" } else { "" };
+                Some(format!("{payer} paid {} {} in {place}{despite}.", payment.to, payment.amount))
+            }
+            Task::Crash => {
+                let members = members(world);
+                let count = members.voters().len();
+                if count > 1 {
+                    let size = count_in_words(count, "server");
+                    return Some(format!("This bank has grown to {size}, so this step is over."));
+                }
+                let only = *members.voters().first()?;
+                let is_down = world.server(only).is_none();
+                is_down.then(|| format!("{only} went down, and the bank stopped."))
+            }
+            Task::Election => {
+                let leader = leader(world).filter(|_| count_down(world) > 0)?;
+                let term = leader.raft().term();
+                (term > self.term).then(|| format!("{} was elected for term {term}.", leader.id()))
+            }
+            Task::PayInPartition => {
+                let fork = Fork::find(simulation, self.since)?;
+                Some(format!(
+                    "{}’s {} reached no majority. The other side committed the payment in its {}.",
+                    fork.server,
+                    block(fork.block.height()),
+                    block(fork.paid_in)
+                ))
+            }
+            Task::Heal => {
+                let fork = self.fork.as_ref().filter(|fork| fork.is_resolved(world))?;
+                Some(format!(
+                    "{} discarded its {}. The payment in it counted once, in the committed {}.",
+                    fork.server,
+                    block(fork.block.height()),
+                    block(fork.paid_in)
+                ))
+            }
+            Task::Forge => None,
+        }
+    }
+}
