@@ -205,6 +205,20 @@ pub async fn the_projector_shows_a_quiz(page: &Page) {
     page.assert_accessible("html", "a quiz on a projector").await;
 }
 
+/// A slide of the tour plays by itself, and stays on its result. The last one shows a forged block.
+pub async fn a_slide_of_the_tour_waits_on_its_result(page: &Page) {
+    page.go(&format!("{}#lesson=tour&step=7&view=lecture", page.address())).await;
+    page.named("Server S2, follower").appears().await;
+    page.sidebar().shows("Repair.").await;
+
+    page.go("about:blank").await;
+    page.go(&format!("{}#lesson=tour&step=8&view=lecture", page.address())).await;
+    page.region("Blockchain").shows("parent does not match").await;
+    page.sidebar().shows("A forgery.").await;
+    page.type_keys(&char::from(Key::PageDown).to_string()).await;
+    page.sidebar().shows("The bank survives").await;
+}
+
 pub async fn the_editor_has_a_reference_and_hides_the_claim(page: &Page) {
     page.button("Learn").click().await;
     let learn = page.region("Learn");

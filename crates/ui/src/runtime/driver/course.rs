@@ -66,6 +66,11 @@ async fn fetch(name: &str) -> Option<String> {
 impl Driver {
     /// Loads a lesson of the course, at the step where it was left.
     pub(super) fn begin_lesson(&mut self, name: &'static str, runtime: &Runtime) {
+        // Loading the tour that is open would replace the visitor's bank.
+        if name == library::TOUR && self.is_in_tour() {
+            self.screen.state.look.panel = None;
+            return self.cancel_loading();
+        }
         let (start, ticket) = (Start::At(self.saved_step(name)), self.begin_opening());
         let runtime = runtime.clone();
         spawn_local(async move { open_lesson(&runtime, name, start, ticket).await });

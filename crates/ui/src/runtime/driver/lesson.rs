@@ -68,6 +68,9 @@ impl Driver {
     }
 
     pub(super) fn lesson_command(&mut self, command: LessonCommand) {
+        if self.match_tour_to_display() {
+            return;
+        }
         self.return_to_lesson();
         self.sync_reader_branch();
         self.cancel_replay();
@@ -96,7 +99,10 @@ impl Driver {
                     self.return_to(reader, moment);
                 }
             }
-            course => self.apply_course(course),
+            course => {
+                self.enter_tour_step();
+                self.apply_course(course);
+            }
         }
     }
 
@@ -110,6 +116,7 @@ impl Driver {
     }
 
     pub(super) fn sync_reader_branch(&mut self) {
+        self.follow_branch_in_tour();
         let is_other =
             self.session.run.script.branch != Some(self.session.run.branches.viewed().id());
         self.session.run.script.reader.iter_mut().for_each(|reader| reader.see_branch(is_other));
@@ -187,6 +194,7 @@ impl Driver {
         let plays = reader.phase() == Phase::Watching || reader.is_hands_on();
         script.is_waiting = !plays;
         script.reader = Some(reader);
+        self.enter_tour_step();
         self.play(false);
         self.begin_attempt();
         if plays {
@@ -238,6 +246,7 @@ impl Driver {
         }
         self.begin_attempt();
         self.save_progress();
+        self.show_forgery();
     }
 
     /// Grades the challenge against the current state. Pauses once it is decided, so the user sees
@@ -278,7 +287,7 @@ impl Driver {
 
     /// Saves the user's progress in the lesson, except in an embed or while reviewing someone
     /// else's work.
-    fn save_progress(&mut self) {
+    pub(super) fn save_progress(&mut self) {
         let reader = self.session.run.script.reader.as_ref();
         let Some(reader) = reader.filter(|reader| !reader.is_reviewing()) else { return };
         let Some(lesson) = reader.lesson().filter(|_| self.screen.display != Display::Embed) else {

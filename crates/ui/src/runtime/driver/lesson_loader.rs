@@ -8,12 +8,15 @@
 use super::Driver;
 use crate::features::learn::editor::Problem;
 use crate::features::lesson::player::{LessonPlayer, Source};
+use crate::features::lesson::tour;
 use crate::features::sidebar::banner::Banner;
 use crate::features::sidebar::start::step_index;
+use crate::platform::address::Display;
 use crate::platform::browser;
 use crate::scenario::{
     Grading, HandIn, Moment, Preparation, Scenario, ScenarioError, Submission, SubmissionError,
 };
+use crate::sim::Run;
 use crate::sim::history::{History, HistoryReplay};
 use std::rc::Rc;
 
@@ -32,6 +35,8 @@ const NEXT_RUN_MS: f64 = 400.0;
 pub(super) enum Start {
     /// At the step with this index, or else at the end.
     At(usize),
+    /// At the tour's step with this index, in the bank that the visitor had before a reload.
+    InBank(usize, Box<Run>),
     /// At the step that a link names, if there is such a step.
     Linked(String),
     /// At the end of a submitted solution, once that is graded.
@@ -110,7 +115,9 @@ impl Driver {
     }
 
     fn begin_replay(&mut self, reader: LessonPlayer, to: Moment, shown_from_ms: f64) {
-        match History::replay(to.part_of(&reader.playback().run)) {
+        // The visitor's tour goes on in their own bank, and its slides in the script's.
+        let kept = tour::kept_bank(&reader).filter(|_| self.screen.display != Display::Lecture);
+        match History::replay(kept.unwrap_or_else(|| to.part_of(&reader.playback().run))) {
             Ok(replay) => {
                 let (replay, reader) = (Box::new(replay), Box::new(reader));
                 let loading = Loading::Replaying { replay, reader, to, shown_from_ms };
@@ -188,13 +195,17 @@ impl Driver {
     ) {
         self.screen.notice = preparation.engine_note().map(Into::into);
         let lesson = Rc::new(preparation.into_lesson());
-        let mut handed_in = None;
+        let (mut handed_in, mut bank) = (None, None);
         let index = match start {
             Start::Answers(work) => {
                 handed_in = Some(work);
                 lesson.step_count()
             }
             Start::At(index) => index,
+            Start::InBank(index, run) => {
+                bank = Some(*run);
+                index
+            }
             Start::Linked(step) => step_index(&step, lesson.step_count()).unwrap_or_else(|error| {
                 self.show_notice(&error.to_string());
                 0
@@ -213,6 +224,9 @@ impl Driver {
         };
         let mut reader = LessonPlayer::new(lesson, source, index);
         reader.handed_in = handed_in;
+        if let Some(run) = bank {
+            tour::keep_bank(&mut reader, run);
+        }
         self.lessons.text = Some(text);
         let from = reader.from();
         self.return_to(reader, from);

@@ -1,0 +1,98 @@
+//! Keeps the tour in one bank across steps, branches, reloads and presentation mode, and shows the
+//! forgery of its slides.
+
+use super::Driver;
+use super::lesson_loader::Start;
+use crate::features::lesson::player::LessonPlayer;
+use crate::features::lesson::tour;
+use crate::model::selection::Selection;
+use crate::platform::address::Display;
+use crate::platform::crash_journal;
+use crate::sim::Run;
+use std::rc::Rc;
+
+impl Driver {
+    fn tour_reader(&self) -> Option<&LessonPlayer> {
+        self.session.run.script.reader.as_ref().filter(|reader| tour::is_tour(reader))
+    }
+
+    /// Whether one of the tour's steps is open.
+    pub(super) fn is_in_tour(&self) -> bool {
+        self.tour_reader().is_some_and(|reader| reader.shown_step().is_some())
+    }
+
+    /// Clears what the tour's last step has left on screen, and sets the bank up for this one.
+    pub(super) fn enter_tour_step(&mut self) {
+        let run = &mut self.session.run;
+        let Some(reader) = run.script.reader.as_mut().filter(|reader| tour::is_tour(reader)) else {
+            return;
+        };
+        tour::set_up(reader, &mut run.branches, &mut run.mirror);
+        crash_journal::record(self.tip());
+        // The step says how it was set up, so a screen reader needs none of those events.
+        self.screen.announced_up_to = self.simulation().trace().last_id();
+        self.end_tampering();
+        let state = &mut self.screen.state;
+        state.look.selection = None;
+        state.look.paying = None;
+        state.why = None;
+        state.strip = state.strip.rewound();
+        self.save_progress();
+    }
+
+    /// Lets the visitor's tour go on in the branch that they view, so that Next keeps its payments.
+    pub(super) fn follow_branch_in_tour(&mut self) {
+        let run = &mut self.session.run;
+        let viewed = run.branches.viewed();
+        if run.script.branch != Some(viewed.id())
+            && let Some(reader) = &mut run.script.reader
+            && tour::is_tour(reader)
+            && reader.is_hands_on()
+        {
+            run.script.branch = Some(viewed.id());
+            tour::enter_branch(reader, viewed.history().tip());
+        }
+    }
+
+    /// Switches between the visitor's tour and its slides, if the display mode asks for the other.
+    /// The visitor's bank is kept for their return. Returns whether it has switched.
+    pub(super) fn match_tour_to_display(&mut self) -> bool {
+        let is_projector = self.screen.display == Display::Lecture;
+        let is_mismatched =
+            |reader: &&LessonPlayer| !reader.is_away() && reader.is_hands_on() == is_projector;
+        let Some(mut reader) = self.tour_reader().filter(is_mismatched).cloned() else {
+            return false;
+        };
+        let bank = tour::kept_bank(&reader).unwrap_or_else(|| self.tip().to_run());
+        tour::keep_bank(&mut reader, bank);
+        let from = reader.from();
+        self.return_to(reader, from);
+        true
+    }
+
+    /// Returns the visitor's bank in the tour, for a reload.
+    pub(super) fn tour_bank(&self) -> Option<Run> {
+        let reader = self.tour_reader()?;
+        if reader.is_hands_on() { Some(self.tip().to_run()) } else { tour::kept_bank(reader) }
+    }
+
+    /// Opens the tour after a reload. If the run cannot be read, the step says that its bank is new.
+    pub(super) fn resume_tour(&mut self, text: &str, step: usize, run: &str) {
+        let start = match Run::from_json(run) {
+            Ok(run) => Start::InBank(step, Box::new(run)),
+            Err(_) => Start::At(step),
+        };
+        self.open_scenario(text, None, start);
+    }
+
+    /// Shows the forged copy of the chain, if a slide has just ended with one.
+    pub(super) fn show_forgery(&mut self) {
+        let world = self.simulation().world();
+        let Some(edit) = self.tour_reader().and_then(|reader| tour::forgery(reader, world)) else {
+            return;
+        };
+        self.follow_edit_in_strip(edit.height());
+        self.screen.state.look.selection = Some(Selection::Block(edit.server, edit.height()));
+        self.screen.state.tampering = Some(Rc::new(edit));
+    }
+}
