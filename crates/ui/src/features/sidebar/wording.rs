@@ -3,7 +3,7 @@
 use super::claim::{Absence, Claim, Headline};
 use crate::base::{ServerId, Time};
 use crate::sim::World;
-use crate::text::prose::{all_servers, names, quorum_size, short_time};
+use crate::text::prose::{all_servers, names, out_of, quorum_size, short_time};
 use raftbank_text::{capitalize, list, plural};
 
 /// The most groups of absent servers that a headline names. Beyond that, it counts them.
@@ -53,7 +53,11 @@ impl Headline {
             Claim::NoMajority { leader } => {
                 let first =
                     leader.map_or(no_leader, |leader| format!("{leader} {is} still the leader"));
-                return [first, format!("no group {has} a majority")];
+                let second = match self.lacks_servers() {
+                    true => self.count_of_absent(tense),
+                    false => format!("no group {has} a majority"),
+                };
+                return [first, second];
             }
             Claim::TooDamaged(servers) => {
                 let have = tense.have(servers.len());
@@ -68,20 +72,29 @@ impl Headline {
         [first, self.absences(tense)]
     }
 
+    /// Whether too few servers run for a majority, whatever the network does.
+    fn lacks_servers(&self) -> bool {
+        2 * self.absent_count() >= self.members
+    }
+
+    fn absent_count(&self) -> usize {
+        self.absent.iter().map(|(_, servers)| servers.len()).sum()
+    }
+
+    /// Writes `three of five servers have crashed`.
+    fn count_of_absent(&self, tense: Tense) -> String {
+        let count = self.absent_count();
+        let state = match &self.absent[..] {
+            _ if self.members == 1 => return self.absences(tense),
+            [(reason, _)] => predicate(*reason, count, tense),
+            _ => format!("{} out of reach", tense.be(count)),
+        };
+        format!("{} servers {state}", out_of(count, self.members))
+    }
+
     fn absences(&self, tense: Tense) -> String {
         let clause = |(reason, servers): &(Absence, Vec<ServerId>)| {
-            let (are, have) = (tense.be(servers.len()), tense.have(servers.len()));
-            let (verb, rest) = match reason {
-                Absence::CutOff => (are, "cut off"),
-                Absence::Paused => (are, "paused"),
-                Absence::Crashed => (have, "crashed"),
-                Absence::ShutDown => (are, "shut down"),
-                Absence::DiskFull => (have, plural(servers.len(), "a full disk", "full disks")),
-                Absence::Damaged => {
-                    (have, plural(servers.len(), "a damaged disk", "damaged disks"))
-                }
-            };
-            format!("{} {verb} {rest}", names(servers))
+            format!("{} {}", names(servers), predicate(*reason, servers.len(), tense))
         };
         let absent: Vec<ServerId> = self.absent.iter().flat_map(|(_, ids)| ids.clone()).collect();
         match self.absent.len() {
@@ -106,6 +119,11 @@ impl Headline {
             Claim::NoLeader | Claim::MajorityWithoutLeader => format!(
                 "A server that hears no heartbeats asks the others for votes. It needs {needed} to \
                  become the leader, and enough servers are in reach."
+            ),
+            Claim::NoMajority { .. } if self.lacks_servers() => format!(
+                "Electing a leader or committing a block takes {needed} of the servers. {}, so the \
+                 bank waits instead of risking two chains.",
+                capitalize(&self.absences(Tense::Present))
             ),
             Claim::NoMajority { .. } => format!(
                 "Electing a leader or committing a block takes {needed} of the servers. No server \
@@ -153,4 +171,18 @@ impl Headline {
             list(&reached)
         )
     }
+}
+
+/// Says what is the matter with this many servers: `have crashed`.
+fn predicate(reason: Absence, servers: usize, tense: Tense) -> String {
+    let (are, have) = (tense.be(servers), tense.have(servers));
+    let (verb, rest) = match reason {
+        Absence::CutOff => (are, "cut off"),
+        Absence::Paused => (are, "paused"),
+        Absence::Crashed => (have, "crashed"),
+        Absence::ShutDown => (are, "shut down"),
+        Absence::DiskFull => (have, plural(servers, "a full disk", "full disks")),
+        Absence::Damaged => (have, plural(servers, "a damaged disk", "damaged disks")),
+    };
+    format!("{verb} {rest}")
 }

@@ -1,6 +1,6 @@
-//! Tests of the wording of the headline, its reason, and the list of what happened.
+//! Tests of the wording of the headline and its reason.
 
-use super::super::{Headline, happened};
+use super::super::Headline;
 use crate::testing::{at, play};
 use expect_test::expect;
 
@@ -20,6 +20,8 @@ fn the_headline_describes_only_the_cluster() {
         "cluster leader=S1; partition S1 S3 | S2 | S4 | S5; run 2s",
         "cluster servers=9 leader=S1; isolate S2; isolate S3; pause S4; crash S5",
         "cluster servers=2 leader=S1; crash S1; crash S2",
+        "cluster leader=S1; crash S1; crash S3; crash S4",
+        "cluster leader=S2; crash S1; crash S3; pause S4",
     ];
     let lines = cases.map(|case| {
         let bank = play(case);
@@ -86,27 +88,13 @@ fn the_headline_describes_only_the_cluster() {
           The bank has stopped. Both servers are down.
           At 0.323 s, the bank had stopped. Both servers were down.
           The disks keep their blocks, but only a running server can answer. It takes two of the servers to open the bank again.
+        cluster leader=S1; crash S1; crash S3; crash S4
+          There is no leader. Three of five servers have crashed.
+          At 0.323 s, there was no leader. Three of five servers had crashed.
+          Electing a leader or committing a block takes three of the servers. S1, S3 and S4 have crashed, so the bank waits instead of risking two chains.
+        cluster leader=S2; crash S1; crash S3; pause S4
+          S2 is still the leader. Three of five servers are out of reach.
+          At 0.323 s, S2 was still the leader. Three of five servers were out of reach.
+          Electing a leader or committing a block takes three of the servers. S4 is paused, and S1 and S3 have crashed, so the bank waits instead of risking two chains.
     "#]].assert_eq(&lines.concat().replace('\u{a0}', " "));
-}
-
-#[test]
-fn what_happened_lists_the_latest_elections_and_faults() {
-    let bank =
-        play("cluster leader=S2; run 1s; crash S2; run 1500ms; isolate S3; isolate S4; run 2s");
-    let texts = |is_own| {
-        happened::latest(&bank, is_own).into_iter().map(|entry| entry.text).collect::<Vec<_>>()
-    };
-    expect![[r#"
-        You crashed S2, the leader.
-        S4 was elected leader.
-        You cut off S3.
-        You cut off S4.
-        S4 stepped down.
-
-        S2 went down.
-        S4 was elected leader.
-        S3 was cut off.
-        S4 was cut off.
-        S4 stepped down."#]]
-    .assert_eq(&[texts(true), texts(false)].map(|lines| lines.join("\n")).join("\n\n"));
 }
