@@ -1,9 +1,8 @@
 //! The sidebar's contents during the challenge *Try to make the bank lose money*: the running counts
 //! beside the first screen's actions, the choice of a rule, and the report of a loss.
 
-use super::losses::{self, Loss, LossKind};
 use super::rounds::{Round, RoundProgress};
-use super::{cue, faults, listed};
+use super::{cue, listed};
 use crate::base::Rule;
 use crate::check::RuleEffect;
 use crate::features::lesson::narration::lesson_button;
@@ -12,9 +11,10 @@ use crate::features::sidebar::{
     Actions, ButtonStyle, Claim, Footer, FooterButton, Headline, Narration, Suggestion, Tone,
 };
 use crate::model::command::{Command, LessonCommand, SearchCommand};
-use crate::model::queries::{block_copies, rules};
+use crate::model::queries::losses::{self, Loss, LossKind};
+use crate::model::queries::{block_copies, faults, rules};
 use crate::sim::{ActionKind, Simulation, Stamped};
-use crate::text::prose::{block, count_in_words};
+use crate::text::prose::count_in_words;
 use crate::text::typeset::typeset;
 use crate::widgets::Icon;
 use raftbank_text::{plural, thousands};
@@ -36,7 +36,8 @@ pub(super) fn narration(
         true => losses::losses(world),
         false => progress.losses.clone(),
     };
-    let (faults, lost) = (faults::count(actions), losses::total(&losses));
+    let faults = faults::list(actions, simulation.checkers().committed()).len();
+    let lost = losses::total(&losses);
     let narration = Narration {
         who: "Challenge".to_owned(),
         tone: Tone::Name,
@@ -52,7 +53,7 @@ pub(super) fn narration(
     }
     let narration = match losses.first() {
         Some(first) => Narration {
-            says: describe(first, &losses),
+            says: losses::describe(first, &losses),
             because: Some(("", cause(first, round, actions, simulation))),
             ..narration
         },
@@ -72,7 +73,8 @@ fn open(
     actions: &[Stamped],
     simulation: &Simulation,
 ) -> Narration {
-    let (world, faults) = (simulation.world(), faults::count(actions));
+    let world = simulation.world();
+    let faults = faults::list(actions, simulation.checkers().committed()).len();
     let has_stopped = matches!(
         Headline::of(world).leadership,
         Claim::TooDamaged(_) | Claim::NoMajority { .. } | Claim::AllDown
@@ -201,42 +203,6 @@ fn start_again(style: ButtonStyle) -> FooterButton {
 fn choose_rule(round: Round, style: ButtonStyle) -> FooterButton {
     let name = if round.rule().is_some() { "Other rules" } else { "Switch off a rule" };
     lesson_button(name, style, LessonCommand::ChooseRule(true))
-}
-
-/// Says who lost how much in the first loss, and how many others there are.
-fn describe(first: &Loss, all: &[Loss]) -> String {
-    let (payment, lost) = (first.payment, thousands(first.amount()));
-    let what = format!("{}’s payment of {}", payment.id.client, thousands(payment.amount));
-    let (payer, sent) = (payment.id.client, thousands(payment.amount));
-    let how = match first.kind {
-        LossKind::Moved(0) => format!(
-            "{} lost {lost}. {what} was committed, but the chain no longer has it.",
-            first.loser()
-        ),
-        LossKind::Moved(moved) if moved > payment.amount => {
-            let charged =
-                if Some(moved) == payment.amount.checked_mul(2) { "twice" } else { "too much" };
-            format!(
-                "{payer} was charged {charged}: the payment was {sent}, but {} left the account.",
-                thousands(moved)
-            )
-        }
-        LossKind::Moved(moved) => format!(
-            "{} lost {lost}: {payer} sent {sent}, but only {} arrived.",
-            first.loser(),
-            thousands(moved)
-        ),
-        LossKind::NoCopy => format!(
-            "{} lost {lost}. No server still has {what} in {}.",
-            first.loser(),
-            block(payment.index)
-        ),
-    };
-    let others = match all.len() - 1 {
-        0 => String::new(),
-        more => format!(" It also hit {}.", count_in_words(more, "other payment")),
-    };
-    how + &others
 }
 
 /// Names the rule that would have prevented a loss, or says why none would have.

@@ -2,9 +2,7 @@
 //! each attempt.
 
 mod cue;
-mod faults;
 mod lose_money;
-mod losses;
 pub(super) mod rounds;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;

@@ -3,10 +3,10 @@
 //! Its scenario has several runs, which the page offers as *rounds*: the first with all rules on,
 //! and each other one with one rule off. The visitor takes over at a run's step or goal, and the
 //! rest of that run is the round's solution. A round has no time limit, and is won by a
-//! [loss](super::losses) rather than by the goal's condition.
+//! loss (`queries::losses`) rather than by the goal's condition.
 
-use super::losses::{Loss, losses};
 use crate::base::Rule;
+use crate::model::queries::losses::{Loss, losses};
 use crate::scenario::{Moment, Playback, PreparedLesson};
 use crate::server::Fact;
 use crate::sim::Simulation;

@@ -1,13 +1,13 @@
 //! Tests the challenge *Try to make the bank lose money*: its counts, its rounds and its verdicts.
 
-use super::faults::edits_a_disk;
-use super::losses::{self, LossKind, losses};
 use super::rounds::Round;
 use crate::base::{Index, Rule, Rules, Span};
 use crate::features::lesson::narration;
 use crate::features::lesson::player::{LessonPlayer, PlaybackRequest, Source};
 use crate::features::sidebar::{ButtonStyle, Narration, Tone};
 use crate::model::command::{Command, LessonCommand};
+use crate::model::queries::faults::edits_a_disk;
+use crate::model::queries::losses::{self, LossKind, losses};
 use crate::model::queries::rules;
 use crate::scenario::{Scenario, library, parse_action, prepare_lesson};
 use crate::sim::{Config, Simulation};

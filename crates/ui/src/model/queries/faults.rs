@@ -1,11 +1,15 @@
 //! Counts the faults among a run's actions.
 //!
 //! A fault is a crash, stop or pause of a server; a partition, an isolation or a cut link; a message
-//! that is dropped, delayed, duplicated or tampered with; or a disk that is filled or edited.
-//! Payments, restarts, healing, repairs and changes of settings are not faults.
+//! that is dropped, delayed, duplicated or tampered with; a disk that is filled or edited; or a
+//! server that is made to lie. Payments, restarts, healing, repairs, changes of settings and putting
+//! a committed block back on a disk are not faults.
 
 use crate::base::{Endpoint, ServerId};
+use crate::check::Committed;
+use crate::disk::layout::ServerKey;
 use crate::sim::{ActionKind, Stamped};
+use std::ops::Range;
 
 /// The part of the cluster that a fault hits.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -17,14 +21,22 @@ enum Target {
     Other,
 }
 
-/// Counts faults, one per click: cutting both directions of a link is one fault, and so is crashing
-/// a server to write tampered blocks to its disk.
-pub fn count(actions: &[Stamped]) -> usize {
+/// Returns the positions of each fault's actions. One click is one fault: cutting both directions of
+/// a link is one, and so is crashing a server to write tampered blocks to its disk.
+pub fn list(actions: &[Stamped], committed: &Committed) -> Vec<Range<usize>> {
     let is_same_click = |one: &Stamped, next: &Stamped| {
         (one.at, one.after_steps, target(one)) == (next.at, next.after_steps, target(next))
             && target(one) != Some(Target::Other)
     };
-    actions.chunk_by(is_same_click).filter(|click| target(&click[0]).is_some()).count()
+    let mut faults = Vec::new();
+    let mut start = 0;
+    for click in actions.chunk_by(is_same_click) {
+        if target(&click[0]).is_some() && !restores_a_disk(click, committed) {
+            faults.push(start..start + click.len());
+        }
+        start += click.len();
+    }
+    faults
 }
 
 /// Returns the latest of the actions that is a fault.
@@ -37,6 +49,16 @@ pub fn edits_a_disk(actions: &[Stamped]) -> bool {
     actions.iter().any(|stamped| matches!(stamped.action.kind(), ActionKind::Edit { .. }))
 }
 
+/// Whether a click's first edit writes the committed block, as undoing a forgery does.
+fn restores_a_disk(click: &[Stamped], committed: &Committed) -> bool {
+    let first_edit = click.iter().find_map(|stamped| match stamped.action.kind() {
+        ActionKind::Edit { key, value, .. } => Some((key.parse::<ServerKey>().ok(), value)),
+        _ => None,
+    });
+    let Some((Some(ServerKey::Block(index)), Some(text))) = first_edit else { return false };
+    committed.block(index).is_some_and(|block| *block.text() == *text)
+}
+
 /// Returns the target of an action that is a fault.
 fn target(stamped: &Stamped) -> Option<Target> {
     use ActionKind::*;
@@ -47,18 +69,21 @@ fn target(stamped: &Stamped) -> Option<Target> {
             Some(Target::Other)
         }
         Drop { .. } | Delay { .. } | Duplicate { .. } | Tamper { .. } => Some(Target::Other),
+        Lie { trick: Some(_), .. } => Some(Target::Other),
         _ => None,
     }
 }
 
-#[cfg(test)]
+#[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests {
     use super::*;
     use crate::base::Time;
     use crate::scenario::parse_action;
+    use crate::testing::fresh;
 
     #[test]
     fn each_click_that_breaks_something_is_one_fault() {
+        let simulation = fresh(3);
         for (actions, faults) in [
             ("Alice: transfer Bob 10, restart S1, heal, repair S2, disk S1 5ms, nudge S1", 0),
             ("crash S1, crash S2, pause S3", 3),
@@ -68,11 +93,13 @@ mod tests {
             ("partition S1 | S2 S3, isolate S2, tamper S1 -> S3, drop m4", 4),
             ("crash S2, edit S2 block/2 \"a\", edit S2 block/3 \"b\", restart S2", 1),
             ("edit S2 block/2 removed, edit S3 block/2 removed", 2),
+            ("lie S1 two-chains, lie S1 off", 1),
         ] {
             let action = |text| parse_action(text).unwrap();
             let stamp = |text| Stamped { at: Time::ZERO, after_steps: 0, action: action(text) };
             let stamped: Vec<Stamped> = actions.split(", ").map(stamp).collect();
-            assert_eq!(count(&stamped), faults, "{actions}");
+            let found = list(&stamped, simulation.checkers().committed());
+            assert_eq!(found.len(), faults, "{actions}");
         }
     }
 }

@@ -23,7 +23,9 @@ use crate::client::{RequestState, Status};
 use crate::model::queries::logs::{Log, Logs};
 use crate::server::Server;
 use crate::sim::World;
+use crate::text::prose::{block, count_in_words};
 use crate::view::Tally;
+use raftbank_text::thousands;
 
 /// An acknowledged payment that the bank has not carried out as acknowledged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -68,6 +70,42 @@ pub fn losses(world: &World) -> Vec<Loss> {
 /// Returns the sum of the amounts lost.
 pub fn total(losses: &[Loss]) -> u64 {
     losses.iter().map(Loss::amount).fold(0, u64::saturating_add)
+}
+
+/// Says who lost how much in the first loss, and how many others there are.
+pub fn describe(first: &Loss, all: &[Loss]) -> String {
+    let (payment, lost) = (first.payment, thousands(first.amount()));
+    let what = format!("{}’s payment of {}", payment.id.client, thousands(payment.amount));
+    let (payer, sent) = (payment.id.client, thousands(payment.amount));
+    let how = match first.kind {
+        LossKind::Moved(0) => format!(
+            "{} lost {lost}. {what} was committed, but the chain no longer has it.",
+            first.loser()
+        ),
+        LossKind::Moved(moved) if moved > payment.amount => {
+            let charged =
+                if Some(moved) == payment.amount.checked_mul(2) { "twice" } else { "too much" };
+            format!(
+                "{payer} was charged {charged}: the payment was {sent}, but {} left the account.",
+                thousands(moved)
+            )
+        }
+        LossKind::Moved(moved) => format!(
+            "{} lost {lost}: {payer} sent {sent}, but only {} arrived.",
+            first.loser(),
+            thousands(moved)
+        ),
+        LossKind::NoCopy => format!(
+            "{} lost {lost}. No server still has {what} in {}.",
+            first.loser(),
+            block(payment.index)
+        ),
+    };
+    let others = match all.len() - 1 {
+        0 => String::new(),
+        more => format!(" It also hit {}.", count_in_words(more, "other payment")),
+    };
+    how + &others
 }
 
 /// Returns the leader whose committed chain is the bank's chain, if there is one.
