@@ -3,6 +3,7 @@
 //! message displaces a lesson.
 
 use super::{about, help, menu};
+use crate::features::attacks::component as attacks;
 use crate::features::banks::component as banks;
 use crate::features::branches::component as branches;
 use crate::features::compare::component::CompareSidebar;
@@ -132,8 +133,8 @@ fn narration(page: &PageModel, send: &Callback<Command>) -> Html {
                 if page.narration.has_tracker {
                     { tracker() }
                 }
-                if page.narration.why.is_some() {
-                    { component::happened(&page.happened) }
+                if let Some(panel) = &page.attacks {
+                    { attacks::panel(panel, page.narration.has_tracker, send) }
                 }
             </NarrationView>
             if page.display == Display::Embed && page.narration.foot.steps.is_none() {

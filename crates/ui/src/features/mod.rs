@@ -1,5 +1,7 @@
 //! The parts of the page, each with its view models and its components.
 
+#[cfg(any(target_arch = "wasm32", test))]
+pub(crate) mod attacks;
 pub mod banks;
 pub mod branches;
 pub mod chain_strip;

@@ -147,6 +147,8 @@ pub enum Command {
     Print(bool),
     /// Reports that the window was resized.
     Resized,
+    /// Prepares and makes the attack that *Your attacks* offers next.
+    NextAttack,
 }
 
 impl From<ToolRequest> for Command {

@@ -4,7 +4,7 @@ use e2e::Page;
 use serde_json::{Value, json};
 
 /// Follows the README's "Try this first" by pointer, without changing the speed or skipping time.
-pub async fn the_readmes_four_steps_work_at_the_default_speed(page: &Page) {
+pub async fn the_readmes_steps_work_at_the_default_speed(page: &Page) {
     assert_eq!(speed(page).await, "Auto");
     let first = page.leader().await;
     page.action("Pay Bob 10").click().await;
@@ -23,13 +23,32 @@ pub async fn the_readmes_four_steps_work_at_the_default_speed(page: &Page) {
     let minority = minority.expect("the former leader is listed");
     assert_eq!(minority["balances"]["Bob"], 120, "the minority committed nothing");
     page.assert_no_violations().await;
+    attacks_show(page, "2 survived, no money lost").await;
 
     page.reload().await;
     assert_eq!(page.state().await["channel"]["groups"], Value::Null, "the partition has ended");
     assert_eq!(speed(page).await, "Auto");
     page.wait_patiently("every server has all payments", async || all_say(page, 130).await).await;
     assert_eq!(page.balance("Alice").await, Some(70));
+    attacks_show(page, "3 payments were recovered").await;
+
+    let attacks = page.region("Your attacks");
+    attacks.button("Next Forge a block").click().await;
+    attacks_show(page, "refused to start").await;
     page.assert_no_violations().await;
+    attacks.button("Next Let a server lie").click().await;
+    attacks_show(page, "5 survived, no money lost").await;
+    page.sidebar().shows("A lie is proved").await;
+    attacks.button("Next Switch off a rule").click().await;
+    attacks_show(page, "5 survived, 10 coins lost").await;
+    attacks.button("Next Compare with Bitcoin’s rule").click().await;
+    page.region("Bitcoin’s rule").appears().await;
+}
+
+async fn attacks_show(page: &Page, text: &str) {
+    let attacks = page.region("Your attacks");
+    let is_shown = async || attacks.exists().await && attacks.text().await.contains(text);
+    page.wait_patiently(&format!("the attacks show “{text}”"), is_shown).await;
 }
 
 /// A chosen speed survives a reload. A link brings its own, and leaves the chosen one alone.

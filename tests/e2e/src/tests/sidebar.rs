@@ -60,9 +60,12 @@ pub async fn a_reload_says_what_was_recovered(page: &Page) {
         .shows("All five servers restarted from their disks, and the network is connected again.")
         .await;
     sidebar.shows("The chain was recovered up to block").await;
+    let attacks = page.region("Your attacks");
+    attacks.shows("1 payment was recovered, and the total is still 300.").await;
+    attacks.shows("3 survived, no money lost").await;
     page.reload().await;
     sidebar.shows("All five servers restarted from their disks. The chain").await;
     page.action("Pay Bob 10").click().await;
-    page.wait_until("the press replaces it", async || !sidebar.text().await.contains("recovered"))
+    page.wait_until("the press replaces it", async || !sidebar.text().await.contains("restarted"))
         .await;
 }

@@ -26,7 +26,7 @@ macro_rules! require {
 pub fn all(simulation: &Simulation, record: &Record, page: &Page) -> Checked {
     let world = simulation.world();
     headline(world, record, page)?;
-    happened(record, page)?;
+    super::attacks::check(simulation, record, &page.attacks)?;
     cards(simulation, record, page)?;
     tracker(world, record, page)?;
     disks(world, record, page)?;
@@ -79,24 +79,6 @@ fn headline(world: &World, record: &Record, page: &Page) -> Checked {
             (Some(_), _) => !record.running.contains_key(&id) && !record.crashed.contains(&id),
         };
         require!(is_true, "headline about {id}: {headline:?}");
-    }
-    Ok(())
-}
-
-fn happened(record: &Record, page: &Page) -> Checked {
-    require!(page.happened.is_sorted_by_key(|entry| entry.at), "happened: {:?}", page.happened);
-    for entry in &page.happened {
-        if let Some(name) = entry.text.strip_suffix(" was elected leader.") {
-            require!(
-                record.elections.contains(&(name.parse().unwrap(), entry.at)),
-                "happened: {entry:?}"
-            );
-        }
-        if let Some(name) = entry.text.strip_suffix(" stepped down.") {
-            let has_led =
-                |(server, at): &(ServerId, _)| server.to_string() == name && *at <= entry.at;
-            require!(record.elections.iter().any(has_led), "happened: {entry:?}");
-        }
     }
     Ok(())
 }

@@ -1,15 +1,16 @@
 //! The page's invariants: at random moments of random runs, its pictures and sentences agree with a
 //! record that is kept from the trace's events alone.
 
+mod attacks;
 mod checks;
 mod lessons;
 mod record;
 
 use crate::base::Rules;
+use crate::features::attacks::Score;
 use crate::features::chain_strip::Strip;
 use crate::features::clients::Line;
 use crate::features::diagram::{ClusterDiagram, Emphasis, Motion};
-use crate::features::sidebar::happened::{self, Happening};
 use crate::features::sidebar::{Claim, Headline};
 use crate::features::tracker::{Follower, RowState, Tracker};
 use crate::model::selection::{Pane, UiState};
@@ -24,7 +25,7 @@ use test_effort::effort;
 struct Page {
     headline: Headline,
     tracker: Tracker,
-    happened: Vec<Happening>,
+    attacks: Score,
     diagram: ClusterDiagram,
     motion: Motion,
     strip: Strip,
@@ -39,7 +40,7 @@ impl Page {
         Self {
             headline: Headline::of(bank.shown().world()),
             tracker: (*Follower::default().tracker(bank)).clone(),
-            happened: happened::latest(bank, true),
+            attacks: attacks::score(bank),
             motion: Motion::of(bank.shown(), &diagram),
             diagram,
             strip: Strip::of(bank, &state, Display::Page).expect("there is room"),

@@ -4,7 +4,7 @@ use crate::bank::{RequestId, Verdict};
 use crate::base::{Hash, Index, Map, ServerId, Set, Term, Time};
 use crate::client;
 use crate::server::Fact;
-use crate::trace::{EventId, EventKind, Trace};
+use crate::trace::{EventId, EventKind, StopReason, Trace};
 
 #[derive(Default)]
 pub struct Record {
@@ -24,7 +24,22 @@ pub struct Record {
     /// The servers that are running, with the term that they lead, if any.
     pub running: Map<ServerId, Option<Term>>,
     pub crashed: Set<ServerId>,
-    pub elections: Vec<(ServerId, Time)>,
+    /// Every election that was won, oldest first.
+    pub reigns: Vec<Reign>,
+    /// Every block that has been in a log.
+    pub logged: Set<(Term, Index, Hash)>,
+    /// The blocks that honest mining has produced.
+    pub mined_blocks: Set<Hash>,
+    /// The times at which servers could not read their disks.
+    pub refusals: Vec<(ServerId, Time)>,
+}
+
+/// A server's time as the leader of one term.
+pub struct Reign {
+    pub leader: ServerId,
+    pub term: Term,
+    pub from: Time,
+    pub until: Option<Time>,
 }
 
 impl Record {
@@ -42,11 +57,19 @@ impl Record {
                     self.running.remove(server);
                     self.crashed.insert(*server);
                 }
-                EventKind::Stopped(server, _) => {
+                EventKind::Stopped(server, why) => {
+                    if matches!(why, StopReason::Unreadable(_)) {
+                        self.refusals.push((*server, event.at));
+                    }
                     self.running.remove(server);
                     self.crashed.remove(server);
                 }
                 _ => {}
+            }
+            for reign in self.reigns.iter_mut().filter(|reign| reign.until.is_none()) {
+                if self.running.get(&reign.leader) != Some(&Some(reign.term)) {
+                    reign.until = Some(event.at);
+                }
             }
         }
     }
@@ -59,15 +82,17 @@ impl Record {
             }
             Fact::BecameLeader(term) => {
                 self.running.insert(server, Some(*term));
-                self.elections.push((server, at));
+                self.reigns.push(Reign { leader: server, term: *term, from: at, until: None });
             }
             Fact::Committed(index) => self.commit_index = self.commit_index.max(*index),
             Fact::Mined { block, .. } => {
+                self.mined_blocks.insert(block.hash());
                 self.mined.extend(
                     block.body().transactions.iter().map(|payment| (payment.id, block.height())),
                 );
             }
             Fact::Appended(block) => {
+                self.logged.insert((block.term(), block.height(), block.hash()));
                 for payment in &block.body().transactions {
                     self.holders.entry(payment.id).or_default().insert(server);
                 }

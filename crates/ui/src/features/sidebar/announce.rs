@@ -31,6 +31,16 @@ pub fn since(simulation: &Simulation, last_seen: EventId) -> Option<String> {
     (!newest.is_empty()).then(|| newest.join(" "))
 }
 
+/// Announces only the newest reply after `last_seen`, for a caller that describes the cluster itself.
+#[cfg(any(target_arch = "wasm32", test))]
+pub(crate) fn reply_since(simulation: &Simulation, last_seen: EventId) -> Option<String> {
+    let requests = watched(simulation.world());
+    let newest_first = simulation.trace().after(last_seen).rev();
+    newest_first
+        .filter(|event| matches!(event.what, EventKind::Client(..)))
+        .find_map(|event| of(event, &requests))
+}
+
 /// Returns the requests whose replies are announced: all, or under load only the user's own.
 fn watched(world: &World) -> Vec<&RequestState> {
     let requests = world.clients().flat_map(|client| client.requests());

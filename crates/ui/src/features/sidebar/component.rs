@@ -1,6 +1,5 @@
 //! The Yew component that renders a [`Narration`] in the sidebar.
 
-use super::happened::Happening;
 use super::{
     Actions, AnswerOption, AnswerState, ButtonStyle, Check, Footer, FooterButton, Narration,
     Signed, Slot, Suggestion, Tone,
@@ -22,7 +21,7 @@ pub struct Props {
     /// Whether the answer to "Why?" is shown.
     #[prop_or_default]
     pub is_explaining: bool,
-    /// The tracker and the list of what happened, which go below the text.
+    /// The tracker and the list of attacks, which go below the text.
     #[prop_or_default]
     pub children: Html,
     pub send: Callback<Command>,
@@ -130,21 +129,6 @@ fn headline(narration: &Narration, is_explaining: bool, send: &Callback<Command>
                 <p class="reason">{ news }</p>
             }
         </>
-    }
-}
-
-/// Renders the list of what happened.
-pub fn happened(entries: &[Happening]) -> Html {
-    let entry = |entry: &Happening| {
-        html! { <li><time>{ format!("{}.{} s", entry.at.0 / 1_000_000, entry.at.0 / 100_000 % 10) }</time>{ " " }<span>{ &entry.text }</span></li> }
-    };
-    html! {
-        <div class="happened">
-            if !entries.is_empty() {
-                <h2>{ "What happened" }</h2>
-                <ol aria-label="What happened">{ for entries.iter().map(entry) }</ol>
-            }
-        </div>
     }
 }
 

@@ -2,13 +2,12 @@
 //!
 //! The sidebar shows one [`Narration`] at a time. A proved lie takes precedence, then a violated
 //! invariant, then a lesson, then the state of the bank. That state is a [`Headline`] about the
-//! cluster, the [`tracker`](super::tracker) of a payment, and a list of what [`happened`].
+//! cluster, the [`tracker`](super::tracker) of a payment, and the visitor's attacks.
 
 pub mod actions;
 pub mod announce;
 pub mod banner;
 mod claim;
-pub mod happened;
 pub mod imported_run;
 pub(super) mod lie;
 pub mod receipt;

@@ -197,6 +197,10 @@ impl Driver {
             Command::Scenario(text) => self.begin_scenario(&text, 0),
             Command::Story(command) => self.lesson_command(command),
             Command::ShowText => self.show_text(),
+            Command::NextAttack => {
+                self.begin_next_attack();
+                return self.dispatch(Command::Play(true), runtime);
+            }
             Command::Reload => browser::reload(),
             Command::OfferNewVersion => self.offer_new_version(),
             Command::Leave => return self.save_for_reload(),

@@ -2,9 +2,11 @@
 //!
 //! An imported run or a lesson step is in `sessionStorage`, and only for the duration of the reload.
 //! The user's own bank restarts from its disks, which do not record crashes and partitions. A note
-//! of those is in `localStorage`, so that it also outlasts a closed tab.
+//! of those is in `localStorage`, so that it also outlasts a closed tab. Nor do they record the
+//! visitor's attacks, whose list is in `sessionStorage`: a new visit begins a new list.
 
 use super::{Driver, Runtime, compare, open_run};
+use crate::features::attacks::Campaign;
 use crate::features::compare::CompareOptions;
 use crate::features::sidebar::imported_run::Origin;
 use crate::features::sidebar::recovery::{self, Faults};
@@ -19,6 +21,8 @@ const KEY: &str = "raftbank-on-screen";
 /// The key of the [`Faults`] that the saved bank had when the page was left. It is created when
 /// the page opens and never removed, because the journal detects missing keys by their number.
 const FAULTS_KEY: &str = "raftbank-faults";
+
+const ATTACKS_KEY: &str = "raftbank-attacks";
 
 /// The stored form of the run on screen.
 #[derive(Serialize, Deserialize)]
@@ -36,6 +40,7 @@ impl Driver {
     /// Stores the run that is on screen, unless it is the user's own bank.
     pub(super) fn save_for_reload(&self) {
         self.save_faults();
+        self.save_attacks();
         let lesson = self.session.run.script.reader.as_ref().zip(self.lessons.text.as_ref());
         let saved = match (lesson, &self.session.run.imported) {
             (Some((reader, text)), _) => SavedScreen::Lesson(text.to_string(), reader.step_index()),
@@ -47,6 +52,25 @@ impl Driver {
         };
         if let Ok(text) = serde_json::to_string(&saved) {
             browser::tab_storage_set(KEY, &text);
+        }
+    }
+
+    /// Stores the attacks on the user's own bank, also while another run covers it.
+    fn save_attacks(&self) {
+        let own = self.session.own_run();
+        if self.session.can_save()
+            && let Some(note) = own.attacks.note(own.branches.live().history().tip())
+        {
+            browser::tab_storage_set(ATTACKS_KEY, &note);
+        }
+    }
+
+    /// Continues the list of attacks from before the reload. The own bank must be shown.
+    pub(super) fn restore_attacks(&mut self) {
+        let note = browser::tab_storage_get(ATTACKS_KEY).unwrap_or_default();
+        browser::tab_storage_remove(ATTACKS_KEY);
+        if self.session.saves_live_branch() {
+            self.session.run.attacks = Campaign::after_reload(&note, self.simulation().world());
         }
     }
 
@@ -76,7 +100,10 @@ impl Driver {
         let faults = self.take_faults().unwrap_or_default();
         let simulation = self.session.run.branches.shown();
         if let Some(report) = recovery::report(simulation.trace(), &faults) {
-            self.screen.announcement = report.as_str().into();
+            // A power cut in the list of attacks announces its own result.
+            if !self.session.run.attacks.has_power_cut() {
+                self.screen.announcement = report.as_str().into();
+            }
             self.screen.narrator.recovery = Some(report);
             self.refresh();
         }

@@ -1,0 +1,38 @@
+//! The last attack: a bank without the rule that pays each request once, which loses a reply.
+
+use crate::bank::Verdict;
+use crate::base::{Rule, Rules, Span, Time};
+use crate::model::queries::actions::pay;
+use crate::server::Packet;
+use crate::sim::history::History;
+use crate::sim::{Action, Config, Disks, Simulation, World};
+use crate::trace::MessageId;
+
+pub const DEED: &str = "You switched off a rule, and dropped a reply.";
+pub const AWAITED: &str = "Alice has no reply, so she will ask again.";
+
+const SEED: u64 = 42;
+
+/// Plays the bank up to the loss of the reply. The visitor watches the second payment, and has no
+/// moment to catch.
+pub fn bank() -> History {
+    let config = Config { rules: Rules::ALL_ON.without(Rule::ExactlyOnce), ..Config::default() };
+    let simulation = Simulation::new(config, SEED, Disks::default());
+    let mut history = History::new(simulation.expect("the default settings are valid"));
+    history.run_until(Time::ZERO + Span::secs(1));
+
+    let (_, payment) = pay(history.tip().world()).expect("there are three clients");
+    history.act(payment).expect("Alice has no other request");
+    let limit = Time::ZERO + Span::secs(2);
+    while reply_in_flight(history.tip().world()).is_none() && history.step_by(limit) {}
+    let message = reply_in_flight(history.tip().world()).expect("a sound bank answers in time");
+    history.act(Action::Drop { message }).expect("the reply is in flight");
+    history
+}
+
+fn reply_in_flight(world: &World) -> Option<MessageId> {
+    world.in_flight().find_map(|(message, flight)| {
+        let Packet::Reply(reply, _) = &*flight.packet else { return None };
+        matches!(reply.verdict, Verdict::Committed { .. }).then_some(message)
+    })
+}

@@ -1,0 +1,142 @@
+//! Checks each row of *Your attacks* against the record of the trace.
+
+use super::record::{Record, Reign};
+use super::visit;
+use crate::base::{Hash, Index, ServerId, Term, Time};
+use crate::features::attacks::{Campaign, Outcome, Row, Score, Setting};
+use crate::model::queries::actions::is_cut;
+use crate::model::queries::{faults, members, votes_needed};
+use crate::sim::history::Branches;
+use crate::sim::{Simulation, World};
+use crate::text::prose::number;
+
+pub fn score(bank: &Branches) -> Score {
+    let mut campaign = Campaign::default();
+    campaign.update(bank, Setting::Saved);
+    campaign.panel(bank, Setting::Saved).expect("an own bank has the region").score
+}
+
+pub fn check(simulation: &Simulation, record: &Record, score: &Score) -> Result<(), String> {
+    let world = simulation.world();
+    let may_lose = !simulation.checkers().is_clean() || faults::edits_a_disk(world.actions());
+    if (score.has_lost && !may_lose) || !score.rows.is_sorted_by_key(|row| row.id) {
+        return Err(format!("attacks: {score:?}"));
+    }
+    match score.rows.iter().find(|row| is_true(simulation, record, row) != Some(true)) {
+        Some(row) => Err(format!("attacks: {row:?}")),
+        None => Ok(()),
+    }
+}
+
+/// Judges one row. Returns `None` if it names an action, a leader or a server that there is not.
+fn is_true(simulation: &Simulation, record: &Record, row: &Row) -> Option<bool> {
+    let world = simulation.world();
+    let mut actions = world.actions().iter().zip(1_u64..);
+    let (action, _) = actions.find(|(action, count)| Some(action.after_steps + count) == row.id)?;
+    let at = action.at;
+    let old = match row.deed.split_once(", the leader") {
+        Some((start, _)) => Some(reign_at(record, server(start.rsplit(' ').next()?)?, at)?),
+        None => None,
+    };
+    let result = row.result.replace('\u{a0}', " ");
+    let is_elected = |name: &str, delay: &dyn Fn(u64) -> bool| {
+        let mut later = record.reigns.iter().filter(|reign| reign.from >= at);
+        later.any(|reign| Some(reign.leader) == server(name) && delay(reign.from.since(at).0))
+    };
+    Some(match result.split(' ').collect::<Vec<_>>()[..] {
+        _ if row.outcome == Outcome::Lost => true,
+        [name, "was", "elected", seconds, "s", "later."] => {
+            let micros = (seconds.parse::<f64>().ok()? * 1e6).round() as u64;
+            is_elected(name, &|delay| (micros..micros + 100_000).contains(&delay))
+        }
+        ["There", "is", "no", "new", "leader", "yet."] => {
+            let term = old?.term;
+            !record.reigns.iter().any(|reign| reign.term > term && reign.from >= at)
+        }
+        [_, "block", "reached", "no", "majority,", ..] => {
+            let term = old?.term;
+            blocks_of(record, term).any(|(index, hash)| {
+                !record.applied.contains(&hash) && rivals(record, term, index).next().is_some()
+            })
+        }
+        [name, "took", "over.", ..] => {
+            let old = old?;
+            let has_forked = blocks_of(record, old.term).any(|(index, hash)| {
+                record.mined_blocks.contains(&hash)
+                    && rivals(record, old.term, index).any(|rival| record.applied.contains(&rival))
+            });
+            is_elected(name, &|_| true) && old.until.is_some() && !has_forked
+        }
+        [name, "checked", "its", "disk,", ..] => {
+            let forged = server(name)?;
+            record.refusals.iter().any(|(id, when)| *id == forged && *when >= at)
+        }
+        [name, "reads", "its", "disk", ..] => !record.running.contains_key(&server(name)?),
+        [name, "own", "signatures", ..] => {
+            let liar = server(name.strip_suffix("’s")?)?;
+            simulation.checkers().accountability()?.lies().any(|(_, lie)| lie.liar == liar)
+        }
+        ["No", "money", "was", "lost,", "and", name, "leads", ..] => {
+            record.running.get(&server(name)?)?.is_some()
+        }
+        ["Nothing", "can", "be", "committed", "until", missing, "more", ..] => {
+            members(world).is_joint() || missing == number(missing_voters(world, record))
+        }
+        ["Nothing", "can", "be", "committed", "until", "a", ..] => is_cut(world),
+        ["Nothing", "can", "be", "committed", ..] | ["No", "money", "was", "lost."] => true,
+        ["No", "leader" | "lie", .., "yet."] => row.outcome == Outcome::Open,
+        _ => false,
+    })
+}
+
+fn server(name: &str) -> Option<ServerId> {
+    name.parse().ok()
+}
+
+fn reign_at(record: &Record, leader: ServerId, at: Time) -> Option<&Reign> {
+    record.reigns.iter().rfind(|reign| {
+        reign.leader == leader && reign.from <= at && reign.until.is_none_or(|until| until >= at)
+    })
+}
+
+fn blocks_of(record: &Record, term: Term) -> impl Iterator<Item = (Index, Hash)> {
+    let of_term = record.logged.iter().filter(move |(of, ..)| *of == term);
+    of_term.map(|(_, index, hash)| (*index, *hash))
+}
+
+/// Lists the blocks of later terms at an index.
+fn rivals(record: &Record, term: Term, index: Index) -> impl Iterator<Item = Hash> {
+    let later = record.logged.iter().filter(move |(of, at, _)| *of > term && *at == index);
+    later.map(|(.., hash)| *hash)
+}
+
+fn missing_voters(world: &World, record: &Record) -> usize {
+    let is_active =
+        |id: &&ServerId| record.running.contains_key(*id) && !world.node(**id).unwrap().is_paused();
+    let active = members(world).voters().iter().filter(is_active).count();
+    votes_needed(world).saturating_sub(active)
+}
+
+#[test]
+fn a_false_result_is_found() {
+    let mut rows = 0;
+    for seed in 100..110 {
+        visit(seed, |bank, record, page| {
+            let Some(row) = page.attacks.rows.last() else { return true };
+            for result in [
+                "S1 was elected 999.0 s later.",
+                "Nothing can be committed until nine more servers are up.",
+                "S1 did something that no check knows.",
+            ] {
+                let row = Row { result: result.into(), outcome: Outcome::Survived, ..row.clone() };
+                let mut score = page.attacks.clone();
+                score.rows = vec![row];
+                let is_joint = members(bank.shown().world()).is_joint();
+                assert!(is_joint || check(bank.shown(), record, &score).is_err(), "{result}");
+            }
+            rows += 1;
+            false
+        });
+    }
+    assert!(rows > 0);
+}

@@ -1,0 +1,83 @@
+//! Keeps *Your attacks* in step with the run, and carries out what its *Next* button has started.
+
+use super::Driver;
+use crate::features::attacks::{Panel, Setting, Step};
+use crate::features::sidebar::imported_run::{ImportedRun, Origin};
+use crate::features::sidebar::{Narration, Tone, announce};
+use crate::platform::address::Display;
+use crate::platform::browser;
+use std::rc::Rc;
+
+impl Driver {
+    pub(super) fn begin_next_attack(&mut self) {
+        self.finish_seek();
+        let Some(setting) = self.attack_setting() else { return };
+        let run = &mut self.session.run;
+        let Some((history, campaign)) = run.attacks.press_next(&run.branches, setting) else {
+            return;
+        };
+        let imported = ImportedRun {
+            origin: Origin::Memory,
+            name: Some("One rule off".into()),
+            caption: Some("This bank forgets which requests it has paid.".into()),
+            warning: None,
+            cover_until: None,
+        };
+        self.session.expect_import();
+        self.show_imported(history, imported);
+        self.session.run.attacks = campaign;
+        self.screen.announced_up_to = self.simulation().trace().last_id();
+    }
+
+    /// Takes the step of a prepared attack that is due, and updates the score.
+    pub(super) fn follow_attacks(&mut self) {
+        let Some(setting) = self.attack_setting() else { return };
+        // An action would finish a seek, and land in the past.
+        let may_act = self.session.run.seeking.is_none() && !self.session.is_switching();
+        let run = &mut self.session.run;
+        let step = if may_act { run.attacks.advance(&run.branches) } else { None };
+        match step {
+            Some(Step::Act(actions)) => actions.into_iter().for_each(|action| self.act(action)),
+            Some(Step::Reload) => browser::reload(),
+            Some(Step::GiveUp) => {
+                self.show_notice("the bank did not get ready for that attack, so it is left out");
+            }
+            None => {}
+        }
+        let run = &mut self.session.run;
+        run.attacks.update(&run.branches, setting);
+    }
+
+    /// Returns the text for screen readers about what has happened since the last one.
+    pub(super) fn news(&mut self) -> Option<String> {
+        let last_seen = self.screen.announced_up_to;
+        let Some(setting) = self.attack_setting() else {
+            return announce::since(self.simulation(), last_seen);
+        };
+        let run = &mut self.session.run;
+        run.attacks.announcement(&run.branches, setting, last_seen)
+    }
+
+    /// Builds the region, if the sidebar shows the state of the bank or an alarm about it.
+    pub(super) fn attacks_panel(&self, narration: &Narration) -> Option<Rc<Panel>> {
+        let is_about_bank = narration.why.is_some() || narration.tone == Tone::Alarm;
+        let setting = self.attack_setting().filter(|_| is_about_bank)?;
+        self.session.run.attacks.panel(self.branches(), setting).map(Rc::new)
+    }
+
+    /// Returns `None` in a lesson and in Compare, which report on their faults themselves, and in
+    /// an embed, which has no room.
+    fn attack_setting(&self) -> Option<Setting> {
+        let run = &self.session.run;
+        let is_embed = self.screen.display == Display::Embed;
+        if run.script.reader.is_some() || run.compare.is_some() || is_embed {
+            None
+        } else if run.imported.is_some() {
+            Some(Setting::Imported)
+        } else if self.session.saves_live_branch() {
+            Some(Setting::Saved)
+        } else {
+            Some(Setting::Unsaved)
+        }
+    }
+}
