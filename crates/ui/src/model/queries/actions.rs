@@ -3,7 +3,7 @@
 use super::repair::needs_repair;
 use super::{client_ids, leader_id, most_advanced};
 use crate::bank::Operation;
-use crate::base::{ClientId, Endpoint, ServerId};
+use crate::base::{ClientId, Endpoint, ServerId, majority};
 use crate::channel::Groups;
 use crate::sim::{Action, World};
 
@@ -59,21 +59,25 @@ pub fn is_cut(world: &World) -> bool {
 
 /// Splits the servers into a minority with the leader, and the rest. Returns `None` if the network
 /// already has a partition or a cut link, or if there is only one server.
+///
+/// The minority is the leader and its neighbours in the ring, so that it is one island in the
+/// diagram. It takes no neighbour that the rest needs in order to elect a new leader.
 pub fn minority_partition(world: &World) -> Option<Groups> {
     let servers: Vec<ServerId> = world.nodes().map(|(id, _)| id).collect();
     if is_cut(world) || servers.len() < 2 {
         return None;
     }
-    let minority = ((servers.len() - 1) / 2).max(1);
     let leader = leader_id(world).unwrap_or(servers[0]);
     let position = servers.iter().position(|id| *id == leader).unwrap_or_default();
-    // Servers that are down join the leader first, so that the others can elect a new one. Then its
-    // neighbours in the ring do, so that each group is contiguous in the diagram.
-    let ring =
-        (0..servers.len()).map(|back| servers[(position + servers.len() - back) % servers.len()]);
-    let (first, rest): (Vec<_>, Vec<_>) =
-        ring.partition(|id| *id == leader || world.server(*id).is_none());
-    let with_leader: Vec<ServerId> = first.into_iter().chain(rest).take(minority).collect();
+    let ring: Vec<ServerId> = (0..servers.len())
+        .map(|back| servers[(position + servers.len() - back) % servers.len()])
+        .collect();
+    let rest_can_elect = |size: &usize| {
+        let running = ring[*size..].iter().filter(|id| world.server(**id).is_some());
+        running.count() >= majority(servers.len())
+    };
+    let size = (2..servers.len()).take_while(rest_can_elect).last().unwrap_or(1);
+    let with_leader = &ring[..size];
     let group = |is_minority: bool| {
         let members = servers.iter().filter(|id| with_leader.contains(id) == is_minority);
         members.map(|id| Endpoint::Server(*id)).collect::<Vec<_>>()
@@ -85,7 +89,7 @@ pub fn minority_partition(world: &World) -> Option<Groups> {
 mod tests {
     use super::*;
     use crate::sim::Config;
-    use crate::testing::{act, new_simulation, run_ms};
+    use crate::testing::{act, new_simulation, play, run_ms};
 
     fn world(servers: u8, clients: u8) -> World {
         let mut simulation = new_simulation(Config { servers, clients, ..Config::default() }, 7);
@@ -121,6 +125,20 @@ mod tests {
             simulation.act(Action::Partition { groups }).expect("the action is accepted");
             run_ms(&mut simulation, 3_000);
             assert!(leader_id(simulation.world()).is_some_and(|new| new != old), "{down}");
+        }
+    }
+
+    #[test]
+    fn the_minority_is_a_row_of_neighbours_although_a_server_is_down() {
+        for (cluster, expected) in [
+            ("cluster leader=S1", "S1-S5;S2-S3-S4"),
+            ("cluster leader=S1; crash S2", "S1;S2-S3-S4-S5"),
+            ("cluster leader=S1; crash S3", "S1;S2-S3-S4-S5"),
+            ("cluster leader=S1; crash S5", "S1-S5;S2-S3-S4"),
+            ("cluster servers=9 leader=S1; crash S4", "S1-S8-S9;S2-S3-S4-S5-S6-S7"),
+        ] {
+            let groups = minority_partition(play(cluster).shown().world());
+            assert_eq!(groups, expected.parse::<Groups>().ok(), "{cluster}");
         }
     }
 
