@@ -83,6 +83,7 @@ pub fn legend(status: &SaveStatus, send: &Callback<Command>) -> Html {
             { head("Help", "Select anything in the diagram, and this sidebar explains it.", send) }
             <p class="note">{ "A disc is a server, and the hexagon is the leader. The boxes beside a server are its newest blocks." }</p>
             <p class="note"><b>{ "Drag a server" }</b>{ " away from the others to partition the network, and back to heal it. By keyboard, hold Shift and press the arrows." }</p>
+            <p class="note"><b>{ "In a partition," }</b>{ " the smaller group is tinted, and a dashed line with scissors separates it from the rest. With three or more groups, servers with the same letter are in one group." }</p>
             <p class="note"><b>{ "The blockchain" }</b>{ " runs along the bottom. Each block shows its payments, its hash and its parent’s hash." }</p>
             <p class="note"><b>{ "Press a block" }</b>{ " to tamper with it, and see which defences catch the change." }</p>
             { legend::all() }

@@ -19,6 +19,11 @@ impl Point {
         Self::new(self.x + (other.x - self.x) * part, self.y + (other.y - self.y) * part)
     }
 
+    /// Returns the point that is `length` away in the direction of a unit vector.
+    pub(crate) fn moved(self, direction: Self, length: f64) -> Self {
+        Self::new(self.x + direction.x * length, self.y + direction.y * length)
+    }
+
     pub fn distance(self, other: Self) -> f64 {
         (self.x - other.x).hypot(self.y - other.y)
     }
@@ -54,6 +59,27 @@ impl Rect {
     /// Creates a rectangle that is centred on a point.
     pub fn around(middle: Point, width: f64, height: f64) -> Self {
         Self::new(middle.x - width / 2.0, middle.y - height / 2.0, width, height)
+    }
+
+    /// Creates the smallest rectangle that contains the points. There must be at least one.
+    pub(crate) fn enclosing(points: &[Point]) -> Self {
+        let (mut least, mut most) = (points[0], points[0]);
+        for at in points {
+            least = Point::new(least.x.min(at.x), least.y.min(at.y));
+            most = Point::new(most.x.max(at.x), most.y.max(at.y));
+        }
+        Self::new(least.x, least.y, most.x - least.x, most.y - least.y)
+    }
+
+    /// Returns this rectangle with a margin of `x` at its sides, and of `y` above and below.
+    pub(crate) fn grown(&self, x: f64, y: f64) -> Self {
+        Self::new(self.x - x, self.y - y, self.width + 2.0 * x, self.height + 2.0 * y)
+    }
+
+    pub(crate) fn corners(&self) -> [Point; 4] {
+        let (right, bottom) = (self.right(), self.bottom());
+        [(self.x, self.y), (right, self.y), (right, bottom), (self.x, bottom)]
+            .map(|(x, y)| Point::new(x, y))
     }
 
     pub fn right(&self) -> f64 {
@@ -117,7 +143,7 @@ pub fn hull(mut points: Vec<Point>) -> Vec<Point> {
 }
 
 /// Returns twice the signed area of a triangle. The sign gives its orientation.
-fn cross_product(a: Point, b: Point, c: Point) -> f64 {
+pub(crate) fn cross_product(a: Point, b: Point, c: Point) -> f64 {
     (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x)
 }
 

@@ -8,15 +8,15 @@ pub use super::client_card::{client, client_class, clients};
 
 use super::captions::caption_box;
 use super::geometry::{Point, Rect};
-use super::islands::{Cut, outline};
+use super::islands::outline;
 use super::layout::{Spot, disk};
 use super::motion::{ASIDE, Dial};
 use super::sizes::{CANDIDATE, DISC, DISK_PADDING, LEADER};
+use super::split::{MOAT, Segment, Split};
 use super::{
     BlockMark, BlockState, Caption, ClusterDiagram, LinkMark, LinkState, Placement, ServerMark,
     Sizes, Tone,
 };
-use crate::base::shared_sort;
 use crate::model::queries::{Condition, term_tint};
 use crate::text::decimal::{hundredths, tenths};
 use crate::text::markup::escaped;
@@ -48,21 +48,25 @@ fn line(class: &str, from: Point, to: Point) -> String {
     format!("<path class=\"{class}\" d=\"{}\"/>", path(&[from, to]))
 }
 
-/// Draws the background layer: islands, links, votes and the line of a partition.
+/// Draws the background layer: islands, links, votes and the cut between two groups.
 pub fn background(diagram: &ClusterDiagram, placements: &[Placement]) -> String {
     let (sizes, layout) = (&diagram.layout.sizes, &diagram.layout);
     let mut text = String::new();
-    let mut islands = diagram.islands();
-    // In a tight ring, islands can touch. The smaller ones lie on top, with a margin of their own.
-    shared_sort::sort_by_key(&mut islands, |island| usize::MAX - island.len());
-    for (position, island) in islands.iter().enumerate() {
+    // A backdrop that may lie on another one has a moat.
+    for (position, island) in diagram.backdrops().iter().enumerate() {
         let outline = path(&outline(island, layout));
-        for (class, extra) in
-            [("backdrop moat", 8.0), ("backdrop", 0.0)].into_iter().skip(usize::from(position == 0))
+        for (class, extra) in [("backdrop moat", MOAT), ("backdrop", 0.0)]
+            .into_iter()
+            .skip(usize::from(position == 0))
         {
             let wide = tenths(2.0 * sizes.backdrop_padding() + extra);
             put!(text, "<path class=\"{class}\" stroke-width=\"{wide}\" d=\"{outline}Z\"/>");
         }
+    }
+    let split = diagram.split();
+    for outline in split.iter().flat_map(|split| &split.outlines) {
+        let (moat, outline) = (tenths(MOAT), path(outline));
+        put!(text, "<path class=\"tinted\" stroke-width=\"{moat}\" d=\"{outline}Z\"/>");
     }
     for (one, other) in diagram.wires() {
         let is_dimmed = diagram.servers[one].is_dimmed || diagram.servers[other].is_dimmed;
@@ -73,7 +77,7 @@ pub fn background(diagram: &ClusterDiagram, placements: &[Placement]) -> String 
         text += &line("tie", placements[*voter].spot.at, placements[*candidate].spot.at);
     }
     text.extend(diagram.links.iter().map(|mark| link(mark, placements, sizes)));
-    text.extend(diagram.cut().map(|line| cut(&line, sizes)));
+    text.extend(split.map(|split| cut(&split, sizes)));
     text
 }
 
@@ -112,19 +116,30 @@ fn link(mark: &LinkMark, placements: &[Placement], sizes: &Sizes) -> String {
     text
 }
 
-fn cut(cut: &Cut, sizes: &Sizes) -> String {
-    let Cut { from, to, at } = cut;
-    let long = from.distance(*to).max(1.0);
-    let (cosine, sine) = ((to.x - from.x) / long, (to.y - from.y) / long);
-    let size = (sizes.radius / 38.0).clamp(0.6, 1.1);
+/// Draws the cut between two groups, with its scissors.
+fn cut(split: &Split, sizes: &Sizes) -> String {
+    // Segments that join are drawn as one line, so that its dashes are even.
+    let mut lines = String::new();
+    for joined in split.cut.chunk_by(|one, next| one.1 == next.0) {
+        let ends = joined.iter().map(|(_, to)| *to);
+        lines += &path(&[joined[0].0].into_iter().chain(ends).collect::<Vec<_>>());
+    }
+    let scissors = split.scissors.map(|segment| scissors(segment, sizes)).unwrap_or_default();
+    format!("<path class=\"gap cut-line\" d=\"{lines}\"/>{scissors}")
+}
+
+/// Draws scissors at the start of a segment, pointing along it.
+fn scissors((at, to): Segment, sizes: &Sizes) -> String {
+    let long = at.distance(to).max(1.0);
+    let (cosine, sine) = ((to.x - at.x) / long, (to.y - at.y) / long);
+    let size = sizes.scissors_scale();
     let (x, y) = (hundredths(size * cosine), hundredths(size * sine));
     let back = hundredths(-size * sine);
     format!(
-        "{}<circle class=\"cut-mark\" cx=\"{cx}\" cy=\"{cy}\" r=\"{}\"/>\
+        "<circle class=\"cut-mark\" cx=\"{cx}\" cy=\"{cy}\" r=\"{}\"/>\
          <g class=\"snip-sign\" transform=\"matrix({x} {y} {back} {x} {cx} {cy}) translate(-9.5 -9)\">\
          <circle cx=\"4.3\" cy=\"4.6\" r=\"2.5\"/><circle cx=\"4.3\" cy=\"13.4\" r=\"2.5\"/>\
          <path d=\"M6.4 6.1 17 13.2M6.4 11.9 17 4.8\"/></g>",
-        line("gap", *from, *to),
         tenths(17.0 * size),
         cx = tenths(at.x),
         cy = tenths(at.y),
@@ -162,6 +177,12 @@ pub fn server_class(mark: &ServerMark) -> String {
         term_tint(mark.term),
         faint(mark.is_dimmed && !mark.is_selected)
     )
+}
+
+/// Returns the CSS classes of the server at a position, with one for the island that it stands on.
+pub(super) fn server_class_in(diagram: &ClusterDiagram, position: usize) -> String {
+    let island = if diagram.is_tinted(position) { " on-tint" } else { "" };
+    server_class(&diagram.servers[position]) + island
 }
 
 pub(super) fn faint(is_dimmed: bool) -> &'static str {

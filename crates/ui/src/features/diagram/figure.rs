@@ -122,9 +122,9 @@ pub fn inside(diagram: &ClusterDiagram, motion: &Motion) -> String {
             tenths(at.y)
         )
     };
-    for ((mark, placement), dial) in diagram.servers.iter().zip(&placements).zip(&motion.dials) {
-        let server = draw::server(mark, placement.spot.up, *dial, sizes);
-        svg += &group(draw::server_class(mark), placement.spot.at, server);
+    for (position, (placement, dial)) in placements.iter().zip(&motion.dials).enumerate() {
+        let server = draw::server(&diagram.servers[position], placement.spot.up, *dial, sizes);
+        svg += &group(draw::server_class_in(diagram, position), placement.spot.at, server);
     }
     svg + &draw::clients(diagram)
 }

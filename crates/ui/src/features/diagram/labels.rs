@@ -1,13 +1,33 @@
-//! Places the labels of messages. A label travels beside its message, but only along the stretch of
-//! the path where it covers no server and no card.
+//! Places the labels of messages. A label travels beside its message, and covers no server, card,
+//! scissors, message or other label. If something is in its way, it waits or goes ahead a little,
+//! and then changes sides. If no side has room, it is left out.
 
-use super::geometry::{Point, Rect};
-use super::motion::{Mark, MarkKind, endpoints};
+use super::geometry::{Point, Rect, cross_product};
+use super::motion::{MarkKind, endpoints};
+use super::obstacles::Obstacle;
 use super::text_width::tight_width;
 use super::{ClusterDiagram, Motion, Placement};
+use crate::base::shared_sort;
 
-/// The number of equal parts of a path at whose ends a label is tried.
-const PARTS: usize = 12;
+/// The sides of a message on which its label can be, as the signs of its offset.
+const SIDES: [(f64, f64); 8] = [
+    (0.0, 1.0),
+    (0.0, -1.0),
+    (1.0, 1.0),
+    (-1.0, 1.0),
+    (1.0, -1.0),
+    (-1.0, -1.0),
+    (1.0, 0.0),
+    (-1.0, 0.0),
+];
+
+/// The distance between the stops on a path at which a label can wait, and the stops that it tries,
+/// counted from the one nearest to its message.
+const STOP_SPACING: f64 = 6.0;
+const STOPS: [f64; 8] = [1.0, -1.0, 2.0, -2.0, 3.0, -3.0, 4.0, -4.0];
+
+/// The number of equal parts of a path at whose ends a side is judged.
+const PARTS: u32 = 6;
 
 /// Returns each label that has room, with its bounding box.
 pub fn place<'a>(
@@ -15,67 +35,116 @@ pub fn place<'a>(
     placements: &[Placement],
     motion: &'a Motion,
 ) -> Vec<(&'a str, Rect)> {
-    let path = |mark: &Mark| endpoints(mark, diagram, placements);
-    let size = 2.0 * diagram.layout.sizes.message;
-    // In a picture that stands still, labels also avoid the blocks in flight. In a moving one they
-    // would jump each time that a block passes.
-    let blocks = motion
-        .marks
-        .iter()
-        .filter(|mark| motion.is_still && matches!(mark.kind, MarkKind::Block(_)));
-    let blocks = blocks.filter_map(|mark| path(mark).map(|(from, to)| from.towards(to, mark.part)));
-    let mut taken: Vec<Rect> = blocks.map(|at| Rect::around(at, size, size)).collect();
+    if motion.labels.is_empty() {
+        return Vec::new();
+    }
+    let (sizes, room) = (&diagram.layout.sizes, Room::of(diagram));
+
+    // Heartbeats are tiny and frequent. While time runs, they pass under a label, which would
+    // otherwise jump aside for each.
+    let mut taken: Vec<Rect> = Vec::new();
+    for mark in &motion.marks {
+        let is_heartbeat = matches!(mark.kind, MarkKind::Heartbeat | MarkKind::HeartbeatReply);
+        if (motion.is_still || !is_heartbeat)
+            && let Some((from, to)) = endpoints(mark, diagram, placements)
+        {
+            taken.push(mark.bounds(from.towards(to, mark.part), sizes));
+        }
+    }
+
     let mut placed = Vec::new();
     for (message, text) in &motion.labels {
-        let Some(mark) = motion.marks.iter().find(|mark| mark.message == *message) else {
-            continue;
-        };
-        let Some(path) = path(mark).filter(|_| !diagram.dims(mark)) else { continue };
-        let mut sides = [1.0, -1.0].map(|side| beside(path, mark.part, side, text, diagram));
-        if sides[1].map(|(_, free)| free) > sides[0].map(|(_, free)| free) {
-            sides.reverse();
-        }
-        let mut boxes = sides.into_iter().flatten().map(|(at, _)| at);
-        if let Some(at) = boxes.find(|at| !taken.iter().any(|other| at.is_near(other, 0.0))) {
-            taken.push(at);
-            placed.push((text.as_str(), at));
+        if let Some(mark) = motion.marks.iter().find(|mark| mark.message == *message)
+            && !diagram.dims(mark)
+            && let Some((from, to)) = endpoints(mark, diagram, placements)
+        {
+            let label = Label {
+                from,
+                to,
+                message: mark.bounds(Point::default(), sizes),
+                width: tight_width(text, sizes.caption),
+                height: 1.25 * sizes.caption,
+            };
+            taken.push(mark.bounds(from.towards(to, mark.part), sizes));
+            if let Some(bounds) = label.place(mark.part, &room, &taken) {
+                taken.push(bounds);
+                placed.push((text.as_str(), bounds));
+            }
         }
     }
     placed
 }
 
-/// Returns the box of a label on one side of a path, as near to `part` as is free, and the number of
-/// free places on that stretch.
-fn beside(
-    (from, to): (Point, Point),
-    part: f64,
-    side: f64,
-    text: &str,
-    diagram: &ClusterDiagram,
-) -> Option<(Rect, usize)> {
-    let layout = &diagram.layout;
-    let (width, height) = (tight_width(text, layout.sizes.caption), 1.25 * layout.sizes.caption);
-    let length = from.distance(to).max(1.0);
-    // The first side is below the path.
-    let side = if to.x < from.x { -side } else { side };
-    let normal = Point::new(side * (from.y - to.y) / length, side * (to.x - from.x) / length);
-    let away =
-        1.4 * layout.sizes.message + (normal.x.abs() * width + normal.y.abs() * height) / 2.0;
-    let box_at = |part: f64| {
-        let on_path = from.towards(to, part);
-        Rect::around(
-            Point::new(on_path.x + normal.x * away, on_path.y + normal.y * away),
-            width,
-            height,
-        )
-    };
-    let is_free = |step: &usize| {
-        let at = box_at(*step as f64 / PARTS as f64);
-        at.is_within(&layout.cards.area) && !diagram.covers_server(&at)
-    };
-    let free: Vec<usize> = (0..=PARTS).filter(is_free).collect();
-    let stretch =
-        free.chunk_by(|one, next| one + 1 == *next).max_by_key(|stretch| stretch.len())?;
-    let (first, last) = (*stretch.first()? as f64, *stretch.last()? as f64);
-    Some((box_at(part.clamp(first / PARTS as f64, last / PARTS as f64)), stretch.len()))
+/// The pane, and everything in it that does not move.
+struct Room {
+    pane: Rect,
+    obstacles: Vec<Obstacle>,
+}
+
+impl Room {
+    fn of(diagram: &ClusterDiagram) -> Self {
+        let layout = &diagram.layout;
+        let mut obstacles = diagram.obstacles(&|_| true);
+        let cards = layout.cards.places.iter().flatten().chain(&layout.cards.form);
+        obstacles.extend(cards.copied().map(Obstacle::Rectangle));
+        if let Some((at, _)) = diagram.split().and_then(|split| split.scissors) {
+            obstacles.push(Obstacle::Circle(at, layout.sizes.scissors_radius()));
+        }
+        let (width, height) = (layout.needs.pane.width, layout.needs.pane.height);
+        Self { pane: Rect::new(0.0, 0.0, f64::from(width), f64::from(height)), obstacles }
+    }
+
+    fn is_free(&self, bounds: &Rect) -> bool {
+        bounds.is_within(&self.pane)
+            && !self.obstacles.iter().any(|obstacle| obstacle.touches(bounds))
+    }
+}
+
+/// A label's size, and the path of its message.
+struct Label {
+    from: Point,
+    to: Point,
+    /// The message's bounding box, relative to its position.
+    message: Rect,
+    width: f64,
+    height: f64,
+}
+
+impl Label {
+    /// Returns a free place beside a message that has travelled `part` of its path.
+    fn place(&self, part: f64, room: &Room, taken: &[Rect]) -> Option<Rect> {
+        // The order of the sides is the same for the whole flight, so the label seldom changes sides.
+        let mut sides = SIDES.map(|side| (self.drawbacks(side, room), side));
+        shared_sort::sort_by_key(&mut sides, |(drawbacks, _)| *drawbacks);
+
+        // The stops are fixed points of the path, so a label that waits at one stands still.
+        let spacing = STOP_SPACING / self.from.distance(self.to).max(1.0);
+        let stops = STOPS.map(|stop| ((part / spacing).round() + stop) * spacing);
+        let is_free = |bounds: &Rect| {
+            room.is_free(bounds) && !taken.iter().any(|other| bounds.is_near(other, 0.0))
+        };
+        sides.into_iter().find_map(|(_, side)| {
+            [part].into_iter().chain(stops).map(|part| self.bounds(side, part)).find(is_free)
+        })
+    }
+
+    /// Returns whether the label would lie on its own path on this side, and at how many points of
+    /// that path it would have no room.
+    fn drawbacks(&self, side: (f64, f64), room: &Room) -> (bool, usize) {
+        let corners = self.bounds(side, 0.0).corners();
+        let is_left = corners.map(|corner| cross_product(self.from, self.to, corner) < 0.0);
+        let parts = (0..=PARTS).map(|step| f64::from(step) / f64::from(PARTS));
+        let blocked = parts.filter(|part| !room.is_free(&self.bounds(side, *part)));
+        (is_left.contains(&true) && is_left.contains(&false), blocked.count())
+    }
+
+    /// Returns the label's box on one side of the place where its message is at `part` of the path.
+    fn bounds(&self, (across, down): (f64, f64), part: f64) -> Rect {
+        // The corners of a message's box are empty, so a label can come closer there.
+        let gap = if across == 0.0 || down == 0.0 { 3.0 } else { 1.0 };
+        let (at, centre) = (self.from.towards(self.to, part), self.message.middle());
+        let x = at.x + centre.x + across * (gap + (self.message.width + self.width) / 2.0);
+        let y = at.y + centre.y + down * (gap + (self.message.height + self.height) / 2.0);
+        Rect::around(Point::new(x, y), self.width, self.height)
+    }
 }

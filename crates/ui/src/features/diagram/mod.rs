@@ -27,10 +27,12 @@ mod islands;
 mod labels;
 mod layout;
 pub mod motion;
+mod obstacles;
 mod placement;
 mod regroup;
 pub mod shapes;
 mod sizes;
+mod split;
 pub mod symbols;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
@@ -87,7 +89,7 @@ pub struct ServerMark {
     /// The line below its name: its term, its vote or a fault.
     pub note: Option<String>,
     pub caption: Option<Caption>,
-    /// The letter of its group, in a partition that no single line can show.
+    /// The letter of its group, if there are three or more groups.
     pub letter: Option<char>,
     /// The place of the button that brings it back, if it needs one and there is room.
     pub button: Option<Rect>,

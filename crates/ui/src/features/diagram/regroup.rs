@@ -32,7 +32,8 @@ impl ClusterDiagram {
             is_on_disk || spot.at.distance(at) < 1.5 * sizes.radius
         };
         let on_island = || {
-            self.islands().into_iter().find_map(|mut island| {
+            let bottom_to_top = self.backdrops().into_iter().chain(self.tinted_islands());
+            bottom_to_top.rev().find_map(|mut island| {
                 island.retain(|member| *member != server);
                 let first = *island.first()?;
                 (distance(&outline(&island, layout), at) < sizes.backdrop_padding())

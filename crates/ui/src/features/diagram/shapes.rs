@@ -254,6 +254,22 @@ fn half((prefix, number): (&str, u64), sizes: &Sizes) -> f64 {
     sizes.message.max(length * sizes.message_font() * 0.3 + 3.0)
 }
 
+impl Mark {
+    /// Returns the bounding box of the message when it is at `at`, with the index above a block.
+    pub(super) fn bounds(&self, at: Point, sizes: &Sizes) -> Rect {
+        let (wide, high) = match Outline::of(self, sizes) {
+            Outline::Rectangle { wide, high, .. } => (wide, high),
+            Outline::Triangle(size)
+            | Outline::Diamond(size)
+            | Outline::Circle(size)
+            | Outline::Cross(size) => (size, size),
+        };
+        let has_index = sizes.shows_terms && matches!(self.kind, MarkKind::Block(_));
+        let above = if has_index { 1.2 * sizes.message_font() } else { 0.0 };
+        Rect::new(at.x - wide, at.y - high - above, 2.0 * wide, 2.0 * high + above)
+    }
+}
+
 /// A message's shape. Lengths are measured from its centre.
 #[derive(Clone, Copy)]
 enum Outline {

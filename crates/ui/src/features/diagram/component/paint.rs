@@ -136,7 +136,7 @@ impl Painter {
         for (position, (mark, cached)) in diagram.servers.iter().zip(&mut self.servers).enumerate()
         {
             let Placement { spot, .. } = placements[position];
-            let class = draw::server_class(mark);
+            let class = draw::server_class_in(diagram, position);
             cached.begin(document, &layers.servers, &mark.id.to_string(), position == 0);
             cached.describe(mark.description());
             cached.write(

@@ -4,6 +4,8 @@ mod accuracy;
 mod blocks;
 mod cards;
 mod figure;
+mod groups;
+mod labels;
 mod lies;
 mod overlap;
 mod press;

@@ -19,7 +19,7 @@ const MARGIN: f64 = 2.0;
 type Named = (String, Rect);
 
 /// Returns the boxes of all captions, rows of blocks and cards.
-fn boxes(diagram: &ClusterDiagram) -> Vec<Named> {
+pub fn boxes(diagram: &ClusterDiagram) -> Vec<Named> {
     let (layout, sizes) = (&diagram.layout, &diagram.layout.sizes);
     let mut boxes = Vec::new();
     for (mark, spot) in diagram.servers.iter().zip(&layout.servers) {

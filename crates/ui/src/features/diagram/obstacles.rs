@@ -1,0 +1,51 @@
+//! The shapes that the cut, its scissors and the labels of messages keep clear of.
+
+use super::ClusterDiagram;
+use super::geometry::{Point, Rect};
+use super::layout::disk;
+use super::sizes::CANDIDATE;
+
+/// Something that is drawn, and must not be covered.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Obstacle {
+    /// A centre and a radius.
+    Circle(Point, f64),
+    Rectangle(Rect),
+}
+
+impl Obstacle {
+    pub fn touches(&self, other: &Rect) -> bool {
+        match self {
+            Self::Circle(centre, radius) => other.distance(*centre) <= *radius,
+            Self::Rectangle(bounds) => bounds.is_near(other, 0.0),
+        }
+    }
+}
+
+/// Returns the distance from a point to the nearest obstacle. Inside one, it is 0 or less.
+pub fn clearance(obstacles: &[Obstacle], at: Point) -> f64 {
+    let distance = |obstacle: &Obstacle| match obstacle {
+        Obstacle::Circle(centre, radius) => centre.distance(at) - radius,
+        Obstacle::Rectangle(bounds) => bounds.distance(at),
+    };
+    obstacles.iter().map(distance).fold(f64::MAX, f64::min)
+}
+
+impl ClusterDiagram {
+    /// Returns the shapes, disks, captions and buttons of the chosen servers. A shape counts as
+    /// large as a candidate's, so that a change of role moves nothing.
+    pub(super) fn obstacles(&self, is_chosen: &dyn Fn(usize) -> bool) -> Vec<Obstacle> {
+        let sizes = &self.layout.sizes;
+        let mut obstacles = Vec::new();
+        for (position, (mark, spot)) in self.servers.iter().zip(&self.layout.servers).enumerate() {
+            if is_chosen(position) {
+                let disk = Some(disk(*spot, sizes)).filter(|disk| disk.width > 0.0);
+                let caption = mark.caption.as_ref().map(|caption| caption.bounds(*spot, sizes));
+                let rectangles = [disk, caption, mark.button].into_iter().flatten();
+                obstacles.push(Obstacle::Circle(spot.at, sizes.radius * CANDIDATE));
+                obstacles.extend(rectangles.map(Obstacle::Rectangle));
+            }
+        }
+        obstacles
+    }
+}
