@@ -13,7 +13,7 @@ const TEXT: f32 = 4.5;
 const MARK: f32 = 3.0;
 
 /// General backgrounds. `TINTS` are the pale backgrounds of Raft terms.
-const BACKGROUNDS: &[&str] = &["paper", "surface", "ground"];
+const BACKGROUNDS: &[&str] = &["paper", "surface", "ground", "open-soft"];
 const TINTS: &[&str] = &["w0", "w1", "w2", "w3", "w4", "w5"];
 
 /// The strong colours of Raft terms.
@@ -26,7 +26,7 @@ const TEXT_COLORS: &[(&str, &[&str])] = &[
     ("ink-3", &["accent-soft"]),
     ("accent", &["accent-soft"]),
     ("money", &["money-soft"]),
-    ("open", &["open-soft"]),
+    ("open", &[]),
     ("broken", &["broken-soft"]),
 ];
 

@@ -21,4 +21,5 @@ mod repair;
 mod rules;
 mod same_everywhere;
 mod scenarios;
+mod stylesheets;
 mod why;

@@ -131,6 +131,7 @@ fn mime_type(file: &Path) -> &'static str {
         Some("json") => "application/json",
         Some("woff2") => "font/woff2",
         Some("txt") => "text/plain; charset=utf-8",
+        Some("gif") => "image/gif",
         Some("png") => "image/png",
         Some("webmanifest") => "application/manifest+json",
         _ => "application/octet-stream",

@@ -14,6 +14,7 @@ use crate::features::share::component as share;
 use crate::features::sidebar::component::{self, NarrationView};
 use crate::features::sidebar::{Footer, Tone};
 use crate::features::tamper::{self, TamperPanel};
+use crate::features::timeline::component::play_offer;
 use crate::features::tracker::component::TrackerView;
 use crate::model::command::Command;
 use crate::model::selection::{Panel, Selection};
@@ -89,11 +90,19 @@ fn narration(page: &PageModel, send: &Callback<Command>) -> Html {
             <>
                 { score(page) }
                 { tamper::component::panel(panel, send) }
+                if page.offers_play() { { play_offer(send) } }
                 if foot.steps.is_some() { { component::footer(foot, send) } }
             </>
         };
     }
-    let tracker = || html! { <TrackerView tracker={page.tracker.clone()} {send} /> };
+    let tracker = || {
+        html! {
+            <>
+                <TrackerView tracker={page.tracker.clone()} {send} />
+                if page.offers_play() { { play_offer(send) } }
+            </>
+        }
+    };
     let is_request = matches!(page.state.look.selection, Some(Selection::Request(_)))
         && page.state.why.is_none();
     if let Some(inspector) = page.inspector.as_ref().filter(|_| !page.narration.comes_first) {

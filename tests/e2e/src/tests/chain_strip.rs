@@ -35,7 +35,7 @@ pub async fn a_block_is_tampered_with_in_place(page: &Page) {
     tamper.shows("Four defences").await;
     tamper.button("Mine again").click().await;
     tamper.shows("Three defences").await;
-    tamper.shows("will refuse to restart: the leader never signed your block 2").await;
+    tamper.shows("will refuse to start: the leader never signed your block 2").await;
 
     tamper.button("Write to disk").click().await;
     tamper.named("Restart S").click().await;

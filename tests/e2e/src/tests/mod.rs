@@ -11,6 +11,7 @@ mod classroom;
 mod cleanup;
 mod cleared_storage;
 mod clients;
+mod clock;
 mod compare;
 mod faults;
 mod finder;
@@ -31,6 +32,7 @@ mod recovery;
 mod refusals;
 mod released;
 mod repair;
+mod screens;
 mod search;
 mod settings;
 mod share;
@@ -88,7 +90,7 @@ macro_rules! tests {
 /// All tests.
 pub const TESTS: &[Test] = tests![
     // The longest test of the mission starts first.
-    first_minute::the_readmes_four_steps_work_at_the_default_speed [Mission],
+    first_minute::the_readmes_steps_work_at_the_default_speed [Mission],
     finder::finder_agrees_with_chromium,
     cleanup::a_stopped_driver_leaves_no_profile,
     layout::the_page_opens [Mission],
@@ -129,11 +131,15 @@ pub const TESTS: &[Test] = tests![
     paper_terms::a_phone_explains_the_symbols,
     branches::the_past_can_be_branched [Mission, Firefox, WebKit],
     branches::two_branches_are_compared,
+    clock::no_pause_is_silent,
+    clock::a_calm_bank_rests,
     workspace::the_ledger_shows_all_logs,
     refusals::refused_payments_look_refused,
     workspace::a_stored_block_is_tampered_with,
     chain_strip::a_block_is_tampered_with_in_place [Mission],
     chain_strip::the_strip_forks_and_the_heal_overwrites_the_loser [Mission],
+    screens::every_screen_shows_the_fork_and_the_detour,
+    screens::forced_colours_keep_marks_and_outlines,
     workspace::the_space_time_diagram_zooms_pans_and_selects,
     workspace::the_clients_history_shows_the_first_error,
     workspace::charts_show_values_and_jump_to_a_moment,
@@ -168,6 +174,7 @@ pub const TESTS: &[Test] = tests![
     classroom::a_lesson_is_shared_at_a_step_and_printed,
     classroom::a_notice_stays_on_a_phone,
     classroom::the_projector_shows_a_quiz,
+    classroom::a_slide_of_the_tour_waits_on_its_result,
     classroom::the_editor_has_a_reference_and_hides_the_claim,
     share::a_shared_link_shows_the_same_run [Mission],
     share::a_broken_link_changes_nothing,

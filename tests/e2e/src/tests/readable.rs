@@ -95,7 +95,7 @@ pub async fn the_tour_waits_for_each_move(page: &Page) {
         &["Pay Bob 10"],
         &["Crash S5", "Crash S4", "Pay Bob 10"],
         &["Crash S1"],
-        &["Cut S1 off", "Pay Bob 10"],
+        &["Pay Bob 10"],
         &["Heal the network"],
     ];
     page.button("Take the tour").click().await;
@@ -104,6 +104,9 @@ pub async fn the_tour_waits_for_each_move(page: &Page) {
         if step == 4 {
             page.reload().await;
         }
+        if step == 6 {
+            sidebar.named("Cut S").click().await;
+        }
         for name in moves {
             sidebar.button("Skip").appears().await;
             sidebar.button(name).click().await;
@@ -111,6 +114,8 @@ pub async fn the_tour_waits_for_each_move(page: &Page) {
         page.run("return raftbank.run(3000).then(() => null)", vec![]).await;
         sidebar.button("Next").click().await;
     }
+    sidebar.named("Step 8 of 8").appears().await;
+    assert_eq!(page.balance("Bob").await, Some(140), "all four payments are in one bank");
     sidebar.named("Open S").click().await;
     page.region("Blockchain").text_field("Amount").fill("50").await;
     sidebar.button("Next").click().await;

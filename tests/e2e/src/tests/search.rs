@@ -128,7 +128,6 @@ pub async fn a_search_that_cannot_run_says_why(page: &Page) {
     sidebar.button("Search again").click().await;
     sidebar.shows("The search stopped on a bug in Raftbank.").await;
     sidebar.button("Close").click().await;
-    page.button("Play").click().await;
     page.set_real_time_speed().await;
     page.leader().await;
     // Discard the errors about the removed files, which are expected.

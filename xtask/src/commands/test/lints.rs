@@ -33,6 +33,9 @@ pub fn clippy(Context { build_env, .. }: &mut Context) -> Result<()> {
 }
 
 pub fn clippy_glue(Context { build_env, .. }: &mut Context) -> Result<()> {
+    // `--all-targets` skips a program whose feature is off.
+    let pictures = ["--package", "e2e", "--features", "pictures", "--bin", "pictures"];
+    deny_warnings(lint(build_env).args(pictures))?;
     let mut cargo = lint(build_env);
     cargo.args(["--manifest-path", BINDGEN_MANIFEST, "--target-dir"]).arg(&build_env.target);
     deny_warnings(&mut cargo)?;

@@ -108,7 +108,7 @@ pub fn timeline(
                 { icon_button("", Icon::StepBack, "Previous line", seek(Seek::StepBack)) }
                 { icon_button("", Icon::Step, "Next line", seek(Seek::Step)) }
             </span>
-            <output class="clock" aria-label="Time in the log">{ now }{ " " }<small>{ unit }</small></output>
+            <span class="clock"><span class="sr">{ "Time in the log " }</span>{ now }{ " " }<small>{ unit }</small></span>
             <TrackView film={log.timeline()} labels={log.timeline_labels.clone()} {window} {send} />
             <select class="speed" aria-label="Speed" onchange={speed}>{ for speeds(player.speed) }</select>
         </section>

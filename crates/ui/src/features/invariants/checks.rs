@@ -190,10 +190,9 @@ fn disks(world: &World, record: &Record, page: &Page) -> Checked {
 /// Checks that the picture separates exactly those servers that no path of links joins.
 fn islands(world: &World, page: &Page) -> Checked {
     let diagram = &page.diagram;
-    let islands = diagram.islands();
     let sign = |server: usize| match diagram.servers[server].letter {
         Some(letter) => letter as usize,
-        None => islands.iter().position(|island| island.contains(&server)).unwrap(),
+        None => usize::from(diagram.is_tinted(server)),
     };
     for (one, mark) in diagram.servers.iter().enumerate() {
         let mut joined = vec![mark.id];
@@ -223,7 +222,7 @@ fn strip(world: &World, record: &Record, page: &Page) -> Checked {
     for pair in strip.cards.windows(2).chain(fork_cards.windows(2)) {
         require!(is_child(&pair[0], &pair[1]), "link: {pair:?}");
     }
-    if let Some(fork) = strip.fork.as_ref().filter(|fork| fork.is_attached) {
+    if let Some(fork) = strip.fork.as_ref().filter(|fork| fork.is_attached && fork.column > 0) {
         require!(
             is_child(&strip.cards[fork.column - 1], &fork.cards[0]),
             "link of the fork: {fork:?}"

@@ -63,7 +63,7 @@ fn visit(seed: u64, mut inspect: impl FnMut(&Branches, &Record, &Page) -> bool) 
 
 #[test]
 fn pictures_and_sentences_agree_with_the_trace() {
-    let (mut moments, mut forks, mut detours, mut lettered) = (0, 0, 0, 0);
+    let (mut moments, mut forks, mut detours, mut split) = (0, 0, 0, 0);
     for seed in 100..effort(108, 160) {
         let mut places = None;
         visit(seed, |bank, record, page| {
@@ -77,16 +77,16 @@ fn pictures_and_sentences_agree_with_the_trace() {
             forks += usize::from(page.strip.fork.is_some());
             detours +=
                 usize::from(page.tracker.rows.iter().any(|row| row.state == RowState::DeadEnd));
-            lettered += usize::from(page.diagram.servers[0].letter.is_some());
+            split += usize::from(page.diagram.groups.len() > 1);
             true
         });
     }
     println!(
-        "{moments} moments: {forks} with a fork, {detours} with a dead end, {lettered} with letters"
+        "{moments} moments: {forks} with a fork, {detours} with a dead end, {split} with a partition"
     );
     assert!(moments > effort(100, 3_000));
     // A small sample may lack one of these situations.
-    assert!(forks.min(detours).min(lettered) >= effort(0, 21));
+    assert!(forks.min(detours).min(split) >= effort(0, 21));
 }
 
 /// A mistake that the page could make, with the start of the complaint that it must cause.

@@ -4,12 +4,14 @@
 pub mod action_text;
 pub mod actions;
 mod condition;
+pub(crate) mod faults;
 pub mod glossary;
 pub mod invariants;
 pub mod isolation;
 pub mod labels;
 pub mod lies;
 pub mod logs;
+pub(crate) mod losses;
 pub mod membership;
 pub mod messages;
 pub mod repair;

@@ -46,7 +46,7 @@ impl Driver {
         }
         let view_state = &self.diagram_view_state();
         self.screen.diagram.labelled = self.labelled_messages();
-        self.screen.diagram.is_still = !self.session.run.playing;
+        self.screen.diagram.is_still = !self.is_playing();
         let (screen, branches) = (&mut self.screen, &self.session.run.branches);
         screen.needs_paint |= screen.diagram.paint(branches.shown(), view_state);
         if let Some(other) = branches.compared() {
@@ -61,8 +61,8 @@ impl Driver {
         let is_slow =
             |us_per_ms: u64| us_per_ms * LABEL_MS_MIN <= world.channel().settings().delay_max.0;
         match run.speed.us_per_ms() {
-            None if run.playing && !is_scripted => run.pacer.labelled(),
-            Some(speed) if run.playing && !is_slow(speed) => Vec::new(),
+            None if self.is_playing() && !is_scripted => run.pacer.labelled(),
+            Some(speed) if self.is_playing() && !is_slow(speed) => Vec::new(),
             // A label stays with its message.
             _ => labels::choose(world, &self.screen.diagram.labelled),
         }

@@ -107,7 +107,7 @@ impl Driver {
                 if id != self.branches().viewed().id()
                     || command == Command::Travel(Travel::View(id))
                 {
-                    self.play(false);
+                    self.pause_bounded_playback();
                 }
                 self.execute(&command, runtime);
                 self.on_branch_switch();
@@ -126,10 +126,6 @@ impl Driver {
             }
             Command::Select(selection) => self.select(selection),
             Command::Show(panel) => {
-                // Pause, so that the link opens at the moment the user sees.
-                if panel == Some(Panel::Share) {
-                    self.play(false);
-                }
                 self.show_panel(panel);
                 self.execute(&command, runtime);
             }
@@ -306,21 +302,13 @@ impl Driver {
     }
 
     pub fn act_for_script(&mut self, action: Action) -> Result<(), ActionError> {
+        // A script moves time itself, so its action does not end a lesson's pause.
+        let was_playing = self.session.run.playing;
         let done = self.try_act(action);
+        self.session.run.playing &= was_playing;
         self.refresh();
         self.screen.needs_paint = true;
         done
-    }
-
-    pub(super) fn play(&mut self, playing: bool) {
-        self.session.run.playing = playing;
-        self.session.run.script.fast_forward_to = None;
-        self.session.run.pause_after_turn = None;
-        // The first frame after a pause counts for no time.
-        self.last_frame = None;
-        if !playing {
-            self.frame = None;
-        }
     }
 
     fn configure(&mut self, config: Config) {

@@ -19,6 +19,7 @@ impl Driver {
         (view_state.selection, view_state.panel, view_state.paying) = (None, None, None);
         self.set_display_class();
         browser::set_address(&address::with_display(&browser::address(), display));
+        self.match_tour_to_display();
     }
 
     /// Sets the root element's class for the display mode.

@@ -17,6 +17,7 @@
 //! Lessons are loaded the same way (`lesson_loader`). Playback in the past repeats the recorded
 //! actions, and continues normally from the end of the branch.
 
+mod attacks;
 mod banks;
 mod clock;
 mod compare;
@@ -45,6 +46,7 @@ mod strip;
 mod switch;
 mod tamper;
 mod time_travel;
+mod tour;
 pub mod worker;
 mod workspace;
 
@@ -58,7 +60,6 @@ use crate::features::banks::SaveStatus;
 use crate::features::learn::editor::Problem;
 use crate::features::learn::progress::Progress;
 use crate::features::lesson::first_answers::FirstAnswers;
-use crate::features::sidebar::announce;
 use crate::model::command::Command;
 use crate::model::selection::{Panel, UiState};
 use crate::platform::address::Display;
@@ -157,6 +158,7 @@ impl Runtime {
         let runtime = Self { driver: Rc::new(RefCell::new(driver)), commands: Rc::default() };
         runtime.with(|driver| {
             driver.screen.narrator.rescue = storage::take_rescue_notice();
+            driver.restore_attacks();
             driver.skip_to_first_election();
             driver.set_display_class();
             driver.start_at_address(&runtime);
@@ -345,7 +347,7 @@ impl Driver {
 
     /// Updates the screen-reader announcement from the events since the last call.
     fn update_announcement(&mut self) {
-        if let Some(text) = announce::since(self.simulation(), self.screen.announced_up_to) {
+        if let Some(text) = self.news() {
             self.screen.announcement = text.into();
         }
         self.screen.announced_up_to = self.simulation().trace().last_id();

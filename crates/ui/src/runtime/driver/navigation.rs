@@ -18,28 +18,21 @@ use std::rc::Rc;
 pub(super) struct Navigation {
     /// The tool that is shown instead of the bank.
     pub(super) tool: Option<Tool>,
-    /// Whether the simulation was playing when the tool opened.
-    was_playing: bool,
     /// The Log lab's last exercise.
     exercise: Option<Rc<str>>,
     is_menu_over_learn: bool,
 }
 
 impl Driver {
-    /// Opens a tool, or returns to the bank. The simulation is paused while a tool is open.
+    /// Opens a tool, or returns to the bank. An open tool holds the clock.
     pub(super) fn show_tool(&mut self, tool: Option<Tool>) {
         if let Some(Tool::Lab(exercise)) = &tool {
             self.navigation.exercise = Some(exercise.clone());
         }
         let opens = tool.is_some();
-        match (std::mem::replace(&mut self.navigation.tool, tool).is_some(), opens) {
-            (false, true) => {
-                self.cancel_loading();
-                self.navigation.was_playing = self.session.run.playing;
-                self.play(false);
-            }
-            (true, false) => self.play(self.navigation.was_playing),
-            _ => {}
+        let was_open = std::mem::replace(&mut self.navigation.tool, tool).is_some();
+        if opens && !was_open {
+            self.cancel_loading();
         }
         let panel = &mut self.screen.state.look.panel;
         panel.take_if(|panel| opens || matches!(panel, Panel::Share | Panel::Menu));

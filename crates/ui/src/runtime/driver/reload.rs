@@ -34,6 +34,8 @@ enum SavedScreen {
     /// A scenario's text, and the current step.
     #[serde(rename = "Story")]
     Lesson(String, usize),
+    /// The tour's text, the current step, and the visitor's run in it as JSON.
+    Tour(String, usize, String),
 }
 
 impl Driver {
@@ -43,7 +45,12 @@ impl Driver {
         self.save_attacks();
         let lesson = self.session.run.script.reader.as_ref().zip(self.lessons.text.as_ref());
         let saved = match (lesson, &self.session.run.imported) {
-            (Some((reader, text)), _) => SavedScreen::Lesson(text.to_string(), reader.step_index()),
+            (Some((reader, text)), _) => match self.tour_bank() {
+                Some(run) => {
+                    SavedScreen::Tour(text.to_string(), reader.step_index(), run.to_json())
+                }
+                None => SavedScreen::Lesson(text.to_string(), reader.step_index()),
+            },
             (None, Some(imported)) if imported.origin == Origin::Lab => {
                 SavedScreen::LabRun(self.run_for_export().to_json())
             }
@@ -131,6 +138,9 @@ pub fn restore(runtime: &Runtime) {
         }
         SavedScreen::LabRun(run) => {
             open_run::open_run(runtime, &run, OpenMode::Import(Origin::Lab), |_| {});
+        }
+        SavedScreen::Tour(text, step, run) => {
+            runtime.with(|driver| driver.resume_tour(&text, step, &run));
         }
         SavedScreen::Lesson(text, step) => {
             runtime.with(|driver| driver.begin_scenario(&text, step));

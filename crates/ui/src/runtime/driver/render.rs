@@ -6,6 +6,7 @@
 
 use super::Driver;
 use crate::base::Time;
+use crate::features::attacks;
 use crate::features::banks::{BankList, SaveStatus};
 use crate::features::branches::Comparison;
 use crate::features::chain_strip::Strip;
@@ -19,7 +20,6 @@ use crate::features::settings::SettingsSummary;
 use crate::features::share::print::Printout;
 use crate::features::share::{self, Share};
 use crate::features::sidebar::Narration;
-use crate::features::sidebar::happened::{self, Happening};
 use crate::features::tamper::TamperPanel;
 use crate::features::timeline::TimelineBar;
 use crate::features::timeline::awaited::ClockNote;
@@ -80,8 +80,8 @@ pub struct PageModel {
     /// The number of servers.
     pub servers: usize,
     pub tracker: Rc<Tracker>,
-    /// The latest elections and faults, unless a lesson is told.
-    pub happened: Vec<Happening>,
+    /// *Your attacks*, while the sidebar shows it.
+    pub(crate) attacks: Option<Rc<attacks::Panel>>,
     /// A search for a failure, while the sidebar shows it.
     pub search: Option<Rc<search::View>>,
     /// The moment that is shown.
@@ -219,6 +219,7 @@ impl Driver {
 
     fn process_events(&mut self) {
         self.sync_reader_branch();
+        self.follow_attacks();
         self.sync_tampering();
         self.sync_clock();
         self.update_announcement();
@@ -283,13 +284,7 @@ impl Driver {
             printout,
             servers: self.simulation().world().nodes().count(),
             tracker: self.screen.follower.tracker(&self.session.run.branches),
-            happened: match narration.why {
-                Some(_) => happened::latest(
-                    &self.session.run.branches,
-                    self.session.run.imported.is_none(),
-                ),
-                None => Vec::new(),
-            },
+            attacks: self.attacks_panel(&narration),
             narration,
             search: self.search_view(),
             time: self.simulation().world().now(),

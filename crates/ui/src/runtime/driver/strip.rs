@@ -25,7 +25,8 @@ impl Driver {
         }
         strip.second = (browser::clock_ms() / 1000.0) as u64;
         let before = self.screen.shown.as_ref().and_then(|shown| shown.strip.as_deref());
-        if let Some(before) = before.filter(|before| run.playing && before.second == strip.second)
+        if let Some(before) = before.filter(|before| before.second == strip.second)
+            && self.is_playing()
             && browser::prefers_reduced_motion()
         {
             strip.hold_nonces(before);

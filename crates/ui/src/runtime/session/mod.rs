@@ -305,7 +305,7 @@ impl Session {
         OpenRun { speed: self.own_run().speed, ..OpenRun::new(history).starting() }
     }
 
-    fn own_run(&self) -> &OpenRun {
+    pub(crate) fn own_run(&self) -> &OpenRun {
         self.own.as_deref().unwrap_or(&self.run)
     }
 

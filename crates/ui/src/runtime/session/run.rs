@@ -7,6 +7,8 @@ use super::storage::Storage;
 use crate::base::{ServerId, Time};
 use crate::chain::forge::Forgery;
 use crate::disk::{Disk, DiskError, Image, MemoryDisk};
+#[cfg(target_arch = "wasm32")]
+use crate::features::attacks::Campaign;
 use crate::features::banks::Entry;
 use crate::features::compare::CompareOptions;
 use crate::features::lesson::player::LessonPlayer;
@@ -41,6 +43,7 @@ pub struct OpenRun {
     /// Tampered blocks that are being mined again.
     pub forgery: Option<Forgery>,
     pub seeking: Option<Seeking>,
+    /// Whether neither the user nor a lesson has paused the run. A panel may still hold the clock.
     pub playing: bool,
     pub speed: Speed,
     /// The turn after which the next timeline event pauses playback.
@@ -55,6 +58,9 @@ pub struct OpenRun {
     /// Banners that stay until they are dismissed.
     pub sticky_banners: Vec<Banner>,
     pub arrival: Arrival,
+    /// The state of *Your attacks*.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) attacks: Campaign,
 }
 
 /// The work that is left to the driver when a run is shown for the first time.
@@ -91,6 +97,8 @@ impl OpenRun {
             lag: LagMeter::default(),
             sticky_banners: Vec::new(),
             arrival: Arrival::default(),
+            #[cfg(target_arch = "wasm32")]
+            attacks: Campaign::default(),
         }
     }
 

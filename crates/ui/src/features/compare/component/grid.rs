@@ -94,7 +94,7 @@ fn body(cell: &Cell, column: &Column) -> Html {
                 { payment.glyph.view() }
                 <span>{ format!("{} → {} ", payment.from, payment.to) }{ amount }</span>
                 if payment.others > 0 {
-                    <em>{ format!("+{}", payment.others) }</em>
+                    <em class="further">{ format!("and {} more", payment.others) }</em>
                 }
             </p>
             if !cell.card.remark.is_empty() {

@@ -151,7 +151,7 @@ pub fn PayCard(props: &Props) -> Html {
                         }) }</>
                     </select>
                 }
-                <p id="pay-says" class={classes!("pay-status", hint.as_ref().is_some_and(|hint| hint.0).then_some("wrong"))} role="status">
+                <p id="pay-says" class={classes!("pay-status", hint.as_ref().is_some_and(|hint| hint.0).then_some("is-wrong"))} role="status">
                     if let Some((_, hint)) = hint {
                         { hint }
                     }
