@@ -61,19 +61,34 @@ impl Span {
     /// Parses a duration like [`str::parse`], for a field or flag in which a number without a unit
     /// counts in `unit`.
     pub fn parse_in(text: &str, unit: Self) -> Result<Self, SpanError> {
-        text.parse().or_else(|_| unit.times_number(text.trim()))
+        text.parse().or_else(|_| unit.times_number(text.trim()).ok_or(SpanError))
     }
 
-    /// Multiplies by a number in text, and rounds to whole microseconds.
-    fn times_number(self, number: &str) -> Result<Self, SpanError> {
-        // A float would round the largest whole numbers.
-        if let Ok(whole) = number.parse::<u64>() {
-            return whole.checked_mul(self.0).map(Self).ok_or(SpanError);
+    /// Multiplies by a decimal number such as `2`, `.5` or `1.5e3`, and rounds to whole microseconds.
+    ///
+    /// A float would round the largest numbers, and its parser is 1% of the page's download.
+    fn times_number(self, number: &str) -> Option<Self> {
+        /// Further decimals are far below a microsecond, and would overflow.
+        const DECIMALS_MAX: usize = 20;
+
+        let (significand, exponent) = number.split_once(['e', 'E']).unwrap_or((number, "0"));
+        let (whole, decimals) = significand.split_once('.').unwrap_or((significand, ""));
+        if !decimals.bytes().all(|digit| digit.is_ascii_digit()) {
+            return None;
         }
-        let number: f64 = number.parse().map_err(|_| SpanError)?;
-        let us = (number * self.0 as f64).round();
-        let is_valid = number.is_sign_positive() && us < u64::MAX as f64;
-        is_valid.then_some(Self(us as u64)).ok_or(SpanError)
+        let decimals = &decimals[..decimals.len().min(DECIMALS_MAX)];
+        let digits: u128 = [whole, decimals].concat().parse().ok()?;
+        let scaled = digits.checked_mul(self.0.into())?;
+
+        // Put the decimal point back.
+        let shift = exponent.parse::<i32>().ok()?.checked_sub(decimals.len() as i32)?;
+        let power = 10_u128.saturating_pow(shift.unsigned_abs());
+        let us = if shift < 0 {
+            scaled.checked_add(power / 2)? / power
+        } else {
+            scaled.checked_mul(power)?
+        };
+        us.try_into().ok().map(Self)
     }
 }
 
@@ -99,7 +114,7 @@ impl FromStr for Span {
         ];
         let split = |(name, unit)| Some((text.trim().strip_suffix(name)?, unit));
         let (number, unit): (&str, Self) = UNITS.into_iter().find_map(split).ok_or(SpanError)?;
-        unit.times_number(number.trim_end())
+        unit.times_number(number.trim_end()).ok_or(SpanError)
     }
 }
 
@@ -171,6 +186,12 @@ mod tests {
             ("150ms", 150_000),
             ("0.5s", 500_000),
             (".5s", 500_000),
+            ("+5.s", 5_000_000),
+            ("1.5e3ms", 1_500_000),
+            ("25E-1s", 2_500_000),
+            ("1e-99s", 0),
+            ("0e99s", 0),
+            ("0.6666666666666666666666666666666666666666s", 666_667),
             ("1.001ms", 1001),
             ("0.3333333s", 333_333),
             (" 2 s ", 2_000_000),
@@ -184,7 +205,8 @@ mod tests {
             assert_eq!(Span(us).to_string().parse(), Ok(Span(us)), "{text}");
         }
         let too_long = ["18446744073709551615ms", "18446744073709551616us", "1e99s", "infs"];
-        for text in ["", "s", "-2s", "-0s", "1,5s", "2m", "1s2", "NaNs"].iter().chain(&too_long) {
+        let malformed = ["", "s", ".s", "1es", ".+5s", "-2s", "-0s", "1,5s", "2m", "1s2", "NaNs"];
+        for text in malformed.iter().chain(&too_long) {
             assert_eq!(text.parse::<Span>(), Err(SpanError), "{text}");
             assert_eq!(Span::parse_in(text, Span::ms(1)), Err(SpanError), "{text}");
         }
