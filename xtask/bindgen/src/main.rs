@@ -3,6 +3,7 @@
 //! wasm-bindgen-cli also contains a test runner with a web server and an HTTP client, which a first
 //! build would have to compile.
 
+mod locals;
 mod order;
 
 use std::error::Error;
@@ -31,7 +32,8 @@ fn main() -> Result<(), Box<dyn Error>> {
             if is_stripped {
                 let name = Path::new(module).file_stem().ok_or(USAGE)?.display();
                 let bound = Path::new(folder).join(format!("{name}_bg.wasm"));
-                fs::write(&bound, order::sort_functions(&fs::read(&bound)?)?)?;
+                let wasm = locals::sort_locals(&fs::read(&bound)?)?;
+                fs::write(&bound, order::sort_functions(&wasm)?)?;
             }
         }
         _ => return Err(USAGE.into()),
