@@ -137,7 +137,7 @@ pub fn feedback(narration: &Narration, send: &Callback<Command>) -> Html {
     html! {
         if let Some(text) = &narration.feedback {
             <p class="feedback">
-                <span role="status">{ text }if narration.asks_for_play { { " The clock is paused." } }</span>
+                <span role={(!narration.is_feedback_announced).then_some("status")}>{ text }if narration.asks_for_play { { " The clock is paused." } }</span>
                 if narration.asks_for_play {
                     <button type="button" class="button go" onclick={press(send, Command::Play(true))}>{ Icon::Play.view() }{ "Continue" }</button>
                 }

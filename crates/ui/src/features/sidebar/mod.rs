@@ -76,6 +76,8 @@ pub struct Narration {
     pub moves: Option<(&'static str, Vec<(String, String)>)>,
     /// The state of the current attempt at a challenge, or else the outcome of the last one.
     pub feedback: Option<String>,
+    /// Whether the page's announcements include the feedback, so that it is no live region itself.
+    pub is_feedback_announced: bool,
     /// Whether the attempt cannot go on until the visitor presses Play.
     pub asks_for_play: bool,
     /// The outcomes of the attempts before that one, oldest first.

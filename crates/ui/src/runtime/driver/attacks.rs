@@ -2,6 +2,7 @@
 
 use super::Driver;
 use crate::features::attacks::{Panel, Setting, Step};
+use crate::features::lesson::tour;
 use crate::features::sidebar::imported_run::{ImportedRun, Origin};
 use crate::features::sidebar::{Narration, Tone, announce};
 use crate::platform::address::Display;
@@ -52,7 +53,12 @@ impl Driver {
     pub(super) fn news(&mut self) -> Option<String> {
         let last_seen = self.screen.announced_up_to;
         let Some(setting) = self.attack_setting() else {
-            return announce::since(self.simulation(), last_seen);
+            // The tour words a step's result itself, and it must not be heard twice.
+            let reader = self.session.run.script.reader.as_ref();
+            return match reader.filter(|reader| tour::is_tour(reader) && reader.is_hands_on()) {
+                Some(reader) => tour::feedback(reader, self.simulation().world()),
+                None => announce::since(self.simulation(), last_seen),
+            };
         };
         let run = &mut self.session.run;
         run.attacks.announcement(&run.branches, setting, last_seen)

@@ -138,6 +138,7 @@ pub(super) fn narration(
     Narration {
         who: format!("{}. {}", step + 1, title.trim_end_matches('.')),
         feedback,
+        is_feedback_announced: true,
         prompt,
         actions: Some(actions),
         has_tracker: !matches!(task, Task::Crash | Task::Election | Task::Forge),
@@ -145,6 +146,12 @@ pub(super) fn narration(
         hides_hashes: task < Task::Forge,
         ..narration
     }
+}
+
+/// Returns the sentence below the text of the visitor's step, if they are in one and it has any.
+pub fn feedback(player: &LessonPlayer, world: &World) -> Option<String> {
+    let task = *TASKS.get(player.step_index())?;
+    guidance(task, player.tour.as_ref()?, world).0
 }
 
 /// Returns what to say below the step's text, and the button that leads on.
