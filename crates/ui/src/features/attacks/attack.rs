@@ -101,7 +101,10 @@ impl<'a> Attack<'a> {
             ActionKind::Stop { .. } => format!("shut down {}", self.victim_names()),
             ActionKind::Pause { .. } => format!("paused {}", self.victim_names()),
             // The browser's storage does this too, when it is full.
-            ActionKind::FillDisk { server } => return format!("{server}’s disk filled up."),
+            ActionKind::FillDisk { .. } => {
+                let comma = if self.leader.is_some() { "," } else { "" };
+                return format!("The disk of {}{comma} filled up.", self.victim_names());
+            }
             ActionKind::Partition { .. } if self.victims.is_empty() => {
                 "partitioned the network".to_owned()
             }

@@ -94,6 +94,11 @@ impl Campaign {
         is_used.then(|| Note::write(self.closed_score(), simulation))
     }
 
+    /// Whether *Next* has started an attack that has steps left.
+    pub fn is_preparing(&self) -> bool {
+        self.plan.is_some()
+    }
+
     pub fn has_power_cut(&self) -> bool {
         self.score.rows.iter().any(|row| row.id == Some(power_cut::ROW_ID))
     }

@@ -99,7 +99,7 @@ fn recovered(committed: &Committed, height: Index, balances: &[u64]) -> String {
         Some(paid) => format!("{} {}", count(paid, "payment"), plural(paid, "was", "were")),
     };
     let total = balances.iter().copied().fold(0, u64::saturating_add);
-    format!("{what} recovered, and the total is still {}.", thousands(total))
+    format!("{what} recovered. The total is still {}.", thousands(total))
 }
 
 fn amounts(balances: &Balances) -> Vec<u64> {

@@ -126,7 +126,7 @@ impl Visit {
     fn result(&mut self) -> String {
         for _ in 0..2_000 {
             let (outcome, text) = self.newest();
-            if self.campaign.plan.is_none() && outcome != Outcome::Open {
+            if !self.campaign.is_preparing() && outcome != Outcome::Open {
                 return text;
             }
             self.run(self.refresh_ms);
@@ -185,7 +185,7 @@ fn the_button_leads_through_every_attack_however_long_the_visitor_waits() {
         for (label, ending) in [
             (
                 "Cut the power to the whole bank",
-                "2 payments were recovered, and the total is still 300.",
+                "2 payments were recovered. The total is still 300.",
             ),
             ("Forge a block", "checked its disk, and refused to start."),
             ("Let a server lie", "own signatures prove that it lied."),

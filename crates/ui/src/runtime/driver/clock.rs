@@ -73,10 +73,12 @@ impl Driver {
         let world = run.branches.shown().world();
         let is_in_past = self.is_in_past();
 
-        // A presentation must not freeze before its audience, and a replay has more to show.
+        // A presentation must not freeze before its audience. A replay, a lesson's step and an
+        // attack that is being prepared have more to show.
         let demand = run.script.demand(world.now(), self.is_in_script());
         let is_needed = self.screen.display == Display::Lecture
             || is_in_past
+            || run.attacks.is_preparing()
             || matches!(demand, Demand::Step(_) | Demand::Clock)
             || run.pauses_at.is_some_and(|end| world.now() < end);
         self.clock.rest.observe(world, is_needed);
