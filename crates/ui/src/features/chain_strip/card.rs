@@ -11,6 +11,7 @@ use crate::view::ClusterView;
 
 const EMPTY: &str = "No payments";
 const NEW_LEADER: &str = "New leader, no payments";
+const NEW_LEADER_BRIEF: &str = "New leader";
 
 /// A block as a card: a header, two lines of content, and a foot with its hashes.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -175,7 +176,14 @@ impl BlockCard {
     /// Returns the content of a block without payments, in the words that fit a slim card.
     pub fn brief(&self) -> &'static str {
         let opens_term = matches!(&self.lines[..], [Line::Remark(text)] if text == NEW_LEADER);
-        if opens_term { "New leader" } else { EMPTY }
+        if opens_term { NEW_LEADER_BRIEF } else { EMPTY }
+    }
+
+    /// Shortens the content of a new leader's block, which a phone's card has no room for.
+    pub fn shorten(&mut self) {
+        if self.brief() == NEW_LEADER_BRIEF {
+            self.lines = vec![Line::Remark(NEW_LEADER_BRIEF.into())];
+        }
     }
 
     /// Returns the state as the header words it.

@@ -85,10 +85,13 @@ impl Strip {
         let mut indexes = visible_indexes(&main, copy, state, layout.cards);
         let columns = fit_columns(&main, fork.as_ref(), &mut indexes, layout, edit.is_some());
         let view = shown.view(|_| indexes.first.saturating_sub(1)..=indexes.last);
-        let cards = match edit.zip(copy) {
+        let mut cards = match edit.zip(copy) {
             Some((edit, server)) => copy_cards(&logs, &view, edit, server, &indexes),
             None => main_cards(&main, &view, &indexes),
         };
+        if layout.is_narrow {
+            cards.iter_mut().for_each(BlockCard::shorten);
+        }
         let places = indexes.first..indexes.first + columns.len() as u64;
         let fork = fork.and_then(|fork| fork_row(branches, &main, &fork, places, layout));
         let mut strip = Self {
