@@ -3,7 +3,7 @@
 use e2e::Page;
 use serde_json::{Value, json};
 
-/// Follows the README's "Try this first" by pointer, without changing the speed or skipping time.
+/// Follows the README's "Try this first" up to the power cut, by pointer, without changing the speed or skipping time.
 pub async fn the_readmes_steps_work_at_the_default_speed(page: &Page) {
     assert_eq!(speed(page).await, "Auto");
     let first = page.leader().await;
@@ -31,8 +31,22 @@ pub async fn the_readmes_steps_work_at_the_default_speed(page: &Page) {
     page.wait_patiently("every server has all payments", async || all_say(page, 130).await).await;
     assert_eq!(page.balance("Alice").await, Some(70));
     attacks_show(page, "3 payments were recovered").await;
+}
+
+/// Follows *Next* from the power cut to the bank that loses money, also at the default speed.
+pub async fn next_leads_through_the_other_attacks(page: &Page) {
+    page.leader().await;
+    page.action("Crash the leader").click().await;
+    attacks_show(page, "1 survived").await;
+    page.action("Partition the network").click().await;
+    page.action("Pay Bob 10").click().await;
+    bob_is_paid(page, 1).await;
 
     let attacks = page.region("Your attacks");
+    page.run("window.hasPower = true", vec![]).await;
+    attacks.button("Next Cut the power to the whole bank").click().await;
+    attacks_show(page, "1 payment was recovered").await;
+    assert_eq!(page.run("return window.hasPower", vec![]).await, Value::Null, "a real reload");
     attacks.button("Next Forge a block").click().await;
     attacks_show(page, "refused to start").await;
     page.assert_no_violations().await;
