@@ -18,9 +18,9 @@ const PRESS: &str = r#"
       return drawn(`key '${key}'`);
     }
     const name = (it) => it.ariaLabel ?? it.textContent;
-    const opensDialog = /^(Print|Save|Download|Copy|Projector)|file/i;
+    const leavesPage = /^(Print|Save|Download|Copy|Projector|Next Cut the power)|file/i;
     const controls = [...document.querySelectorAll('button, [role=button]')]
-      .filter((it) => it.checkVisibility() && !it.closest('[inert]') && !opensDialog.test(name(it)));
+      .filter((it) => it.checkVisibility() && !it.closest('[inert]') && !leavesPage.test(name(it)));
     const counts = window.presses ??= new Map();
     const kind = (it) => name(it).replace(/\d+|Alice|Bob|Carol/g, '').slice(0, 16);
     const count = (it) => counts.get(kind(it)) ?? 0;
