@@ -112,10 +112,11 @@ fn swarm_prints_a_json_line_per_seed_and_a_summary() {
 #[test]
 fn a_seed_that_fails_leaves_a_run_that_fails_again() {
     let out = concat!(env!("CARGO_TARGET_TMPDIR"), "/failing");
+    // An earlier seed fails with a run that takes a minute to shrink.
     let output = raftbank(&[
         "swarm",
         "--seeds",
-        "0..200",
+        "5..200",
         "--jobs",
         "1",
         "--json",

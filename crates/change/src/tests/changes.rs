@@ -67,7 +67,7 @@ fn no_other_suggestion_is_accused() {
 }
 
 #[test]
-#[ignore = "slow; `cargo xtask test --all` runs it"]
+#[ignore = "takes over a minute; `cargo xtask test --explore` runs it"]
 fn unchanged_raft_passes_ten_million_steps() {
     let (mut steps, mut seed) = (0, 0);
     while steps < 10_000_000 {

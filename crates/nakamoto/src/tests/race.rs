@@ -12,6 +12,11 @@ fn count(settings: RaceSettings, trials: u64, seed: u64) -> Tally {
     race.tally()
 }
 
+/// Returns the number of trials that `RAFTBANK_TRIALS` asks for, or else the default.
+fn trials_or(default: u64) -> u64 {
+    std::env::var("RAFTBANK_TRIALS").map_or(default, |text| text.parse().unwrap())
+}
+
 #[test]
 fn the_formula_gives_the_published_values() {
     for (share, confirmations, expected) in TABLE {
@@ -22,11 +27,9 @@ fn the_formula_gives_the_published_values() {
     assert!((1e-44..1e-42).contains(&RaceSettings::new(0.01, 30).unwrap().formula()));
 }
 
-/// `RAFTBANK_TRIALS=10000` runs more.
 #[test]
 fn counted_attacks_are_within_three_standard_errors_of_the_formula() {
-    let trials =
-        std::env::var("RAFTBANK_TRIALS").map_or(effort(100, 500), |text| text.parse().unwrap());
+    let trials = trials_or(effort(100, 500));
     for (share, confirmations, expected) in TABLE {
         let tally = count(RaceSettings::new(share, confirmations).unwrap(), trials, 1);
         let rate = tally.rate();
@@ -39,12 +42,20 @@ fn counted_attacks_are_within_three_standard_errors_of_the_formula() {
     }
 }
 
+#[test]
+fn a_weak_attacker_succeeds_as_often_as_the_formula_says() {
+    check_weak_attacker(trials_or(effort(1_000, 2_000)));
+}
+
 /// One attempt of this attacker takes most of a block interval. With attempts in fixed steps, 1.63%
 /// succeeded, which 20,000 trials tell from 2%.
 #[test]
-fn a_weak_attacker_succeeds_as_often_as_the_formula_says() {
-    let trials = std::env::var("RAFTBANK_TRIALS")
-        .map_or(effort(1_000, 20_000), |text| text.parse().unwrap());
+#[ignore = "takes several minutes; `cargo xtask test --explore` runs it"]
+fn many_trials_confirm_the_weak_attackers_rate() {
+    check_weak_attacker(20_000);
+}
+
+fn check_weak_attacker(trials: u64) {
     let settings = RaceSettings::new(0.01, 1).unwrap();
     // On one core, this test would go on for minutes after all the others.
     let rate = std::thread::scope(|scope| {

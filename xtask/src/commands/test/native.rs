@@ -18,7 +18,12 @@ const TESTER_TESTS: [&str; 4] = [
 ];
 
 /// The ignored tests that only `--explore` runs.
-const LONG_TESTS: [&str; 2] = ["most_planted_bugs", "an_oversized_snapshot_is_refused"];
+const LONG_TESTS: [&str; 4] = [
+    "most_planted_bugs",
+    "an_oversized_snapshot_is_refused",
+    "many_trials_confirm_the_weak_attackers_rate",
+    "unchanged_raft_passes_ten_million_steps",
+];
 
 pub fn tests(context: &mut Context) -> Result<()> {
     let mut cargo = sized_tests(context, &["--tests"]);

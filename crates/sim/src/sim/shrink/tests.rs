@@ -7,10 +7,13 @@ use crate::sim::swarm::{FailureKind, Options, run_with};
 /// A candidate limit that keeps the tests quick.
 const FEW: u32 = 400;
 
+/// The first seed that is tried. An earlier one fails with a run that takes minutes to shrink.
+const FIRST_SEED: u64 = 5;
+
 /// Returns the failure of the first seed that fails with this rule switched off.
 fn failure(rule: Rule) -> Failure {
     let options = Options { rules: Rules::ALL_ON.without(rule), digest: false, sought: None };
-    let found = (0..200).find_map(|seed| run_with(seed, &options).err());
+    let found = (FIRST_SEED..200).find_map(|seed| run_with(seed, &options).err());
     found.expect("one of the first seeds finds it")
 }
 
