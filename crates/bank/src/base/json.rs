@@ -18,16 +18,29 @@ pub fn parse<T: DeserializeOwned>(text: &str) -> Result<T, Error> {
 
 /// Puts the path before an error. `is_refused` says whether a start of the text has a wrong value.
 fn with_path(error: Error, text: &str, is_refused: &dyn Fn(&str) -> bool) -> Error {
-    let earlier_lines = text.split_inclusive('\n').take(error.line().saturating_sub(1));
-    let position = earlier_lines.map(str::len).sum::<usize>() + error.column();
-    let read = text[..text.floor_char_boundary(position)].trim_end();
-
-    // serde_json may read the comma or bracket after a wrong value before it reports that value.
-    let up_to_value = read.strip_suffix([',', ']', '}']).filter(|shorter| is_refused(shorter));
-    match path_at_end(up_to_value.unwrap_or(read)).as_str() {
+    match path_at_end(read_until(&error, text, is_refused)).as_str() {
         "" => error,
         path => Error::custom(format_args!("{path}: {error}")),
     }
+}
+
+/// Returns the start of the text that ends in, or just after, the value that the error is about.
+fn read_until<'a>(error: &Error, text: &'a str, is_refused: &dyn Fn(&str) -> bool) -> &'a str {
+    let earlier_lines = text.split_inclusive('\n').take(error.line().saturating_sub(1));
+    let position = earlier_lines.map(str::len).sum::<usize>() + error.column();
+
+    // A type that parses its value a second time reports a position within that value. The value
+    // is then the last one of the shortest start that is refused.
+    if error.is_data() && !is_refused(&text[..text.ceil_char_boundary(position + 1)]) {
+        let ends: Vec<usize> = text.match_indices([',', ']', '}']).map(|(end, _)| end).collect();
+        let first_refused = ends.partition_point(|end| !is_refused(&text[..*end]));
+        return ends.get(first_refused).map_or(text, |end| &text[..*end]);
+    }
+
+    // serde_json may read the comma or bracket after a wrong value before it reports that value.
+    let read = text[..text.floor_char_boundary(position)].trim_end();
+    let ends_in_value = |shorter: &&str| !shorter.trim_end().ends_with('[') && is_refused(shorter);
+    read.strip_suffix([',', ']', '}']).filter(ends_in_value).unwrap_or(read)
 }
 
 /// The place in an object or an array that is being read.
@@ -85,7 +98,8 @@ fn skip_string(bytes: &mut impl Iterator<Item = (usize, u8)>) -> Option<usize> {
 mod tests {
     use super::*;
     use proptest::prelude::*;
-    use serde::Deserialize;
+    use serde::{Deserialize, Deserializer};
+    use serde_json::value::RawValue;
 
     #[derive(Debug, Deserialize)]
     #[serde(deny_unknown_fields)]
@@ -98,6 +112,13 @@ mod tests {
         _sizes: Vec<Even>,
         #[serde(default, rename = "trees")]
         _trees: Vec<Tree>,
+        #[serde(default, rename = "nested", deserialize_with = "parse_again")]
+        _nested: Vec<u8>,
+    }
+
+    fn parse_again<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<u8>, D::Error> {
+        let raw = <&RawValue>::deserialize(deserializer)?;
+        serde_json::from_str(raw.get()).map_err(D::Error::custom)
     }
 
     /// A value that is refused only after it has been read.
@@ -128,6 +149,8 @@ mod tests {
             (r#"{"name": "", "trees": [{"name": "", "size": 1}]}"#, "trees[0].size: odd"),
             (r#"{"name": "", "trees": [{"colour": 1}]}"#, "trees[0].colour: unknown field"),
             (r#"{"name": "", "trees": [{"name": "cut"#, "trees[0].name: EOF"),
+            (r#"{"name": "", "nested": [1, 2, -3], "size": 2}"#, "nested: invalid value"),
+            (r#"{"name": "", "trees": [[]]}"#, "trees[0]: invalid length"),
             (r#"{"size": 2}"#, "missing field `name` at line 1 column 11"),
             (r#"{"name": ""} {"#, "trailing characters"),
         ] {
