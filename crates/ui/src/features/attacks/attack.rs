@@ -95,7 +95,7 @@ impl<'a> Attack<'a> {
     }
 
     /// Says what `subject` did: `You crashed S2, the leader.`
-    pub fn deed(&self, subject: &str) -> String {
+    pub fn description(&self, subject: &str) -> String {
         let predicate = match self.action {
             ActionKind::Crash { .. } => format!("crashed {}", self.victim_names()),
             ActionKind::Stop { .. } => format!("shut down {}", self.victim_names()),

@@ -29,7 +29,7 @@ fn row(row: &Row) -> Html {
         Outcome::Lost => ("is-lost", "money lost"),
     };
     html! {
-        <li {class}><i role="img" aria-label={spoken}></i><b>{ &row.deed }</b>{ " " }<span>{ &row.result }</span></li>
+        <li {class}><i role="img" aria-label={spoken}></i><b>{ &row.description }</b>{ " " }<span>{ &row.result }</span></li>
     }
 }
 

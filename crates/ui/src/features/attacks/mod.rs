@@ -136,7 +136,7 @@ impl Campaign {
             let result = row.id.map(|id| (id, row.outcome));
             if let Some(result) = result.filter(|result| !self.heard.contains(result)) {
                 self.heard.push(result);
-                sentences.push(format!("{} {}", row.deed, row.result));
+                sentences.push(format!("{} {}", row.description, row.result));
             }
         }
         self.heard.drain(..self.heard.len().saturating_sub(HEARD_MAX));

@@ -73,8 +73,8 @@ impl Before {
                 (Outcome::Open, standstill(world, &Headline::of(world)).unwrap_or_else(waiting))
             }
         };
-        let deed = "You cut the power to the whole bank.".to_owned();
-        Row { id: Some(ROW_ID), deed, result, outcome }
+        let description = "You cut the power to the whole bank.".to_owned();
+        Row { id: Some(ROW_ID), description, result, outcome }
     }
 }
 

@@ -8,7 +8,7 @@ use crate::sim::history::History;
 use crate::sim::{Action, Config, Disks, Simulation, World};
 use crate::trace::MessageId;
 
-pub const DEED: &str = "You switched off a rule, and dropped a reply.";
+pub const DESCRIPTION: &str = "You switched off a rule, and dropped a reply.";
 pub const AWAITED: &str = "Alice has no reply, so she will ask again.";
 
 const SEED: u64 = 42;

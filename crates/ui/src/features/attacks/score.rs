@@ -33,7 +33,7 @@ pub struct Row {
     /// The turn of the attack, unless it belongs to an earlier run.
     #[serde(skip)]
     pub id: Option<u64>,
-    pub deed: String,
+    pub description: String,
     /// The result, or what it waits for.
     pub result: String,
     pub outcome: Outcome,
@@ -110,9 +110,12 @@ impl Score {
                 None if is_last_attack => (Outcome::Open, rule_off::AWAITED.to_owned()),
                 None => result::of(&attack, branches, &headline, is_newest),
             };
-            let deed =
-                if is_last_attack { rule_off::DEED.to_owned() } else { attack.deed(subject) };
-            self.add(kind, Row { id: Some(attack.turn), deed, result, outcome });
+            let description = if is_last_attack {
+                rule_off::DESCRIPTION.to_owned()
+            } else {
+                attack.description(subject)
+            };
+            self.add(kind, Row { id: Some(attack.turn), description, result, outcome });
         }
         self
     }

@@ -149,7 +149,7 @@ impl Visit {
 
     fn newest(&self) -> (Outcome, String) {
         let row = self.panel().score.rows.pop().expect("there is an attack");
-        (row.outcome, format!("{} {}", row.deed, row.result).replace('\u{a0}', " "))
+        (row.outcome, format!("{} {}", row.description, row.result).replace('\u{a0}', " "))
     }
 
     fn followers(&self) -> Vec<ServerId> {
@@ -206,8 +206,10 @@ fn the_button_leads_through_every_attack_however_long_the_visitor_waits() {
         assert!(visit.result().contains("dropped a reply. Alice was charged twice"));
         let next = visit.panel().next.and_then(|next| next.command);
         assert_eq!(next, Some(Command::Compare(CompareCommand::Steps)));
-        for deed in ["crashed S", "cut off", "cut the power", "forged", "let S", "switched off"] {
-            assert_eq!(visit.times_heard(&format!("You {deed}")), 1, "{:?}", visit.heard);
+        for description in
+            ["crashed S", "cut off", "cut the power", "forged", "let S", "switched off"]
+        {
+            assert_eq!(visit.times_heard(&format!("You {description}")), 1, "{:?}", visit.heard);
         }
 
         // The visitor's own bank has taken no lasting harm.

@@ -34,7 +34,7 @@ fn is_true(simulation: &Simulation, record: &Record, row: &Row) -> Option<bool> 
     let mut actions = world.actions().iter().zip(1_u64..);
     let (action, _) = actions.find(|(action, count)| Some(action.after_steps + count) == row.id)?;
     let at = action.at;
-    let old = match row.deed.split_once(", the leader") {
+    let old = match row.description.split_once(", the leader") {
         Some((start, _)) => Some(reign_at(record, server(start.rsplit(' ').next()?)?, at)?),
         None => None,
     };

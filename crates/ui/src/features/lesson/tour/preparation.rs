@@ -60,10 +60,10 @@ pub(super) fn prepare(
 
 /// Describes the actions of a preparation, if it has taken any.
 pub(super) fn report(actions: &[Stamped]) -> Option<String> {
-    let mut deeds: Vec<(&str, Vec<ServerId>)> = Vec::new();
+    let mut descriptions: Vec<(&str, Vec<ServerId>)> = Vec::new();
     let mut payments = 0;
     for stamped in actions {
-        let (deed, server) = match stamped.action.kind() {
+        let (description, server) = match stamped.action.kind() {
             ActionKind::Submit { .. } => {
                 payments += 1;
                 continue;
@@ -76,16 +76,16 @@ pub(super) fn report(actions: &[Stamped]) -> Option<String> {
             ActionKind::Members { .. } => ("made all five servers members", None),
             _ => ("reset the settings", None),
         };
-        match deeds.iter_mut().find(|(earlier, _)| *earlier == deed) {
+        match descriptions.iter_mut().find(|(earlier, _)| *earlier == description) {
             Some((_, servers)) => servers.extend(server),
-            None => deeds.push((deed, server.into_iter().collect())),
+            None => descriptions.push((description, server.into_iter().collect())),
         }
     }
-    let phrase = |(deed, servers): (&str, Vec<ServerId>)| match servers.len() {
-        0 => deed.to_owned(),
-        _ => format!("{deed} {}", names(&servers)),
+    let phrase = |(description, servers): (&str, Vec<ServerId>)| match servers.len() {
+        0 => description.to_owned(),
+        _ => format!("{description} {}", names(&servers)),
     };
-    let mut phrases: Vec<String> = deeds.into_iter().map(phrase).collect();
+    let mut phrases: Vec<String> = descriptions.into_iter().map(phrase).collect();
     if payments > 0 {
         phrases.push(format!("sent {}", count_in_words(payments, "payment")));
     }

@@ -129,7 +129,7 @@ impl Task {
     /// Putting something right is never pointed out.
     pub fn detour(self, action: &Action, world: &World) -> Option<String> {
         use ActionKind as Kind;
-        let (is_asked, deed) = match action.kind() {
+        let (is_asked, description) = match action.kind() {
             Kind::Submit { operation: Operation::Transfer { .. }, client, .. } => {
                 let is_asked = match self {
                     Self::PayOnOneServer | Self::Pay => true,
@@ -164,7 +164,8 @@ impl Task {
             | Kind::Mend { .. } => return None,
             _ => (false, "did something else".to_owned()),
         };
-        (!is_asked).then(|| format!("You {deed}, but this step asks you to {}.", self.request()))
+        (!is_asked)
+            .then(|| format!("You {description}, but this step asks you to {}.", self.request()))
     }
 
     fn request(self) -> &'static str {
