@@ -3,6 +3,7 @@
 use crate::bank::Operation;
 use crate::base::ServerId;
 use crate::client::Status;
+use crate::model::queries::repair::is_repairing;
 use crate::raft::Role;
 use crate::server::Server;
 use crate::sim::World;
@@ -51,8 +52,8 @@ impl Awaited {
             Operation::Transfer { .. } => Self::Payment,
             Operation::Balance => Self::BalanceCheck,
         });
-        let is_repairing = world.nodes().any(|(id, _)| world.repair_stage(id).is_some());
-        request.min().or(is_repairing.then_some(Self::Repair)).or_else(|| Self::of_raft(world))
+        let repair = is_repairing(world).then_some(Self::Repair);
+        request.min().or(repair).or_else(|| Self::of_raft(world))
     }
 
     pub(crate) fn is_request(self) -> bool {

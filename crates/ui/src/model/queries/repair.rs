@@ -16,3 +16,8 @@ pub fn needs_repair(world: &World, id: ServerId) -> bool {
     });
     is_damaged && world.can_repair(id)
 }
+
+/// Whether any server is being repaired.
+pub(crate) fn is_repairing(world: &World) -> bool {
+    world.nodes().any(|(id, _)| world.repair_stage(id).is_some())
+}

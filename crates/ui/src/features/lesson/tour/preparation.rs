@@ -8,6 +8,7 @@ use super::task::{Task, changed_settings};
 use crate::base::{ServerId, Span, Time};
 use crate::disk::Disk;
 use crate::model::queries::actions::{is_cut, remedy};
+use crate::model::queries::repair::is_repairing;
 use crate::model::queries::{leader, leader_id};
 use crate::sim::history::Branches;
 use crate::sim::{Action, ActionKind, Mirror, Stamped, World};
@@ -157,10 +158,6 @@ fn remedies(task: Task, world: &World) -> Vec<Action> {
     let members = task.missing_members(world).filter(|_| !is_repairing(world));
     let members = members.map(|membership| Action::Members { membership });
     heal.into_iter().chain(servers).chain(members).collect()
-}
-
-fn is_repairing(world: &World) -> bool {
-    world.nodes().any(|(id, _)| world.repair_stage(id).is_some())
 }
 
 /// Whether nothing is under way, and every member knows that the leader's whole chain is committed.
