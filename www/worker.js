@@ -24,7 +24,7 @@ const BESIDE = ["manifest.webmanifest", "icon.svg", "icon-192.png"];
 // The side tools are large and few visitors need them, so they are kept only once they were used.
 const ON_DEMAND = "raftbank-tools";
 // The addresses that open a side tool: see crates/ui/src/platform/address.rs.
-const TOOL_LINK = /[#&](change|lab|own-raft)([=&]|$)/;
+const TOOL_LINK = /[#&](change|grade|homework|lab|own-raft)([=&%]|$)/;
 // A page that misses its tools shows the text of this file, above the button "Try again".
 const TOOLS_STATUS = `${SCOPE}${ON_DEMAND}.status`;
 const OUTDATED = "Raftbank has been updated. Try again to load the new version. As in any reload, only what is saved stays.";

@@ -62,6 +62,7 @@ fn Root(Props { view, send }: &Props) -> Html {
         ToolView::Change { fragment, is_sharing } => {
             html! { <ChangePage fragment={fragment.clone()} is_sharing={*is_sharing} {send} /> }
         }
+        ToolView::Grade { .. } => Html::default(),
         ToolView::LogViewer => html! { <main class="app log-viewer"><LogViewer {send} /></main> },
     }
 }

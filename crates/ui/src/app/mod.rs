@@ -117,6 +117,7 @@ pub fn App() -> Html {
     let tool = match page.tool.clone() {
         Some(Tool::Lab(fragment)) => Some(ToolView::Lab { fragment, is_sharing }),
         Some(Tool::Change(fragment)) => Some(ToolView::Change { fragment, is_sharing }),
+        Some(Tool::Grade(fragment)) => Some(ToolView::Grade { fragment }),
         Some(Tool::LogViewer) => Some(ToolView::LogViewer),
         Some(Tool::Race(_)) | None => None,
     };

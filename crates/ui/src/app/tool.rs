@@ -1,12 +1,12 @@
 //! The page's side of the tools' module: loads it through `www/js/tools.js`, shows a waiting screen
 //! meanwhile, and passes views and requests.
 //!
-//! Change Raft, the Log lab and the log viewer are a second WebAssembly module, so that a first
-//! visit does not download them. That module has a root of its own, and exchanges only JSON with
-//! the page (`model::tool`). It is fetched when a tool opens, and cached offline from then on. If
-//! an update has removed it from the host, the service worker (`www/worker.js`) leads to the new
-//! version, which also works for pages of earlier releases. The page keeps the top bar and the
-//! address.
+//! Change Raft, the Log lab, the log viewer and *Grade homework* are a second WebAssembly module,
+//! so that a first visit does not download them. That module has a root of its own, and exchanges
+//! only JSON with the page (`model::tool`). It is fetched when a tool opens, and cached offline
+//! from then on. If an update has removed it from the host, the service worker (`www/worker.js`)
+//! leads to the new version, which also works for pages of earlier releases. The page keeps the top
+//! bar and the address.
 
 use crate::model::command::Command;
 use crate::model::tool::{ToolRequest, ToolView};

@@ -23,6 +23,10 @@ pub enum ToolView {
         fragment: Rc<str>,
         is_sharing: bool,
     },
+    Grade {
+        /// The URL fragment, which may hold one student's work.
+        fragment: Rc<str>,
+    },
 }
 
 impl ToolView {
@@ -31,6 +35,7 @@ impl ToolView {
             Self::Lab { .. } => "Log lab",
             Self::LogViewer => "Log viewer",
             Self::Change { .. } => "Raft editor",
+            Self::Grade { .. } => "Homework grader",
         }
     }
 }

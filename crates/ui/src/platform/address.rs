@@ -2,8 +2,8 @@
 //!
 //! The fragment is a list of `key=value` pairs in any order, separated by `&`. Unknown keys are
 //! ignored. So are words without a value, such as section anchors, except `learn`, `lab`, `change`,
-//! `compare`, `race`, `own-raft` (the log viewer) and `guest` (an imported run or a lesson that has
-//! no link).
+//! `grade`, `compare`, `race`, `own-raft` (the log viewer) and `guest` (an imported run or a lesson
+//! that has no link).
 //!
 //! | key | value |
 //! |---|---|
@@ -11,6 +11,7 @@
 //! | `lesson` | the name of a lesson to open |
 //! | `lab` | the logs of an exercise, with `ask` and the facts that it gives: see `Lab` in `raftbank-tools` |
 //! | `change` | a script for Change Raft: see `link_code` in `raftbank-change` |
+//! | `homework` | one student's finished lessons: see [`raftbank_engine::scenario::Homework`] |
 //! | `compare` | the protocol to compare with, with `interval`, `confirmations` and `example`: see [`crate::features::compare::CompareOptions`] |
 //! | `race` | the attacker's percentage of the hash rate, with `confirmations` |
 //! | `view` | `lecture` for a projector, `embed` for an iframe; otherwise the full page |
@@ -104,6 +105,8 @@ impl<'a> LinkTarget<'a> {
 
 pub const LAB: &str = "lab";
 pub const CHANGE: &str = "change";
+pub const GRADE: &str = "grade";
+pub const HOMEWORK: &str = "homework";
 pub(crate) const COMPARE: &str = "compare";
 pub(crate) const RACE: &str = "race";
 const LEARN: &str = "learn";
@@ -120,6 +123,8 @@ pub(crate) enum Tool {
     Race(Rc<str>),
     /// Change Raft, with the fragment that holds its script.
     Change(Rc<str>),
+    /// *Grade homework*, with the fragment that holds one student's work or asks for the class.
+    Grade(Rc<str>),
 }
 
 /// The part of the page that an address leads to.
@@ -144,6 +149,8 @@ impl Destination {
             Self::Tool(Tool::Lab(fragment()))
         } else if has(CHANGE) {
             Self::Tool(Tool::Change(fragment()))
+        } else if has(GRADE) || pairs(address).any(is_homework) {
+            Self::Tool(Tool::Grade(fragment()))
         } else if has(RACE) {
             Self::Tool(Tool::Race(fragment()))
         } else if has(COMPARE) || has("example") {
@@ -163,13 +170,18 @@ impl Destination {
             Self::Learn => Some(LEARN),
             Self::Imported => Some(IMPORTED),
             Self::Compare(pairs)
-            | Self::Tool(Tool::Lab(pairs) | Tool::Race(pairs) | Tool::Change(pairs)) => {
-                Some(&**pairs)
-            }
+            | Self::Tool(
+                Tool::Lab(pairs) | Tool::Race(pairs) | Tool::Change(pairs) | Tool::Grade(pairs),
+            ) => Some(&**pairs),
             Self::Tool(Tool::LogViewer) => Some(LOG_VIEWER),
         };
         join(address, fragment.into_iter(), display)
     }
+}
+
+/// Whether a fragment's pair is a student's work, even if mail has cut it short or encoded its `=`.
+pub fn is_homework(pair: &str) -> bool {
+    pair.split(['=', '%']).next() == Some(HOMEWORK)
 }
 
 /// Returns the pairs of the fragment, except the display mode.
@@ -226,7 +238,8 @@ mod tests {
     #[test]
     fn the_offline_worker_knows_the_addresses_of_the_side_tools() {
         let worker = include_str!("../../../../www/worker.js");
-        assert!(worker.contains(&format!("TOOL_LINK = /[#&]({CHANGE}|{LAB}|{LOG_VIEWER})")));
+        let keys = [CHANGE, GRADE, HOMEWORK, LAB, LOG_VIEWER].join("|");
+        assert!(worker.contains(&format!("TOOL_LINK = /[#&]({keys})")));
     }
 
     #[test]
@@ -234,9 +247,11 @@ mod tests {
         let lab = Destination::Tool(Tool::Lab("lab=1.2-1&ask=safe".into()));
         let own = Destination::Tool(Tool::LogViewer);
         let change = Destination::Tool(Tool::Change("change=forget-vote".into()));
-        for destination in
-            [Destination::Bank, Destination::Learn, Destination::Imported, lab, own, change]
-        {
+        let graded = ["grade", "homework=2.abc", "homework%3D2.abc", "homework"]
+            .map(|fragment| Destination::Tool(Tool::Grade(fragment.into())));
+        let others =
+            [Destination::Bank, Destination::Learn, Destination::Imported, lab, own, change];
+        for destination in others.into_iter().chain(graded) {
             let address = destination.write(&format!("{PAGE}#run=old"), Display::Lecture);
             assert_eq!(Destination::of(&address), destination, "{address}");
             assert_eq!(
@@ -246,6 +261,7 @@ mod tests {
         }
         assert_eq!(Destination::of("#lesson=terms&step=2"), Destination::Imported);
         assert_eq!(Destination::of("#label=learn"), Destination::Bank);
+        assert_eq!(Destination::of("#homework-3"), Destination::Bank);
     }
 
     #[test]
