@@ -10,10 +10,11 @@
 use percent_encoding::percent_decode_str;
 
 /// The keys that the fragment of a Raftbank link can start with.
-const KEYS: [&str; 13] = [
+const KEYS: [&str; 14] = [
     "change=",
     "compare=",
     "example=",
+    "homework=",
     "race=",
     "run=",
     "lesson=",
@@ -95,6 +96,8 @@ pub enum Link {
     /// A prepared run of Compare, which shows Raft beside Bitcoin's longest-chain rule, by its
     /// name.
     Example(String),
+    /// All the work that a student hands in, by its code.
+    Homework(String),
 }
 
 /// The options of a link that opens a lesson or a comparison, as they were written.
@@ -136,6 +139,7 @@ fn first_link(text: &str) -> Option<(Link, LinkOptions)> {
         // A `#` whose fragment names no target is not a link, and the next one is tried.
         let link = value("run").map(Link::Run).or_else(|| value("lesson").map(Link::Lesson));
         let link = link.or_else(|| value("example").map(Link::Example));
+        let link = link.or_else(|| value("homework").map(Link::Homework));
         let link = link.or_else(|| value("lab").map(|_| Link::Lab(fragment.clone())))?;
         let [step, solution, work, compare, interval, confirmations] =
             ["step", "solution", "work", "compare", "interval", "confirmations"].map(value);

@@ -42,6 +42,8 @@ pub enum SourceError {
     Unknown(String),
     #[error("it is an exercise of the Log lab: open it with 'raftbank lab'")]
     Exercise,
+    #[error("it is a student's homework: grade it with 'raftbank grade'")]
+    Homework,
     #[error("this kind of link cannot be played in a terminal")]
     UnsupportedLink,
     #[error("it is a link to the race, which has no run: use 'raftbank race'")]
@@ -115,6 +117,7 @@ pub fn follow(link: Link) -> Result<String, SourceError> {
             lesson(&name).ok_or_else(|| SourceError::NoLesson(quote(&name)))
         }
         Link::Lab(_) => Err(SourceError::Exercise),
+        Link::Homework(_) => Err(SourceError::Homework),
         _ => Err(SourceError::UnsupportedLink),
     }
 }
