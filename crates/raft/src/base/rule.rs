@@ -81,6 +81,10 @@ impl Rule {
         Self::Signatures,
     ];
 
+    /// The extensions that change Raft's elections. Without them, elections are those of the
+    /// paper's Figure 2, and Raft is as safe as with them.
+    pub const EXTENSIONS: [Self; 2] = [Self::PreVote, Self::CheckQuorum];
+
     /// Whether the rule is on unless it is switched off.
     pub const fn is_on_by_default(self) -> bool {
         !matches!(self, Self::Signatures)
@@ -214,7 +218,7 @@ impl FromStr for Rule {
 /// ```
 /// use raftbank_raft::{Rule, Rules};
 ///
-/// let without_extensions = Rules::ALL_ON.without(Rule::PreVote).without(Rule::CheckQuorum);
+/// let without_extensions = Rules::ALL_ON.without_extensions();
 /// assert!(without_extensions.is_on(Rule::ElectionRestriction));
 /// ```
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -250,6 +254,16 @@ impl Rules {
     /// Returns these rules with `rule` on.
     pub const fn with(self, rule: Rule) -> Self {
         self.set(rule, true)
+    }
+
+    /// Returns these rules with [`Rule::EXTENSIONS`] off.
+    pub fn without_extensions(self) -> Self {
+        Rule::EXTENSIONS.into_iter().fold(self, Self::without)
+    }
+
+    /// Whether this is Raft as in the paper: [`Rule::EXTENSIONS`] are off, and no other rule is.
+    pub fn are_as_in_paper(self) -> bool {
+        self.off().eq(Rule::EXTENSIONS)
     }
 
     const fn set(self, rule: Rule, on: bool) -> Self {
@@ -344,6 +358,15 @@ mod tests {
         let text = serde_json::to_string(&signed).unwrap();
         assert_eq!(text, r#"["signatures"]"#);
         assert_eq!(serde_json::from_str::<Rules>(&text).unwrap(), signed);
+    }
+
+    #[test]
+    fn the_papers_raft_lacks_the_extensions_and_nothing_else() {
+        let paper = Rules::ALL_ON.without_extensions();
+        assert!(paper.are_as_in_paper() && paper.with(Rule::Signatures).are_as_in_paper());
+        for other in [Rules::ALL_ON, paper.with(Rule::PreVote), paper.without(Rule::StepDown)] {
+            assert!(!other.are_as_in_paper(), "{other:?}");
+        }
     }
 
     #[test]

@@ -68,6 +68,15 @@ impl<'a> Cursor<'a> {
         there
     }
 
+    /// Consumes `prefix` if the rest of the line starts with it, even in the middle of a word.
+    pub fn take_prefix(&mut self, prefix: &str) -> bool {
+        let there = self.rest().starts_with(prefix);
+        if there {
+            self.advance(prefix.len());
+        }
+        there
+    }
+
     /// Consumes the word `wanted`, or fails.
     pub fn require(&mut self, wanted: &str) -> Result<(), TextError> {
         if self.take(wanted) { Ok(()) } else { Err(self.unexpected(&format!("'{wanted}'"))) }

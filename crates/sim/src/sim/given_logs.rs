@@ -3,7 +3,7 @@
 //! entry.
 
 use super::{Config, Disks, Simulation, WorldError};
-use raftbank_bank::base::{Map, Rule, Rules, Term};
+use raftbank_bank::base::{Map, Rules, Term};
 use raftbank_bank::chain::{Block, Candidate, Miner};
 use raftbank_bank::server::{Setup, disk_image};
 
@@ -28,7 +28,7 @@ pub fn start_in_term(logs: &[&[Term]], term: Term, seed: u64) -> Result<Simulati
     let config = Config {
         servers: u8::try_from(logs.len()).unwrap_or(u8::MAX),
         difficulty: DIFFICULTY,
-        rules: Rules::ALL_ON.without(Rule::PreVote).without(Rule::CheckQuorum),
+        rules: Rules::ALL_ON.without_extensions(),
         ..Config::default()
     };
     let errors = config.validate();
