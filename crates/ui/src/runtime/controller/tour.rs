@@ -6,10 +6,11 @@
 
 use super::Controller;
 use super::lesson_loader::Start;
-use crate::features::lesson::player::LessonPlayer;
+use crate::features::lesson::player::{LessonPlayer, Source};
 use crate::features::lesson::tour;
 use crate::model::selection::Selection;
 use crate::platform::address::Display;
+use raftbank_engine::scenario::library;
 use raftbank_sim::sim::Run;
 use std::rc::Rc;
 
@@ -86,7 +87,7 @@ impl Controller {
             Ok(run) => Start::InBank(step, Box::new(run)),
             Err(_) => Start::At(step),
         };
-        self.open_scenario(text, None, start);
+        self.open_scenario(text, library::find(library::TOUR).map(Source::Course), start);
     }
 
     /// Shows the forged copy of the chain, if a slide has just ended with one.
