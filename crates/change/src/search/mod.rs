@@ -105,6 +105,7 @@ pub fn search_within(
         Some(found) => {
             search.has_failure = true;
             let (failing, is_shortest) = search.shorten(found)?;
+            search.rule_out_slips(&failing)?;
             let run = search.lose_money(&failing).unwrap_or(failing);
             Some(report::tell(text, run.size(), &run.steps, is_shortest)?)
         }
@@ -206,6 +207,19 @@ impl Search<'_> {
         let renamed = self.replay(&start, &shrink::in_order_of_appearance(&best)).ok().flatten();
         let renamed = renamed.filter(|renamed| renamed.steps.len() == best.steps.len());
         Ok((renamed.unwrap_or(best), is_shortest))
+    }
+
+    /// Returns a mistake if another reading of a doubtful line avoids the failure. That is a slip,
+    /// and no verdict on Raft.
+    fn rule_out_slips(&mut self, failing: &World) -> Result<(), Mistake> {
+        self.script.rule_out_slips(|reading| {
+            let mut world = World::new(reading, failing.size())?;
+            let heal = Step::Heal { down: Servers::default(), room: UNLIMITED_ROOM };
+            for &step in failing.steps.iter().chain([&heal]) {
+                world.take(reading, step)?;
+            }
+            Ok(world.history.violation.is_none())
+        })
     }
 
     /// Continues a failing run until money is lost. The failure stands whatever happens here, so a
