@@ -96,6 +96,16 @@ impl Player {
         Ok(self.pending.is_none())
     }
 
+    /// Returns the simulation that is being stepped, which during `seek` is the trial's.
+    pub(super) fn stepped_simulation(&self) -> &Simulation {
+        match &self.pending {
+            Some(PendingStep::Seek(search)) => {
+                search.attempt.as_ref().map_or(&self.simulation, |trial| &trial.player.simulation)
+            }
+            _ => &self.simulation,
+        }
+    }
+
     /// Returns the simulated time that the current statement may still take.
     pub(super) fn time_left(&self) -> Span {
         match &self.pending {

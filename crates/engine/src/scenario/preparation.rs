@@ -13,6 +13,7 @@ use super::statement::Statement;
 use super::view::Show;
 use super::{Playback, PreparedLesson, Scenario, ScenarioError};
 use raftbank_bank::base::Span;
+use raftbank_sim::sim::Simulation;
 use std::collections::VecDeque;
 
 /// A scenario that is being played incrementally to produce a [`Playback`].
@@ -128,6 +129,12 @@ impl Preparation {
             "This scenario plays on an older engine, revision {revision}. On the current one, \
              line {line} fails."
         ))
+    }
+
+    /// Returns the simulation that is being stepped; `None` until a cluster is set up.
+    #[doc(hidden)]
+    pub fn simulation(&self) -> Option<&Simulation> {
+        self.player.as_ref().map(Player::stepped_simulation)
     }
 
     /// Returns the current player, with its transcript so far; `None` if no cluster was set up.
