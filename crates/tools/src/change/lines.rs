@@ -56,6 +56,21 @@ pub(crate) fn differences(script: &str) -> Vec<Difference<'_>> {
     differences
 }
 
+/// Names a script by its first new line, or else its first removed one, for a list of scripts.
+pub(crate) fn summary(script: &str) -> String {
+    const MAX_LETTERS: usize = 80;
+    let differences = differences(script);
+    let is_new = |difference: &&Difference<'_>| {
+        !difference.is_original && !difference.text.trim().is_empty()
+    };
+    let Some(first) = differences.iter().find(is_new).or(differences.first()) else {
+        return String::new();
+    };
+    let text: String = first.text.trim().chars().take(MAX_LETTERS).collect();
+    let removed = if first.is_original { ", removed" } else { "" };
+    format!("line {}{removed}: {text}", first.line)
+}
+
 /// Splits a line into pieces that together are the line.
 pub(crate) fn pieces(line: &str) -> Vec<(&str, Emphasis)> {
     let (mut code, comment) = line.split_at(line.find("//").unwrap_or(line.len()));

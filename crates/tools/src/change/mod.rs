@@ -7,10 +7,14 @@
 
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod component;
+mod drafts;
+mod guide;
+mod indent;
 mod lines;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
+use drafts::{Drafts, Storage};
 use raftbank_change::{
     FIGURE_2, MAX_SCRIPT_BYTES, Mistake, Progress, Report, SUGGESTIONS, Suggestion, link_code,
     script_of_link,
@@ -71,17 +75,16 @@ struct Experiment {
 }
 
 impl Experiment {
-    /// Opens the script in a URL fragment. If that has none, opens the `draft`: the visitor's last
-    /// edit.
-    fn open(fragment: &str, draft: Option<&str>) -> Self {
+    /// Opens the script in a URL fragment. If that has none, opens the visitor's last edit.
+    fn open(fragment: &str, drafts: &Drafts<impl Storage>) -> Self {
         let fragment = repair_fragment(fragment);
         match Fragment::new(&fragment).get(CHANGE).map(script_of_link) {
-            Some(Ok(script)) => Self::of(&script, draft == Some(&script)),
+            Some(Ok(script)) => Self::of(&script, drafts.has(&script)),
             Some(Err(reason)) => {
                 let bad_link = Some(format!("This link can’t be opened: {reason}."));
                 Self { phase: Phase::Unchanged { bad_link }, ..Self::of(FIGURE_2, false) }
             }
-            None => Self::of(draft.unwrap_or(FIGURE_2), true),
+            None => Self::of(drafts.last().as_deref().unwrap_or(FIGURE_2), true),
         }
     }
 

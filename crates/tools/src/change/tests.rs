@@ -1,6 +1,7 @@
 //! Tests of Change Raft's page without a browser: links, drafts, predictions and marked lines.
 
-use super::lines::{differences, lines, pieces};
+use super::drafts::tests::typed;
+use super::lines::{differences, lines, pieces, summary};
 use super::*;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
@@ -24,29 +25,29 @@ fn finish_search(experiment: &mut Experiment) {
 #[test]
 fn somebody_elses_change_asks_for_a_prediction_and_ones_own_does_not() {
     let link = Experiment::of(&own_script(), true).fragment();
-    assert_eq!(Experiment::open("change=forget-vote", None).phase, Phase::Asking);
-    assert_eq!(Experiment::open(&link, Some("another draft")).phase, Phase::Asking);
-    assert!(Experiment::open(&link, Some(&own_script())).is_searching());
+    assert_eq!(Experiment::open("change=forget-vote", &typed(&[])).phase, Phase::Asking);
+    assert_eq!(Experiment::open(&link, &typed(&["another draft"])).phase, Phase::Asking);
+    assert!(Experiment::open(&link, &typed(&[&own_script(), "a later draft"])).is_searching());
 }
 
 #[test]
 fn a_reload_gives_the_same_script_at_every_point_of_an_edit() {
-    let mut experiment = Experiment::open("change=forget-vote", None);
+    let mut experiment = Experiment::open("change=forget-vote", &typed(&[]));
     for script in [own_script(), FIGURE_2.to_owned(), String::new()] {
         experiment.edit(&script);
-        assert_eq!(*Experiment::open(&experiment.fragment(), Some(&script)).script, script);
+        assert_eq!(*Experiment::open(&experiment.fragment(), &typed(&[&script])).script, script);
         experiment.start_search();
-        assert_eq!(*Experiment::open(&experiment.fragment(), None).script, script);
+        assert_eq!(*Experiment::open(&experiment.fragment(), &typed(&[])).script, script);
     }
     // Reset doesn't bring the draft back.
     let reset = Experiment::of(FIGURE_2, true).fragment();
-    assert_eq!(&*Experiment::open(&reset, Some(&own_script())).script, FIGURE_2);
+    assert_eq!(&*Experiment::open(&reset, &typed(&[&own_script()])).script, FIGURE_2);
 }
 
 #[test]
 fn a_damaged_link_says_so_beside_the_unchanged_script() {
     let link = Experiment::of(&own_script(), true).fragment();
-    let opened = Experiment::open(&link[..link.len() - 9], Some("a draft"));
+    let opened = Experiment::open(&link[..link.len() - 9], &typed(&["a draft"]));
     assert_eq!(&*opened.script, FIGURE_2);
     assert!(
         matches!(opened.phase, Phase::Unchanged { bad_link: Some(why) } if why.contains("missing"))
@@ -55,7 +56,7 @@ fn a_damaged_link_says_so_beside_the_unchanged_script() {
 
 #[test]
 fn a_failure_opens_at_its_last_step_and_unchanged_raft_at_the_deciding_one() {
-    let mut experiment = Experiment::open("change=commit-old-term", None);
+    let mut experiment = Experiment::open("change=commit-old-term", &typed(&[]));
     experiment.prediction = Some(Prediction::Works);
     finish_search(&mut experiment);
     let Phase::Searched(report) = experiment.phase.clone() else { panic!("it was searched") };
@@ -93,6 +94,29 @@ fn every_suggestion_shows_in_the_editor() {
             lines(&script).iter().filter(|line| line.is_changed || line.follows_removal).count();
         assert_eq!(marked, 1, "{}", suggestion.name);
         assert!((1..=3).contains(&differences(&script).len()), "{}", suggestion.name);
+    }
+}
+
+#[test]
+fn a_script_is_listed_by_its_first_change() {
+    assert_eq!(summary(&own_script()), "line 43: this.currentTerm += 0;");
+    let shorter = FIGURE_2.replace("    this.currentTerm += 1;\n", "");
+    assert_eq!(summary(&shorter), "line 43, removed: this.currentTerm += 1;");
+}
+
+/// The `throw` after each call shows that the call was made, and ends the search at once.
+#[test]
+fn every_call_in_the_guide_works() {
+    let values = "let i = 0; let a = 1; let b = 2; let room = 1; let key = \"k\"; \
+        let peer = this.peers[0]; let args = #{ term: 1 }; let command = None; \
+        let entry = #{ term: 1, command: command }; let list = [1]; let map = #{ k: 1 };";
+    for call in guide::FUNCTIONS.iter().flat_map(|(calls, _)| *calls) {
+        let call = call.replace("delete_from(i)", "delete_from(1)");
+        let body = format!("{values} let result = [{call}, list, map]; throw \"reached\";");
+        let script = FIGURE_2.replace("this.currentTerm += 1;", &body);
+        let report = raftbank_change::search(&script, SEED, |_| {});
+        let failure = report.unwrap_or_else(|mistake| panic!("{call}: {mistake:?}")).failure;
+        assert!(failure.unwrap().evidence.contains("reached"), "{call}");
     }
 }
 

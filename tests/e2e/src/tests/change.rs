@@ -5,6 +5,7 @@ use super::lab::wait_for_fragment;
 use super::readable::assert_readable;
 use super::search::COUNT_WORKERS;
 use e2e::Page;
+use fantoccini::key::Key;
 use raftbank_change::{FIGURE_2, script_of_link, search};
 use serde_json::json;
 
@@ -55,6 +56,18 @@ pub async fn a_suggested_change_is_predicted_and_then_broken(page: &Page) {
     result.button("Back to your Raft").click().await;
     result.shows("The logs after step 8").await;
     assert_readable(page, "a failing run on a phone").await;
+
+    // The result goes and comes, and the script stays where it is.
+    replace(page, "copies += 1;", "copies += 2;").await;
+    let top = "return document.querySelector('textarea').getBoundingClientRect().top";
+    let while_typing = page.run(top, vec![]).await;
+    result.shows("The logs after step").await;
+    assert_eq!(page.run(top, vec![]).await, while_typing);
+
+    page.button("Guide").click().await;
+    page.region("Guide to the script").shows("Where it differs from Figure 2").await;
+    assert_readable(page, "the guide on a phone").await;
+    page.assert_accessible("#tool", "the guide").await;
 }
 
 pub async fn an_edit_is_searched_survives_a_reload_and_is_a_link(page: &Page) {
@@ -71,15 +84,30 @@ pub async fn an_edit_is_searched_survives_a_reload_and_is_a_link(page: &Page) {
     result.button("Share link").click().await;
     let link = page.text_field("Link to this change").value().await;
 
-    // Neither Reset nor a suggestion takes the draft away.
+    // Neither Reset nor typing in another script takes the draft away.
+    page.button("Reset").click().await;
+    page.button("Bring it back").appears().await;
+    page.type_keys(&format!("{}z", char::from(Key::Control))).await;
+    result.shows("It violates Election Safety").await;
     page.button("Reset").click().await;
     page.reload().await;
     result.shows("Which rules does Raft need?").await;
+    replace(page, "this.currentTerm += 1;", "if true {\nthis.currentTerm += 2;\n}").await;
+    let indented = "\n    if true {\n        this.currentTerm += 2;\n    }\n";
+    assert!(page.text_field("The script").value().await.contains(indented));
+    page.reload().await;
     page.button("Suggested changes").click().await;
-    page.button("Your last edit").click().await;
+    page.button("Your earlier edit").appears().await;
+    page.type_keys(&char::from(Key::Escape).to_string()).await;
+    page.wait_until("the menu closes", async || !page.button("Your earlier edit").exists().await)
+        .await;
+    page.button("Suggested changes").click().await;
+    page.button("Your earlier edit").click().await;
     result.shows("It violates Election Safety").await;
 
-    page.run("localStorage.removeItem('raftbank-change-draft')", vec![]).await;
+    let forget =
+        "['draft', 'earlier'].forEach((key) => localStorage.removeItem(`raftbank-change-${key}`))";
+    page.run(forget, vec![]).await;
     page.go_afresh(&link).await;
     result.button("Skip").click().await;
     result.shows("It violates Election Safety").await;

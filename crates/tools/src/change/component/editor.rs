@@ -4,17 +4,25 @@
 //! The browser thus keeps its own undo, selection and input methods. The field can't make room for
 //! a line that is gone, so the original lines are listed below it.
 
+use crate::change::indent::typed;
 use crate::change::lines::{Difference, Emphasis, Line, differences, lines, pieces};
 use raftbank_change::MAX_SCRIPT_BYTES;
-use raftbank_ui::widgets::press::value_of;
+use raftbank_ui::widgets::press::{on, value_of};
 use std::rc::Rc;
-use wasm_bindgen::JsCast;
+use wasm_bindgen::prelude::*;
 use web_sys::{HtmlElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 /// The limits for the lines that are drawn with their marks, and for those that are listed below.
 const MAX_LINES: usize = 1_000;
 const MAX_DIFFERENCES: usize = 40;
+
+#[wasm_bindgen]
+extern "C" {
+    /// The one way to change a text field that keeps the browser's undo history.
+    #[wasm_bindgen(js_namespace = document, js_name = execCommand)]
+    fn execute(command: &str, shows_interface: bool, text: &str) -> bool;
+}
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
@@ -28,6 +36,8 @@ pub(crate) struct Props {
     pub title: Option<&'static str>,
     pub is_unsaved: bool,
     pub on_edit: Callback<String>,
+    /// Opens the visitor's script that this one has replaced, if there is one.
+    pub bring_back: Option<Callback<()>>,
 }
 
 #[component]
@@ -66,6 +76,22 @@ pub(crate) fn Editor(props: &Props) -> Html {
     });
     let on_input = props.on_edit.reform(|event: InputEvent| value_of(&event));
 
+    // Tab indents only while the visitor edits. Somebody who tabs through the page passes the
+    // field, and Escape lets everybody else out.
+    let is_editing = use_mut_ref(|| false);
+    let on_press = on(is_editing.clone(), |is_editing, _| *is_editing.borrow_mut() = true);
+    let on_blur = on(is_editing.clone(), |is_editing, _| *is_editing.borrow_mut() = false);
+    let on_key = on((is_editing, field.clone()), |(is_editing, field), event: KeyboardEvent| {
+        match event.key().as_str() {
+            "Tab" if event.shift_key() || !*is_editing.borrow() => return,
+            "Shift" => return,
+            key => *is_editing.borrow_mut() = key != "Escape",
+        }
+        if let Some(field) = field.cast::<HtmlTextAreaElement>() {
+            indent(&field, &event);
+        }
+    });
+
     html! {
         <>
             <div class={classes!("source-text", is_plain.then_some("plain"))} ref={pane}>
@@ -75,12 +101,16 @@ pub(crate) fn Editor(props: &Props) -> Html {
                             { for (1..).zip(lines(&props.script)).map(|(number, text)| line(&text, props.faulty_line == Some(number))) }
                         }
                     </ol>
-                    <textarea ref={field} aria-label="The script" spellcheck="false" autocapitalize="off" autocomplete="off" autocorrect="off" oninput={on_input} />
+                    <textarea ref={field} aria-label="The script" spellcheck="false" autocapitalize="off" autocomplete="off" autocorrect="off" oninput={on_input}
+                        onkeydown={on_key} onpointerdown={on_press} onblur={on_blur} />
                 </div>
             </div>
             <footer tabindex="0" aria-label="Your change" role="group">
                 if props.is_unsaved {
                     <p class="notice" role="alert">{ "This draft is not saved in the browser. Copy it, or share its link." }</p>
+                }
+                if let Some(bring_back) = &props.bring_back {
+                    <p class="kept">{ "Your edit is kept in the menu. " }<button class="why" onclick={bring_back.reform(|_| ())}>{ "Bring it back" }</button></p>
                 }
                 if let Some(title) = props.title {
                     <p><b>{ title }</b></p>
@@ -93,6 +123,27 @@ pub(crate) fn Editor(props: &Props) -> Html {
                 }
             </footer>
         </>
+    }
+}
+
+/// Types a key with its indentation, if it has one. Otherwise the browser handles the key.
+fn indent(field: &HtmlTextAreaElement, event: &KeyboardEvent) {
+    let (Ok(Some(start)), Ok(Some(end))) = (field.selection_start(), field.selection_end()) else {
+        return;
+    };
+    let key = event.key();
+    // Tab must not type over selected lines. Many keyboards need Ctrl and Alt for a brace.
+    let is_shortcut = key != "}" && (event.ctrl_key() || event.meta_key() || event.alt_key());
+    if event.is_composing() || is_shortcut || key == "Tab" && start != end {
+        return;
+    }
+    // The browser counts in UTF-16 units.
+    let before: Vec<u16> = field.value().encode_utf16().take(start as usize).collect();
+    let before = String::from_utf16_lossy(&before);
+    let Some(typed) = typed(&key, before.rsplit('\n').next().unwrap_or_default()) else { return };
+    let _ = field.set_selection_range(start - typed.replaces as u32, end);
+    if execute("insertText", false, &typed.text) {
+        event.prevent_default();
     }
 }
 

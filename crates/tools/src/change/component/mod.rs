@@ -1,4 +1,4 @@
-//! The root component of Change Raft. It owns the worker, the draft and the address.
+//! The root component of Change Raft. It owns the worker, the drafts and the address.
 //!
 //! Change Raft lets a visitor edit the paper's Figure 2 as a script, and searches for a run that
 //! then goes wrong. The search runs in a Web Worker. Each message updates the `Experiment`, and
@@ -6,21 +6,25 @@
 
 mod cluster;
 mod editor;
+mod guide;
+mod menu;
 mod result;
 
+use super::drafts::{Drafts, Storage};
 use super::{Experiment, Phase, Prediction};
 use editor::Editor;
 use gloo_timers::callback::Timeout;
-use raftbank_change::{FIGURE_2, SUGGESTIONS};
+use raftbank_change::FIGURE_2;
 use raftbank_ui::model::tool::ToolRequest;
 use raftbank_ui::platform::browser;
 use raftbank_ui::platform::worker::Worker;
+use raftbank_ui::widgets::press::on;
 use std::rc::Rc;
 use wasm_bindgen::prelude::*;
 use yew::prelude::*;
 
-/// The `localStorage` key of the draft: the script as the visitor last edited it.
-const DRAFT_KEY: &str = "raftbank-change-draft";
+/// The id of the result's headline.
+const HEADLINE: &str = "change-headline";
 
 /// The pause in typing after which the search starts.
 const TYPING_PAUSE_MS: u32 = 900;
@@ -30,6 +34,19 @@ extern "C" {
     /// The address of this module's JavaScript glue, which the worker loads too.
     #[wasm_bindgen(thread_local_v2, js_namespace = raftbankTools, js_name = glue)]
     static GLUE: String;
+}
+
+#[derive(Default)]
+struct LocalStorage;
+
+impl Storage for LocalStorage {
+    fn get(&self, key: &str) -> Option<String> {
+        browser::storage_get(key)
+    }
+
+    fn set(&mut self, key: &str, text: &str) -> bool {
+        browser::try_storage_set(key, text)
+    }
 }
 
 #[derive(Properties, PartialEq)]
@@ -42,14 +59,18 @@ pub(crate) struct Props {
 
 pub(crate) struct ChangePage {
     experiment: Experiment,
-    /// The visitor's last edit. Opening another script leaves it alone.
-    draft: Option<Rc<str>>,
-    is_draft_unsaved: bool,
+    drafts: Drafts<LocalStorage>,
+    /// The visitor's script that was in the editor until the present one was opened. Undo brings it
+    /// back, until the visitor types.
+    replaced: Option<Rc<str>>,
+    /// The script that was just deleted in the open menu.
+    deleted: Option<Rc<str>>,
     worker: Option<Worker>,
     /// The number of searches so far. A message of an earlier one may still be on its way.
     searches: u32,
     typing_pause: Option<Timeout>,
     is_menu_open: bool,
+    shows_guide: bool,
     shows_link: bool,
     /// Whether the link could be copied.
     copied: Option<bool>,
@@ -57,8 +78,8 @@ pub(crate) struct ChangePage {
     openings: u32,
     /// The line to scroll to, with a number that is new for each request.
     reveal: Option<(usize, u32)>,
-    /// Whether the result's headline gets the focus after the next render.
-    moves_focus: bool,
+    /// The id of the element that gets the focus after the next render.
+    next_focus: Option<&'static str>,
     /// The fragment that the address is to have.
     fragment: Rc<str>,
     /// The fragments that were sent to the page, and haven't come back as a prop yet.
@@ -69,6 +90,8 @@ pub(crate) struct ChangePage {
 pub(crate) enum Message {
     Open { script: Rc<str>, is_own: bool },
     Edit(String),
+    Delete(Rc<str>),
+    Restore,
     Predict(Option<Prediction>),
     Search,
     Cancel,
@@ -77,6 +100,7 @@ pub(crate) enum Message {
     ShowUnchanged(bool),
     Reveal(usize),
     Menu(bool),
+    Guide(bool),
     Copy,
     Copied(bool),
     CloseLink,
@@ -87,7 +111,7 @@ impl Component for ChangePage {
     type Properties = Props;
 
     fn create(context: &Context<Self>) -> Self {
-        let mut page = Self::new(&context.props().fragment);
+        let mut page = Self::new(&context.props().fragment, Drafts::default());
         page.follow_phase(context);
         page
     }
@@ -100,7 +124,9 @@ impl Component for ChangePage {
         } else if *fragment != before.fragment {
             // The new worker must not share a number with an old one.
             let (searches, openings) = (self.searches, self.openings + 1);
-            *self = Self { searches, openings, ..Self::new(fragment) };
+            let replaced = self.own_script();
+            let drafts = std::mem::take(&mut self.drafts);
+            *self = Self { searches, openings, replaced, ..Self::new(fragment, drafts) };
             self.follow_phase(context);
         }
         true
@@ -111,25 +137,35 @@ impl Component for ChangePage {
         let was_typing = self.experiment.phase == Phase::Typing;
         match message {
             Message::Open { script, is_own } => {
+                self.replaced = self.own_script();
                 self.experiment = Experiment::of(&script, is_own);
                 self.worker = None;
                 self.openings += 1;
                 self.is_menu_open = false;
-                self.moves_focus = true;
+                self.next_focus = Some(HEADLINE);
             }
             Message::Edit(script) => self.edit(&script, context),
+            Message::Delete(script) => {
+                self.drafts.delete(&script);
+                self.deleted = Some(script);
+                self.next_focus = Some(menu::LIST);
+            }
+            Message::Restore => {
+                self.deleted.take().inspect(|script| self.drafts.restore(script));
+                self.next_focus = Some(menu::LIST);
+            }
             Message::Predict(prediction) => {
                 self.experiment.prediction = prediction;
                 self.experiment.start_search();
-                self.moves_focus = true;
+                self.next_focus = Some(HEADLINE);
             }
             Message::Search => {
-                self.moves_focus = !was_typing;
+                self.next_focus = (!was_typing).then_some(HEADLINE);
                 self.experiment.start_search();
             }
             Message::Cancel => {
                 self.experiment.cancel();
-                self.moves_focus = true;
+                self.next_focus = Some(HEADLINE);
             }
             Message::FromWorker { search, .. }
                 if search != self.searches || self.worker.is_none() =>
@@ -142,7 +178,15 @@ impl Component for ChangePage {
             Message::Reveal(line) => {
                 self.reveal = Some((line, self.reveal.map_or(0, |(_, number)| number + 1)))
             }
-            Message::Menu(is_open) => self.is_menu_open = is_open,
+            Message::Menu(is_open) => {
+                self.is_menu_open = is_open;
+                self.deleted = None;
+                self.next_focus = Some(if is_open { menu::LIST } else { menu::BUTTON });
+            }
+            Message::Guide(is_shown) => {
+                self.shows_guide = is_shown;
+                self.next_focus = Some(if is_shown { guide::HEADING } else { HEADLINE });
+            }
             Message::Copy => {
                 self.shows_link = true;
                 let link = context.link().clone();
@@ -166,27 +210,42 @@ impl Component for ChangePage {
     }
 
     fn rendered(&mut self, _: &Context<Self>, _: bool) {
-        // The button that was pressed is gone.
-        if std::mem::take(&mut self.moves_focus) {
-            browser::focus_without_scrolling("change-headline");
+        // The button that was pressed is gone, or the page has taken the focus from it.
+        match self.next_focus.take() {
+            Some(guide::HEADING) => guide::reveal(),
+            Some(id) => browser::focus_without_scrolling(id),
+            None => {}
         }
     }
 
     fn view(&self, context: &Context<Self>) -> Html {
         let link = context.link();
         let experiment = &self.experiment;
+        let replaced = self.replaced.clone().filter(|script| *script != experiment.script);
+        let bring_back = replaced.map(|script| {
+            link.callback(move |()| Message::Open { script: script.clone(), is_own: true })
+        });
+        // Opening a script ends the browser's own undo history, so the page takes the key.
+        let on_key = on(bring_back.clone(), |bring_back, event: KeyboardEvent| {
+            let is_undo = (event.ctrl_key() || event.meta_key()) && event.key() == "z";
+            if let Some(bring_back) = bring_back.as_ref().filter(|_| is_undo) {
+                event.prevent_default();
+                bring_back.emit(());
+            }
+        });
         html! {
-            <main class="app change">
+            <main class="app change" onkeydown={on_key}>
                 <div class="change-panes">
                     <section class="script" aria-label="Script">
                         <header>
-                            <h2>{ "Figure 2 of the Raft paper" }</h2>
-                            { self.menu(link) }
-                            <button class="button" disabled={*experiment.script == *FIGURE_2} onclick={open(link, FIGURE_2.into(), true)}>{ "Reset" }</button>
+                            <h2>{ "Raft’s Figure 2, in Rhai" }</h2>
+                            { menu::view(self, link) }
+                            <button class="button" onclick={link.callback(|_| Message::Guide(true))}>{ "Guide" }</button>
+                            <button class="button" disabled={*experiment.script == *FIGURE_2} onclick={menu::open(link, FIGURE_2.into(), true)}>{ "Reset" }</button>
                         </header>
                         <Editor script={experiment.script.clone()} opening={self.openings} faulty_line={experiment.faulty_line()} reveal={self.reveal}
-                            title={experiment.suggestion().map(|suggestion| suggestion.title)} is_unsaved={self.is_draft_unsaved && self.draft.as_ref() == Some(&experiment.script)}
-                            on_edit={link.callback(Message::Edit)} />
+                            title={experiment.suggestion().map(|suggestion| suggestion.title)} is_unsaved={self.drafts.is_unsaved(&experiment.script)}
+                            on_edit={link.callback(Message::Edit)} {bring_back} />
                     </section>
                     <section class="findings" aria-label="Result">
                         if self.shows_link || context.props().is_sharing {
@@ -194,6 +253,9 @@ impl Component for ChangePage {
                         }
                         { result::view(experiment, link) }
                     </section>
+                    if self.shows_guide {
+                        { guide::view(link.callback(|_| Message::Guide(false))) }
+                    }
                 </div>
             </main>
         }
@@ -202,34 +264,37 @@ impl Component for ChangePage {
 
 impl ChangePage {
     /// Opens what an address names, without starting a search.
-    fn new(fragment: &str) -> Self {
-        let draft: Option<Rc<str>> = browser::storage_get(DRAFT_KEY).map(Rc::from);
-        let experiment = Experiment::open(fragment, draft.as_deref());
+    fn new(fragment: &str, drafts: Drafts<LocalStorage>) -> Self {
+        let experiment = Experiment::open(fragment, &drafts);
         Self {
             fragment: experiment.fragment().into(),
             experiment,
-            draft,
-            is_draft_unsaved: false,
+            drafts,
+            replaced: None,
+            deleted: None,
             worker: None,
             searches: 0,
             typing_pause: None,
             is_menu_open: false,
+            shows_guide: false,
             shows_link: false,
             copied: None,
             openings: 0,
             reveal: None,
-            moves_focus: true,
+            next_focus: Some(HEADLINE),
             sent: Vec::new(),
         }
     }
 
+    /// Returns the script in the editor, if it is one of the visitor's.
+    fn own_script(&self) -> Option<Rc<str>> {
+        self.drafts.all().into_iter().find(|script| *script == self.experiment.script)
+    }
+
     fn edit(&mut self, script: &str, context: &Context<Self>) {
+        self.drafts.edit(&self.experiment.script, script);
         self.experiment.edit(script);
-        self.draft = Some(self.experiment.script.clone());
-        // The saved bank shares this storage, so a script that is too large to search is not
-        // stored.
-        self.is_draft_unsaved =
-            self.experiment.is_oversized() || !browser::try_storage_set(DRAFT_KEY, script);
+        self.replaced = None;
         let link = context.link().clone();
         self.typing_pause =
             Some(Timeout::new(TYPING_PAUSE_MS, move || link.send_message(Message::Search)));
@@ -282,40 +347,4 @@ impl ChangePage {
             </div>
         }
     }
-
-    fn menu(&self, link: &html::Scope<Self>) -> Html {
-        let is_open = self.is_menu_open;
-        let on_key = link.batch_callback(|event: KeyboardEvent| {
-            (event.key() == "Escape").then_some(Message::Menu(false))
-        });
-        let is_offered = |draft: &Rc<str>| **draft != *FIGURE_2 && *draft != self.experiment.script;
-        let draft = self.draft.clone().filter(is_offered);
-        html! {
-            <div class="suggested" onkeydown={on_key}>
-                <button class="button" aria-expanded={is_open.to_string()} onclick={link.callback(move |_| Message::Menu(!is_open))}>{ "Suggested changes" }</button>
-                if is_open {
-                    <div class="shade" onclick={link.callback(|_| Message::Menu(false))}></div>
-                    <ul>
-                        if let Some(draft) = draft {
-                            <li><button onclick={open(link, draft, true)}><b>{ "Your last edit" }</b></button></li>
-                        }
-                        { suggestions(link) }
-                    </ul>
-                }
-            </div>
-        }
-    }
-}
-
-/// Returns a list item for each suggested change.
-fn suggestions(link: &html::Scope<ChangePage>) -> Html {
-    html! {
-        for suggestion in &SUGGESTIONS {
-            <li><button onclick={open(link, suggestion.script().into(), false)}>{ suggestion.title }</button></li>
-        }
-    }
-}
-
-fn open(link: &html::Scope<ChangePage>, script: Rc<str>, is_own: bool) -> Callback<MouseEvent> {
-    link.callback(move |_| Message::Open { script: script.clone(), is_own })
 }

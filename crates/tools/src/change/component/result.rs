@@ -4,7 +4,8 @@
 //! The *deciding step* of a failing run is the first at which the edited script and unchanged Raft
 //! differ. The *failing step* is the one that violates a property.
 
-use super::{ChangePage, Message, cluster, suggestions};
+use super::menu::suggestions;
+use super::{ChangePage, HEADLINE, Message, cluster};
 use crate::change::{Experiment, Phase, Prediction};
 use raftbank_change::{Failure, LIMITS, Mistake, Moment, Progress, Report};
 use raftbank_text::{count, thousands};
@@ -24,7 +25,7 @@ pub(crate) fn view(experiment: &Experiment, link: &Link) -> Html {
                     if let Some(reason) = bad_link {
                         <p class="notice" role="alert">{ reason }</p>
                     }
-                    <p>{ "The script is the Raft paper’s Figure 2, and it runs. Edit any line, or start from one of these changes." }</p>
+                    <p>{ "The script is the Raft paper’s Figure 2 in the language Rhai, and it runs. Edit any line, or start from one of these changes." }</p>
                     <ul class="starts">{ suggestions(link) }</ul>
                     { search("Search unchanged Raft") }
                 </>
@@ -64,7 +65,7 @@ pub(crate) fn view(experiment: &Experiment, link: &Link) -> Html {
         <>
             <header>
                 { for glyph.map(Glyph::view) }
-                <h1 id="change-headline" class="headline" tabindex="-1" aria-live="polite">{ headline }</h1>
+                <h1 id={HEADLINE} class="headline" tabindex="-1" aria-live="polite">{ headline }</h1>
                 if can_share {
                     <button class="button" onclick={link.callback(|_| Message::Copy)}>{ "Share link" }</button>
                 }
