@@ -89,4 +89,14 @@ impl LessonWork {
     ) -> Self {
         Self { lesson, questions: prepared.questions_fingerprint(), answers, solution }
     }
+
+    /// Like [`Self::new`], for a caller that has kept the fingerprint of the questions.
+    pub fn from_parts(
+        lesson: LessonSource,
+        questions: String,
+        answers: Vec<Option<usize>>,
+        solution: Option<Submission>,
+    ) -> Self {
+        Self { lesson, questions, answers, solution }
+    }
 }
