@@ -11,6 +11,7 @@ use crate::features::attacks::component as attacks;
 use crate::features::banks::component as banks;
 use crate::features::branches::component as branches;
 use crate::features::compare::component::CompareSidebar;
+use crate::features::hand_in::component as hand_in;
 use crate::features::inspector::{InspectorView, in_lesson};
 use crate::features::search;
 use crate::features::settings::component::SettingsPanel;
@@ -70,6 +71,10 @@ fn content(page: &PageModel, send: &Callback<Command>, choose: &Callback<Option<
         Some(Panel::Menu) => menu::sheet(choose),
         Some(Panel::Share) => match &page.share {
             Some(shared) => share::panel(shared, send),
+            None => Html::default(),
+        },
+        Some(Panel::HandIn) => match &page.state.hand_in {
+            Some(form) => hand_in::panel(form, page.is_phone, send),
             None => Html::default(),
         },
         Some(Panel::Keys) => help::shortcuts(send),

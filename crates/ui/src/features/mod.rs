@@ -7,6 +7,7 @@ pub(crate) mod chain_strip;
 pub(crate) mod clients;
 pub(crate) mod compare;
 pub mod diagram;
+pub(crate) mod hand_in;
 pub(crate) mod inspector;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod invariants;

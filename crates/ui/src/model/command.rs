@@ -14,6 +14,7 @@ pub use lesson::LessonCommand;
 
 use super::selection::{Pane, Panel, Selection};
 use super::shortcuts::Shortcut;
+use crate::model::hand_in::{Delivery, HandInCommand};
 use crate::model::share_options::ShareEdit;
 use crate::model::strip::StripCommand;
 use crate::model::tamper::TamperCommand;
@@ -83,6 +84,8 @@ pub enum Command {
     Lab(Option<Rc<str>>),
     /// Opens Change Raft with the script in this URL fragment, or with the draft.
     Change(Option<Rc<str>>),
+    /// Opens *Grade homework* with the class that was left there.
+    Grade,
     /// Starts a cluster from these logs. The given server times out first.
     PlayLogs(Box<LabStart>),
     /// Opens or closes the workspace.
@@ -112,6 +115,9 @@ pub enum Command {
     CopyShared,
     /// Hands the link to the browser's share dialog.
     SendLink,
+    HandIn(HandInCommand),
+    /// Passes on the link with a student's work.
+    Deliver(Delivery),
     /// Cancels the loading of a run.
     Abandon,
     Display(Display),

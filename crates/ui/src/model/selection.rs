@@ -3,6 +3,7 @@
 //! There is one selection for the whole page. Every view highlights the selected item, and the
 //! inspector describes it.
 
+use super::hand_in::HandInForm;
 use super::strip::StripState;
 use super::tamper::{TamperedCopy, Tampering};
 use super::workspace;
@@ -80,6 +81,8 @@ pub enum Panel {
     About,
     /// The list of the user's banks.
     Banks,
+    /// The link with which a student hands in their work.
+    HandIn,
 }
 
 /// The layout size of the diagram, in CSS pixels unless `is_far` is set.
@@ -185,6 +188,8 @@ pub struct UiState {
     pub dock: workspace::WorkspaceState,
     pub tampering: Option<Rc<Tampering>>,
     pub strip: StripState,
+    /// The contents of [`Panel::HandIn`], from when it was last open.
+    pub hand_in: Option<Rc<HandInForm>>,
 }
 
 impl UiState {
@@ -196,6 +201,7 @@ impl UiState {
             look: self.look.for_new_run(),
             dock: self.dock.for_new_run(),
             strip: self.strip.rewound(),
+            hand_in: self.hand_in,
             ..Self::default()
         }
     }

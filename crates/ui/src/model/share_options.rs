@@ -34,8 +34,6 @@ pub struct ShareOptions {
     pub has_solution: bool,
     /// Whether a lesson is printed with its answers.
     pub has_answers: bool,
-    /// The name under which work is handed in, or empty.
-    pub student: String,
 }
 
 /// A new value for one of the [`ShareOptions`].
@@ -57,7 +55,6 @@ pub enum ShareEdit {
     OpensAtStep(bool),
     HasSolution(bool),
     HasAnswers(bool),
-    Student(String),
 }
 
 /// A format in which a run can be shared.
@@ -108,7 +105,6 @@ impl Default for ShareOptions {
             opens_at_step: false,
             has_solution: true,
             has_answers: false,
-            student: String::new(),
         }
     }
 }
@@ -132,7 +128,6 @@ impl ShareOptions {
             ShareEdit::OpensAtStep(value) => self.opens_at_step = value,
             ShareEdit::HasSolution(value) => self.has_solution = value,
             ShareEdit::HasAnswers(value) => self.has_answers = value,
-            ShareEdit::Student(value) => self.student = value,
         }
     }
 

@@ -228,7 +228,7 @@ pub async fn a_lesson_is_replayed_without_consensus(page: &Page) {
     page.assert_no_violations().await;
 }
 
-/// The link has the answer that came first, although it was corrected after a reload.
+/// The answer that came first is kept, although it was corrected after a reload.
 pub async fn first_answers_are_handed_in_as_a_link(page: &Page) {
     let sidebar = page.sidebar();
     page.go(&format!("{}#lesson=terms&step=3", page.address())).await;
@@ -241,16 +241,32 @@ pub async fn first_answers_are_handed_in_as_a_link(page: &Page) {
     sidebar.named("Step 4 of 4").appears().await;
     sidebar.button("Next").click().await;
     sidebar.named("Hand in your answers").click().await;
-    sidebar.text_field("Your name, to hand it in").fill("<b>Alice</b>").await;
+    sidebar.shows("It holds 1 lesson").await;
     let link = page.text_field("Link");
-    page.wait_until("the link has the work", async || link.value().await.contains("&work=")).await;
-    sidebar.text_field("Your name, to hand it in").appears().await;
-    page.settle().await;
+    assert_eq!(link.value().await, "", "there is no link without a name");
+    sidebar.text_field("Your name").fill("<b>Alice</b>").await;
+    page.assert_accessible("html", "work is handed in").await;
 
-    let link = link.value().await;
-    page.go_afresh(&link).await;
-    sidebar.shows("First answers in this link: 0 of 1 right.").await;
-    sidebar.shows("The link gives the name “<b>Alice</b>”.").await;
+    // The name is remembered, and the lesson is still the course's.
+    page.reload().await;
+    sidebar.named("Hand in your answers").click().await;
+    page.wait_until("there is a link", async || !link.value().await.is_empty()).await;
+    assert!(link.value().await.contains("#homework="));
+    sidebar.shows("It holds 1 lesson").await;
+    let answers = page.run("return localStorage.getItem('raftbank-answers')", vec![]).await;
+    assert_eq!(answers, "5b5f991b 2 1\n");
+    page.button("Share").click().await;
+    page.wait_until("the lesson is shared by name", async || {
+        link.value().await.ends_with("#lesson=terms")
+    })
+    .await;
+
+    // A link of release 0.4.0 opens with its marks, also after a reload.
+    let released = include_str!("../../../released/46b5c647/hand_in.link");
+    page.go_afresh(&format!("{}{}", page.address(), released.trim())).await;
+    sidebar.shows("The link gives the name “Alice”.").await;
+    page.reload().await;
+    sidebar.shows("First answers in this link: 1 of 1 right.").await;
 }
 
 pub async fn an_embedded_lesson_can_be_taken(page: &Page) {

@@ -1,10 +1,16 @@
 //! The user's progress through the course, and its text format in localStorage.
 
-use raftbank_engine::scenario::library::{self, Entry};
+use raftbank_engine::scenario::library::{self, Entry, TOUR};
 
-/// The lessons that the user has started, most recent first.
+/// The lessons that the user has started.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Progress(Vec<LessonProgress>);
+pub struct Progress {
+    /// The lessons of the course, most recent first.
+    lessons: Vec<LessonProgress>,
+    /// Whether any lesson is recorded for handing in, even one outside the course. Those records
+    /// are stored apart.
+    pub(crate) has_records: bool,
+}
 
 /// The user's progress in one lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -32,21 +38,27 @@ impl Progress {
         if self.latest() == Some(record) {
             return false;
         }
-        self.0.retain(|record| record.lesson.name != lesson.name);
-        self.0.insert(0, record);
+        self.lessons.retain(|record| record.lesson.name != lesson.name);
+        self.lessons.insert(0, record);
         true
     }
 
     pub fn of(&self, lesson: &Entry) -> Option<LessonProgress> {
-        self.0.iter().copied().find(|record| record.lesson.name == lesson.name)
+        self.lessons.iter().copied().find(|record| record.lesson.name == lesson.name)
     }
 
     pub fn is_done(&self, lesson: &Entry) -> bool {
         self.of(lesson).is_some_and(|record| record.is_done)
     }
 
+    /// Whether the user has finished something that can be handed in.
+    pub(crate) fn has_homework(&self) -> bool {
+        let is_homework = |record: &LessonProgress| record.is_done && record.lesson.name != TOUR;
+        self.has_records || self.lessons.iter().any(is_homework)
+    }
+
     pub fn latest(&self) -> Option<LessonProgress> {
-        self.0.first().copied()
+        self.lessons.first().copied()
     }
 
     /// Serializes the progress as one line per lesson, such as `terms 2 5 done`.
@@ -55,7 +67,7 @@ impl Progress {
             let done = if *is_done { " done" } else { "" };
             format!("{} {step} {steps}{done}\n", lesson.name)
         };
-        self.0.iter().map(line).collect()
+        self.lessons.iter().map(line).collect()
     }
 
     /// Parses the output of [`Self::to_text`], skipping malformed lines and unknown lessons.
@@ -66,6 +78,6 @@ impl Progress {
             let (step, steps) = (words.next()?.parse().ok()?, words.next()?.parse().ok()?);
             Some(LessonProgress { lesson, step, steps, is_done: words.next() == Some("done") })
         };
-        Self(text.lines().filter_map(read).collect())
+        Self { lessons: text.lines().filter_map(read).collect(), has_records: false }
     }
 }

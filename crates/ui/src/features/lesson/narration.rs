@@ -11,7 +11,6 @@ use crate::model::selection::Panel;
 use crate::text::typeset::typeset;
 use crate::widgets::Icon;
 use raftbank_bank::base::Rule;
-use raftbank_engine::scenario::library::TOUR;
 use raftbank_engine::scenario::{Answer, Question, Step};
 use raftbank_sim::sim::Simulation;
 
@@ -26,7 +25,13 @@ pub(crate) fn narration(player: &LessonPlayer, simulation: &Simulation) -> Optio
             Some(progress) => tour::narration(of_step(player, step), player, progress, simulation),
             None => of_step(player, step),
         },
-        (None, Some(progress)) => challenge::narration(player, progress, simulation),
+        (None, Some(progress)) => {
+            let mut narration = challenge::narration(player, progress, simulation);
+            if narration.tone == Tone::Done {
+                narration.deeds.extend(hand_in(player));
+            }
+            narration
+        }
         // The lesson is over. If a student's link opened it, their answers replace the summary.
         (None, None) => match &player.handed_in {
             Some(work) => review::answers(player, work),
@@ -38,15 +43,6 @@ pub(crate) fn narration(player: &LessonPlayer, simulation: &Simulation) -> Optio
 }
 
 impl LessonPlayer {
-    /// Whether the visitor has finished a lesson with questions, or solved a challenge.
-    pub(crate) fn can_hand_in(&self) -> bool {
-        let has_work = match self.prepared().challenge() {
-            Some(_) => self.submission().is_some(),
-            None => self.is_done() && self.prepared().questions().next().is_some(),
-        };
-        has_work && !self.is_reviewing() && self.lesson().is_none_or(|lesson| lesson.name != TOUR)
-    }
-
     /// Whether this is a lesson of the course about Raft alone. It is the same at every step.
     pub(crate) fn is_about_raft(&self) -> bool {
         self.source().course().or_else(|| self.lesson()).is_some_and(topic::is_about_raft)
@@ -60,7 +56,8 @@ pub(crate) fn caption(player: &LessonPlayer, simulation: &Simulation) -> Option<
     let text = caption.map_or(narration.says, |caption| typeset(&caption));
     let Narration { ask, counters, lit, goal, is_about_raft, .. } = narration;
     let kept = Narration { ask, counters, lit, goal, is_about_raft, ..Narration::default() };
-    Some(Narration { comes_first: true, says: text, ..kept })
+    let feedback = tour::feedback(player, simulation.world());
+    Some(Narration { comes_first: true, says: text, feedback, ..kept })
 }
 
 /// Builds the narration of a step: its sentence, its question, and the buttons Back and Next.
@@ -160,8 +157,9 @@ fn summary(player: &LessonPlayer) -> Narration {
 }
 
 fn hand_in(player: &LessonPlayer) -> Option<Suggestion> {
-    let share = Command::Show(Some(Panel::Share));
-    player.can_hand_in().then(|| Suggestion::new(Icon::File, "Hand in your answers", "", share))
+    let open = Command::Show(Some(Panel::HandIn));
+    let is_offered = player.is_homework() && player.is_done();
+    is_offered.then(|| Suggestion::new(Icon::File, "Hand in your answers", "", open))
 }
 
 /// Suggests the lesson that *Next* skips to stay on the core path.

@@ -21,11 +21,12 @@ use super::tour::{self, TourProgress};
 use crate::features::timeline::{SPEED_DEFAULT, SPEEDS};
 use crate::model::workspace::Tab;
 use raftbank_bank::base::Span;
-use raftbank_engine::scenario::library::{Entry, LIBRARY, LOSE_MONEY};
+use raftbank_engine::scenario::library::{Entry, LIBRARY, LOSE_MONEY, TOUR};
 use raftbank_engine::scenario::{
-    Difference, Grade, HandIn, LessonStep, Moment, Playback, PreparedLesson, Step, Submission, View,
+    Difference, Grade, Grading, HandIn, LessonStep, Moment, Playback, PreparedLesson, Step,
+    Submission, View,
 };
-use raftbank_sim::sim::{Run, Simulation, Stamped};
+use raftbank_sim::sim::{Run, Simulation, Stamped, World};
 use std::rc::Rc;
 
 /// Longest real time that a step plays for, in milliseconds, unless the visitor chose a speed.
@@ -85,6 +86,8 @@ impl Source {
 #[derive(Clone, Debug)]
 pub struct LessonPlayer {
     source: Source,
+    /// The scenario, from which a link to a lesson outside the course is made.
+    pub(crate) text: Rc<str>,
     /// A shared solution and its grade, while it is under review.
     review: Option<Rc<(Submission, Grade)>>,
     /// The name and the first answers in the link that opened the lesson.
@@ -113,6 +116,7 @@ impl LessonPlayer {
     pub fn new(prepared: Rc<PreparedLesson>, source: Source, step_index: usize) -> Self {
         let player = Self {
             source,
+            text: "".into(),
             review: None,
             handed_in: None,
             step_index: step_index.min(prepared.step_count()),
@@ -190,6 +194,25 @@ impl LessonPlayer {
     pub(crate) fn submission(&self) -> Option<Submission> {
         let own = || self.progress.is_won().then(|| Submission::new(self.progress.actions.clone()));
         self.review.as_deref().map(|(submission, _)| submission.clone()).or_else(own)
+    }
+
+    /// Returns the visitor's own solution, if a grader will accept it. `world` is the end of the
+    /// lesson's run.
+    pub(crate) fn own_solution(&self, world: &World) -> Option<Submission> {
+        if self.is_reviewing() || !self.is_done() {
+            return None;
+        }
+        let Some((round, _)) = self.round() else { return self.submission() };
+        // Any loss wins a round, at any time. A grader knows only a goal, which the last round has.
+        let solution = Submission::new(world.actions().get(round.from.actions..)?.to_vec());
+        let grade = Grading::new(round.playback, &solution).ok()?.advance(u64::MAX).ok()??;
+        grade.result.is_ok().then_some(solution)
+    }
+
+    /// Whether this is a lesson to hand in: not the tour, a plain run, or the work in a link.
+    pub(crate) fn is_homework(&self) -> bool {
+        let has_tasks = self.prepared.step_count() > 0 || self.prepared.challenge().is_some();
+        has_tasks && !self.is_reviewing() && self.lesson().is_none_or(|lesson| lesson.name != TOUR)
     }
 
     /// Groups actions of this run into moves.

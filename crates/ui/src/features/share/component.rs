@@ -10,7 +10,6 @@ use crate::platform::browser;
 use crate::text::decimal::whole;
 use crate::widgets::press::{on, press, value_of};
 use crate::widgets::{Icon, choices, close_button};
-use raftbank_engine::scenario::HandIn;
 use raftbank_sim::sim::run::{MAX_CAPTION, MAX_NAME};
 use yew::prelude::*;
 
@@ -156,13 +155,6 @@ fn lesson(share: &Share, send: &Callback<Command>) -> Html {
                 { choice("Includes", &SOLUTION, options.has_solution, ShareEdit::HasSolution, send) }
             } else if lesson.step.is_some() {
                 { choice("Opens", &STEP, options.opens_at_step, ShareEdit::OpensAtStep, send) }
-            }
-            if lesson.asks_name(options) {
-                <label class="set">
-                    <h3>{ "Your name, to hand it in" }</h3>
-                    <input class="field wide" autocomplete="name" maxlength={HandIn::NAME_MAX.to_string()} value={options.student.clone()}
-                        oninput={typed(ShareEdit::Student, send)} />
-                </label>
             }
             if let Some(fingerprint) = &lesson.fingerprint {
                 <p class="barred">{ format!("This text has the fingerprint {fingerprint}. Links with your students’ work show the same.") }</p>

@@ -1,6 +1,6 @@
 //! Sharing a lesson or challenge: the link can point to its start, one of its steps, or a solution.
 
-use super::{Form, ShareOptions};
+use super::ShareOptions;
 use crate::features::lesson::player::LessonPlayer;
 use raftbank_engine::scenario::Submission;
 
@@ -14,8 +14,6 @@ pub struct LessonShare {
     pub(crate) is_challenge: bool,
     /// The displayed solution: the user's own, or one from a link.
     pub(crate) solution: Option<Submission>,
-    /// Whether the user has answers or a solution to hand in under their name.
-    pub(crate) can_hand_in: bool,
     /// The digest of a custom lesson's text, by which a teacher recognizes it in a student's link.
     pub(crate) fingerprint: Option<String>,
 }
@@ -28,7 +26,6 @@ impl LessonShare {
             step: player.step().map(|_| player.step_index() + 1).filter(|number| *number > 1),
             is_challenge,
             solution: player.submission(),
-            can_hand_in: player.can_hand_in(),
             fingerprint: player.source().fingerprint().map(str::to_owned),
         }
     }
@@ -43,22 +40,10 @@ impl LessonShare {
         if options.has_solution { self.solution.as_ref() } else { None }
     }
 
-    /// Whether the link can take a student's name.
-    pub(crate) fn asks_name(&self, options: &ShareOptions) -> bool {
-        let has_work = !self.is_challenge || options.has_solution;
-        self.can_hand_in && has_work && options.form == Form::Link
-    }
-
-    /// Whether the link has a name, and with it the first answers.
-    pub(crate) fn is_handed_in(&self, options: &ShareOptions) -> bool {
-        self.asks_name(options) && !options.student.trim().is_empty()
-    }
-
     /// Tells the user what recipients of the link will get.
     pub(crate) fn description(&self, options: &ShareOptions) -> String {
         let gets = match (self.linked_solution(options), self.linked_step(options)) {
             (Some(_), _) => "sees this solution replayed and graded again".to_owned(),
-            _ if self.is_handed_in(options) => "sees your name and your first answers".to_owned(),
             (None, Some(step)) => format!("can take this lesson, from step\u{a0}{step}"),
             (None, None) if self.is_challenge => "can try this challenge".to_owned(),
             (None, None) => "can take this lesson, from its first step".to_owned(),

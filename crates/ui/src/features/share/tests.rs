@@ -193,7 +193,6 @@ fn a_lessons_link_is_announced_as_a_lesson() {
         step: None,
         is_challenge: false,
         solution: None,
-        can_hand_in: false,
         fingerprint: None,
     };
     let bank = bank();

@@ -13,7 +13,7 @@ use crate::model::command::{Command, CompareCommand, SearchCommand};
 use crate::model::selection::Panel;
 use crate::model::strip::StripCommand;
 use crate::model::tamper::TamperCommand;
-use crate::platform::address::{CHANGE, RACE, Tool};
+use crate::platform::address::{CHANGE, GRADE, RACE, Tool};
 
 /// The driver's next step after a command.
 pub(crate) enum Sequel {
@@ -156,11 +156,14 @@ impl Controller {
     /// Executes a command of a panel, a tool, a lesson, Compare or *Find a failure*.
     fn navigation_command(&mut self, command: Command) -> Option<Command> {
         match command {
+            Command::Show(Some(Panel::HandIn)) => self.open_hand_in(),
+            Command::HandIn(command) => self.hand_in_command(command),
             Command::Show(panel) => {
                 self.show_panel(panel);
                 self.execute_in_session(&command);
             }
             Command::OwnRaft => self.show_tool(Some(Tool::LogViewer)),
+            Command::Grade => self.show_tool(Some(Tool::Grade(GRADE.into()))),
             Command::Race(pairs) => self.show_tool(Some(Tool::Race(pairs.unwrap_or(RACE.into())))),
             Command::Change(script) => {
                 self.show_tool(Some(Tool::Change(script.unwrap_or(CHANGE.into()))));

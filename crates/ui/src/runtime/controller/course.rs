@@ -5,7 +5,8 @@ use super::{Controller, Effect, Start};
 use crate::features::lesson::player::Source;
 use crate::features::sidebar::banner::Banner;
 use crate::model::command::Command;
-use raftbank_engine::scenario::{library, to_text};
+use raftbank_engine::scenario::library::{Entry, LIBRARY};
+use raftbank_engine::scenario::{Scenario, library, to_text};
 
 /// A step index beyond every lesson's steps, which opens its summary.
 const LAST_PAGE: usize = usize::MAX;
@@ -44,6 +45,47 @@ impl Controller {
                 self.session.run.sticky_banners.push(Banner::NoLesson { lesson });
             }
         }
+    }
+
+    /// Opens the lesson that was on screen before a reload. `name` is its name in the course, if it
+    /// had one.
+    pub(crate) fn reopen_lesson(&mut self, name: &str, text: &str, step: usize) {
+        let entry = library::find(name).filter(|entry| text.contains(entry.title));
+        self.open_scenario(text, entry.map(Source::Course), Start::At(step));
+    }
+
+    /// Returns the entry of the course that a scenario from a link may be a copy of.
+    pub(crate) fn possible_original(scenario: &Scenario) -> Option<&'static Entry> {
+        scenario.namesake().or_else(|| LIBRARY.iter().find(|entry| entry.summary == scenario.claim))
+    }
+
+    /// Opens a scenario from a link, given the text of its [possible original](Self::possible_original)
+    /// if that could be fetched. A copy opens as the course's lesson.
+    ///
+    /// A solution is judged by its task alone: in a reworded challenge it is one to the course's, and
+    /// in an altered one it is marked.
+    pub(crate) fn open_copy(&mut self, text: &str, course_text: Option<String>, start: Start) {
+        let scenario = Scenario::parse(text).ok();
+        let original = course_text.as_deref().and_then(|text| Scenario::parse(text).ok());
+        let mut source = None;
+        if let Some(scenario) = scenario
+            && let Some(entry) = Self::possible_original(&scenario)
+        {
+            let fingerprint = scenario.fingerprint();
+            let is_course = if matches!(start, Start::Solution(..)) && scenario.namesake().is_some()
+            {
+                // Without the course's text there is no verdict, and the page says that it is missing.
+                let difference = original.and_then(|original| scenario.difference_from(&original));
+                source = difference.map(|difference| Source::Altered(difference, fingerprint));
+                source.is_none()
+            } else {
+                original.is_some_and(|original| original.fingerprint() == fingerprint)
+            };
+            if is_course {
+                return self.receive_lesson(entry.name, course_text, start);
+            }
+        }
+        self.open_scenario(text, source, start);
     }
 
     /// Returns the name of the lesson whose run is open in Compare.

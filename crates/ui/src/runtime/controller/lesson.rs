@@ -7,13 +7,13 @@
 //! says that the end of that branch is shown. A *stop* is the moment at which a step ends, and a
 //! *challenge* is a step in which the user must reach a goal.
 
+use super::homework::FINISHED;
 use super::lesson_loader::{BLOCKING_MS, Loading};
 use super::switch::named;
 use super::{Controller, Platform};
 use crate::features::learn::editor::Problem;
 use crate::features::learn::progress::Progress;
 use crate::features::lesson::challenge_progress::ChallengeProgress;
-use crate::features::lesson::first_answers::FirstAnswers;
 use crate::features::lesson::player::{LessonPlayer, Phase, PlaybackRequest};
 use crate::features::sidebar::imported_run::Origin;
 use crate::features::timeline::auto_speed::Pacer;
@@ -25,12 +25,11 @@ use raftbank_sim::sim::Action;
 use raftbank_sim::sim::history::History;
 use std::rc::Rc;
 
-/// The `localStorage` keys of the course progress and of the first answers. They are outside the
-/// bank's prefix: see [`raftbank_bank::disk::layout`].
-const PROGRESS: &str = "raftbank-lessons";
-const ANSWERS: &str = "raftbank-answers";
+/// The `localStorage` key of the course progress. It is outside the bank's prefix: see
+/// [`raftbank_bank::disk::layout`].
+pub(super) const PROGRESS: &str = "raftbank-lessons";
 
-fn saved_progress(platform: &dyn Platform) -> Progress {
+pub(super) fn saved_progress(platform: &dyn Platform) -> Progress {
     Progress::parse(&platform.storage_get(PROGRESS).unwrap_or_default())
 }
 
@@ -43,10 +42,7 @@ pub(crate) struct LessonState {
     pub(crate) scripted_runs: u32,
     /// The error in the last scenario that failed to load.
     pub(super) problem: Option<Rc<Problem>>,
-    /// The open lesson's scenario.
-    pub(crate) text: Option<Rc<str>>,
     pub(super) progress: Progress,
-    pub(crate) first_answers: FirstAnswers,
     /// The panel that was open when loading started, such as the editor. It reopens on an error.
     pub(super) opened_from: Option<Panel>,
     /// The shown run as a scenario, once the user has asked for it.
@@ -55,13 +51,9 @@ pub(crate) struct LessonState {
 
 impl LessonState {
     pub(super) fn saved(platform: &dyn Platform) -> Self {
-        let mut state = Self { progress: saved_progress(platform), ..Self::default() };
-        state.read_answers(platform);
-        state
-    }
-
-    fn read_answers(&mut self, platform: &dyn Platform) {
-        self.first_answers.read(&platform.storage_get(ANSWERS).unwrap_or_default());
+        let mut progress = saved_progress(platform);
+        progress.has_records = platform.storage_get(FINISHED).is_some_and(|text| !text.is_empty());
+        Self { progress, ..Self::default() }
     }
 }
 
@@ -142,16 +134,6 @@ impl Controller {
         let is_other =
             self.session.run.script.branch != Some(self.session.run.branches.viewed().id());
         self.session.run.script.reader.iter_mut().for_each(|reader| reader.see_branch(is_other));
-    }
-
-    /// Saves the answer to the step's question, if it is the first.
-    fn note_answer(&mut self) {
-        let Some(reader) = &self.session.run.script.reader else { return };
-        // Another tab may have saved answers since this one read them.
-        self.lessons.read_answers(&*self.platform);
-        if self.lessons.first_answers.note(reader) && self.screen.display != Display::Embed {
-            self.platform.storage_set(ANSWERS, &self.lessons.first_answers.to_text());
-        }
     }
 
     /// Plays, skips or replays as the reader has asked.
@@ -300,14 +282,17 @@ impl Controller {
         }
     }
 
-    /// Saves the user's progress in the lesson, except in an embed or while reviewing someone
-    /// else's work.
+    /// Saves the user's own progress in the lesson, except in an embed, and keeps the lesson for
+    /// handing in once it is finished.
     pub(super) fn save_progress(&mut self) {
-        let Some(reader) = &self.session.run.script.reader else { return };
-        if reader.is_reviewing() || self.screen.display == Display::Embed {
+        if !self.is_own_work() {
             return;
         }
-        let Some(lesson) = reader.lesson() else { return };
+        self.note_finished();
+        let Some(reader) = &self.session.run.script.reader else { return };
+        // A teacher's variant of a lesson may keep its title, but is not that lesson.
+        let is_saved = reader.source().course().is_some() && self.screen.display != Display::Embed;
+        let Some(lesson) = reader.lesson().filter(|_| is_saved) else { return };
         // Some challenges have rounds in place of steps. Those are not resumed, because the
         // challenge always opens with all rules on.
         let step = if reader.has_rounds() { 0 } else { reader.step_index() };

@@ -51,12 +51,7 @@ pub(super) enum Loading {
     /// Playing the scenario off screen. `text` is kept for error messages.
     Preparing { preparation: Box<Preparation>, text: Rc<str>, source: Source, start: Start },
     /// Grading a solution of the scenario's challenge.
-    Grading {
-        grading: Box<Grading>,
-        text: Rc<str>,
-        reader: Box<LessonPlayer>,
-        submission: Submission,
-    },
+    Grading { grading: Box<Grading>, reader: Box<LessonPlayer>, submission: Submission },
     /// Replaying the run up to the moment `to`. Progress is shown from `shown_from_ms` on.
     Replaying {
         replay: Box<HistoryReplay>,
@@ -159,15 +154,14 @@ impl Controller {
                     Err(error) => self.report_scenario_error(&text, &error),
                 }
             }
-            Loading::Grading { mut grading, text, reader, submission } => {
+            Loading::Grading { mut grading, reader, submission } => {
                 match grading.advance(STEPS_PER_CLOCK_CHECK) {
                     Ok(None) => {
-                        let loading = Loading::Grading { grading, text, reader, submission };
+                        let loading = Loading::Grading { grading, reader, submission };
                         self.lessons.loading = Some(loading);
                     }
                     Ok(Some(grade)) => {
                         let end = grade.playback.end;
-                        self.lessons.text = Some(text);
                         self.return_to(reader.reviewing(submission, grade), end);
                     }
                     Err(error) => self.report_grading_error(&error),
@@ -209,6 +203,7 @@ impl Controller {
 
         // The reader gets what has come with the request. A solution must be graded first.
         let mut reader = Box::new(LessonPlayer::new(lesson.clone(), source, index));
+        reader.text = text;
         match start {
             Start::At(_) | Start::Linked(_) => {}
             Start::InBank(_, run) => tour::keep_bank(&mut reader, *run),
@@ -217,14 +212,13 @@ impl Controller {
                 reader.handed_in = work;
                 return match Grading::new(lesson.last_run(), &submission).map(Box::new) {
                     Ok(grading) => {
-                        let loading = Loading::Grading { grading, text, reader, submission };
+                        let loading = Loading::Grading { grading, reader, submission };
                         self.lessons.loading = Some(loading);
                     }
                     Err(error) => self.report_grading_error(&error),
                 };
             }
         }
-        self.lessons.text = Some(text);
         let from = reader.from();
         self.return_to(*reader, from);
     }

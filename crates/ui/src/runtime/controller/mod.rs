@@ -29,6 +29,7 @@ mod commands;
 mod compare;
 mod course;
 mod frame;
+mod homework;
 mod lesson;
 mod lesson_loader;
 mod navigation;
@@ -70,6 +71,7 @@ pub(crate) struct Controller {
     pub(crate) navigation: navigation::Navigation,
     pub(crate) clock: clock::Clock,
     pub(crate) lessons: lesson::LessonState,
+    unsaved: homework::Unsaved,
     pub(crate) search: Option<search::ActiveSearch>,
     /// The latest replay of a link or a file, and the fraction of it that is done.
     pub(crate) opening: Option<(LoadTicket, f64)>,
@@ -94,6 +96,7 @@ impl Controller {
             navigation: navigation::Navigation::default(),
             clock: clock::Clock::default(),
             lessons: lesson::LessonState::saved(&*platform),
+            unsaved: homework::Unsaved::default(),
             search: None,
             opening: None,
             comparing: None,

@@ -5,6 +5,7 @@ use crate::features::sidebar::banner::Banner;
 use crate::platform::address::Display;
 use crate::platform::screen_size::ScreenSize;
 use crate::runtime::session::{Load, LoadTicket};
+use raftbank_engine::scenario::library::Entry;
 use raftbank_sim::sim::{Action, Simulation};
 
 /// The services that the controller needs in the middle of an operation. The driver implements
@@ -53,6 +54,10 @@ pub(crate) enum Effect {
     RequestPersistence,
     /// Replay a run in slices, and show it at its end.
     Replay(Box<Load>),
+    /// Compress this JSON of a student's work into a link.
+    PackHomework(String),
+    /// Fetch a lesson that is done, and play it off screen to find its questions.
+    PlayFinished(&'static Entry),
     /// Fetch the lessons' texts ahead of time.
     PrefetchLessons,
     /// Fetch a lesson's text, and open it at this step unless the load was cancelled meanwhile.

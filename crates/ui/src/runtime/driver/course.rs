@@ -2,8 +2,7 @@
 //! texts.
 
 use super::Runtime;
-use crate::features::lesson::player::Source;
-use crate::runtime::controller::Start;
+use crate::runtime::controller::{Controller, Start};
 use crate::runtime::session::LoadTicket;
 use js_sys::Promise;
 use raftbank_engine::scenario::{Scenario, library};
@@ -32,32 +31,19 @@ pub(super) async fn open_lesson(runtime: &Runtime, name: &str, start: Start, tic
     }
 }
 
-/// Opens a scenario from a link. If a solution comes with it and it is named like a challenge of
-/// the course, it is first compared with that challenge, so that a solution to an altered one is
-/// marked.
+/// Opens a scenario from a link. If it is named like a lesson of the course, that is fetched first, to
+/// compare the two.
 pub(super) async fn open_text(runtime: &Runtime, text: &str, start: Start, ticket: LoadTicket) {
-    let mut source = None;
-    if matches!(start, Start::Solution(..))
-        && let Ok(scenario) = Scenario::parse(text)
-        && let Some(entry) = scenario.namesake()
-    {
-        let course_text = fetch(entry.name).await;
-        if !runtime.is_wanted(ticket) {
-            return;
-        }
-        let original = course_text.as_deref().and_then(|text| Scenario::parse(text).ok());
-        let Some(difference) = original.and_then(|original| scenario.difference_from(&original))
-        else {
-            // The scenario is unaltered, or the course's text could not be fetched. Open that text,
-            // or report that it is missing.
-            runtime.update(|controller| controller.receive_lesson(entry.name, course_text, start));
-            return;
-        };
-        source = Some(Source::Altered(difference, scenario.fingerprint()));
+    let original = Scenario::parse(text).ok().as_ref().and_then(Controller::possible_original);
+    let course_text = match original {
+        Some(entry) => fetch(entry.name).await,
+        None => None,
+    };
+    if runtime.is_wanted(ticket) {
+        runtime.update(|controller| controller.open_copy(text, course_text, start));
     }
-    runtime.update(|controller| controller.open_scenario(text, source, start));
 }
 
-async fn fetch(name: &str) -> Option<String> {
+pub(super) async fn fetch(name: &str) -> Option<String> {
     JsFuture::from(text_of(name)).await.ok()?.as_string()
 }

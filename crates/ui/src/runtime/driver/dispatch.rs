@@ -50,6 +50,7 @@ impl Driver {
             Command::EditShare(edit) => self.edit_share(edit, runtime),
             Command::CopyShared => self.copy_shared(runtime),
             Command::SendLink => self.send_link(),
+            Command::Deliver(delivery) => self.deliver(delivery, runtime),
             Command::Search(SearchCommand::Start) => self.start_search(runtime),
             Command::AddressChanged => self.address_changed(runtime),
             Command::Reload => browser::reload(),

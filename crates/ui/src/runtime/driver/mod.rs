@@ -2,8 +2,8 @@
 //! its effects, and draws the result.
 //!
 //! The controller decides what a command changes and how time passes. The driver keeps the work that
-//! needs a browser: the address (`navigation`), files and links (`import`, `share`, `downloads`),
-//! workers (`search`), and the storage (`storage`, `banks`, `reload`).
+//! needs a browser: the address (`navigation`), files and links (`import`, `share`, `homework`,
+//! `downloads`), workers (`search`), and the storage (`storage`, `banks`, `reload`).
 //!
 //! Moving shapes are painted in every frame. The rest of the page is refreshed up to ten times a
 //! second, one part per frame (`render`, [`render_schedule`](crate::model::render_schedule)).
@@ -19,6 +19,7 @@ mod diagram;
 mod dispatch;
 mod downloads;
 mod handover;
+mod homework;
 mod import;
 mod navigation;
 mod open_run;
@@ -126,6 +127,7 @@ impl Runtime {
             });
         });
         handover::listen(&runtime);
+        homework::listen(&runtime);
         open_run::open_initial_run(&runtime);
         runtime
     }
@@ -226,6 +228,8 @@ impl Driver {
                     let runtime = runtime.clone();
                     spawn_local(async move { drop(open_run::complete(&runtime, *load).await) });
                 }
+                Effect::PackHomework(json) => homework::pack(runtime.clone(), json),
+                Effect::PlayFinished(entry) => homework::play_finished(runtime.clone(), entry),
                 Effect::PrefetchLessons => course::prefetch_lessons(),
                 Effect::FetchLesson { name, step, ticket } => {
                     let runtime = runtime.clone();

@@ -21,13 +21,16 @@ const SLICE_MS: f64 = 12.0;
 pub(crate) fn open_initial_run(runtime: &Runtime) {
     let address = browser::address();
     let is_reload = browser::was_visited() && reload::has_saved_screen();
-    let has_solution = LinkOptions::find(&address).solution.is_some();
+    let resumes = is_reload && LinkOptions::find(&address).solution.is_none();
     if let Some(run) = crash_journal::take_saved_run() {
         return open_run(runtime, &run, OpenMode::Import(Origin::Bug), |_| {});
     }
     match (LinkTarget::of(&address), Destination::of(&address)) {
         // A reload resumes the lesson at the same step.
-        (Some(LinkTarget::Lesson(_)), _) if is_reload && !has_solution => reload::restore(runtime),
+        (Some(LinkTarget::Lesson(_)), _) if resumes => reload::restore(runtime),
+        (Some(LinkTarget::Run(_)), _) if resumes && reload::has_saved_lesson() => {
+            reload::restore(runtime);
+        }
         (Some(_), _) => {
             runtime.with(|driver| driver.open_address(runtime));
         }

@@ -11,13 +11,16 @@ use crate::features::attacks::Campaign;
 use crate::features::compare::CompareOptions;
 use crate::features::sidebar::imported_run::Origin;
 use crate::features::sidebar::recovery::{self, Faults};
-use crate::platform::address::COMPARE;
+use crate::platform::address::{COMPARE, LinkTarget};
 use crate::platform::browser;
 use crate::runtime::session::OpenMode;
 use raftbank_input::Fragment;
 use serde::{Deserialize, Serialize};
 
 const KEY: &str = "raftbank-on-screen";
+
+/// The key of the saved lesson's name in the course. It is empty for any other lesson.
+const LESSON_KEY: &str = "raftbank-lesson-on-screen";
 
 /// The key of the [`Faults`] that the saved bank had when the page was left. It is created when the
 /// page opens and never removed, because `storage::journal` notices deleted data by counting the
@@ -46,14 +49,19 @@ impl Driver {
         self.save_faults();
         self.save_attacks();
         let run = &self.controller.session.run;
-        let lesson = run.script.reader.as_ref().zip(self.controller.lessons.text.as_ref());
-        let saved = match (lesson, &run.imported) {
-            (Some((reader, text)), _) => match self.controller.tour_bank() {
-                Some(run) => {
-                    SavedScreen::Tour(text.to_string(), reader.step_index(), run.to_json())
+        browser::tab_storage_remove(LESSON_KEY);
+        let saved = match (&run.script.reader, &run.imported) {
+            // Somebody else's work must not come back as a lesson that this user has finished.
+            (Some(reader), _) if reader.is_reviewing() => return browser::tab_storage_remove(KEY),
+            (Some(reader), _) => {
+                let name = reader.source().course().map_or("", |entry| entry.name);
+                browser::tab_storage_set(LESSON_KEY, name);
+                let (text, step) = (reader.text.to_string(), reader.step_index());
+                match self.controller.tour_bank() {
+                    Some(run) => SavedScreen::Tour(text, step, run.to_json()),
+                    None => SavedScreen::Lesson(text, step),
                 }
-                None => SavedScreen::Lesson(text.to_string(), reader.step_index()),
-            },
+            }
             (None, Some(imported)) if imported.origin == Origin::Lab => {
                 SavedScreen::LabRun(self.controller.run_for_export().to_json())
             }
@@ -124,9 +132,14 @@ pub(crate) fn has_saved_screen() -> bool {
     browser::tab_storage_get(KEY).is_some()
 }
 
+pub(super) fn has_saved_lesson() -> bool {
+    browser::tab_storage_get(LESSON_KEY).is_some()
+}
+
 /// Opens the run that was on screen before the reload, or reports the own bank's recovery.
 pub(crate) fn restore(runtime: &Runtime) {
     let saved = browser::tab_storage_take(KEY);
+    let lesson = browser::tab_storage_take(LESSON_KEY);
     let Some(saved) = saved.and_then(|text| serde_json::from_str(&text).ok()) else {
         runtime.with(Driver::report_recovery);
         return;
@@ -147,7 +160,14 @@ pub(crate) fn restore(runtime: &Runtime) {
             runtime.with(|driver| driver.controller.resume_tour(&text, step, &run));
         }
         SavedScreen::Lesson(text, step) => {
-            runtime.with(|driver| driver.controller.begin_scenario(&text, step));
+            // A page of release 0.4.0 has left the name only in the address.
+            let address = browser::address();
+            let name = match (&lesson, LinkTarget::of(&address)) {
+                (Some(name), _) => name,
+                (None, Some(LinkTarget::Lesson(name))) => name,
+                (None, _) => "",
+            };
+            runtime.with(|driver| driver.controller.reopen_lesson(name, &text, step));
         }
     }
 }

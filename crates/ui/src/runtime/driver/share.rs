@@ -15,7 +15,6 @@ use crate::platform::screen_size;
 use crate::platform::{browser, compression, crash_journal};
 use crate::runtime::session::SessionError;
 use raftbank_bank::base::Time;
-use raftbank_engine::scenario::HandIn;
 use raftbank_sim::sim::Run;
 use raftbank_sim::sim::history::BranchId;
 use raftbank_sim::sim::run::Stamp;
@@ -144,14 +143,10 @@ impl Driver {
         let before = sharing.options.clone();
         sharing.options.edit(edit);
         let now = &sharing.options;
-        // The format matters only with a student's name, because it then decides whether the link
-        // hands in their work.
         let affects_link = before.name != now.name
             || before.caption != now.caption
             || before.opens_at_step != now.opens_at_step
-            || before.has_solution != now.has_solution
-            || before.student != now.student
-            || (before.form != now.form && !now.student.is_empty());
+            || before.has_solution != now.has_solution;
         if affects_link && matches!(sharing.link, Link::Ready(_)) {
             self.make_link(runtime);
         }
@@ -208,19 +203,11 @@ impl Driver {
         let Some((ticket, sharing)) = self.next_link() else { return };
         let run = sharing.run_with_options();
         let options = sharing.options.clone();
-        let lesson = self.lesson_share().zip(self.controller.lessons.text.clone());
-
-        // Work that is handed in carries the student's first answers.
-        let controller = &self.controller;
-        let is_handed_in = lesson.as_ref().is_some_and(|(lesson, _)| lesson.is_handed_in(&options));
-        let reader = if is_handed_in { controller.lesson_reader() } else { None };
-        let work = reader.map(|reader| {
-            let lesson = reader.prepared();
-            HandIn::new(&options.student, lesson, controller.lessons.first_answers.of(lesson))
-        });
+        let reader = self.controller.lesson_reader();
+        let lesson = reader.map(|reader| (LessonShare::of(reader), reader.text.clone()));
 
         // A run that is open in Compare opens there again, with the same settings.
-        let compared = controller.session.run.compare.map_or(String::new(), |compare| {
+        let compared = self.controller.session.run.compare.map_or(String::new(), |compare| {
             format!("&{}", CompareOptions::new(compare.settings, None).fragment())
         });
 
@@ -228,7 +215,7 @@ impl Driver {
         let runtime = runtime.clone();
         spawn_local(async move {
             let address = match lesson {
-                Some((lesson, text)) => lesson_address(&lesson, &text, &options, work).await,
+                Some((lesson, text)) => lesson_address(&lesson, &text, &options).await,
                 None => compression::compress(&run.to_json())
                     .await
                     .map(|code| page_with(LinkTarget::Run(&code)) + &compared),
@@ -313,20 +300,16 @@ impl Sharing {
     }
 }
 
-/// Builds a lesson's link from its name in the course, or else its text, plus the step or the work.
+/// Builds a lesson's link from its name in the course, or else its text, plus a step or a solution.
 async fn lesson_address(
     lesson: &LessonShare,
     text: &str,
     options: &ShareOptions,
-    work: Option<HandIn>,
 ) -> Result<String, CompressionError> {
     let mut address = match lesson.name {
         Some(name) => page_with(LinkTarget::Lesson(name)),
         None => page_with(LinkTarget::Run(&compression::compress(text).await?)),
     };
-    if let Some(work) = work {
-        address += &format!("&work={}", compression::compress(&work.to_json()).await?);
-    }
     if let Some(solution) = lesson.linked_solution(options) {
         address += &format!("&solution={}", compression::compress(&solution.to_json()).await?);
     } else if let Some(step) = lesson.linked_step(options) {

@@ -85,6 +85,9 @@ pub fn LearnPage(props: &Props) -> Html {
                     </label>
                 </div>
                 if found.is_none() {
+                    if learn.progress.has_homework() {
+                        { card("Hand in your answers", "One link holds all that you have finished.", press(send, Command::Show(Some(Panel::HandIn)))) }
+                    }
                     { card(LAB.0, LAB.1, press(send, Command::Lab(None))) }
                 }
             </header>
@@ -102,6 +105,7 @@ pub fn LearnPage(props: &Props) -> Html {
                     <button type="button" class="why" onclick={press(send, Command::Lesson(LOSE_MONEY))}>{ "Try to make the bank lose money" }</button>
                     <button type="button" class="why" onclick={write(true)}>{ "Write a lesson" }</button>
                     <button type="button" class="why" onclick={press(send, Command::ShowText)}>{ "Show this run as text" }</button>
+                    <button type="button" class="why" onclick={press(send, Command::Grade)}>{ "Grade homework" }</button>
                 </p>
             </div>
         </section>

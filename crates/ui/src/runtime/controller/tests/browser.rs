@@ -21,6 +21,8 @@ const FRAMES_MAX: u32 = 5_000;
 #[derive(Clone, Default)]
 pub(crate) struct Browser {
     pub preferences: Rc<RefCell<BTreeMap<String, String>>>,
+    /// Whether the storage refuses every write.
+    pub is_full: bool,
     pub size: ScreenSize,
     /// The real time that passes with each look at the clock. At 0, no work budget ever runs out.
     pub tick_ms: f64,
@@ -125,7 +127,9 @@ impl Platform for Browser {
     }
 
     fn storage_set(&self, key: &str, text: &str) {
-        self.preferences.borrow_mut().insert(key.to_owned(), text.to_owned());
+        if !self.is_full {
+            self.preferences.borrow_mut().insert(key.to_owned(), text.to_owned());
+        }
     }
 
     fn begin_batch(&self) {}

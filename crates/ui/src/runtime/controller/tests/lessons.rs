@@ -8,9 +8,8 @@ use crate::platform::address::Display;
 use crate::runtime::controller::{Effect, Start};
 use raftbank_engine::scenario::library::TOUR;
 
-/// A lesson with four steps, of which only the one at `QUESTION` asks something.
+/// A lesson with four steps.
 const TERMS: &str = "terms";
-const QUESTION: usize = 2;
 
 #[test]
 fn next_plays_a_step_and_waits_at_the_following_one() {
@@ -48,18 +47,6 @@ fn the_next_visit_resumes_a_lesson_unless_it_was_read_in_an_embed() {
             panic!("the lesson is not fetched");
         };
         assert_eq!(step, expected, "{display:?}");
-    }
-}
-
-#[test]
-fn only_the_first_answer_is_kept() {
-    let browser = Browser::default();
-    for answer in [1, 0] {
-        let mut controller = browser.open(Display::Page);
-        controller.open_lesson(TERMS, QUESTION);
-        controller.send(Command::Story(LessonCommand::Answer(answer)));
-        assert_eq!(controller.reader().chosen(), Some(answer));
-        assert_eq!(controller.lessons.first_answers.of(controller.reader().prepared()), [Some(1)]);
     }
 }
 

@@ -3,7 +3,9 @@
 mod browser;
 mod challenges;
 mod compare;
+mod homework;
 mod lessons;
 mod playback;
+mod slides;
 mod time_travel;
 mod view;

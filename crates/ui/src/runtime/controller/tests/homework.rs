@@ -1,0 +1,305 @@
+//! Tests of what a student's link holds, across reloads, tabs, releases and a failing storage.
+
+use super::browser::{Browser, act, open};
+use crate::features::hand_in::{LAST_ROUND_ONLY, NOT_KEPT};
+use crate::features::lesson::player::Source;
+use crate::model::command::{Command, LessonCommand, Travel};
+use crate::model::hand_in::{HandInCommand, HandInForm};
+use crate::model::selection::Panel;
+use crate::platform::address::Display;
+use crate::runtime::controller::{Controller, Effect, Start};
+use raftbank_bank::base::Span;
+use raftbank_engine::scenario::library::{self, LOSE_MONEY, TOUR};
+use raftbank_engine::scenario::{
+    Grading, HandIn, Homework, LessonSource, LessonWork, PreparedLesson, Scenario, prepare_lesson,
+};
+
+/// A lesson with one question, at `QUESTION`.
+const TERMS: &str = "terms";
+const QUESTION: usize = 2;
+const CHALLENGE: &str = "two_leaders";
+
+/// A teacher's lesson: a question, and then a challenge.
+const OWN: &str = "# Mine.\ntitle \"My\tlesson\"\ncluster servers=3 leader=S1\nstep \"Watch.\"\n\
+    predict \"Who leads?\"\nanswer \"Nobody\" if no leader\nanswer \"S1\" if S1 leads\nrun 100ms\n\
+    goal \"Stop S1.\" reach not S1 leads within 5s\nsolution\ncrash S1\nrun 1ms\n";
+
+fn text(name: &str) -> &'static str {
+    library::find(name).unwrap().text()
+}
+
+fn prepared(text: &str) -> PreparedLesson {
+    prepare_lesson(&Scenario::parse(text).unwrap()).unwrap()
+}
+
+fn course(name: &str) -> LessonSource {
+    LessonSource::Course(name.to_owned())
+}
+
+fn is_solved(text: &str, work: &LessonWork) -> bool {
+    let solution = work.solution.as_ref().expect("there is a solution");
+    let mut grading = Grading::new(prepared(text).last_run(), solution).unwrap();
+    grading.advance(u64::MAX).unwrap().unwrap().result.is_ok()
+}
+
+impl Controller {
+    fn press(&mut self, command: LessonCommand) {
+        self.send(Command::Story(command));
+    }
+
+    /// Goes through the remaining steps, and gives this answer to every question.
+    fn take_steps(&mut self, answer: usize) {
+        while self.reader().step().is_some() {
+            let is_asking = self.reader().is_asking();
+            self.press(if is_asking { LessonCommand::Answer(answer) } else { LessonCommand::Next });
+        }
+    }
+
+    fn finish(&mut self, name: &str, answer: usize) {
+        self.open_lesson(name, 0);
+        self.take_steps(answer);
+    }
+
+    fn win_by(&mut self, action: &str) {
+        self.send(act(action));
+        self.skip_ms(3_000);
+        assert!(self.reader().is_done());
+    }
+
+    /// Opens the panel, and plays the lessons that it asks for if their texts can be fetched.
+    fn open_panel(&mut self, is_online: bool) -> HandInForm {
+        self.send(Command::Show(Some(Panel::HandIn)));
+        while let Some(effect) = self.effects.pop_front() {
+            if let Effect::PlayFinished(entry) = effect {
+                assert_eq!(self.hand_in_form().unwrap().json, None, "the link waits for it");
+                self.receive_played(entry, is_online.then(|| prepared(entry.text())));
+            }
+        }
+        self.hand_in_form().unwrap().clone()
+    }
+
+    fn edit(&mut self, command: HandInCommand) -> HandInForm {
+        self.send(Command::HandIn(command));
+        self.hand_in_form().unwrap().clone()
+    }
+
+    /// Returns the lessons in the link.
+    fn handed_in(&mut self) -> Vec<LessonWork> {
+        self.open_panel(true);
+        let json = self.edit(HandInCommand::Name("Ada".to_owned())).json;
+        json.map_or(Vec::new(), |json| Homework::from_json(&json).unwrap().lessons().to_vec())
+    }
+
+    fn offers_hand_in(&mut self) -> bool {
+        self.narration().deeds.iter().any(|deed| deed.name == "Hand in your answers")
+    }
+}
+
+#[test]
+fn one_link_holds_the_first_answers_and_solutions_of_all_tabs_in_the_courses_order() {
+    let browser = Browser::default();
+    let mut first = browser.open(Display::Page);
+    let mut second = browser.open(Display::Page);
+    first.open_lesson(CHALLENGE, 0);
+    first.win_by("pause S1");
+    assert!(first.offers_hand_in());
+    second.finish(TERMS, 1);
+    assert!(second.offers_hand_in());
+
+    // Later attempts change nothing.
+    first.press(LessonCommand::Again);
+    first.send(act("crash S2"));
+    first.finish(TERMS, 0);
+    let lessons = browser.open(Display::Page).handed_in();
+    let [terms, challenge] = &lessons[..] else { panic!("{lessons:?}") };
+    assert_eq!(*terms, LessonWork::new(course(TERMS), &prepared(text(TERMS)), vec![Some(1)], None));
+    assert_eq!(challenge.lesson, course(CHALLENGE));
+    assert!(is_solved(text(CHALLENGE), challenge));
+}
+
+#[test]
+fn the_link_waits_for_a_name_which_is_remembered() {
+    let browser = Browser::default();
+    let mut controller = browser.open(Display::Page);
+    controller.finish(TERMS, 0);
+    assert_eq!(controller.open_panel(true).json, None);
+    assert_eq!(controller.edit(HandInCommand::Name(" ".to_owned())).json, None);
+
+    let outdated = controller.edit(HandInCommand::Name("A".to_owned())).json.unwrap();
+    let json = controller.edit(HandInCommand::Name("Ada".to_owned())).json.unwrap();
+    controller.receive_homework_link(&outdated, "outdated".to_owned());
+    assert_eq!(controller.hand_in_form().unwrap().link, None);
+    assert_eq!(browser.open(Display::Page).open_panel(true).json, Some(json));
+}
+
+#[test]
+fn a_teachers_lesson_survives_reloads_and_keeps_its_solution() {
+    let browser = Browser::default();
+    let mut controller = browser.open(Display::Page);
+    controller.begin_scenario(OWN, 0);
+    controller.press(LessonCommand::Answer(0));
+
+    let mut controller = browser.open(Display::Page);
+    controller.reopen_lesson("", OWN, 0);
+    controller.take_steps(1);
+    let source = LessonSource::Text(OWN.to_owned());
+    let unsolved = LessonWork::new(source, &prepared(OWN), vec![Some(0)], None);
+    assert_eq!(controller.handed_in(), [unsolved]);
+    controller.win_by("crash S1");
+
+    let mut controller = browser.open(Display::Page);
+    assert!(controller.lessons.progress.has_homework());
+    controller.reopen_lesson("", OWN, 1);
+    let lessons = controller.handed_in();
+    assert!(lessons.len() == 1 && is_solved(OWN, &lessons[0]));
+}
+
+#[test]
+fn a_lesson_is_the_courses_after_a_reload_or_as_a_copy_but_not_as_a_variant() {
+    let terms = Source::Course(library::find(TERMS).unwrap());
+    let mut controller = open();
+    controller.reopen_lesson(TERMS, text(TERMS), QUESTION);
+    assert_eq!(*controller.reader().source(), terms);
+    controller.open_copy(text(TERMS), Some(text(TERMS).to_owned()), Start::At(0));
+    assert_eq!(*controller.reader().source(), terms);
+
+    let variant = text(TERMS).replace("predict \"", "predict \"Quick: ");
+    controller.open_copy(&variant, Some(text(TERMS).to_owned()), Start::At(0));
+    controller.take_steps(0);
+    let sources: Vec<_> = controller.handed_in().into_iter().map(|work| work.lesson).collect();
+    assert_eq!(sources, [LessonSource::Text(variant)]);
+}
+
+#[test]
+fn the_tour_the_projector_a_shown_solution_and_the_work_in_a_link_do_not_count() {
+    let mut author = open();
+    author.open_lesson(CHALLENGE, 0);
+    author.win_by("pause S1");
+    let solution = author.reader().submission().unwrap();
+    let answers = HandIn::new("Bob", &prepared(text(TERMS)), vec![Some(0)]);
+
+    let browser = Browser::default();
+    let mut projector = browser.open(Display::Lecture);
+    projector.finish(TERMS, 0);
+    projector.open_lesson(CHALLENGE, 0);
+    projector.win_by("pause S1");
+    let mut controller = browser.open(Display::Page);
+    controller.open_lesson(TOUR, usize::MAX);
+    for (name, start) in
+        [(TERMS, Start::Answers(answers)), (CHALLENGE, Start::Solution(solution, None))]
+    {
+        controller.receive_lesson(name, Some(text(name).to_owned()), start);
+        assert!(!controller.offers_hand_in());
+    }
+    controller.press(LessonCommand::Again);
+    controller.press(LessonCommand::Solve);
+    controller.watch();
+    assert!(!controller.offers_hand_in() && !controller.lessons.progress.has_homework());
+    assert_eq!(controller.handed_in(), []);
+
+    // The projector has not used up the first answer either.
+    controller.finish(TERMS, 1);
+    assert_eq!(controller.handed_in()[0].answers, [Some(1)]);
+}
+
+#[test]
+fn a_solution_after_time_travel_holds_no_move_from_another_branch() {
+    let mut controller = open();
+    controller.open_lesson(CHALLENGE, 0);
+    let (start, graded) = (controller.now(), controller.branches().viewed().id());
+    controller.skip_ms(200);
+    controller.send(Command::Travel(Travel::To(start + Span::ms(100))));
+    controller.send(act("pause S1"));
+    controller.skip_ms(3_000);
+    assert_eq!(controller.handed_in(), [], "the page says that this branch is not graded");
+
+    controller.send(Command::Travel(Travel::View(graded)));
+    controller.send(Command::Travel(Travel::Now));
+    controller.win_by("pause S1");
+    let lessons = controller.handed_in();
+    assert_eq!(lessons[0].solution.as_ref().unwrap().actions().len(), 1);
+    assert!(is_solved(text(CHALLENGE), &lessons[0]));
+}
+
+#[test]
+fn of_the_rounds_only_the_last_is_handed_in_and_the_panel_says_so() {
+    let lesson = prepared(text(LOSE_MONEY));
+    assert_eq!(lesson.challenge().unwrap().goal.within, Span::ms(10_000), "{LAST_ROUND_ONLY}");
+    let mut controller = open();
+    controller.open_lesson(LOSE_MONEY, 0);
+    for (round, is_included) in [(1, false), (lesson.step_count(), true)] {
+        controller.press(LessonCommand::Round(round));
+        // The student repeats the round's own solution, and plays on at every pause.
+        let made = controller.simulation().world().actions().len();
+        let run = &lesson.runs()[round].run;
+        let actions = run.actions[made..].iter().map(|done| (done.at, Some(done.action.clone())));
+        for (at, action) in actions.chain([(run.until, None)]) {
+            while controller.now() < at && !controller.reader().is_done() {
+                controller.resume_lesson();
+                controller.run_until(at, f64::INFINITY);
+            }
+            action.into_iter().for_each(|action| controller.send(Command::Act(action)));
+        }
+        assert!(controller.offers_hand_in(), "round {round}");
+        let lessons = controller.handed_in();
+        assert_eq!(lessons.iter().any(|work| is_solved(text(LOSE_MONEY), work)), is_included);
+        let warnings = controller.open_panel(true).warnings;
+        assert_eq!(warnings.concat().contains(LAST_ROUND_ONLY), !is_included);
+    }
+}
+
+#[test]
+fn work_from_release_0_4_0_is_included_or_named_as_missing() {
+    let browser = Browser::default();
+    for (key, value) in [
+        ("raftbank-answers", "5b5f991b 2 0\n"),
+        (
+            "raftbank-lessons",
+            "two_leaders 0 0 done\nterms 0 4 done\ntour 0 8 done\npaid_twice 1 4\n",
+        ),
+    ] {
+        browser.preferences.borrow_mut().insert(key.to_owned(), value.to_owned());
+    }
+    let mut controller = browser.open(Display::Page);
+    assert!(controller.lessons.progress.has_homework());
+    let offline = controller.open_panel(false);
+    assert!(offline.warnings[0].starts_with("“Terms” is not in the link. It could not be loaded."));
+
+    let terms = LessonWork::new(course(TERMS), &prepared(text(TERMS)), vec![Some(0)], None);
+    assert_eq!(controller.handed_in(), [terms]);
+    let warnings = controller.open_panel(true).warnings;
+    assert!(warnings.len() == 1 && warnings[0].contains("solve it again"), "{warnings:?}");
+}
+
+#[test]
+fn without_storage_the_link_works_for_this_visit_and_says_so() {
+    for (display, is_full) in [(Display::Page, true), (Display::Embed, false)] {
+        let browser = Browser { is_full, ..Browser::default() };
+        let mut controller = browser.open(display);
+        controller.finish(TERMS, 1);
+        assert_eq!(controller.screen.notice.is_some(), is_full);
+        controller.finish(TERMS, 0);
+        assert_eq!(controller.handed_in()[0].answers, [Some(1)]);
+        assert_eq!(controller.open_panel(true).warnings, [NOT_KEPT]);
+        assert!(browser.preferences.borrow().is_empty());
+    }
+}
+
+#[test]
+fn only_a_confirmed_delete_clears_the_work_and_no_tab_brings_it_back() {
+    let browser = Browser::default();
+    let mut other = browser.open(Display::Page);
+    other.finish(TERMS, 1);
+    let mut controller = browser.open(Display::Page);
+    controller.send(Command::Reset { seed: 1 });
+    assert_eq!(controller.handed_in().len(), 1);
+    assert_eq!(controller.edit(HandInCommand::Delete).rows.len(), 1);
+
+    controller.edit(HandInCommand::Confirm(true));
+    let form = controller.edit(HandInCommand::Delete);
+    assert!(form.rows.is_empty() && form.name.is_empty() && form.json.is_none());
+    assert!(!controller.lessons.progress.has_homework());
+    assert_eq!(other.handed_in(), []);
+    other.finish(TERMS, 0);
+    assert_eq!(controller.handed_in()[0].answers, [Some(0)]);
+}
