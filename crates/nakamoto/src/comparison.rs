@@ -10,7 +10,7 @@ use crate::network::Network;
 use crate::raft::{Input, RaftSide};
 use crate::record::Record;
 use crate::settings::{NodeConfig, Protocol, Settings};
-use raftbank_bank::base::{Span, Time};
+use raftbank_bank::base::{ServerId, Span, Time};
 use raftbank_sim::action::Action;
 use raftbank_sim::sim::Simulation;
 use std::ops::RangeInclusive;
@@ -143,6 +143,12 @@ impl Comparison {
     /// include those of chaos mode, which injects random faults.
     pub fn faults(&self) -> impl Iterator<Item = (Time, &Action)> {
         self.faults.iter().map(|(at, action)| (*at, &**action))
+    }
+
+    /// Iterates over the groups of servers that could reach each other, with the time from which
+    /// they did. The first entry is at time 0, and has one group. Both sides have the same.
+    pub fn groups(&self) -> impl Iterator<Item = (Time, &[Vec<ServerId>])> {
+        self.raft.groups.iter().map(|(since, groups)| (*since, groups.as_slice()))
     }
 
     /// Returns the user's actions that the other protocol did not get.

@@ -45,6 +45,8 @@ pub(crate) struct RaftSide {
     pub held_back: Vec<Time>,
     /// The number of all such requests, balance checks included.
     skipped_load: u64,
+    /// The groups of servers that can reach each other, with one entry for each change.
+    pub groups: Vec<(Time, Vec<Vec<ServerId>>)>,
     /// The server that the user chose for the request that is being submitted.
     via: Option<ServerId>,
     /// Confirmed payments that the committed chain does not have yet, with their heights.
@@ -62,6 +64,7 @@ impl RaftSide {
         let newest = servers.max_by_key(|server| (server.tip().term(), server.tip().height()));
         let opening =
             newest.map_or(world.setup().opening.clone(), |server| server.pending_ledger());
+        let groups = vec![(Time::ZERO, world.view().groups())];
         let mut side = Self {
             world,
             disks,
@@ -70,6 +73,7 @@ impl RaftSide {
             inputs: Vec::new(),
             held_back: Vec::new(),
             skipped_load: 0,
+            groups,
             via: None,
             unsettled: Vec::new(),
         };
@@ -168,7 +172,10 @@ impl RaftSide {
                 // A scenario's `leader=` forces (*nudges*) a server's election until the first
                 // block after genesis exists. That is set-up, and no input.
                 ActionKind::Nudge { .. } if self.record.blocks(at).len() == 1 => {}
-                _ => self.inputs.push((at, Input::Action { action, is_users: cause.is_none() })),
+                _ => {
+                    self.inputs.push((at, Input::Action { action, is_users: cause.is_none() }));
+                    self.record_groups(at);
+                }
             },
             EventKind::Client(_, client::Event::Submitted { request, .. }) => {
                 self.add_request(request.id, request.operation);
@@ -205,6 +212,13 @@ impl RaftSide {
             _ => return false,
         }
         true
+    }
+
+    fn record_groups(&mut self, at: Time) {
+        let groups = self.world.view().groups();
+        if self.groups.last().is_none_or(|(_, before)| *before != groups) {
+            self.groups.push((at, groups));
+        }
     }
 
     /// Records a server's state if it has changed, or if the server has computed more hashes.

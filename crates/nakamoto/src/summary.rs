@@ -39,6 +39,17 @@ pub struct Summary {
 }
 
 impl Record {
+    /// Iterates over the payments that a server had confirmed to their client by this time.
+    pub fn confirmed_payments(&self, at: Time) -> impl Iterator<Item = &RequestRecord> {
+        self.requests(at).iter().filter(move |request| request.confirmed(at).is_some())
+    }
+
+    /// Iterates over the confirmed payments that had left the chain by this time. They may have
+    /// been confirmed again since.
+    pub fn reversed_payments(&self, at: Time) -> impl Iterator<Item = &RequestRecord> {
+        self.requests(at).iter().filter(move |request| request.reversed(at).is_some())
+    }
+
     /// Adds up the record as it was at this time.
     pub fn summary(&self, at: Time) -> Summary {
         // The best chain says which payments are really made, whatever their clients believe.
@@ -65,8 +76,8 @@ impl Record {
         let mut running = self.servers(at).filter(|(_, state)| state.power == Power::Up);
         Summary {
             payments: payments.clone().count(),
-            confirmed: waits.len(),
-            reversed: payments.clone().filter_map(|payment| payment.reversed(at)).count(),
+            confirmed: self.confirmed_payments(at).count(),
+            reversed: self.reversed_payments(at).count(),
             paid_again: confirmed_now.clone().filter_map(|payment| payment.reversed(at)).count(),
             at_risk: confirmed_now.filter(|payment| !made.contains(&payment.id)).count(),
             refused: with_status(is_refused).count(),
