@@ -19,6 +19,9 @@ pub(crate) fn view(page: &PageModel, send: &Callback<Command>) -> Html {
         <main class={classes!("projector", quiz.map(|_| "asks"), page.race.as_ref().map(|_| "racing"))}>
             <aside aria-label="Sidebar" aria-live="polite">
                 <h1 class="headline">{ prose::plain(&page.narration.says) }</h1>
+                if let Some(result) = &page.narration.feedback {
+                    <p class="slide-result">{ result }</p>
+                }
                 if let Some((question, answers)) = quiz {
                     // A caption may already end with the question.
                     <p class={if page.narration.says.ends_with(question) { "sr" } else { "question" }} id="question">{ question }</p>

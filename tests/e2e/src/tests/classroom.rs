@@ -214,6 +214,7 @@ pub async fn a_slide_of_the_tour_waits_on_its_result(page: &Page) {
     page.go_afresh(&format!("{}#lesson=tour&step=8&view=lecture", page.address())).await;
     page.region("Blockchain").shows("parent does not match").await;
     page.sidebar().shows("A forgery.").await;
+    page.sidebar().shows("refuses to start").await;
     page.type_keys(&char::from(Key::PageDown).to_string()).await;
     page.sidebar().shows("The bank survives").await;
 }

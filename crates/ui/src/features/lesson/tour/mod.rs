@@ -11,23 +11,21 @@
 mod evidence;
 mod preparation;
 mod progress;
+mod slides;
 mod task;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
 pub(super) use progress::TourProgress;
+pub(crate) use slides::forgery;
 
 use super::narration::{lesson_button, next_or_skip};
-use super::player::{LessonPlayer, Phase};
+use super::player::LessonPlayer;
 use crate::features::sidebar::{Actions, ButtonStyle, FooterButton, Narration};
 use crate::model::command::{Command, LessonCommand, Travel};
-use crate::model::queries::logs::Logs;
-use crate::model::queries::{leader_id, members};
-use crate::model::tamper::{BlockStatus, Tampering, copy};
+use crate::model::queries::members;
 use progress::Stage;
-use raftbank_bank::base::ServerId;
 use raftbank_bank::disk::Disk;
-use raftbank_bank::disk::layout::ServerKey;
 use raftbank_engine::scenario::library::TOUR;
 use raftbank_sim::sim::history::Branches;
 use raftbank_sim::sim::{Action, Mirror, Run, Simulation, World};
@@ -83,31 +81,6 @@ pub(crate) fn kept_bank(player: &LessonPlayer) -> Option<Run> {
     player.kept_bank.as_deref().cloned()
 }
 
-/// Returns the forgery that a slide has written to a disk, as the edit that the blockchain strip
-/// draws.
-pub(crate) fn forgery(player: &LessonPlayer, world: &World) -> Option<Tampering> {
-    if !player.is_slide_show || player.phase() != Phase::Explained {
-        return None;
-    }
-    let logs = Logs::of(world);
-    let changed_block = |server: ServerId| {
-        // This reads the server's whole chain as it is, without an edit in progress.
-        let mut blocks = copy::read(&logs, server, None, 1..=u64::MAX).into_iter();
-        let (block, _) = blocks.find(|(_, status)| *status == BlockStatus::Changed)?;
-        Some((server, block))
-    };
-    let (server, forged) = world.nodes().find_map(|(id, _)| changed_block(id))?;
-
-    // The forged server no longer has the original, so the edit starts from the leader's.
-    let mut edit = Tampering::begin(world, leader_id(world)?, forged.height())?;
-    let payments = &forged.body().transactions;
-    let key = ServerKey::Block(forged.height()).to_string();
-    edit.server = server;
-    edit.amounts = payments.iter().map(|payment| payment.amount.to_string()).collect();
-    edit.restore = vec![Action::edit(server, &key, Some(edit.original.text().to_string()))];
-    Some(edit)
-}
-
 /// Adapts a step's narration: it says how the task stands, offers the next move, and *Next* once
 /// the task is done.
 pub(super) fn narration(
@@ -153,9 +126,13 @@ pub(super) fn narration(
     }
 }
 
-/// Returns the sentence below the text of the visitor's step, if they are in one and it has any.
+/// Returns the sentence below the text of the visitor's step, or the result of a slide that has
+/// played, if there is one.
 pub(crate) fn feedback(player: &LessonPlayer, world: &World) -> Option<String> {
     let task = *TASKS.get(player.step_index())?;
+    if slides::is_resting(player) {
+        return slides::result(task, world);
+    }
     guidance(task, player.tour.as_ref()?, world).0
 }
 

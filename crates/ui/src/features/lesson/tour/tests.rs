@@ -2,8 +2,9 @@
 
 use super::*;
 use crate::features::lesson::narration as lesson;
-use crate::features::lesson::player::{PlaybackRequest, Source};
+use crate::features::lesson::player::{Phase, PlaybackRequest, Source};
 use crate::model::queries::actions::is_cut;
+use crate::model::queries::logs::Logs;
 use crate::model::queries::most_advanced;
 use raftbank_bank::bank::Transaction;
 use raftbank_bank::base::{Index, Span};
