@@ -12,13 +12,17 @@ const DOUBLE_SPEND: &str = "#compare=longest-chain&example=double_spend";
 const REVERSED: &str = "Bitcoin’s rule confirmed Alice’s 100 to Bob, then reversed it.";
 const BITCOIN: &str = "Bitcoin’s rule";
 
+/// Script that returns how far the sidebar's content reaches past its right edge.
+const SIDEBAR_OVERFLOW: &str = "const sidebar = document.querySelector('aside'); return sidebar.scrollWidth - sidebar.clientWidth";
+
 /// By pointer and at the default speed, with a reload in the middle.
 pub async fn the_double_spend_is_told_in_five_steps(page: &Page) {
     let (sidebar, bitcoin) = (page.sidebar(), page.region(BITCOIN));
     page.button("Compare").click().await;
     bitcoin.shows("Minority: S1, S2").await;
+    bitcoin.named("Partition").appears().await;
     for (step, shown) in
-        [(2, "2 confirmations"), (3, "5 confirmations"), (4, "confirmed, then reversed")]
+        [(2, "Waiting for a block"), (3, "5 confirmations"), (4, "confirmed, then reversed")]
     {
         sidebar.button("Next").click().await;
         sidebar.shows(&format!("Step {step} of 5")).await;
@@ -28,7 +32,13 @@ pub async fn the_double_spend_is_told_in_five_steps(page: &Page) {
     sidebar.shows("Step 4 of 5").await;
     bitcoin.named("Block 2, reversed, Alice to Bob 100").appears().await;
     assert_readable(page, "the reversal").await;
-    sidebar.button("Back").click().await;
+    sidebar.button("Next").click().await;
+    sidebar.button("Next: your own run").appears().await;
+    assert_eq!(page.run(SIDEBAR_OVERFLOW, vec![]).await, json!(0));
+    for step in [4, 3] {
+        sidebar.button("Back").click().await;
+        sidebar.shows(&format!("Step {step} of 5")).await;
+    }
     bitcoin.shows("S1 and S2 mine on this branch").await;
 
     page.find("radio", "Your own run").click().await;
@@ -184,4 +194,5 @@ async fn play_double_spend(page: &Page, address: &str) {
     page.wait_patiently("the run has ended", async || page.state().await["now_ms"] == 11_000.0)
         .await;
     page.sidebar().shows(REVERSED).await;
+    page.region(BITCOIN).shows("1 reversed").await;
 }

@@ -7,6 +7,7 @@ use super::Moment;
 use super::card::{GridCard, Look, PaymentLine};
 use crate::model::queries::refusals;
 use crate::widgets::Glyph;
+use raftbank_bank::base::{Index, Time};
 use raftbank_nakamoto::{BlockNumber, MinedBlock, Protocol, RequestRecord, Status};
 use raftbank_text::count;
 
@@ -18,7 +19,8 @@ pub(super) fn card(moment: &Moment, number: BlockNumber, tip: BlockNumber) -> Gr
     let card = GridCard { status, look, term, ..GridCard::default() };
 
     // Of several payments, show the one that was reversed.
-    let reversed = if tip == moment.main { None } else { reversed_payment(moment, mined) };
+    let reversed = if tip == moment.main { None } else { reversals_in(moment, mined).next() };
+    let reversed = reversed.map(|(_, payment)| payment);
     let is_shown = |id| reversed.is_none_or(|request| request.id == id);
     let receipt = mined.block.receipts().find(|(payment, _)| is_shown(payment.id));
     let Some(receipt) = receipt else { return card };
@@ -75,7 +77,11 @@ fn state(moment: &Moment, number: BlockNumber, is_main: bool) -> (Look, String) 
 /// Whether a client was told that its payment is made in this block. The answer names only the
 /// height, so the block must also have been settled (committed, or confirmed deeply enough) on some
 /// server at that time.
-fn is_confirmed_in(moment: &Moment, request: &RequestRecord, number: BlockNumber) -> bool {
+pub(super) fn is_confirmed_in(
+    moment: &Moment,
+    request: &RequestRecord,
+    number: BlockNumber,
+) -> bool {
     let (record, height) = (moment.record, moment.record.block(number).block.height());
     request.changes.iter().any(|(at, status)| {
         *at <= moment.at
@@ -84,18 +90,32 @@ fn is_confirmed_in(moment: &Moment, request: &RequestRecord, number: BlockNumber
     })
 }
 
-/// Returns a payment that was confirmed in this block, and reversed since.
-pub(super) fn reversed_payment<'a>(
+/// Iterates over the payments that were confirmed in this block and reversed since, each with the
+/// time of that reversal.
+pub(super) fn reversals_in<'a>(
     moment: &Moment<'a>,
-    mined: &MinedBlock,
-) -> Option<&'a RequestRecord> {
-    let mut requests =
-        mined.block.receipts().filter_map(|(payment, _)| moment.record.request(payment.id));
-    requests.find(|request| {
-        let mut pairs = request.changes.windows(2).filter(|pair| pair[1].0 <= moment.at);
-        pairs.any(|pair| {
-            pair[1].1 == Status::Reversed
-                && pair[0].1.confirmed_height() == Some(mined.block.height())
-        })
+    mined: &'a MinedBlock,
+) -> impl Iterator<Item = (Time, &'a RequestRecord)> + use<'a> {
+    let (record, now) = (moment.record, moment.at);
+    mined.block.receipts().filter_map(move |(payment, _)| {
+        let request = record.request(payment.id)?;
+        let is_here =
+            |(at, height): &(Time, Index)| *height == mined.block.height() && *at >= mined.at;
+        let (at, _) = reversals_of(request, now).find(is_here)?;
+        Some((at, request))
+    })
+}
+
+/// Iterates over a payment's reversals up to a time, oldest first, each with the height at which
+/// the payment had been confirmed.
+pub(super) fn reversals_of(
+    payment: &RequestRecord,
+    by: Time,
+) -> impl Iterator<Item = (Time, Index)> {
+    payment.changes.windows(2).filter_map(move |pair| match pair {
+        [(_, before), (at, Status::Reversed)] if *at <= by => {
+            Some((*at, before.confirmed_height()?))
+        }
+        _ => None,
     })
 }

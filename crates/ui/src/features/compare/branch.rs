@@ -1,175 +1,152 @@
-//! Chooses the branch that is shown beside one side's main chain, and words its labels and notes.
+//! Builds one side's picture from its chosen fork, and words the labels and notes.
 //!
 //! A *side* is one half of Compare: the run under Raft, where `protocol` is `None`, or under
 //! another rule. A *branch* is a fork of the chain. A payment is *reversed* if it was confirmed,
 //! and its block has left the chain since.
 
 use super::Moment;
-use super::blocks::{card, reversed_payment};
+use super::blocks::{card, reversals_in};
+use super::card::PaymentLine;
+use super::fork::Fork;
 use super::grid::{Chains, Grid};
+use super::partition::{self, names};
 use crate::model::queries::{is_paid_in, refusals};
 use crate::text::prose::{count_in_words, number};
-use raftbank_bank::base::{ServerId, Time};
-use raftbank_nakamoto::{BlockNumber, Power, Protocol, RequestRecord};
+use crate::widgets::Glyph;
+use raftbank_bank::bank::Operation;
+use raftbank_bank::base::ServerId;
+use raftbank_nakamoto::{BlockNumber, Power, Protocol, RequestRecord, Status};
 use raftbank_text::{capitalize, count, list, plural};
 
-/// The number of newest blocks among which a branch that nobody holds is still of interest.
-const RECENT_BLOCKS: usize = 12;
+/// The number of newest requests that are drawn while they wait for a block: a double spend's.
+const WAITING_MAX: usize = 2;
 
 /// The things that one side's picture depends on, besides its record.
 pub(super) struct Setting<'a> {
     pub width: f64,
     /// The number of Raft's voters.
     pub voters: usize,
-    /// The reversed payment that the headline tells of.
-    pub reversed: Option<&'a RequestRecord>,
     /// The groups of servers that can reach each other now.
     pub groups: &'a [Vec<ServerId>],
-    pub is_partitioned_at: &'a dyn Fn(Time) -> bool,
+    /// Whether payments are generated automatically.
+    pub has_load: bool,
 }
 
-/// Builds one side's picture: its main chain, with the most interesting branch above it.
-pub(super) fn grid(moment: &Moment, setting: &Setting) -> Grid {
-    let record = moment.record;
-    let mut main: Vec<_> = record.chain(moment.main).collect();
-    main.reverse();
-    let (branch, others) = choose(moment, &main, setting.reversed);
+/// Builds one side's picture: its main chain, with the fork's branch above it.
+pub(super) fn grid(moment: &Moment, fork: &Fork, setting: &Setting) -> Grid {
+    let (record, Fork { main, branch, .. }) = (moment.record, fork);
 
-    // The height of a reversed payment keeps its column, however tight the picture is. `told` is
-    // the block of the reversal that the sidebar's headline tells of.
-    let is_reversed =
-        |block: &&BlockNumber| reversed_payment(moment, record.block(**block)).is_some();
-    let told = branch.iter().rev().find(|block| has(moment, **block, setting.reversed));
-    let pinned = told.or_else(|| branch.iter().find(is_reversed));
-    let pinned = pinned.map(|number| record.block(*number).block.height().0);
-    let chains = Chains { record, branch: &branch, main: &main, pinned };
+    // The height of a reversed payment keeps its column, however tight the picture is.
+    let pinned = fork.reversal.map(|(_, number)| record.block(number).block.height().0);
+    let chains = Chains { record, branch, main, pinned };
     let tips = [branch.last().copied().unwrap_or(moment.main), moment.main];
     let mut grid = Grid::of(&chains, setting.width, |block, row| card(moment, block, tips[row]));
 
-    // A partition labels the rows even before the chain has forked.
+    // Until the chain forks, only the servers can show a partition or a crash.
     if branch.is_empty() {
-        if let Some([above, below]) = sides_of_partition(setting, &[]) {
-            grid.rows[0].label.0 = above;
-            grid.rows[1].label.0 = below;
-            let note = (String::new(), "The chain has not forked yet.".to_owned());
-            grid.annotate(0, Some(note), setting.width);
+        grid.groups = partition::picture(moment, setting.groups);
+        if setting.groups.len() > 1 {
+            grid.rows[1].label.1 = "The chain has not forked yet.".to_owned();
         }
-        return grid;
+    } else {
+        explain_fork(&mut grid, moment, fork, setting);
     }
 
-    // Label each row with the servers that have had it, and explain what became of the branch.
-    let ever: Vec<ServerId> = record.servers_ever_on(&branch, moment.at).collect();
-    let [above, below] = sides_of_partition(setting, &ever)
-        .unwrap_or_else(|| labels(moment, &branch, &ever, setting));
-    let more = (others > 0).then(|| format!("and {}", count(others, "more fork")));
-    grid.rows[0].label = (above, more.unwrap_or_default());
-    grid.rows[1].label = (below, String::new());
-    grid.annotate(0, branch_note(moment, &branch, &ever, setting.voters), setting.width);
-    grid.annotate(1, refused_retry(moment, &branch), setting.width);
+    // Under load some payment always waits, and its card would only flicker.
+    let shown = if setting.has_load { 0 } else { WAITING_MAX };
+    for request in record.requests(moment.at).iter().rev().take(shown) {
+        if let Some((row, payment)) = waiting(moment, fork, request) {
+            grid.add_waiting(row, payment, setting.width);
+        }
+    }
     grid
 }
 
-/// Whether a block has the request's payment.
-fn has(moment: &Moment, number: BlockNumber, request: Option<&RequestRecord>) -> bool {
-    let block = &moment.record.block(number).block;
-    request.is_some_and(|request| raftbank_why::holds(block, request.id))
+/// Labels both rows, and says what became of the branch.
+fn explain_fork(grid: &mut Grid, moment: &Moment, fork: &Fork, setting: &Setting) {
+    let ever: Vec<ServerId> = moment.record.servers_ever_on(&fork.branch, moment.at).collect();
+    grid.annotate(0, branch_note(moment, fork, &ever, setting.voters), setting.width);
+    let retry = refused_retry(moment, &fork.branch);
+    grid.annotate(1, retry.clone(), setting.width);
+
+    // Each label has room for one remark. On a phone, that on the retry stands in for its note.
+    let reversed = fork.branch.iter().map(|number| moment.record.block(*number));
+    let remark_above =
+        match (reversed.flat_map(|mined| reversals_in(moment, mined)).count(), fork.others) {
+            (0, 0) => String::new(),
+            (0, others) => format!("and {}", count(others, "more fork")),
+            (payments, _) => format!("({} reversed)", count(payments, "payment")),
+        };
+    let remark_below = match retry {
+        _ if fork.sides.as_ref().is_some_and(|sides| sides.is_superseded) => {
+            "(in an earlier partition)".to_owned()
+        }
+        Some((refusal, _)) if grid.rows[1].note.is_none() => {
+            format!("({})", refusal.trim_end_matches('.'))
+        }
+        _ => String::new(),
+    };
+    let [above, below] = labels(moment, fork, &ever);
+    grid.rows[0].label = (above, remark_above);
+    grid.rows[1].label = (below, remark_below);
 }
 
-/// Returns the branch that matters most, oldest block first, and the number of further ones that
-/// servers hold. First comes the one with the `reversed` payment, then the one that most servers
-/// hold, and then a recent one, preferably with payments.
-fn choose(
-    moment: &Moment,
-    main: &[BlockNumber],
-    reversed: Option<&RequestRecord>,
-) -> (Vec<BlockNumber>, usize) {
-    let (record, all) = (moment.record, moment.record.blocks(moment.at).len());
-    // Blocks are numbered in the order of mining, so a chain's numbers are sorted.
-    let is_beside = |number: &BlockNumber| main.binary_search(number).is_err();
-    let branch_to = |tip: BlockNumber| {
-        let mut blocks: Vec<_> = record.chain(tip).take_while(is_beside).collect();
-        blocks.reverse();
-        blocks
+/// Labels the branch and the main chain: as the sides of their partition, or else by the servers
+/// that have the branch. `ever` holds those that have had it.
+fn labels(moment: &Moment, fork: &Fork, ever: &[ServerId]) -> [String; 2] {
+    if let Some(sides) = &fork.sides {
+        return sides.groups.map(|group| partition::label(moment, group));
+    }
+    let holders: Vec<ServerId> = moment.holders(fork.branch[0]).collect();
+    let above = match (holders.as_slice(), ever) {
+        ([], []) => "Discarded".to_owned(),
+        ([], _) => format!("Discarded by {}", names(ever)),
+        _ => format!("Held by {}", names(&holders)),
     };
-    // A branch goes on to its newest descendant.
-    let tip_above = |block: BlockNumber| {
-        (block + 1..all).fold(block, |tip, next| {
-            if record.block(next).parent == Some(tip) && is_beside(&next) { next } else { tip }
-        })
-    };
-
-    // Branches that servers hold are counted by their first blocks.
-    let mut held: Vec<_> = record.servers(moment.at).map(|(_, state)| state.tip).collect();
-    held.retain(is_beside);
-    let roots: raftbank_bank::base::Set<_> = held.iter().map(|tip| branch_to(*tip)[0]).collect();
-
-    let is_told = |block: &BlockNumber| {
-        has(moment, *block, reversed) && reversed_payment(moment, record.block(*block)).is_some()
-    };
-    let told = reversed.and_then(|_| (0..all).rev().filter(is_beside).find(is_told));
-    let most_held = held.iter().copied().max_by_key(|tip| {
-        (moment.holders(branch_to(*tip)[0]).count(), record.block(*tip).block.height())
-    });
-    let recent = (all.saturating_sub(RECENT_BLOCKS)..all).filter(is_beside).max_by_key(|tip| {
-        let mut blocks = branch_to(*tip).into_iter().map(|block| record.block(block).block.body());
-        (blocks.any(|body| !body.transactions.is_empty()), *tip)
-    });
-    let branch = told.map(tip_above).or(most_held).or(recent).map_or_else(Vec::new, branch_to);
-    let others = roots.iter().filter(|root| Some(*root) != branch.first()).count();
-    (branch, others)
+    [above, "Main chain".to_owned()]
 }
 
-/// Labels the rows as the two sides of a partition, if only the smaller one has had the branch.
-fn sides_of_partition(setting: &Setting, holders: &[ServerId]) -> Option<[String; 2]> {
-    let [one, other] = setting.groups else { return None };
-    let (few, many) = if one.len() < other.len() { (one, other) } else { (other, one) };
-    (few.len() < many.len() && holders.iter().all(|id| few.contains(id)))
-        .then(|| [format!("Minority: {}", names(few)), format!("Majority: {}", names(many))])
-}
+/// Returns a payment that is in no block yet, and the row of the servers to which it was sent.
+fn waiting(moment: &Moment, fork: &Fork, request: &RequestRecord) -> Option<(usize, PaymentLine)> {
+    let Operation::Transfer { to, amount } = request.operation else { return None };
+    let newest_first = moment.record.blocks(moment.at).iter().rev();
+    let mut since = newest_first.take_while(|mined| mined.at >= request.at);
+    if request.status(moment.at) != Status::Pending
+        || since.any(|mined| raftbank_why::holds(&mined.block, request.id))
+    {
+        return None;
+    }
 
-fn names(servers: &[ServerId]) -> String {
-    servers.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ")
-}
-
-/// Labels the branch and the main chain with the servers that have had them.
-fn labels(
-    moment: &Moment,
-    branch: &[BlockNumber],
-    ever: &[ServerId],
-    setting: &Setting,
-) -> [String; 2] {
-    let record = moment.record;
-    let fork = record.block(branch[0]).parent;
-    let others = record.servers(moment.at).filter(|(id, state)| {
-        // A server that is behind the fork has chosen neither side.
-        !ever.contains(id) && record.is_ancestor(state.tip, moment.main) && Some(state.tip) > fork
-    });
-    let others: Vec<ServerId> = others.map(|(id, _)| id).collect();
-    let all = record.servers(moment.at).count();
-    let is_partitioned = (setting.is_partitioned_at)(record.block(branch[0]).at);
-    let label = |ids: &[ServerId], word: &str, fits: bool| {
-        let is_side = is_partitioned && fits && !ids.is_empty();
-        if is_side { format!("{word}: {}", names(ids)) } else { names(ids) }
+    // While servers are on both rows, only the user's choice of a server tells the payment's row.
+    let is_held = fork.branch.first().is_some_and(|first| moment.holders(*first).next().is_some());
+    let row = match fork.sides.as_ref().filter(|_| is_held) {
+        Some(sides) => {
+            let server = request.via?;
+            sides.groups.iter().position(|group| group.contains(&server))?
+        }
+        None => 1,
     };
-    [
-        label(ever, "Minority", 2 * ever.len() < all),
-        label(&others, "Majority", 2 * others.len() > all),
-    ]
+    let from = request.id.client.account();
+    Some((row, PaymentLine { glyph: Glyph::Pending, from, to, amount, others: 0 }))
 }
 
 /// Says in up to two sentences why a branch counts for nothing, has lost, or is still growing.
 /// `ever` holds the servers that have had it.
 fn branch_note(
     moment: &Moment,
-    branch: &[BlockNumber],
+    fork: &Fork,
     ever: &[ServerId],
     voters: usize,
 ) -> Option<(String, String)> {
-    let (record, first) = (moment.record, moment.record.block(branch[0]));
+    let (record, branch) = (moment.record, &fork.branch);
+    let first = record.block(branch[0]);
     let holders: Vec<ServerId> = moment.holders(branch[0]).collect();
-    let main_height = record.block(moment.main).block.height().0;
 
-    // The branch competes with the main chain's blocks from the fork on.
+    // The branch competes with the main chain's blocks from the fork on. One that lost with a
+    // reversal stays in view, so it is measured against the chain of that moment.
+    let lost_at = fork.reversal.filter(|_| holders.is_empty()).map(|(at, _)| at);
+    let winner = lost_at.map_or(moment.main, |at| record.best(at).tip);
+    let main_height = record.block(winner).block.height().0;
     let rival = (main_height + 1).saturating_sub(first.block.height().0) as usize;
     match moment.protocol {
         // Under Raft, a branch that never reached a majority was never committed.
@@ -177,9 +154,7 @@ fn branch_note(
             let is_minority =
                 record.servers(moment.at).count() == voters && 2 * ever.len() <= voters;
             let reach = format!("only {} of {voters} servers", ever.len());
-            let is_reversed =
-                branch.iter().any(|block| reversed_payment(moment, record.block(*block)).is_some());
-            (is_minority && !is_reversed).then(|| {
+            (is_minority && fork.reversal.is_none()).then(|| {
                 if !holders.is_empty() {
                     let note = format!("It has reached {reach}, so it does not count.");
                     return (note, String::new());

@@ -4,8 +4,8 @@
 //! Where room is short, empty blocks get narrower and are then folded into one card. So is the past
 //! before the latest payments. Payments in between are folded only if nothing else helps.
 
-use super::card::GridCard;
-use raftbank_bank::base::Set;
+use super::card::{GridCard, PaymentLine};
+use raftbank_bank::base::{ServerId, Set};
 use raftbank_nakamoto::{BlockNumber, Record};
 use raftbank_text::count;
 
@@ -13,6 +13,9 @@ use raftbank_text::count;
 const GAP: f64 = 10.0;
 const FORK_GAP: f64 = 22.0;
 const TIGHT_GAP: f64 = 5.0;
+
+/// The room that the card of a waiting payment needs, with the space before it.
+const WAITING_WIDTH: f64 = 190.0;
 
 /// The number of newest heights with payments that keep a column, even before a fork.
 const RECENT_PAYMENTS: usize = 2;
@@ -72,6 +75,24 @@ pub(crate) struct Grid {
     pub columns: Vec<Column>,
     /// The branch, which may be empty, and the chain.
     pub rows: [Row; 2],
+    /// The servers, which may take the place of an empty branch.
+    pub groups: Vec<Group>,
+}
+
+/// Servers that can reach each other.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Group {
+    pub label: String,
+    pub servers: Vec<ServerMark>,
+    /// Whether it is a minority, which the diagram tints too.
+    pub is_tinted: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct ServerMark {
+    pub id: ServerId,
+    pub is_running: bool,
+    pub leads: bool,
 }
 
 /// A column for the heights from `low` to `high`.
@@ -92,6 +113,8 @@ pub(crate) struct Row {
     pub label: (String, String),
     /// Two sentences after the last card, if they have room.
     pub note: Option<(String, String)>,
+    /// A payment that is in no block yet. It takes the place of a note.
+    pub waiting: Option<PaymentLine>,
 }
 
 /// A card at its place in a row.
@@ -135,18 +158,29 @@ impl Grid {
         let columns = chains.columns(width);
         let rows = [0, 1]
             .map(|row| Row { cells: chains.cells(row, &columns, &describe), ..Row::default() });
-        Self { columns, rows }
+        Self { columns, rows, groups: Vec::new() }
     }
 
     /// Gives a row a note, if there is room for it after the row's last card.
     pub(crate) fn annotate(&mut self, row: usize, note: Option<(String, String)>, width: f64) {
-        let used = self.rows[row].cells.last().map_or(0, |cell| cell.column + 1);
-        let room = width - total_width(&self.columns[..used]);
+        let room = self.room_after(row, width);
         self.rows[row].note = match note {
             Some(note) if room >= 230.0 => Some(note),
             Some((first, _)) if room >= 125.0 && !first.is_empty() => Some((first, String::new())),
             _ => None,
         };
+    }
+
+    /// Puts a waiting payment after a row's last card, if that place is free and wide enough.
+    pub(super) fn add_waiting(&mut self, row: usize, payment: PaymentLine, width: f64) {
+        if self.rows[row].note.is_none() && self.room_after(row, width) >= WAITING_WIDTH {
+            self.rows[row].waiting.get_or_insert(payment);
+        }
+    }
+
+    fn room_after(&self, row: usize, width: f64) -> f64 {
+        let used = self.rows[row].cells.last().map_or(0, |cell| cell.column + 1);
+        width - total_width(&self.columns[..used])
     }
 }
 

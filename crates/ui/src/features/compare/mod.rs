@@ -4,8 +4,9 @@
 //! run, and a [`Comparison`] derives the other side from it. The view reads both records at the
 //! moment that is shown.
 //!
-//! Each side has a chain with one branch above it (`branch`, `blocks`, [`grid`]) and its accounts
-//! (`clients`). The sidebar has a headline (`story`) and its small print (`caveats`).
+//! Each side has a chain with one branch above it (`fork`, `partition`, `branch`, `blocks`,
+//! [`grid`]), its totals, and its accounts (`clients`). The sidebar has a headline (`story`) and
+//! its small print (`caveats`).
 
 mod blocks;
 mod branch;
@@ -14,8 +15,10 @@ mod caveats;
 mod clients;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod component;
+mod fork;
 pub(crate) mod grid;
 mod options;
+mod partition;
 pub(crate) mod steps;
 mod story;
 #[cfg(all(test, not(target_arch = "wasm32")))]
@@ -29,10 +32,11 @@ use crate::model::queries::actions::{Remedy, remedy};
 use crate::model::queries::{groups, members, votes_needed};
 use crate::text::prose::number;
 use clients::Account;
+use fork::Fork;
 use grid::Grid;
+use partition::Partitions;
 use raftbank_bank::base::{ServerId, Time};
 use raftbank_nakamoto::{BlockNumber, Comparison, Power, Protocol, Record};
-use raftbank_sim::action::ActionKind;
 use raftbank_sim::sim::{Simulation, World};
 use raftbank_text::count;
 use story::Story;
@@ -79,8 +83,18 @@ pub(crate) struct Side {
     title: &'static str,
     /// The rule in full, and in a few words.
     rule: (String, String),
+    totals: Totals,
     pub grid: Grid,
     accounts: Vec<Account>,
+}
+
+/// One side's payments so far, as `raftbank compare` counts them.
+#[derive(Clone, Copy, Debug, PartialEq)]
+struct Totals {
+    /// The side's word for a payment that counts, such as `committed`.
+    word: &'static str,
+    confirmed: usize,
+    reversed: usize,
 }
 
 /// One side's record at the moment that is shown.
@@ -91,6 +105,7 @@ struct Moment<'a> {
     protocol: Option<Protocol>,
     /// The tip of the chain in the main row.
     main: BlockNumber,
+    totals: Totals,
 }
 
 impl Compared {
@@ -102,19 +117,22 @@ impl Compared {
         let (at, groups) = (world.now().min(comparison.now()), groups(world));
         let moments = [(comparison.raft(), None), (comparison.other(), Some(settings.protocol()))]
             .map(|(record, protocol)| Moment::new(record, at, protocol, &groups));
-        let story = Story::of(&moments, settings);
-        let sides = moments.each_ref().map(|moment| {
-            let setting = branch::Setting {
-                width,
-                voters: members(world).voters().len(),
-                reversed: story.reversed.and_then(|id| moment.record.request(id)),
-                groups: &groups,
-                is_partitioned_at: &|at| is_partitioned(comparison, at),
-            };
+        let partitions = Partitions::of(comparison, at, &groups);
+        let forks = moments.each_ref().map(|moment| Fork::of(moment, &partitions));
+        let story = Story::of(&moments, &forks, settings, world);
+        let setting = branch::Setting {
+            width,
+            voters: members(world).voters().len(),
+            groups: &groups,
+            has_load: world.load().is_on(),
+        };
+        let sides = [0, 1].map(|side| {
+            let moment = &moments[side];
             Side {
                 title: title(moment.protocol),
                 rule: rule(moment.protocol, settings.confirmations() as usize, world),
-                grid: branch::grid(moment, &setting),
+                totals: moment.totals,
+                grid: branch::grid(moment, &forks[side], &setting),
                 accounts: clients::accounts(moment),
             }
         });
@@ -157,7 +175,12 @@ impl<'a> Moment<'a> {
         let main = main.map(|(_, state)| state.tip);
         // Raft's main row always has the committed chain, even if no running server has.
         let main = main.filter(|tip| protocol.is_some() || record.is_ancestor(best, *tip));
-        Self { record, at, protocol, main: main.unwrap_or(best) }
+        let totals = Totals {
+            word: made(protocol),
+            confirmed: record.confirmed_payments(at).count(),
+            reversed: record.reversed_payments(at).count(),
+        };
+        Self { record, at, protocol, main: main.unwrap_or(best), totals }
     }
 
     /// Iterates over the servers whose chain has this block, including those that are down.
@@ -168,14 +191,13 @@ impl<'a> Moment<'a> {
     }
 }
 
-/// Whether a partition or an isolation was in effect at a time.
-fn is_partitioned(comparison: &Comparison, at: Time) -> bool {
-    let faults = comparison.faults().take_while(|(time, _)| *time <= at);
-    faults.fold(false, |is_partitioned, (_, action)| match action.kind() {
-        ActionKind::Partition { .. } | ActionKind::Isolate { .. } => true,
-        ActionKind::Heal | ActionKind::Unite => false,
-        _ => is_partitioned,
-    })
+/// Returns a protocol's word for a payment that counts.
+fn made(protocol: Option<Protocol>) -> &'static str {
+    match protocol {
+        None => "committed",
+        Some(Protocol::LongestChain) => "confirmed",
+        Some(_) => "accepted",
+    }
 }
 
 fn title(protocol: Option<Protocol>) -> &'static str {
@@ -211,7 +233,7 @@ fn rule(protocol: Option<Protocol>, confirmations: usize, world: &World) -> (Str
             };
             (
                 format!(
-                    "Every server mines, and the longest chain wins. Here a payment counts after \
+                    "All servers mine. The longest chain wins. Here a payment counts after \
                      {depth}: {blocks}."
                 ),
                 format!("It counts after {depth}."),

@@ -26,8 +26,8 @@ pub(crate) const STEPS: [Step; 5] = [
     },
     Step {
         title: "Two answers",
-        text: "Raft commits the payment to Carol and refuses the one to Bob. Bitcoin’s rule \
-               confirms both.",
+        text: "Alice reaches both sides, and retries Bob’s payment on the other. Raft refuses it \
+               and pays Carol. Bitcoin’s rule confirms both.",
         stop: Time(4_940_000),
     },
     Step {

@@ -4,13 +4,16 @@
 //! actions under another rule. A *reversal* undoes a confirmed payment, whose block has left the
 //! chain.
 
+use super::blocks::reversals_of;
+use super::fork::Fork;
 use super::{Moment, clients, rival_name};
 use crate::model::queries::is_paid_in;
-use raftbank_bank::bank::{Operation, RequestId};
+use raftbank_bank::bank::Operation;
 use raftbank_bank::base::Time;
 use raftbank_nakamoto::{Power, Protocol, RequestRecord, Settings, Status};
+use raftbank_sim::sim::{Action, World};
 use raftbank_text::time::{duration, seconds};
-use raftbank_text::{capitalize, count};
+use raftbank_text::{capitalize, count, plural, thousands};
 
 const TRADE_OFF: &str = "Raft commits a block once a majority of its members has it. That is fast, and final, but \
     without a majority it stops. Bitcoin’s rule needs no majority and no list of members, and with enough \
@@ -24,52 +27,54 @@ pub(super) struct Story {
     pub headline: String,
     /// The paragraphs behind "Why?".
     pub why: Vec<String>,
-    /// The reversed payment that the headline tells of.
-    pub reversed: Option<RequestId>,
 }
 
 impl Story {
-    /// Tells the most striking thing: a reversal, else conflicting balances, else the progress of
-    /// the latest payment.
-    pub(crate) fn of(moments: &[Moment; 2], settings: Settings) -> Self {
+    /// Tells the most striking thing: reversals, else conflicting balances, else the progress of
+    /// the latest payment, or under load that of all payments.
+    pub(super) fn of(
+        moments: &[Moment; 2],
+        forks: &[Fork; 2],
+        settings: Settings,
+        world: &World,
+    ) -> Self {
         let [raft, other] = moments;
-        let latest = raft.record.requests(raft.at).iter().rfind(|request| request.is_payment());
-        let since = latest.map_or(Time::ZERO, |payment| payment.at);
-        let of_progress =
-            || Self { headline: progress(moments, latest, settings), ..Self::default() };
-        let reversed = reversal(raft, other, since).or_else(|| reversal(other, raft, since));
-        let mut story = reversed.or_else(|| conflict(other)).unwrap_or_else(of_progress);
+        let has_load = world.load().is_on();
+
+        // Reversals stay the news until the user pays again. Under load, no single payment is news.
+        let paid = world.actions().iter().rfind(|stamped| {
+            matches!(stamped.action, Action::Submit { operation: Operation::Transfer { .. }, .. })
+        });
+        let since = paid.filter(|_| !has_load).map_or(Time::ZERO, |stamped| stamped.at);
+
+        // The headline follows the picture, in which a new partition displaces an old reversal.
+        let new_conflict = || conflict(other).filter(|_| forks[1].reversal.is_none());
+        let news = reversal(raft, other, since)
+            .or_else(new_conflict)
+            .or_else(|| reversal(other, raft, since))
+            .or_else(|| conflict(other));
+        let mut story = news.unwrap_or_else(|| {
+            let headline = if has_load { totals(moments) } else { progress(moments, settings) };
+            Self { headline, why: Vec::new() }
+        });
         let is_mined = settings.protocol() == Protocol::LongestChain;
         story.why.push(if is_mined { TRADE_OFF } else { NO_ORDER }.to_owned());
         story
     }
 }
 
-/// Tells of a side's latest reversal, unless it came before `since`, the time of the latest
-/// payment.
+/// Tells of a side's reversals, unless the latest came before `since`.
 fn reversal(side: &Moment, rival: &Moment, since: Time) -> Option<Story> {
-    let requests = side.record.requests(side.at).iter();
-    let (at, payment) = requests
-        .filter_map(|request| Some((request.reversed(side.at)?, request)))
-        .max_by_key(|(at, _)| *at)?;
+    let (at, payment) = (side.record.reversed_payments(side.at))
+        .filter_map(|payment| Some((reversals_of(payment, side.at).last()?.0, payment)))
+        .max_by_key(|(at, _)| *at)
+        .filter(|(at, _)| *at >= since)?;
 
-    // The headline contrasts the reversal with what the other side did with the same payment.
-    let theirs = rival.record.request(payment.id)?;
-    let rival_did = match theirs.status(side.at) {
-        _ if theirs.reversed(side.at).is_some() => "reversed it too".to_owned(),
-        status if status.is_confirmed() => format!("{} it and kept it", made(rival)),
-        Status::Answered(_) => "refused it".to_owned(),
-        _ => format!("has not {} it", made(rival)),
+    // Several reversals are counted, and the latest serves as their example.
+    let (headline, example) = match side.totals.reversed {
+        1 => (one_reversal(side, rival, payment), String::new()),
+        _ => (several_reversals(side, rival), format!("The latest was {}. ", describe(payment))),
     };
-    let again =
-        if payment.status(side.at).is_confirmed() { ", and confirmed it again" } else { "" };
-    let headline = format!(
-        "{} {} {}, then reversed it{again}. {} {rival_did}.",
-        capitalize(name(side)),
-        made(side),
-        describe(payment),
-        capitalize(name(rival))
-    );
 
     // The explanation gives the cause, and what has happened to the payment since.
     let cause = match side.protocol {
@@ -90,8 +95,67 @@ fn reversal(side: &Moment, rival: &Moment, since: Time) -> Option<Story> {
         _ => "It has no new answer yet.",
     };
     let [confirmed, reversed] = [payment.confirmed(at)?, at].map(|time| seconds(time.0, 1));
-    let why = format!("The payer was told at {confirmed}. By {reversed}, {cause}. {afterwards}");
-    (at >= since).then(|| Story { headline, why: vec![why], reversed: Some(payment.id) })
+    let why =
+        format!("{example}The payer was told at {confirmed}. By {reversed}, {cause}. {afterwards}");
+    let why = [why].into_iter().chain(paid_again(side)).collect();
+    Some(Story { headline, why })
+}
+
+/// Contrasts a side's only reversal with what the other side did with the same payment.
+fn one_reversal(side: &Moment, rival: &Moment, payment: &RequestRecord) -> String {
+    let rival_did = match rival.record.request(payment.id) {
+        None => "never got it".to_owned(),
+        Some(theirs) if theirs.reversed(side.at).is_some() => "reversed it too".to_owned(),
+        Some(theirs) => match theirs.status(side.at) {
+            status if status.is_confirmed() => format!("{} it and kept it", rival.totals.word),
+            Status::Answered(_) => "refused it".to_owned(),
+            _ => format!("has not {} it", rival.totals.word),
+        },
+    };
+    let again =
+        if payment.status(side.at).is_confirmed() { ", and confirmed it again" } else { "" };
+    format!(
+        "{} {} {}, then reversed it{again}. {} {rival_did}.",
+        capitalize(name(side)),
+        side.totals.word,
+        describe(payment),
+        capitalize(name(rival))
+    )
+}
+
+fn several_reversals(side: &Moment, rival: &Moment) -> String {
+    let theirs = match rival.totals.reversed {
+        0 => "none".to_owned(),
+        reversed => thousands(reversed as u64),
+    };
+    format!(
+        "{} has reversed {} that it had {}. {} has reversed {theirs}.",
+        capitalize(name(side)),
+        count(side.totals.reversed, "payment"),
+        side.totals.word,
+        capitalize(name(rival))
+    )
+}
+
+/// Says how many of several reversed payments count again.
+fn paid_again(side: &Moment) -> Option<String> {
+    let reversed = side.record.reversed_payments(side.at);
+    let again = reversed.filter(|payment| payment.status(side.at).is_confirmed()).count();
+    let (all, verb) = (side.totals.reversed, plural(again, "is", "are"));
+    (all > 1).then(|| {
+        format!("Of the {all} reversed payments, {again} {verb} {} again.", side.totals.word)
+    })
+}
+
+/// Tells how many payments each side has made.
+fn totals([raft, other]: &[Moment; 2]) -> String {
+    format!(
+        "Raft has committed {}. {} has {} {}.",
+        count(raft.totals.confirmed, "payment"),
+        capitalize(name(other)),
+        other.totals.word,
+        thousands(other.totals.confirmed as u64)
+    )
 }
 
 /// Tells of an account whose balance differs between the running servers' chains.
@@ -107,7 +171,6 @@ fn conflict(side: &Moment) -> Option<Story> {
                  branch with the most work. A payment that only the other branch has is then reversed."
                     .to_owned(),
             ],
-            reversed: None,
         },
         _ => Story {
             headline: format!("Without consensus, the servers disagree: {account} has {balance}, depending on whom you ask."),
@@ -117,11 +180,8 @@ fn conflict(side: &Moment) -> Option<Story> {
 }
 
 /// Tells how far each side has got with the latest payment.
-fn progress(
-    [raft, other]: &[Moment; 2],
-    latest: Option<&RequestRecord>,
-    settings: Settings,
-) -> String {
+fn progress([raft, other]: &[Moment; 2], settings: Settings) -> String {
+    let latest = raft.record.requests(raft.at).iter().rfind(|request| request.is_payment());
     let Some(payment) = latest else {
         return "Pay, crash a server or partition the network. Both banks get the same actions."
             .to_owned();
@@ -133,7 +193,7 @@ fn progress(
         let request = side.record.request(payment.id)?;
         let wait = request.confirmed(side.at).map(|at| duration(at.since(request.at).0, 2));
         match request.status(side.at) {
-            status if status.is_confirmed() => Some((made(side), format!(" in {}", wait?))),
+            status if status.is_confirmed() => Some((side.totals.word, format!(" in {}", wait?))),
             Status::Answered(_) => Some(("refused", String::new())),
             _ => None,
         }
@@ -170,15 +230,6 @@ fn describe(payment: &RequestRecord) -> String {
     match payment.operation {
         Operation::Transfer { to, amount } => format!("{}’s {amount} to {to}", payment.id.client),
         Operation::Balance => format!("{}’s balance check", payment.id.client),
-    }
-}
-
-/// Returns a protocol's word for a payment that counts.
-fn made(side: &Moment) -> &'static str {
-    match side.protocol {
-        None => "committed",
-        Some(Protocol::LongestChain) => "confirmed",
-        Some(_) => "accepted",
     }
 }
 

@@ -1,5 +1,7 @@
 //! Tests of Compare: its pictures and sentences against the records of both sides.
 
+mod forks;
+
 use super::card::Look;
 use super::steps::STEPS;
 use super::*;
@@ -41,10 +43,17 @@ fn balances(side: &Side) -> Vec<&str> {
 /// Writes down everything that a side shows.
 fn transcript(side: &Side) -> String {
     let mut text = format!("  {}\n", side.title);
+    for group in &side.grid.groups {
+        text += &format!("    {} drawn as {}\n", count(group.servers.len(), "server"), group.label);
+    }
     for row in side.grid.rows.iter().filter(|row| **row != Default::default()) {
-        text += &format!("    [{}]\n", row.label.0);
+        text += &format!("    [{}]\n", format!("{} {}", row.label.0, row.label.1).trim());
         text.extend(row.cells.iter().map(|cell| format!("    {}\n", cell.card.name(&cell.title))));
         text.extend(row.note.iter().map(|(first, second)| format!("    ({first} {second})\n")));
+        if let Some(payment) = &row.waiting {
+            text +=
+                &format!("    Waiting, {} to {} {}\n", payment.from, payment.to, payment.amount);
+        }
     }
     let words =
         |account: &Account| format!("{} {}: {}", account.client, account.balance, account.line);
@@ -75,6 +84,21 @@ fn on_a_phone_the_reversed_payment_and_both_tips_are_in_view() {
 }
 
 #[test]
+fn on_a_phone_each_side_shows_both_payments_and_raft_explains_the_retry() {
+    let view_at = |step: usize| {
+        compared(&play(Example::SHORT_DOUBLE_SPEND, STEPS[step].stop), Settings::default(), NARROW)
+    };
+    for side in view_at(1).sides {
+        let payees = side.grid.rows.map(|row| {
+            let in_block = row.cells.into_iter().find_map(|cell| cell.card.payment);
+            in_block.or(row.waiting).unwrap().to.to_string()
+        });
+        assert_eq!(payees, ["Bob", "Carol"], "{}", side.title);
+    }
+    assert_eq!(view_at(2).sides[0].grid.rows[1].label.1, "(Alice’s retry was refused)");
+}
+
+#[test]
 fn the_released_double_spend_forks_and_is_reversed_after_the_heal() {
     let forked = example("double_spend", 7900, Settings::default());
     assert_eq!(
@@ -96,6 +120,9 @@ fn the_other_prepared_runs_show_what_each_protocol_is_good_at() {
     let down = example("three_down", 60_000, Settings::default());
     let start = "Under Raft, Alice’s 10 to Bob is pending. Under Bitcoin’s rule, it was confirmed";
     assert!(down.headline().starts_with(start), "{}", down.headline());
+    for side in &down.sides {
+        assert_eq!(side.grid.groups[0].label, "Not running: 3 of 5 servers");
+    }
     let calm = example("calm_network", 60_000, Settings::default());
     assert_eq!(balances(&calm.sides[0]), balances(&calm.sides[1]));
 }

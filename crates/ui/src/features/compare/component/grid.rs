@@ -1,11 +1,11 @@
 //! Renders a [`Grid`], the picture of a chain with a branch above it. Its cards use the CSS classes
 //! of the blockchain strip's.
 
-use crate::features::compare::card::Look;
-use crate::features::compare::grid::{Cell, Column, Detail, Grid, Row};
+use crate::features::compare::card::{Look, PaymentLine};
+use crate::features::compare::grid::{Cell, Column, Detail, Grid, Group, Row, ServerMark};
 use crate::model::queries::term_tint;
 use crate::text::decimal::hundredths;
-use crate::widgets::Glyph;
+use crate::widgets::{Glyph, Icon};
 use yew::prelude::*;
 
 /// The accessible names of the two rows.
@@ -18,9 +18,39 @@ pub(crate) fn view(grid: &Grid) -> Html {
     let fork = grid.rows[0].cells.first().map_or(0, |cell| cell.column);
     let rows =
         grid.rows.iter().enumerate().map(|(at, grid_row)| row(at, grid_row, &grid.columns, fork));
-    let has_no_fork = grid.rows[0] == Row::default();
+    let has_no_fork = grid.rows[0] == Row::default() && grid.groups.is_empty();
     let class = classes!("heights-grid", has_no_fork.then_some("has-no-fork"));
-    html! { <div {class} ~style={style}>{ for rows }</div> }
+    html! {
+        <div {class} ~style={style}>
+            if !grid.groups.is_empty() {
+                <div class="server-groups">{ for grid.groups.iter().enumerate().map(group) }</div>
+            }
+            { for rows }
+        </div>
+    }
+}
+
+/// Renders a group of servers. A cut with scissors separates it from the one before.
+fn group((position, group): (usize, &Group)) -> Html {
+    let server = |server: &ServerMark| {
+        let (class, state) = match (server.is_running, server.leads) {
+            (false, _) => ("is-stopped", ", not running"),
+            (true, true) => ("leads", ", leader"),
+            (true, false) => ("", ""),
+        };
+        html! { <i {class} role="img" aria-label={format!("{}{state}", server.id)}>{ server.id.to_string() }</i> }
+    };
+    html! {
+        <>
+            if position > 0 {
+                <span class="group-cut" role="img" aria-label="Partition">{ Icon::Cut.view() }</span>
+            }
+            <div class={group.is_tinted.then_some("is-tinted")}>
+                <b>{ &group.label }</b>
+                <p>{ for group.servers.iter().map(server) }</p>
+            </div>
+        </>
+    }
 }
 
 /// Converts pixels to the unit that a projector scales.
@@ -31,17 +61,24 @@ fn length(pixels: f64) -> String {
 fn row(position: usize, row: &Row, columns: &[Column], fork: usize) -> Html {
     // Each row has a line for its label above the line of its cards.
     let (label_line, line) = (2 * position + 1, 2 * position + 2);
-    let indent = length(columns.get(fork).map_or(0.0, |column| column.gap));
+    let before_fork: f64 = columns[..fork].iter().map(|column| column.gap + column.width).sum();
+    let indent = length(before_fork + columns.get(fork).map_or(0.0, |column| column.gap));
     let cells = row.cells.iter().map(|cell| view_cell(cell, &columns[cell.column], position, line));
     let after = row.cells.last().map_or(0, |cell| cell.column + 1);
+    let rest_of_row = format!("grid-area:{line}/{}/auto/-1", after + 1);
     html! {
         <>
-            <p class="row-label" ~style={format!("grid-area:{label_line}/{}/auto/-1;margin-left:{indent}", fork + 1)}>
-                <b>{ &row.label.0 }</b>{ " " }{ &row.label.1 }
+            <p class="row-label" ~style={format!("grid-area:{label_line}/1/auto/-1;--indent:{indent}")}>
+                <span><b>{ &row.label.0 }</b>{ " " }{ &row.label.1 }</span>
             </p>
             <div class="grid-row" role="group" aria-label={ROWS[position]}>{ for cells }</div>
             if let Some((first, second)) = &row.note {
-                <p class="row-note" ~style={format!("grid-area:{line}/{}/auto/-1", after + 1)}><b>{ first }</b>{ " " }{ second }</p>
+                <p class="row-note" ~style={rest_of_row}><b>{ first }</b>{ " " }{ second }</p>
+            } else if let Some(PaymentLine { glyph, from, to, amount, .. }) = &row.waiting {
+                <div class="block-card is-waiting" ~style={rest_of_row}>
+                    <p class="block-head">{ "Waiting for a block" }</p>
+                    <div class="block-lines"><p>{ glyph.view() }<span>{ format!("{from} → {to} ") }<b>{ amount }</b></span></p></div>
+                </div>
             }
         </>
     }

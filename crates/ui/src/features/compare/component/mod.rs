@@ -8,12 +8,13 @@ pub(crate) mod toolbar;
 pub(crate) use sidebar::CompareSidebar;
 
 use super::clients::Account;
-use super::{CompareView, Content, Side};
+use super::{CompareView, Content, Side, Totals};
 use crate::model::command::{Command, CompareCommand};
 use crate::platform::browser;
 use crate::text::decimal::whole;
 use crate::widgets::press::press;
 use crate::widgets::size::use_size;
+use raftbank_text::thousands;
 use std::rc::Rc;
 use toolbar::Tab;
 use yew::prelude::*;
@@ -36,7 +37,8 @@ pub(crate) fn CompareSides(Props { view, send }: &Props) -> Html {
         },
         Content::Refused(why) => html! { <p class="working" role="alert">{ why }</p> },
         Content::Ready(compared) => {
-            // During the guided steps or a lesson, the accounts cannot be pressed.
+            // During the guided steps or a lesson, the accounts cannot be pressed, and their one
+            // or two payments need no totals.
             let send = (!has_steps && !view.is_in_lesson).then_some(send);
             html! { for compared_side in &compared.sides { { side(compared_side, send) } } }
         }
@@ -77,14 +79,29 @@ pub(crate) fn Pane(props: &PaneProps) -> Html {
     }
 }
 
-/// Renders one side. With `send`, pressing an account opens its payment form.
+/// Renders one side. With `send` it has totals, and pressing an account opens its payment form.
 fn side(side: &Side, send: Option<&Callback<Command>>) -> Html {
     html! {
         <section class="side" aria-label={side.title}>
-            <header><h2>{ side.title }</h2><p class="in-full">{ &side.rule.0 }</p><p class="in-short">{ &side.rule.1 }</p></header>
+            <header>
+                <h2>{ side.title }</h2><p class="in-full">{ &side.rule.0 }</p><p class="in-short">{ &side.rule.1 }</p>
+                { for send.map(|_| totals(side.totals)) }
+            </header>
             { grid::view(&side.grid) }
             <div class="accounts">{ for side.accounts.iter().map(|side_account| account(side_account, send)) }</div>
         </section>
+    }
+}
+
+fn totals(Totals { word, confirmed, reversed }: Totals) -> Html {
+    let total = |number: usize, word: &str, class: Option<&'static str>| {
+        html! { <span {class}><b>{ thousands(number as u64) }</b>{ format!(" {word} ") }</span> }
+    };
+    html! {
+        <p class="side-totals" title="Payments so far">
+            { total(confirmed, word, None) }
+            { total(reversed, "reversed", (reversed > 0).then_some("is-wrong")) }
+        </p>
     }
 }
 
