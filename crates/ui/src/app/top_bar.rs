@@ -65,6 +65,12 @@ pub(crate) fn view(page: &PageModel, menu_is_open: bool, send: &Callback<Command
                     { format!("{} {} off", count(off, "rule"), plural(off, "is", "are")) }
                 </button>
             }
+            // A lesson says for itself which Raft it shows.
+            if page.settings.rules.are_as_in_paper() && shows_bank && !is_learning && !is_comparing {
+                <button class="off paper" title="No pre-vote and no check-quorum. Settings has the way back." onclick={press(send, Command::Show(Some(Panel::ThisRun)))}>
+                    { "Raft as in the paper" }
+                </button>
+            }
             if let Some(liar) = liars.first().filter(|_| shows_bank) {
                 <button class="off" onclick={press(send, Command::Select(Some(Selection::Server(*liar))))}>
                     { format!("{} {} told to lie", list(liars), plural(liars.len(), "was", "were")) }
