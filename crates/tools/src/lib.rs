@@ -6,8 +6,8 @@
 //! [`ToolRequest`](raftbank_ui::model::tool::ToolRequest)s back. The page keeps the top bar, the
 //! menu and the address.
 //!
-//! The tools' logic is in `raftbank-change`, `raftbank-lab` and `raftbank-logs`, which the program
-//! uses too.
+//! The tools' logic is in `raftbank-change`, `raftbank-grade`, `raftbank-lab` and `raftbank-logs`,
+//! which the program uses too.
 
 // An item is public only if release 0.1.1 offered it, or if another crate of the page uses it.
 #![cfg_attr(target_arch = "wasm32", warn(unreachable_pub))]
@@ -15,6 +15,7 @@
 #![cfg_attr(not(target_arch = "wasm32"), allow(dead_code, unused_imports))]
 
 pub mod change;
+mod grade;
 pub mod lab;
 pub mod log_viewer;
 #[doc(hidden)]

@@ -1,10 +1,11 @@
-//! The root component of the tools (the Log lab, Change Raft and the log viewer), and its lifetime.
+//! The root component of the side tools, and its lifetime.
 //!
 //! It is mounted beside the page's root, not inside it. The page and the tools are separate
 //! WebAssembly modules, each with its own copy of Yew. If the roots were nested, the outer copy
 //! would treat the inner one's elements as its own.
 
 use crate::change::component::ChangePage;
+use crate::grade::component::GradePage;
 use crate::lab::component::LabPage;
 use crate::log_viewer::component::LogViewer;
 use raftbank_ui::model::tool::{ToolRequest, ToolView};
@@ -62,7 +63,7 @@ fn Root(Props { view, send }: &Props) -> Html {
         ToolView::Change { fragment, is_sharing } => {
             html! { <ChangePage fragment={fragment.clone()} is_sharing={*is_sharing} {send} /> }
         }
-        ToolView::Grade { .. } => Html::default(),
+        ToolView::Grade { fragment } => html! { <GradePage fragment={fragment.clone()} {send} /> },
         ToolView::LogViewer => html! { <main class="app log-viewer"><LogViewer {send} /></main> },
     }
 }

@@ -9,6 +9,7 @@ const STYLES: &str = concat!(
     include_str!("../../../www/css/log-viewer.css"),
     include_str!("../../../www/css/lab.css"),
     include_str!("../../../www/css/change.css"),
+    include_str!("../../../www/css/grade.css"),
 );
 
 /// Adds the styles to the document. The page's Content-Security-Policy would refuse a new `style`

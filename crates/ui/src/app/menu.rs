@@ -18,7 +18,7 @@ const THEMES: [(&str, &str); 3] = [("", "System"), ("light", "Light"), ("dark", 
 /// palette".
 type Item = (&'static str, &'static str, Option<&'static str>, Option<Command>);
 
-fn all_items() -> [Item; 16] {
+fn all_items() -> [Item; 17] {
     let show = |panel| Some(Command::Show(Some(panel)));
     let project = Command::Display(Display::Lecture);
     [
@@ -33,6 +33,7 @@ fn all_items() -> [Item; 16] {
         ("Channel log", "every message", None, Some(Command::SearchLog(Query::channel()))),
         ("Log lab", "exam questions on logs", None, Some(Command::Lab(None))),
         ("Log viewer", "logs of your own Raft", None, Some(Command::OwnRaft)),
+        ("Grade homework", "for teachers", None, Some(Command::Grade)),
         ("Presentation mode", "larger text", None, Some(project)),
         ("Print", "this lesson or moment", None, Some(Command::Print(true))),
         ("Keyboard shortcuts", "", Some("?"), show(Panel::Keys)),

@@ -184,6 +184,16 @@ pub fn is_homework(pair: &str) -> bool {
     pair.split(['=', '%']).next() == Some(HOMEWORK)
 }
 
+/// Whether a text is for *Grade homework*: it has a student's link, or several links that each hand
+/// in one lesson. The bank's page would open only the first of those.
+pub(crate) fn needs_grading(text: &str) -> bool {
+    let count = |key| text.matches(key).count();
+    // JSON is a run or a bank, whatever its notes say.
+    !text.trim_start().starts_with('{')
+        && (count("#homework=") + count("%23homework") > 0
+            || count("work=2.").max(count("solution=2.")) > 1)
+}
+
 /// Returns the pairs of the fragment, except the display mode.
 fn pairs(address: &str) -> impl Iterator<Item = &str> {
     Fragment::of(address).pairs().filter(|pair| pair.key != VIEW).map(|pair| pair.text)
@@ -262,6 +272,19 @@ mod tests {
         assert_eq!(Destination::of("#lesson=terms&step=2"), Destination::Imported);
         assert_eq!(Destination::of("#label=learn"), Destination::Bank);
         assert_eq!(Destination::of("#homework-3"), Destination::Bank);
+    }
+
+    #[test]
+    fn a_class_is_told_from_what_the_bank_opens() {
+        let one_lesson = "https://example.org/#lesson=terms&work=2.a&solution=2.b\n";
+        let student = "Dear teacher,\n> https://example.org/#homework=2.a";
+        let scanned = "https://example.com/?url=https%3A%2F%2Fexample.org%2F%23homework%3D2.a";
+        for class in [one_lesson.repeat(2).as_str(), student, scanned] {
+            assert!(needs_grading(class), "{class}");
+        }
+        for other in [one_lesson, "#homework 1\ncluster", r##"{"note":"#homework=2.a"}"##] {
+            assert!(!needs_grading(other), "{other}");
+        }
     }
 
     #[test]

@@ -244,16 +244,16 @@ fn tab_storage() -> Option<Storage> {
 }
 
 /// Reads a key of `sessionStorage`, which lasts until the tab is closed.
-pub(crate) fn tab_storage_get(key: &str) -> Option<String> {
+pub fn tab_storage_get(key: &str) -> Option<String> {
     tab_storage()?.get_item(key).ok()?
 }
 
 /// Writes a key of `sessionStorage`, and returns whether that worked.
-pub(crate) fn tab_storage_set(key: &str, text: &str) -> bool {
+pub fn tab_storage_set(key: &str, text: &str) -> bool {
     tab_storage().is_some_and(|storage| storage.set_item(key, text).is_ok())
 }
 
-pub(crate) fn tab_storage_remove(key: &str) {
+pub fn tab_storage_remove(key: &str) {
     let _ = tab_storage().map(|storage| storage.remove_item(key));
 }
 

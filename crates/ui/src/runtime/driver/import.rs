@@ -11,7 +11,7 @@ use crate::features::compare::OptionsError;
 use crate::features::sidebar::imported_run::Origin;
 use crate::features::sidebar::receipt;
 use crate::model::command::{BanksCommand, Command, CompareCommand};
-use crate::platform::{browser, compression};
+use crate::platform::{address, browser, compression};
 use crate::runtime::controller::Start;
 use crate::runtime::session::{LoadTicket, OpenMode};
 use raftbank_bank::base::quote;
@@ -27,10 +27,18 @@ use wasm_bindgen_futures::spawn_local;
 const FOREIGN_FILE: &str = "It is not a bank, a run, a lesson or a receipt. If it is the log of your own \
     Raft, choose “Log viewer” in the menu and drop it there.";
 
+/// The error for students' links, which the tools' module reads.
+const HOMEWORK_FILE: &str =
+    "It holds students’ links. Choose “Grade homework” in the menu, and drop it there.";
+
 impl Runtime {
     pub(crate) fn open_file(&self, bytes: &[u8]) {
         match input::decode(bytes) {
             Ok(text) => self.send(Command::Import(text)),
+            // The grader also reads the legacy encoding in which Excel saves a form's export.
+            Err(_) if address::needs_grading(&String::from_utf8_lossy(bytes)) => {
+                report_open_error(self, HOMEWORK_FILE.to_owned());
+            }
             Err(error) => report_open_error(self, sentence(&error.to_string())),
         }
     }
@@ -95,6 +103,7 @@ async fn open_link(
             runtime.send(Command::Compare(CompareCommand::Run(Some(example))));
             runtime.send(Command::Compare(CompareCommand::Settings(settings)));
         }
+        Link::Homework(_) => report_open_error(runtime, HOMEWORK_FILE.to_owned()),
         Link::Lab(exercise) => runtime.send(Command::Lab(Some(exercise.into()))),
         _ => report_open_error(runtime, FOREIGN_FILE.to_owned()),
     }
@@ -124,6 +133,10 @@ impl Driver {
     pub(super) fn import(&mut self, text: &str, runtime: &Runtime) {
         self.controller.screen.narrator.receipt = None;
         match Kind::of(text) {
+            _ if address::needs_grading(text) => {
+                self.controller.uncover_banners();
+                self.controller.report_not_opened(HOMEWORK_FILE.to_owned());
+            }
             Kind::Scenario => self.controller.begin_scenario(text, 0),
             // `open_run` reports its own errors, so the callback for its result has nothing to do.
             Kind::Run => open_run(runtime, text, OpenMode::Import(Origin::File), |_| {}),

@@ -1,0 +1,346 @@
+//! The root component of *Grade homework*. It shows the class, or the one student whose link is in
+//! the address, and grades in time slices so that the page stays responsive.
+
+mod input;
+mod sidebar;
+mod table;
+
+use super::{AlreadyAdded, Gradebook};
+use gloo_timers::callback::Timeout;
+use input::{Listeners, Upload};
+use js_sys::{Date, Promise};
+use raftbank_grade::{Entry, Row, Table};
+use raftbank_input::Fragment;
+use raftbank_text::{list, plural};
+use raftbank_ui::model::tool::ToolRequest;
+use raftbank_ui::platform::address::{self, GRADE};
+use raftbank_ui::platform::browser;
+use std::cell::Cell;
+use std::rc::Rc;
+use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::JsFuture;
+use web_sys::File;
+use yew::html::Scope;
+use yew::prelude::*;
+
+/// The `sessionStorage` key of the class's sources.
+const STORAGE_KEY: &str = "raftbank-class";
+
+/// The time for which grading may block the page.
+const SLICE_MS: f64 = 30.0;
+/// The same in a hidden tab, where the browser runs only one timer a second.
+const HIDDEN_SLICE_MS: f64 = 500.0;
+/// The number of the grader's steps between two looks at the clock.
+const STEPS_AT_ONCE: u64 = 500;
+/// The time between two redraws of the table during grading.
+const REDRAW_INTERVAL_MS: f64 = 250.0;
+/// The number of rows that are drawn at first, and that *Show more* adds.
+const ROWS_AT_ONCE: usize = 500;
+
+thread_local! {
+    /// The class while the page shows something else. It is whole even if the storage is full.
+    static PUT_ASIDE: Cell<Option<Gradebook>> = const { Cell::new(None) };
+}
+
+#[wasm_bindgen]
+extern "C" {
+    /// Resolves to a lesson's text: see `www/js/lessons.js`.
+    #[wasm_bindgen(js_name = raftbankLesson)]
+    fn lesson_text(name: &str) -> Promise;
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct Props {
+    pub fragment: Rc<str>,
+    pub send: Callback<ToolRequest>,
+}
+
+pub(crate) struct GradePage {
+    class: Gradebook,
+    /// The work in the address, which is shown instead of the class.
+    student: Option<Gradebook>,
+    results: Results,
+    lessons: Lessons,
+    /// The timer that starts the next slice of grading.
+    next_slice: Option<Timeout>,
+    is_stored: bool,
+    notice: Option<String>,
+    rows_shown: usize,
+    field: NodeRef,
+    _listeners: Listeners,
+}
+
+/// The grades as they are drawn.
+struct Results {
+    rows: Vec<Row>,
+    table: Table,
+    remarks: Vec<String>,
+    /// The number of rows that are graded or unreadable.
+    done: usize,
+    taken_at_ms: f64,
+}
+
+/// The state of the download of the lessons' texts.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Lessons {
+    Idle,
+    Fetching,
+    Failed,
+}
+
+pub(crate) enum Message {
+    Paste {
+        text: String,
+        html: String,
+    },
+    /// Adds what was typed into the field.
+    Submit,
+    Pick,
+    Read(Vec<File>),
+    Add(Vec<Upload>),
+    /// Adds the link in the address to the class.
+    AddStudent,
+    Remove(usize),
+    Clear,
+    Undo,
+    Download,
+    ShowMore,
+    Grade,
+    /// The texts that the grader wanted, or `None` if the download failed.
+    Fetched(Option<Vec<(&'static Entry, Option<String>)>>),
+    Retry,
+}
+
+impl Results {
+    fn of(Gradebook { class, .. }: &Gradebook) -> Self {
+        Self {
+            rows: class.rows(),
+            table: class.table(),
+            remarks: class.remarks(),
+            done: class.progress().0,
+            taken_at_ms: Date::now(),
+        }
+    }
+
+    fn is_complete(&self) -> bool {
+        self.done == self.rows.len()
+    }
+}
+
+impl GradePage {
+    fn shown(&mut self) -> &mut Gradebook {
+        self.student.as_mut().unwrap_or(&mut self.class)
+    }
+
+    /// Changes the class's sources, stores them, and shows the class.
+    fn edit(&mut self, link: &Scope<Self>, change: impl FnOnce(&mut Gradebook)) {
+        self.notice = None;
+        change(&mut self.class);
+        self.is_stored = store(&self.class);
+        if self.student.is_some() {
+            // The page follows the address, and passes the new fragment back.
+            let _ = browser::window().location().set_hash(GRADE);
+        }
+        self.start_grading(link);
+    }
+
+    fn add_files(&mut self, link: &Scope<Self>, uploads: &[Upload]) {
+        let mut known = Vec::new();
+        self.edit(link, |class| {
+            for Upload { name, bytes } in uploads {
+                if class.add_file(name, bytes.as_deref()) == Err(AlreadyAdded) {
+                    known.push(name);
+                }
+            }
+        });
+        let is = plural(known.len(), "is", "are");
+        self.notice =
+            (!known.is_empty()).then(|| format!("{} {is} in the list already.", list(known)));
+    }
+
+    fn start_grading(&mut self, link: &Scope<Self>) {
+        self.results = Results::of(self.shown());
+        self.schedule_slice(link);
+    }
+
+    fn schedule_slice(&mut self, link: &Scope<Self>) {
+        let link = link.clone();
+        self.next_slice = Some(Timeout::new(0, move || link.send_message(Message::Grade)));
+    }
+
+    /// Grades for one time slice, and returns whether the page must be redrawn.
+    fn grade(&mut self, link: &Scope<Self>) -> bool {
+        let is_hidden = browser::window().document().is_some_and(|document| document.hidden());
+        let end_ms = Date::now() + if is_hidden { HIDDEN_SLICE_MS } else { SLICE_MS };
+        let class = &mut self.shown().class;
+        let (is_finished, wanted) = loop {
+            let is_finished = class.advance(STEPS_AT_ONCE);
+            let wanted = class.wanted();
+            if is_finished || !wanted.is_empty() || Date::now() >= end_ms {
+                break (is_finished, wanted);
+            }
+        };
+
+        // The texts are one download, so grading waits for it, and after a failure for *Try again*.
+        let is_paused = is_finished || !wanted.is_empty();
+        if !is_paused {
+            self.schedule_slice(link);
+        } else if !is_finished && self.lessons != Lessons::Fetching {
+            self.lessons = Lessons::Fetching;
+            link.send_future(async move { Message::Fetched(fetch(wanted).await) });
+        }
+        let is_due = is_finished || Date::now() - self.results.taken_at_ms >= REDRAW_INTERVAL_MS;
+        if is_due {
+            self.results = Results::of(self.shown());
+        }
+        is_due
+    }
+
+    fn supply(&mut self, texts: &[(&'static Entry, Option<String>)]) {
+        let class = &mut self.shown().class;
+        for (entry, text) in texts {
+            class.supply(entry, text.as_deref().ok_or("this page does not have its text"));
+        }
+    }
+}
+
+impl Component for GradePage {
+    type Message = Message;
+    type Properties = Props;
+
+    fn create(context: &Context<Self>) -> Self {
+        let class = PUT_ASIDE.take().unwrap_or_else(|| {
+            Gradebook::from_json(&browser::tab_storage_get(STORAGE_KEY).unwrap_or_default())
+        });
+        let student = student(&context.props().fragment);
+        let mut page = Self {
+            results: Results::of(student.as_ref().unwrap_or(&class)),
+            is_stored: store(&class),
+            class,
+            student,
+            lessons: Lessons::Idle,
+            next_slice: None,
+            notice: None,
+            rows_shown: ROWS_AT_ONCE,
+            field: NodeRef::default(),
+            _listeners: Listeners::new(context.link()),
+        };
+        page.schedule_slice(context.link());
+        page
+    }
+
+    fn changed(&mut self, context: &Context<Self>, before: &Props) -> bool {
+        let has_moved = context.props().fragment != before.fragment;
+        if has_moved {
+            self.student = student(&context.props().fragment);
+            self.start_grading(context.link());
+        }
+        has_moved
+    }
+
+    fn update(&mut self, context: &Context<Self>, message: Message) -> bool {
+        let link = context.link();
+        match message {
+            Message::Paste { text, html } => self.edit(link, |class| class.add_paste(&text, &html)),
+            Message::Submit => {
+                let text = input::take_text(&self.field);
+                self.edit(link, |class| class.add_paste(&text, ""));
+            }
+            Message::Pick => {
+                let read = link.callback(Message::Read);
+                browser::pick_files(move |files| read.emit(files));
+            }
+            Message::Read(files) => {
+                link.send_future(async move { Message::Add(input::read(files).await) });
+            }
+            Message::Add(uploads) => self.add_files(link, &uploads),
+            Message::AddStudent => {
+                let address = crate::root::link_to(&context.props().fragment);
+                self.edit(link, |class| class.add_paste(&address, ""));
+            }
+
+            // The pressed button disappears, so the focus moves to what follows from it.
+            Message::Remove(position) => {
+                self.edit(link, |class| class.remove(position));
+                browser::focus_without_scrolling(sidebar::HEADLINE);
+            }
+            Message::Clear => {
+                self.edit(link, Gradebook::clear);
+                browser::focus_without_scrolling(sidebar::HEADLINE);
+            }
+            Message::Undo => {
+                self.edit(link, Gradebook::undo);
+                browser::focus_without_scrolling(sidebar::HEADLINE);
+            }
+            Message::Download => {
+                let has_failed = browser::download("grades.csv", &self.shown().csv()).is_err();
+                self.notice = has_failed.then(|| "The browser refused the download.".to_owned());
+            }
+            Message::ShowMore => self.rows_shown += ROWS_AT_ONCE,
+            Message::Grade => return self.grade(link),
+            Message::Fetched(Some(texts)) => {
+                self.lessons = Lessons::Idle;
+                self.supply(&texts);
+                self.schedule_slice(link);
+                return false;
+            }
+            Message::Fetched(None) => {
+                self.lessons = Lessons::Failed;
+                self.results = Results::of(self.shown());
+            }
+            Message::Retry => {
+                self.lessons = Lessons::Idle;
+                self.schedule_slice(link);
+                browser::focus_without_scrolling(sidebar::HEADLINE);
+            }
+        }
+        true
+    }
+
+    fn destroy(&mut self, _: &Context<Self>) {
+        PUT_ASIDE.set(Some(std::mem::take(&mut self.class)));
+    }
+
+    fn view(&self, context: &Context<Self>) -> Html {
+        let link = context.link();
+        let is_empty = self.student.is_none() && self.class.sources.is_empty();
+        html! {
+            <main class={classes!("app", "grade", is_empty.then_some("is-empty"))}>
+                <div class="grade-parts">
+                    { sidebar::view(self, context) }
+                    <section class="grade-results" aria-label="Grades" tabindex="0">
+                        if self.student.is_some() {
+                            { for self.results.rows.iter().map(table::lessons) }
+                        } else {
+                            { input::field(&self.field, is_empty, link) }
+                            { table::class(&self.results, self.rows_shown, link) }
+                        }
+                    </section>
+                </div>
+            </main>
+        }
+    }
+}
+
+/// Returns the student's work that a fragment holds, if any.
+fn student(fragment: &str) -> Option<Gradebook> {
+    let has_work = Fragment::new(fragment).pairs().any(|pair| address::is_homework(pair.text));
+    has_work.then(|| Gradebook::of_link(&crate::root::link_to(fragment)))
+}
+
+/// Stores the class for a reload, and returns whether all of it fitted.
+fn store(class: &Gradebook) -> bool {
+    if class.sources.is_empty() {
+        browser::tab_storage_remove(STORAGE_KEY);
+        return true;
+    }
+    class.store(|json| browser::tab_storage_set(STORAGE_KEY, json))
+}
+
+async fn fetch(wanted: Vec<&'static Entry>) -> Option<Vec<(&'static Entry, Option<String>)>> {
+    let mut texts = Vec::new();
+    for entry in wanted {
+        texts.push((entry, JsFuture::from(lesson_text(entry.name)).await.ok()?.as_string()));
+    }
+    Some(texts)
+}

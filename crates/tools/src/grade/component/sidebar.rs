@@ -1,0 +1,133 @@
+//! The sidebar of *Grade homework*: the progress, the download and the list of files and pastes.
+
+use super::{GradePage, Lessons, Message};
+use crate::grade::{Gradebook, status};
+use raftbank_grade::{CAVEAT, State};
+use raftbank_ui::model::tool::ToolRequest;
+use raftbank_ui::platform::address::GRADE;
+use raftbank_ui::widgets::press::press;
+use raftbank_ui::widgets::{Icon, close_button, icon_button};
+use yew::html::Scope;
+use yew::prelude::*;
+
+/// The headline's id.
+pub(super) const HEADLINE: &str = "grade-headline";
+
+const WELCOME: &str =
+    "Paste the links that your students sent, and get their grades as a spreadsheet.";
+const NO_LESSONS: &str = "The lessons could not be loaded.";
+const WHY_LESSONS: &str =
+    "Grading plays each lesson again. Check the connection. What you have added is kept.";
+const ASK_AGAIN: &str = "Mail programs often cut a long link where they wrap it. Paste the whole \
+                         message here, or ask for the link again.";
+const NOT_STORED: &str = "The browser has no room to keep all of this over a reload. Download the \
+                          CSV before you leave.";
+
+pub(super) fn view(page: &GradePage, context: &Context<GradePage>) -> Html {
+    let link = context.link();
+    let results = &page.results;
+    let student = results.rows.first().filter(|_| page.student.is_some());
+    let lacks_lessons = page.lessons == Lessons::Failed && !results.is_complete();
+    let (headline, details) = match student {
+        _ if lacks_lessons => (NO_LESSONS.to_owned(), WHY_LESSONS.to_owned()),
+        Some(row) => status::of_student(row),
+        None if page.class.sources.is_empty() => (WELCOME.to_owned(), String::new()),
+        None => (status::of_class(&results.rows), String::new()),
+    };
+    html! {
+        <aside class="sidebar" aria-label="Sidebar">
+            <p class="overline"><b>{ "Grade homework" }</b>{ close_button(press(&context.props().send, ToolRequest::Close)) }</p>
+            <div role="status">
+                <h1 id={HEADLINE} class="headline" tabindex="-1">{ headline }</h1>
+                if !details.is_empty() {
+                    <p class="grade-details">{ details }</p>
+                }
+            </div>
+            if lacks_lessons {
+                <div class="grade-actions"><button class="button go" onclick={link.callback(|_| Message::Retry)}>{ "Try again" }</button></div>
+            } else if !results.is_complete() {
+                <progress aria-label="Progress" max={results.rows.len().to_string()} value={results.done.to_string()}></progress>
+                <p class="grade-details">{ format!("{} of {} done", results.done, results.rows.len()) }</p>
+            }
+            if let Some(row) = student {
+                { student_actions(&row.state, link) }
+            } else {
+                { class_actions(page, link) }
+            }
+            <p class="footer">
+                <span>{ "Nothing is uploaded: this tab grades the links, and keeps them until it is closed." }</span>
+                if !results.rows.is_empty() {
+                    <span>{ CAVEAT }</span>
+                }
+            </p>
+        </aside>
+    }
+}
+
+fn student_actions(state: &State, link: &Scope<GradePage>) -> Html {
+    html! {
+        <>
+            if matches!(state, State::Unreadable(_)) {
+                <p class="grade-details">{ ASK_AGAIN }</p>
+            }
+            <div class="grade-actions">
+                if matches!(state, State::Graded(_)) {
+                    <button class="button" onclick={link.callback(|_| Message::AddStudent)}>{ "Add to the class" }</button>
+                }
+                <a class="button" href={format!("#{GRADE}")}>{ "Grade a class" }</a>
+            </div>
+        </>
+    }
+}
+
+fn class_actions(page: &GradePage, link: &Scope<GradePage>) -> Html {
+    let (class, results) = (&page.class, &page.results);
+    let not_stored = (!page.is_stored).then_some(NOT_STORED);
+    html! {
+        <>
+            <div class="grade-actions">
+                // A file with waiting rows could be taken for the result.
+                if results.is_complete() && !results.rows.is_empty() {
+                    <button key="download" class="button go" onclick={link.callback(|_| Message::Download)}>{ "Download CSV" }</button>
+                }
+                <button key="pick" class="button" onclick={link.callback(|_| Message::Pick)}>{ "Open files" }</button>
+                if !class.sources.is_empty() {
+                    <button key="clear" class="button" onclick={link.callback(|_| Message::Clear)}>{ "Clear" }</button>
+                }
+            </div>
+            { for page.notice.as_deref().into_iter().chain(not_stored).map(|notice| html! { <p class="notice" role="alert">{ notice }</p> }) }
+            if let Some(removed) = removed(class) {
+                <p class="grade-details">{ removed }{ " " }<button class="why" onclick={link.callback(|_| Message::Undo)}>{ "Undo" }</button></p>
+            }
+            if !class.sources.is_empty() {
+                { sources(class, link) }
+            }
+            { for results.remarks.iter().map(|remark| html! { <p class="grade-details">{ remark }</p> }) }
+        </>
+    }
+}
+
+/// Says what Undo would bring back, if anything.
+fn removed(class: &Gradebook) -> Option<String> {
+    match class.removed.as_slice() {
+        [] => None,
+        [(_, source)] => Some(format!("Removed {}.", source.name)),
+        _ => Some("Cleared the list.".to_owned()),
+    }
+}
+
+fn sources(class: &Gradebook, link: &Scope<GradePage>) -> Html {
+    let sources = class.sources.iter().enumerate().map(|(position, source)| {
+        let remove = link.callback(move |_| Message::Remove(position));
+        html! {
+            <li>
+                <b>{ &source.name }</b>
+                { icon_button("out", Icon::Close, format!("Remove {}", source.name), remove) }
+                if let Some(note) = &source.note {
+                    <span>{ note }</span>
+                }
+            </li>
+        }
+    });
+    html! { <ul class="grade-sources" aria-label="Files and pastes">{ for sources }</ul> }
+}

@@ -1,0 +1,47 @@
+//! The headline above a class's table, or above one student's work.
+
+use raftbank_grade::{Row, State};
+use raftbank_text::{count, plural, sentence};
+
+/// Says how many of a class's links are graded.
+pub(super) fn of_class(rows: &[Row]) -> String {
+    let count_if = |holds: fn(&Row) -> bool| rows.iter().filter(|row| holds(row)).count();
+    let waiting = count_if(|row| row.state == State::Waiting);
+    let graded = count_if(|row| matches!(row.state, State::Graded(_)));
+    let incomplete = count_if(|row| !row.is_fully_read());
+    let unreadable = rows.len() - waiting - graded;
+    if rows.is_empty() {
+        return "No link was found.".to_owned();
+    }
+    if waiting > 0 {
+        return format!("Grading {}…", count(rows.len(), "link"));
+    }
+
+    let mut sentences = vec![match graded {
+        0 => "No link is graded.".to_owned(),
+        _ => format!("{} {} graded.", count(graded, "link"), plural(graded, "is", "are")),
+    }];
+    if unreadable > 0 {
+        sentences.push(format!("{} cannot be read.", count(unreadable, "row")));
+    }
+    let partial = incomplete - unreadable;
+    if partial > 0 {
+        let have = plural(partial, "has", "have");
+        sentences.push(format!("{} {have} a lesson that cannot be read.", count(partial, "link")));
+    }
+    sentences.join(" ")
+}
+
+/// Returns the headline for one student's link, and the sentence below it.
+pub(super) fn of_student(row: &Row) -> (String, String) {
+    match &row.state {
+        State::Waiting => ("Grading this link…".to_owned(), String::new()),
+        State::Unreadable(why) => ("This link cannot be read.".to_owned(), sentence(why)),
+        State::Graded(_) if row.name.is_empty() => {
+            ("This link gives no name.".to_owned(), sentence(&row.summary()))
+        }
+        State::Graded(_) => {
+            (format!("This link gives the name “{}”.", row.name), sentence(&row.summary()))
+        }
+    }
+}
