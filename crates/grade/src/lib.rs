@@ -1,14 +1,52 @@
 //! Grades the links that students hand in, for `raftbank grade` and for the page.
+//!
+//! A link names or holds lessons, and carries a student's first answers and solutions, but no
+//! grade. The right answers come from playing each lesson, and a solution is replayed under its
+//! challenge's rules. A [`Class`] collects texts, and turns them into one [`Row`] for each link:
+//!
+//! | module | job |
+//! |---|---|
+//! | `decode` | turns a file's bytes into text |
+//! | `read` | finds the links in mail, HTML and a form's export |
+//! | `code`, `work` | unpack a link |
+//! | `lessons`, `task`, `cost` | play each lesson and each distinct solution once, within a limit |
+//! | `marking`, `class` | grade one link; give the links their turns |
+//! | `row`, `repeats`, `sheet` | word the results, as rows, a table and CSV |
+//!
+//! The crate has no clock and no I/O. The caller supplies the texts of the course's lessons, and
+//! asks for work in slices. The result does not depend on their size.
+//!
+//! # Caveats
+//!
+//! - Anybody can write any name and answers into a link: see [`CAVEAT`].
+//! - A link has no checksum. Damage is noticed only because the rest no longer decodes.
 
 mod class;
+mod code;
+mod cost;
 mod decode;
+mod error;
+mod legacy;
+mod lessons;
+mod marking;
+mod read;
+mod repeats;
+#[cfg(not(target_arch = "wasm32"))]
+mod review;
 mod row;
 mod sheet;
+mod task;
+#[cfg(test)]
+mod tests;
+mod work;
 
 pub use class::Class;
 pub use decode::{DecodeError, decode, encoding_note};
+pub use error::GradeError;
 pub use raftbank_engine::scenario::Mark;
 pub use raftbank_engine::scenario::library::Entry;
+#[cfg(not(target_arch = "wasm32"))]
+pub use review::{Review, review};
 pub use row::{GradedLesson, Row, State, Verdict};
 pub use sheet::Table;
 

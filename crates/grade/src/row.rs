@@ -2,6 +2,11 @@
 
 use raftbank_bank::base::Time;
 use raftbank_engine::scenario::Mark;
+use raftbank_engine::scenario::library::LIBRARY;
+use raftbank_text::count;
+
+/// The most characters that are kept of any text.
+const TEXT_MAX: usize = 500;
 
 /// One link, or one student of a form who gave none. Each of its texts is a single line without
 /// control characters.
@@ -54,27 +59,130 @@ pub enum Verdict {
     Unreadable(String),
 }
 
+/// The sums over a link's lessons, without the unreadable ones.
+#[derive(Default)]
+pub(crate) struct Totals {
+    pub right: usize,
+    pub questions: usize,
+    pub solved: usize,
+    pub challenges: usize,
+}
+
 impl Row {
     /// Describes the result in one line.
     pub fn summary(&self) -> String {
-        match &self.state {
-            State::Waiting => "waiting".to_owned(),
-            State::Unreadable(why) => format!("cannot be read: {why}"),
-            State::Graded(lessons) => {
-                lessons.iter().map(GradedLesson::summary).collect::<Vec<_>>().join("; ")
-            }
+        let lessons = match &self.state {
+            State::Waiting => return "waiting".to_owned(),
+            State::Unreadable(why) => return format!("cannot be read: {why}"),
+            State::Graded(lessons) => lessons,
+        };
+        if let [only] = lessons.as_slice() {
+            return only.summary();
         }
+        let Totals { right, questions, solved, challenges } = Totals::of(lessons);
+        let mut parts = Vec::new();
+        parts.extend((questions > 0).then(|| format!("{right} of {questions} right")));
+        let of_challenges = || format!("{solved} of {} solved", count(challenges, "challenge"));
+        parts.extend((challenges > 0).then(of_challenges));
+
+        // The first unreadable lesson is explained. The CSV has the others.
+        let mut unread = lessons.iter().filter(|lesson| !lesson.is_read());
+        parts.extend(unread.next().map(|lesson| format!("{} {}", lesson.name, lesson.summary())));
+        let more = unread.count();
+        parts.extend((more > 0).then(|| format!("{more} more cannot be read")));
+        if parts.is_empty() { "they have no questions".to_owned() } else { parts.join("; ") }
     }
 
     /// Whether neither the link nor any lesson in it has turned out to be unreadable.
     pub fn is_fully_read(&self) -> bool {
         !matches!(self.state, State::Unreadable(_))
+            && self.lessons().iter().all(GradedLesson::is_read)
+    }
+
+    pub(crate) fn lessons(&self) -> &[GradedLesson] {
+        if let State::Graded(lessons) = &self.state { lessons } else { &[] }
+    }
+
+    /// Names the row's only lesson, or counts its lessons. Those from outside the course are pointed
+    /// out, because a student can write a lesson that adds to the totals.
+    pub(crate) fn lesson_cell(&self) -> String {
+        let read = self.lessons().iter().filter(|lesson| lesson.is_read());
+        let all = count(read.clone().count(), "lesson");
+        match (self.lessons(), read.filter(|lesson| lesson.name.starts_with('[')).count()) {
+            ([], _) => String::new(),
+            ([only], _) => only.name.clone(),
+            (_, 0) => all,
+            (_, foreign) => format!("{all}, {foreign} from outside the course"),
+        }
     }
 }
 
 impl GradedLesson {
+    /// The name of an unreadable lesson that could not be identified.
+    pub(crate) const UNKNOWN: &str = "a lesson";
+
     /// Describes the marks and the verdict in one line.
     pub fn summary(&self) -> String {
-        format!("{:?}", self.verdict)
+        let verdict = match &self.verdict {
+            Verdict::Answered => None,
+            Verdict::Solved(at) => Some(format!("solved at {at}")),
+            Verdict::NotSolved(why) => Some(format!("not solved: {why}")),
+            Verdict::Unreadable(why) => Some(format!("cannot be read: {why}")),
+        };
+        let marks: Vec<String> = self.marks.iter().map(Mark::to_string).collect();
+        let answers = (!marks.is_empty())
+            .then(|| format!("{} of {} right: {}", self.right(), marks.len(), marks.join(", ")));
+        let parts: Vec<String> = answers.into_iter().chain(verdict).collect();
+        if parts.is_empty() { "it has no questions".to_owned() } else { parts.join("; ") }
+    }
+
+    pub(crate) fn right(&self) -> usize {
+        self.marks.iter().filter(|mark| **mark == Mark::Right).count()
+    }
+
+    pub(crate) fn is_read(&self) -> bool {
+        !matches!(self.verdict, Verdict::Unreadable(_))
+    }
+
+    pub(crate) fn is_challenge(&self) -> bool {
+        matches!(self.verdict, Verdict::Solved(_) | Verdict::NotSolved(_))
+    }
+}
+
+impl Totals {
+    pub fn of(lessons: &[GradedLesson]) -> Self {
+        let mut totals = Self::default();
+        for lesson in lessons {
+            totals.right += lesson.right();
+            totals.questions += lesson.marks.len();
+            totals.solved += usize::from(matches!(lesson.verdict, Verdict::Solved(_)));
+            totals.challenges += usize::from(lesson.is_challenge());
+        }
+        totals
+    }
+}
+
+/// Returns a lesson's position in the course. All other lessons come after it.
+pub(crate) fn course_order(name: &str) -> usize {
+    LIBRARY.iter().position(|entry| entry.name == name).unwrap_or(LIBRARY.len())
+}
+
+/// Keeps a text from forging further rows, from reordering its line, and from flooding the table.
+pub(crate) fn one_line(text: &str) -> String {
+    let breaks = |letter: char| letter.is_control() || matches!(letter, '\u{2028}' | '\u{2029}');
+    let reorders = |letter: &char| {
+        matches!(letter, '\u{61c}' | '\u{200e}' | '\u{200f}')
+            || matches!(letter, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
+    };
+    let letters = text.chars().filter(|letter| !reorders(letter));
+    let line: String = letters.map(|letter| if breaks(letter) { ' ' } else { letter }).collect();
+    shortened(&line, TEXT_MAX)
+}
+
+/// Cuts a text after this many characters, and marks the cut.
+pub(crate) fn shortened(text: &str, length: usize) -> String {
+    match text.char_indices().nth(length) {
+        Some((end, _)) => format!("{}…", &text[..end]),
+        None => text.to_owned(),
     }
 }

@@ -1,4 +1,22 @@
-//! Lays the rows out as a table.
+//! Lays the rows out as a table, and as CSV.
+//!
+//! Students chose the names, the titles and a form's cells. None of those may run as a
+//! spreadsheet's formula. Our own cells are plain numbers or words, since Excel takes "3/4" for a
+//! date.
+
+use crate::row::{Totals, course_order, shortened};
+use crate::{GradedLesson, Mark, Row, State, Verdict};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The columns that every CSV begins with. Teachers' spreadsheets rely on their order.
+const FIRST_COLUMNS: [&str; 8] =
+    ["link", "name", "lesson", "result", "right", "questions", "answers", "detail"];
+
+/// The characters with which a spreadsheet's formula begins, in their narrow and wide forms.
+const FORMULA_STARTS: [char; 8] = ['=', '+', '-', '@', '＝', '＋', '－', '＠'];
+
+/// The most characters that the table shows of a form's cell or heading.
+const FORM_CELL_MAX: usize = 40;
 
 /// The rows as the terminal prints them.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -7,4 +25,202 @@ pub struct Table {
     pub heading: Vec<String>,
     /// A line of cells for each row, as long as the heading.
     pub cells: Vec<Vec<String>>,
+}
+
+/// A heading, and a cell for each row.
+struct Column {
+    heading: String,
+    cells: Vec<String>,
+}
+
+pub fn table(rows: &[Row]) -> Table {
+    let mut columns = vec![
+        Column::new("link", rows, |row| row.source.clone()),
+        Column::new("name", rows, |row| row.name.clone()),
+        Column::new("lesson", rows, Row::lesson_cell),
+        Column::new("result", rows, Row::summary),
+    ];
+    columns.extend(form_columns(rows).into_iter().map(|column| Column {
+        heading: shortened(&column.heading, FORM_CELL_MAX),
+        cells: column.cells.iter().map(|cell| shortened(cell, FORM_CELL_MAX)).collect(),
+    }));
+    columns.extend(notes_column(rows));
+    let line = |row: usize| columns.iter().map(|column| column.cells[row].clone()).collect();
+    Table { heading: headings(&columns), cells: (0..rows.len()).map(line).collect() }
+}
+
+/// Writes the CSV. `by_lesson` adds the solved challenges, and the columns of each lesson.
+pub fn csv(rows: &[Row], by_lesson: bool) -> String {
+    let records: Vec<_> = rows.iter().map(first_cells).collect();
+    let first = FIRST_COLUMNS.iter().enumerate().map(|(position, heading)| Column {
+        heading: (*heading).to_owned(),
+        cells: records.iter().map(|record| record[position].clone()).collect(),
+    });
+    let mut columns: Vec<Column> = first.collect();
+    if by_lesson && rows.iter().flat_map(Row::lessons).any(GradedLesson::is_challenge) {
+        columns.push(Column::new("solved", rows, |row| total(row, |totals| totals.solved)));
+        columns.push(Column::new("challenges", rows, |row| total(row, |totals| totals.challenges)));
+    }
+    columns.extend(notes_column(rows));
+    columns.extend(form_columns(rows));
+    if by_lesson {
+        columns.extend(lesson_columns(rows));
+    }
+
+    let mut text = csv_line(headings(&columns).iter());
+    for row in 0..rows.len() {
+        text += &csv_line(columns.iter().map(|column| &column.cells[row]));
+    }
+    text
+}
+
+impl Column {
+    fn new(heading: &str, rows: &[Row], cell: impl Fn(&Row) -> String) -> Self {
+        Self { heading: heading.to_owned(), cells: rows.iter().map(cell).collect() }
+    }
+
+    fn unless_empty(self) -> Option<Self> {
+        self.cells.iter().any(|cell| !cell.is_empty()).then_some(self)
+    }
+}
+
+/// Returns the headings. One that is taken gets a number, so that no column can pass for another.
+fn headings(columns: &[Column]) -> Vec<String> {
+    let mut taken = BTreeSet::new();
+    let unique = columns.iter().map(|column| {
+        let numbered = (2..).map(|number| format!("{} ({number})", column.heading));
+        let mut candidates = std::iter::once(column.heading.clone()).chain(numbered);
+        candidates.find(|heading| taken.insert(heading.clone())).unwrap_or_default()
+    });
+    unique.collect()
+}
+
+fn first_cells(row: &Row) -> [String; FIRST_COLUMNS.len()] {
+    let (result, detail) = match (&row.state, row.lessons()) {
+        (State::Waiting, _) => ("waiting", String::new()),
+        (State::Unreadable(why), _) => ("unreadable", why.clone()),
+        (_, [only]) => (verdict_word(&only.verdict), verdict_detail(&only.verdict)),
+        (_, lessons) if row.is_fully_read() => ("graded", failures(lessons)),
+        (_, lessons) => ("partly unreadable", failures(lessons)),
+    };
+    let marks = row.lessons().iter().flat_map(|lesson| &lesson.marks);
+    [
+        row.source.clone(),
+        row.name.clone(),
+        row.lesson_cell(),
+        result.to_owned(),
+        total(row, |totals| totals.right),
+        total(row, |totals| totals.questions),
+        marks.map(Mark::to_string).collect::<Vec<_>>().join(" "),
+        detail,
+    ]
+}
+
+fn total(row: &Row, part: fn(&Totals) -> usize) -> String {
+    match row.lessons() {
+        [] => String::new(),
+        lessons => part(&Totals::of(lessons)).to_string(),
+    }
+}
+
+fn verdict_word(verdict: &Verdict) -> &'static str {
+    match verdict {
+        Verdict::Answered => "answered",
+        Verdict::Solved(_) => "solved",
+        Verdict::NotSolved(_) => "not solved",
+        Verdict::Unreadable(_) => "unreadable",
+    }
+}
+
+fn verdict_detail(verdict: &Verdict) -> String {
+    match verdict {
+        Verdict::Answered => String::new(),
+        Verdict::Solved(at) => format!("at {at}"),
+        Verdict::NotSolved(why) | Verdict::Unreadable(why) => why.clone(),
+    }
+}
+
+/// Explains each lesson that is unreadable or not solved.
+fn failures(lessons: &[GradedLesson]) -> String {
+    let failures = lessons.iter().filter_map(|lesson| match &lesson.verdict {
+        Verdict::NotSolved(why) | Verdict::Unreadable(why) => {
+            Some(format!("{}: {why}", lesson.name))
+        }
+        Verdict::Answered | Verdict::Solved(_) => None,
+    });
+    failures.collect::<Vec<_>>().join(" | ")
+}
+
+fn notes_column(rows: &[Row]) -> Option<Column> {
+    Column::new("notes", rows, |row| row.notes.join(", and ")).unless_empty()
+}
+
+/// Returns the other columns of all forms, in the order in which they first occur.
+fn form_columns(rows: &[Row]) -> Vec<Column> {
+    let mut columns: Vec<Column> = Vec::new();
+    let mut positions = BTreeMap::new();
+    for (row, Row { cells, .. }) in rows.iter().enumerate() {
+        for (heading, value) in cells {
+            let position = *positions.entry(heading).or_insert_with(|| {
+                columns.push(Column::new(heading, rows, |_| String::new()));
+                columns.len() - 1
+            });
+            columns[position].cells[row].clone_from(value);
+        }
+    }
+    columns.into_iter().filter_map(Column::unless_empty).collect()
+}
+
+/// Returns a column for each lesson that occurs, with its number of right answers or its verdict.
+/// A lesson with both questions and a challenge has two.
+fn lesson_columns(rows: &[Row]) -> Vec<Column> {
+    let all = || rows.iter().flat_map(Row::lessons);
+    let names: BTreeSet<&str> = all().map(|lesson| lesson.name.as_str()).collect();
+    let mut names: Vec<_> =
+        names.into_iter().filter(|name| *name != GradedLesson::UNKNOWN).collect();
+    names.sort_by_cached_key(|name| course_order(name));
+
+    let mut columns = Vec::new();
+    for name in names {
+        let column = |heading: &str, cell: fn(&GradedLesson) -> String| {
+            Column::new(heading, rows, |row| {
+                row.lessons()
+                    .iter()
+                    .find(|lesson| lesson.name == name)
+                    .map(cell)
+                    .unwrap_or_default()
+            })
+        };
+        columns.push(column(name, |lesson| match (&lesson.verdict, lesson.marks.is_empty()) {
+            (Verdict::Answered, true) => "finished".to_owned(),
+            (verdict, true) => verdict_word(verdict).to_owned(),
+            (_, false) => lesson.right().to_string(),
+        }));
+        let has_both = |lesson: &GradedLesson| lesson.is_challenge() && !lesson.marks.is_empty();
+        if all().any(|lesson| lesson.name == name && has_both(lesson)) {
+            let heading = format!("{name} (challenge)");
+            columns.push(column(&heading, |lesson| verdict_word(&lesson.verdict).to_owned()));
+        }
+    }
+    columns
+}
+
+/// Writes a line of CSV, in which everything but a number is quoted.
+fn csv_line<'a>(cells: impl Iterator<Item = &'a String>) -> String {
+    let fields = cells.map(|cell| {
+        let cell = without_formula(cell);
+        let is_text = csv_core::is_non_numeric(cell.as_bytes());
+        if is_text { format!("\"{}\"", cell.replace('"', "\"\"")) } else { cell }
+    });
+    fields.collect::<Vec<_>>().join(",") + "\n"
+}
+
+/// Puts an apostrophe before whatever a spreadsheet would take for a formula. In some languages, a
+/// spreadsheet also begins a cell after a semicolon.
+fn without_formula(cell: &str) -> String {
+    let parts = cell.split(';').map(|part| {
+        let start = part.trim_start_matches(|letter: char| letter.is_whitespace() || letter == '"');
+        if start.starts_with(FORMULA_STARTS) { format!("'{part}") } else { part.to_owned() }
+    });
+    parts.collect::<Vec<_>>().join(";")
 }

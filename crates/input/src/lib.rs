@@ -12,7 +12,7 @@
 //! # Caveats
 //!
 //! - Legacy 8-bit encodings (code pages) cannot be told apart, so they are refused instead of
-//!   guessed.
+//!   guessed. Only grading guesses, in `raftbank-grade`.
 
 mod decoder;
 mod link;

@@ -2,7 +2,7 @@
 
 use super::{raftbank, text};
 use expect_test::expect;
-use raftbank::scenario::{HandIn, Scenario, Submission, library, prepare_lesson};
+use raftbank::scenario::{HandIn, Homework, Scenario, Submission, library, prepare_lesson};
 use raftbank::sim::run::link;
 use std::fs;
 use tempfile::NamedTempFile;
@@ -68,7 +68,6 @@ fn a_file_of_links_becomes_csv_without_formulas() {
         "FILE:2","'@a","terms","answered",1,1,"right",""
         "FILE:3","x;'-1+2","terms","answered",1,1,"right",""
         "FILE:4","Alice ""Al"", B","terms","answered",1,1,"right",""
-        "FILE:7","","","unreadable","","","","'forgot it' is not a link"
     "#]]
     .assert_eq(&printed);
 }
@@ -82,4 +81,28 @@ fn a_lesson_in_the_link_cannot_pass_for_the_courses() {
     let printed = text(&raftbank(&["grade", &address]).stdout);
     let row = format!("Alice  [{}] Terms  1 of 1 right", scenario.fingerprint());
     assert!(printed.contains(&row), "{printed}");
+}
+
+#[test]
+fn a_forms_export_from_excel_keeps_its_columns_and_names_the_guessed_encoding() {
+    let link = include_str!("../../data/grade/whole_course.txt").trim();
+    let file = NamedTempFile::new().unwrap();
+    let export = [b"Student;Link\r\nZo\xeb;", link.as_bytes(), b"\r\nBob;\r\n"].concat();
+    fs::write(&file, export).unwrap();
+    let output = raftbank(&["grade", file.path().to_str().unwrap()]);
+    let words = text(&output.stdout).split_whitespace().collect::<Vec<_>>().join(" ");
+    let row = "Ada 24 lessons 21 of 21 right; 11 of 11 challenges solved Zoë";
+    assert!(words.contains(row) && words.contains("it has no link Bob"), "{words}");
+    let notes = text(&output.stderr);
+    assert!(notes.contains("Windows-1252") && notes.contains("line 1 has no link"), "{notes}");
+    assert_eq!(output.status.code(), Some(1));
+}
+
+#[test]
+fn other_commands_send_homework_to_grade() {
+    let address = format!("#homework={}", link::write_text(&Homework::new("", vec![]).to_json()));
+    for command in ["run", "compare", "search", "change"] {
+        let printed = text(&raftbank(&[command, &address]).stderr);
+        assert!(printed.contains("grade it with 'raftbank grade'"), "{command}: {printed}");
+    }
 }

@@ -5,7 +5,7 @@
 //! Whoever makes the link chooses its contents. It proves neither the name nor that an answer came
 //! first.
 
-use super::PreparedLesson;
+use super::{PreparedLesson, Question, SubmissionError};
 use raftbank_bank::base::{Hash, json};
 use raftbank_input as input;
 use serde::{Deserialize, Serialize};
@@ -62,6 +62,16 @@ pub enum HandInError {
     OtherQuestions,
     #[error("its answers do not fit the questions: it was altered")]
     Altered,
+    #[error(transparent)]
+    Solution(SubmissionError),
+}
+
+/// The part of a played lesson that is needed to mark answers.
+#[doc(hidden)]
+#[derive(Clone, Debug)]
+pub struct AnswerKey {
+    fingerprint: String,
+    questions: Vec<Question>,
 }
 
 impl HandIn {
@@ -95,16 +105,38 @@ impl HandIn {
         &self.name
     }
 
+    /// Returns the fingerprint of the questions, and the answers.
+    #[doc(hidden)]
+    pub fn into_answers(self) -> (String, Vec<Option<usize>>) {
+        (self.questions, self.answers)
+    }
+
     /// Marks each answer. The right ones are not written down: playing the lesson has determined
     /// them.
     pub fn marks(&self, lesson: &PreparedLesson) -> Result<Vec<Mark>, HandInError> {
-        if self.questions != lesson.questions_fingerprint() {
+        AnswerKey::of(lesson).marks(&self.questions, &self.answers)
+    }
+}
+
+impl AnswerKey {
+    pub fn of(lesson: &PreparedLesson) -> Self {
+        let questions = lesson.questions().cloned().collect();
+        Self { fingerprint: lesson.questions_fingerprint(), questions }
+    }
+
+    /// Marks the answers that were given to the questions with this fingerprint.
+    pub fn marks(
+        &self,
+        fingerprint: &str,
+        answers: &[Option<usize>],
+    ) -> Result<Vec<Mark>, HandInError> {
+        if fingerprint != self.fingerprint {
             return Err(HandInError::OtherQuestions);
         }
-        if self.answers.len() != lesson.questions().count() {
+        if answers.len() != self.questions.len() {
             return Err(HandInError::Altered);
         }
-        let marks = lesson.questions().zip(&self.answers).map(|(question, answer)| match *answer {
+        let marks = self.questions.iter().zip(answers).map(|(question, answer)| match *answer {
             None => Ok(Mark::Skipped),
             Some(chosen) if chosen == question.right => Ok(Mark::Right),
             Some(chosen) if chosen < question.answers.len() => Ok(Mark::Wrong),

@@ -8,8 +8,12 @@ use super::{HandIn, HandInError, PreparedLesson, Submission};
 use raftbank_bank::base::json;
 use raftbank_input as input;
 use serde::{Deserialize, Serialize};
+use serde_json::value::RawValue;
 
 const VERSION: u32 = 1;
+
+/// The most lessons in one link, several times as many as the course has.
+const LESSONS_MAX: usize = 500;
 
 /// A student's name and finished lessons.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -46,6 +50,23 @@ pub enum LessonSource {
     Text(String),
 }
 
+/// A [`Homework`] whose lessons were decoded one by one, so that a malformed one spoils no other.
+#[doc(hidden)]
+#[derive(Clone, Debug)]
+pub struct HomeworkParts {
+    pub name: String,
+    pub lessons: Vec<Result<LessonWork, MalformedWork>>,
+}
+
+/// The work on one lesson that cannot be decoded.
+#[doc(hidden)]
+#[derive(Clone, Debug)]
+pub struct MalformedWork {
+    /// The lesson, if that much can be decoded.
+    pub lesson: Option<LessonSource>,
+    pub error: HandInError,
+}
+
 impl Homework {
     /// Collects finished lessons under a name. A name longer than [`HandIn::NAME_MAX`] is shortened.
     pub fn new(name: &str, lessons: Vec<LessonWork>) -> Self {
@@ -54,16 +75,9 @@ impl Homework {
     }
 
     pub fn from_json(text: &str) -> Result<Self, HandInError> {
-        let malformed = |error: serde_json::Error| HandInError::Malformed(error.to_string());
-        let version: u32 = input::format_version(text).map_err(malformed)?;
-        if version != VERSION {
-            return Err(HandInError::Version(version));
-        }
-        let homework: Self = json::parse(text).map_err(malformed)?;
-        if homework.name.chars().count() > HandIn::NAME_MAX {
-            return Err(HandInError::LongName);
-        }
-        Ok(homework)
+        let HomeworkParts { name, lessons } = HomeworkParts::from_json(text)?;
+        let lessons = lessons.into_iter().map(|work| work.map_err(|work| work.error));
+        Ok(Self { version: VERSION, name, lessons: lessons.collect::<Result<_, _>>()? })
     }
 
     pub fn to_json(&self) -> String {
@@ -77,6 +91,36 @@ impl Homework {
     pub fn lessons(&self) -> &[LessonWork] {
         &self.lessons
     }
+}
+
+impl HomeworkParts {
+    pub fn from_json(text: &str) -> Result<Self, HandInError> {
+        #[derive(Deserialize)]
+        #[serde(deny_unknown_fields)]
+        struct Outline {
+            #[serde(rename = "version")]
+            _version: u32,
+            name: String,
+            lessons: Vec<Box<RawValue>>,
+        }
+        let version: u32 = input::format_version(text).map_err(malformed)?;
+        if version != VERSION {
+            return Err(HandInError::Version(version));
+        }
+        let Outline { name, lessons, .. } = json::parse(text).map_err(malformed)?;
+        if name.chars().count() > HandIn::NAME_MAX {
+            return Err(HandInError::LongName);
+        }
+        if lessons.len() > LESSONS_MAX {
+            return Err(HandInError::Malformed(format!("more than {LESSONS_MAX} lessons")));
+        }
+        let lessons = lessons.iter().map(|lesson| LessonWork::from_json(lesson.get())).collect();
+        Ok(Self { name, lessons })
+    }
+}
+
+fn malformed(error: serde_json::Error) -> HandInError {
+    HandInError::Malformed(error.to_string())
 }
 
 impl LessonWork {
@@ -98,5 +142,25 @@ impl LessonWork {
         solution: Option<Submission>,
     ) -> Self {
         Self { lesson, questions, answers, solution }
+    }
+
+    fn from_json(text: &str) -> Result<Self, MalformedWork> {
+        #[derive(Default, Deserialize)]
+        struct Outline {
+            lesson: Option<LessonSource>,
+            solution: Option<Box<RawValue>>,
+        }
+        let error = match json::parse::<Self>(text) {
+            Ok(work) => match work.solution.as_ref().map_or(Ok(()), Submission::check) {
+                Ok(()) => return Ok(work),
+                Err(error) => HandInError::Solution(error),
+            },
+            Err(error) => malformed(error),
+        };
+
+        // A solution of a newer version may have any fields, so its own error is the better one.
+        let Outline { lesson, solution } = serde_json::from_str(text).unwrap_or_default();
+        let of_solution = solution.and_then(|solution| Submission::from_json(solution.get()).err());
+        Err(MalformedWork { lesson, error: of_solution.map_or(error, HandInError::Solution) })
     }
 }

@@ -14,6 +14,7 @@ use raftbank_bank::base::{Span, Time, json, quote};
 use raftbank_input as input;
 use raftbank_sim::sim::{Replay, Run, RunError, Simulation, Stamped};
 use serde::{Deserialize, Serialize};
+use std::sync::Arc;
 
 const VERSION: u32 = 1;
 
@@ -64,10 +65,19 @@ impl Submission {
             return Err(SubmissionError::Version(version));
         }
         let submission: Self = json::parse(text).map_err(malformed)?;
-        if submission.actions.len() > MAX_ACTIONS {
+        submission.check()?;
+        Ok(submission)
+    }
+
+    /// Checks what decoding does not: the version and the size.
+    pub(super) fn check(&self) -> Result<(), SubmissionError> {
+        if self.version != VERSION {
+            return Err(SubmissionError::Version(self.version));
+        }
+        if self.actions.len() > MAX_ACTIONS {
             return Err(SubmissionError::TooManyActions);
         }
-        Ok(submission)
+        Ok(())
     }
 
     pub fn to_json(&self) -> String {
@@ -92,13 +102,13 @@ pub struct Grade {
 /// Replays a submission under its challenge's rules, in slices.
 #[derive(Clone, Debug)]
 pub struct Grading {
-    playback: Playback,
+    playback: Arc<Playback>,
     from: Moment,
     deadline: Time,
     /// Replays the run up to the submission's last action.
     replay: Replay,
-    /// Continues the run after the last action.
-    rest: Option<Simulation>,
+    /// Whether the replay has ended. Its simulation then runs on without actions.
+    is_replayed: bool,
     attempt: Attempt,
     past: Past,
     /// A sentence about the first action that the challenge does not allow.
@@ -108,6 +118,39 @@ pub struct Grading {
 impl Grading {
     /// Starts grading. `playback` is the run that ends with the challenge.
     pub fn new(playback: &Playback, submission: &Submission) -> Result<Self, SubmissionError> {
+        Self::begin(Arc::new(playback.clone()), submission, None)
+    }
+
+    /// Starts grading another submission to the same challenge, without replaying the set-up again.
+    ///
+    /// # Panics
+    ///
+    /// If this grading has gone beyond the set-up.
+    #[doc(hidden)]
+    pub fn branch(&self, submission: &Submission) -> Result<Self, SubmissionError> {
+        let turn = self.simulation().world().turn();
+        assert!(turn <= self.shared_turns(), "only the set-up is common to all submissions");
+        Self::begin(self.playback.clone(), submission, Some(self))
+    }
+
+    /// Replays one turn of the set-up. Returns true instead if this is the last moment for
+    /// [`Self::branch`].
+    #[doc(hidden)]
+    pub fn advance_set_up(&mut self) -> Result<bool, SubmissionError> {
+        let is_done = self.simulation().world().turn() >= self.shared_turns();
+        Ok(is_done || self.turn()?.is_some() || self.is_replayed)
+    }
+
+    /// Returns the number of turns before the set-up's last, after which the attempt is observed.
+    fn shared_turns(&self) -> u64 {
+        (self.from.steps + self.from.actions as u64).saturating_sub(1)
+    }
+
+    fn begin(
+        playback: Arc<Playback>,
+        submission: &Submission,
+        set_up: Option<&Self>,
+    ) -> Result<Self, SubmissionError> {
         let challenge = playback.challenge.as_ref().ok_or(SubmissionError::NoChallenge)?;
         let (from, actions) = (challenge.from, submission.actions());
         let is_early = |first: &Stamped| first.at < from.at || first.after_steps < from.steps;
@@ -122,7 +165,11 @@ impl Grading {
             run.until = last.at;
             run.steps = last.after_steps;
         }
-        let replay = run.replay().map_err(|error| match error {
+        let replay = match set_up {
+            Some(set_up) => set_up.replay.continued_with(run),
+            None => run.replay(),
+        };
+        let replay = replay.map_err(|error| match error {
             RunError::Stamps => SubmissionError::Stamps,
             error => SubmissionError::Run(error),
         })?;
@@ -132,34 +179,40 @@ impl Grading {
         let unfair = actions.iter().find(|stamped| !challenge.goal.is_fair(&stamped.action));
         let unfair = unfair.map(|stamped| format!("'{}' isn't allowed here.", stamped.action));
         Ok(Self {
-            playback: playback.clone(),
             from,
             deadline: from.at + challenge.goal.within,
             replay,
-            rest: None,
+            is_replayed: false,
             violation: unfair.or_else(|| attempt.clone().count(actions)),
             attempt,
-            past: Past::default(),
+            past: set_up.map(|set_up| set_up.past.clone()).unwrap_or_default(),
+            playback,
         })
     }
 
     /// Advances by at most this many steps. Returns the grade once it is decided.
     pub fn advance(&mut self, steps: u64) -> Result<Option<Grade>, SubmissionError> {
         for _ in 0..steps {
-            let result = match (self.turn()?, self.attempt.outcome()) {
-                (Some(impossible), _) => Err(impossible),
-                (None, Outcome::Open) => continue,
-                (None, Outcome::Met(at)) => Ok(*at),
-                (None, Outcome::Failed(why)) => Err(why.clone()),
-            };
-            // A forbidden action overrides whatever the replay has come to.
-            let result = self.violation.clone().map_or(result, Err);
+            let Some(result) = self.advance_once()? else { continue };
             let run = self.simulation().to_run();
             let end = Moment::of(self.simulation());
-            let playback = Playback { run, end, ..self.playback.clone() };
+            let playback = Playback { run, end, ..Playback::clone(&self.playback) };
             return Ok(Some(Grade { result, playback }));
         }
         Ok(None)
+    }
+
+    /// Advances by one step or action. Returns [`Grade::result`] once it is decided.
+    #[doc(hidden)]
+    pub fn advance_once(&mut self) -> Result<Option<Result<Time, String>>, SubmissionError> {
+        let result = match (self.turn()?, self.attempt.outcome()) {
+            (Some(impossible), _) => Err(impossible),
+            (None, Outcome::Open) => return Ok(None),
+            (None, Outcome::Met(at)) => Ok(*at),
+            (None, Outcome::Failed(why)) => Err(why.clone()),
+        };
+        // A forbidden action overrides whatever the replay has come to.
+        Ok(Some(self.violation.clone().map_or(result, Err)))
     }
 
     /// Estimates the fraction that has been graded, from 0 to 1.
@@ -167,26 +220,26 @@ impl Grading {
         (self.simulation().world().now().0 as f64 / self.deadline.0.max(1) as f64).min(1.0)
     }
 
-    fn simulation(&self) -> &Simulation {
-        self.rest.as_ref().unwrap_or(self.replay.simulation())
+    /// Returns the simulation as far as it has been graded.
+    #[doc(hidden)]
+    pub fn simulation(&self) -> &Simulation {
+        self.replay.simulation()
     }
 
     /// Makes one simulation step or takes one action. Returns a sentence if the submission cannot
     /// be replayed.
     fn turn(&mut self) -> Result<Option<String>, SubmissionError> {
         const ALTERED: &str = "It was altered, or made for another version of the challenge.";
-        match &mut self.rest {
-            Some(simulation) => {
-                // No action is left. Just after the deadline, the attempt is certain to be decided.
-                let too_late = self.deadline + Span::us(1);
-                if !simulation.step_by(too_late) {
-                    simulation.set_clock(too_late);
-                }
+        if self.is_replayed {
+            // No action is left. Just after the deadline, the attempt is certain to be decided.
+            let too_late = self.deadline + Span::us(1);
+            let simulation = self.replay.simulation_mut();
+            if !simulation.step_by(too_late) {
+                simulation.set_clock(too_late);
             }
-            None => match self.replay.advance_once() {
-                Ok(false) => {}
-                // The replay has reached its end.
-                Ok(true) => self.rest = Some(self.replay.simulation().clone()),
+        } else {
+            match self.replay.advance_once() {
+                Ok(has_ended) => self.is_replayed = has_ended,
                 Err(RunError::Stamps) => {
                     let sentence = format!("The solution's times do not fit this run. {ALTERED}");
                     return Ok(Some(sentence));
@@ -196,9 +249,9 @@ impl Grading {
                     return Ok(Some(format!("'{action}' is not possible: {why}. {ALTERED}")));
                 }
                 Err(error) => return Err(SubmissionError::Run(error)),
-            },
+            }
         }
-        let simulation = self.rest.as_ref().unwrap_or(self.replay.simulation());
+        let simulation = self.replay.simulation();
         let world = simulation.world();
         if world.steps() > MAX_STEPS {
             return Err(SubmissionError::TooManySteps);

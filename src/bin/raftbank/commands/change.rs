@@ -74,6 +74,7 @@ fn read(argument: &str) -> Result<String, ChangeError> {
     if let Some(code) = link_code(argument) {
         return Ok(script_of_link(&code)?);
     }
+    source::refuse_homework(argument)?;
     let text = match argument {
         "-" => source::read_input(std::io::stdin())?,
         _ => source::read_file(argument)?,

@@ -6,7 +6,7 @@
 
 use crate::support::open_run::{Opened, Print, display_name, replay};
 use crate::support::terminal::{self, errln, outln};
-use crate::support::{evidence, homework, source, trace};
+use crate::support::{evidence, solution, source, trace};
 use clap::Args;
 use raftbank::base::verdict::Verdict;
 use raftbank::scenario::library::{Chapter, core_path};
@@ -122,7 +122,7 @@ fn play(file: &str, arguments: &Arguments) -> Result<bool, Box<dyn Error>> {
 /// Grades the solution in a link's `code` against the challenge `text`, a scenario with a goal.
 /// Returns true if it passes. Flags that ask for more output apply to the solution's run.
 fn grade(text: &str, code: &str, arguments: &Arguments) -> Result<bool, Box<dyn Error>> {
-    let homework::Graded { run, report, passes } = homework::grade(text, code)?;
+    let solution::Graded { run, report, passes } = solution::grade(text, code)?;
     let quiet = arguments.is_quiet();
     report.into_iter().for_each(|line| print_line(line, quiet));
     if quiet || arguments.evidence.is_some() || !arguments.why.is_empty() {

@@ -57,18 +57,27 @@ pub enum SourceError {
 }
 
 pub fn read_file(path: impl AsRef<Path>) -> Result<String, SourceError> {
+    read_input(open(path)?)
+}
+
+pub fn open(path: impl AsRef<Path>) -> Result<File, SourceError> {
     // The systems' own errors differ, and that of Windows is "Access denied".
     if path.as_ref().is_dir() {
         return Err(SourceError::Folder);
     }
-    read_input(File::open(path)?)
+    Ok(File::open(path)?)
 }
 
-/// The text of a file or a pipe. Reading stops at the size limit, since a pipe has no size to ask for.
+/// Returns the text of a file or a pipe.
 pub fn read_input(source: impl Read) -> Result<String, SourceError> {
+    Ok(input::decode(&read_bytes(source)?)?)
+}
+
+/// Reads a file or a pipe. It stops just beyond the size limit, since a pipe has no size to ask for.
+pub fn read_bytes(source: impl Read) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
     source.take(input::MAX_BYTES as u64 + 1).read_to_end(&mut bytes)?;
-    Ok(input::decode(&bytes)?)
+    Ok(bytes)
 }
 
 /// Returns the text of the run or scenario that an argument names, and the options of its link.
@@ -98,6 +107,14 @@ pub fn read_playable(argument: &str) -> Result<(String, LinkOptions), SourceErro
             Err(without_run(first).unwrap_or_else(|| SourceError::Unknown(quote(first))))
         }
         _ => Ok(plain(text)),
+    }
+}
+
+/// Fails for a homework link, which only `raftbank grade` reads.
+pub fn refuse_homework(argument: &str) -> Result<(), SourceError> {
+    match Link::find(argument) {
+        Some(Link::Homework(_)) => Err(SourceError::Homework),
+        _ => Ok(()),
     }
 }
 

@@ -70,6 +70,14 @@ impl Replay {
         self
     }
 
+    /// Returns a copy that goes on with another run, which must equal this one up to here.
+    #[doc(hidden)]
+    pub fn continued_with(&self, run: Run) -> Result<Self, RunError> {
+        let run = run.migrated();
+        run.check()?;
+        Ok(Self { run, ..self.clone() })
+    }
+
     /// Replays at most `turns` turns (steps and actions). It stops early after an action, which may
     /// cost as much as many steps. Returns true at the end of the run.
     pub fn advance(&mut self, turns: u64) -> Result<bool, RunError> {
@@ -218,6 +226,12 @@ impl Replay {
     /// Returns the simulation as far as it has been replayed.
     pub fn simulation(&self) -> &Simulation {
         &self.simulation
+    }
+
+    /// Returns the simulation, to be continued after the end of the replay.
+    #[doc(hidden)]
+    pub fn simulation_mut(&mut self) -> &mut Simulation {
+        &mut self.simulation
     }
 
     /// Returns the fraction of the run that has been replayed, from 0 to 1.

@@ -9,7 +9,7 @@ mod text;
 
 use crate::support::open_run::{Opened, STEPS_PER_UPDATE, display_name, replay};
 use crate::support::terminal::{Progress, errln, outln};
-use crate::support::{homework, source};
+use crate::support::{solution, source};
 use clap::Args;
 use raftbank::base::verdict::Verdict;
 use raftbank::input::LinkOptions;
@@ -95,7 +95,7 @@ fn open(
     // A challenge is an exercise with a goal. The link of a solved one holds only the student's
     // actions, so grading them makes its run.
     let opened = match &link.solution {
-        Some(code) => Opened::stored(homework::grade(text, code)?.run, String::new()),
+        Some(code) => Opened::stored(solution::grade(text, code)?.run, String::new()),
         None => Opened::of(&arguments.file, text)?,
     };
     if let Some(failure) = opened.failure {

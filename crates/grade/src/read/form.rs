@@ -1,0 +1,228 @@
+//! Reads a form's export: a row for each student, with a link in one cell.
+//!
+//! Nothing but its shape says that a text is a table, since mail has commas too. Each separator is
+//! tried, and a table counts only if it has every link that reading the text as prose finds.
+
+use super::links::{self, Located};
+use super::{Found, Reading, mail, not_a_link, passed_over};
+use crate::row::one_line;
+use csv_core::{ReadFieldResult, ReaderBuilder};
+use std::collections::BTreeSet;
+
+/// The separators, from the one that is rarest in a cell's text.
+const SEPARATORS: [u8; 3] = *b"\t;,";
+
+/// The most columns that are carried along. Links are found in all.
+const COLUMNS_MAX: usize = 200;
+
+struct Record {
+    /// The number of the line on which it begins.
+    line: usize,
+    cells: Vec<Cell>,
+}
+
+struct Cell {
+    text: String,
+    links: Vec<Located>,
+}
+
+/// Reads a text as a table, if it is one. `whole_links` is the number that it has as prose.
+pub fn read(text: &str, whole_links: usize) -> Option<Reading> {
+    // Excel names the separator in a first line of its own.
+    let first_line = text.trim_start().lines().next()?;
+    if let Some(&[separator]) = first_line.trim_matches('"').strip_prefix("sep=").map(str::as_bytes)
+    {
+        let records = records(text, separator);
+        return Some(reading(records.get(1..)?));
+    }
+    if mail::opens_headers(first_line) {
+        return None;
+    }
+    let used = SEPARATORS.into_iter().filter(|separator| text.as_bytes().contains(separator));
+    let tables = used.map(|separator| records(text, separator));
+    let tables = tables.filter(|records| is_table(records, whole_links));
+    // Of two separators that fit, the right one splits more records, and leaves links alone.
+    let best = tables.min_by_key(|records| {
+        let unsplit = records.iter().filter(|record| record.cells.len() == 1).count();
+        let cells = records.iter().flat_map(|record| &record.cells);
+        let around_links = cells.filter(|cell| !cell.links.is_empty()).map(|cell| cell.text.len());
+        (unsplit, around_links.sum::<usize>())
+    });
+    best.map(|records| reading(&records))
+}
+
+/// Splits a text into records, and leaves out the blank ones.
+fn records(text: &str, separator: u8) -> Vec<Record> {
+    let mut reader = ReaderBuilder::new().delimiter(separator).build();
+    let mut input = text.as_bytes();
+    let mut buffer = vec![0; input.len() + 1];
+    let mut filled = 0;
+    let mut records = Vec::new();
+    let mut record = Record { line: 1, cells: Vec::new() };
+    loop {
+        // The reader skips blank lines before a record.
+        if record.cells.is_empty() && filled == 0 {
+            let blank_lines = input.iter().take_while(|byte| **byte == b'\n').count();
+            record.line = reader.line() as usize + blank_lines;
+        }
+        let (result, read, written) = reader.read_field(input, &mut buffer[filled..]);
+        input = &input[read..];
+        filled += written;
+        match result {
+            ReadFieldResult::InputEmpty => {}
+            ReadFieldResult::End | ReadFieldResult::OutputFull => return records,
+            ReadFieldResult::Field { record_end } => {
+                let text = String::from_utf8_lossy(&buffer[..std::mem::take(&mut filled)]);
+                record.cells.push(Cell { links: links::find_in(&text), text: text.into_owned() });
+                if record_end {
+                    let cells = std::mem::take(&mut record.cells);
+                    let finished = Record { line: record.line, cells };
+                    records.extend((finished.filled_cells() > 0).then_some(finished));
+                }
+            }
+        }
+    }
+}
+
+fn is_table(records: &[Record], whole_links: usize) -> bool {
+    let split: Vec<&Record> = records.iter().filter(|record| record.cells.len() > 1).collect();
+    let keeps_links =
+        records.iter().flat_map(Record::links).filter(|link| link.is_whole).count() >= whole_links;
+
+    // In a sentence, a link has words before it, and a separator is followed by a space. A list that
+    // was typed with such spaces differs from a letter in that most of its lines have a link.
+    let is_list = records.iter().filter(|record| record.has_link()).count() * 2 >= records.len();
+    let is_link_cell = |cell: &Cell| {
+        (is_list || !cell.text.starts_with(' ')) && cell.links.iter().any(|link| link.begins_line)
+    };
+    let has_link_cell = (split.iter())
+        .any(|record| record.filled_cells() > 1 && record.cells.iter().any(is_link_cell));
+    let is_grid = records.len() > 1
+        && records.iter().all(|record| record.cells.len() == records[0].cells.len())
+        && records[0].filled_cells() > 1
+        && !records[0].cells.iter().any(|cell| cell.text.starts_with(' '))
+        && records.iter().any(Record::has_link);
+
+    // Titles may stand above a table. From its first record on, most lines must be split.
+    let titles = records.iter().take_while(|record| record.cells.len() == 1 && !record.has_link());
+    let is_mostly_split = split.len() * 2 > records.len() - titles.count();
+    keeps_links && (has_link_cell || is_grid) && is_mostly_split
+}
+
+fn reading(records: &[Record]) -> Reading {
+    let link_columns = link_columns(records);
+    let header = header(records, &link_columns);
+    let headings = headings(header, records);
+    let mut found = Vec::new();
+    let mut skipped = Vec::new();
+    for record in records {
+        // Exports that were joined into one file repeat their header.
+        let is_heading = header.is_some_and(|header| {
+            let is_title =
+                record.line < header.line && record.filled_cells() < header.filled_cells();
+            is_title || record.texts().eq(header.texts())
+        });
+        if !record.has_link() && (is_heading || record.is_comment()) {
+            skipped.push(record.line);
+            continue;
+        }
+
+        let columns = record.cells.iter().zip(&headings).enumerate();
+        let others = columns
+            .filter(|(column, (cell, _))| !link_columns.contains(column) && cell.links.is_empty());
+        let cells: Vec<_> =
+            others.map(|(_, (cell, heading))| (heading.clone(), first_line(&cell.text))).collect();
+        let row = |link| Found { line: record.line, link, cells: cells.clone() };
+        found.extend(record.links().map(|located| row(Ok(located.link.clone()))));
+
+        // A student who gave no link keeps a row, with what stands in its place.
+        if !record.has_link() {
+            let instead = link_columns.iter().filter_map(|column| record.cells.get(*column));
+            let instead = instead.map(|cell| cell.text.trim()).find(|text| !text.is_empty());
+            found.push(row(Err(not_a_link(instead.unwrap_or_default()))));
+        }
+    }
+    Reading { found, remarks: passed_over(&skipped, "a header").into_iter().collect() }
+}
+
+/// Returns the columns that are meant for links: the one with most, and those that have little else.
+fn link_columns(records: &[Record]) -> BTreeSet<usize> {
+    let mut counts = [(0, 0); COLUMNS_MAX];
+    for record in records {
+        for (cell, (links, filled)) in record.cells.iter().zip(&mut counts) {
+            *links += usize::from(!cell.links.is_empty());
+            *filled += usize::from(!cell.text.trim().is_empty());
+        }
+    }
+    let most = counts.iter().map(|(links, _)| *links).max().unwrap_or_default();
+    let is_for_links =
+        |(links, filled): (usize, usize)| links > 0 && (links == most || links * 2 > filled);
+    (0..COLUMNS_MAX).filter(|column| is_for_links(counts[*column])).collect()
+}
+
+/// Finds the header. It comes before the first link and names that column. Unlike a student who
+/// gave no link, it has no number, date or mail address where the students have one.
+fn header<'a>(records: &'a [Record], link_columns: &BTreeSet<usize>) -> Option<&'a Record> {
+    let first_student = records.iter().position(Record::has_link)?;
+    let is_data = |text: &str| {
+        let digits = text.bytes().filter(u8::is_ascii_digit).count();
+        digits * 2 > text.len() || (text.contains('@') && !text.contains(' '))
+    };
+    records[..first_student].iter().find(|record| {
+        let names =
+            |column: &usize| record.texts().nth(*column).is_some_and(|text| !text.is_empty());
+        let mut pairs = record.texts().zip(records[first_student].texts());
+        record.filled_cells() > 1
+            && !record.is_comment()
+            && link_columns.iter().any(names)
+            && !pairs.any(|(own, students)| is_data(own) && is_data(students))
+    })
+}
+
+/// Returns a heading for each column. A missing or repeated one is told apart by its position.
+fn headings(header: Option<&Record>, records: &[Record]) -> Vec<String> {
+    let width = records.iter().map(|record| record.cells.len()).max().unwrap_or_default();
+    let mut headings = Vec::new();
+    for column in 0..width.min(COLUMNS_MAX) {
+        let given = header.and_then(|header| header.texts().nth(column)).map(first_line);
+        headings.push(match given.filter(|heading| !heading.is_empty()) {
+            Some(heading) if headings.contains(&heading) => {
+                format!("{heading} (column {})", column + 1)
+            }
+            Some(heading) => heading,
+            None => format!("column {}", column + 1),
+        });
+    }
+    headings
+}
+
+/// Returns a cell's first line, and marks that there are more. The cells identify a student; an
+/// essay is better read in the form.
+fn first_line(text: &str) -> String {
+    match text.trim().split_once('\n') {
+        Some((first, _)) => one_line(&format!("{} …", first.trim_end())),
+        None => one_line(text.trim()),
+    }
+}
+
+impl Record {
+    fn links(&self) -> impl Iterator<Item = &Located> {
+        self.cells.iter().flat_map(|cell| &cell.links)
+    }
+
+    fn has_link(&self) -> bool {
+        self.links().next().is_some()
+    }
+
+    fn texts(&self) -> impl Iterator<Item = &str> {
+        self.cells.iter().map(|cell| cell.text.trim())
+    }
+
+    fn filled_cells(&self) -> usize {
+        self.texts().filter(|text| !text.is_empty()).count()
+    }
+
+    fn is_comment(&self) -> bool {
+        self.texts().next().is_some_and(|text| text.starts_with("# "))
+    }
+}

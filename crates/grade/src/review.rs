@@ -1,0 +1,44 @@
+//! Grades one solution and keeps its run, for the commands that go on to inspect that run.
+
+use crate::GradeError;
+use crate::lessons::Lessons;
+use crate::work::Lesson;
+use raftbank_engine::scenario::{Grade, Submission};
+
+/// A replayed solution.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Review {
+    pub title: String,
+    /// The digest of the challenge's text, unless it is a challenge of the course.
+    pub fingerprint: Option<String>,
+    pub grade: Grade,
+}
+
+/// Plays the challenge in `text`, and replays a solution of it. Only the steps are limited.
+pub fn review(text: &str, solution: &Submission) -> Result<Review, GradeError> {
+    let mut lessons = Lessons::default();
+    lessons.cost_max = u64::MAX;
+    let lesson = Lesson::Text(text.into());
+    let task = loop {
+        let mut steps = u64::MAX;
+        if let Ok(played) = lessons.play(&lesson, &mut steps) {
+            break played.result?;
+        }
+        while let Some(&entry) = lessons.wanted().first() {
+            lessons.supply(entry, Ok(entry.text()));
+        }
+    };
+
+    let mut grading = task.grading(solution)?;
+    let mut grade = loop {
+        if let Some(grade) = grading.advance(u64::MAX)? {
+            break grade;
+        }
+    };
+    if let Some(objection) = task.objection() {
+        grade.result = Err(objection);
+    }
+    let fingerprint = task.entry.is_none().then(|| task.fingerprint.clone());
+    Ok(Review { title: task.title.clone(), fingerprint, grade })
+}

@@ -1,0 +1,35 @@
+//! Pins what links that were handed in depend on. A line may be added, but none may change.
+
+use super::*;
+use crate::Mark;
+use raftbank_engine::scenario::library::LIBRARY;
+
+/// For each lesson as 0.4.0 has it: the fingerprint of its questions, the right answers and, for a
+/// challenge, the time and the step at which it starts.
+const KEYS: &str = include_str!("answer_keys.txt");
+
+#[test]
+fn every_lesson_keeps_its_questions_its_answers_and_its_start() {
+    let keys = LIBRARY.iter().map(|entry| {
+        let lesson = played(entry.text());
+        let right: Vec<usize> = lesson.questions().map(|question| question.right).collect();
+        let start = lesson.challenge().map(|challenge| challenge.from);
+        let start = start.map(|from| format!(" {} {}", from.at, from.steps)).unwrap_or_default();
+        format!("{} {} {right:?}{start}", entry.name, lesson.questions_fingerprint())
+    });
+    assert_eq!(keys.collect::<Vec<_>>(), KEYS.lines().collect::<Vec<_>>());
+}
+
+#[test]
+fn a_link_with_the_text_that_a_lesson_had_in_0_4_0_gets_its_name() {
+    let class = graded(include_str!("reloaded.link"));
+    let row = &class.rows()[0];
+    assert_eq!((&*row.name, &*row.lesson_cell()), ("Alice", "terms"));
+    assert_eq!(row.lessons()[0].marks, [Mark::Right]);
+}
+
+#[test]
+fn a_stored_homework_link_with_the_core_path_and_every_challenge_gets_full_marks() {
+    let class = graded(include_str!("../../../../tests/data/grade/whole_course.txt"));
+    assert_eq!(summaries(&class), ["21 of 21 right; 11 of 11 challenges solved"]);
+}

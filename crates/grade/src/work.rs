@@ -1,0 +1,134 @@
+//! Unpacks a link into a student's name and work. Nothing is played yet.
+//!
+//! `#homework=` holds any number of lessons. `#lesson=` and `#run=` hold one, with its answers in
+//! `work=` and its solution in `solution=`.
+
+use crate::{Entry, GradeError, code};
+use raftbank_bank::base::quote;
+use raftbank_engine::scenario::{
+    HandIn, HomeworkParts, LessonSource, LessonWork, MalformedWork, Submission, library,
+};
+use std::rc::Rc;
+
+/// The longest text of a lesson, in bytes. The page puts far less into a link.
+const LESSON_BYTES_MAX: usize = 512 << 10;
+
+/// The values in a link that matter for grading. All but `lesson` are codes.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Link {
+    pub homework: Option<String>,
+    pub lesson: Option<String>,
+    pub run: Option<String>,
+    pub work: Option<String>,
+    pub solution: Option<String>,
+}
+
+/// The contents of a link.
+pub struct Contents {
+    pub name: String,
+    pub works: Vec<Result<Work, Rejected>>,
+    /// The size of the unpacked codes.
+    pub bytes: usize,
+}
+
+/// A student's work on one lesson.
+pub struct Work {
+    pub lesson: Lesson,
+    /// The fingerprint of the questions, and the answers. A shared solution has neither.
+    pub answers: Option<(String, Vec<Option<usize>>)>,
+    pub solution: Option<Submission>,
+}
+
+/// A lesson as a link gives it.
+pub enum Lesson {
+    Course(&'static Entry),
+    Text(Rc<str>),
+}
+
+/// Work that counts for nothing, whatever playing its lesson would show.
+pub struct Rejected {
+    /// The lesson, if it is one of the course.
+    pub entry: Option<&'static Entry>,
+    pub why: GradeError,
+}
+
+impl Link {
+    /// Whether it has a code that may hold a student's work.
+    pub fn has_work(&self) -> bool {
+        self.homework.is_some() || self.work.is_some() || self.solution.is_some()
+    }
+
+    pub fn has_lesson(&self) -> bool {
+        self.homework.is_some() || self.lesson.is_some() || self.run.is_some()
+    }
+
+    /// Whether this link is the other one, or what is left of that after a cut.
+    pub fn is_start_of(&self, other: &Self) -> bool {
+        other.joined().starts_with(&self.joined())
+    }
+
+    fn joined(&self) -> String {
+        let values = [&self.homework, &self.lesson, &self.run, &self.work, &self.solution];
+        values.into_iter().flatten().map(String::as_str).collect()
+    }
+
+    pub fn open(&self) -> Result<Contents, GradeError> {
+        match &self.homework {
+            Some(code) => open_homework(code),
+            None => self.open_one_lesson(),
+        }
+    }
+
+    fn open_one_lesson(&self) -> Result<Contents, GradeError> {
+        let mut bytes = 0;
+        let mut read = |code: &str| code::read(code).inspect(|text| bytes += text.len());
+        let source = match (&self.run, &self.lesson) {
+            (Some(code), _) => LessonSource::Text(read(code)?),
+            (None, Some(name)) => LessonSource::Course(name.clone()),
+            (None, None) => return Err(GradeError::NoLesson),
+        };
+        if !self.has_work() {
+            return Err(GradeError::NoWork);
+        }
+        let lesson = Lesson::of(source)?;
+        let hand_in = self.work.as_deref().map(&mut read).transpose()?;
+        let hand_in = hand_in.map(|json| HandIn::from_json(&json)).transpose()?;
+        let solution = self.solution.as_deref().map(&mut read).transpose()?;
+        let solution = solution.map(|json| Submission::from_json(&json)).transpose()?;
+        let name = hand_in.as_ref().map_or("", HandIn::name).to_owned();
+        let work = Work { lesson, answers: hand_in.map(HandIn::into_answers), solution };
+        Ok(Contents { name, works: vec![Ok(work)], bytes })
+    }
+}
+
+fn open_homework(code: &str) -> Result<Contents, GradeError> {
+    let json = code::read(code)?;
+    let HomeworkParts { name, lessons } = HomeworkParts::from_json(&json)?;
+    let works = lessons.into_iter().map(|work| match work {
+        Ok(LessonWork { lesson, questions, answers, solution, .. }) => {
+            let lesson = Lesson::of(lesson).map_err(|why| Rejected { entry: None, why })?;
+            Ok(Work { lesson, answers: Some((questions, answers)), solution })
+        }
+        Err(MalformedWork { lesson: Some(LessonSource::Course(name)), error }) => {
+            Err(Rejected { entry: library::find(&name), why: error.into() })
+        }
+        Err(MalformedWork { error, .. }) => Err(Rejected { entry: None, why: error.into() }),
+    });
+    Ok(Contents { name, works: works.collect(), bytes: json.len() })
+}
+
+impl Lesson {
+    fn of(source: LessonSource) -> Result<Self, GradeError> {
+        match source {
+            LessonSource::Course(name) => {
+                let unknown = || GradeError::UnknownLesson(quote(&name));
+                library::find(&name).map(Self::Course).ok_or_else(unknown)
+            }
+            LessonSource::Text(text) if text.len() > LESSON_BYTES_MAX => {
+                Err(GradeError::LongLesson)
+            }
+            LessonSource::Text(text) => Ok(Self::Text(text.into())),
+            _ => Err(GradeError::NoLesson),
+        }
+    }
+}

@@ -1,0 +1,106 @@
+//! `raftbank grade`: one row for each link that a student has handed in.
+//!
+//! This reads the files and prints the rows. `raftbank-grade` does the rest, as it does for the page.
+
+use crate::support::terminal::{self, Progress, errln, outln};
+use crate::support::{files, source};
+use clap::Args;
+use raftbank::base::quote;
+use raftbank::input::Link;
+use raftbank_grade::{CAVEAT, Class, Table};
+use std::error::Error;
+use std::path::Path;
+use std::process::ExitCode;
+
+/// The work between two looks at the clock, in simulation steps.
+const STEPS_PER_UPDATE: u64 = 10_000;
+
+/// The widest cell that widens its column. A longer one only shifts the rest of its own line.
+const COLUMN_WIDTH_MAX: usize = 60;
+
+#[derive(Args)]
+pub struct Arguments {
+    /// The links that students handed in, or files that have them: a list, saved mail, or a form's
+    /// export as CSV. '-' reads standard input. Quote each link, because the shell takes an '&' for
+    /// a command.
+    #[arg(value_name = "LINK or FILE", required = true)]
+    sources: Vec<String>,
+    /// Prints the rows as CSV, for a spreadsheet.
+    #[arg(long)]
+    csv: bool,
+}
+
+/// Grades all links. The exit code is 1 if one could not be read, whatever the grades are.
+pub fn main(arguments: &Arguments) -> ExitCode {
+    // Every argument gets at least one row, even if it is unreadable, so that no work goes missing.
+    let mut class = Class::default();
+    let sources = arguments.sources.iter().flat_map(|argument| expand(argument));
+    for (number, argument) in (1..).zip(sources) {
+        let position = format!("link {number}");
+        if Link::find(&argument).is_some() {
+            class.add_link(&position, &argument);
+        } else if let Err(why) = add_file(&mut class, &argument) {
+            let name = quote(&argument);
+            let why =
+                format!("'{name}' is not a link to a lesson, and cannot be read as a file: {why}");
+            class.add_unreadable(&position, &why);
+        }
+    }
+
+    let mut progress = Progress::start("grading");
+    while !class.advance(STEPS_PER_UPDATE) {
+        class.supply_built_in();
+        let (done, all) = class.progress();
+        progress.update(done as f64 / all as f64);
+    }
+
+    // With CSV, the caveat goes to standard error, to keep it out of the spreadsheet.
+    if arguments.csv {
+        terminal::print(&class.csv());
+        errln!("{CAVEAT}");
+    } else {
+        print(&class.table());
+        outln!("\n{CAVEAT}");
+    }
+    class.remarks().iter().for_each(|remark| errln!("{remark}"));
+    let rows = class.rows();
+    let unread = rows.iter().filter(|row| !row.is_fully_read()).count();
+    if unread > 0 {
+        errln!("{unread} of {} could not be read.", rows.len());
+    }
+    ExitCode::from(u8::from(unread > 0))
+}
+
+/// Replaces a file pattern by its matches. A link may contain `?` or `*` too, and stays as it is.
+fn expand(argument: &str) -> Vec<String> {
+    if Link::find(argument).is_some() {
+        return vec![argument.to_owned()];
+    }
+    files::expand(Path::new(argument)).iter().map(|path| path.display().to_string()).collect()
+}
+
+fn add_file(class: &mut Class, path: &str) -> Result<(), Box<dyn Error>> {
+    let bytes = match path {
+        "-" => source::read_bytes(std::io::stdin())?,
+        _ => source::read_bytes(source::open(path)?)?,
+    };
+    class.add(path, &raftbank_grade::decode(&bytes)?);
+    if let Some(note) = raftbank_grade::encoding_note(&bytes) {
+        errln!("{path}: {note}");
+    }
+    Ok(())
+}
+
+fn print(table: &Table) {
+    let lines = || std::iter::once(&table.heading).chain(&table.cells);
+    let width = |column: usize| {
+        let widths = lines().map(|line| line[column].chars().count());
+        // The file's name in the first column may be long, but is much the same on every line.
+        widths.filter(|width| column == 0 || *width <= COLUMN_WIDTH_MAX).max().unwrap_or_default()
+    };
+    let widths: Vec<usize> = (0..table.heading.len()).map(width).collect();
+    for line in lines() {
+        let cells = line.iter().zip(&widths).map(|(cell, width)| format!("{cell:<width$}"));
+        outln!("{}", cells.collect::<Vec<_>>().join("  ").trim_end());
+    }
+}

@@ -1,0 +1,33 @@
+//! Reports on the link of a solved challenge, for the commands that play its run.
+
+use raftbank::scenario::Submission;
+use raftbank::sim::Run;
+use raftbank::sim::run::link;
+use raftbank_grade::Review;
+use std::error::Error;
+
+pub struct Graded {
+    /// The run up to where the solution was decided.
+    pub run: Run,
+    /// Output lines: the challenge, the actions and the verdict.
+    pub report: Vec<String>,
+    pub passes: bool,
+}
+
+/// Grades the solution in a link's `code`. `text` is the challenge that the link names or holds.
+pub fn grade(text: &str, code: &str) -> Result<Graded, Box<dyn Error>> {
+    let submission = Submission::from_json(&link::read_text(code)?)?;
+    let Review { title, fingerprint, grade, .. } = raftbank_grade::review(text, &submission)?;
+    let mut report = vec![match fingerprint {
+        None => format!("challenge of the course: {title}"),
+        Some(fingerprint) => format!("challenge with fingerprint {fingerprint}: {title}"),
+    }];
+    for stamped in submission.actions() {
+        report.push(format!("  {}: {}", stamped.at, stamped.action));
+    }
+    report.push(match &grade.result {
+        Ok(at) => format!("solved at {at}"),
+        Err(why) => format!("not solved: {why}"),
+    });
+    Ok(Graded { passes: grade.result.is_ok(), run: grade.playback.run, report })
+}
