@@ -7,7 +7,7 @@
 
 use super::words::took;
 use raftbank_bank::bank::RequestId;
-use raftbank_bank::base::{Hash, Index, ServerId, Set, Span, Term};
+use raftbank_bank::base::{Hash, Index, Rule, ServerId, Set, Span, Term};
 use raftbank_sim::sim::Action;
 use raftbank_sim::trace::{Event, EventId, Trace};
 use raftbank_text::list;
@@ -130,6 +130,15 @@ pub struct Reason {
     /// The template for merging this reason with the same one about other servers.
     #[serde(skip)]
     template: Option<MergeTemplate>,
+    #[serde(skip)]
+    extension: Option<Extension>,
+}
+
+/// The mark of a reason that names an extension of Raft.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct Extension {
+    /// The rule that switches it off, if there is one.
+    rule: Option<Rule>,
 }
 
 /// A sentence split around its server names. Reasons with equal `before` and `after` are merged.
@@ -192,6 +201,12 @@ impl Answer {
     pub(super) fn normalize(&mut self, trace: &Trace) {
         let mut seen = Set::new();
         self.remedies.retain(|remedy| seen.insert(remedy.text.clone()));
+
+        // An extension is named once, at the end, however many reasons it explains.
+        let mut extensions = Vec::new();
+        take_extensions(&mut self.reasons, &mut extensions);
+        self.reasons.extend(extensions);
+
         self.reasons = merge_similar(std::mem::take(&mut self.reasons));
         let mut missing = false;
         for reason in &mut self.reasons {
@@ -240,8 +255,25 @@ impl From<Remedy> for String {
 }
 
 impl Reason {
+    /// Whether the reason names an extension of Raft that the paper's Figure 2 lacks. Such reasons
+    /// are the last of [`Answer::reasons`].
+    pub fn is_about_extension(&self) -> bool {
+        self.extension.is_some()
+    }
+
+    /// Returns the rule that switches off the extension that the reason names, if there is one.
+    pub fn extension_rule(&self) -> Option<Rule> {
+        self.extension?.rule
+    }
+
     pub(super) fn new(text: impl Into<String>) -> Self {
-        Self { text: text.into(), moments: Vec::new(), because: Vec::new(), template: None }
+        let text = text.into();
+        Self { text, moments: Vec::new(), because: Vec::new(), template: None, extension: None }
+    }
+
+    /// Marks the reason as naming an extension, which `rule` switches off.
+    pub(super) fn naming_extension(self, rule: Option<Rule>) -> Self {
+        Self { extension: Some(Extension { rule }), ..self }
     }
 
     /// Builds the sentence `{before}{name}{after}` about one server. It can be merged with the same
@@ -249,7 +281,7 @@ impl Reason {
     pub(super) fn of(before: String, name: impl fmt::Display, after: String) -> Self {
         let text = format!("{before}{name}{after}");
         let template = Some(MergeTemplate { before, names: vec![name.to_string()], after });
-        Self { text, moments: Vec::new(), because: Vec::new(), template }
+        Self { template, ..Self::new(text) }
     }
 
     /// Adds event ids as evidence.
@@ -306,6 +338,18 @@ impl Reason {
     fn normalize(&mut self, trace: &Trace) -> bool {
         let missing = normalize(&mut self.moments, trace);
         self.because.iter_mut().fold(missing, |missing, reason| missing | reason.normalize(trace))
+    }
+}
+
+/// Moves the reasons that name an extension out of a tree, and drops their repetitions.
+fn take_extensions(reasons: &mut Vec<Reason>, taken: &mut Vec<Reason>) {
+    for mut reason in std::mem::take(reasons) {
+        if !reason.is_about_extension() {
+            take_extensions(&mut reason.because, taken);
+            reasons.push(reason);
+        } else if taken.iter().all(|earlier| earlier.text != reason.text) {
+            taken.push(reason);
+        }
     }
 }
 

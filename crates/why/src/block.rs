@@ -11,7 +11,7 @@ use super::facts::BlockFact;
 use super::leader::{self, lacks_quorum, remedies};
 use super::replication::missing;
 use super::words::{leader_of, took};
-use super::{Answer, Claim, Reason, committed, missing_block};
+use super::{Answer, Claim, Reason, committed, extension, missing_block};
 use raftbank_bank::base::{Index, Membership, Rule, ServerId, Set, Term};
 use raftbank_bank::chain::Block;
 use raftbank_bank::disk::layout::ServerKey;
@@ -273,6 +273,7 @@ fn in_leaders_log(context: &ExplainContext<'_>, leader: &Server, block: &Block) 
     if is_of_earlier_term {
         reasons.push(waits_for_own_term(context, leader, block, is_counted));
     }
+    reasons.extend(extension::opening_block(context, height, block.term(), block.body()));
     let later = context.latest_term();
     if later > term {
         reasons.push(Reason::new(format!(
@@ -364,6 +365,7 @@ pub fn being_mined(context: &ExplainContext<'_>, server: &Server) -> Reason {
          in {expected} meets the difficulty."
     ))
     .citing(began)
+    .because(extension::opening_block(context, height, server.raft().term(), body))
 }
 
 /// Returns the verb for "… be dropped", for a block that the leader lacks.

@@ -8,7 +8,7 @@ use super::context::{ExplainContext, has_block};
 use super::facts::{BlockFact, CommitBasis, Decider};
 use super::past::PastState;
 use super::reply::raft_message;
-use super::{Answer, Claim, Reason};
+use super::{Answer, Claim, Reason, extension};
 use raftbank_bank::base::{Hash, Index, Rule, ServerId};
 use raftbank_bank::chain::Block;
 use raftbank_bank::server::{Fact, Server};
@@ -67,7 +67,9 @@ pub fn answer(context: &ExplainContext<'_>, holder: ServerId, block: &Block) -> 
     let by = commit.as_ref().map(|commit| (commit.leader, commit.commit_event, commit.basis));
     let headline = context.describe(BlockFact::Committed { block, by }).text;
     let is_unaware = context.server(holder).is_some_and(|server| server.raft().commit() < height);
-    let answer = Answer::new(headline, claim).because(is_unaware.then(|| unaware(context, holder)));
+    let answer = Answer::new(headline, claim)
+        .because(is_unaware.then(|| unaware(context, holder)))
+        .because(extension::opening_block(context, height, block.term(), block.body()));
     match commit {
         Some(commit) => answer.because(history(context, block, &commit)),
         None => answer.note_missing("The history of that commit", context.trace),

@@ -5,7 +5,7 @@
 //! the others, and needs a leader. If too few voters are left to elect one, the bank is *closed*.
 
 use super::context::ExplainContext;
-use super::facts::DiskFact;
+use super::facts::{DiskFact, ExtensionFact};
 use super::words::shares;
 use super::{Reason, Remedy};
 use raftbank_bank::base::{Map, Membership, ServerId};
@@ -113,7 +113,9 @@ pub fn damage(context: &ExplainContext<'_>, id: ServerId) -> Option<Reason> {
     {
         return None;
     }
-    Some(context.describe(fact))
+    let abstains = matches!(fact, DiskFact::Abstains { .. })
+        .then_some(ExtensionFact::Abstains { server: id, arrival: None });
+    Some(context.describe(fact).because(abstains.and_then(|fact| context.extension(fact))))
 }
 
 /// Describes the stage of a server's repair, if there is one.

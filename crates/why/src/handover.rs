@@ -6,7 +6,7 @@
 
 use super::Reason;
 use super::context::{ExplainContext, goes_down, reported};
-use super::facts::{ElectionFact, HandoverOutcome};
+use super::facts::{ElectionFact, ExtensionFact, HandoverOutcome};
 use super::reply::raft_message;
 use super::tracked_message::{MessageOutcome, TrackedMessage};
 use super::words::took;
@@ -73,13 +73,15 @@ pub fn under_way(context: &ExplainContext<'_>, leader: &Server) -> Option<Reason
         Reason::new(format!("If {to} has not taken over in {left}, {id} abandons the transfer."))
     });
     let text = format!("{id} mines nothing while it transfers leadership to {to}.");
-    Some(Reason::new(text).citing(began).because(obstacle).because(timeout))
+    let extension = context.extension(ExtensionFact::Transfer { leader: id, shown_by: began });
+    Some(Reason::new(text).citing(began).because(obstacle).because(timeout).because(extension))
 }
 
 /// Returns a clause for the headline, and its reason, if the last leader is gone and its successor
 /// has not taken over.
 pub fn failed(context: &ExplainContext<'_>) -> Option<(String, Reason)> {
     let (leader, Transfer { to, began, ended }) = last_leaders_transfer(context)?;
+    let extension = || context.extension(ExtensionFact::Transfer { leader, shown_by: Some(began) });
 
     // A successor that campaigned got the request, so the transfer has only failed if it stopped
     // running. Otherwise the request was blocked, was abandoned, or is still on its way.
@@ -95,13 +97,14 @@ pub fn failed(context: &ExplainContext<'_>) -> Option<(String, Reason)> {
                 (HandoverOutcome::TimedOut, None)
             }
             None => {
-                let on_its_way = undelivered(context, &request?, to)?;
+                let on_its_way = undelivered(context, &request?, to)?.because(extension());
                 return Some((format!("{leader} has asked {to} to take over"), on_its_way));
             }
         }
     };
     let fact = |is_brief| ElectionFact::HandoverFailed { leader, to, began, outcome, is_brief };
-    Some((context.describe(fact(true)).text, context.describe(fact(false)).because(cause)))
+    let reason = context.describe(fact(false)).because(cause).because(extension());
+    Some((context.describe(fact(true)).text, reason))
 }
 
 /// Finds the fault that kept the TimeoutNow message from the successor. A fault is not a cause if

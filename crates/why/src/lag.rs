@@ -6,7 +6,7 @@
 
 use super::Reason;
 use super::context::{ExplainContext, reported};
-use super::facts::{DiskFact, NetworkFact, ReplicationFact};
+use super::facts::{DiskFact, ExtensionFact, NetworkFact, ReplicationFact};
 use super::tracked_message::between;
 use raftbank_bank::base::{Change, Endpoint, Index, ServerId};
 use raftbank_bank::channel::DropReason;
@@ -74,7 +74,9 @@ pub fn refusal(context: &ExplainContext<'_>, leader: &Server, follower: ServerId
     let server = follower;
     let fact = ReplicationFact::Refused { server, refused, is_snapshot, height, why, times };
     let cause = altered(context, refused).or_else(|| fork(context, leader, follower));
-    let reason = context.describe(fact).because(cause);
+    let verified = (!is_snapshot).then_some(ExtensionFact::Verified { server, refused });
+    let verified = verified.and_then(|fact| context.extension(fact));
+    let reason = context.describe(fact).because(cause).because(verified);
     Some(Lag { clause: format!("refuses the blocks of {id}"), reason })
 }
 

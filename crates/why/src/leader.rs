@@ -9,7 +9,7 @@ use super::context::{ExplainContext, goes_down, is_quorum};
 use super::facts::{BallotState, ElectionFact, LeaderLoss, NetworkFact};
 use super::vote::{self, Ballot};
 use super::words::{log_end, took};
-use super::{Answer, Claim, Reason, Remedy, damage, handover, lag, server, slow_disk};
+use super::{Answer, Claim, Reason, Remedy, damage, extension, handover, lag, server, slow_disk};
 use raftbank_bank::base::{Membership, Rule, ServerId, Set, Term};
 use raftbank_bank::server::{Fact, Server};
 use raftbank_raft::Role;
@@ -43,6 +43,7 @@ fn with_leader(context: &ExplainContext<'_>, leader: &Server) -> Answer {
         .because(no_quorum)
         .because(obstacles(context, leader))
         .because(vote::won(context, id, term))
+        .because(extension::took_over(context, id))
         .with_remedies(remedies)
 }
 
@@ -101,6 +102,7 @@ fn without_leader(context: &ExplainContext<'_>) -> Answer {
     let mut reasons: Vec<Reason> = last_leader(context).into_iter().collect();
     let (headline, more) = election_status(context, &members);
     reasons.extend(more);
+    reasons.extend(extension::last_stepped_down(context));
     // A *connected* voter is running, and reaches a quorum of servers that may vote for it.
     let electable = !context.view.connected_voters().is_empty();
     let everybody = members.all().collect();
@@ -219,7 +221,7 @@ fn no_majority(
         let members = server.raft().membership();
         let links = members.all().filter(|other| context.is_running(*other) && *other != id);
         let links = links.filter_map(|other| context.link_broken(id, other));
-        reaches(context, server).because(links)
+        reaches(context, server).because(links).because(extension::term_held(context, server))
     }));
     let text = match running {
         [] => "no voter is up and running.",
@@ -300,7 +302,9 @@ pub fn election_state(
 pub fn pre_vote_state(context: &ExplainContext<'_>, pre_candidate: &Server) -> Reason {
     let ballots = vote::ballots(context, pre_candidate).into_iter();
     let others = ballots.filter(|ballot| ballot.voter != pre_candidate.id());
-    counted(context, pre_candidate).because(others.map(|ballot| ballot.reason))
+    counted(context, pre_candidate)
+        .because(extension::term_held(context, pre_candidate))
+        .because(others.map(|ballot| ballot.reason))
 }
 
 /// Lists the servers that cannot win because too many others have a more up-to-date log.

@@ -24,6 +24,9 @@
 //! waits for a sync ([`disk_wait`]). A balance check can also be dropped without any event
 //! ([`read`]).
 //!
+//! Where an extension of Raft, such as pre-vote, explains what is seen, the answer's last reasons
+//! name it ([`extension`], [`Reason::is_about_extension`]).
+//!
 //! # Evidence
 //!
 //! A claim about the past, the network or a disk starts as a typed fact with the events that prove
@@ -51,6 +54,7 @@ mod damage;
 mod delivery;
 mod denial;
 mod disk_wait;
+mod extension;
 mod facts;
 mod follow;
 #[cfg(test)]

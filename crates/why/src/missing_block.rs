@@ -2,7 +2,7 @@
 //! verification, or lost it. A block's *height* is its index in the log.
 
 use super::context::{ExplainContext, reported};
-use super::facts::{BlockFact, BlockLoss};
+use super::facts::{BlockFact, BlockLoss, ExtensionFact};
 use super::replication::missing;
 use super::reply::raft_message;
 use super::words::{leader_of, timestamp};
@@ -96,7 +96,8 @@ fn refused(
     let came = Reason::new(format!("It arrived at {at}, and was never appended to the log."))
         .citing(context.cause(event))
         .citing([event])
-        .because(lag::altered(context, event));
+        .because(lag::altered(context, event))
+        .because(context.extension(ExtensionFact::Verified { server: id, refused: event }));
     let leader = context.leader().filter(|leader| leader.id() != id);
     // Add what has become of the leader's later tries, unless that cites the same refusal.
     let again = leader.and_then(|leader| missing(context, leader, id, leader.block_at(height)?));

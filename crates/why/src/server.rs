@@ -3,7 +3,7 @@
 //! The headline is the sentence of the server's [`ServerStatus`], which the page uses too. This
 //! module adds the reasons behind it, each with the trace events that show it.
 
-mod election;
+pub(crate) mod election;
 mod status;
 mod wording;
 
@@ -15,11 +15,13 @@ pub mod state {
 }
 
 use super::context::{ExplainContext, is_leader};
-use super::facts::{Contact, CrashCause, ElectionFact, MemberStatus, ServerFact};
+use super::facts::{Contact, CrashCause, ElectionFact, ExtensionFact, MemberStatus, ServerFact};
 use super::leader::{self, election_state, lacks_quorum, pre_vote_state, remedies, superseded};
 use super::tracked_message::{hears_leader, is_replication};
 use super::words::took;
-use super::{Answer, Claim, Reason, Remedy, damage, handover, lag, removal, slow_disk, vote};
+use super::{
+    Answer, Claim, Reason, Remedy, damage, extension, handover, lag, removal, slow_disk, vote,
+};
 use raftbank_bank::base::{Endpoint, Rule, ServerId, Set, Term};
 use raftbank_bank::disk::order::Seat;
 use raftbank_bank::server::{Fact, Server};
@@ -59,6 +61,7 @@ pub fn answer(context: &ExplainContext<'_>, id: ServerId) -> Answer {
     let needs_repair = server.has_foreign_chain() || lacks_its_seat(context, server);
     let repair = if needs_repair { damage::remedy(context, id) } else { None };
     let answer = answer
+        .because(extension::stepped_down(context, id))
         .because(damage::damage(context, id))
         .because(slow_disk::describe(context, id))
         .because(damage::repair_stage(context, id))
@@ -159,6 +162,7 @@ fn explain_leader(
             "In {}, it checks whether a majority has answered recently. If not, it steps down.",
             took(context.time_until(id, timer))
         ))
+        .because(context.extension(ExtensionFact::ChecksQuorum { leader: id }))
     });
     let is_troubled = deposed.is_some() || unreachable.is_some();
     let answer = Answer::new(headline, claim)
@@ -167,7 +171,7 @@ fn explain_leader(
         .because(steps_down)
         .because(leader::obstacles(context, server));
     let answer = match vote::won(context, id, term) {
-        Some(won) => answer.because([won]),
+        Some(won) => answer.because([won]).because(extension::took_over(context, id)),
         None => answer.note_missing("Its election", context.trace),
     };
     if !is_troubled {
@@ -194,7 +198,8 @@ fn explain_candidate(context: &ExplainContext<'_>, server: &Server, headline: St
     let trigger = election::campaign_start(context, id).and_then(|began| {
         let cause = context.cause(began)?;
         let fact = ElectionFact::Campaigned { began, cause, trigger: election::trigger(cause)? };
-        Some(context.describe(fact).because(lost_leader(context, id, began)))
+        let reason = context.describe(fact).because(lost_leader(context, id, began));
+        Some(reason.because(extension::told_to_campaign(context, cause)))
     });
     let answer = Answer::new(headline, claim).because(candidacy).because(trigger).because([votes]);
     if context.reach(server).is_quorum() {
@@ -234,7 +239,11 @@ fn resigned(context: &ExplainContext<'_>, leader: ServerId, term: Term) -> Optio
     let won = context.election_won(leader, term);
     let mut later = context.trace.after(won.map_or(EventId(0), |won| won.id));
     let ended = later.find(|event| leader::ends(event, leader));
-    Some(context.describe(ServerFact::NoLongerLeads { leader, term }).citing(ended))
+    // The leader may since have led, and left, another term.
+    let stepped_down = extension::stepped_down(context, leader)
+        .filter(|reason| ended.is_some_and(|ended| reason.moments.contains(&ended.id)));
+    let reason = context.describe(ServerFact::NoLongerLeads { leader, term }).citing(ended);
+    Some(reason.because(stepped_down))
 }
 
 /// Decides whether a follower still hears its leader. A learner or a paused server has no timer that

@@ -5,7 +5,7 @@
 
 use super::context::ExplainContext;
 use super::denial::{self, Denial};
-use super::facts::{BallotState, ElectionFact, NoReply};
+use super::facts::{BallotState, ElectionFact, ExtensionFact, NoReply};
 use super::past::PastState;
 use super::reply::{self, Response, raft_message};
 use super::tracked_message::{MessageOutcome, TrackedMessage, between};
@@ -46,7 +46,11 @@ pub fn answer(context: &ExplainContext<'_>, voter: ServerId, candidate: ServerId
     let fact = ElectionFact::Ballot { voter, candidate, request, sent: tracked.sent, state };
     let has_voted = state == BallotState::Granted && !request.pre_vote;
     let claim = if has_voted { Claim::Voted { voter, candidate } } else { no_vote };
-    Answer::new(context.describe(fact).text, claim).because([reason]).because(removals)
+    let pre_vote = request.pre_vote.then_some(ExtensionFact::AskedPreVote { sent: tracked.sent });
+    Answer::new(context.describe(fact).text, claim)
+        .because([reason])
+        .because(removals)
+        .because(pre_vote.and_then(|fact| context.extension(fact)))
 }
 
 /// Returns the state of each vote for a candidate, its own first.
@@ -260,7 +264,16 @@ fn denial(
         | Denial::VotedFor(_, event) => Some(event),
         Denial::LogIsNewer(_) | Denial::Abstains => past.log_moment,
     });
-    context.describe(ElectionFact::Denied {
+    let extension = denial.and_then(|denial| match denial {
+        Denial::Leads(_) | Denial::HeardLeader { .. } => {
+            context.extension(ExtensionFact::KeptLeader { voter, arrival })
+        }
+        Denial::Abstains => {
+            context.extension(ExtensionFact::Abstains { server: voter, arrival: Some(arrival) })
+        }
+        Denial::StaleTerm(_) | Denial::VotedFor(..) | Denial::LogIsNewer(_) => None,
+    });
+    let fact = ElectionFact::Denied {
         voter,
         candidate,
         request,
@@ -268,7 +281,8 @@ fn denial(
         denial,
         shown_by,
         election_timeout_min: context.world.config().election_timeout_min,
-    })
+    };
+    context.describe(fact).because(extension)
 }
 
 fn newest_request<'a>(

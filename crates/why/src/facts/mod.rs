@@ -16,6 +16,7 @@
 mod block;
 mod disk;
 mod election;
+mod extension;
 mod network;
 mod read;
 mod replication;
@@ -25,6 +26,7 @@ mod server;
 pub use block::{BlockFact, BlockLoss, CommitBasis, Decider};
 pub use disk::DiskFact;
 pub use election::{BallotState, ElectionFact, HandoverOutcome, LeaderLoss, NoReply, Trigger};
+pub use extension::ExtensionFact;
 pub use network::{DropCause, Label, NetworkFact, Whereabouts};
 pub use read::{Awaited, HeldOutput, Phase, ReadFact, ReadLoss, RoleChange};
 pub use replication::{Hold, Rejection, ReplicationFact};
@@ -41,6 +43,7 @@ pub enum AnyFact<'a> {
     Server(ServerFact<'a>),
     Disk(DiskFact<'a>),
     Election(ElectionFact<'a>),
+    Extension(ExtensionFact<'a>),
     Block(BlockFact<'a>),
     Replication(ReplicationFact<'a>),
     Request(RequestFact<'a>),
@@ -72,6 +75,7 @@ kinds!(
     Server(ServerFact),
     Disk(DiskFact),
     Election(ElectionFact),
+    Extension(ExtensionFact),
     Block(BlockFact),
     Replication(ReplicationFact),
     Request(RequestFact),

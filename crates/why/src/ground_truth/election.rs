@@ -265,7 +265,7 @@ impl GroundTruth<'_> {
         }
     }
 
-    fn leader_loss(
+    pub(super) fn leader_loss(
         &self,
         leader: ServerId,
         term: Term,

@@ -8,6 +8,7 @@
 
 mod block;
 mod election;
+mod extension;
 mod network;
 mod read;
 mod recording;
@@ -85,6 +86,7 @@ fn every_stated_fact_is_true() {
         network::KINDS,
         server::KINDS,
         election::KINDS,
+        extension::KINDS,
         block::KINDS,
         replication::KINDS,
         request::KINDS,
@@ -98,9 +100,10 @@ fn every_stated_fact_is_true() {
 /// Chooses the rules for a seed. The swarm itself damages disks in a quarter of the runs with
 /// default rules, and makes servers lie in half of the runs with signatures.
 fn rules(seed: u64) -> Rules {
-    // Of every 16 seeds, two have signatures, one lacks pre-vote and one lacks check-quorum.
+    // Of every 16 seeds, two have signatures, and three lack one extension or both.
     match seed % 16 {
         3 | 11 => Rules::ALL_ON.with(Rule::Signatures),
+        5 => Rules::ALL_ON.without_extensions(),
         7 => Rules::ALL_ON.without(Rule::PreVote),
         15 => Rules::ALL_ON.without(Rule::CheckQuorum),
         _ => Rules::ALL_ON,
@@ -222,6 +225,7 @@ impl GroundTruth<'_> {
             AnyFact::Server(fact) => self.server(fact),
             AnyFact::Disk(fact) => self.disk(fact),
             AnyFact::Election(fact) => self.election(fact),
+            AnyFact::Extension(fact) => self.extension(fact),
             AnyFact::Block(fact) => self.block(fact),
             AnyFact::Replication(fact) => self.replication(fact),
             AnyFact::Request(fact) => self.request(fact),
