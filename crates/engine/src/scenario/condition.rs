@@ -5,6 +5,7 @@
 //! the parser reads back. Conditions are evaluated in [`evaluate`](super::evaluate).
 
 use super::ScenarioError;
+use super::comparison::{Comparison, OPERATOR_STARTS, Operator};
 use raftbank_bank::bank::RequestId;
 use raftbank_bank::base::{AccountId, ClientId, Index, Membership, ServerId, Term};
 use raftbank_sim::action::cursor::Cursor;
@@ -14,6 +15,9 @@ use raftbank_sim::check::Property;
 use std::fmt;
 
 /// A predicate on a world and its [`Past`](super::Past).
+///
+/// A comparison, such as `S1 term > 2`, has no variant of its own. It is an `All` whose parts mean
+/// nothing by themselves, so evaluate and print an `All` as a whole.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Condition {
     /// `not …`: negation.
@@ -114,6 +118,8 @@ const A_CONDITION: &str = "a condition: 'S1 leads', 'a leader', 'no leader', 'Al
 const A_SERVER_STATE: &str = "a server's state: up, down, leads, campaigns, follows S2, term 2, \
                           voted S2, commits 3, has 3, log 3, mined 3, dropped 3, mining or \
                           convicted";
+const AN_AMOUNT: &str = "an amount in plain digits";
+const AN_INDEX: &str = "an index";
 const A_CLIENT_FACT: &str = "a balance, 'answered', 'retries', or a request such as #1";
 const A_REQUEST_STATUS: &str = "a request's status: pending, retries, answered, committed, refused \
                       or balance 6";
@@ -155,7 +161,7 @@ fn negated(cursor: &mut Cursor<'_>) -> Result<Condition, ScenarioError> {
 /// Parses a condition without `not`, `and` or `or`. Its first word decides its kind.
 fn single(cursor: &mut Cursor<'_>) -> Result<Condition, ScenarioError> {
     let start = cursor.clone();
-    match cursor.word(A_CONDITION)?.text {
+    match name(cursor, A_CONDITION)? {
         "a" => cursor.require("leader").map(|()| Condition::Leader),
         "no" => cursor.require("leader").map(|()| Condition::NoLeader),
         "all" => {
@@ -168,10 +174,10 @@ fn single(cursor: &mut Cursor<'_>) -> Result<Condition, ScenarioError> {
         "quiet" => Ok(Condition::Quiet),
         "members" => membership(cursor).map(Condition::Members),
         "broken" => property(cursor).map(Condition::Broken),
-        "total" => Ok(Condition::Total(whole_number(cursor, "an amount in plain digits")?)),
+        "total" => compared(cursor, AN_AMOUNT, &Condition::Total),
         name => {
             if let Ok(server) = name.parse() {
-                return Ok(Condition::Server(server, server_state(cursor)?));
+                return about_server(server, cursor);
             }
             match name.parse() {
                 Ok(client) => about_client(client, cursor),
@@ -204,46 +210,87 @@ fn about_client(client: ClientId, cursor: &mut Cursor<'_>) -> Result<Condition, 
     let seq = cursor.peek().and_then(|word| number(word.text.strip_prefix('#')?));
     if let Some(seq) = seq {
         cursor.word(A_CLIENT_FACT)?;
-        let fate = fate(cursor)?;
-        return Ok(Condition::Request(RequestId { client, seq }, fate));
+        return about_request(RequestId { client, seq }, cursor);
     }
-    let balance = whole_number(cursor, A_CLIENT_FACT)?;
-    Ok(Condition::Balance(client.account(), balance))
+    compared(cursor, A_CLIENT_FACT, &|balance| Condition::Balance(client.account(), balance))
 }
 
-fn fate(cursor: &mut Cursor<'_>) -> Result<Fate, ScenarioError> {
+fn about_request(id: RequestId, cursor: &mut Cursor<'_>) -> Result<Condition, ScenarioError> {
     let start = cursor.clone();
-    match cursor.word(A_REQUEST_STATUS)?.text {
-        "pending" => Ok(Fate::Pending),
-        "retries" => Ok(Fate::Retries),
-        "answered" => Ok(Fate::Answered),
-        "committed" => Ok(Fate::Committed),
-        "refused" => Ok(Fate::Refused),
-        "balance" => Ok(Fate::Balance(whole_number(cursor, "an amount in plain digits")?)),
-        _ => Err(start.unexpected(A_REQUEST_STATUS)),
-    }
+    let fate = match name(cursor, A_REQUEST_STATUS)? {
+        "pending" => Fate::Pending,
+        "retries" => Fate::Retries,
+        "answered" => Fate::Answered,
+        "committed" => Fate::Committed,
+        "refused" => Fate::Refused,
+        "balance" => {
+            let answered_with = |balance| Condition::Request(id, Fate::Balance(balance));
+            return compared(cursor, AN_AMOUNT, &answered_with);
+        }
+        _ => return Err(start.unexpected(A_REQUEST_STATUS)),
+    };
+    Ok(Condition::Request(id, fate))
 }
 
-fn server_state(cursor: &mut Cursor<'_>) -> Result<ServerState, ScenarioError> {
+fn about_server(id: ServerId, cursor: &mut Cursor<'_>) -> Result<Condition, ScenarioError> {
     let start = cursor.clone();
-    let height = |cursor: &mut Cursor<'_>| whole_number(cursor, "an index").map(Index);
-    match cursor.word(A_SERVER_STATE)?.text {
-        "up" => Ok(ServerState::Up),
-        "down" => Ok(ServerState::Down),
-        "leads" => Ok(ServerState::Leads),
-        "campaigns" => Ok(ServerState::Campaigns),
-        "follows" => Ok(ServerState::Follows(cursor.server()?)),
-        "term" => Ok(ServerState::Term(Term(whole_number(cursor, "a term")?))),
-        "voted" => Ok(ServerState::Voted(cursor.server()?)),
-        "commits" => height(cursor).map(ServerState::Commits),
-        "has" => height(cursor).map(ServerState::Has),
-        "log" => height(cursor).map(ServerState::Log),
-        "mined" => height(cursor).map(ServerState::Mined),
-        "dropped" => height(cursor).map(ServerState::Dropped),
-        "mining" => Ok(ServerState::Mining),
-        "convicted" => Ok(ServerState::Convicted),
-        _ => Err(start.unexpected(A_SERVER_STATE)),
+    let index = |cursor: &mut Cursor<'_>, state: fn(Index) -> ServerState| {
+        compared(cursor, AN_INDEX, &|index| Condition::Server(id, state(Index(index))))
+    };
+    let state = match name(cursor, A_SERVER_STATE)? {
+        "up" => ServerState::Up,
+        "down" => ServerState::Down,
+        "leads" => ServerState::Leads,
+        "campaigns" => ServerState::Campaigns,
+        "follows" => ServerState::Follows(cursor.server()?),
+        "voted" => ServerState::Voted(cursor.server()?),
+        "term" => {
+            let in_term = |term| Condition::Server(id, ServerState::Term(Term(term)));
+            return compared(cursor, "a term", &in_term);
+        }
+        "commits" => return index(cursor, ServerState::Commits),
+        "has" => return index(cursor, ServerState::Has),
+        "log" => return index(cursor, ServerState::Log),
+        "mined" => ServerState::Mined(one_block(cursor)?),
+        "dropped" => ServerState::Dropped(one_block(cursor)?),
+        "mining" => ServerState::Mining,
+        "convicted" => ServerState::Convicted,
+        _ => return Err(start.unexpected(A_SERVER_STATE)),
+    };
+    Ok(Condition::Server(id, state))
+}
+
+/// Consumes a word, or its part before an operator, as in `term>1`.
+fn name<'a>(cursor: &mut Cursor<'a>, expected: &str) -> Result<&'a str, ScenarioError> {
+    let word = cursor.peek().ok_or_else(|| cursor.unexpected(expected))?.text;
+    let name = word.find(OPERATOR_STARTS).map_or(word, |operator| &word[..operator]);
+    cursor.take_prefix(name);
+    Ok(name)
+}
+
+/// Parses a number with an optional operator before it. `subject` builds the plain condition.
+fn compared(
+    cursor: &mut Cursor<'_>,
+    what: &str,
+    subject: &dyn Fn(u64) -> Condition,
+) -> Result<Condition, ScenarioError> {
+    Ok(match Operator::take(cursor) {
+        Some(operator) => {
+            operator.apply(subject(whole_number(cursor, "a number to compare with")?))
+        }
+        None => subject(whole_number(cursor, what)?),
+    })
+}
+
+/// Parses the index after `mined` or `dropped`. Those ask about one block among many, so there is
+/// no single number to compare.
+fn one_block(cursor: &mut Cursor<'_>) -> Result<Index, ScenarioError> {
+    if cursor.rest().starts_with(OPERATOR_STARTS) {
+        let message = "this names one block, without a comparison. Write 'S1 mined 3', 'S1 \
+                       dropped 3', or compare the end of the log: 'S1 log > 3'";
+        return Err(cursor.error(cursor.at(), message));
     }
+    whole_number(cursor, AN_INDEX).map(Index)
 }
 
 /// Consumes a number in plain digits. `what` describes it for the error.
@@ -256,6 +303,9 @@ pub(super) fn whole_number(cursor: &mut Cursor<'_>, what: &str) -> Result<u64, S
 
 impl fmt::Display for Condition {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if let Some(comparison) = Comparison::of(self) {
+            return comparison.fmt(f);
+        }
         match self {
             Self::Not(condition) => write!(f, "not {condition}"),
             Self::All(conditions) => join(f, conditions, " and "),

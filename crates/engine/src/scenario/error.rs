@@ -50,6 +50,10 @@ pub(super) enum PlayError {
     NoRightAnswer { actual: String },
     #[error("one answer must be right at the end of the step; '{answers}' are right{actual}")]
     SeveralRightAnswers { answers: String, actual: String },
+    #[error("the run makes '{right}' right, not the intended '{intended}'{actual}")]
+    NotAsIntended { intended: String, right: String, actual: String },
+    #[error("a question has one intended answer, and line {first} has it already")]
+    SecondMark { first: usize },
     #[error("'{0}' already holds before any action")]
     GoalAlreadyMet(Condition),
     #[error("the solution does not reach the goal: '{0}' has not come true.")]

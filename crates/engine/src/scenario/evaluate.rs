@@ -4,6 +4,7 @@
 //! server that has applied the most blocks, among those that are up.
 
 use super::Past;
+use super::comparison::Comparison;
 use super::condition::{Condition, Fate, ServerState};
 use raftbank_bank::bank::Verdict;
 use raftbank_bank::base::{ClientId, ServerId};
@@ -16,6 +17,9 @@ impl Condition {
     /// Whether the condition is true of a world now. `past` holds what the world does not keep,
     /// such as the blocks that were dropped.
     pub fn holds(&self, world: &World, past: &Past) -> bool {
+        if let Some(comparison) = Comparison::of(self) {
+            return comparison.accepts(comparison.subject.measure(world));
+        }
         match self {
             Self::Not(condition) => !condition.holds(world, past),
             Self::All(conditions) => conditions.iter().all(|part| part.holds(world, past)),
@@ -30,12 +34,7 @@ impl Condition {
                 let raft = server.raft();
                 raft.membership() == membership && raft.membership_index() <= raft.commit()
             }),
-            Self::Total(total) => most_advanced(world).is_some_and(|server| {
-                server.committed_ledger().balances().values().sum::<u64>() == *total
-            }),
-            Self::Balance(account, balance) => most_advanced(world).is_some_and(|server| {
-                server.committed_ledger().balance(*account) == Some(*balance)
-            }),
+            Self::Total(amount) | Self::Balance(_, amount) => self.measure(world) == Some(*amount),
             Self::Answered(client) => {
                 world.client(*client).is_some_and(|client| client.unanswered() == 0)
             }
@@ -50,8 +49,39 @@ impl Condition {
         }
     }
 
+    /// Returns the number in the world that the condition is about, if there is one.
+    fn measure(&self, world: &World) -> Option<u64> {
+        let ledger = || most_advanced(world).map(Server::committed_ledger);
+        match *self {
+            Self::Total(_) => Some(ledger()?.balances().values().sum()),
+            Self::Balance(account, _) => ledger()?.balance(account),
+            Self::Request(id, _) => {
+                let requests = requests(world, id.client);
+                match requests.iter().find(|request| request.request.id == id)?.status {
+                    Status::Done { verdict: Verdict::Balance { committed, .. }, .. } => {
+                        Some(committed)
+                    }
+                    _ => None,
+                }
+            }
+            Self::Server(id, state) => {
+                let raft = world.server(id)?.raft();
+                match state {
+                    ServerState::Term(_) => Some(raft.term().0),
+                    ServerState::Commits(_) => Some(raft.commit().0),
+                    ServerState::Has(_) | ServerState::Log(_) => Some(raft.last_index().0),
+                    _ => None,
+                }
+            }
+            _ => None,
+        }
+    }
+
     /// Describes the actual state, as a suffix for an error message: `; S1 is down`. May be empty.
     pub fn instead(&self, world: &World) -> String {
+        if let Some(comparison) = Comparison::of(self) {
+            return comparison.subject.instead(world);
+        }
         match self {
             Self::Not(condition) => condition.instead(world),
             Self::All(conditions) | Self::Any(conditions) => {

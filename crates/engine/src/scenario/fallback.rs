@@ -21,6 +21,11 @@ impl Scenario {
             return None;
         }
 
+        // An intended answer is about the current engine, and must not pass on another.
+        if !self.marks().is_empty() {
+            return None;
+        }
+
         // Two features date a scenario. The oldest revision (release 0.1.0) allowed only one
         // `cluster`, and `show` lines came after `UNSTATED` (release 0.1.1).
         let revision = Revision(self.opening().config.rules.revision.0.checked_sub(1)?);

@@ -27,6 +27,8 @@ pub(super) struct LessonBuilder {
     /// The view that the current step's `show` line opens, and the one for the next step.
     view: Option<Show>,
     pub(super) next_view: Option<Show>,
+    /// The line of an intended answer that the run has failed to make the only right one.
+    pub(super) missed_mark: Option<usize>,
     /// The lesson's conclusion.
     know: Option<String>,
     /// The challenge, with the line of its `goal`.
@@ -68,6 +70,8 @@ struct OpenQuestion {
     line: usize,
     text: String,
     answers: Vec<(Answer, Condition)>,
+    /// The index of the intended answer, and its line.
+    intended: Option<(usize, usize)>,
 }
 
 /// The progress of the current step.
@@ -134,7 +138,18 @@ impl LessonBuilder {
     }
 
     pub(super) fn ask(&mut self, line: usize, question: &str) {
-        self.asked = Some(OpenQuestion { line, text: question.to_owned(), answers: Vec::new() });
+        self.asked = Some(OpenQuestion {
+            line,
+            text: question.to_owned(),
+            answers: Vec::new(),
+            intended: None,
+        });
+    }
+
+    /// Notes that the next answer, which stands on this line, is the intended one.
+    pub(super) fn intend_next_answer(&mut self, line: usize) {
+        let asked = self.asked.as_mut().expect("an answer follows a question");
+        asked.intended = Some((asked.answers.len(), line));
     }
 
     pub(super) fn answer(&mut self, text: &str, condition: &Condition) {
@@ -193,7 +208,7 @@ impl LessonBuilder {
     }
 
     /// Closes the current step where the next one begins. Fails, with the question's line, unless
-    /// exactly one answer is right.
+    /// exactly one answer is right, and with the intended answer's line if that is another.
     pub(super) fn close_step(&mut self, state: &mut State) -> Result<(), ScenarioError> {
         let line = self.asked.as_ref().map_or(1, |asked| asked.line);
         self.end(state).map_err(|error| error.at(line))?;
@@ -202,12 +217,20 @@ impl LessonBuilder {
         let step = self.current();
         step.stop = ending.at;
         step.to = Moment::of(state.simulation);
-        let Some(OpenQuestion { line, text, answers }) = asked else { return Ok(()) };
+        let Some(OpenQuestion { line, text, answers, intended }) = asked else { return Ok(()) };
+        let missed = intended.filter(|(place, _)| ending.right != [*place]);
+        self.missed_mark = missed.map(|(_, line)| line);
         let [right] = ending.right[..] else {
             return Err(wrong_answer_count(&answers, &ending).at(line));
         };
-        let answers = answers.into_iter().map(|(answer, _)| answer).collect();
-        step.question = Some(Question { text, answers, right });
+        let answers: Vec<Answer> = answers.into_iter().map(|(answer, _)| answer).collect();
+        if let Some((place, line)) = missed {
+            let intended = answers[place].text.clone();
+            let right = answers[right].text.clone();
+            let actual = ending.instead;
+            return Err(PlayError::NotAsIntended { intended, right, actual }.at(line));
+        }
+        self.current().question = Some(Question { text, answers, right });
         Ok(())
     }
 

@@ -6,6 +6,7 @@
 use super::ScenarioError;
 use super::condition::condition;
 use super::goal::{forbidden, goal};
+use super::intention::MARK;
 use super::seek::seek;
 use super::statement::Statement;
 use raftbank_bank::base::Endpoint;
@@ -34,7 +35,9 @@ pub(super) fn lesson_statement(
         "answer" => {
             let text = keyword_and_text(cursor, "an answer")?;
             cursor.require("if")?;
-            Statement::Answer { text, condition: condition(cursor)? }
+            let condition = condition(cursor)?;
+            cursor.take(MARK);
+            Statement::Answer { text, condition }
         }
         "goal" => {
             let sentence = keyword_and_text(cursor, "the task")?;

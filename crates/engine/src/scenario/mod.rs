@@ -17,14 +17,21 @@
 //! A *lesson* is a scenario with [`Step`]s: each has a sentence, a stretch of the run to watch, and
 //! perhaps a question. A *challenge* ends in a [`Goal`], which readers reach by their own actions.
 //!
-//! **No right answer is written down**, so a lesson cannot disagree with its own run. Its answers
-//! are [`Condition`]s, evaluated when the step ends. Its claims are `expect` lines, and the world
-//! grades its goals. The reasons that it gives in prose are the exception: playing cannot check
-//! them, so only a reader and the integration tests in `lessons/content.rs` do.
+//! **The run decides which answer is right**, so a lesson cannot disagree with its own run. Its
+//! answers are [`Condition`]s, evaluated when the step ends. An author may mark one as `intended`.
+//! That makes no answer right: the lesson fails if the run picks another, and the error names the
+//! extension of Raft that is the cause, if one is. A lesson's claims are `expect` lines, and the
+//! world grades its goals. The reasons that it gives in prose are the exception: playing cannot
+//! check them, so only a reader and the integration tests in `lessons/content.rs` do.
 //!
 //! **A lesson's link holds its name or its text, not its run**, because a run has no questions. A
 //! solution's link holds only the reader's actions, and is graded again when it is opened.
 
+mod advice;
+mod annotations;
+#[cfg(test)]
+mod author_tests;
+mod comparison;
 mod condition;
 mod error;
 mod evaluate;
@@ -34,6 +41,7 @@ mod goal;
 mod hand_in;
 mod homework;
 mod identity;
+mod intention;
 mod lesson_builder;
 mod lesson_statement;
 #[cfg(test)]

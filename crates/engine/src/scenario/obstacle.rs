@@ -4,6 +4,7 @@
 //! actual state, such as "Only S2 leads." Any other kind is quoted as it was written.
 
 use super::Past;
+use super::comparison::Comparison;
 use super::condition::{Condition, ServerState};
 use raftbank_bank::bank::RequestId;
 use raftbank_bank::base::ServerId;
@@ -17,10 +18,12 @@ impl Condition {
     pub(super) fn obstacle(&self, world: &World, past: &Past) -> String {
         let holds = |part: &&Self| part.holds(world, past);
         match self {
-            Self::All(all) => match all.iter().find(|part| !holds(part)) {
-                Some(missing) => missing.obstacle(world, past),
-                None => String::new(),
-            },
+            Self::All(all) if Comparison::of(self).is_none() => {
+                match all.iter().find(|part| !holds(part)) {
+                    Some(missing) => missing.obstacle(world, past),
+                    None => String::new(),
+                }
+            }
             Self::Any(any) => {
                 // Explain the alternative of which the most parts already hold.
                 let near = |choice: &&Self| match choice {

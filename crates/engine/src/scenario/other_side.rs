@@ -6,6 +6,7 @@
 //! attack. The conditions of such a step are about that side, so *committed* stands for confirmed.
 //! A condition that needs Raft, such as `S1 leads`, is an error there.
 
+use super::comparison;
 use super::condition::{Condition, Fate, ServerState};
 use super::error::PlayError;
 use super::view::{Show, View};
@@ -72,6 +73,10 @@ impl OtherSide {
             conditions.iter().try_fold(0, |count, part| Ok(count + usize::from(self.holds(part)?)))
         };
         let only_raft = || PlayError::OnlyRaft(condition.clone());
+        if let Some(comparison) = comparison::Comparison::of(condition) {
+            let actual = self.measure(comparison.subject).ok_or_else(only_raft)?;
+            return Ok(comparison.accepts(Some(actual)));
+        }
         Ok(match condition {
             Condition::Not(condition) => !self.holds(condition)?,
             Condition::All(conditions) => count_true(conditions)? == conditions.len(),
@@ -98,6 +103,19 @@ impl OtherSide {
             Condition::Server(id, state) => self.server_holds(*id, *state).ok_or_else(only_raft)?,
             _ => return Err(only_raft()),
         })
+    }
+
+    /// Returns the number that a condition is about, or `None` for one that only Raft has.
+    fn measure(&self, subject: &Condition) -> Option<u64> {
+        let (record, now) = self.moment();
+        match subject {
+            Condition::Balance(account, _) => record.best(now).balances.get(account).copied(),
+            Condition::Server(id, ServerState::Has(_) | ServerState::Log(_)) => {
+                let (_, state) = record.servers(now).find(|(server, _)| server == id)?;
+                Some(record.block(state.tip).block.height().0)
+            }
+            _ => None,
+        }
     }
 
     /// Returns `None` for a state that only Raft has.

@@ -8,9 +8,10 @@
 //! Each `cluster` line begins a *run*, which a [`Player`] executes. Budgets and limits count
 //! simulation steps.
 
+use super::annotations::Annotations;
+use super::intention::Inquiry;
 use super::runner::{Player, at};
 use super::statement::Statement;
-use super::view::Show;
 use super::{Playback, PreparedLesson, Scenario, ScenarioError};
 use raftbank_bank::base::Span;
 use raftbank_sim::sim::Simulation;
@@ -25,8 +26,7 @@ pub struct Preparation {
     player: Option<Player>,
     /// The remaining statements, each with its line.
     remaining: VecDeque<(usize, Statement)>,
-    /// The views that the remaining steps of the lesson open.
-    views: VecDeque<Option<Show>>,
+    annotations: Annotations,
     /// The line of the statement being executed.
     line: usize,
     /// The step limit that has yet to be handed to the player.
@@ -41,6 +41,9 @@ pub struct Preparation {
     /// The failure of the first attempt, kept while older engine revisions are tried.
     first_failure: Option<Box<Failure>>,
     may_fall_back: bool,
+    /// The search for the reason why an intended answer is wrong, which delays that error.
+    inquiry: Option<Inquiry>,
+    may_inquire: bool,
 }
 
 /// A failed attempt, with its players.
@@ -69,8 +72,10 @@ impl Preparation {
             min_progress: 0.0,
             first_failure: None,
             may_fall_back: true,
+            inquiry: None,
+            may_inquire: true,
             remaining,
-            views: scenario.views().into(),
+            annotations: Annotations::of(&scenario),
             scenario,
         }
     }
@@ -80,12 +85,23 @@ impl Preparation {
     ///
     /// Like [`play`](super::play), this retries a failing scenario on older engine revisions.
     pub fn advance(&mut self, steps: u64) -> Result<bool, ScenarioError> {
+        if let Some(inquiry) = &mut self.inquiry {
+            return inquiry.advance(steps).map_or(Ok(false), Err);
+        }
+
         // An attempt on an older revision also fails if it ends with an unexpected violation.
         let failure = match self.advance_attempt(steps) {
             Ok(true) if self.first_failure.is_some() && !self.is_accepted() => None,
             Ok(is_done) => return Ok(is_done),
             Err(error) => Some(error),
         };
+
+        // If an intended answer is wrong, further runs look for the cause.
+        let missed_mark = self.player.as_ref().and_then(|player| player.lesson.missed_mark);
+        if let (Some(line), Some(error), true) = (missed_mark, &failure, self.may_inquire) {
+            self.inquiry = Some(Inquiry::new(&self.scenario, line, error.clone(), self.max_steps));
+            return Ok(false);
+        }
 
         // The scenario is not retried after it has used up the step limit.
         let is_too_long = self.player.as_ref().is_some_and(|player| player.steps_left == 0);
@@ -114,6 +130,11 @@ impl Preparation {
         Self { may_fall_back: false, ..self }
     }
 
+    /// Makes a failure final, for the runs of an [`Inquiry`].
+    pub(super) fn without_inquiry(self) -> Self {
+        Self { may_inquire: false, ..self.exactly() }
+    }
+
     /// Whether every run is free of violations that the scenario does not expect.
     fn is_accepted(&self) -> bool {
         let mut players = self.finished.iter().chain(&self.player);
@@ -134,7 +155,8 @@ impl Preparation {
     /// Returns the simulation that is being stepped; `None` until a cluster is set up.
     #[doc(hidden)]
     pub fn simulation(&self) -> Option<&Simulation> {
-        self.player.as_ref().map(Player::stepped_simulation)
+        let in_inquiry = self.inquiry.as_ref().and_then(Inquiry::simulation);
+        in_inquiry.or(self.player.as_ref().map(Player::stepped_simulation))
     }
 
     /// Returns the current player, with its transcript so far; `None` if no cluster was set up.
@@ -171,7 +193,7 @@ impl Preparation {
                 self.limit = Some(player.steps_left);
                 self.finished.extend(self.player.take());
             }
-            Player::prepare_view(&mut self.player, &statement, &mut self.views);
+            self.annotations.hand_over(&mut self.player, line, &statement);
             Player::begin_statement(&mut self.player, line, &statement)?;
             steps = steps.saturating_sub(1);
         }

@@ -6,15 +6,16 @@
 //!
 //! A statement that takes simulated time leaves a [`PendingStep`], which can be executed in slices.
 
+use super::annotations::Annotations;
 use super::condition::Condition;
 use super::error::PlayError;
 use super::evaluate::{balances, most_advanced};
+use super::intention::Inquiry;
 use super::lesson_builder::{LessonBuilder, State};
 use super::opening::Opening;
 use super::pending::PendingStep;
 use super::statement::Statement;
 use super::transcript::Transcript;
-use super::view::Show;
 use super::{Past, Playback, Scenario, ScenarioError};
 use raftbank_bank::base::{Endpoint, ServerId, Time};
 use raftbank_bank::disk::Disk;
@@ -22,7 +23,6 @@ use raftbank_sim::check::Accountability;
 use raftbank_sim::sim::{Action, Disks, Simulation};
 use raftbank_sim::trace::EventId;
 use raftbank_why as why;
-use std::collections::VecDeque;
 
 /// The interpreter for one run of a scenario.
 #[derive(Clone, Debug)]
@@ -76,7 +76,7 @@ fn play_runs(scenario: &Scenario) -> Result<(Vec<Vec<String>>, Simulation, bool)
     let mut is_accepted = true;
     let mut player: Option<Player> = None;
     let mut outputs = Vec::new();
-    let mut views = scenario.views().into();
+    let mut notes = Annotations::of(scenario);
     for block in &scenario.blocks {
         let mut output = Vec::new();
         for (line, statement) in &block.statements {
@@ -85,17 +85,26 @@ fn play_runs(scenario: &Scenario) -> Result<(Vec<Vec<String>>, Simulation, bool)
                 output.extend(earlier.take_output());
                 is_accepted &= scenario.accepts(&earlier.simulation);
             }
-            Player::prepare_view(&mut player, statement, &mut views);
+            notes.hand_over(&mut player, *line, statement);
             let result = Player::play_statement(&mut player, *line, statement);
+            let result = result.map_err(|error| with_cause(error, scenario, player.as_ref()));
             result.map_err(|error| with_transcript(error, player.as_mut()))?;
         }
         output.extend(player.iter_mut().flat_map(Player::take_output));
         outputs.push(output);
     }
     let mut player = player.expect("a parsed scenario sets up a cluster");
-    player.finish()?;
+    player.finish().map_err(|error| with_cause(error, scenario, Some(&player)))?;
     is_accepted &= scenario.accepts(&player.simulation);
     Ok((outputs, player.simulation, is_accepted))
+}
+
+/// Adds the extension that is to blame, if the error is about an intended answer.
+fn with_cause(error: ScenarioError, scenario: &Scenario, player: Option<&Player>) -> ScenarioError {
+    match player.and_then(|player| player.lesson.missed_mark) {
+        Some(line) => Inquiry::new(scenario, line, error, u64::MAX).finish(),
+        None => error,
+    }
 }
 
 fn with_transcript(mut error: ScenarioError, player: Option<&mut Player>) -> ScenarioError {
@@ -294,18 +303,6 @@ impl Player {
     fn close_step(&mut self) -> Result<(), ScenarioError> {
         let (lesson, mut state) = self.lesson_and_state();
         lesson.close_step(&mut state)
-    }
-
-    /// If this statement begins a lesson step, hands the lesson the view that the step's `show`
-    /// line opens, which is the next of `views`.
-    pub(super) fn prepare_view(
-        player: &mut Option<Self>,
-        statement: &Statement,
-        views: &mut VecDeque<Option<Show>>,
-    ) {
-        if let (Some(player), Statement::Step(_)) = (player, statement) {
-            player.lesson.next_view = views.pop_front().flatten();
-        }
     }
 
     /// Ends the run: evaluates the last question and checks the challenge's solution.

@@ -19,7 +19,7 @@
 //! transcript.
 
 use super::opening::Opening;
-use super::statement::{Statement, statement};
+use super::statement::{Statement, statements};
 use super::view::{Show, show};
 use super::{ScenarioError, order};
 use raftbank_input::{self as input, InputError};
@@ -80,6 +80,7 @@ impl Scenario {
             return Err(error(text.lines().count(), message));
         }
         order::check(&statements, &shows)?;
+        scenario.check_marks()?;
         Ok(scenario)
     }
 
@@ -101,7 +102,7 @@ impl Scenario {
             }
             if let (Ok(Some(view)), Some(last)) = (show(0, line), views.last_mut()) {
                 *last = Some(view);
-            } else if matches!(statement(0, line), Ok(Statement::Step(_))) {
+            } else if matches!(statements(0, line).as_deref(), Ok([Statement::Step(_)])) {
                 views.push(None);
             }
         }
@@ -162,7 +163,10 @@ fn blocks(text: &str) -> Result<(Vec<Block>, Vec<usize>), ScenarioError> {
             if !line.is_empty() && !line.trim_start().starts_with('#') {
                 match show(number, line)? {
                     Some(_) => shows.push(number),
-                    None => block.statements.push((number, statement(number, line)?)),
+                    None => {
+                        let parsed = statements(number, line)?.into_iter();
+                        block.statements.extend(parsed.map(|statement| (number, statement)));
+                    }
                 }
             }
         }

@@ -5,6 +5,7 @@
 //! `runner` executes them.
 
 use super::ScenarioError;
+use super::advice::advise;
 use super::condition::{Condition, condition, whole_number};
 use super::goal::{Forbidden, Goal};
 use super::lesson_statement::lesson_statement;
@@ -13,6 +14,7 @@ use super::seek::Seek;
 use raftbank_bank::base::{Endpoint, ServerId, Span};
 use raftbank_sim::action::cursor::Cursor;
 use raftbank_sim::action::parse::{self, AN_ACTION};
+use raftbank_sim::action::parse_action;
 use raftbank_sim::action::values::{A_SPAN, span};
 use raftbank_sim::sim::Action;
 use raftbank_why::Question;
@@ -29,7 +31,22 @@ const STATEMENTS: &str = "'title', 'cluster', 'seek', 'step', 'spotlight', 'capt
                           'hint', 'success', 'solution', 'run', 'expect', 'check', 'why', \
                           'change'";
 
-/// One parsed line of a scenario.
+/// The actions on one server that a line may apply to several. `isolate` is not among them, because
+/// it would be unclear whether those servers still reach each other.
+const ON_EACH_SERVER: [&str; 10] = [
+    "crash",
+    "restart",
+    "stop",
+    "pause",
+    "resume",
+    "nudge",
+    "snapshot",
+    "repair",
+    "cancel repair",
+    "fill disk",
+];
+
+/// One parsed line of a scenario. An action on several servers gives one statement for each.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Statement {
     /// `title "…"`: the name shown in lists.
@@ -46,7 +63,8 @@ pub enum Statement {
     Caption(String),
     /// `predict "…"`: asks the reader what will be true at the end of the step.
     Predict(String),
-    /// `answer "…" if …`: an answer, which is right if the condition holds then.
+    /// `answer "…" if …`: an answer, which is right if the condition holds then. The word
+    /// `intended` after it is not stored here: the [`Scenario`](super::Scenario) keeps it.
     Answer { text: String, condition: Condition },
     /// `because "…"`: why the answer above it is right or wrong.
     Because(String),
@@ -92,11 +110,42 @@ pub enum Statement {
 }
 
 /// Parses a line that is neither blank nor a comment.
-pub(super) fn statement(line: usize, text: &str) -> Result<Statement, ScenarioError> {
-    let mut cursor = Cursor::new(line, text);
+pub(super) fn statements(line: usize, text: &str) -> Result<Vec<Statement>, ScenarioError> {
+    take_line(Cursor::new(line, text)).map_err(|error| advise(text, error))
+}
+
+fn take_line(mut cursor: Cursor<'_>) -> Result<Vec<Statement>, ScenarioError> {
+    for verb in ON_EACH_SERVER {
+        let mut rest = cursor.clone();
+        if verb.split(' ').all(|word| rest.take(word)) {
+            let act = |server| parse_action(&format!("{verb} {server}")).map(Statement::Act);
+            return servers(&mut rest)?.into_iter().map(act).collect();
+        }
+    }
     let statement = take(&mut cursor)?;
     cursor.end()?;
-    Ok(statement)
+    Ok(vec![statement])
+}
+
+/// Parses the rest of the line as servers: `S1 S2 S3`, `S1,S2` or `S1, S2 and S3`.
+fn servers(cursor: &mut Cursor<'_>) -> Result<Vec<ServerId>, ScenarioError> {
+    let mut servers = Vec::new();
+    loop {
+        let at = cursor.at();
+        let name = cursor.peek().and_then(|word| word.text.split(',').next()).unwrap_or_default();
+        let server =
+            ServerId::of_bank(name).map_err(|_| cursor.unexpected("a server, S1 to S9"))?;
+        if servers.contains(&server) {
+            return Err(cursor.error(at, format!("{server} is named twice")));
+        }
+        servers.push(server);
+        cursor.take_prefix(name);
+        if cursor.peek().is_none() {
+            return Ok(servers);
+        }
+        cursor.take_prefix(",");
+        cursor.take("and");
+    }
 }
 
 fn take(cursor: &mut Cursor<'_>) -> Result<Statement, ScenarioError> {

@@ -3,10 +3,12 @@
 use super::*;
 use expect_test::{Expect, expect};
 
-/// Returns the parse error of a scenario whose second line is this one.
+/// Returns the parse error of a scenario whose second line is this one, without the advice that
+/// `author_tests` checks.
 fn error_of_line(line: &str) -> String {
     let text = format!("# A claim.\n{line}\n");
-    Scenario::parse(&text).expect_err(line).to_string()
+    let error = Scenario::parse(&text).expect_err(line).to_string();
+    error.split(". Write ").next().unwrap().to_owned()
 }
 
 /// Returns the error of a scenario that parses, but fails when it is played.
@@ -164,6 +166,8 @@ fn conditions_round_trip_through_their_text() {
         "S1 dropped 2",
         "S1 leads and not S2 up or a leader",
         "S1 mining",
+        "S1 term > 1 and not Alice <= 10 or total != 20",
+        "Bob #5 balance >= 6 and S2 commits = 3 and S2 has < 10 and S2 log == 0",
     ] {
         let mut cursor = raftbank_sim::action::cursor::Cursor::new(1, text);
         let condition =
