@@ -1,17 +1,18 @@
-//! The lesson editor's logic: the starting template, and locating errors in the text.
+//! The lesson editor's logic: the starting template, the drafts, and locating errors in the text.
 
+pub(crate) mod drafts;
 pub(crate) mod reference;
 
 use raftbank_engine::scenario::{Scenario, ScenarioError};
 
-/// The editor's initial text.
+/// The editor's initial text. Like the course's lessons, it uses Raft as in the paper.
 pub const TEMPLATE: &str = "\
 # A payment is made once, even if its leader crashes.
 title \"A crash during a payment\"
-cluster servers=3 leader=S1 Alice=10 Bob=0 revision=5
+cluster servers=3 leader=S1 Alice=10 Bob=0 off=pre-vote,check-quorum revision=5
 step \"Alice pays, and the leader crashes.\"
 predict \"Is Bob paid twice?\"
-answer \"No\" if Bob 4
+answer \"No\" if Bob 4 intended
 answer \"Yes\" if Bob 8
 Alice: transfer Bob 4
 run 100ms
@@ -69,6 +70,11 @@ mod tests {
             TEMPLATE.contains(&format!(" revision={}\n", raftbank_bank::base::Revision::CURRENT))
         );
         assert_eq!(Problem::check_syntax(TEMPLATE), None);
+        assert!(scenario.opening().config.rules.are_as_in_paper());
+
+        let wrong = TEMPLATE.replace(" intended", "").replace("Bob 8", "Bob 8 intended");
+        let error = raftbank_engine::scenario::prepare_lesson(&Scenario::parse(&wrong).unwrap());
+        assert_eq!(Problem::new(&wrong, &error.unwrap_err()).line, 7);
     }
 
     #[test]

@@ -2,18 +2,22 @@
 //! saved in localStorage.
 
 use crate::features::learn::Learn;
+use crate::features::learn::editor::Problem;
+use crate::features::learn::editor::drafts::Drafts;
 use crate::features::learn::editor::reference::{SECTIONS, Section};
-use crate::features::learn::editor::{Problem, TEMPLATE};
 use crate::model::command::Command;
 use crate::platform::browser;
 use crate::widgets::press::{on, value_of};
+use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::{HtmlElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-/// localStorage keys of the draft and of the draft before it, separate from the bank's keys.
-const DRAFT_KEY: &str = "raftbank-draft";
-const PREVIOUS_DRAFT_KEY: &str = "raftbank-draft-before";
+thread_local! {
+    /// The drafts since this tab first showed them, and whether they are stored. They outlive the
+    /// editor, so that playing a text does not lose it if the storage has refused it.
+    static LATEST: RefCell<Option<(Drafts, bool)>> = const { RefCell::new(None) };
+}
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
@@ -25,9 +29,9 @@ pub(crate) struct Props {
 #[component]
 pub(crate) fn Editor(props: &Props) -> Html {
     let Props { learn, send, on_back } = props;
-    let draft =
-        use_state(|| browser::storage_get(DRAFT_KEY).unwrap_or_else(|| TEMPLATE.to_owned()));
-    let earlier = use_state(|| browser::storage_get(PREVIOUS_DRAFT_KEY));
+    let shown = use_state(current);
+    let (drafts, is_stored) = &*shown;
+    let draft = &drafts.text;
     let (area, margin) = (use_node_ref(), use_node_ref());
     // An error from playing the lesson is shown until the text changes.
     let is_changed = use_state_eq(|| true);
@@ -35,11 +39,9 @@ pub(crate) fn Editor(props: &Props) -> Html {
     // When the user asks to see the run as scenario text, that text replaces the draft. The user
     // can restore the old draft.
     use_effect_with(learn.run_text.clone(), {
-        let (draft, earlier) = (draft.clone(), earlier.clone());
+        let shown = shown.setter();
         move |text| {
-            if let Some(text) = text.as_deref().filter(|text| **text != **draft) {
-                replace(&draft, &earlier, text);
-            }
+            update(&shown, &|drafts| text.as_ref().is_some_and(|text| drafts.show_run(text)))
         }
     });
     use_effect_with(learn.problem.clone(), {
@@ -51,13 +53,14 @@ pub(crate) fn Editor(props: &Props) -> Html {
             }
         }
     });
-    let setters = (draft.setter(), is_changed.setter(), copied.setter());
-    let oninput = on(setters, |(draft, is_changed, copied), event: InputEvent| {
-        let text = value_of(&event);
-        browser::storage_set(DRAFT_KEY, &text);
+    let setters = (shown.setter(), is_changed.setter(), copied.setter());
+    let oninput = on(setters, |(shown, is_changed, copied), event: InputEvent| {
         is_changed.set(true);
         copied.set(None);
-        draft.set(text);
+        update(shown, &|drafts| {
+            drafts.text = value_of(&event);
+            true
+        });
     });
 
     // The line numbers are an element of their own, which must follow the text.
@@ -67,28 +70,28 @@ pub(crate) fn Editor(props: &Props) -> Html {
             margin.set_scroll_top(area.scroll_top());
         }
     });
-    let play = on((send.clone(), draft.clone()), |(send, draft), ()| {
-        send.emit(Command::Scenario(draft.as_str().into()));
-    });
+    let play = send.reform(|()| Command::Scenario(current().0.text.as_str().into()));
     let onkeydown = on(play.clone(), move |play, event: KeyboardEvent| {
         if event.key() == "Enter" && (event.ctrl_key() || event.meta_key()) {
             event.prevent_default();
             play.emit(());
         }
     });
-    let copy = on((draft.clone(), copied.setter()), move |(draft, copied), _: MouseEvent| {
+    let copy = on(copied.setter(), move |copied, _: MouseEvent| {
         let copied = copied.clone();
-        browser::copy(draft.to_string(), move |done| copied.set(Some(done)));
+        browser::copy(current().0.text, move |done| copied.set(Some(done)));
     });
-    let restore = (*earlier).clone().filter(|text| *text != **draft).map(|text| {
-        let (draft, earlier) = (draft.clone(), earlier.clone());
-        Callback::from(move |_: MouseEvent| replace(&draft, &earlier, &text))
+    let restore = drafts.previous().map(|_| {
+        on((shown.setter(), is_changed.setter()), |(shown, is_changed), _: MouseEvent| {
+            is_changed.set(true);
+            update(shown, &|drafts| {
+                drafts.restore();
+                true
+            });
+        })
     });
 
-    // A write to the storage can fail, so the draft is read back to see whether it is saved.
-    let stored = browser::storage_get(DRAFT_KEY);
-    let is_stored = stored.as_deref().unwrap_or(TEMPLATE) == *draft;
-    let syntax_error = || Problem::check_syntax(&draft).map(Rc::new);
+    let syntax_error = || Problem::check_syntax(draft).map(Rc::new);
     let problem = if *is_changed { syntax_error() } else { learn.problem.clone() };
     // The line of the error is marked in the margin.
     let wrong = problem.as_ref().map(|problem| problem.line);
@@ -113,7 +116,7 @@ pub(crate) fn Editor(props: &Props) -> Html {
                         Some(false) => "The browser did not allow copying. Select the text and copy it yourself.",
                     } }</p>
                 }
-                if !is_stored {
+                if !*is_stored {
                     <p class="wrong" role="alert">{ "This text is not saved, because the browser’s storage is full or blocked. Copy it before you leave." }</p>
                 }
                 <p class="own">
@@ -131,7 +134,7 @@ pub(crate) fn Editor(props: &Props) -> Html {
                     }) }
                 </div>
                 <textarea ref={area} aria-label="Text of the lesson" wrap="off" spellcheck="false" autocapitalize="off"
-                    value={(*draft).clone()} {oninput} {onscroll} {onkeydown} aria-invalid={problem.is_some().to_string()} />
+                    value={draft.clone()} {oninput} {onscroll} {onkeydown} aria-invalid={problem.is_some().to_string()} />
             </div>
             <aside class="reference" aria-label="Reference" tabindex="0">
                 <h2>{ "Reference" }</h2>
@@ -153,17 +156,21 @@ fn reference(section: &Section, is_open: bool) -> Html {
     }
 }
 
-/// Replaces the draft, and keeps the old one so that it can be restored.
-fn replace(draft: &UseStateHandle<String>, earlier: &UseStateHandle<Option<String>>, text: &str) {
-    let is_worth_keeping = **draft != TEMPLATE;
-    // The stored draft is overwritten only once it has a stored copy.
-    if !is_worth_keeping || browser::try_storage_set(PREVIOUS_DRAFT_KEY, draft) {
-        browser::storage_set(DRAFT_KEY, text);
+/// Returns the drafts as this tab last had them, or else as they are stored.
+fn current() -> (Drafts, bool) {
+    let load = || (Drafts::load(&browser::storage_get), true);
+    LATEST.with_borrow_mut(|latest| latest.get_or_insert_with(load).clone())
+}
+
+/// Changes the drafts, and stores and shows them if `change` returns true.
+fn update(shown: &UseStateSetter<(Drafts, bool)>, change: &dyn Fn(&mut Drafts) -> bool) {
+    let (mut drafts, _) = current();
+    drafts.catch_up(&browser::storage_get);
+    if change(&mut drafts) {
+        let is_stored = drafts.save(&mut browser::try_storage_set);
+        LATEST.set(Some((drafts.clone(), is_stored)));
+        shown.set((drafts, is_stored));
     }
-    if is_worth_keeping {
-        earlier.set(Some((**draft).clone()));
-    }
-    draft.set(text.to_owned());
 }
 
 /// Selects the text at which an error occurs.

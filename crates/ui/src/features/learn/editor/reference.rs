@@ -14,7 +14,10 @@ pub(crate) const SECTIONS: [Section; 6] = [
         rows: &[
             ("# One server may fail.", "the first line: the conclusion"),
             ("title \"A crash\"", "the title; avoid spoilers"),
-            ("cluster servers=3 leader=S1", "the cluster; after a step, another run"),
+            (
+                "cluster servers=3 leader=S1 off=pre-vote,check-quorum",
+                "the cluster, here with Raft as in the paper; after a step, another run",
+            ),
             ("seek seed 1-99 where S1 leads within 2s", "finds a seed for a lucky event"),
             ("step \"S1 leads.\"", "a sentence for the reader"),
             ("spotlight S1 Alice", "highlights servers and clients"),
@@ -22,8 +25,8 @@ pub(crate) const SECTIONS: [Section; 6] = [
             ("show ledger", "opens a view: ledger, chain, compare, or race 30% 5"),
             ("expect S1 leads", "what must be true now"),
             (
-                "predict \"Who leads next?\"\nanswer \"Nobody\" if no leader\nanswer \"Another\" if a leader\nbecause \"They vote.\"",
-                "a question; one answer must hold when the step ends",
+                "predict \"Who leads next?\"\nanswer \"Nobody\" if no leader\nanswer \"Another\" if a leader intended\nbecause \"They vote.\"",
+                "a question; one answer must hold when the step ends. If you mark one as intended, Play checks that it is that one",
             ),
             ("run 2s\nrun until a leader within 5s", "lets time pass"),
             ("later", "ends the step; the rest is not watched"),
@@ -45,7 +48,7 @@ pub(crate) const SECTIONS: [Section; 6] = [
         name: "Actions",
         rows: &[
             ("Alice: transfer Bob 4 via S2\nAlice: balance", "clients"),
-            ("crash S1\nrestart S1\nstop S1\npause S1\nresume S1", "servers"),
+            ("crash S1 S2\nrestart S1\nstop S1\npause S1\nresume S1", "servers, one or several"),
             (
                 "isolate S1\npartition S1 | S2 S3\ncut S1 -> S2\nmend S1 -> S2\nunite\nheal",
                 "network faults; unite ends a partition, heal restores every link",
@@ -75,6 +78,7 @@ pub(crate) const SECTIONS: [Section; 6] = [
                 "Alice answered\nAlice retries\nAlice #1 pending\nAlice #1 committed\nAlice #1 refused\nAlice #1 balance 6",
                 "requests",
             ),
+            ("Alice < 10\nS1 term > 1\nS1 log != 3", "comparisons: <, <=, =, !=, >=, >"),
             ("broken \"Election Safety\"", "an invariant was violated"),
             ("not S1 leads and S2 up or quiet", "not, and, or bind in this order"),
         ],
