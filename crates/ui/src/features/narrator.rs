@@ -54,11 +54,6 @@ impl NarrationInput<'_> {
     fn is_from_lab(&self) -> bool {
         self.guest.is_some_and(|imported| imported.origin == Origin::Lab)
     }
-
-    /// Whether the run is a lesson's or the Log lab's, which may show Raft without its extensions.
-    fn teaches(&self) -> bool {
-        self.lesson.is_some() || self.is_from_lesson || self.is_from_lab()
-    }
 }
 
 /// Chooses the sidebar's narration, and remembers what the visitor has seen.
@@ -95,7 +90,7 @@ impl Narrator {
         if input.lesson.is_none_or(LessonPlayer::is_away) {
             narration.actions = Some(Actions::of(world, trace));
         }
-        narration.rules_off = rules::count_off(world.config().rules, input.teaches());
+        narration.rules_off = rules::missing(world.config().rules).count();
         narration
     }
 

@@ -8,7 +8,7 @@ use raftbank_host::{Server, Site};
 use serde_json::{Value, json};
 use std::fs;
 
-const RULE: &str = "Check every block before you accept it (not part of Raft).";
+const RULE: &str = "verification Check every block before you accept it (not part of Raft).";
 
 /// Script that counts the workers that were started and not terminated.
 pub const COUNT_WORKERS: &str = "

@@ -34,6 +34,26 @@ pub async fn the_originals_set_up_is_one_press_and_can_be_undone(page: &Page) {
     assert_eq!(set_up(page).await, before);
 }
 
+/// *Why?* names pre-vote and leads to a bank without it, which is saved and has a way back.
+pub async fn the_papers_raft_is_one_press(page: &Page) {
+    page.region("Cluster").appears().await;
+    let lose_majority = "for (const id of [1, 2, 3]) raftbank.act(`crash S${id}`);
+                         return raftbank.run(3000)";
+    page.run(lose_majority, vec![]).await;
+    let sidebar = page.sidebar();
+    sidebar.button("Why?").click().await;
+    sidebar.shows("Pre-vote, an extension that Figure").await;
+    sidebar.button("Start again with Raft as in the paper").click().await;
+    page.button("Raft as in the paper").appears().await;
+
+    page.reload().await;
+    page.button("Raft as in the paper").click().await;
+    assert_eq!(page.state().await["safety"]["rules_off"], json!(["pre-vote", "check-quorum"]));
+    sidebar.button("Raft with extensions").click().await;
+    sidebar.button("Raft as in the paper").appears().await;
+    assert_eq!(page.state().await["safety"]["rules_off"], json!([]));
+}
+
 pub async fn saved_state_and_logs_are_two_presses_away(page: &Page) {
     page.region("Cluster").appears().await;
     page.run("return raftbank.run(1500)", vec![]).await;

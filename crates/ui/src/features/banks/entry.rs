@@ -31,6 +31,8 @@ pub(crate) struct Entry {
     pub servers: u8,
     /// The number of Raft's and the bank's rules that are switched off.
     pub rules_off: usize,
+    /// Whether those are exactly the extensions that the Raft paper lacks.
+    pub is_as_in_paper: bool,
     /// The committed balances. A bank that cannot be read has none.
     pub balances: Vec<(String, u64)>,
     pub payments: PaymentCount,
@@ -73,6 +75,7 @@ impl Entry {
         let config = simulation.world().config();
         self.servers = config.servers;
         self.rules_off = config.rules.off().count();
+        self.is_as_in_paper = config.rules.are_as_in_paper();
         let balances = committed.balances().iter();
         self.balances = balances.map(|(account, held)| (account.to_string(), *held)).collect();
 

@@ -109,7 +109,11 @@ impl Row {
         let balances = entry.balances.iter().map(balance).collect::<Vec<_>>().join(", ");
         let payments = entry.payments.to_string();
         let mut details = vec![payments.clone(), count(entry.servers.into(), "server")];
-        details.extend((entry.rules_off > 0).then(|| count(entry.rules_off, "rule") + " off"));
+        if entry.is_as_in_paper {
+            details.push("Raft as in the paper".to_owned());
+        } else if entry.rules_off > 0 {
+            details.push(count(entry.rules_off, "rule") + " off");
+        }
         details.push(last_use.to_owned());
         let question = format!("Delete “{name}”, with {payments}? You can’t undo that.");
         Self { id, name, balances, details: details.join(" · "), question, is_shown }

@@ -11,6 +11,8 @@
 
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod component;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod extension_tests;
 pub(crate) mod json;
 pub(crate) mod paper;
 #[cfg(all(test, not(target_arch = "wasm32")))]
@@ -48,6 +50,8 @@ pub struct Inspector {
     pub name: String,
     /// The explanation, in one or two sentences.
     pub say: String,
+    /// The sentences that name the extensions of Raft behind the answer to a "Why?" question.
+    pub extensions: Vec<String>,
     /// The question behind the "Why?" button.
     pub ask: Option<Question>,
     /// The request that this is about, with its status.

@@ -3,7 +3,7 @@
 
 use super::view_model::{act, entry};
 use super::{Entry, Group};
-use crate::features::settings::preset::Preset;
+use crate::features::settings::preset::{Preset, current_config};
 use crate::features::timeline::SPEEDS;
 use crate::model::command::{Command, Download};
 use crate::model::queries::{leader, most_advanced};
@@ -12,28 +12,19 @@ use crate::model::workspace::{Query, Tab, WorkspaceCommand};
 use crate::widgets::Icon;
 use raftbank_bank::bank::Operation;
 use raftbank_bank::base::{ClientId, Index, ServerId, shared_sort};
-use raftbank_sim::sim::{Action, Chaos, Config, World};
+use raftbank_sim::sim::{Action, World};
 use std::cmp::Ordering;
 
 /// Real time, and the speeds that are listed first, in virtual microseconds per real millisecond.
 const REAL_TIME: u64 = 1_000;
 const COMMON_SPEEDS: [u64; 4] = [20, 100, REAL_TIME, 10_000];
 
-/// Returns the settings for a new bank: those of this one, with the network as the user left it.
-/// While random faults are on, the network's present settings may be theirs, so the configured ones
-/// are used.
-pub(crate) fn current_config(world: &World) -> Config {
-    let config = world.config().clone();
-    match world.chaos() {
-        Chaos::Off => Config { network: *world.channel().settings(), ..config },
-        _ => config,
-    }
-}
-
-pub(crate) fn presets(world: &World) -> [Entry; 2] {
+pub(crate) fn presets(world: &World) -> [Entry; 3] {
     let config = current_config(world);
     let original = (Preset::original(&config), "the original’s set-up setup preset");
-    [original, (Preset::standard(&config), "setup preset")].map(|(preset, also)| Entry {
+    let raft =
+        (Preset::other_raft(&config), "figure 2 plain extensions prevote checkquorum preset");
+    [raft, original, (Preset::standard(&config), "setup preset")].map(|(preset, also)| Entry {
         also,
         ..entry(Group::Do, Icon::Restart, preset.name, &preset.summary, preset.command)
     })

@@ -154,6 +154,8 @@ fn a_newcomers_words_find_their_part_of_the_page() {
         ("balance, check balance bob", "Check Bob’s balance"),
         ("about, credits, license, version, authors", "About"),
         ("original, original setup, the original's set-up", "Three servers, slow network"),
+        ("paper, raft as in the paper, figure 2, pre-vote, check-quorum", "Raft as in the paper"),
+        ("pre-vote, check-quorum, extensions", "Rules"),
         ("blockchain, blocks", "Chain"),
         ("channel, channel log", "Channel log"),
         ("s3 log", "S3’s log"),

@@ -1,9 +1,9 @@
 //! Builds palette entries from queries that state their own values: a payment, or a cluster's size.
 //! For a payment that is not possible, the entry says why.
 
-use super::controls::current_config;
 use super::view_model::entry;
 use super::{Entry, Group};
+use crate::features::settings::preset::current_config;
 use crate::model::command::Command;
 use crate::model::queries::client_ids;
 use crate::model::selection::Panel;

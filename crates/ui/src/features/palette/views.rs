@@ -14,7 +14,7 @@ use crate::widgets::Icon;
 const PANELS: [(Panel, &str, &str, &str); 13] = [
     (Panel::ThisRun, "Settings", "seed, load, rules", "this run options preferences configure random faults chaos"),
     (Panel::Banks, "Your banks", "open, rename, download or delete one", "restore previous old saved recover list"),
-    (Panel::Rules, "Rules", "switch one off and see what breaks", ""),
+    (Panel::Rules, "Rules", "switch one off and see what breaks", "pre-vote prevote check-quorum checkquorum extensions"),
     (Panel::Network, "Network", "delay, loss and duplication", "settings latency lag packet channel"),
     (Panel::Members, "Servers and clients", "how many, and their opening balances", "settings add more number of nodes accounts size"),
     (Panel::Timing, "Mining and timers", "difficulty, timeouts, block size", "settings nonce hash rate proof of work heartbeat election"),

@@ -5,6 +5,7 @@ mod fields;
 use super::SettingsSummary;
 use super::form::{Errors, Form};
 use super::preset::Preset;
+use crate::features::sidebar::rules::missing;
 use crate::model::command::{Command, SearchCommand};
 use crate::model::queries::rules::{demo_lesson, label, risk};
 use crate::model::selection::Panel;
@@ -139,17 +140,22 @@ fn preset((position, preset): (usize, Preset), send: &Callback<Command>) -> Html
 }
 
 fn rules_view(rules: Rules, send: &Callback<Command>) -> Html {
-    let off: Vec<Rule> = rules.off().collect();
+    let off: Vec<Rule> = missing(rules).collect();
     let headline = match off.as_slice() {
+        [] if rules.are_as_in_paper() => "This is Raft as in the paper.".to_owned(),
         [] => "Switch a rule off, and see what it is for.".to_owned(),
         [one] => format!("One rule is off. {}", risk(*one)),
         several => format!("{} rules are off. Any invariant may be violated now.", several.len()),
     };
+
+    // The extensions come first, because a reader of the paper looks for them.
+    let others = Rule::ALL.into_iter().filter(|rule| !Rule::EXTENSIONS.contains(rule));
+    let switches = Rule::EXTENSIONS.into_iter().chain(others);
     html! {
         <>
             { head("Rules", send) }
             <h1 class="headline">{ headline }</h1>
-            <ul class="switches all">{ for Rule::ALL.into_iter().map(|rule| switch(rule, rules, send)) }</ul>
+            <ul class="switches all">{ for switches.map(|rule| switch(rule, rules, send)) }</ul>
         </>
     }
 }
@@ -157,17 +163,21 @@ fn rules_view(rules: Rules, send: &Callback<Command>) -> Html {
 fn switch(rule: Rule, rules: Rules, send: &Callback<Command>) -> Html {
     let is_on = rules.is_on(rule);
     let switched = if is_on { rules.without(rule) } else { rules.with(rule) };
+    // Raft is safe without its extensions, so their absence gets no warning.
+    let is_warning = !is_on && !Rule::EXTENSIONS.contains(&rule);
     let lesson = if is_on { None } else { demo_lesson(rule) };
     html! {
-        <li key={rule.name()} class={(!is_on).then_some("is-off")}>
+        <li key={rule.name()} class={is_warning.then_some("is-off")}>
             <button role="switch" aria-checked={is_on.to_string()} title={rule.source()}
                 onclick={press(send, Command::Rules(switched))}>
-                <span>{ label(rule) }</span><i></i>
+                <span><b>{ rule.name() }</b>{ " " }{ label(rule) }</span><i></i>
             </button>
             if let Some(lesson) = lesson {
-                <button class="why" onclick={press(send, Command::Lesson(lesson.name))}>{ "See it break" }</button>
+                <button class="why" onclick={press(send, Command::Lesson(lesson.name))}>
+                    { if is_warning { "See it break" } else { "See what it is for" } }
+                </button>
             }
-            if !is_on && rule.is_on_by_default() {
+            if is_warning && rule.is_on_by_default() {
                 <button class="why" onclick={press(send, Command::Search(SearchCommand::Start))}>{ "Find a failure" }</button>
             }
         </li>

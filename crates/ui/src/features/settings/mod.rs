@@ -50,13 +50,14 @@ impl SettingsSummary {
         }
     }
 
-    /// Summarises the rules for the overview: `all 15 on`, `1 is off`.
+    /// Summarises the rules for the overview: `all 15 on`, `1 is off`, `as in the paper`.
     pub(crate) fn rules_summary(&self) -> String {
         match self.rules.off().count() {
             0 => {
                 let is_on = |rule: &Rule| self.rules.is_on(*rule);
                 format!("all {} on", Rule::ALL.into_iter().filter(is_on).count())
             }
+            _ if self.rules.are_as_in_paper() => "as in the paper".to_owned(),
             1 => "1 is off".to_owned(),
             off => format!("{off} are off"),
         }
@@ -94,5 +95,7 @@ mod tests {
         assert_eq!(summary(Config::original()).timing, "as in the original");
         let rules = Rules::ALL_ON.without(Rule::PreVote);
         assert_eq!(summary(Config { rules, ..Config::default() }).rules_summary(), "1 is off");
+        let paper = Config { rules: rules.without_extensions(), ..Config::default() };
+        assert_eq!(summary(paper).rules_summary(), "as in the paper");
     }
 }

@@ -2,8 +2,8 @@
 
 use crate::model::command::Command;
 use crate::text::decimal::decimal;
-use raftbank_bank::base::Span;
-use raftbank_sim::sim::Config;
+use raftbank_bank::base::{Rules, Span};
+use raftbank_sim::sim::{Chaos, Config, World};
 use raftbank_text::count;
 
 /// A button that starts a new bank with complete settings.
@@ -20,9 +20,27 @@ pub(crate) struct Preset {
 impl Preset {
     /// Lists the presets that would change the `current` settings.
     pub(crate) fn offered(current: &Config) -> Vec<Self> {
-        let presets = [Self::original(current), Self::standard(current)];
+        let presets = [Self::other_raft(current), Self::original(current), Self::standard(current)];
         let unchanged = Command::ResetWith(Box::new(current.clone()));
         presets.into_iter().filter(|preset| preset.command != unchanged).collect()
+    }
+
+    /// Returns Raft as in the paper or, if the `current` settings are that, the way back. Both have
+    /// every other rule on, and keep the signatures and all other settings as they are.
+    pub(crate) fn other_raft(current: &Config) -> Self {
+        let all_on = current.rules.off().fold(current.rules, Rules::with);
+        let (name, about, summary, rules) = if current.rules.are_as_in_paper() {
+            let about = "This bank runs Raft as in the paper. Starts again with pre-vote and \
+                         check-quorum.";
+            ("Raft with extensions", about, "a new bank with pre-vote and check-quorum", all_on)
+        } else {
+            let about = "Starts again without pre-vote and check-quorum, so terms rise while there \
+                         is no majority.";
+            let summary = "a new bank without pre-vote and check-quorum";
+            ("Raft as in the paper", about, summary, all_on.without_extensions())
+        };
+        let command = Command::ResetWith(Box::new(Config { rules, ..current.clone() }));
+        Self { name, about: about.to_owned(), summary: summary.to_owned(), command }
     }
 
     /// Returns the settings of the original program: three servers, and seconds of delay.
@@ -51,6 +69,17 @@ impl Preset {
     }
 }
 
+/// Returns the settings for a new bank: those of this one, with the network as the user left it.
+/// While random faults are on, the network's present settings may be theirs, so the configured ones
+/// are used.
+pub(crate) fn current_config(world: &World) -> Config {
+    let config = world.config().clone();
+    match world.chaos() {
+        Chaos::Off => Config { network: *world.channel().settings(), ..config },
+        _ => config,
+    }
+}
+
 /// Formats a range of durations: `10–30 ms`, `1–5 s`.
 pub(super) fn range(min: Span, max: Span) -> String {
     let (scale, unit) = if min >= Span::secs(1) { (1_000_000, "s") } else { (1000, "ms") };
@@ -60,7 +89,7 @@ pub(super) fn range(min: Span, max: Span) -> String {
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests {
     use super::*;
-    use raftbank_bank::base::{Rule, Rules};
+    use raftbank_bank::base::Rule;
 
     fn names(current: &Config) -> Vec<&'static str> {
         Preset::offered(current).iter().map(|preset| preset.name).collect()
@@ -86,8 +115,22 @@ mod tests {
 
     #[test]
     fn only_presets_that_change_something_are_offered() {
-        assert_eq!(names(&Config::default()), ["Three servers, slow network"]);
-        assert_eq!(names(&Config::original()), ["The default set-up"]);
-        assert_eq!(names(&Config { servers: 9, ..Config::default() }).len(), 2);
+        let paper = "Raft as in the paper";
+        assert_eq!(names(&Config::default()), [paper, "Three servers, slow network"]);
+        assert_eq!(names(&Config::original()), [paper, "The default set-up"]);
+        assert_eq!(names(&Config { servers: 9, ..Config::default() }).len(), 3);
+    }
+
+    #[test]
+    fn the_papers_raft_is_safe_keeps_the_other_settings_and_has_a_way_back() {
+        let signed = Rules::ALL_ON.with(Rule::Signatures);
+        let with = |rules| Config { rules, servers: 7, ..Config::default() };
+        let starts = |rules| Command::ResetWith(Box::new(with(rules)));
+        let paper = signed.without_extensions();
+        for rules in [signed, signed.without(Rule::PreVote), paper.without(Rule::StepDown)] {
+            assert_eq!(Preset::other_raft(&with(rules)).command, starts(paper), "{rules:?}");
+        }
+        let back = Preset::other_raft(&with(paper));
+        assert_eq!((back.name, back.command), ("Raft with extensions", starts(signed)));
     }
 }

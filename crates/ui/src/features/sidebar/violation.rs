@@ -56,21 +56,22 @@ pub fn narration(simulation: &Simulation, found: &Violation) -> Narration {
     }
 }
 
-/// Says what is to blame for a violation while all rules are on.
+/// Says what is to blame for a violation that no rule would have prevented.
 fn blame(simulation: &Simulation) -> String {
     let liars: Vec<ServerId> = lies::liars(simulation).into_iter().collect();
     match liars.as_slice() {
-        [] => "All the rules are on.".to_owned(),
+        [] if simulation.world().config().rules.all_on() => "All the rules are on.".to_owned(),
+        [] => "All the rules that protect an invariant are on.".to_owned(),
         liars => format!("{} lied. No rule prevents that.", list_or_nobody(liars)),
     }
 }
 
 /// Returns the switched-off rule that would have protected the invariant, or else any rule that is
-/// off.
+/// off and is no extension.
 fn culprit(simulation: &Simulation, property: Property) -> Option<Rule> {
     let off = || simulation.world().config().rules.off();
     let defends = |rule: &Rule| RuleEffect::of(*rule) == RuleEffect::Safety(property);
-    off().find(defends).or_else(|| off().next())
+    off().find(defends).or_else(|| off().find(|rule| !Rule::EXTENSIONS.contains(rule)))
 }
 
 /// Describes a violation in one or two sentences.

@@ -15,12 +15,12 @@ fn proved(simulation: &Simulation) -> impl Iterator<Item = &Lie> {
     accountability.into_iter().flat_map(Accountability::lies).map(|(_, lie)| lie)
 }
 
-/// Whether to call a convicted server a liar. With a rule switched off, an honest server may
+/// Whether to call a convicted server a liar. Without a safety rule, an honest server may
 /// contradict itself, so then only servers that were told to lie are accused.
 pub fn is_accused(world: &World, convicted: ServerId) -> bool {
     // A server's tricks are the ways in which the user has told it to lie.
     let lies = world.node(convicted).is_some_and(|node| !node.tricks().is_empty());
-    lies || world.config().rules.all_on()
+    lies || super::rules::are_safe(world.config().rules)
 }
 
 /// Returns the servers that have provably contradicted themselves.

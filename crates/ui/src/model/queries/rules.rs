@@ -1,7 +1,7 @@
 //! User-facing text for the protocol rules that can be switched off: what each requires, and what
-//! can go wrong without it.
+//! can go wrong without it. Also whether a bank is safe with the rules that it has.
 
-use raftbank_bank::base::Rule;
+use raftbank_bank::base::{Rule, Rules};
 use raftbank_engine::scenario::library::{self, Entry};
 
 /// Returns the rule as an instruction to a server.
@@ -22,6 +22,11 @@ pub fn consequence(rule: Rule) -> &'static str {
 /// Returns the lesson that shows that failure, if the library has one.
 pub fn demo_lesson(rule: Rule) -> Option<&'static Entry> {
     library::find(&rule.name().replace('-', "_"))
+}
+
+/// Whether no rule is off apart from the extensions, which no invariant depends on.
+pub(crate) fn are_safe(rules: Rules) -> bool {
+    rules.off().all(|rule| Rule::EXTENSIONS.contains(&rule))
 }
 
 fn texts(rule: Rule) -> [&'static str; 3] {

@@ -61,6 +61,7 @@ pub fn InspectorView(props: &Props) -> Html {
                     { " " }<button type="button" class="why" {onclick}>{ "Why?" }</button>
                 }
             </h1>
+            <>{ for inspector.extensions.iter().map(|text| html! { <p class="because">{ text }</p> }) }</>
             { children.clone() }
             { sections::facts(inspector, send) }
             { sections::logs(inspector, send) }

@@ -2,10 +2,12 @@
 
 use super::payment::remedies;
 use super::{block, moment, payment, server};
-use crate::features::inspector::{Cause, Inspector};
+use crate::features::inspector::{ActionButton, Cause, Inspector};
+use crate::features::settings::preset::{Preset, current_config};
+use crate::model::command::Command;
 use crate::model::queries::{leader, members, voters_up};
 use crate::text::prose::{number, quorum_size};
-use raftbank_bank::base::{ServerId, shared_sort};
+use raftbank_bank::base::{Rule, ServerId, shared_sort};
 use raftbank_sim::sim::{Simulation, World};
 use raftbank_sim::trace::Trace;
 use raftbank_text::{list_or_nobody, plural};
@@ -39,15 +41,35 @@ pub(crate) fn of(simulation: &Simulation, question: &Question) -> Inspector {
         Question::Hash(prefix) => (format!("block {prefix}…"), answer.headline.clone()),
         Question::Request(id) => (id.to_string(), String::new()),
     };
-    let mut causes = Vec::new();
-    answer.reasons.iter().for_each(|reason| add_causes(reason, trace, DEPTH, &mut causes));
+
+    // The causes are collapsed at first, so an extension is named apart from them.
+    let (mut causes, mut extensions) = (Vec::new(), Vec::new());
+    for reason in &answer.reasons {
+        if reason.is_about_extension() {
+            extensions.push(reason.text.clone());
+        } else {
+            add_causes(reason, trace, DEPTH, &mut causes);
+        }
+    }
     causes.truncate(CAUSES_MAX);
     // Reasons about the present go after past events.
     shared_sort::sort_by_key(&mut causes, |cause| {
         cause.at.as_ref().map_or(u64::MAX, |at| at.event)
     });
-    let deeds = remedies(&answer).collect();
-    Inspector { causes, deeds, way: answer.path, ..Inspector::only("Why?", name, explanation) }
+    let deeds = remedies(&answer).chain(papers_raft(world, &answer.reasons)).collect();
+    let inspector = Inspector::only("Why?", name, explanation);
+    Inspector { extensions, causes, deeds, way: answer.path, ..inspector }
+}
+
+/// Returns the button for Raft as in the paper, if that lacks an extension that a reason names.
+fn papers_raft(world: &World, reasons: &[Reason]) -> Option<ActionButton> {
+    reasons
+        .iter()
+        .filter_map(Reason::extension_rule)
+        .find(|rule| Rule::EXTENSIONS.contains(rule))?;
+    let preset = Preset::other_raft(&current_config(world));
+    let words = format!("Start again with {}", preset.name);
+    Some(ActionButton::show(words, vec![Command::Why(None), preset.command]))
 }
 
 /// Flattens a reason and those behind it into `causes`, down to `depth` levels.
