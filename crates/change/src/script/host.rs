@@ -7,7 +7,8 @@
 //! An error is a *mistake* if the script is malformed, and a *crash* if its Raft meets a state that
 //! it did not expect.
 
-use super::mistake::HostError;
+use super::meter::Meter;
+use super::mistake::{HostError, Mistake};
 use super::sandbox::HostResult;
 use super::value::{Log, LogEntry, Payment, ROLES, ValueId, Values, printable};
 use super::{COMMIT_INDEX, CURRENT_TERM, ID, LOG, MAX_VARIABLES, PEERS, ROLE, Variables};
@@ -40,11 +41,14 @@ pub struct This;
 
 pub struct Host {
     pub values: Values,
+    meter: Rc<Meter>,
     /// The server's variables when the call began.
     before: Variables,
     /// The variables that the call has read or written, with their present values.
     loaded: [Option<Dynamic>; MAX_VARIABLES],
     is_written: [bool; MAX_VARIABLES],
+    /// The line that last assigned each variable.
+    written_on: [Option<usize>; MAX_VARIABLES],
     /// The variables whose earlier values the call has seen, in that order.
     pub reads: Vec<u8>,
     pub effects: Vec<Effect>,
@@ -55,12 +59,14 @@ pub struct Host {
 pub type SharedHost = Rc<RefCell<Host>>;
 
 impl Host {
-    pub fn new() -> Self {
+    pub fn new(meter: Rc<Meter>) -> Self {
         Self {
             values: Values::new(),
+            meter,
             before: Variables::default(),
             loaded: Default::default(),
             is_written: Default::default(),
+            written_on: Default::default(),
             reads: Vec::new(),
             effects: Vec::new(),
             last_line: None,
@@ -83,19 +89,29 @@ impl Host {
             if self.is_written[variable]
                 && let Some(value) = value
             {
-                writes.push((variable as u8, self.values.store(value)?));
+                let line = self.written_on[variable];
+                let stored = self.values.store(value).map_err(|error| error.or_at(line))?;
+                writes.push((variable as u8, stored));
             }
         }
         Ok(writes.into())
     }
 
     /// Returns a variable's value. Only a first access counts as a read of the earlier state.
-    fn read(&mut self, variable: usize) -> Dynamic {
+    fn read(&mut self, variable: usize) -> Result<Dynamic, HostError> {
         let value = self.loaded[variable].get_or_insert_with(|| {
             self.reads.push(variable as u8);
             self.values.load(self.before[variable])
         });
-        value.clone()
+        self.meter.weigh(value, 1)?;
+        Ok(value.clone())
+    }
+
+    /// Returns a copy of a stored value for the script, which pays for it.
+    pub fn load(&self, id: ValueId) -> Result<Dynamic, HostError> {
+        let value = self.values.load(id);
+        self.meter.weigh(&value, 1)?;
+        Ok(value)
     }
 
     fn write(&mut self, variable: usize, value: Dynamic) -> Result<(), HostError> {
@@ -167,31 +183,35 @@ pub fn check_type(variable: usize, value: &Dynamic) -> Result<(), HostError> {
             format!("currentTerm and commitIndex are numbers, and “{}” is not.", shown()),
             "Check the value that is assigned.",
         )),
-        ROLE if !is_role() => Err(unknown_role(&shown())),
-        LOG if !value.is::<Log>() => {
-            Err(HostError::mistake("this.log must be a log.", "Start one with empty_log()."))
-        }
+        ROLE if !is_role() => Err(HostError::Mistake(unknown_role(None, &shown()))),
+        LOG if !value.is::<Log>() => Err(HostError::mistake(
+            "this.log must be a log.",
+            "Start one with empty_log(), and change it with append(entry) and delete_from(index).",
+        )),
         _ => Ok(()),
     }
 }
 
-pub fn unknown_role(role: &str) -> HostError {
+pub fn unknown_role(line: Option<usize>, role: &str) -> Mistake {
     let hint = "The roles are \"follower\", \"candidate\" and \"leader\".";
-    HostError::mistake(format!("“{}” is not a role.", printable(role)), hint)
+    Mistake::new(line, format!("“{}” is not a role.", printable(role)), hint)
 }
 
 /// Offers a variable as `this.name`. Reads go through the host, which thereby learns what the
 /// outcome of the call depends on.
 pub fn register_variable(engine: &mut Engine, host: &SharedHost, variable: usize, name: &str) {
     let (reader, writer) = (host.clone(), host.clone());
-    engine.register_get(name, move |context: NativeCallContext, _: &mut This| {
+    engine.register_get(name, move |context: NativeCallContext, _: &mut This| -> HostResult<_> {
         let mut host = reader.borrow_mut();
         host.last_line = context.call_position().line();
-        host.read(variable)
+        Ok(host.read(variable)?)
     });
-    engine.register_set(name, move |_: &mut This, value: Dynamic| -> HostResult<()> {
-        Ok(writer.borrow_mut().write(variable, value)?)
-    });
+    let set = move |context: NativeCallContext, _: &mut This, value: Dynamic| -> HostResult<()> {
+        let mut host = writer.borrow_mut();
+        host.written_on[variable] = context.call_position().line();
+        Ok(host.write(variable, value)?)
+    };
+    engine.register_set(name, set);
 }
 
 /// Offers the functions that send a message, apply an entry and answer a client.
@@ -230,7 +250,7 @@ pub fn register_log(engine: &mut Engine, host: &SharedHost) {
                 let fields = [("term".into(), 0.into()), ("command".into(), Dynamic::UNIT)];
                 return Ok(Map::from(fields).into());
             }
-            Ok(getter.borrow().values.load(log.0[position(log, index, "reads")?].fields))
+            Ok(getter.borrow().load(log.0[position(log, index, "reads")?].fields)?)
         })
         .register_indexer_set(move |log: &mut Log, index: i32, entry: Dynamic| -> HostResult<()> {
             let position = position(log, index, "writes")?;
@@ -253,10 +273,13 @@ pub fn register_log(engine: &mut Engine, host: &SharedHost) {
             }
             Ok(())
         })
-        .register_fn("entries_after", move |log: Log, index: i32, room: i32| -> Array {
-            let entries = log.0.iter().skip(index.max(0) as usize).take(room.max(0) as usize);
-            entries.map(|entry| slicer.borrow().values.load(entry.fields)).collect()
-        });
+        .register_fn(
+            "entries_after",
+            move |log: Log, index: i32, room: i32| -> HostResult<Array> {
+                let entries = log.0.iter().skip(index.max(0) as usize).take(room.max(0) as usize);
+                entries.map(|entry| Ok(slicer.borrow().load(entry.fields)?)).collect()
+            },
+        );
 }
 
 /// Returns the position of the entry with this index. `verb` says what the script does with it.

@@ -1,13 +1,10 @@
 //! Tells a mistake in a user's Raft script, which is written in the language Rhai, from a failure
-//! of its algorithm, and words both.
+//! of its algorithm.
 //!
 //! A wrong name, a wrong type or an exceeded limit is a *mistake*: the script doesn't say what its
 //! author meant. An index outside the log is a *crash*: the script is clear, and its Raft has
 //! reached a state that it didn't expect.
 
-use super::sandbox::{MAX_CALL_DEPTH, MAX_OPERATIONS};
-use super::value::printable;
-use raftbank_text::{sentence, thousands};
 use rhai::{Dynamic, EvalAltResult, Position};
 use serde::{Deserialize, Serialize};
 
@@ -64,81 +61,10 @@ impl HostError {
         *line = line.or(fallback);
         self
     }
-
-    /// Classifies the error of a call of `handler`.
-    pub fn of(mut error: &EvalAltResult, handler: &str) -> Self {
-        use EvalAltResult as Error;
-        // Rhai wraps an error once for each call that it passes through. The innermost is the
-        // cause.
-        let mut caller = Position::NONE;
-        while let Error::ErrorInFunctionCall(_, _, inner, position) = error {
-            error = inner;
-            caller = *position;
-        }
-        let classified = match error {
-            // This is either an error of the host's functions, or the script's own `throw`.
-            Error::ErrorRuntime(value, _) => match value.read_lock::<Self>() {
-                Some(ours) => ours.clone(),
-                None => Self::crash(format!("it throws “{}”", printable(&value.to_string()))),
-            },
-            Error::ErrorArrayBounds(length, index, _) => {
-                Self::crash(format!("it reads element {index} of a list of {length}"))
-            }
-            Error::ErrorArithmetic(reason, _) => Self::crash(printable(&reason.to_lowercase())),
-            // Which servers a map such as nextIndex has depends on the run.
-            Error::ErrorPropertyNotFound(key, _) if is_server_name(key) => {
-                Self::crash(format!("it looks up {key} in a map that has no such key"))
-            }
-            Error::ErrorPropertyNotFound(key, _) => Self::mistake(
-                format!("This value has no field “{}”.", printable(key)),
-                "Check the spelling, here and where the value is made.",
-            ),
-            Error::ErrorUnboundThis(_) => Self::mistake(
-                "This line calls a function of the server without this.",
-                "Call it as this.name(…).",
-            )
-            .or_at(caller.line()),
-            Error::ErrorFunctionNotFound(signature, _) => Self::mistake(
-                format!("There is no function or operator for {}.", plain_types(signature)),
-                "Check the number and the types of its arguments.",
-            ),
-            Error::ErrorTooManyOperations(_) => Self::mistake(
-                format!("{handler} ran for more than {} operations.", thousands(MAX_OPERATIONS)),
-                "Look near this line for a loop that never ends.",
-            ),
-            Error::ErrorStackOverflow(_) => Self::mistake(
-                format!("{handler} made calls more than {MAX_CALL_DEPTH} levels deep."),
-                "Look near this line for a function that calls itself.",
-            ),
-            Error::ErrorDataTooLarge(..) | Error::ErrorTooManyVariables(_) => Self::mistake(
-                format!("{handler} made a value that is too large."),
-                "Look near this line for a list, a map or a string that keeps growing.",
-            ),
-            other => {
-                let text = other.to_string();
-                let without_position = text.split(" (line ").next().unwrap_or_default();
-                Self::mistake(
-                    sentence(&plain_types(without_position)),
-                    "Check the types of the values on this line.",
-                )
-            }
-        };
-        classified.or_at(error.position().line())
-    }
 }
 
 impl From<HostError> for Box<EvalAltResult> {
     fn from(error: HostError) -> Self {
         Box::new(EvalAltResult::ErrorRuntime(Dynamic::from(error), Position::NONE))
     }
-}
-
-fn is_server_name(text: &str) -> bool {
-    matches!(text.as_bytes(), [b'S', b'1'..=b'9'])
-}
-
-/// Replaces the names of Rust's types in one of Rhai's messages.
-fn plain_types(text: &str) -> String {
-    let text = text.replace("&str | ImmutableString | String", "string");
-    printable(&text.replace("i32", "number").replace("()", "None"))
 }

@@ -8,12 +8,36 @@
 //! A *script* is Raft's rules in the Rhai language, and a [`Handler`] is one of its functions, such
 //! as `on_request_vote`. The *host* is the Rust side, which holds the variables during a call. All
 //! that is done here counts as *work*, the unit in which the search measures its budget.
+//!
+//! # Slips
+//!
+//! A *slip* is code that Rhai accepts, but that doesn't do what its author meant. It must never get
+//! a verdict on Raft, and correct code must never be taken for one. So each is caught as early as
+//! it is certain:
+//!
+//! 1. `syntax`, `names` and `slips` refuse what the text shows, also in lines that no run reaches.
+//! 2. `rewrite` makes a script's own methods change the variable on which they are called.
+//! 3. `compare` refuses a comparison of different kinds when it happens.
+//! 4. `readings` has the lines that may be either. After a failure, its run is replayed with each
+//!    line read in the other way.
 
+mod compare;
+mod division;
+mod habits;
 mod host;
 mod memo;
+mod meter;
 mod mistake;
+mod misuse;
+mod names;
+mod outline;
+mod readings;
+mod rewrite;
 mod sandbox;
+mod slips;
 mod source;
+mod syntax;
+mod tokens;
 mod value;
 
 pub use host::{Effect, Rpc};
@@ -23,11 +47,12 @@ pub use value::{LogEntry, MAX_PAYMENTS, Payment, ValueId, Values, server_name};
 
 use host::{Host, SharedHost, This};
 use memo::Memo;
+use meter::Meter;
 use mistake::HostError;
 use raftbank_text::count;
 use rhai::{Array, CallFnOptions, Dynamic, Engine, Scope};
 use source::Source;
-use std::cell::{Cell, Ref, RefCell};
+use std::cell::{Ref, RefCell};
 use std::rc::Rc;
 use value::printable;
 
@@ -48,7 +73,6 @@ pub const COMMIT_INDEX: usize = 5;
 /// The costs in the search's budget. One unit is roughly ten nanoseconds.
 const CALL_WORK: u64 = 12;
 const INTERPRETER_WORK: u64 = 300;
-const OPERATION_WORK: u64 = 14;
 const BYTE_WORK: u64 = 2;
 
 /// The functions that a script must have.
@@ -117,27 +141,21 @@ pub struct Script {
     pub names: Vec<String>,
     /// The variables that survive a crash.
     persistent: Vec<usize>,
-    operations: Rc<Cell<u64>>,
+    meter: Rc<Meter>,
     work: u64,
 }
 
 impl Script {
     pub fn compile(text: &str) -> Result<Self, Mistake> {
-        let mut engine = sandbox::engine();
+        let meter = Rc::new(Meter::default());
+        let mut engine = sandbox::engine(&meter);
         let source = Source::compile(&mut engine, text)?;
         check_handlers(&source)?;
 
-        let host = Rc::new(RefCell::new(Host::new()));
+        let host = Rc::new(RefCell::new(Host::new(meter.clone())));
         host::register_log(&mut engine, &host);
         host::register_effects(&mut engine, &host);
-
-        // Rhai reports how many operations a call has made so far, from which its work is computed.
-        let operations = Rc::new(Cell::new(0));
-        let counter = operations.clone();
-        engine.on_progress(move |count| {
-            counter.set(count);
-            None
-        });
+        rewrite::register_hidden(&mut engine, &meter);
         let mut script = Self {
             engine,
             source,
@@ -145,13 +163,13 @@ impl Script {
             memo: Memo::default(),
             names: Vec::new(),
             persistent: Vec::new(),
-            operations,
+            meter,
             work: 0,
         };
 
-        // The variables are known only once `initial_state()` has run, so names are checked last.
+        // The variables are known only once `initial_state()` has run, so the text is checked last.
         script.declare_variables()?;
-        script.source.check_names(&script.names)?;
+        script.source.check(&script.names)?;
         script.read_persistent()?;
         Ok(script)
     }
@@ -188,7 +206,7 @@ impl Script {
         for name in listed.iter().map(Dynamic::to_string) {
             let variable = self.names.iter().position(|known| *known == name).ok_or_else(|| {
                 let similar =
-                    source::closest(&name, &self.names.iter().map(String::as_str).collect());
+                    names::closest(&name, &self.names.iter().map(String::as_str).collect());
                 let hint = similar.map_or("Declare it in initial_state().".to_owned(), |similar| {
                     format!("Did you mean {similar}?")
                 });
@@ -274,11 +292,16 @@ impl Script {
 
     /// Refuses the script if a failure is due to a slip. `passes` replays the failing run with
     /// another reading of the script, and says whether all is well then.
-    #[allow(dead_code)]
     pub fn rule_out_slips(
         &self,
-        _passes: impl FnMut(&mut Self) -> Result<bool, Mistake>,
+        mut passes: impl FnMut(&mut Self) -> Result<bool, Mistake>,
     ) -> Result<(), Mistake> {
+        for (text, mistake) in self.source.readings(&self.names) {
+            // A reading that has a mistake itself is not what the author meant.
+            if Self::compile(&text).and_then(|mut reading| passes(&mut reading)) == Ok(true) {
+                return Err(mistake);
+            }
+        }
         Ok(())
     }
 
@@ -286,8 +309,9 @@ impl Script {
     fn interpret(&mut self, call: Call, variables: &Variables) -> Result<Dynamic, HostError> {
         let (name, parameters) = SIGNATURES[call.handler as usize];
         self.host.borrow_mut().begin_call(variables);
+        let arguments = call.arguments[..parameters.len()].iter();
         let arguments: Vec<_> =
-            call.arguments[..parameters.len()].iter().map(|id| self.values().load(*id)).collect();
+            arguments.map(|id| self.host.borrow().load(*id)).collect::<Result<_, _>>()?;
         let mut this = Dynamic::from(This);
         let options = CallFnOptions::new().eval_ast(false).bind_this_ptr(&mut this);
         let result = self.engine.call_fn_with_options(
@@ -297,8 +321,10 @@ impl Script {
             name,
             arguments,
         );
-        self.work += INTERPRETER_WORK + OPERATION_WORK * self.operations.take();
-        result.map_err(|error| HostError::of(&error, name).or_at(self.host.borrow().last_line))
+        self.work += INTERPRETER_WORK + self.meter.take_work();
+        result.map_err(|error| {
+            misuse::explain(&error, name, &self.source.tokens).or_at(self.host.borrow().last_line)
+        })
     }
 
     fn outcome(&self, handler: Handler, result: &Dynamic) -> Result<Outcome, HostError> {

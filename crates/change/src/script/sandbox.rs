@@ -3,15 +3,30 @@
 //!
 //! Rhai's own library is left out: it can sleep and print, and would add a third to the download.
 
-use super::mistake::HostError;
+use super::compare;
+use super::meter::Meter;
 use super::value::Log;
-use rhai::{Array, Dynamic, Engine, EvalAltResult, ImmutableString, Map};
+use rhai::{Array, Dynamic, Engine, EvalAltResult, Map, Token};
 use std::ops::{Range, RangeInclusive};
+use std::rc::Rc;
 
-/// The limit for one call of a handler.
+/// The limits for one call of a handler.
 pub const MAX_OPERATIONS: u64 = 20_000;
 pub const MAX_CALL_DEPTH: usize = 8;
-const MAX_EXPRESSION_DEPTH: usize = 40;
+
+/// The limits for the code.
+pub const MAX_EXPRESSION_DEPTH: usize = 40;
+pub const MAX_FUNCTIONS: usize = 100;
+pub const MAX_LOCAL_VARIABLES: usize = 64;
+
+/// The limits for one value, with all that is nested in it.
+pub const MAX_LIST_ELEMENTS: usize = 512;
+pub const MAX_MAP_FIELDS: usize = 1024;
+pub const MAX_TEXT_BYTES: usize = 8192;
+
+/// The costs of sorting and of writing a value as text, in copies of that value.
+const SORTING_COPIES: u64 = 8;
+const PRINTING_COPIES: u64 = 4;
 
 pub type HostResult<T> = Result<T, Box<EvalAltResult>>;
 
@@ -48,33 +63,58 @@ pub const LIBRARY: [&str; 29] = [
     "values",
 ];
 
-pub fn engine() -> Engine {
+pub fn engine(meter: &Rc<Meter>) -> Engine {
     let mut engine = Engine::new_raw();
     // Every limit is set, because Rhai's defaults differ between debug and release builds.
     engine
         .set_max_operations(MAX_OPERATIONS)
         .set_max_call_levels(MAX_CALL_DEPTH)
         .set_max_expr_depths(MAX_EXPRESSION_DEPTH, MAX_EXPRESSION_DEPTH)
-        .set_max_array_size(512)
-        .set_max_map_size(1024)
-        .set_max_string_size(8192)
-        .set_max_variables(64)
-        .set_max_functions(100)
+        .set_max_array_size(MAX_LIST_ELEMENTS)
+        .set_max_map_size(MAX_MAP_FIELDS)
+        .set_max_string_size(MAX_TEXT_BYTES)
+        .set_max_variables(MAX_LOCAL_VARIABLES)
+        .set_max_functions(MAX_FUNCTIONS)
         .set_strict_variables(true)
         .set_fail_on_invalid_map_property(true)
         .set_allow_anonymous_fn(false)
-        // The fast operators would skip `refuse_comparisons`.
+        // The fast operators would skip those of `compare`.
         .set_fast_operators(false)
         .register_type_with_name::<Log>("log");
     for keyword in ["eval", "Fn", "call", "curry", "print", "debug", "try"] {
         engine.disable_symbol(keyword);
     }
+
+    // Functions can't see constants, so `None` becomes Rhai's own word for nothing.
+    #[expect(deprecated, reason = "Rhai marks the interface as volatile, not as outdated")]
+    engine.on_parse_token(|token, _, _| match &token {
+        Token::Identifier(name) if name.as_str() == "None" => Token::Unit,
+        _ => token,
+    });
+    register_meter(&mut engine, meter);
     register_numbers(&mut engine);
-    register_collections(&mut engine);
-    refuse_comparisons::<i32, ImmutableString>(&mut engine, "a number", "a string");
-    refuse_comparisons::<i32, bool>(&mut engine, "a number", "true or false");
-    refuse_comparisons::<ImmutableString, bool>(&mut engine, "a string", "true or false");
+    register_collections(&mut engine, meter);
+    compare::register_operators(&mut engine);
     engine
+}
+
+/// Counts operations, and weighs each local variable that is used and each value in a `${…}`.
+fn register_meter(engine: &mut Engine, meter: &Rc<Meter>) {
+    let [counter, reader, printer] = std::array::from_fn(|_| meter.clone());
+    engine.on_progress(move |count| {
+        counter.operations.set(count);
+        None
+    });
+    engine.on_var(move |name, _, context| {
+        if let Some(value) = context.scope().get(name) {
+            reader.weigh(value, 1)?;
+        }
+        Ok(None)
+    });
+    engine.register_fn(rhai::FUNC_TO_STRING, move |value: &mut Dynamic| -> HostResult<String> {
+        printer.weigh(value, PRINTING_COPIES)?;
+        Ok(value.to_string())
+    });
 }
 
 fn register_numbers(engine: &mut Engine) {
@@ -89,22 +129,22 @@ fn register_numbers(engine: &mut Engine) {
         .register_iterator::<RangeInclusive<i32>>();
 }
 
-fn register_collections(engine: &mut Engine) {
+fn register_collections(engine: &mut Engine, meter: &Rc<Meter>) {
+    let meter = meter.clone();
     engine
         .register_iterator::<Array>()
         .register_fn("len", |list: Array| list.len() as i32)
         .register_fn("is_empty", |list: Array| list.is_empty())
-        .register_fn("contains", |list: Array, wanted: Dynamic| {
-            list.iter().any(|element| is_same(element, &wanted))
+        .register_fn("contains", |list: Array, wanted: Dynamic| -> HostResult<bool> {
+            Ok(compare::contains(&list, &wanted)?)
         })
         .register_fn("push", |list: &mut Array, element: Dynamic| list.push(element))
         .register_fn("pop", |list: &mut Array| list.pop().unwrap_or_default())
         .register_fn("clear", |list: &mut Array| list.clear())
         .register_fn("reverse", |list: &mut Array| list.reverse())
-        .register_fn("sort", |list: &mut Array| {
-            list.sort_by_cached_key(|element| {
-                (element.as_int().ok(), element.clone().into_string().ok())
-            });
+        .register_fn("sort", move |list: &mut Array| -> HostResult<()> {
+            list.iter().try_for_each(|element| meter.weigh(element, SORTING_COPIES))?;
+            Ok(compare::sort(list)?)
         })
         .register_fn("len", |map: Map| map.len() as i32)
         .register_fn("contains", |map: Map, key: &str| map.contains_key(key))
@@ -112,27 +152,4 @@ fn register_collections(engine: &mut Engine) {
         .register_fn("values", |map: Map| map.into_values().collect::<Array>())
         .register_fn("remove", |map: &mut Map, key: &str| map.remove(key).unwrap_or_default())
         .register_fn("clear", |map: &mut Map| map.clear());
-}
-
-fn is_same(left: &Dynamic, right: &Dynamic) -> bool {
-    match (left.read_lock::<ImmutableString>(), right.read_lock::<ImmutableString>()) {
-        (Some(left), Some(right)) => *left == *right,
-        _ => left.type_id() == right.type_id() && left.to_string() == right.to_string(),
-    }
-}
-
-/// Makes it a mistake to compare values of two types. Rhai would silently answer `false`.
-fn refuse_comparisons<A: Clone + 'static, B: Clone + 'static>(
-    engine: &mut Engine,
-    first: &'static str,
-    second: &'static str,
-) {
-    let refuse = move || -> HostResult<bool> {
-        let problem = format!("This line compares {first} with {second}.");
-        Err(HostError::mistake(problem, "Compare values of one type, or compare with None.").into())
-    };
-    for operator in ["==", "!=", "<", "<=", ">", ">="] {
-        engine.register_fn(operator, move |_: A, _: B| refuse());
-        engine.register_fn(operator, move |_: B, _: A| refuse());
-    }
 }

@@ -173,7 +173,7 @@ impl Values {
     fn store_nested(&mut self, value: &Dynamic, depth: usize) -> Result<ValueId, HostError> {
         if depth > MAX_NESTING {
             return Err(HostError::mistake(
-                format!("A value is nested more than {MAX_NESTING} levels deep."),
+                format!("A stored or sent value is nested more than {MAX_NESTING} levels deep."),
                 "Keep variables and messages flat.",
             ));
         }

@@ -1,15 +1,41 @@
 //! A mistake gets its line and a hint, and is never a failure of Raft.
 
+mod limits;
+mod rewrites;
+mod slips;
+
 use super::{changed, search_briefly};
-use crate::script::Script;
+use crate::script::{Handler, Script};
 use crate::search::search_within;
-use crate::{FIGURE_2, MAX_SCRIPT_BYTES};
+use crate::{FIGURE_2, Mistake};
 use expect_test::expect_file;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
 /// The statement on line 42, which the first election runs.
 const STATEMENT: &str = "this.role = \"candidate\";";
+
+/// Returns Figure 2 with some lines replaced, each given by its number. Line 0 is added at the end.
+fn with_lines(changes: &[(usize, &str)]) -> String {
+    let mut lines: Vec<_> = FIGURE_2.lines().map(str::to_owned).collect();
+    for &(number, text) in changes {
+        match number.checked_sub(1).map(|position| &mut lines[position]) {
+            Some(line) => line.replace_range(line.len() - line.trim_start().len().., text),
+            None => lines.push(text.to_owned()),
+        }
+    }
+    lines.join("\n")
+}
+
+/// Lets one server time out, and returns the work that this takes.
+fn time_out(text: &str) -> Result<u64, Mistake> {
+    let mut script = Script::compile(text)?;
+    let variables = script.initial(0, 3)?;
+    let before = script.work();
+    let outcome = script.call(Handler::ElectionTimeout.with(&[]), &variables)?;
+    assert_eq!(outcome.crash, None);
+    Ok(script.work() - before)
+}
 
 #[test]
 fn each_mistake_gets_its_line_and_a_hint() {
@@ -87,18 +113,41 @@ fn each_mistake_gets_its_line_and_a_hint() {
 }
 
 #[test]
-fn an_oversized_script_is_refused() {
-    let padded = |bytes: usize| format!("{FIGURE_2}{}", " ".repeat(bytes - FIGURE_2.len()));
-    assert!(Script::compile(&padded(MAX_SCRIPT_BYTES)).is_ok());
-    let mistake = search_briefly(&padded(MAX_SCRIPT_BYTES + 1)).unwrap_err();
-    assert!(mistake.problem.contains("20,000 bytes"), "{mistake}");
+fn each_habit_of_another_language_gets_what_to_write_instead() {
+    let table = explain_cases(include_str!("mistakes/habits.txt"));
+    expect_file!["mistakes/habits.txt"].assert_eq(&table);
+}
+
+/// Returns a table of cases with the mistake below each.
+///
+/// A case is the number of a line of Figure 2 and its new text, with `⏎` for a line break. It may
+/// change further lines, each after a `§`, but its mistake must name the first.
+fn explain_cases(cases: &str) -> String {
+    let mut table = String::new();
+    for case in cases.lines().filter(|line| !line.starts_with(' ')) {
+        table += &format!("{case}\n");
+        if !case.starts_with(|letter: char| letter.is_ascii_digit()) {
+            continue;
+        }
+        let text = case.replace('⏎', "\n");
+        let parts = text.split(" § ").map(|part| part.split_once(' ').unwrap_or((part, "")));
+        let changes: Vec<_> = parts.map(|(line, text)| (line.parse().unwrap(), text)).collect();
+        let mistake = search_briefly(&with_lines(&changes)).expect_err(case);
+        let (number, text) = changes[0];
+        let first = if number == 0 { FIGURE_2.lines().count() + 1 } else { number };
+        let lines = first..first + text.lines().count();
+        assert!(mistake.line.is_some_and(|line| lines.contains(&line)), "{case}: {mistake}");
+        table += &format!("    {mistake}\n");
+    }
+    table
 }
 
 #[test]
 fn a_mistake_is_not_hidden_by_a_failure_that_comes_earlier() {
     let script = changed("count > (this.peers.len() + 1) / 2", "count > 1")
         .replace("success: true", "sucess: true");
-    assert!(search_briefly(&script).unwrap_err().problem.contains("success"));
+    let mistake = search_briefly(&script).unwrap_err();
+    assert_eq!((mistake.line, mistake.hint.as_str()), (Some(115), "Did you mean success?"));
 }
 
 proptest! {
@@ -109,7 +158,7 @@ proptest! {
         line in 0..FIGURE_2.lines().count(),
         column in 0usize..60,
         removed in 0usize..8,
-        added in "(this|None|[-+*/=!<>.,;:(){}\\[\\]\"`$#' 0-9aé]){0,3}",
+        added in "(this|None|//|switch |let |for |\\$\\{|\\r|[-+*/=!<>.,;:(){}\\[\\]\"`$#' 0-9aé]){0,3}",
     ) {
         let mut lines: Vec<String> = FIGURE_2.lines().map(str::to_owned).collect();
         let letters: Vec<char> = lines[line].chars().collect();
