@@ -58,7 +58,7 @@ impl HandInForm {
              presentation mode."
                 .to_owned()
         } else {
-            format!("It holds {holds}, with your first answers and solutions.")
+            format!("It holds {holds}. Your first answer to each question counts.")
         };
         let is_complete = self.has_name() && !self.is_collecting && !lessons.is_empty();
         is_complete.then(|| Homework::new(&self.name, lessons).to_json())
