@@ -49,6 +49,7 @@ impl Stretch {
 pub struct LeaderSpans {
     leaders: Vec<LeaderSpan>,
     cuts: Vec<Stretch>,
+    partitions: Vec<Stretch>,
     slow: Vec<Stretch>,
 }
 
@@ -62,6 +63,12 @@ impl LeaderSpans {
     /// Returns the periods in which a link was cut or the network was partitioned.
     pub fn cuts(&self) -> impl Iterator<Item = &Stretch> {
         self.cuts.iter()
+    }
+
+    /// Returns the periods in which the network was partitioned, by an action or by enough cut
+    /// links to split the servers into groups. Each lies within one of the [`cuts`](Self::cuts).
+    pub fn partitions(&self) -> impl Iterator<Item = &Stretch> {
+        self.partitions.iter()
     }
 
     /// Returns the periods in which the network's settings differed from the initial ones, or a
@@ -85,7 +92,9 @@ impl LeaderSpans {
             )
             | EventKind::Crashed { server, .. }
             | EventKind::Stopped(server, _) => self.end_leadership(*server, event.at),
-            EventKind::Acted(_) => self.observe_network(event.at, world),
+            EventKind::Acted(action) if action.changes_network() => {
+                self.observe_network(event.at, world)
+            }
             _ => {}
         }
     }
@@ -100,7 +109,12 @@ impl LeaderSpans {
             all.map(|stretch| cut_short(*stretch)).collect()
         };
         let leaders = leaders.map(|period| LeaderSpan { span: cut_short(period.span), ..*period });
-        Self { leaders: leaders.collect(), cuts: before(&self.cuts), slow: before(&self.slow) }
+        Self {
+            leaders: leaders.collect(),
+            cuts: before(&self.cuts),
+            partitions: before(&self.partitions),
+            slow: before(&self.slow),
+        }
     }
 
     fn end_leadership(&mut self, server: ServerId, at: Time) {
@@ -114,7 +128,10 @@ impl LeaderSpans {
         let channel = world.channel();
         let is_cut = channel.groups().is_some() || channel.cuts().next().is_some();
         let is_slow = *channel.settings() != world.config().network || channel.has_own_links();
+        let is_partitioned =
+            is_cut && (channel.groups().is_some() || world.view().groups().len() > 1);
         update_period(&mut self.cuts, is_cut, at);
+        update_period(&mut self.partitions, is_partitioned, at);
         update_period(&mut self.slow, is_slow, at);
     }
 

@@ -110,6 +110,8 @@ pub struct Track {
     pub commits: Vec<f64>,
     /// The periods in which the network was partitioned or a link was cut.
     pub cuts: Vec<(f64, f64)>,
+    /// Whether the last of these periods had a partition, and not only cut links.
+    pub has_partition: bool,
     pub signs: Vec<(f64, TrackMarker)>,
     /// The numbered actions of a failing run that a search has found, in order.
     pub pins: Vec<(f64, usize)>,

@@ -84,7 +84,10 @@ impl Track {
             LeaderSpan::whole(from, until, period.term.0, format!("{} leads", period.leader))
         });
         let spans = in_rows(&whole.collect::<Vec<_>>());
+        let last_cut = run.leader_spans().cuts().last().map(|cut| cut.from);
+        let last_partition = run.leader_spans().partitions().last().map(|span| span.from);
         let mut track = Self {
+            has_partition: last_partition.is_some() && last_partition >= last_cut,
             leaderless: gaps(&spans, part(end)),
             reigns: spans,
             cuts: run.leader_spans().cuts().map(stretch).collect(),
@@ -128,11 +131,16 @@ impl Track {
         edges.map(|edge| edge + NAME_MARGIN).filter(is_free).reduce(f64::min)
     }
 
-    /// Returns the right edge of the word "partition", `length` pixels long, which stands before the
-    /// last partition if there is room.
-    pub(crate) fn partition_label(&self, length: f64, width: f64) -> Option<f64> {
+    /// Names the last period in which the network was cut.
+    pub(crate) fn cut_name(&self) -> &'static str {
+        if self.has_partition { "partition" } else { "cut link" }
+    }
+
+    /// Returns the right edge of that name, `length` pixels long, which stands before its period if
+    /// there is room.
+    pub(crate) fn cut_name_position(&self, length: f64, width: f64) -> Option<f64> {
         let mut cuts = self.cuts.iter().rev();
-        let right = cuts.next()?.0 * width - NAME_MARGIN / 2.0;
+        let right = cuts.next()?.0 * width - NAME_MARGIN;
         let restart_label = if self.is_restart { length } else { 0.0 };
         let taken = cuts.next().map_or(restart_label, |(_, until)| until * width);
         let covers_head = (right - length..right).contains(&(self.head * width));

@@ -22,7 +22,6 @@ const HEIGHT: f64 = 22.0;
 const CHAR_WIDTH: f64 = 7.5;
 
 const RESTART: &str = "restart";
-const PARTITION: &str = "partition";
 
 /// A narrower track has no room for time labels.
 const TIMES_WIDTH_MIN: f64 = 400.0;
@@ -92,8 +91,8 @@ pub fn TrackView(props: &Props) -> Html {
                 }
                 <path class="tick" d={ticks(&track.commits, &at)} />
                 <path class="cutspan" d={lines(&track.cuts, &at, TOP + HEIGHT + 15.0, 0.0)} />
-                if let Some(x) = track.partition_label(CHAR_WIDTH * PARTITION.len() as f64, *width).filter(|_| props.labels.is_empty()) {
-                    <text class="cut-name" x={tenths(x).to_string()} y="49">{ PARTITION }</text>
+                if let Some(x) = track.cut_name_position(CHAR_WIDTH * track.cut_name().len() as f64, *width).filter(|_| props.labels.is_empty()) {
+                    <text class="cut-name" x={tenths(x).to_string()} y="49">{ track.cut_name() }</text>
                 }
                 <>{ for track.signs.iter().map(|(part, marker)| view_marker(*marker, at(*part))) }</>
                 { pins.iter().map(view_pin).collect::<Html>() }
