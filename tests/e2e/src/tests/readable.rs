@@ -59,6 +59,23 @@ pub async fn no_text_overlaps_or_is_clipped(page: &Page) {
         assert_readable(page, "the workspace").await;
         page.type_keys("w").await;
     }
+
+    // The Ledger lists the members, and follows the spotlight from one step to the next.
+    page.go(&format!("{}#lesson=changing_the_members&step=4", page.address())).await;
+    page.region("Workspace").shows("1 of 3 old").await;
+    assert_readable(page, "a joint configuration").await;
+    page.sidebar().button("Next").click().await;
+    page.sidebar().shows("lists only the new members").await;
+    for list in ["#picture .server", ".plot [role=row]"] {
+        let faded = "return [...document.querySelectorAll(arguments[0])].map((server) => server.matches('.faint'))";
+        assert_eq!(page.run(faded, vec![json!(list)]).await, json!([false, false, true, false]));
+    }
+
+    // A challenge has a button on every link, also between two followers.
+    page.go(&format!("{}#lesson=stop_the_bank", page.address())).await;
+    page.button("Link S2–S3").click().await;
+    page.sidebar().button("Cut both ways").click().await;
+    page.button("Link S2–S3, cut").appears().await;
 }
 
 pub async fn overlapping_and_clipped_texts_are_noticed(page: &Page) {

@@ -3,6 +3,7 @@
 //! parent hash, nonce and hash.
 
 use super::hash::{ShortHash, target};
+use crate::model::queries::membership::member_lines;
 use crate::model::queries::refusals;
 use crate::model::tamper::{BlockStatus, Tampering};
 use crate::model::workspace::requests::refused;
@@ -10,6 +11,7 @@ use raftbank_bank::bank::{Outcome, RequestId, Transaction};
 use raftbank_bank::base::{Hash, Index, ServerId, Term, Time};
 use raftbank_bank::chain::{Block, Body, Header};
 use raftbank_bank::server::Server;
+use raftbank_text::capitalize;
 use raftbank_view::ClusterView;
 
 const EMPTY: &str = "No payments";
@@ -269,8 +271,10 @@ fn lines(index: Index, body: &Body) -> Vec<Line> {
     }
     match payments {
         [] if index == Index::ZERO => vec![remark("Opening balances")],
-        [] if body.membership.is_some() => vec![remark("Changes the members")],
-        [] => vec![remark(EMPTY)],
+        [] => match &body.membership {
+            Some(members) => vec![Line::Remark(capitalize(&member_lines(members).join(", ")))],
+            None => vec![remark(EMPTY)],
+        },
         [first, rest @ ..] => vec![line(first, false, rest.len())],
     }
 }

@@ -317,11 +317,10 @@ fn fork_row(
     let view = branches.shown().view(|_| visible.start - 1..=visible.end - 1);
     let card = |index: u64| match fork.blocks.get((index - fork.first.0) as usize) {
         Some(block) if fork.is_overwritten => {
-            let by = match fork.servers.len() {
-                1 => names(&fork.servers),
-                servers => servers.to_string(),
-            };
-            let remark = Some(format!("discarded by {by}"));
+            let remark = Some(match fork.servers.len() {
+                1 => format!("discarded by {}", names(&fork.servers)),
+                _ => "discarded".to_owned(),
+            });
             Some(BlockCard { remark, ..BlockCard::new(block, CardState::Overwritten) })
         }
         Some(block) => {

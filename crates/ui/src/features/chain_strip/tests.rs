@@ -116,7 +116,7 @@ fn a_partition_forks_the_chain_and_the_heal_overwrites_the_loser() {
         - Block 3, term 2, committed, 3 of 5 copies, Alice to Bob 10
 
         fork at column 2: Block 2 of term 2 has overwritten this one.
-        - Block 2, term 1, discarded by 2, Alice to Bob 10
+        - Block 2, term 1, discarded, Alice to Bob 10
         main chain:
         - Block 0, term 0, committed, Opening balances
         - Block 1, term 1, committed, 5 of 5 copies, New leader, no payments

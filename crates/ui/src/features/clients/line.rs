@@ -43,6 +43,12 @@ impl Account<'_> {
         let replies = answered.take(REPLIES).map(|state| Line::of(state));
         tampered.into_iter().chain(self.was.map(Line::Was)).chain(pending).chain(replies).collect()
     }
+
+    /// Returns the serial number of the request that the first of these lines is about.
+    pub(crate) fn serial_number(&self) -> Option<u64> {
+        let waiting = self.requests.iter().rfind(|state| state.status == Status::Pending);
+        waiting.or(self.requests.last()).map(|state| state.request.id.seq)
+    }
 }
 
 impl Line {

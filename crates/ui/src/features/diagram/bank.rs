@@ -6,14 +6,15 @@
 //! comparison or the user's tampering highlights.
 
 use super::captions::CaptionText;
-use super::{BlockState, ClientMark, Emphasis, ServerMark, Tone};
+use super::{BlockState, ClientMark, Emphasis, PageContext, SerialNumbers, ServerMark, Tone};
 use crate::features::clients::Account;
 use crate::model::queries::logs::Log;
 use crate::model::queries::{self, Condition, lies};
 use crate::model::selection::{Selection, ViewState};
+use raftbank_bank::bank::RequestId;
 use raftbank_bank::base::{ClientId, Endpoint, Index, ServerId, Set};
 use raftbank_bank::chain::Block;
-use raftbank_sim::sim::Simulation;
+use raftbank_sim::sim::{Simulation, World};
 use raftbank_view::ClusterView;
 use raftbank_why::server_state::ServerStatus;
 
@@ -31,17 +32,46 @@ impl<'a> BankLayer<'a> {
         Self { simulation, liars: lies::liars(simulation), disputed: lies::disputed(simulation) }
     }
 
+    pub(super) fn world(&self) -> &'a World {
+        self.simulation.world()
+    }
+
+    /// Whether a link is itself cut in some direction, regardless of any partition.
+    pub(super) fn is_cut(&self, one: ServerId, other: ServerId) -> bool {
+        let (one, other) = (Endpoint::Server(one), Endpoint::Server(other));
+        let channel = self.world().channel();
+        channel.is_cut(one, other) || channel.is_cut(other, one)
+    }
+
+    /// Names the latest request of each client that a server's sessions remember.
+    pub(super) fn sessions_caption(&self, id: ServerId) -> Option<CaptionText> {
+        let ledger = self.world().server(id)?.committed_ledger();
+        let latest = self.world().clients().filter_map(|client| {
+            let (seq, _) = ledger.session(client.id())?.recorded().last_key_value()?;
+            Some(RequestId { client: client.id(), seq: *seq }.to_string())
+        });
+        let latest: Vec<String> = latest.collect();
+        let (first, all) = (latest.first()?, latest.join(", "));
+        let abridged = if latest.len() > 1 { format!("{first}, …") } else { all.clone() };
+        Some(CaptionText::new(Tone::Plain, [format!("remembers {all}"), all, abridged]))
+    }
+
     /// Classifies a server with everything that the world knows about it.
     pub(crate) fn status(&self, view: &ClusterView, id: ServerId) -> Option<ServerStatus> {
         ServerStatus::in_world(self.simulation.world(), view, id)
     }
 
-    pub(crate) fn clients(&self, view_state: &ViewState, emphasis: &Emphasis) -> Vec<ClientMark> {
+    pub(crate) fn clients(
+        &self,
+        view_state: &ViewState,
+        emphasis: &Emphasis,
+        page: PageContext,
+    ) -> Vec<ClientMark> {
         if emphasis.is_without_clients {
             return Vec::new();
         }
         let ids = self.simulation.world().clients().map(|client| client.id());
-        ids.map(|id| client(self.simulation, id, view_state, emphasis)).collect()
+        ids.map(|id| client(self.simulation, id, view_state, emphasis, page)).collect()
     }
 
     pub(crate) fn is_mining(&self, id: ServerId) -> bool {
@@ -109,6 +139,7 @@ fn client(
     id: ClientId,
     view_state: &ViewState,
     emphasis: &Emphasis,
+    page: PageContext,
 ) -> ClientMark {
     let account = Account::of(simulation, id);
     let selected = match view_state.selection {
@@ -122,6 +153,10 @@ fn client(
         as_of: account.as_of(),
         was: account.was,
         lines: account.lines(emphasis.tampered.as_deref()),
+        serial_number: account
+            .serial_number()
+            .filter(|_| page.serial_numbers != SerialNumbers::Hidden),
+        side: None,
         is_selected: selected == Some(id),
         is_dimmed: emphasis.dims(Endpoint::Client(id)),
         differs: emphasis.clients_that_differ.contains(&id),

@@ -61,7 +61,14 @@ pub(crate) fn button(server: usize, layout: &Layout, taken: &[Rect]) -> Option<R
             && !taken.iter().any(|other| at.is_near(other, 0.0))
     };
     let under = Some(own).filter(|own| spot.up && is_free(own));
-    under.or(for_caption).or_else(|| shifted.into_iter().chain(beside).find(is_free))
+
+    // A button that is as near to another server would seem to belong to that one.
+    let is_plainly_own = |at: &Rect| {
+        let mut others = layout.servers.iter().filter(|other| **other != spot);
+        others.all(|other| at.distance(other.at) > at.distance(spot.at) + BUTTON.1)
+    };
+    let free = || shifted.into_iter().chain(beside).filter(is_free);
+    under.or(for_caption).or_else(|| free().find(is_plainly_own)).or_else(|| free().next())
 }
 
 fn is_clear_of(at: &Rect, server: Spot, sizes: &Sizes) -> bool {

@@ -19,7 +19,7 @@ pub(crate) struct CardText {
     pub is_wide: bool,
     /// The balance, in short notation if it is too long, and its font size.
     pub balance: (String, f64),
-    /// `as of block 6`, if there is room.
+    /// The client's side of a partition, its serial number or `as of block 6`, if there is room.
     pub source: Option<String>,
     /// The most important status line, such as `10 to Bob: paid`: the line, the wording that fits,
     /// and whether its symbol has room.
@@ -36,7 +36,11 @@ impl CardText {
         // Take the longest wording that fits. A narrow card gives up the glyph before it shortens
         // the words.
         let line = mark.lines.first().map(|line| {
-            let wordings = line.wordings();
+            let mut wordings = line.wordings();
+            // A compact card has no row for the serial number.
+            if let Some(number) = mark.serial_number.filter(|_| size == CardSize::Compact) {
+                wordings.iter_mut().for_each(|text| *text = format!("#{number}: {text}"));
+            }
             let with_glyph = |text: &str| tight_width(text, font) + INDENT <= room;
             let without_glyph = |text: &str| !is_wide && tight_width(text, font) <= room;
             let text = wordings.iter().find(|text| with_glyph(text) || without_glyph(text));
@@ -56,8 +60,8 @@ impl CardText {
         let has_source = size == CardSize::Full || (size == CardSize::Compact && line.is_none());
         let source =
             mark.as_of.map_or("opening balance".to_owned(), |index| format!("as of block {index}"));
-        let source =
-            Some(source).filter(|text| has_source && tight_width(text, TEXT_MIN) <= room + 4.0);
+        let fits = |text: &String| has_source && tight_width(text, TEXT_MIN) <= room + 4.0;
+        let source = mark.notes().into_iter().chain([source]).find(fits);
         Self { size, is_wide, balance: fit_amount(mark.balance, left, largest), source, line }
     }
 }
@@ -82,7 +86,10 @@ pub fn client_class(mark: &ClientMark) -> String {
     let on = if mark.is_selected { " on" } else { "" };
     let is_poorer = mark.balance.zip(mark.was).is_some_and(|(balance, was)| balance < was);
     let lost = if is_poorer { " lost-money" } else { "" };
-    format!("client{on}{lost}{}", faint(mark.is_dimmed && !mark.is_selected))
+    let noted = if mark.side.is_some() || mark.serial_number.is_some() { " has-note" } else { "" };
+    let tinted =
+        if mark.side.as_ref().is_some_and(|side| side.is_tinted) { " is-apart" } else { "" };
+    format!("client{on}{lost}{noted}{tinted}{}", faint(mark.is_dimmed && !mark.is_selected))
 }
 
 /// Draws all client cards at their places.

@@ -1,11 +1,11 @@
-//! View models for the HTML that lies over the diagram: client cards, Restart buttons, the hint to
-//! drag, and the open card.
+//! View models for the HTML that lies over the diagram: client cards, buttons on servers and links,
+//! the hint to drag, and the open card.
 
 pub use crate::model::command::DiagramCommand as Ask;
 
 use super::geometry::{Point, Rect, distance};
 use super::islands::outline;
-use super::{ClientMark, ClusterDiagram};
+use super::{ClientMark, ClusterDiagram, LinkButton};
 use crate::features::clients::{Account, Statement};
 use crate::model::queries::actions::{Remedy, is_cut, remedy};
 use crate::model::queries::pending_balance;
@@ -23,10 +23,12 @@ pub struct Controls {
     pub cards: Vec<Rc<(ClientMark, Rect)>>,
     /// The buttons, such as Restart, that bring back a server that is down, paused or damaged.
     pub remedies: Vec<(Remedy, Rect)>,
+    /// The buttons on the links, in a challenge.
+    pub(crate) link_buttons: Vec<LinkButton>,
     pub form: Option<PayForm>,
     /// The statement of the client whose form is open.
     pub statement: Option<Rc<Statement>>,
-    /// A free corner for the hint to drag a server away, while all are together.
+    /// A free corner for the hint to drag a server away, while all are together and may be dragged.
     pub drag_hint: Option<Rect>,
 }
 
@@ -68,9 +70,10 @@ impl Controls {
         Self {
             cards: cards.map(Rc::new).collect(),
             remedies: remedies.collect(),
+            link_buttons: diagram.link_buttons.clone(),
             statement: account.and_then(|account| account.statement()).map(Rc::new),
             form,
-            drag_hint: drag_hint(diagram),
+            drag_hint: drag_hint(diagram).filter(|_| !diagram.page.forbids_drag),
         }
     }
 }

@@ -19,8 +19,7 @@ use super::motion::{ASIDE, Dial};
 use super::sizes::{CANDIDATE, DISC, DISK_PADDING, LEADER};
 use super::split::{MOAT, Segment, Split};
 use super::{
-    BlockMark, BlockState, Caption, ClusterDiagram, LinkMark, LinkState, Placement, ServerMark,
-    Sizes, Tone,
+    BlockMark, BlockState, Caption, ClusterDiagram, LinkState, Placement, ServerMark, Sizes, Tone,
 };
 use crate::model::queries::{Condition, term_tint};
 use crate::text::decimal::{hundredths, tenths};
@@ -78,24 +77,33 @@ pub fn background(diagram: &ClusterDiagram, placements: &[Placement]) -> String 
     for (voter, candidate) in &diagram.votes {
         text += &line("tie", placements[*voter].spot.at, placements[*candidate].spot.at);
     }
-    text.extend(diagram.links.iter().map(|mark| link(mark, placements, sizes)));
+    let rim = sizes.radius * CANDIDATE;
+    for mark in &diagram.links {
+        let ends = [placements[mark.ends.0].spot.at, placements[mark.ends.1].spot.at];
+        text += &link(ends, [rim; 2], mark.ways, mark.is_selected);
+    }
+    for mark in &diagram.client_links {
+        let Some([card, server]) = diagram.client_link_ends(mark, placements) else { continue };
+        text += &link([card, server], [3.0, rim], mark.ways, false);
+        text.extend(
+            diagram.client_scissors(mark, placements).map(|segment| scissors(segment, sizes)),
+        );
+    }
     text.extend(split.map(|split| cut(&split, sizes)));
     text
 }
 
 /// Draws a faulty or selected link. A selected link shows both directions; otherwise each fault is
-/// drawn on the receiver's half.
-fn link(mark: &LinkMark, placements: &[Placement], sizes: &Sizes) -> String {
-    let ends = [placements[mark.ends.0].spot.at, placements[mark.ends.1].spot.at];
+/// drawn on the receiver's half. An arrow stops short of each end by that end's `rims`.
+fn link(ends: [Point; 2], rims: [f64; 2], ways: [LinkState; 2], is_selected: bool) -> String {
     let length = ends[0].distance(ends[1]).max(1.0);
-    let rim = sizes.radius * CANDIDATE / length;
     let mut text = String::new();
-    for (position, way) in mark.ways.into_iter().enumerate() {
+    for (position, way) in ways.into_iter().enumerate() {
         let (from, to) = (ends[position], ends[1 - position]);
 
         // (x, y) is the unit vector along this direction, and (−y, x) points to its side.
         let (x, y) = ((to.x - from.x) / length, (to.y - from.y) / length);
-        let aside = if mark.is_selected { ASIDE } else { 0.0 };
+        let aside = if is_selected { ASIDE } else { 0.0 };
         let at = |part: f64| {
             let at = from.towards(to, part);
             Point::new(at.x - y * aside, at.y + x * aside)
@@ -105,8 +113,9 @@ fn link(mark: &LinkMark, placements: &[Placement], sizes: &Sizes) -> String {
             LinkState::Own => "own",
             LinkState::Open => "",
         };
-        let (begin, end) = (at(if mark.is_selected { rim } else { 0.5 }), at(1.0 - rim));
-        if mark.is_selected || way == LinkState::Cut {
+        let begin = at(if is_selected { rims[position] / length } else { 0.5 });
+        let end = at(1.0 - rims[1 - position] / length);
+        if is_selected || way == LinkState::Cut {
             let head = |side: f64| {
                 Point::new(end.x - 12.0 * x + 6.0 * side * y, end.y - 12.0 * y - 6.0 * side * x)
             };
@@ -181,10 +190,11 @@ pub fn server_class(mark: &ServerMark) -> String {
     format!("server {} {role}{on}{faint}", term_tint(mark.term))
 }
 
-/// Returns the CSS classes of the server at a position, with one for the island that it stands on.
+/// Returns the CSS classes of the server at a position, with those that depend on the diagram.
 pub(super) fn server_class_in(diagram: &ClusterDiagram, position: usize) -> String {
     let island = if diagram.is_tinted(position) { " on-tint" } else { "" };
-    server_class(&diagram.servers[position]) + island
+    let fixed = if diagram.page.forbids_drag { " is-fixed" } else { "" };
+    server_class(&diagram.servers[position]) + island + fixed
 }
 
 pub(super) fn faint(is_dimmed: bool) -> &'static str {

@@ -1,7 +1,8 @@
 //! Places the labels of messages. A label travels beside its message, and covers no server, card,
 //! scissors, message or other label. If something is in its way, it waits or goes ahead a little,
-//! and then changes sides. If no side has room, it is left out. The scissors are the symbol on the
-//! line between two groups of a partition.
+//! and then changes sides. It is never nearer to a message of another kind than to its own. If no
+//! side has room, it is left out. The scissors are the symbol on the line between two groups of a
+//! partition.
 
 use super::geometry::{Point, Rect, cross_product};
 use super::motion::{MarkKind, endpoints};
@@ -44,12 +45,14 @@ pub(crate) fn place<'a>(
     // Heartbeats are tiny and frequent. While time runs, they pass under a label, which would
     // otherwise jump aside for each.
     let mut taken: Vec<Rect> = Vec::new();
+    let mut messages: Vec<(MarkKind, Rect)> = Vec::new();
     for mark in &motion.marks {
-        let is_heartbeat = matches!(mark.kind, MarkKind::Heartbeat | MarkKind::HeartbeatReply);
-        if (motion.is_still || !is_heartbeat)
+        if (motion.is_still || !mark.kind.is_heartbeat())
             && let Some((from, to)) = endpoints(mark, diagram, placements)
         {
-            taken.push(mark.bounds(from.towards(to, mark.part), sizes));
+            let bounds = mark.bounds(from.towards(to, mark.part), sizes);
+            taken.push(bounds);
+            messages.push((mark.kind, bounds));
         }
     }
 
@@ -67,14 +70,38 @@ pub(crate) fn place<'a>(
                 width: tight_width(text, sizes.caption),
                 height: 1.25 * sizes.caption,
             };
-            taken.push(mark.bounds(from.towards(to, mark.part), sizes));
-            if let Some(bounds) = label.place(mark.part, &room, &taken) {
+            let own = mark.bounds(from.towards(to, mark.part), sizes);
+            taken.push(own);
+            let is_free = |bounds: &Rect| {
+                let misleads = |(kind, other): &(MarkKind, Rect)| {
+                    !kind.looks_like(mark.kind) && gap(bounds, other) < gap(bounds, &own)
+                };
+                !taken.iter().any(|other| bounds.is_near(other, 0.0))
+                    && !messages.iter().any(misleads)
+            };
+            if let Some(bounds) = label.place(mark.part, &room, &is_free) {
                 taken.push(bounds);
                 placed.push((text.as_str(), bounds));
             }
         }
     }
     placed
+}
+
+/// Returns the distance from a label to the edge of a message, which is taken to be round.
+fn gap(label: &Rect, message: &Rect) -> f64 {
+    label.distance(message.middle()) - message.width / 2.0
+}
+
+impl MarkKind {
+    fn is_heartbeat(self) -> bool {
+        matches!(self, Self::Heartbeat | Self::HeartbeatReply)
+    }
+
+    /// Whether two messages are drawn alike, so that one label serves both.
+    pub(crate) fn looks_like(self, other: Self) -> bool {
+        self == other || (self.is_heartbeat() && other.is_heartbeat())
+    }
 }
 
 /// The pane, and everything in it that does not move.
@@ -88,8 +115,12 @@ impl Room {
         let layout = &diagram.layout;
         let mut obstacles = diagram.obstacles(&|_| true);
         let cards = layout.cards.places.iter().flatten().chain(&layout.cards.form);
-        obstacles.extend(cards.copied().map(Obstacle::Rectangle));
-        if let Some((at, _)) = diagram.split().and_then(|split| split.scissors) {
+        let buttons = diagram.link_buttons.iter().map(|button| &button.place);
+        obstacles.extend(cards.chain(buttons).copied().map(Obstacle::Rectangle));
+        let placements = diagram.placements();
+        let of_clients = diagram.client_links.iter();
+        let of_clients = of_clients.filter_map(|link| diagram.client_scissors(link, &placements));
+        for (at, _) in of_clients.chain(diagram.split().and_then(|split| split.scissors)) {
             obstacles.push(Obstacle::Circle(at, layout.sizes.scissors_radius()));
         }
         let (width, height) = (layout.needs.pane.width, layout.needs.pane.height);
@@ -114,7 +145,7 @@ struct Label {
 
 impl Label {
     /// Returns a free place beside a message that has travelled `part` of its path.
-    fn place(&self, part: f64, room: &Room, taken: &[Rect]) -> Option<Rect> {
+    fn place(&self, part: f64, room: &Room, is_free: &dyn Fn(&Rect) -> bool) -> Option<Rect> {
         // The order of the sides is the same for the whole flight, so the label seldom changes sides.
         let mut sides = SIDES.map(|side| (self.drawbacks(side, room), side));
         shared_sort::sort_by_key(&mut sides, |(drawbacks, _)| *drawbacks);
@@ -122,9 +153,7 @@ impl Label {
         // The stops are fixed points of the path, so a label that waits at one stands still.
         let spacing = STOP_SPACING / self.from.distance(self.to).max(1.0);
         let stops = STOPS.map(|stop| ((part / spacing).round() + stop) * spacing);
-        let is_free = |bounds: &Rect| {
-            room.is_free(bounds) && !taken.iter().any(|other| bounds.is_near(other, 0.0))
-        };
+        let is_free = |bounds: &Rect| room.is_free(bounds) && is_free(bounds);
         sides.into_iter().find_map(|(_, side)| {
             [part].into_iter().chain(stops).map(|part| self.bounds(side, part)).find(is_free)
         })

@@ -25,30 +25,35 @@ mod blocks;
 mod captions;
 mod cards;
 mod client_card;
+mod client_links;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod component;
 pub(crate) mod controls;
 pub mod draw;
 pub mod figure;
 mod islands;
-mod labels;
+pub(crate) mod labels;
 mod layout;
+mod link_buttons;
 pub mod motion;
 mod obstacles;
 mod placement;
 mod regroup;
+mod roles;
 pub(crate) mod shapes;
 mod sizes;
 mod split;
 pub(crate) mod symbols;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
-mod text_width;
+pub(crate) mod text_width;
 mod view_model;
 
 pub use crate::model::selection::Emphasis;
 pub(crate) use crate::widgets::geometry;
+pub(crate) use client_links::{ClientLink, ClientSide};
 pub use layout::{Layout, LayoutInput};
+pub(crate) use link_buttons::LinkButton;
 pub use motion::Motion;
 pub use placement::Placement;
 pub(crate) use regroup::Destination;
@@ -70,10 +75,16 @@ pub struct ClusterDiagram {
     /// Groups of servers that can reach each other. There is one group unless the network is
     /// partitioned.
     pub groups: Vec<Vec<usize>>,
-    /// Faulty links within a group, and the selected link.
+    /// Faulty links within a group, and the selected link. A challenge adds the cut links between
+    /// groups.
     pub links: Vec<LinkMark>,
+    /// Faulty links between a client and a server.
+    pub(crate) client_links: Vec<ClientLink>,
+    /// The buttons on the links, in a challenge.
+    pub(crate) link_buttons: Vec<LinkButton>,
     /// Votes that candidates have received, as (voter, candidate).
     pub votes: Vec<(usize, usize)>,
+    pub(crate) page: PageContext,
 }
 
 /// The state of the page that affects a live diagram, but not an exported one.
@@ -81,6 +92,22 @@ pub struct ClusterDiagram {
 pub struct PageContext {
     /// The block that is being tampered with, which stays in view.
     pub(crate) tampering: Option<Index>,
+    pub(crate) serial_numbers: SerialNumbers,
+    /// Whether a challenge asks the user to press links. All are then drawn, each with a button.
+    pub(crate) offers_links: bool,
+    /// Whether a challenge has switched off dragging servers.
+    pub(crate) forbids_drag: bool,
+}
+
+/// The places at which the diagram shows the serial numbers of requests.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum SerialNumbers {
+    #[default]
+    Hidden,
+    /// On the clients' cards and messages.
+    OnRequests,
+    /// Also beside each server that remembers a request.
+    Everywhere,
 }
 
 /// A server as it is drawn.
@@ -189,6 +216,10 @@ pub struct ClientMark {
     pub was: Option<u64>,
     /// The lines below its balance, the most important first.
     pub lines: Vec<Line>,
+    /// The serial number of its latest request, if a lesson is about those.
+    pub(crate) serial_number: Option<u64>,
+    /// Its side of a partition, unless it reaches every server.
+    pub(crate) side: Option<ClientSide>,
     pub is_selected: bool,
     /// Whether it is faded, because others are highlighted.
     pub is_dimmed: bool,
@@ -200,7 +231,17 @@ impl ClientMark {
     pub fn name(&self) -> String {
         let balance = self.balance.map_or("balance unknown".to_owned(), |coins| coins.to_string());
         let name = format!("{}, {balance}", self.id);
-        self.lines.iter().take(1).fold(name, |name, line| format!("{name}, {line}"))
+        let name = self.lines.iter().take(1).fold(name, |name, line| format!("{name}, {line}"));
+        self.notes().iter().take(1).fold(name, |name, note| format!("{name}, {note}"))
+    }
+
+    /// Returns the wordings of its side of a partition, or else of its serial number, longest first.
+    pub(crate) fn notes(&self) -> Vec<String> {
+        match (&self.side, self.serial_number) {
+            (Some(side), _) => side.wordings(),
+            (None, Some(number)) => vec![format!("serial number #{number}")],
+            (None, None) => Vec::new(),
+        }
     }
 }
 

@@ -3,7 +3,7 @@
 
 use super::geometry::Point;
 use super::sizes::LEADER;
-use super::{ClusterDiagram, Placement};
+use super::{ClusterDiagram, Placement, SerialNumbers};
 use crate::model::queries::labels;
 use raftbank_bank::base::{Endpoint, Time};
 use raftbank_bank::channel::DropReason;
@@ -103,7 +103,14 @@ impl Motion {
             messages.retain(|message| !(is_vote(message.kind) && is_pre_vote(message.id)));
         }
         let mut marks = Self::draw(&messages, diagram).marks;
-        let label = |id: &MessageId| Some((*id, labels::text(world.flight(*id)?)));
+        let label = |id: &MessageId| {
+            let flight = world.flight(*id)?;
+            let text = match diagram.page.serial_numbers {
+                SerialNumbers::Hidden => labels::text(flight),
+                _ => labels::with_serial_number(flight),
+            };
+            Some((*id, text))
+        };
         let labels = labelled.iter().filter_map(label).collect();
         marks.extend(lost(simulation, diagram));
         let dial = |position: usize| {

@@ -53,7 +53,7 @@ impl ClusterDiagram {
     }
 
     /// Returns the ordinary links that are drawn: those between a leader and the servers of its
-    /// group that are up.
+    /// group that are up, or all within a group if a challenge offers them.
     pub fn wires(&self) -> Vec<(usize, usize)> {
         let condition = |server: &usize| self.servers[*server].condition;
         let pairs = self.groups.iter().flat_map(|group| {
@@ -63,8 +63,9 @@ impl ClusterDiagram {
         });
         let is_drawn = |ends: &(usize, usize)| {
             let conditions = [condition(&ends.0), condition(&ends.1)];
-            conditions.contains(&Condition::Leader)
-                && conditions.iter().all(|condition| condition.is_up())
+            let is_in_use = conditions.contains(&Condition::Leader)
+                && conditions.iter().all(|condition| condition.is_up());
+            (is_in_use || self.page.offers_links)
                 && !self.links.iter().any(|link| link.ends == *ends)
         };
         pairs.filter(is_drawn).collect()

@@ -255,7 +255,7 @@ fn half((prefix, number): (&str, u64), sizes: &Sizes) -> f64 {
 
 impl Mark {
     /// Returns the bounding box of the message when it is at `at`, with the index above a block.
-    pub(super) fn bounds(&self, at: Point, sizes: &Sizes) -> Rect {
+    pub(crate) fn bounds(&self, at: Point, sizes: &Sizes) -> Rect {
         let (wide, high) = match Outline::of(self, sizes) {
             Outline::Rectangle { wide, high, .. } => (wide, high),
             Outline::Triangle(size)

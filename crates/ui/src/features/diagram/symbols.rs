@@ -153,7 +153,10 @@ pub fn signs(world: &World, diagram: &ClusterDiagram, motion: &Motion) -> Vec<Si
     add(Sign::Compacted, blocks().any(|block| block.state == BlockState::Compacted));
     add(Sign::Payment, has(|kind| *kind == MarkKind::Payment));
     add(Sign::Heartbeat, has(|kind| *kind == MarkKind::Heartbeat));
-    let ways = || diagram.links.iter().flat_map(|link| link.ways);
+    let ways = || {
+        let of_clients = diagram.client_links.iter().flat_map(|link| link.ways);
+        diagram.links.iter().flat_map(|link| link.ways).chain(of_clients)
+    };
     add(Sign::Partition, diagram.groups.len() > 1);
     add(Sign::Cut, ways().any(|way| way == LinkState::Cut));
     add(Sign::Slow, ways().any(|way| way == LinkState::Own));

@@ -8,14 +8,17 @@ use super::bank::{BankLayer, mark_tampered};
 use super::blocks;
 use super::captions::{self, CaptionText};
 use super::draw::second_line;
+use super::geometry::Rect;
 use super::layout::MAX_BLOCKS;
+use super::roles::{joint_member, minority, role_caption, while_mining};
 use super::sizes::Sizes;
 use super::text_width::tight_width;
 use super::{
-    ClusterDiagram, Emphasis, Layout, LayoutInput, LinkMark, LinkState, PageContext, ServerMark,
-    Tone,
+    ClusterDiagram, Emphasis, Layout, LayoutInput, LinkMark, LinkState, PageContext, SerialNumbers,
+    ServerMark, Tone,
 };
 use crate::model::queries::Condition;
+use crate::model::queries::membership::member_kind;
 use crate::model::selection::{Selection, ViewState};
 use raftbank_bank::base::Index;
 use raftbank_bank::base::{Endpoint, ServerId};
@@ -86,7 +89,7 @@ impl ClusterDiagram {
     ) -> Self {
         let ids: Vec<ServerId> = view.servers.iter().map(|server| server.id).collect();
         let position = |id: &ServerId| ids.iter().position(|other| other == id).unwrap_or_default();
-        let clients = bank.map(|bank| bank.clients(view_state, emphasis)).unwrap_or_default();
+        let clients = bank.map(|bank| bank.clients(view_state, emphasis, page)).unwrap_or_default();
         let groups = view.groups();
 
         // Blocks must be wide enough for the longest index or term. Finding a layout is costly, so
@@ -118,41 +121,41 @@ impl ClusterDiagram {
         let mut buttons = Vec::new();
         for (place, own) in view.servers.iter().enumerate() {
             let status = bank.and_then(|bank| bank.status(view, own.id));
-            let status = status.unwrap_or_else(|| ServerStatus::in_view(view, own));
+            let mut status = status.unwrap_or_else(|| ServerStatus::in_view(view, own));
+            status.member = member_kind(view, own);
             let mut mark = server(view, own, &status, &layout, view_state, emphasis);
             let indexes = blocks::window(own, layout.sizes.blocks, page.tampering).map(Index);
             mark.blocks =
                 indexes.map(|index| blocks::block(view, own, index, view_state)).collect();
 
-            // A caption names a fault, or else a role, or else the server's side of a partition.
+            // A caption names a fault, or else a role, or else the server's side of a change of
+            // members or of a partition.
             let fault = status.fault_caption();
             let mut caption = fault
                 .map(|fault| CaptionText::new(Tone::Open, [fault.to_owned()]))
-                .or_else(|| role_caption(&status, mark.goal, groups.len() > 1))
+                .or_else(|| role_caption(view, &status, mark.goal, groups.len() > 1))
+                .or_else(|| joint_member(view, own))
                 .or_else(|| minority(view, own.id, &groups));
             if let Some(bank) = bank {
                 bank.mark_blocks(&mut mark, view_state);
                 if bank.is_mining(own.id) && !shows_terms {
                     caption = caption.map(while_mining);
                 }
+                if page.serial_numbers == SerialNumbers::Everywhere {
+                    caption = bank.sessions_caption(own.id).or(caption);
+                }
                 caption = mark_tampered(&mut mark, emphasis).or(bank.caption_text(&mark, caption));
                 if bank.has_remedy(own.id) {
                     mark.button = captions::button(place, &layout, &buttons);
                     buttons.extend(mark.button);
                 }
+                // Inside a tight ring, a fault beside its button would seem to be a neighbour's.
+                if mark.button.is_some() && !layout.sizes.captions {
+                    caption.take_if(|caption| caption.forms.first().map(String::as_str) == fault);
+                }
             }
             wanted.push((caption, fault));
             servers.push(mark);
-        }
-        let (wanted, faults): (Vec<_>, Vec<_>) = wanted.into_iter().unzip();
-        let placed = captions::beside_servers(&wanted, buttons, &layout);
-        for ((server, caption), fault) in servers.iter_mut().zip(placed).zip(faults) {
-            // A fault that no caption names goes inside the shape.
-            let is_named = caption.as_ref().map(|caption| caption.words.as_str()) == fault;
-            if !is_named && let Some(fault) = fault {
-                server.note = fitting([fault.to_owned()], server.condition, &layout.sizes);
-            }
-            server.caption = caption;
         }
 
         // The diagram refers to servers by their positions, not by their ids.
@@ -164,62 +167,48 @@ impl ClusterDiagram {
         });
         let mut diagram = Self {
             clients,
-            links: links(view, &ids, &groups, view_state),
+            links: links(view, &ids, &groups, view_state, bank.filter(|_| page.offers_links)),
+            client_links: Vec::new(),
+            link_buttons: Vec::new(),
             votes: votes.filter(|(voter, candidate)| voter != candidate).collect(),
             groups,
             servers,
             layout,
+            page,
         };
         diagram.assign_letters();
+        if let Some(bank) = bank {
+            diagram.connect_clients(bank.world());
+        }
+        if page.offers_links && !view_state.pane.is_far {
+            diagram.link_buttons = diagram.place_link_buttons();
+            buttons.extend(diagram.link_buttons.iter().map(|button| button.place));
+        }
+        diagram.place_captions(wanted, buttons);
         diagram
     }
-}
 
-/// Adds "mining" to a leader's caption, unless that has something more important to say. The
-/// ordinary caption is the one with a plain tone and a single wording.
-fn while_mining(usual: CaptionText) -> CaptionText {
-    if usual.tone != Tone::Plain || usual.forms.len() > 1 {
-        return usual;
+    /// Gives each server the caption that it wants, if that has room. `wanted` also has its fault.
+    fn place_captions(
+        &mut self,
+        wanted: Vec<(Option<CaptionText>, Option<&str>)>,
+        buttons: Vec<Rect>,
+    ) {
+        let (wanted, faults): (Vec<_>, Vec<_>) = wanted.into_iter().unzip();
+        let placed = captions::beside_servers(&wanted, buttons, &self.layout);
+        for ((server, caption), fault) in self.servers.iter_mut().zip(placed).zip(faults) {
+            // A fault that no caption names goes inside the shape.
+            let is_named = caption.as_ref().map(|caption| caption.words.as_str()) == fault;
+            if !is_named && let Some(fault) = fault {
+                server.note = fitting([fault.to_owned()], server.condition, &self.layout.sizes);
+            }
+            server.caption = caption;
+        }
     }
-    CaptionText::new(Tone::Plain, ["leader, mining", "mining"].map(str::to_owned))
 }
 
 fn digits(number: u64) -> usize {
     number.checked_ilog10().map_or(1, |log| log as usize + 1)
-}
-
-/// Chooses the caption beside a server: its role, unless a challenge wants it to lead instead.
-fn role_caption(
-    status: &ServerStatus,
-    goal: Option<bool>,
-    is_partitioned: bool,
-) -> Option<CaptionText> {
-    let activity = &status.activity;
-    if goal == Some(false) && !activity.is_leader() {
-        return Some(CaptionText::new(Tone::Goal, ["should lead".to_owned()]));
-    }
-    let is_healthy_leader = activity.is_leader() && !activity.is_blocked_leader();
-    let tone = if is_healthy_leader { Tone::Plain } else { Tone::Open };
-    let forms = status.role_captions(is_partitioned);
-    (!forms.is_empty()).then(|| CaptionText::new(tone, forms))
-}
-
-/// Returns the caption of a server whose side of a partition lacks a majority.
-fn minority(view: &ClusterView, id: ServerId, groups: &[Vec<ServerId>]) -> Option<CaptionText> {
-    let group = groups.iter().find(|group| group.contains(&id))?;
-    if groups.len() == 1 || Tally::of(view.members()?, |other| group.contains(&other)).is_quorum() {
-        return None;
-    }
-    let is_reached =
-        |other: &&ServerId| **other != id && view.server(**other).is_some_and(ServerView::is_up);
-    let forms = match group.iter().filter(is_reached).collect::<Vec<_>>()[..] {
-        [] => vec!["cut off".to_owned()],
-        [other] if !view.is_cut(id, *other) => {
-            vec![format!("reaches only {}", view.server(*other)?.name), "minority".to_owned()]
-        }
-        _ => vec!["in a minority".to_owned(), "minority".to_owned()],
-    };
-    Some(CaptionText::new(Tone::Open, forms))
 }
 
 /// Builds a server's mark, without its blocks, caption, letter and button.
@@ -302,12 +291,13 @@ fn room(condition: Condition, sizes: &Sizes) -> f64 {
 }
 
 /// Returns the links that need a mark: the selected one, and the faulty ones within a group. A link
-/// between two groups is shown by the partition.
+/// between two groups is shown by the partition, unless it is itself cut in a `challenge`'s bank.
 fn links(
     view: &ClusterView,
     ids: &[ServerId],
     groups: &[Vec<usize>],
     view_state: &ViewState,
+    challenge: Option<&BankLayer>,
 ) -> Vec<LinkMark> {
     let way = |from: usize, to: usize| match view.link_fault(ids[from], ids[to]) {
         Some(LinkFault::Cut) => LinkState::Cut,
@@ -321,7 +311,8 @@ fn links(
             let link = Selection::link(ids[one], ids[other]);
             let is_selected = [Some(link), Some(link.reversed())].contains(&view_state.selection);
             let is_near = groups.iter().any(|group| group.contains(&one) && group.contains(&other));
-            if is_selected || (is_near && ways != [LinkState::Open; 2]) {
+            let is_offered = challenge.is_some_and(|bank| bank.is_cut(ids[one], ids[other]));
+            if is_selected || is_offered || (is_near && ways != [LinkState::Open; 2]) {
                 links.push(LinkMark { ends: (one, other), ways, is_selected });
             }
         }

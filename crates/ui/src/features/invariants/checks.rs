@@ -14,7 +14,7 @@ use raftbank_bank::base::{Endpoint, Index, ServerId, reached_by_quorum};
 use raftbank_bank::client::Status;
 use raftbank_sim::sim::{Simulation, World};
 
-type Checked = Result<(), String>;
+pub(super) type Checked = Result<(), String>;
 
 macro_rules! require {
     ($condition:expr, $($complaint:tt)*) => {
@@ -23,6 +23,8 @@ macro_rules! require {
         }
     };
 }
+
+pub(super) use require;
 
 pub(crate) fn all(simulation: &Simulation, record: &Record, page: &Page) -> Checked {
     let world = simulation.world();
@@ -33,6 +35,7 @@ pub(crate) fn all(simulation: &Simulation, record: &Record, page: &Page) -> Chec
     disks(world, record, page)?;
     islands(world, page)?;
     strip(world, record, page)?;
+    super::network::all(world, page)?;
     let is_flying = |(message, _): &(_, String)| world.flight(*message).is_some();
     require!(page.motion.labels.iter().all(is_flying), "labels: {:?}", page.motion.labels);
     Ok(())

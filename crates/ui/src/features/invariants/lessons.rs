@@ -53,7 +53,7 @@ struct Evidence {
     numbers: Set<u64>,
 }
 
-fn replay(shown: &LessonStep, moment: Moment) -> Bank {
+pub(super) fn replay(shown: &LessonStep, moment: Moment) -> Bank {
     let mut replay = History::replay(moment.part_of(&shown.playback.run)).unwrap();
     while !replay.advance(10_000).unwrap() {}
     from_history(replay.into_history())

@@ -7,20 +7,26 @@
 mod attacks;
 mod checks;
 mod lessons;
+mod network;
 mod record;
+mod subjects;
 
 use crate::features::attacks::Score;
 use crate::features::chain_strip::Strip;
 use crate::features::clients::Line;
-use crate::features::diagram::{ClusterDiagram, Emphasis, Motion};
+use crate::features::diagram::{ClusterDiagram, Emphasis, Motion, PageContext};
 use crate::features::sidebar::{Claim, Headline};
+use crate::features::timeline::{TimelineBar, Track};
 use crate::features::tracker::{Follower, RowState, Tracker};
+use crate::features::workspace::ledger::{Ledger, ledger};
 use crate::model::selection::{Pane, UiState};
+use crate::model::workspace::heights::BlocksPane;
 use crate::platform::address::Display;
 use raftbank_bank::base::Rules;
 use raftbank_sim::sim::history::{Branches, History};
 use raftbank_sim::sim::swarm;
 use record::Record;
+use std::rc::Rc;
 use test_effort::effort;
 
 /// The view models of one moment.
@@ -32,14 +38,20 @@ struct Page {
     diagram: ClusterDiagram,
     motion: Motion,
     strip: Strip,
+    ledger: Rc<Ledger>,
+    track: Track,
 }
 
 impl Page {
     fn of(bank: &Branches) -> Self {
+        Self::in_lesson(bank, &Emphasis::default(), PageContext::default())
+    }
+
+    fn in_lesson(bank: &Branches, emphasis: &Emphasis, context: PageContext) -> Self {
         let mut state = UiState::default();
         state.look.pane = Pane::new(928, 424);
         state.strip.room = (928, 596);
-        let diagram = ClusterDiagram::of(bank.shown(), &state.look, &Emphasis::default(), None);
+        let diagram = ClusterDiagram::on_page(bank.shown(), &state.look, emphasis, context, None);
         Self {
             headline: Headline::of(bank.shown().world()),
             tracker: (*Follower::default().tracker(bank)).clone(),
@@ -47,6 +59,8 @@ impl Page {
             motion: Motion::of(bank.shown(), &diagram),
             diagram,
             strip: Strip::of(bank, &state, Display::Page).expect("there is room"),
+            ledger: ledger(bank, BlocksPane::default(), None).with_spotlight(emphasis).into(),
+            track: TimelineBar::of(bank, None).film,
         }
     }
 }

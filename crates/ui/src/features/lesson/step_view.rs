@@ -1,8 +1,26 @@
-//! Opens the workspace view that a lesson step asks for, and restores the workspace afterwards.
+//! Adapts the page to a lesson's step: opens the workspace view that it asks for and restores the
+//! workspace afterwards, and tells the diagram which details and gestures the step needs.
 //!
 //! The *workspace* is the panel of detailed views, such as Ledger and Chain.
 
+pub(crate) use super::challenge::gestures::Gestures;
+
+use super::player::LessonPlayer;
+use crate::features::diagram::SerialNumbers;
 use crate::model::workspace::{OpenViews, Tab};
+
+/// Decides where the diagram shows serial numbers. Requests have theirs throughout a lesson about
+/// them. The servers' sessions wait for a sentence on them, so that they give away no answer.
+pub(crate) fn serial_numbers(player: &LessonPlayer) -> SerialNumbers {
+    let mentions = |text: &str| text.contains("serial number");
+    if player.shown_step().is_some_and(|shown| mentions(&shown.step.sentence)) {
+        SerialNumbers::Everywhere
+    } else if player.prepared().know().is_some_and(mentions) {
+        SerialNumbers::OnRequests
+    } else {
+        SerialNumbers::Hidden
+    }
+}
 
 /// The changes that a lesson has made to the workspace.
 #[derive(Clone, Debug, Default)]

@@ -7,7 +7,7 @@ use raftbank_engine::scenario::library::{Chapter, Entry};
 
 /// The lessons and challenges about Raft alone that are outside the chapter on elections. They are
 /// about elections, terms, log matching or membership, and some compare the terms of blocks.
-const ABOUT_RAFT: [&str; 30] = [
+const ABOUT_RAFT: [&str; 32] = [
     "repairing_a_chain",
     "old_blocks_do_not_count",
     "late_messages",
@@ -28,6 +28,8 @@ const ABOUT_RAFT: [&str; 30] = [
     "unseat_the_leader",
     "two_leaders",
     "stop_the_bank",
+    "two_cables",
+    "wake_the_bank",
     "make_s3_the_leader",
     "one_term_two_leaders",
     "make_a_payment_vanish",

@@ -2,6 +2,7 @@
 //!
 //! [`Condition`] is a coarse projection of the engine's [`ServerStatus`], which does the classifying.
 
+use super::membership::member_kind;
 use raftbank_bank::base::ServerId;
 use raftbank_sim::sim::view::stored_term;
 use raftbank_sim::sim::{Node, World};
@@ -43,7 +44,9 @@ impl Condition {
     /// Returns a server's condition in a `ClusterView`, which may come from a simulation or from
     /// log files.
     pub(crate) fn in_view(view: &ClusterView, server: &ServerView) -> Self {
-        Self::from_status(&ServerStatus::in_view(view, server))
+        let mut status = ServerStatus::in_view(view, server);
+        status.member = member_kind(view, server);
+        Self::from_status(&status)
     }
 
     pub fn of(world: &World, id: ServerId, node: &Node) -> Self {

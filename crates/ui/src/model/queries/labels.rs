@@ -104,3 +104,13 @@ pub(crate) fn text(flight: &Flight) -> String {
     };
     fixed.to_owned()
 }
+
+/// Like [`text`], and adds the serial number to a request or its reply: `Pay Bob 10 (#1)`.
+pub(crate) fn with_serial_number(flight: &Flight) -> String {
+    let id = match &*flight.packet {
+        Packet::Request(request) | Packet::Relay { request, .. } => request.id,
+        Packet::Reply(reply, _) => reply.id,
+        _ => return text(flight),
+    };
+    format!("{} (#{})", text(flight), id.seq)
+}

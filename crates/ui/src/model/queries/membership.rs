@@ -1,8 +1,12 @@
-//! Membership changes that the page offers.
+//! Membership changes: those that the page offers, and the words for one that is under way.
 
 use super::leader;
 use raftbank_bank::base::{Membership, ServerId, Set};
+use raftbank_raft::Role;
 use raftbank_sim::sim::{Action, World};
+use raftbank_text::plural;
+use raftbank_view::{ClusterView, ServerView, Tally};
+use raftbank_why::server_state::MemberKind;
 
 /// Returns the action that removes a server from the cluster, if it is a member and others remain.
 pub fn remove_member(world: &World, id: ServerId) -> Option<Action> {
@@ -24,4 +28,51 @@ pub(crate) fn with_member(
         others.chain(is_in.then_some(id)).collect()
     };
     Membership::new(with(members.voters(), votes), with(members.learners(), learns)).ok()
+}
+
+/// Returns the membership that a server is shown with: that of the leader that it follows, or else
+/// the cluster's. The two sides of a partition can disagree about the members.
+pub(crate) fn members_for<'a>(
+    view: &'a ClusterView,
+    server: &ServerView,
+) -> Option<&'a Membership> {
+    let followed = server.leader.flatten().and_then(|id| view.server(id));
+    let leader = followed.filter(|leader| leader.role == Some(Role::Leader));
+    leader.and_then(|leader| leader.members.as_ref()).or_else(|| view.members())
+}
+
+/// Returns a server's place in the membership that it is shown with.
+pub(crate) fn member_kind(view: &ClusterView, server: &ServerView) -> MemberKind {
+    match members_for(view, server) {
+        Some(members) if !members.contains(server.id) => MemberKind::NonMember,
+        Some(members) if !members.is_voter(server.id) => MemberKind::Learner,
+        _ => MemberKind::Voter,
+    }
+}
+
+/// Lists a configuration block's members in one or two lines: `old S1 S2 S3` and `new S1 S2 S4`.
+pub(crate) fn member_lines(members: &Membership) -> Vec<String> {
+    let named = |name: &str, servers: &Set<ServerId>| {
+        servers.iter().fold(name.to_owned(), |text, id| format!("{text} {id}"))
+    };
+    let mut lines = if members.is_joint() {
+        vec![named("old", members.outgoing()), named("new", members.voters())]
+    } else {
+        vec![named("members", members.voters())]
+    };
+    let learners = members.learners();
+    if !learners.is_empty() {
+        let learners = named(plural(learners.len(), "learner", "learners"), learners);
+        match lines.get_mut(1) {
+            Some(second) => *second += &format!(", {learners}"),
+            None => lines.push(learners),
+        }
+    }
+    lines
+}
+
+/// Words both counts of a joint membership: `1 of 3 old, 2 of 3 new`.
+pub(crate) fn joint_shares(tally: &Tally) -> Option<String> {
+    let [new, old] = tally.shares()[..] else { return None };
+    Some(format!("{} of {} old, {} of {} new", old.counted, old.voters, new.counted, new.voters))
 }

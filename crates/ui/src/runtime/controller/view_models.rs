@@ -2,8 +2,10 @@
 //! sidebar's narration. The driver puts them together into a page.
 
 use super::Controller;
+use crate::features::diagram::PageContext;
 use crate::features::inspector::Inspector;
 use crate::features::learn::Learn;
+use crate::features::lesson::step_view::{Gestures, serial_numbers};
 use crate::features::narrator::NarrationInput;
 use crate::features::share::print::Printout;
 use crate::features::sidebar::imported_run::Origin;
@@ -99,11 +101,13 @@ impl Controller {
         })
     }
 
-    /// Builds the view models of the open workspace views.
-    pub(crate) fn views(&self) -> Vec<ViewModel> {
+    /// Builds the narration, and then the open workspace views, which share its highlights.
+    pub(crate) fn narration_and_views(&mut self) -> (Rc<Narration>, Vec<ViewModel>) {
+        let narration = self.narration();
         let state = &self.screen.state;
         let open = if state.look.workspace { state.dock.open.shown() } else { Vec::new() };
-        open.into_iter().map(|tab| ViewModel::of(tab, &self.session.run.branches, state)).collect()
+        let views = open.into_iter().map(|tab| ViewModel::of(tab, self.branches(), state));
+        (narration, views.collect())
     }
 
     pub(crate) fn timeline(&self) -> TimelineBar {
@@ -138,6 +142,19 @@ impl Controller {
             view_state.pane = view_state.pane.for_projector();
         }
         view_state
+    }
+
+    /// Returns what the diagram must know about the rest of the page.
+    pub(crate) fn page_context(&self) -> PageContext {
+        let lesson = self.session.run.script.reader.as_ref();
+        let challenge = lesson.filter(|_| self.is_in_script());
+        let gestures = challenge.and_then(|lesson| Gestures::of(lesson, self.simulation().world()));
+        PageContext {
+            tampering: self.screen.state.tampering.as_ref().map(|tampering| tampering.height()),
+            serial_numbers: lesson.map(serial_numbers).unwrap_or_default(),
+            offers_links: gestures.is_some_and(|gestures| gestures.cuts || gestures.restores),
+            forbids_drag: gestures.is_some_and(|gestures| !gestures.drags),
+        }
     }
 
     /// Returns the messages that move slowly enough for a label, given those that had one `before`.

@@ -1,8 +1,8 @@
 //! Paints the cluster diagram in each frame, and handles clicks and drags in it.
 
 use super::Driver;
+use crate::features::diagram::Emphasis;
 use crate::features::diagram::controls::{Ask, Controls};
-use crate::features::diagram::{Emphasis, PageContext};
 use std::slice;
 
 impl Driver {
@@ -21,9 +21,7 @@ impl Driver {
             is_about_raft: screen.state.emphasis.is_about_raft,
             ..Emphasis::on_differences(shown, other)
         });
-        let page = PageContext {
-            tampering: screen.state.tampering.as_ref().map(|tampering| tampering.height()),
-        };
+        let page = self.controller.page_context();
         self.diagram.page = page;
         self.other_diagram.page = page;
         let emphasis = differences.as_ref().unwrap_or(&screen.state.emphasis);
@@ -55,7 +53,6 @@ impl Driver {
         let controller = &self.controller;
         let mut controls = self.diagram.controls(controller.simulation());
         controls.remedies.retain(|(remedy, _)| controller.allows(slice::from_ref(&remedy.action)));
-        // In a challenge, it can matter which server a client asks.
         let reader = controller.session.run.script.reader.as_ref();
         // A lesson has `progress` once it is a challenge. There it can matter which server a client
         // asks.

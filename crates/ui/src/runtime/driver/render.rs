@@ -156,7 +156,8 @@ impl Driver {
         self.controller.screen.schedule.record_full_refresh();
         self.follow_lesson();
         self.controller.process_events();
-        let shown = self.build_page(self.controller.inspector(), self.controller.views());
+        let (narration, views) = self.controller.narration_and_views();
+        let shown = self.build_page(narration, self.controller.inspector(), views);
         self.publish(PageModel { strip: self.controller.strip().map(Rc::new), ..shown });
     }
 
@@ -167,7 +168,12 @@ impl Driver {
             return self.refresh();
         }
         self.controller.process_events();
-        let shown = self.build_page(shown.inspector.clone(), shown.views.clone());
+        let narration = self.controller.narration();
+        // The views must not keep the highlights of the step before.
+        if narration.lit != shown.narration.lit {
+            return self.refresh();
+        }
+        let shown = self.build_page(narration, shown.inspector.clone(), shown.views.clone());
         self.publish(shown);
     }
 
@@ -191,11 +197,14 @@ impl Driver {
         self.publish(shown);
     }
 
-    /// Builds the page around the given inspector and workspace views, and the strip that is shown.
-    fn build_page(&mut self, inspector: Option<Rc<Inspector>>, views: Vec<ViewModel>) -> PageModel {
-        // Order matters: the narration sets the diagram's highlights, and the cards depend on the
-        // diagram.
-        let narration = self.controller.narration();
+    /// Builds the page around the given parts, and the strip that is shown.
+    fn build_page(
+        &mut self,
+        narration: Rc<Narration>,
+        inspector: Option<Rc<Inspector>>,
+        views: Vec<ViewModel>,
+    ) -> PageModel {
+        // The cards depend on the diagram, so it is painted first.
         self.update_title(narration.rules_off);
         self.paint();
         let controls = Rc::new(self.controls());
@@ -265,6 +274,7 @@ impl Driver {
         let title = match self.controller.navigation.tool {
             Some(Tool::Lab(_)) => window_title(Some("Log lab"), Rules::ALL_ON),
             Some(Tool::Change(_)) => window_title(Some("Change Raft"), Rules::ALL_ON),
+            Some(Tool::Grade(_)) => window_title(Some("Grade homework"), Rules::ALL_ON),
             Some(Tool::Race(_)) => window_title(Some("The race"), Rules::ALL_ON),
             _ if rules_off == 0 => window_title(name, Rules::ALL_ON),
             _ => window_title(name, self.controller.simulation().world().config().rules),

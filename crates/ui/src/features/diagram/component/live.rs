@@ -138,8 +138,10 @@ impl LiveDiagram {
         if let Some(message) = message {
             return Some(Selection::Message(message));
         }
-        let (one, other) = diagram.link_at(at, reach.min(LINK_HIT_RADIUS), &self.placements)?;
-        Some(Selection::link(one, other))
+        let reach = reach.min(LINK_HIT_RADIUS);
+        let link = diagram.link_at(at, reach, &self.placements);
+        let link = link.map(|(one, other)| Selection::link(one, other));
+        link.or_else(|| diagram.client_link_at(at, reach, &self.placements))
     }
 
     /// Handles dragging, dropping or moving a server, and returns the resulting partition actions.

@@ -17,6 +17,7 @@ use crate::model::selection::{Pane, Selection};
 use crate::model::tamper::TamperCommand;
 use crate::platform::browser;
 use crate::text::decimal::hundredths;
+use crate::widgets::Icon;
 use crate::widgets::press::{on, press};
 use cards::ClientCard;
 use raftbank_bank::base::{Index, ServerId};
@@ -156,6 +157,14 @@ pub fn DiagramPane(props: &Props) -> Html {
             <>{ for controls.remedies.iter().map(|(remedy, place)| html! {
                 <button type="button" key={remedy.server.number()} class="button again" ~style={position(place)} title={remedy.about.clone()}
                     aria-label={format!("{} {}", remedy.verb, remedy.server)} onclick={press(send, Command::Act(remedy.action.clone()))}>{ remedy.verb }</button>
+            }) }</>
+            <>{ for controls.link_buttons.iter().map(|link| {
+                let select = Command::Select(Some(Selection::link(link.ends.0, link.ends.1)));
+                let icon = if link.is_cut { Icon::Heal } else { Icon::Cut };
+                html! {
+                    <button type="button" class="link-button" ~style={position(&link.place)}
+                        title={link.name()} aria-label={link.name()} onclick={press(send, select)}>{ icon.view() }</button>
+                }
             }) }</>
             if let Some(corner) = &controls.drag_hint {
                 <p class="corner-hint" ~style={position(corner)}>{ "Drag a server away " }<br />{ "to cut it off." }</p>

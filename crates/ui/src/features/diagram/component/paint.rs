@@ -124,6 +124,7 @@ impl Painter {
         }
         let sizes = &diagram.layout.sizes;
         let tooltip = match (diagram.servers.len(), diagram.groups.len()) {
+            _ if diagram.page.forbids_drag => "",
             (1, _) => "",
             (_, 1) => DRAG_AWAY,
             _ => DRAG_BACK,

@@ -2,6 +2,7 @@
 //! each attempt.
 
 mod cue;
+pub(super) mod gestures;
 mod lose_money;
 pub(super) mod rounds;
 #[cfg(all(test, not(target_arch = "wasm32")))]
@@ -14,13 +15,14 @@ use super::player::{LessonPlayer, Phase};
 use super::review;
 use crate::features::sidebar::{ButtonStyle, Footer, FooterButton, Narration, Suggestion, Tone};
 use crate::model::command::{Command, LessonCommand};
-use crate::model::queries::actions::{is_cut, minority_partition};
+use crate::model::queries::actions::is_cut;
 use crate::model::selection::Panel;
 use crate::model::workspace::{Tab, WorkspaceCommand};
 use crate::text::prose::{count_in_words, short_time};
 use crate::text::typeset::typeset;
 use crate::widgets::Icon;
-use raftbank_bank::base::{Endpoint, ServerId, Span};
+use gestures::Gestures;
+use raftbank_bank::base::{ServerId, Span};
 use raftbank_engine::scenario::{Challenge, Condition, Goal, Outcome, ServerState};
 use raftbank_sim::sim::{Action, Simulation, World};
 use raftbank_sim::trace::MessageId;
@@ -98,7 +100,7 @@ fn open(
     }
 }
 
-/// Whether the servers form several groups. The diagram draws no links between groups.
+/// Whether the servers form several groups. Only the Links view has the links across a partition.
 fn is_split(world: &World) -> bool {
     is_cut(world) && world.view().groups().len() > 1
 }
@@ -191,29 +193,21 @@ fn permitted_actions(progress: &ChallengeProgress, world: &World) -> Vec<Suggest
     let servers = || world.nodes().map(|(id, _)| id);
     let can =
         |action: &dyn Fn(ServerId) -> Action| servers().any(|id| progress.allows(&action(id)));
-    let can_link = |action: fn(Endpoint, Endpoint) -> Action| {
-        let act = |one, other| action(Endpoint::Server(one), Endpoint::Server(other));
-        let others = |one| servers().filter(move |other| *other != one);
-        servers().any(|one| others(one).any(|other| progress.allows(&act(one, other))))
-    };
 
     // A kind of action is listed if the challenge allows at least one action of that kind.
-    let cuts = can_link(|from, to| Action::Cut { from, to });
-    let restores = can_link(|from, to| Action::Mend { from, to });
-    let drags = minority_partition(world)
-        .is_some_and(|groups| progress.allows(&Action::Partition { groups }));
+    let Gestures { cuts, restores, drags } = Gestures::allowed(progress, world);
     let is_down = world.nodes().any(|(_, node)| node.server().is_none());
     let restarts = is_down && can(&|server| Action::Restart { server });
     let crashes = can(&|server| Action::Crash { server });
     // The message and the delay are placeholders: only the kind of action is in question.
     let holds = progress.allows(&Action::Delay { message: MessageId(0), by: Span::ms(1) });
-    let (cut_hint, cut_key) = if drags {
+    let (cut_hint, cut_key) = if drags && !is_cut(world) {
         ("press a link, or drag a server away", Some("X"))
     } else {
         ("press a link", None)
     };
-    let restore_hint =
-        if is_split(world) { "choose them under “Show links”" } else { "press a link" };
+    let has_cut_link = world.channel().cuts().next().is_some();
+    let restore_hint = if has_cut_link { "press a dashed link" } else { "drag a server back" };
     let all = [
         (is_cut(world) && restores, Icon::Heal, "Restore links", restore_hint, None),
         (restarts, Icon::Restart, "Restart servers", "press one that is down", None),

@@ -1,7 +1,7 @@
 //! Renders the Ledger view: legend, paging buttons and the grid of logs. The grid is a single tab
 //! stop, and the arrow keys select blocks.
 
-use super::{Ledger, Line};
+use super::{Ledger, Line, Majorities};
 use crate::features::workspace::Tab;
 use crate::features::workspace::component::heights;
 use crate::features::workspace::heights::{block_at, block_id};
@@ -49,7 +49,7 @@ pub fn ledger_view(ledger: &Rc<Ledger>, pane: NodeRef, send: &Callback<Command>)
     html! {
         <>
             <div class="view-filter">
-                { legend(ledger) }
+                { ledger.majorities.as_ref().map_or_else(|| legend(ledger), majorities) }
                 { heights(Tab::Ledger, &ledger.heights, send) }
             </div>
             <div ref={pane} class="blocks">
@@ -60,6 +60,15 @@ pub fn ledger_view(ledger: &Rc<Ledger>, pane: NodeRef, send: &Callback<Command>)
             </div>
         </>
     }
+}
+
+/// Renders the two majorities of joint consensus, which take the legend's place.
+fn majorities(majorities: &Majorities) -> Html {
+    let [old, new] = majorities.counts().map(|(count, is_majority)| {
+        let (class, verdict) = if is_majority { ("is-met", "a majority") } else { ("", "too few") };
+        html! { <b {class}>{ format!("{count}: {verdict}") }</b> }
+    });
+    html! { <p class="majorities"><span>{ format!("Members with block {}", majorities.index) }</span>{ old }{ new }</p> }
 }
 
 /// Renders the legend. Rare symbols are listed only while they are visible, to save room.

@@ -1,31 +1,36 @@
 //! The Ledger view: every server's Raft log as a row of blocks, aligned by index and drawn as SVG.
 //!
-//! Blocks have a fixed size, so a smaller pane shows fewer of them. A cell's markup does not change
-//! when new blocks arrive, which keeps DOM updates small. In names, `height` often means a block's
-//! log index.
+//! Blocks have a fixed size, so a smaller pane shows fewer of them; only one that lists members is
+//! wider. A cell's markup does not change when new blocks arrive, which keeps DOM updates small. In
+//! names, `height` often means a block's log index.
 
+mod activity;
 #[cfg(target_arch = "wasm32")]
 pub mod component;
 mod layout;
+mod members;
 mod payments;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
+pub use activity::role;
 pub use payments::draw_payments;
 
 use super::heights::{BlocksPane, IndexRange, block_id};
 use crate::model::queries::logs::Logs;
-use crate::model::queries::{Condition, term_tint};
+use crate::model::queries::term_tint;
 use crate::model::selection::{Emphasis, Selection};
 use crate::text::markup::escaped;
 use crate::widgets::entry::{index_text, term_text};
+use activity::activity;
 use layout::Layout;
+use members::{Configuration, Majorities};
 use payments::Payments;
 use raftbank_bank::base::{Endpoint, Index, ServerId};
 use raftbank_bank::server::Packet;
 use raftbank_raft::{Message, Role};
+use raftbank_sim::sim::Simulation;
 use raftbank_sim::sim::history::Branches;
-use raftbank_sim::sim::{Simulation, World};
 use raftbank_sim::trace::MessageId;
 use raftbank_view::{ClusterView, ServerView, Slot, Status};
 
@@ -44,6 +49,8 @@ pub struct Ledger {
     pub high: u64,
     /// The term whose tint the legend uses: that of the newest visible block.
     pub term: u64,
+    /// The two majorities that a leader needs during joint consensus.
+    pub(crate) majorities: Option<Majorities>,
 }
 
 /// One row of the grid, as SVG fragments.
@@ -79,7 +86,7 @@ pub fn ledger(branches: &Branches, pane: BlocksPane, selection: Option<Selection
         heights.first..=heights.last
     });
     let logs = Logs::of(branches.shown().world());
-    Ledger::paint(&Painter { logs: Some(&logs), ..Painter::new(&view, pane, selection, checked) })
+    Ledger::paint(&Painter::new(&view, pane, selection, checked).with_blocks(&logs, pane))
 }
 
 /// Returns the prevLogIndex of a message, if it is an AppendEntries.
@@ -98,6 +105,7 @@ struct Painter<'a> {
     view: &'a ClusterView,
     /// The blocks behind the entries, which hold the payments' outcomes.
     logs: Option<&'a Logs<'a>>,
+    configurations: Vec<Configuration>,
     layout: &'static Layout,
     width: u64,
     heights: IndexRange,
@@ -124,18 +132,31 @@ impl<'a> Painter<'a> {
         let heights =
             pane.position.heights((1, view.last_index().0), layout.columns(pane.size.0), column);
         let width = pane.size.0.into();
-        Self { view, logs: None, layout, width, heights, selected, column, is_partial: false }
+        let configurations = Vec::new();
+        Self {
+            view,
+            logs: None,
+            configurations,
+            layout,
+            width,
+            heights,
+            selected,
+            column,
+            is_partial: false,
+        }
     }
 
     /// Returns a block's x within the scrolled group, which stays the same as new blocks arrive.
     /// The origin moves every 1,000 blocks, because browsers lose precision at large coordinates.
     fn x(&self, height: u64) -> u64 {
-        (height - self.heights.first / 1000 * 1000) * self.layout.step
+        (height - self.heights.first / 1000 * 1000) * self.layout.step + self.extra_before(height)
     }
 
     /// Returns a block's x within the pane.
     fn x_in(&self, height: u64) -> u64 {
-        self.layout.left + (height - self.heights.first) * self.layout.step
+        self.layout.left
+            + (height - self.heights.first) * self.layout.step
+            + self.extra_before(height)
     }
 
     fn line(&self, fixed: String, cells: Vec<(u64, String)>) -> Line {
@@ -146,17 +167,17 @@ impl<'a> Painter<'a> {
 
     /// Draws the header row with the indexes, and the highlight behind the selected column.
     fn columns(&self, high: u64) -> Line {
-        let (width, y) = (self.layout.block.0, self.layout.top / 2 + 2);
+        let y = self.layout.top / 2 + 2;
         let selected = self.column.filter(|height| self.heights.contains(*height));
         let column = selected.map(|selected| {
-            let (x, width) = (self.x_in(selected) - 3, width + 6);
+            let (x, width) = (self.x_in(selected) - 3, self.block_width(selected) + 6);
             format!(
                 "<rect class=\"column\" x=\"{x}\" width=\"{width}\" height=\"{high}\" rx=\"6\"/>"
             )
         });
         // Also number the slot after the newest block, where nextIndex may point.
         let cells = self.heights.iter().chain([self.heights.last + 1]).map(|height| {
-            let x = self.x(height) + width / 2;
+            let x = self.x(height) + self.block_width(height) / 2;
             (height, index_text(height, x as f64, y as f64, 12.0, selected == Some(height)))
         });
         let label = format!("<text x=\"2\" y=\"{y}\">index</text>");
@@ -215,12 +236,13 @@ impl<'a> Painter<'a> {
 
     /// Draws the line under a log that extends to its commit index.
     fn committed(&self, server: &ServerView, below: u64) -> String {
-        let Layout { left, row, block: (width, height), .. } = self.layout;
+        let Layout { left, row, block: (_, height), .. } = self.layout;
         let committed = server.commit.unwrap_or_default().0.min(self.heights.last);
         if server.commit.is_none() || committed < self.heights.first {
             return String::new();
         }
-        let (y, right) = (below + ((row - height) / 6).max(2), self.x_in(committed) + width);
+        let y = below + ((row - height) / 6).max(2);
+        let right = self.x_in(committed) + self.block_width(committed);
         format!("<path class=\"commit-line\" d=\"M{left} {y}H{right}\"/>")
     }
 
@@ -244,7 +266,8 @@ impl<'a> Painter<'a> {
         if visible.contains(&next) {
             // Inside a block, the arrow goes beside the term.
             let is_taken = server.log.last >= Some(Index(next)) && next <= heights.last;
-            let x = self.x_in(next) + if is_taken { width - 18 } else { width / 2 - 10 };
+            let x = self.x_in(next)
+                + if is_taken { self.block_width(next) - 18 } else { width / 2 - 10 };
             svg += &format!("<path class=\"pointer\" d=\"M{x} {y}h12m-4.5-4.5 4.5 4.5-4.5 4.5\"/>");
         }
         let x = self.x_in((heights.last + 2).max(heights.first));
@@ -282,15 +305,18 @@ impl<'a> Painter<'a> {
         let payments = entry.and_then(|entry| {
             Some(Payments::of(self.logs, (server.id, index), entry.commands?, is_committed(entry)))
         });
+        let mut configurations = self.configurations.iter();
+        let members = configurations.find(|block| (block.server, block.index) == (server.id, at));
         let name = entry.map_or(status.to_owned(), |_| {
             let differs = if differs { ", not the leader's" } else { "" };
-            let payments =
-                payments.as_ref().map_or(String::new(), |payments| payments.name() + ", ");
-            format!("term {term}, {payments}{status}{differs}")
+            let content = members.map(|members| members.name.clone());
+            let content = content.or_else(|| payments.as_ref().map(Payments::name));
+            let content = content.map_or(String::new(), |content| content + ", ");
+            format!("term {term}, {content}{status}{differs}")
         });
 
         // Draw the box.
-        let (x, (width, height)) = (self.x(at), self.layout.block);
+        let (x, width, height) = (self.x(at), self.block_width(at), self.layout.block.1);
         let is_compacted = |at| matches!(server.log.slot(Index(at)), Slot::Compacted);
         // The entries that a snapshot has replaced are joined into one band.
         let joint = if is_compacted(at) && is_compacted(at + 1) { self.layout.step / 2 } else { 0 };
@@ -325,6 +351,9 @@ impl<'a> Painter<'a> {
             let max = if term > 9 { 1 } else { 2 };
             payments.draw(&mut svg, (x + 26 + digits, y + height / 2), max);
         }
+        if let Some(members) = members {
+            members.draw(&mut svg, (x, y + height / 2));
+        }
         if differs {
             // In a low row, the arrow of nextIndex reaches this corner.
             let (x, y) = (x + width - if has_arrow { 4 } else { 10 }, y - 1);
@@ -338,30 +367,6 @@ impl<'a> Painter<'a> {
 
 fn progress_text((matched, next): (u64, u64)) -> String {
     format!("matchIndex {matched}, nextIndex {next}")
-}
-
-/// Describes a server's state in two or three words.
-pub fn role(world: &World, id: ServerId) -> String {
-    let view = world.view();
-    view.server(id).map(|server| activity(&view, server)).unwrap_or_default()
-}
-
-/// Words a server's role or its trouble, such as `leads term 3` or `cut off`.
-fn activity(view: &ClusterView, server: &ServerView) -> String {
-    let is_apart = view.leader().is_some_and(|leader| view.is_cut(server.id, leader.id));
-    let text = match (Condition::in_view(view, server), server.term) {
-        (Condition::Leader, Some(term)) => return format!("leads term {term}"),
-        (Condition::Candidate, _) => "asks for votes",
-        (Condition::Down, _) => "crashed",
-        _ if server.status == Some(Status::Paused) => "paused",
-        (Condition::Follower | Condition::Learner, _) if view.is_cut_off(server.id) => "cut off",
-        (Condition::Follower | Condition::Learner, _) if is_apart => "no link to leader",
-        (Condition::Follower, _) if server.leader == Some(None) => "has no leader",
-        (Condition::Follower, _) => "follows",
-        (Condition::Learner, _) => "learns",
-        (condition, _) => condition.word(),
-    };
-    text.to_owned()
 }
 
 impl Ledger {
@@ -392,7 +397,8 @@ impl Ledger {
         let newest = heights.iter().filter_map(|at| {
             view.servers.iter().filter_map(|server| Some(server.log.entry(Index(at))?.term.0)).max()
         });
-        Self { lines, logs, heights, selected, high, term: newest.last().unwrap_or(1) }
+        let majorities = painter.logs.and_then(Majorities::of);
+        Self { lines, logs, heights, selected, high, term: newest.last().unwrap_or(1), majorities }
     }
 
     /// Whether a visible block has a refused payment.

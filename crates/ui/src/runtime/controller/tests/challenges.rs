@@ -1,8 +1,12 @@
-//! Tests of what a challenge refuses, and of its grading.
+//! Tests of what a challenge refuses, of what it offers to press, and of its grading.
 
 use super::browser::{act, open};
+use crate::features::diagram::ClusterDiagram;
+use crate::features::diagram::controls::Controls;
 use crate::model::command::{Command, DiagramCommand, LessonCommand};
+use crate::model::selection::{Pane, ViewState};
 use crate::runtime::controller::Controller;
+use raftbank_engine::scenario::library::Chapter;
 use raftbank_engine::scenario::parse_action;
 
 const FORBIDDEN: &str = "That is switched off in this challenge.";
@@ -45,4 +49,33 @@ fn a_challenge_pauses_when_it_is_won_and_can_be_tried_again() {
     controller.send(Command::Story(LessonCommand::Again));
     assert!(!controller.reader().is_done());
     assert_eq!(controller.now(), start);
+}
+
+#[test]
+fn every_challenge_offers_the_gestures_that_it_names_and_no_forbidden_one() {
+    let (mut with_links, mut without_drag) = (0, 0);
+    for entry in Chapter::Challenges.lessons() {
+        let mut controller = challenge(entry.name);
+        let narration = controller.narration();
+        let names_links = narration.deeds.iter().any(|deed| deed.about.contains(" link"));
+        let may_drag = controller.allows(&[parse_action("partition S1 | S2 S3").unwrap()]);
+        let (simulation, emphasis) = (controller.simulation(), &controller.screen.state.emphasis);
+        for pane in [Pane::new(928, 596), Pane::new(928, 424), Pane::new(390, 430)] {
+            let (view_state, page) =
+                (ViewState { pane, ..ViewState::default() }, controller.page_context());
+            let diagram = ClusterDiagram::on_page(simulation, &view_state, emphasis, page, None);
+            let controls = Controls::of(simulation, &diagram);
+            let context = format!("{} in {pane:?}", entry.name);
+            assert!(may_drag || controls.drag_hint.is_none(), "{context}");
+            if names_links {
+                let all = diagram.servers.len() * (diagram.servers.len() - 1) / 2;
+                assert_eq!(diagram.wires().len() + diagram.links.len(), all, "{context}");
+                let up = diagram.servers.iter().filter(|server| server.condition.is_up()).count();
+                assert_eq!(controls.link_buttons.len(), up * (up - 1) / 2, "{context}");
+            }
+        }
+        with_links += usize::from(names_links);
+        without_drag += usize::from(!may_drag);
+    }
+    assert!(with_links >= 8 && without_drag >= 2, "{with_links}, {without_drag}");
 }

@@ -1,7 +1,8 @@
 //! Tests of the commands that change only what is selected, open or laid out.
 
 use super::browser::{Browser, open};
-use crate::model::command::Command;
+use crate::features::workspace::ViewModel;
+use crate::model::command::{Command, LessonCommand};
 use crate::model::selection::{Panel, Selection};
 use crate::model::shortcuts::Shortcut;
 use crate::model::workspace::{Tab, WorkspaceCommand};
@@ -96,4 +97,19 @@ fn presentation_mode_clears_the_selection_and_goes_into_the_address() {
     assert_eq!(controller.screen.display, Display::Lecture);
     assert_eq!(controller.screen.state.look.selection, None);
     assert!(matches!(controller.effects.back(), Some(Effect::ShowDisplay)));
+}
+
+#[test]
+fn the_ledger_has_a_steps_spotlight_as_soon_as_the_step_is_shown() {
+    let mut controller = open();
+    controller.open_lesson("old_blocks_do_not_count", 0);
+    for expected in [[true, true, false, false, false], [false, false, true, true, true]] {
+        controller.follow_step_view();
+        let (_, views) = controller.narration_and_views();
+        let [ViewModel::Ledger(ledger)] = &views[..] else { panic!("the Ledger is not open") };
+        let lit: Vec<bool> = ledger.lines[1..].iter().map(|line| !line.is_dimmed).collect();
+        assert_eq!(lit, expected);
+        controller.send(Command::Story(LessonCommand::Next));
+        controller.watch();
+    }
 }

@@ -1,0 +1,162 @@
+//! The page's invariants about the subject of a lesson's step: while its sentence is read, the
+//! pictures show what it speaks of, and the Ledger highlights the same servers as the diagram.
+
+use super::checks::{Checked, require};
+use super::lessons::replay;
+use super::{Page, network};
+use crate::features::diagram::{Emphasis, PageContext};
+use crate::features::lesson::player::{LessonPlayer, Source};
+use crate::features::lesson::step_view::serial_numbers;
+use crate::features::workspace::ledger::ledger;
+use crate::features::workspace::testing::Bank;
+use crate::model::queries::Condition;
+use crate::model::workspace::heights::BlocksPane;
+use raftbank_engine::scenario::library::{Chapter, Entry, LIBRARY, find};
+use raftbank_engine::scenario::{Scenario, View, prepare_lesson, prose};
+use std::rc::Rc;
+
+/// One step, at the moment at which it is read.
+struct Reading {
+    sentence: String,
+    view: Option<View>,
+    bank: Bank,
+    page: Page,
+}
+
+/// Returns the steps of a lesson with this text, apart from those without a diagram.
+fn readings(entry: &'static Entry, text: &str) -> Vec<Reading> {
+    let lesson = Rc::new(prepare_lesson(&Scenario::parse(text).unwrap()).unwrap());
+    let steps = lesson.steps().enumerate();
+    let steps = steps.filter(|(_, shown)| !matches!(shown.view, Some(View::Compare | View::Race)));
+    let readings = steps.map(|(index, shown)| {
+        let player = LessonPlayer::new(lesson.clone(), Source::Course(entry), index);
+        let lit = shown.step.spotlight.clone();
+        let emphasis =
+            Emphasis { lit, is_about_raft: player.is_about_raft(), ..Emphasis::default() };
+        let context =
+            PageContext { serial_numbers: serial_numbers(&player), ..PageContext::default() };
+        let bank = replay(&shown, shown.step.from);
+        let page = Page::in_lesson(&bank, &emphasis, context);
+        Reading { sentence: prose::plain(&shown.step.sentence), view: shown.view, bank, page }
+    });
+    readings.collect()
+}
+
+impl Reading {
+    fn check(&self) -> Checked {
+        let Self { sentence, view, bank, page } = self;
+        network::all(bank.shown().world(), page)?;
+        let (servers, has_ledger) = (&page.diagram.servers, *view == Some(View::Ledger));
+        let mut rows = servers.iter().zip(&page.ledger.lines[1..]);
+        require!(
+            !has_ledger || rows.all(|(server, row)| server.is_dimmed == row.is_dimmed),
+            "spotlight: the Ledger and the diagram differ"
+        );
+
+        // Some words promise something in the picture.
+        let has_caption = |words: &str| {
+            servers
+                .iter()
+                .flat_map(|server| &server.caption)
+                .any(|caption| caption.words.contains(words))
+        };
+        let has_outsider = servers.iter().any(|server| server.condition == Condition::Outsider);
+        require!(!sentence.contains("learner") || !has_outsider, "the learner is not a member");
+        require!(
+            !sentence.contains("serial number") || has_caption(" #"),
+            "no serial number is shown"
+        );
+        let is_whole = page.diagram.groups.len() == 1;
+        require!(!sentence.contains("has healed") || is_whole, "the network has not healed");
+        let has_majorities = has_ledger && page.ledger.majorities.is_some();
+        let needs_two =
+            ["need both majorities", "both the old and the new", "the old members, too"];
+        require!(
+            !needs_two.iter().any(|words| sentence.contains(words)) || has_majorities,
+            "the two majorities are not in view"
+        );
+        Ok(())
+    }
+}
+
+#[test]
+fn every_step_shows_its_subject() {
+    let lessons = LIBRARY
+        .iter()
+        .filter(|entry| ![Chapter::Challenges, Chapter::Tour].contains(&entry.chapter));
+    let mut faults = Vec::new();
+    for entry in lessons {
+        for reading in readings(entry, entry.text()) {
+            let fault = reading.check().err();
+            faults.extend(
+                fault.map(|fault| format!("{}, “{}”: {fault}", entry.name, reading.sentence)),
+            );
+        }
+    }
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+}
+
+#[test]
+fn each_planted_miss_in_a_text_is_found() {
+    for (name, right, wrong, complaint) in [
+        ("changing_the_members", "run until S1 mined 2\n", "", "the learner"),
+        ("changing_the_members", "run until S1 mined 3\n", "", "the two majorities"),
+        (
+            "paid_twice",
+            "Alice pays Bob 10, but",
+            "Her serial number is known, but",
+            "no serial number",
+        ),
+        (
+            "terms",
+            "A partition separates",
+            "A partition has healed, and separates",
+            "the network has not healed",
+        ),
+    ] {
+        // An author's own `expect` lines would catch some of these first.
+        let entry = find(name).unwrap();
+        let text = entry.text().replace(right, wrong);
+        let unchecked = ["expect", "predict", "answer", "because"];
+        let is_kept = |line: &&str| !unchecked.iter().any(|word| line.trim().starts_with(word));
+        let text = text.lines().filter(is_kept).collect::<Vec<_>>().join("\n");
+        let faults: Vec<_> =
+            readings(entry, &text).iter().filter_map(|step| step.check().err()).collect();
+        assert!(faults.iter().any(|fault| fault.starts_with(complaint)), "{complaint}: {faults:?}");
+    }
+}
+
+#[test]
+fn each_planted_miss_in_a_picture_is_found() {
+    type Plant = fn(&mut Page);
+    let plants: [(&str, usize, &str, Plant); 5] = [
+        ("forks_and_the_longest_chain", 0, "client’s side", |page| {
+            page.diagram.clients[0].side = None
+        }),
+        ("paid_twice", 0, "client’s link", |page| page.diagram.client_links.clear()),
+        ("paid_twice", 0, "timeline", |page| page.track.has_partition = true),
+        ("terms", 2, "reach of S1", |page| {
+            page.diagram.servers[0].caption.as_mut().unwrap().words =
+                "leader, reaches 2 of 5".into();
+        }),
+        ("old_blocks_do_not_count", 1, "spotlight", |page| {
+            page.diagram.servers[0].is_dimmed = false
+        }),
+    ];
+    for (name, step, complaint, plant) in plants {
+        let entry = find(name).unwrap();
+        let mut reading = readings(entry, entry.text()).swap_remove(step);
+        plant(&mut reading.page);
+        assert!(reading.check().is_err_and(|fault| fault.starts_with(complaint)), "{complaint}");
+    }
+}
+
+#[test]
+fn the_ledger_fits_the_newest_configuration_blocks_into_any_pane() {
+    let entry = find("changing_the_members").unwrap();
+    let bank = readings(entry, entry.text()).pop().unwrap().bank;
+    for (size, first) in [((896, 200), 1), ((344, 300), 3), ((200, 300), 4)] {
+        let heights = ledger(&bank, BlocksPane { size, ..BlocksPane::default() }, None).heights;
+        assert_eq!((heights.first, heights.last), (first, 4), "{size:?}");
+    }
+}
