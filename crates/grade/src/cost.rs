@@ -27,6 +27,9 @@ const FORGERY_HASHES_MAX: u64 = 1 << 18;
 /// The cost of making or verifying a signature.
 const SIGNATURE: u64 = 25;
 
+/// The cost of a `why` statement, which may search the whole trace.
+pub const WHY: u64 = 300;
+
 /// The cost of setting up or copying a world.
 pub const NEW_WORLD: u64 = 200;
 
@@ -44,6 +47,10 @@ impl Meter {
     /// Starts measuring at a simulation's present moment.
     pub fn after(simulation: &Simulation) -> Self {
         Self { last_event: simulation.trace().last_id(), ..Self::default() }
+    }
+
+    pub fn starting_at(total: u64) -> Self {
+        Self { total, ..Self::default() }
     }
 
     pub fn total(&self) -> u64 {

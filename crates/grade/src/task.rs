@@ -5,7 +5,7 @@
 use crate::cost::{self, Meter};
 use crate::{Entry, GradeError, Verdict};
 use raftbank_engine::scenario::{
-    AnswerKey, Difference, Grading, Preparation, Scenario, Submission, SubmissionError,
+    AnswerKey, Difference, Grading, Preparation, Scenario, Statement, Submission, SubmissionError,
 };
 use std::rc::Rc;
 
@@ -45,6 +45,9 @@ pub struct Playing {
     stage: Stage,
     meter: Meter,
     cost_max: u64,
+    /// The part of the cost that the meter cannot see, and that has yet to be taken from a slice.
+    /// It is paid before playing begins, so that the other links go first.
+    unpaid: u64,
 }
 
 enum Stage {
@@ -94,7 +97,11 @@ impl Playing {
             matches!((words.next(), words.next()), (Some("show"), Some("compare" | "race")))
         });
         let steps = if is_unsliced { STEPS_MAX_UNSLICED } else { STEPS_MAX };
-        Self { difference, ..Self::new(scenario, steps, cost_max) }
+        let is_why = |(_, statement): &(usize, &Statement)| matches!(statement, Statement::Why(_));
+        let whys = scenario.statements().filter(is_why).count() as u64;
+        let unpaid = whys * cost::WHY + if is_unsliced { cost_max / 4 } else { 0 };
+        let meter = Meter::starting_at(unpaid);
+        Self { difference, unpaid, meter, ..Self::new(scenario, steps, cost_max) }
     }
 
     fn new(scenario: Scenario, steps: u64, cost_max: u64) -> Self {
@@ -105,11 +112,15 @@ impl Playing {
             stage: Stage::Lesson(Box::new(Preparation::new(scenario, steps))),
             meter: Meter::default(),
             cost_max,
+            unpaid: 0,
         }
     }
 
     /// Plays on. Returns `None` if the slice is used up first.
     pub fn advance(&mut self, steps: &mut u64) -> Option<Finished<Rc<Task>>> {
+        let paid = self.unpaid.min(*steps);
+        self.unpaid -= paid;
+        *steps -= paid;
         loop {
             let has_ended = match &mut self.stage {
                 Stage::Done(result) => {

@@ -37,14 +37,14 @@ fn each_link_gets_a_row_and_an_unreadable_one_is_named() {
         ["grade"].into_iter().chain(links.iter().map(|link| &**link)).collect();
     let output = raftbank(&arguments);
     expect![[r#"
-        link    name      lesson             result
+        link    name      lesson             result                                  notes
         link 1  Alice     who_may_lead       1 of 2 right: right, wrong
         link 2  Bob  [2J  who_may_lead       1 of 2 right: skipped, right
-        link 3  Carol     unseat_the_leader  solved at 773.041ms
-        link 4  Carol     unseat_the_leader  not solved: Time's up. S1 still leads.
-        link 5                               cannot be read: a part of it is missing or altered. Some programs cut long addresses. Copy it again, whole, from where it was made, or ask for the run as a file
+        link 3  Carol     unseat_the_leader  solved at 773.041ms                     same name and lesson as link 4
+        link 4  Carol     unseat_the_leader  not solved: Time's up. S1 still leads.  same name and lesson as link 3
+        link 5                               cannot be read: a part of it is missing or altered. Some programs cut long addresses. Ask for the whole link again
         link 6                               cannot be read: it has neither answers nor a solution. It was cut at an '&', or made in Share without a name
-        link 7                               cannot be read: it answers the questions of another version of the lesson
+        link 7  Dave                         cannot be read: it answers the questions of another version of the lesson
 
         A link proves a solution, not who found it. Names and first answers are what the link says they are.
     "#]].assert_eq(&text(&output.stdout));
@@ -101,7 +101,7 @@ fn a_forms_export_from_excel_keeps_its_columns_and_names_the_guessed_encoding() 
 #[test]
 fn other_commands_send_homework_to_grade() {
     let address = format!("#homework={}", link::write_text(&Homework::new("", vec![]).to_json()));
-    for command in ["run", "compare", "search", "change"] {
+    for command in ["run", "compare", "search", "change", "lab"] {
         let printed = text(&raftbank(&[command, &address]).stderr);
         assert!(printed.contains("grade it with 'raftbank grade'"), "{command}: {printed}");
     }

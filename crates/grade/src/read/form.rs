@@ -15,6 +15,9 @@ const SEPARATORS: [u8; 3] = *b"\t;,";
 /// The most columns that are carried along. Links are found in all.
 const COLUMNS_MAX: usize = 200;
 
+/// The most separators in a table. Each costs far more memory than its one byte.
+const CELLS_MAX: usize = 1_000_000;
+
 struct Record {
     /// The number of the line on which it begins.
     line: usize,
@@ -38,8 +41,10 @@ pub fn read(text: &str, whole_links: usize) -> Option<Reading> {
     if mail::opens_headers(first_line) {
         return None;
     }
-    let used = SEPARATORS.into_iter().filter(|separator| text.as_bytes().contains(separator));
-    let tables = used.map(|separator| records(text, separator));
+    let is_used = |separator: &u8| {
+        (1..=CELLS_MAX).contains(&text.bytes().filter(|byte| byte == separator).count())
+    };
+    let tables = SEPARATORS.into_iter().filter(is_used).map(|separator| records(text, separator));
     let tables = tables.filter(|records| is_table(records, whole_links));
     // Of two separators that fit, the right one splits more records, and leaves links alone.
     let best = tables.min_by_key(|records| {

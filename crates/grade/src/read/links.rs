@@ -66,7 +66,10 @@ pub fn find(cells: &[Cell]) -> Vec<Located> {
         let opens_anchor = contains(between, "href");
         let is_bracketed =
             ["<http", "](http", "(http"].iter().any(|open| starts_with(between, open));
-        let may_repeat = is_bracketed || (is_in_anchor && !opens_anchor);
+        let closes_anchor =
+            cells[previous_end..=position].iter().any(|cell| cell.gap == Gap::AnchorEnd);
+        is_in_anchor &= !opens_anchor && !closes_anchor;
+        let may_repeat = is_bracketed || is_in_anchor;
         match found.last_mut().filter(|_| may_repeat) {
             Some(last) if located.link.is_start_of(&last.link) => last.lines.1 = located.lines.1,
             Some(last) if last.link.is_start_of(&located.link) => {

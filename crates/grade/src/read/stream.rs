@@ -43,7 +43,7 @@ const ENTITIES: [(&str, Put); 8] = [
 /// the line was wrapped.
 const TAGS: [(&str, Gap); 9] = [
     ("<wbr", Gap::None),
-    ("</a", Gap::Line),
+    ("</a", Gap::AnchorEnd),
     ("<span", Gap::None),
     ("</span", Gap::None),
     ("<br", Gap::Line),
@@ -78,6 +78,8 @@ pub enum Gap {
     Line,
     /// A line break after `=`. That is quoted-printable's mark, or the `=` after a link's key.
     SoftLine,
+    /// The end of an anchor in HTML.
+    AnchorEnd,
 }
 
 /// The replacement of an escape.

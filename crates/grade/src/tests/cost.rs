@@ -44,12 +44,10 @@ fn a_costly_link_ends_with_its_reason_after_the_rows_behind_it() {
         (lesson(mining, "nudge S1\nrun 600s"), "playing its lesson takes too much"),
         (lesson("on=signatures leader=S1", "load 50/s\nrun 600s"), "playing its lesson takes too"),
         (lesson("difficulty=16", "seek seed 1-999 where Bob 1 within 1s"), "playing its lesson"),
+        (lesson("servers=3", &"why no leader\n".repeat(100)), "playing its lesson takes too"),
         (at_once("two_cables", &["load 50/s"; 5000]), "replaying its solution takes too much"),
     ] {
-        let mut class = class_of(&[homework_link("Eve", vec![work]), single_link("Ada", "tour")]);
-        class.advance(2);
-        class.advance(10_000);
-        class.supply(library::find("tour").unwrap(), Ok("# Short.\ncluster servers=1\nrun 1ms"));
+        let mut class = class_of(&[homework_link("Eve", vec![work]), single_link("Ada", "terms")]);
         while class.progress().0 == 0 {
             class.supply_built_in();
             class.advance(100);
@@ -58,6 +56,14 @@ fn a_costly_link_ends_with_its_reason_after_the_rows_behind_it() {
         finish(&mut class, u64::MAX);
         assert!(summaries(&class)[0].contains(why), "{why}: {:?}", summaries(&class));
     }
+}
+
+#[test]
+fn lessons_that_are_computed_in_one_piece_count_towards_the_total() {
+    let shown = |seed| of_text(&format!("# A.\ncluster seed={seed}\nstep \"A.\"\nshow compare"));
+    let mut class = class_of(&[homework_link("Eve", (0..10).map(shown).collect())]);
+    finish(&mut class, u64::MAX);
+    assert_eq!(class.csv().matches("used up the work").count(), 2, "{}", class.csv());
 }
 
 #[test]

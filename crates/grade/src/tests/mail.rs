@@ -159,6 +159,13 @@ fn a_saved_mail_has_one_row_for_a_link_that_is_in_its_text_and_in_its_html() {
 }
 
 #[test]
+fn a_copy_after_the_end_of_an_anchor_is_another_row() {
+    let link = &LINKS[0];
+    let html = format!("<td><a href=\"{link}\">my work</a></td><td>{link}</td>");
+    assert_eq!(found(&html), found(&format!("{link}\n{link}")));
+}
+
+#[test]
 fn prose_gets_no_row_but_is_listed() {
     let class =
         graded(&format!("Dear teacher,\n\nhere it is, at last:\n{}\nThanks,\nAda", LINKS[0]));

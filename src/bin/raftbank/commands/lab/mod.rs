@@ -7,7 +7,7 @@
 mod json;
 mod text;
 
-use crate::support::source::{SourceError, read_input};
+use crate::support::source::{SourceError, read_input, refuse_homework};
 use crate::support::terminal::{self, errln};
 use clap::Args;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
@@ -71,6 +71,8 @@ enum LabError {
     Read(ReadError),
     #[error("standard input: {0}")]
     Source(#[from] SourceError),
+    #[error(transparent)]
+    Link(SourceError),
     #[error("there are {logs} logs, more than the cluster’s {size} servers")]
     ClusterTooSmall { logs: usize, size: usize },
     #[error("there is no log for {name}; the servers are {servers}")]
@@ -173,6 +175,7 @@ impl Exercise {
             [one] if !one.trim().is_empty() => Some(one.clone()),
             _ => None,
         };
+        refuse_homework(text.as_deref().unwrap_or_default()).map_err(LabError::Link)?;
         let rows: Vec<_> = arguments.logs.iter().map(String::as_str).collect();
         if let Some(Link::Lab(fragment)) = text.as_deref().and_then(Link::find) {
             return Self::of_link(Fragment::new(&fragment));
