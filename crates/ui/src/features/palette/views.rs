@@ -48,6 +48,12 @@ pub(crate) fn entries() -> Vec<Entry> {
     show("Save the space-time diagram", "as it is now", "svg download picture", diagram);
     let also = "paste foreign etcd 6.5840 debug";
     show("Log viewer", "check the logs of your own Raft", also, Command::OwnRaft);
+    show(
+        "Grade homework",
+        "from links to a spreadsheet",
+        "teacher class csv marks",
+        Command::Grade,
+    );
     let also = "bitcoin nakamoto longest chain double spend confirmations reorganization";
     show("Compare", "Raft beside Bitcoin’s rule", also, Command::Compare(CompareCommand::Open));
     let also = "bitcoin 51% double spend";
