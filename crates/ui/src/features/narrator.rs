@@ -8,6 +8,7 @@
 
 use crate::features::lesson::narration as lesson;
 use crate::features::lesson::player::LessonPlayer;
+use crate::features::settings::preset::{TRY_PAPERS_RAFT, papers_raft};
 use crate::features::sidebar::actions::way_out;
 use crate::features::sidebar::banner::{self, Banner};
 use crate::features::sidebar::imported_run::{ImportedRun, Origin};
@@ -71,6 +72,8 @@ pub struct Narrator {
     pub(crate) rescue: Option<Narration>,
     /// Whether this tab saves nothing, and so cannot keep an imported run.
     pub(crate) is_read_only: bool,
+    /// Whether the answer to "Why?" is shown. Only then is the trace searched for it.
+    pub(crate) is_explaining: bool,
     /// The undoable operation, with the action count and the time at which it was first offered.
     undone: Option<(String, usize, f64)>,
 }
@@ -173,7 +176,7 @@ impl Narrator {
     fn now(&mut self, input: &NarrationInput) -> Narration {
         let world = input.simulation.world();
         let headline = Headline::of(world);
-        let narration = Narration {
+        let mut narration = Narration {
             tone: Tone::Live,
             says: if input.looks_back { headline.at(world.now()) } else { headline.now() },
             why: Some((headline.reason(world), headline.question())),
@@ -184,6 +187,9 @@ impl Narrator {
             foot: foot(input),
             ..Narration::default()
         };
+        if self.is_explaining {
+            name_extensions(&mut narration, input.simulation, &headline);
+        }
         let narration = match input.guest {
             Some(imported) if !input.looks_back => {
                 for_imported_run(narration, imported, input, self.is_read_only)
@@ -213,6 +219,16 @@ impl Narration {
             ..Self::titled(Tone::Name, who, filled(name).unwrap_or_else(|| text.to_owned()))
         }
     }
+}
+
+/// Adds the extensions of Raft that explain the headline, and the way to a bank without them.
+fn name_extensions(narration: &mut Narration, simulation: &Simulation, headline: &Headline) {
+    let world = simulation.world();
+    let reasons = raftbank_why::answer(world, simulation.trace(), &headline.question()).reasons;
+    narration.without_extensions = papers_raft(world, &reasons)
+        .map(|start| FooterButton::new(TRY_PAPERS_RAFT, ButtonStyle::Link, start));
+    let named = reasons.into_iter().filter(|reason| reason.is_about_extension());
+    narration.extensions = named.map(|reason| reason.text).collect();
 }
 
 fn loading(text: &str) -> Narration {

@@ -2,9 +2,13 @@
 
 use crate::model::command::Command;
 use crate::text::decimal::decimal;
-use raftbank_bank::base::{Rules, Span};
+use raftbank_bank::base::{Rule, Rules, Span};
 use raftbank_sim::sim::{Chaos, Config, World};
 use raftbank_text::count;
+use raftbank_why::Reason;
+
+/// The words of the button for [`papers_raft`].
+pub(crate) const TRY_PAPERS_RAFT: &str = "Start again with Raft as in the paper";
 
 /// A button that starts a new bank with complete settings.
 #[derive(Clone, Debug, PartialEq)]
@@ -69,6 +73,14 @@ impl Preset {
     }
 }
 
+/// Returns the command that starts Raft as in the paper, if that lacks an extension which one of
+/// the reasons of a *Why?* names.
+pub(crate) fn papers_raft(world: &World, reasons: &[Reason]) -> Option<Command> {
+    let mut rules = reasons.iter().filter_map(Reason::extension_rule);
+    let would_differ = rules.any(|rule| Rule::EXTENSIONS.contains(&rule));
+    would_differ.then(|| Preset::other_raft(&current_config(world)).command)
+}
+
 /// Returns the settings for a new bank: those of this one, with the network as the user left it.
 /// While random faults are on, the network's present settings may be theirs, so the configured ones
 /// are used.
@@ -89,7 +101,6 @@ pub(super) fn range(min: Span, max: Span) -> String {
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests {
     use super::*;
-    use raftbank_bank::base::Rule;
 
     fn names(current: &Config) -> Vec<&'static str> {
         Preset::offered(current).iter().map(|preset| preset.name).collect()

@@ -127,6 +127,12 @@ fn headline(narration: &Narration, is_explaining: bool, send: &Callback<Command>
                     { reason }{ " " }
                     <button type="button" class="why" onclick={press(send, Command::Why(Some(question.clone())))}>{ "Show the trace" }</button>
                 </p>
+                if !narration.extensions.is_empty() {
+                    <p class="reason">
+                        { narration.extensions.join(" ") }{ " " }
+                        <>{ for narration.without_extensions.iter().map(|button| footer_button(button, send)) }</>
+                    </p>
+                }
             } else if let Some(news) = &narration.news {
                 <p class="reason">{ news }</p>
             }

@@ -48,6 +48,10 @@ pub struct Narration {
     pub says: String,
     /// The short answer to "Why?", and the question whose answer has the trace behind it.
     pub why: Option<(String, Question)>,
+    /// The sentences that name the extensions of Raft behind that answer, while it is shown.
+    pub extensions: Vec<String>,
+    /// The button that starts a bank without those extensions.
+    pub without_extensions: Option<FooterButton>,
     /// News about the whole bank: what it has recovered.
     pub news: Option<String>,
     /// Whether the tracker is shown below the text.

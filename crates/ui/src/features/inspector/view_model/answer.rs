@@ -3,11 +3,11 @@
 use super::payment::remedies;
 use super::{block, moment, payment, server};
 use crate::features::inspector::{ActionButton, Cause, Inspector};
-use crate::features::settings::preset::{Preset, current_config};
+use crate::features::settings::preset::{TRY_PAPERS_RAFT, papers_raft};
 use crate::model::command::Command;
 use crate::model::queries::{leader, members, voters_up};
 use crate::text::prose::{number, quorum_size};
-use raftbank_bank::base::{Rule, ServerId, shared_sort};
+use raftbank_bank::base::{ServerId, shared_sort};
 use raftbank_sim::sim::{Simulation, World};
 use raftbank_sim::trace::Trace;
 use raftbank_text::{list_or_nobody, plural};
@@ -56,20 +56,11 @@ pub(crate) fn of(simulation: &Simulation, question: &Question) -> Inspector {
     shared_sort::sort_by_key(&mut causes, |cause| {
         cause.at.as_ref().map_or(u64::MAX, |at| at.event)
     });
-    let deeds = remedies(&answer).chain(papers_raft(world, &answer.reasons)).collect();
+    let start_again = papers_raft(world, &answer.reasons)
+        .map(|start| ActionButton::show(TRY_PAPERS_RAFT, vec![Command::Why(None), start]));
+    let deeds = remedies(&answer).chain(start_again).collect();
     let inspector = Inspector::only("Why?", name, explanation);
     Inspector { extensions, causes, deeds, way: answer.path, ..inspector }
-}
-
-/// Returns the button for Raft as in the paper, if that lacks an extension that a reason names.
-fn papers_raft(world: &World, reasons: &[Reason]) -> Option<ActionButton> {
-    reasons
-        .iter()
-        .filter_map(Reason::extension_rule)
-        .find(|rule| Rule::EXTENSIONS.contains(rule))?;
-    let preset = Preset::other_raft(&current_config(world));
-    let words = format!("Start again with {}", preset.name);
-    Some(ActionButton::show(words, vec![Command::Why(None), preset.command]))
 }
 
 /// Flattens a reason and those behind it into `causes`, down to `depth` levels.
