@@ -131,7 +131,7 @@ fn several_reversals(side: &Moment, rival: &Moment) -> String {
     format!(
         "{} has reversed {} that it had {}. {} has reversed {theirs}.",
         capitalize(name(side)),
-        count(side.totals.reversed, "payment"),
+        payments(side.totals.reversed),
         side.totals.word,
         capitalize(name(rival))
     )
@@ -151,7 +151,7 @@ fn paid_again(side: &Moment) -> Option<String> {
 fn totals([raft, other]: &[Moment; 2]) -> String {
     format!(
         "Raft has committed {}. {} has {} {}.",
-        count(raft.totals.confirmed, "payment"),
+        payments(raft.totals.confirmed),
         capitalize(name(other)),
         other.totals.word,
         thousands(other.totals.confirmed as u64)
@@ -224,6 +224,11 @@ fn depth(side: &Moment, payment: &RequestRecord) -> Option<u64> {
         since.position(|mined| is_paid_in(&mined.block, payment.id))
     });
     depths.max().map(|below| below as u64 + 1)
+}
+
+/// Counts payments as the totals do: `1,136 payments`.
+fn payments(number: usize) -> String {
+    format!("{} {}", thousands(number as u64), plural(number, "payment", "payments"))
 }
 
 fn describe(payment: &RequestRecord) -> String {
