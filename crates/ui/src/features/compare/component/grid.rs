@@ -25,7 +25,7 @@ pub(crate) fn view(grid: &Grid) -> Html {
             if !grid.groups.is_empty() {
                 <div class="server-groups">{ for grid.groups.iter().enumerate().map(group) }</div>
             }
-            { for rows }
+            <>{ for rows }</>
         </div>
     }
 }

@@ -85,7 +85,7 @@ fn side(side: &Side, send: Option<&Callback<Command>>) -> Html {
         <section class="side" aria-label={side.title}>
             <header>
                 <h2>{ side.title }</h2><p class="in-full">{ &side.rule.0 }</p><p class="in-short">{ &side.rule.1 }</p>
-                { for send.map(|_| totals(side.totals)) }
+                <>{ for send.map(|_| totals(side.totals)) }</>
             </header>
             { grid::view(&side.grid) }
             <div class="accounts">{ for side.accounts.iter().map(|side_account| account(side_account, send)) }</div>
