@@ -9,6 +9,7 @@ use super::sandbox::HostResult;
 use super::value::Log;
 use rhai::{Array, Dynamic, Engine, ImmutableString};
 use std::cmp::Ordering;
+use std::ops::{Range, RangeInclusive};
 
 /// What a value is, in a student's terms.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -109,7 +110,10 @@ pub fn register_operators(engine: &mut Engine) {
 
 pub fn contains(list: &Array, wanted: &Dynamic) -> Result<bool, HostError> {
     for element in list {
-        check_kinds(wanted, element)?;
+        // Values of one type are of one kind, except for maps, and types are quicker to compare.
+        if wanted.is_map() || wanted.type_id() != element.type_id() {
+            check_kinds(wanted, element)?;
+        }
         if is_equal(wanted, element) {
             return Ok(true);
         }
@@ -138,19 +142,26 @@ pub fn check_kinds(left: &Dynamic, right: &Dynamic) -> Result<(), HostError> {
 
 /// Whether two values have the same content.
 fn is_equal(left: &Dynamic, right: &Dynamic) -> bool {
-    if let (Ok(left), Ok(right)) = (left.as_array_ref(), right.as_array_ref()) {
+    if let Some(ordering) = natural_order(left, right) {
+        ordering.is_eq()
+    } else if let (Ok(left), Ok(right)) = (left.as_array_ref(), right.as_array_ref()) {
         let mut pairs = left.iter().zip(right.iter());
         left.len() == right.len() && pairs.all(|(left, right)| is_equal(left, right))
     } else if let (Ok(left), Ok(right)) = (left.as_map_ref(), right.as_map_ref()) {
         let mut pairs = left.values().zip(right.values());
         left.keys().eq(right.keys()) && pairs.all(|(left, right)| is_equal(left, right))
-    } else if let (Some(left), Some(right)) = (left.read_lock::<Log>(), right.read_lock::<Log>()) {
-        *left == *right
-    } else if let Some(ordering) = natural_order(left, right) {
-        ordering.is_eq()
     } else {
-        left.type_id() == right.type_id() && left.to_string() == right.to_string()
+        is_same::<()>(left, right)
+            || is_same::<Log>(left, right)
+            || is_same::<Range<i32>>(left, right)
+            || is_same::<RangeInclusive<i32>>(left, right)
+            || left.is::<This>() && right.is::<This>()
     }
+}
+
+/// Whether both values are of this type, and equal.
+fn is_same<T: Clone + PartialEq + 'static>(left: &Dynamic, right: &Dynamic) -> bool {
+    left.read_lock::<T>().zip(right.read_lock::<T>()).is_some_and(|(left, right)| *left == *right)
 }
 
 fn order(left: &Dynamic, right: &Dynamic) -> Result<Ordering, HostError> {
@@ -159,16 +170,19 @@ fn order(left: &Dynamic, right: &Dynamic) -> Result<Ordering, HostError> {
 
 /// Orders two numbers, two strings or two truth values.
 fn natural_order(left: &Dynamic, right: &Dynamic) -> Option<Ordering> {
-    let text = |value: &Dynamic| match value.as_char() {
-        Ok(letter) => Some(ImmutableString::from(letter.to_string())),
-        Err(_) => value.as_immutable_string_ref().ok().map(|text| text.clone()),
-    };
+    let text = |value: &Dynamic| (value.is_char() || value.is_string()).then(|| value.to_string());
     if let (Ok(left), Ok(right)) = (left.as_int(), right.as_int()) {
         Some(left.cmp(&right))
+    } else if let (Ok(left), Ok(right)) =
+        (left.as_immutable_string_ref(), right.as_immutable_string_ref())
+    {
+        Some(left.as_str().cmp(right.as_str()))
     } else if let (Ok(left), Ok(right)) = (left.as_bool(), right.as_bool()) {
         Some(left.cmp(&right))
-    } else {
+    } else if left.is_char() || right.is_char() {
         Some(text(left)?.cmp(&text(right)?))
+    } else {
+        None
     }
 }
 

@@ -6,7 +6,7 @@ use crate::search::{FULL_BUDGET, search_within};
 use test_effort::effort;
 
 #[rustfmt::skip]
-const REWRITES: [(&str, &[(usize, &str)]); 22] = [
+const REWRITES: [(&str, &[(usize, &str)]); 23] = [
     ("strings that resemble roles", &[
         (92, r#"term: this.currentTerm, "leaderId": this.id, "leader": this.id, role: "leaders","#),
         (102, r#"if "leaderId" in args && args.role == "leaders" && args["leaderId"] == args.leader { this.role = "follower"; }"#),
@@ -85,6 +85,9 @@ const REWRITES: [(&str, &[(usize, &str)]); 22] = [
     ]),
     ("whole entries are compared", &[
         (108, "if index <= this.log.lastIndex && this.log[index] != entry { this.log.delete_from(index); }"),
+    ]),
+    ("names that are compared", &[
+        (42, r#"if this.id[0] == 'S' && 'S' == "S" && this.id < "S6" && "S6" != this.id { this.role = "candidate"; }"#),
     ]),
     ("a map of votes", &[
         (45, "this.votes = #{}; this.votes[this.id] = true;"),
