@@ -24,7 +24,7 @@ fn no_two_kinds_can_be_compared() {
         "a >= b",
         "min(a, b)",
         "max(a, b)",
-        "{ let both = [a, b]; both.sort(); }",
+        "{ let both = [a, b]; both.sort(); both }",
     ];
     for form in forms {
         for (left, right) in kinds.iter().flat_map(|left| kinds.map(|right| (*left, right))) {
