@@ -253,8 +253,8 @@ fn parties(payment: &Transaction) -> String {
     format!("{} → {}", payment.from(), payment.to)
 }
 
-/// Fits a block's content into one line, and a second for a refusal's reason. A refused payment is
-/// shown in preference to the others, because its reason must show.
+/// Fits a block's content into one line, and a second for a refusal's reason or further members. A
+/// refused payment is shown in preference to the others, because its reason must show.
 fn lines(index: Index, body: &Body) -> Vec<Line> {
     let remark = |text: &str| Line::Remark(text.to_owned());
     let line = |payment: &Transaction, is_refused, hidden| Line::Payment {
@@ -272,7 +272,9 @@ fn lines(index: Index, body: &Body) -> Vec<Line> {
     match payments {
         [] if index == Index::ZERO => vec![remark("Opening balances")],
         [] => match &body.membership {
-            Some(members) => vec![Line::Remark(capitalize(&member_lines(members).join(", ")))],
+            Some(members) => {
+                member_lines(members).iter().map(|line| remark(&capitalize(line))).collect()
+            }
             None => vec![remark(EMPTY)],
         },
         [first, rest @ ..] => vec![line(first, false, rest.len())],

@@ -23,11 +23,10 @@ pub(crate) fn class(card: &BlockCard) -> Classes {
         CardState::Unlinked => "is-invalid is-unlinked",
         CardState::Overwritten | CardState::Lost => "is-overwritten",
     };
-    let has_problem = matches!(card.lines.last(), Some(Line::Problem(_)));
     let selected = card.is_selected.then_some("is-selected");
-    let problem = has_problem.then_some("has-problem");
+    let two_lines = (card.lines.len() > 1).then_some("has-two-lines");
     let twin = card.is_twin.then_some("is-twin");
-    classes!("block-card", term_tint(card.term), state, selected, problem, twin)
+    classes!("block-card", term_tint(card.term), state, selected, two_lines, twin)
 }
 
 /// Renders the inside of a full card: its header, its lines and its hashes.
@@ -131,7 +130,7 @@ fn line(line: &Line, state: CardState, send: &Callback<Command>) -> Html {
             </p>
         },
         Line::Problem(text) => html! { <p class="problem">{ text }</p> },
-        Line::Remark(text) => html! { <p class="remark">{ text }</p> },
+        Line::Remark(text) => html! { <p class="remark"><span>{ text }</span></p> },
     }
 }
 
