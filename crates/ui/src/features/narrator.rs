@@ -36,8 +36,6 @@ pub struct NarrationInput<'a> {
     /// The real time, in milliseconds.
     pub at_ms: f64,
     pub lesson: Option<&'a LessonPlayer>,
-    /// Whether the run is a lesson's, replayed in Compare.
-    pub is_from_lesson: bool,
     /// Whether the page is in projector mode, where only a few words are legible.
     pub is_projector: bool,
     pub banners: &'a [Banner],

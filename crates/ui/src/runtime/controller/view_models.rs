@@ -41,7 +41,6 @@ impl Controller {
             tempo: PlaybackSpeed { us_per_ms },
             at_ms: self.platform.clock_ms(),
             lesson: self.session.run.script.reader.as_ref(),
-            is_from_lesson: self.compared_lesson().is_some(),
             is_projector: self.screen.display == Display::Lecture,
             banners: &banners,
             opening: self.loading_progress(),
@@ -50,6 +49,7 @@ impl Controller {
             is_frame: self.screen.display == Display::Embed,
         };
         self.screen.narrator.is_read_only = !self.session.can_save();
+        self.screen.narrator.is_explaining = self.screen.state.is_explaining;
         let mut narration = self.screen.narrator.narration(&input);
         // The diagram keeps its layout while an alarm, a banner or loading replaces a lesson's text.
         narration.is_about_raft = input.lesson.is_some_and(|lesson| lesson.is_about_raft())

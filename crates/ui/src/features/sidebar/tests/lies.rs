@@ -157,7 +157,6 @@ fn narrate(simulation: &Simulation) -> Narration {
         tempo: PlaybackSpeed::STILL,
         at_ms: 0.0,
         lesson: None,
-        is_from_lesson: false,
         is_projector: false,
         banners: &[],
         opening: None,
