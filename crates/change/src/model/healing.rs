@@ -14,6 +14,13 @@ pub const HEALING_ROUNDS: u8 = 40;
 /// The limit for the messages that a round delivers besides those of its steps.
 const MAX_EXTRA_MESSAGES: usize = 32;
 
+/// A healing that has not got a new payment done.
+pub struct Stuck {
+    pub stall: Stall,
+    /// The length of the run after each round.
+    pub round_ends: Vec<usize>,
+}
+
 impl World {
     /// Takes fair steps until a new payment is done or a property is violated. Otherwise it returns
     /// where the cluster is stuck. The servers in `down` take no part, and an AppendEntries carries
@@ -23,12 +30,13 @@ impl World {
         script: &mut Script,
         down: Servers,
         room: u8,
-    ) -> Result<Option<Stall>, Mistake> {
+    ) -> Result<Option<Stuck>, Mistake> {
         let running = Servers(Servers::all(self.size()).0 & !down.0);
         let first_payment = self.payments;
         let mut next_message = self.sent.len();
         let mut asked = Vec::new();
         let mut stall = Stall::NoLeader;
+        let mut round_ends = Vec::new();
 
         for timing_out in running.iter().cycle().take(HEALING_ROUNDS.into()) {
             // Heartbeats come first, because their replies depose the leaders of old terms.
@@ -68,8 +76,9 @@ impl World {
                 let step = Step::Elect { candidate: timing_out, voters, delivery: Delivery::Full };
                 self.take(script, step)?;
             }
+            round_ends.push(self.steps.len());
         }
-        Ok(if self.history.violation.is_none() { Some(stall) } else { None })
+        Ok(self.history.violation.is_none().then_some(Stuck { stall, round_ends }))
     }
 
     fn send_heartbeats(
@@ -110,7 +119,7 @@ impl World {
     }
 
     /// Returns the term and the name of the running leader with the highest term.
-    fn newest_leader(&self, script: &Script, running: Servers) -> Option<(i32, u8)> {
+    pub fn newest_leader(&self, script: &Script, running: Servers) -> Option<(i32, u8)> {
         let leaders = running.iter().filter(|server| self.server(*server).is_leader());
         leaders.map(|leader| (self.server(leader).term(&script.values()), leader)).max()
     }

@@ -21,7 +21,8 @@ pub use server::Server;
 pub use step::{Delivery, Label, Servers, Step, UNLIMITED_ROOM};
 
 use crate::script::{
-    Call, Effect, Handler, LOG, MAX_PAYMENTS, Mistake, Payment, Rpc, Script, ValueId, Variables,
+    Call, Effect, Handler, LOG, MAX_PAYMENTS, Mistake, Payment, Rpc, Script, ValueId, Values,
+    Variables,
 };
 use check::Applied;
 use std::rc::Rc;
@@ -43,6 +44,17 @@ pub struct Sent {
     /// The term of the server that sent the request, at that time.
     pub term: i32,
     pub has_arrived: bool,
+}
+
+impl Sent {
+    /// Returns whether a reply grants its request, if it says so in Figure 2's field.
+    pub fn is_granted(&self, values: &Values) -> Option<bool> {
+        let field = match self.label.rpc {
+            Rpc::RequestVote => "voteGranted",
+            Rpc::AppendEntries => "success",
+        };
+        values.flag(values.field(self.reply, field)?)
+    }
 }
 
 #[derive(Clone)]
@@ -113,8 +125,8 @@ impl World {
                 let steps_before = self.steps.len();
                 // Healing records its own steps. They stay if it succeeds, or if they show how
                 // another property is violated. After a stall, this one step replaces them.
-                let Some(stall) = self.heal(script, down, room)? else { return Ok(()) };
-                self.history.violate(Violation::Stalled(stall));
+                let Some(stuck) = self.heal(script, down, room)? else { return Ok(()) };
+                self.history.violate(Violation::Stalled(stuck.stall));
                 self.steps.truncate(steps_before);
             }
         }

@@ -4,12 +4,14 @@
 //! payments. A failing run is replayed with a freshly compiled script, and all that is said about
 //! it comes from that replay. The same steps are then replayed with the unchanged script.
 
+mod healing;
 mod steps;
 mod verdict;
 
 use crate::FIGURE_2;
 use crate::model::{Loss, Property, Step, World};
 use crate::script::{COMMIT_INDEX, CURRENT_TERM, LOG, Mistake, ROLE, Script, server_name};
+use healing::Healing;
 use raftbank_text::{count, list_with, thousands};
 use serde::{Deserialize, Serialize};
 
@@ -55,11 +57,14 @@ pub struct Failure {
     /// The step that violates the property. Any later steps lead to the `loss`.
     pub failing_step: usize,
     /// Whether every shorter run on as many servers was tried, and violates nothing.
+    /// It is false for a run that gets stuck, whose rounds the search counts as one step.
     pub is_shortest: bool,
     /// Sentences that say which money is wrong after the last step, if any is.
     pub loss: Option<String>,
     /// Whether the `loss` is a payment that was made twice.
     pub pays_twice: bool,
+    /// The run. If it gets stuck, it ends with the first rounds of heartbeats and timeouts, and
+    /// one step for all the other rounds.
     pub steps: Vec<Moment>,
     /// The same steps with the unchanged script.
     pub unchanged: Vec<Moment>,
@@ -195,17 +200,23 @@ impl Replay {
         self.worlds.last().expect("there is a world before the first step")
     }
 
-    fn moments(&self, steps: &[Step]) -> Vec<Moment> {
-        let moment = |(worlds, &step): (&[World], &Step)| Moment {
-            sentence: steps::sentence(step, &worlds[0], &worlds[1], &self.script),
-            servers: (0..worlds[1].size())
-                .map(|name| self.server(&worlds[1], name, step))
-                .collect(),
+    /// Tells each step. `healing` describes the last ones, if the run gets stuck.
+    fn moments(&self, steps: &[Step], healing: Option<&Healing>) -> Vec<Moment> {
+        let moment = |(position, &step): (usize, &Step)| {
+            let (before, after) = (&self.worlds[position], &self.worlds[position + 1]);
+            let mut sentence = steps::sentence(step, before, after, &self.script);
+            let healing = healing.filter(|healing| healing.has_begun(position));
+            if let Some(healing) = healing {
+                sentence = healing.sentence(position, &sentence, before, after);
+            }
+            let is_down = |name| healing.is_some_and(|healing| healing.down.contains(name));
+            let servers = (0..after.size()).map(|name| self.server(after, name, is_down(name)));
+            Moment { sentence, servers: servers.collect() }
         };
-        self.worlds.windows(2).zip(steps).map(moment).collect()
+        steps.iter().enumerate().map(moment).collect()
     }
 
-    fn server(&self, world: &World, name: u8, step: Step) -> Server {
+    fn server(&self, world: &World, name: u8, is_down: bool) -> Server {
         let values = &*self.script.values();
         let server = world.server(name);
         let lost = self.end().history.loss.map(verdict::payment_of);
@@ -222,7 +233,7 @@ impl Replay {
             name: server_name(name),
             role: values.show(server.variables[ROLE]),
             term: server.term(values),
-            is_down: matches!(step, Step::Heal { down, .. } if down.contains(name)),
+            is_down,
             log: entries.collect(),
             variables: variables
                 .map(|(name, value)| Variable { name: name.clone(), value: values.show(value) })
@@ -244,7 +255,9 @@ impl Replay {
 
 /// Replays a run that fails, and tells it.
 pub fn tell(text: &str, size: u8, steps: &[Step], is_shortest: bool) -> Result<Failure, Mistake> {
-    let changed = Replay::new(text, size, steps)?;
+    let mut changed = Replay::new(text, size, steps)?;
+    let healing = Healing::unfold(&mut changed, steps)?;
+    let steps = healing.as_ref().map_or(steps, |healing| &healing.steps);
     let unchanged = Replay::new(FIGURE_2, size, steps)?;
     let history = &changed.end().history;
     let violation = history.violation.as_ref().expect("the run has failed before, and repeats");
@@ -263,11 +276,11 @@ pub fn tell(text: &str, size: u8, steps: &[Step], is_shortest: bool) -> Result<F
         line: verdict::line_of(violation),
         servers: size,
         failing_step,
-        is_shortest,
+        is_shortest: is_shortest && healing.is_none(),
         loss: history.loss.map(verdict::of_loss),
         pays_twice: matches!(history.loss, Some(Loss::PaidTwice { .. })),
-        steps: changed.moments(steps),
-        unchanged: unchanged.moments(steps),
+        steps: changed.moments(steps, healing.as_ref()),
+        unchanged: unchanged.moments(steps, healing.as_ref()),
         deciding_step,
         differences,
     })
@@ -276,7 +289,7 @@ pub fn tell(text: &str, size: u8, steps: &[Step], is_shortest: bool) -> Result<F
 /// Says how unchanged Raft differs after a step: in its variables, or in what clients were told.
 fn differences(changed: &Replay, unchanged: &Replay, step: usize) -> Vec<String> {
     let mut sentences = Vec::new();
-    // After healing, nearly everything differs, and the step's own sentence says what matters.
+    // After all rounds of healing, nearly everything differs, and the step's own sentence says what matters.
     if matches!(changed.worlds[step].steps.last(), Some(Step::Heal { .. })) {
         return sentences;
     }

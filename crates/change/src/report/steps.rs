@@ -5,11 +5,9 @@
 //! cluster, whose servers run the user's Raft script. `room` is the most entries that one
 //! AppendEntries may carry.
 
-use super::verdict;
+use super::{healing, verdict};
 use crate::Map;
-use crate::model::{
-    Delivery, Label, Sent, Servers, Step, UNLIMITED_ROOM, Violation, World, common_prefix,
-};
+use crate::model::{Delivery, Label, Sent, Servers, Step, UNLIMITED_ROOM, World};
 use crate::script::{
     COMMIT_INDEX, CURRENT_TERM, LogEntry, Payment, ROLE, Rpc, Script, ValueId, Values, server_name,
 };
@@ -36,11 +34,12 @@ pub fn sentence(step: Step, before: &World, after: &World, script: &Script) -> S
         }
         Step::Restart { server } => sentences.push(change.restart(server)),
         Step::Late { message, .. } => sentences.push(change.late_message(message)),
-        Step::Heal { down, room } => return change.healing(down, room),
+        Step::Heal { .. } => return healing::outcome(after),
     }
+    sentences.extend(they(change.silent(step), "sends no reply", "send no reply"));
 
     let effects = change.effects(step, elected);
-    if effects.is_empty() {
+    if effects.is_empty() || change.is_refused(step) {
         sentences.extend(change.quiet_effect(step));
     }
     sentences.extend(effects);
@@ -61,17 +60,24 @@ impl Change<'_> {
         &self.after.sent[self.before.sent.len()..]
     }
 
-    /// Returns the servers whose last reply to `sender` in this step has this value in a field.
-    fn replied(&self, sender: u8, field: &str, wanted: bool) -> Servers {
+    /// Returns the servers whose last reply to `sender` in this step grants, or else refuses.
+    fn replied(&self, sender: u8, rpc: Rpc, is_granted: bool) -> Servers {
         let has_wanted_reply = |server: &u8| {
             let is_reply = |sent: &&Sent| {
-                sent.label.is_reply && (sent.label.from, sent.label.to) == (*server, sender)
+                let label = sent.label;
+                label.is_reply && (label.rpc, label.from, label.to) == (rpc, *server, sender)
             };
             let last = self.new_messages().iter().rfind(is_reply);
-            last.and_then(|sent| self.values.flag(self.values.field(sent.reply, field)?))
-                == Some(wanted)
+            last.and_then(|sent| sent.is_granted(self.values)) == Some(is_granted)
         };
         (0..self.after.size()).filter(has_wanted_reply).collect()
+    }
+
+    /// Whether the step is a single AppendEntries that is refused, and its sender stays leader.
+    fn is_refused(&self, step: Step) -> bool {
+        let Step::Replicate { leader, delivery: Delivery::Once, .. } = step else { return false };
+        self.after.server(leader).is_leader()
+            && self.replied(leader, Rpc::AppendEntries, false).len() > 0
     }
 
     fn becomes_leader(&self, server: u8) -> bool {
@@ -91,8 +97,8 @@ impl Change<'_> {
         let name = server_name(candidate);
         let is_request = |sent: &&Sent| sent.label.rpc == Rpc::RequestVote && !sent.label.is_reply;
         let request = self.new_messages().iter().rfind(is_request);
-        let granting = self.replied(candidate, "voteGranted", true);
-        let refusing = self.replied(candidate, "voteGranted", false);
+        let granting = self.replied(candidate, Rpc::RequestVote, true);
+        let refusing = self.replied(candidate, Rpc::RequestVote, false);
         let mut sentences = Vec::new();
 
         if self.becomes_leader(candidate) {
@@ -155,8 +161,31 @@ impl Change<'_> {
                 format!("{name} sends {followers} an AppendEntries{room}, which is delayed.")
             }
         }];
-        sentences.extend(they(self.replied(leader, "success", false), "refuses", "refuse"));
+        sentences.extend(they(
+            self.replied(leader, Rpc::AppendEntries, false),
+            "refuses",
+            "refuse",
+        ));
         sentences
+    }
+
+    /// Returns the servers that got a request in this step, and whose handler returned no reply.
+    fn silent(&self, step: Step) -> Servers {
+        let late = match step {
+            Step::Late { message, .. } => self.before.position_of(message),
+            _ => None,
+        };
+        let late = late.map(|position| &self.after.sent[position]);
+        let arrived = late.into_iter().chain(self.new_messages()).filter(|sent| sent.has_arrived);
+        let requests = arrived.map(|sent| sent.label).filter(|label| !label.is_reply);
+
+        // A handler that fails has a sentence of its own.
+        let crashes = &self.after.history.crashes[self.before.history.crashes.len()..];
+        let has_replied = |server: u8| {
+            self.new_messages().iter().any(|sent| sent.label.is_reply && sent.label.from == server)
+        };
+        let receivers = requests.map(|request| request.to);
+        receivers.filter(|server| !has_replied(*server) && !crashes.contains(server)).collect()
     }
 
     fn delayed_replies(&self) -> Option<String> {
@@ -174,7 +203,7 @@ impl Change<'_> {
         });
         let (old_term, new_term) = (old.term(self.values), new.term(self.values));
         let (old_log, new_log) = (old.log(self.values), new.log(self.values));
-        let lost = &old_log[common_prefix(old_log, new_log)..];
+        let lost = missing_from(new_log, old_log);
 
         let mut sentence = format!("{} crashes and restarts", server_name(server));
         if old.is_leader() && !new.is_leader() {
@@ -184,7 +213,7 @@ impl Change<'_> {
             sentence += &format!(" in term {new_term}");
         }
         let vote = has_lost_vote.then(|| "its vote".to_owned());
-        let entries = (!lost.is_empty()).then(|| self.entries(lost));
+        let entries = (!lost.is_empty()).then(|| self.entries(&lost, new_log));
         if vote.is_some() || entries.is_some() {
             sentence += &format!(", and has lost {}", list(vote.into_iter().chain(entries)));
         }
@@ -206,35 +235,23 @@ impl Change<'_> {
         };
         let when = if self.before.sent[position].has_arrived { "again" } else { "only now" };
         let mut sentence = format!("{from}’s {kind} from step {step} reaches {to} {when}.");
-        let field = if message.rpc == Rpc::RequestVote { "voteGranted" } else { "success" };
-        if self.replied(message.from, field, false).len() > 0 {
+        if self.replied(message.from, message.rpc, false).len() > 0 {
             sentence += &format!(" {to} refuses.");
         } else if message.rpc == Rpc::RequestVote
-            && self.replied(message.from, field, true).len() > 0
+            && self.replied(message.from, message.rpc, true).len() > 0
         {
             sentence += &format!(" {to} grants it.");
         }
         sentence
     }
 
-    fn healing(&self, down: Servers, room: u8) -> String {
-        let crashes = they(down, "crashes for good", "crash for good");
-        let but = crashes.map(|sentence| format!(" {sentence}")).unwrap_or_default();
-        let result = match self.after.history.violation {
-            Some(Violation::Stalled(stall)) => verdict::of_stall(stall),
-            _ => "A new payment is answered, and every running server applies it.".to_owned(),
-        };
-        let room =
-            if room == UNLIMITED_ROOM { "" } else { ", but each has room for only one entry" };
-        format!("From now on no message is lost{room}.{but} {result}")
-    }
-
     /// Says what has changed in roles, logs and commits, and what clients were told. `elected` is
     /// the candidate, if the step is an election.
     fn effects(&self, step: Step, elected: Option<u8>) -> Vec<String> {
         // The sentences on an election or a restart have already told part of this.
-        let refusing = elected
-            .map_or(Servers::default(), |candidate| self.replied(candidate, "voteGranted", false));
+        let refusing = elected.map_or(Servers::default(), |candidate| {
+            self.replied(candidate, Rpc::RequestVote, false)
+        });
 
         // Servers that did the same share a sentence. The key is a verb and its object.
         let mut servers_by_action: Map<(&str, String), Servers> = Map::default();
@@ -249,20 +266,24 @@ impl Change<'_> {
                 did("become", format!("leader of term {}", new.term(self.values)));
             }
 
-            // What the logs have after their common beginning was removed and added.
+            // The logs are compared at each index, since a script may overwrite a single entry.
             let (old_log, new_log) = (old.log(self.values), new.log(self.values));
-            let kept = common_prefix(old_log, new_log);
+            let (removed, added) = (missing_from(new_log, old_log), missing_from(old_log, new_log));
             let payment = ValueId::of_payment(Payment(self.before.payments));
-            match (&old_log[kept..], &new_log[kept..]) {
+            match (&removed[..], &added[..]) {
                 ([], []) => {}
                 ([], [entry]) if matches!(step, Step::Pay { .. }) && entry.command == payment => {
-                    did("store", format!("it at index {}", kept + 1));
+                    did("store", format!("it at index {}", new_log.len()));
                 }
-                ([], added) => did("store", self.entries(added)),
-                (removed, []) => did("delete", self.entries(removed)),
+                ([], added) => did("store", self.entries(added, &[])),
+                (removed, []) => did("delete", self.entries(removed, &[])),
                 (removed, added) => did(
                     "replace",
-                    format!("{} with {}", self.entries(removed), self.entries(added)),
+                    format!(
+                        "{} with {}",
+                        self.entries(removed, added),
+                        self.entries(added, removed)
+                    ),
                 ),
             }
         }
@@ -292,8 +313,8 @@ impl Change<'_> {
             let committed: Vec<_> = entries.filter(is_news).map(|(_, entry)| *entry).collect();
             let own_answers = answers.iter().filter(|answer| answer.by == name);
             let told: Vec<_> = own_answers.map(|answer| answer.payment.payer()).collect();
-            let commits =
-                (!committed.is_empty()).then(|| format!("commits {}", self.entries(&committed)));
+            let commits = (!committed.is_empty())
+                .then(|| format!("commits {}", self.entries(&committed, &[])));
             let tells = (!told.is_empty()).then(|| format!("tells {} “paid”", list(told)));
             let clauses: Vec<_> = commits.into_iter().chain(tells).collect();
             (!clauses.is_empty())
@@ -310,6 +331,8 @@ impl Change<'_> {
         let server = match step {
             Step::Late { message, .. } if self.before.position_of(message).is_some() => message.to,
             Step::Pay { server } => server,
+            // A refusal matters only through what the leader makes of it.
+            Step::Replicate { leader, .. } if self.is_refused(step) => leader,
             _ => return None,
         };
         let (old, new) = (self.before.server(server), self.after.server(server));
@@ -330,12 +353,30 @@ impl Change<'_> {
         is_ignored.then(|| format!("{name} ignores it."))
     }
 
-    fn entries(&self, entries: &[LogEntry]) -> String {
+    /// Names some entries. Their terms tell apart those that are no payments, and those whose
+    /// payment is also among `others`.
+    fn entries(&self, entries: &[LogEntry], others: &[LogEntry]) -> String {
+        let name = |entry: &LogEntry| {
+            let has_namesake = others.iter().any(|other| other.command == entry.command);
+            if has_namesake || entry.command.payment().is_none() {
+                verdict::entry(entry, self.values)
+            } else {
+                verdict::command(entry.command, self.values)
+            }
+        };
         match entries.len() {
-            ..=3 => list(entries.iter().map(|entry| verdict::command(entry.command, self.values))),
+            ..=3 => list(entries.iter().map(name)),
             number => format!("{number} entries"),
         }
     }
+}
+
+/// Returns the entries of `other` that `log` doesn't have at the same index.
+fn missing_from(log: &[LogEntry], other: &[LogEntry]) -> Vec<LogEntry> {
+    let is_missing = |(position, entry): &(usize, &LogEntry)| {
+        log.get(*position).is_none_or(|own| (own.term, own.command) != (entry.term, entry.command))
+    };
+    other.iter().enumerate().filter(is_missing).map(|(_, entry)| *entry).collect()
 }
 
 fn names(servers: Servers) -> String {
@@ -343,7 +384,7 @@ fn names(servers: Servers) -> String {
 }
 
 /// Returns a sentence about some servers, unless there are none.
-fn they(servers: Servers, singular: &str, several: &str) -> Option<String> {
+pub fn they(servers: Servers, singular: &str, several: &str) -> Option<String> {
     (servers.len() > 0)
         .then(|| format!("{} {}.", names(servers), plural(servers.len().into(), singular, several)))
 }

@@ -182,12 +182,16 @@ pub fn command(command: ValueId, values: &Values) -> String {
     }
 }
 
+/// Returns a noun phrase for an entry with its term.
+pub fn entry(entry: &LogEntry, values: &Values) -> String {
+    format!("{} of term {}", command(entry.command, values), entry.term)
+}
+
 /// Writes a whole log within a sentence.
 pub fn entries(log: &[LogEntry], values: &Values) -> String {
-    let entry =
-        |entry: &LogEntry| format!("{} of term {}", command(entry.command, values), entry.term);
+    let name = |logged| entry(logged, values);
     match log {
         [] => "empty".to_owned(),
-        _ => format!("[{}]", log.iter().map(entry).collect::<Vec<_>>().join(", ")),
+        _ => format!("[{}]", log.iter().map(name).collect::<Vec<_>>().join(", ")),
     }
 }

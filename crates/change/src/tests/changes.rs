@@ -11,7 +11,7 @@ use test_effort::effort;
 const HARMFUL: [(&str, &[Property], u8, usize); 11] = [
     ("commit-old-term", &[Property::LeaderCompleteness], 3, 7),
     ("vote-by-length", &[Property::LeaderCompleteness], 3, 6),
-    ("vote-only-for-longer", &[Property::Progress], 3, 1),
+    ("vote-only-for-longer", &[Property::Progress], 3, 5),
     ("forget-vote", &[Property::ElectionSafety], 3, 3),
     ("forget-log", &[Property::LeaderCompleteness], 3, 5),
     ("truncate-always", &[Property::LeaderCompleteness], 3, 6),
@@ -22,7 +22,7 @@ const HARMFUL: [(&str, &[Property], u8, usize); 11] = [
     ("answer-before-commit", &[Property::Durability], 3, 3),
 ];
 
-fn story(failure: &Failure) -> String {
+pub fn story(failure: &Failure) -> String {
     let mut lines = Vec::new();
     for (number, moment) in (1..).zip(&failure.steps) {
         let marks: String = failure.marks(number).iter().map(|mark| format!(" [{mark}]")).collect();
@@ -65,6 +65,32 @@ fn no_other_suggestion_is_accused() {
         }
         assert!(!(report.headline() + &report.searched.description()).contains("safe"));
     }
+}
+
+#[test]
+fn a_step_names_only_the_entries_that_it_changes() {
+    let overwrites = changed("this.log.delete_from(index);", "this.log[index] = entry;");
+    let failure = failure(&overwrites);
+    let step = failure.failing_step - 1;
+    let sentence = &failure.steps[step].sentence;
+
+    // The server that is overwritten keeps an entry behind the one that it replaces.
+    let mut servers = failure.steps[step - 1].servers.iter().zip(&failure.steps[step].servers);
+    let (old, new) = servers.find(|(old, new)| old.log.first() != new.log.first()).unwrap();
+    assert_eq!((old.log.len(), &old.log[1]), (2, &new.log[1]));
+    let expected = format!("{} replaces Alice’s payment with Erin’s payment.", new.name);
+    assert!(sentence.ends_with(&expected), "{sentence}");
+}
+
+#[test]
+fn a_step_tells_entries_with_the_same_payment_apart_by_their_terms() {
+    let restamps = "this.role = \"leader\";
+        for i in 1..=this.log.lastIndex {
+            this.log[i] = #{ term: this.currentTerm, command: this.log[i].command };
+        }";
+    let script = changed("this.role = \"leader\";", restamps);
+    let story = story(&failure(&script));
+    assert!(story.contains("replaces Alice’s payment of term 1"), "{story}");
 }
 
 #[test]

@@ -4,6 +4,7 @@ mod changes;
 mod links;
 mod mistakes;
 mod mutants;
+mod stuck;
 
 use crate::search::{FULL_BUDGET, search_within};
 use crate::{FIGURE_2, Failure, Mistake, Report};
