@@ -18,7 +18,12 @@ pub struct Suggestion {
 impl Suggestion {
     /// Returns Figure 2 with this change.
     pub fn script(&self) -> String {
-        FIGURE_2.replacen(self.replacement.0, self.replacement.1, 1)
+        self.applied_to(FIGURE_2)
+    }
+
+    /// Returns a script with this change, or as it is if it lacks the text to replace.
+    pub(crate) fn applied_to(&self, script: &str) -> String {
+        script.replacen(self.replacement.0, self.replacement.1, 1)
     }
 }
 

@@ -1,11 +1,11 @@
 //! Breadth-first searches through the states of the model, which find short failing runs first.
 //!
-//! A *world* is one state of the model cluster. Both methods try the next steps of each world on
+//! A *world* is one state of the model cluster. All methods try the next steps of each world on
 //! copies of it, and go on only from worlds whose key is new. They differ in the key: an exact one,
 //! or a coarse *shape*, under which similar worlds count as one. A method that finds a failure, or
 //! uses up its work, ends by returning that as an `Err`.
 
-use super::choices::{Choices, healings};
+use super::choices::{Choices, election_steps, healings};
 use super::shape::{Key, exact, shape_or_stale_effect};
 use super::{Outcome, Search};
 use crate::Set;
@@ -39,6 +39,23 @@ impl Search<'_> {
         Ok(())
     }
 
+    /// Tries the runs of at most `max_steps` steps that only elect. There are few enough of those
+    /// even on five servers, where a candidate can have some votes and still lack a majority.
+    pub(super) fn short_elections(&mut self, start: &World, max_steps: usize) -> Outcome {
+        let mut seen = Set::default();
+        let mut queue = VecDeque::from([start.clone()]);
+        while let Some(world) = queue.pop_front() {
+            for step in election_steps(&world) {
+                let next = self.try_step(&world, step)?;
+                let has_steps_left = next.steps.len() < max_steps;
+                if has_steps_left && self.is_new(&mut seen, exact(&next, &self.script), &next) {
+                    queue.push_back(next);
+                }
+            }
+        }
+        Ok(())
+    }
+
     /// Goes on from one world of each shape. That reaches long runs, and may miss any.
     pub(super) fn by_shape(&mut self, start: &World) -> Outcome {
         let mut seen = Set::default();
@@ -56,7 +73,7 @@ impl Search<'_> {
     }
 
     /// Adds a key to `seen`, and charges the budget for the memory of a world that is kept.
-    fn is_new(&mut self, seen: &mut Set<Key>, key: Key, world: &World) -> bool {
+    pub(super) fn is_new(&mut self, seen: &mut Set<Key>, key: Key, world: &World) -> bool {
         let key_bytes = 32 + 4 * key.len();
         self.script.charge(super::KEY_WORK);
         let is_new = seen.insert(key);

@@ -77,6 +77,32 @@ impl Choices {
     }
 }
 
+/// Returns the steps that bear on counting votes: whole elections, restarts, and votes that arrive
+/// again. Servers that no step has touched are alike, so only the first of them take part.
+pub fn election_steps(world: &World) -> Vec<Step> {
+    let everyone = Servers::all(world.size());
+    let arrived = world.sent.iter().filter(|sent| sent.has_arrived).map(|sent| sent.label.to);
+    let touched: Servers = arrived.chain(world.sent.iter().map(|sent| sent.label.from)).collect();
+    let untouched = Servers(everyone.0 & !touched.0);
+    let mut steps = Vec::new();
+
+    for candidate in touched.iter().chain(untouched.iter().take(1)) {
+        let spare = untouched.without(candidate);
+        let takes_first =
+            |voters: &Servers| spare.iter().map(|server| !voters.contains(server)).is_sorted();
+        let subsets = everyone.without(candidate).subsets().filter(takes_first);
+        steps.extend(subsets.map(|voters| Step::Elect {
+            candidate,
+            voters,
+            delivery: Delivery::Full,
+        }));
+    }
+    steps.extend(touched.iter().map(|server| Step::Restart { server }));
+    let replies = world.sent.iter().map(|sent| sent.label).filter(|label| label.is_reply);
+    steps.extend(replies.map(|message| Step::Late { message, is_answered: true }));
+    steps
+}
+
 /// Returns the ways to heal, that is, to end a run with a working network and a check of progress:
 /// any minority may stay down, and a message may hold just one entry.
 pub fn healings(size: u8) -> impl Iterator<Item = Step> {

@@ -3,13 +3,14 @@
 //!
 //! No one method finds every failure. Trying all short runs finds the simple ones, a breadth-first
 //! search by `shape` (a coarse summary of the cluster's state) finds long ones that need just the
-//! right logs, and random runs find those that depend on what a shape leaves out. Three servers
-//! come first, because their runs are easiest to read. Some mistakes need five servers, and some an
-//! even number.
+//! right logs, a search by `repair` finds those in which `nextIndex` must first go back, and random
+//! runs find those that depend on what the others leave out. Three servers come first, because
+//! their runs are easiest to read. Some mistakes need five servers, and some an even number.
 
 mod breadth;
 mod choices;
 mod random;
+mod repair;
 mod shape;
 mod shrink;
 
@@ -36,22 +37,27 @@ const EXHAUSTIVE_STEPS: usize = 3;
 #[derive(Clone, Copy)]
 enum Method {
     EveryShortRun,
+    ShortElections,
     ByShape,
+    ByRepairs,
     Random,
 }
 
 /// The number of servers, the method, and its percentage of the budget. What a method leaves unused
 /// goes to the next.
-const PLAN: [(u8, Method, u64); 9] = [
+const PLAN: [(u8, Method, u64); 12] = [
     (3, Method::EveryShortRun, 8),
     (3, Method::ByShape, 22),
     (3, Method::Random, 4),
     (5, Method::Random, 4),
     (4, Method::Random, 2),
-    (3, Method::Random, 20),
-    (5, Method::ByShape, 20),
-    (5, Method::Random, 12),
-    (4, Method::Random, 8),
+    (5, Method::ShortElections, 2),
+    (3, Method::ByRepairs, 12),
+    (5, Method::ByRepairs, 10),
+    (3, Method::Random, 14),
+    (5, Method::ByShape, 10),
+    (5, Method::Random, 8),
+    (4, Method::Random, 4),
 ];
 
 /// How far a search has come.
@@ -83,22 +89,12 @@ pub fn search_within(
     budget: u64,
     on_progress: &mut dyn FnMut(Progress),
 ) -> Result<Report, Mistake> {
-    let mut search = Search {
-        script: Script::compile(text)?,
-        random: ChaCha8Rng::seed_from_u64(seed),
-        goal: Goal::Violation,
-        searched: Searched::default(),
-        work_limit: 0,
-        budget,
-        next_progress: 0,
-        has_failure: false,
-        on_progress,
-    };
+    let mut search = Search::new(text, seed, budget, on_progress)?;
     // A run without faults calls most lines. A mistake in them must not hide behind a failure.
     let mut world = World::new(&mut search.script, 3)?;
     world.heal(&mut search.script, Servers::default(), UNLIMITED_ROOM)?;
 
-    let found = search.find_violation()?;
+    let found = search.find_violation(&PLAN)?;
     // The report counts the runs up to here, and not those that only shorten the failure.
     let searched = search.searched.clone();
     let failure = match found {
@@ -159,15 +155,36 @@ fn found(outcome: Outcome) -> Result<Option<World>, Mistake> {
     }
 }
 
-impl Search<'_> {
-    fn find_violation(&mut self) -> Result<Option<World>, Mistake> {
-        for (size, method, percent) in PLAN {
+impl<'a> Search<'a> {
+    fn new(
+        text: &str,
+        seed: u64,
+        budget: u64,
+        on_progress: &'a mut dyn FnMut(Progress),
+    ) -> Result<Self, Mistake> {
+        Ok(Self {
+            script: Script::compile(text)?,
+            random: ChaCha8Rng::seed_from_u64(seed),
+            goal: Goal::Violation,
+            searched: Searched::default(),
+            work_limit: 0,
+            budget,
+            next_progress: 0,
+            has_failure: false,
+            on_progress,
+        })
+    }
+
+    fn find_violation(&mut self, plan: &[(u8, Method, u64)]) -> Result<Option<World>, Mistake> {
+        for &(size, method, percent) in plan {
             let start = World::new(&mut self.script, size)?;
             self.work_limit += self.budget / 100 * percent;
             self.searched.add_cluster(size);
             let outcome = match method {
                 Method::EveryShortRun => self.every_run(&start, EXHAUSTIVE_STEPS),
+                Method::ShortElections => self.short_elections(&start, EXHAUSTIVE_STEPS),
                 Method::ByShape => self.by_shape(&start),
+                Method::ByRepairs => self.by_repairs(&start),
                 Method::Random => self.at_random(&start),
             };
             if matches!((method, &outcome), (Method::EveryShortRun, Ok(()))) {

@@ -2,7 +2,7 @@
 
 use super::{changed, failure, search_briefly};
 use crate::search::{FULL_BUDGET, search_within};
-use crate::{FIGURE_2, Failure, Property, SUGGESTIONS, script_of_link};
+use crate::{FIGURE_2, Failure, Property, SUGGESTIONS, Suggestion, script_of_link};
 use expect_test::expect_file;
 use test_effort::effort;
 
@@ -64,6 +64,38 @@ fn no_other_suggestion_is_accused() {
             assert_eq!(report.searched.exhaustive_steps, 3);
         }
         assert!(!(report.headline() + &report.searched.description()).contains("safe"));
+    }
+}
+
+/// Returns Figure 2 with two suggested changes.
+fn combined(first: &Suggestion, second: &Suggestion) -> String {
+    // Three suggestions replace the same list, so their pairs are written out.
+    let persistent = match (first.name, second.name) {
+        ("forget-vote", "keep-commit-index") => r#""log", "commitIndex"]"#,
+        ("forget-vote", "forget-log") => "]",
+        ("keep-commit-index", "forget-log") => r#""votedFor", "commitIndex"]"#,
+        _ => return second.applied_to(&first.script()),
+    };
+    changed(r#""votedFor", "log"]"#, persistent)
+}
+
+/// No suggestion cures another. A small run takes every seventh pair.
+#[test]
+fn a_pair_of_suggestions_fails_if_either_does() {
+    let is_harmful =
+        |suggestion: &Suggestion| HARMFUL.iter().any(|(name, ..)| *name == suggestion.name);
+    let pairs = SUGGESTIONS.iter().enumerate().flat_map(|(position, first)| {
+        SUGGESTIONS[position + 1..].iter().map(move |second| (first, second))
+    });
+    for (first, second) in pairs.step_by(effort(7, 1)) {
+        let names = format!("{} and {}", first.name, second.name);
+        let script = combined(first, second);
+        assert!(script != first.script() && script != second.script(), "{names} don’t combine");
+
+        let must_fail = is_harmful(first) || is_harmful(second);
+        let budget = if must_fail { FULL_BUDGET } else { effort(FULL_BUDGET / 10, FULL_BUDGET) };
+        let report = search_within(&script, 0, budget, &mut |_| {}).unwrap();
+        assert_eq!(report.failure.is_some(), must_fail, "{names}: {}", report.headline());
     }
 }
 
