@@ -9,6 +9,7 @@ use crate::features::sidebar::rules::missing;
 use crate::model::command::{Command, SearchCommand};
 use crate::model::queries::rules::{demo_lesson, label, risk};
 use crate::model::selection::Panel;
+use crate::platform::browser;
 use crate::text::input;
 use crate::widgets::press::{on, press, value_of};
 use crate::widgets::{Icon, choices, close_button};
@@ -28,6 +29,9 @@ const FAULTS: [(Chaos, &str); 4] = [
     (Chaos::Hostile, "Hostile"),
 ];
 
+/// The DOM id of a sub-panel's header.
+const HEAD_ID: &str = "settings-head";
+
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub panel: Panel,
@@ -43,6 +47,8 @@ pub fn SettingsPanel(props: &Props) -> Html {
     let seed = use_state(|| None::<String>);
     let form = use_state(|| Form::of(config));
     let errors = use_state(Errors::new);
+    // The sidebar would stay scrolled down to the link that led here, and hide the first switches.
+    use_effect_with((), |()| browser::scroll_into_view(HEAD_ID));
     match panel {
         Panel::Rules => rules_view(run.rules, send),
         Panel::Members | Panel::Network | Panel::Timing => {
@@ -56,7 +62,7 @@ pub fn SettingsPanel(props: &Props) -> Html {
 fn head(name: &'static str, send: &Callback<Command>) -> Html {
     let show = |panel: Option<Panel>| press(send, Command::Show(panel));
     html! {
-        <p class="overline">
+        <p class="overline" id={HEAD_ID}>
             <button class="up" onclick={show(Some(Panel::ThisRun))}>{ Icon::Back.view() }{ "Settings" }</button>
             <b>{ name }</b>
             { close_button(show(None)) }
