@@ -13,6 +13,8 @@
 pub(crate) mod component;
 mod source;
 mod status;
+#[cfg(test)]
+mod tests;
 
 use raftbank_grade::Class;
 use source::Source;

@@ -32,6 +32,14 @@ pub(super) fn of_class(rows: &[Row]) -> String {
     sentences.join(" ")
 }
 
+/// Points to the rows that have notes, which may be far down the table. It is empty if there are none.
+pub(super) fn of_repeats(rows: &[Row]) -> String {
+    match rows.iter().filter(|row| !row.notes.is_empty()).count() {
+        0 => String::new(),
+        marked => format!("Repeated names or links are marked in {}.", count(marked, "row")),
+    }
+}
+
 /// Returns the headline for one student's link, and the sentence below it.
 pub(super) fn of_student(row: &Row) -> (String, String) {
     match &row.state {

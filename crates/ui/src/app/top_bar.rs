@@ -40,6 +40,7 @@ pub(crate) fn view(page: &PageModel, menu_is_open: bool, send: &Callback<Command
     let compared = page.compare.as_ref().filter(|view| !view.is_in_lesson);
     let is_racing = matches!(page.tool, Some(Tool::Race(_)));
     let is_changing = matches!(page.tool, Some(Tool::Change(_)));
+    let is_grading = matches!(page.tool, Some(Tool::Grade(_)));
     let change = if is_changing { Command::Display(Display::Page) } else { Command::Change(None) };
     let is_comparing = compared.is_some() || is_racing;
     let compare =
@@ -76,8 +77,8 @@ pub(crate) fn view(page: &PageModel, menu_is_open: bool, send: &Callback<Command
                     { format!("{} {} told to lie", list(liars), plural(liars.len(), "was", "were")) }
                 </button>
             }
-            // The race, Change Raft and an example have nothing of the user's bank.
-            if !is_racing && !is_changing && page.status != SaveStatus::Example {
+            // The race, Change Raft, grading and an example have nothing of the user's bank.
+            if !is_racing && !is_changing && !is_grading && page.status != SaveStatus::Example {
                 { status_button(&page.status, view_state.panel == Some(Panel::Banks), send) }
             }
             <nav aria-label="Main">

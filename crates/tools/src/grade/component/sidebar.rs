@@ -3,6 +3,7 @@
 use super::{GradePage, Lessons, Message};
 use crate::grade::{Gradebook, status};
 use raftbank_grade::{CAVEAT, State};
+use raftbank_text::{count, count_irregular};
 use raftbank_ui::model::tool::ToolRequest;
 use raftbank_ui::platform::address::GRADE;
 use raftbank_ui::widgets::press::press;
@@ -18,8 +19,8 @@ const WELCOME: &str =
 const NO_LESSONS: &str = "The lessons could not be loaded.";
 const WHY_LESSONS: &str =
     "Grading plays each lesson again. Check the connection. What you have added is kept.";
-const ASK_AGAIN: &str = "Mail programs often cut a long link where they wrap it. Paste the whole \
-                         message here, or ask for the link again.";
+const PASTE_THE_MAIL: &str = "If it came by mail, press “Grade a class” and paste the whole message. \
+                              Its wrapped lines are joined there.";
 const NOT_STORED: &str = "The browser has no room to keep all of this over a reload. Download the \
                           CSV before you leave.";
 
@@ -32,7 +33,7 @@ pub(super) fn view(page: &GradePage, context: &Context<GradePage>) -> Html {
         _ if lacks_lessons => (NO_LESSONS.to_owned(), WHY_LESSONS.to_owned()),
         Some(row) => status::of_student(row),
         None if page.class.sources.is_empty() => (WELCOME.to_owned(), String::new()),
-        None => (status::of_class(&results.rows), String::new()),
+        None => (status::of_class(&results.rows), status::of_repeats(&results.rows)),
     };
     html! {
         <aside class="sidebar" aria-label="Sidebar">
@@ -68,7 +69,7 @@ fn student_actions(state: &State, link: &Scope<GradePage>) -> Html {
     html! {
         <>
             if matches!(state, State::Unreadable(_)) {
-                <p class="grade-details">{ ASK_AGAIN }</p>
+                <p class="grade-details">{ PASTE_THE_MAIL }</p>
             }
             <div class="grade-actions">
                 if matches!(state, State::Graded(_)) {
@@ -82,7 +83,10 @@ fn student_actions(state: &State, link: &Scope<GradePage>) -> Html {
 
 fn class_actions(page: &GradePage, link: &Scope<GradePage>) -> Html {
     let (class, results) = (&page.class, &page.results);
-    let not_stored = (!page.is_stored).then_some(NOT_STORED);
+    let not_stored = (!page.is_stored).then(|| NOT_STORED.to_owned());
+    let encodings = (class.sources.iter())
+        .filter_map(|source| Some(format!("{}: {}", source.name, source.note.as_ref()?)));
+    let notices = page.notice.clone().into_iter().chain(not_stored).chain(encodings);
     html! {
         <>
             <div class="grade-actions">
@@ -95,14 +99,13 @@ fn class_actions(page: &GradePage, link: &Scope<GradePage>) -> Html {
                     <button key="clear" class="button" onclick={link.callback(|_| Message::Clear)}>{ "Clear" }</button>
                 }
             </div>
-            { for page.notice.as_deref().into_iter().chain(not_stored).map(|notice| html! { <p class="notice" role="alert">{ notice }</p> }) }
+            <>{ for notices.map(|notice| html! { <p class="notice" role="alert">{ notice }</p> }) }</>
             if let Some(removed) = removed(class) {
                 <p class="grade-details">{ removed }{ " " }<button class="why" onclick={link.callback(|_| Message::Undo)}>{ "Undo" }</button></p>
             }
             if !class.sources.is_empty() {
-                { sources(class, link) }
+                { sources(class, &results.remarks, link) }
             }
-            { for results.remarks.iter().map(|remark| html! { <p class="grade-details">{ remark }</p> }) }
         </>
     }
 }
@@ -116,18 +119,23 @@ fn removed(class: &Gradebook) -> Option<String> {
     }
 }
 
-fn sources(class: &Gradebook, link: &Scope<GradePage>) -> Html {
+/// Renders the list of sources. It is folded, because a phone shows it above the table.
+fn sources(class: &Gradebook, remarks: &[String], link: &Scope<GradePage>) -> Html {
+    let mut summary = count_irregular(class.sources.len(), "file or paste", "files and pastes");
+    if !remarks.is_empty() {
+        summary += &format!(", with {}", count(remarks.len(), "remark"));
+    }
     let sources = class.sources.iter().enumerate().map(|(position, source)| {
         let remove = link.callback(move |_| Message::Remove(position));
         html! {
-            <li>
-                <b>{ &source.name }</b>
-                { icon_button("out", Icon::Close, format!("Remove {}", source.name), remove) }
-                if let Some(note) = &source.note {
-                    <span>{ note }</span>
-                }
-            </li>
+            <li>{ &source.name }{ icon_button("out", Icon::Close, format!("Remove {}", source.name), remove) }</li>
         }
     });
-    html! { <ul class="grade-sources" aria-label="Files and pastes">{ for sources }</ul> }
+    html! {
+        <details class="grade-sources">
+            <summary>{ summary }</summary>
+            <ul>{ for sources }</ul>
+            <>{ for remarks.iter().map(|remark| html! { <p class="grade-details">{ remark }</p> }) }</>
+        </details>
+    }
 }

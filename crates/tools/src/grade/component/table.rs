@@ -8,20 +8,30 @@ use std::rc::Rc;
 use yew::html::Scope;
 use yew::prelude::*;
 
-/// The positions of the name and of the result among the grader's columns. The form's columns and
-/// the notes follow them.
+// The positions of three columns. The grader has the notes last, after those of a form.
 const NAME: usize = 1;
 const RESULT: usize = 3;
+const NOTES: usize = 4;
 
 /// Renders the first `rows_shown` rows of the class.
 pub(super) fn class(results: &Results, rows_shown: usize, link: &Scope<GradePage>) -> Html {
     if results.rows.is_empty() {
         return Html::default();
     }
-    let heading: Rc<[String]> = results.table.heading.as_slice().into();
+
+    // The notes move next to the result, where a wide form cannot push them out of view.
+    let has_notes = results.rows.iter().any(|row| !row.notes.is_empty());
+    let arrange = |cells: &[String]| {
+        let mut cells = cells.to_vec();
+        if has_notes {
+            cells[NOTES..].rotate_right(1);
+        }
+        cells
+    };
+    let heading: Rc<[String]> = arrange(&results.table.heading).into();
     let rows =
         results.rows.iter().zip(&results.table.cells).take(rows_shown).map(|(row, cells)| {
-            html! { <ClassRow heading={heading.clone()} row={row.clone()} cells={cells.clone()} /> }
+            html! { <ClassRow heading={heading.clone()} row={row.clone()} cells={arrange(cells)} /> }
         });
     html! {
         <>
@@ -53,7 +63,7 @@ fn ClassRow(RowProps { heading, row, cells }: &RowProps) -> Html {
     let toggle = on(is_open.clone(), |is_open, _: MouseEvent| is_open.set(!**is_open));
     let is_graded = matches!(row.state, State::Graded(_));
     let cells = heading.iter().zip(cells).enumerate().map(|(position, (column, text))| {
-        let is_notes = position + 1 == heading.len() && !row.notes.is_empty();
+        let is_notes = position == NOTES && !row.notes.is_empty();
         match position {
             NAME if is_graded => html! {
                 <th scope="row">
