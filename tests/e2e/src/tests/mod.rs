@@ -17,6 +17,7 @@ mod faults;
 mod finder;
 mod first_minute;
 mod high_speed;
+mod homework;
 mod hosting;
 mod input;
 mod lab;
@@ -253,6 +254,8 @@ pub const TESTS: &[Test] = tests![
     single_writer::a_cached_page_loses_no_payment [Firefox, WebKit],
     single_writer::two_tabs_without_locks_lose_no_payment [Firefox],
     single_writer::a_superseded_tab_writes_nothing,
+    homework::three_students_work_becomes_a_spreadsheet,
+    homework::grading_reports_a_cut_link_and_missing_lessons,
     released::released_runs_open_by_script_file_and_link,
     released::released_links_open_a_step_a_solution_and_the_lab,
     released::files_open_despite_encoding_and_line_wrapping,
@@ -280,6 +283,7 @@ pub const TESTS: &[Test] = tests![
     hosting::a_slow_start_with_site_data_blocked_is_no_failure,
     settings::the_originals_set_up_is_one_press_and_can_be_undone,
     settings::saved_state_and_logs_are_two_presses_away,
+    settings::the_papers_raft_is_one_press,
     settings::about_gives_the_credits,
     hosting::a_first_visit_loads_only_what_is_weighed,
     hosting::an_altered_engine_does_not_start,
