@@ -12,6 +12,7 @@ mod change;
 mod compare;
 mod frame_rate;
 mod frames;
+mod grade;
 mod idle;
 mod kills;
 mod memory;
@@ -86,12 +87,15 @@ struct Arguments {
     /// Number of failure searches for each rule.
     #[arg(long, default_value_t = 5)]
     searches: usize,
-    #[arg(long, value_parser = ["paint", "steps", "speed", "frames", "idle", "search", "compare", "change", "banks", "kills", "memory"])]
+    /// A file with one homework link on each line, to grade instead of the generated class.
+    #[arg(long)]
+    class: Option<PathBuf>,
+    #[arg(long, value_parser = ["paint", "steps", "speed", "frames", "idle", "search", "compare", "change", "grade", "banks", "kills", "memory"])]
     only: Vec<String>,
 }
 
 fn main() -> Result<(), Box<dyn Error>> {
-    let Arguments { page, hours, peer, native, searches, only } = Arguments::parse();
+    let Arguments { page, hours, peer, native, searches, class, only } = Arguments::parse();
     let runtime = Builder::new_current_thread().enable_all().build()?;
     let server = serve(&page)?;
     let peer = peer.as_deref().map(serve).transpose()?;
@@ -116,6 +120,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     part("search", &|bench| search::measure(bench, &native, searches));
     part("compare", &compare::measure);
     part("change", &change::measure);
+    part("grade", &|bench| grade::measure(bench, class.as_deref()));
     part("banks", &banks::measure);
     part("kills", &kills::measure);
     part("memory", &|bench| memory::measure(bench, hours));
