@@ -1,18 +1,25 @@
-//! Puts similar functions next to each other, which makes the compressed module about 3% smaller.
+//! Puts similar functions next to each other, which makes the compressed module about 4% smaller,
+//! and more with gzip, which looks back only 32 KB.
 //!
-//! wasm-bindgen orders functions by size. Sorted by their instructions, the copies of a generic
-//! function are neighbours, and so are the indexes by which they are called.
+//! wasm-bindgen orders functions by size. Here each is followed by the remaining one that shares
+//! most of its *phrases*, the runs of three instructions. The copies of a generic function thus
+//! become neighbours, and so do the indexes by which they are called.
 
+use std::collections::HashMap;
 use std::convert::Infallible;
 use wasm_encoder::reencode::{Error, Reencode};
 use wasm_encoder::{CodeSection, FunctionSection, Module};
 use wasmparser::{
-    CodeSectionReader, FunctionBody, FunctionSectionReader, Operator, Parser, Payload, TypeRef,
+    CodeSectionReader, FunctionBody, FunctionSectionReader, Parser, Payload, TypeRef,
 };
+
+const PHRASE_LENGTH: usize = 3;
 
 /// Returns the same module, with its functions sorted and renumbered.
 pub fn sort_functions(wasm: &[u8]) -> Result<Vec<u8>, Error> {
-    let (mut imported, mut keys) = (0, Vec::new());
+    let mut imported = 0;
+    let mut numbers = HashMap::new();
+    let mut functions = Vec::new();
     for payload in Parser::new(0).parse_all(wasm) {
         match payload? {
             Payload::ImportSection(imports) => {
@@ -20,12 +27,11 @@ pub fn sort_functions(wasm: &[u8]) -> Result<Vec<u8>, Error> {
                     imported += u32::from(matches!(import?.ty, TypeRef::Func(_)));
                 }
             }
-            Payload::CodeSectionEntry(body) => keys.push(without_calls(wasm, &body)?),
+            Payload::CodeSectionEntry(body) => functions.push(phrases(wasm, &body, &mut numbers)?),
             _ => {}
         }
     }
-    let mut order: Vec<usize> = (0..keys.len()).collect();
-    order.sort_by_key(|position| &keys[*position]);
+    let order = by_similarity(&functions, numbers.len());
 
     // Imported functions have the first indexes, and keep them.
     let mut new_indexes: Vec<u32> = (0..).take(imported as usize + order.len()).collect();
@@ -38,17 +44,55 @@ pub fn sort_functions(wasm: &[u8]) -> Result<Vec<u8>, Error> {
     Ok(module.finish())
 }
 
-/// Returns the bytes of a function without its calls, in which two copies differ most.
-fn without_calls(wasm: &[u8], body: &FunctionBody<'_>) -> Result<Vec<u8>, Error> {
+/// Returns the distinct phrases of a function. `numbers` numbers the phrases of all functions.
+fn phrases<'a>(
+    wasm: &'a [u8],
+    body: &FunctionBody<'_>,
+    numbers: &mut HashMap<&'a [u8], usize>,
+) -> Result<Vec<usize>, Error> {
     let mut operators = body.get_operators_reader()?;
-    let mut bytes = wasm[body.range().start..operators.original_position()].to_vec();
+    let mut offsets = vec![operators.original_position()];
     while !operators.eof() {
-        let (operator, start) = operators.read_with_offset()?;
-        let is_call = matches!(operator, Operator::Call { .. });
-        let end = if is_call { start + 1 } else { operators.original_position() };
-        bytes.extend(&wasm[start..end]);
+        operators.read()?;
+        offsets.push(operators.original_position());
     }
-    Ok(bytes)
+    let mut phrases = Vec::new();
+    for offsets in offsets.windows(PHRASE_LENGTH + 1) {
+        let next_number = numbers.len();
+        let phrase = &wasm[offsets[0]..offsets[PHRASE_LENGTH]];
+        phrases.push(*numbers.entry(phrase).or_insert(next_number));
+    }
+    phrases.sort_unstable();
+    phrases.dedup();
+    Ok(phrases)
+}
+
+/// Returns the positions of the functions, each followed by the most similar one that is left.
+fn by_similarity(functions: &[Vec<usize>], phrase_count: usize) -> Vec<usize> {
+    let mut users = vec![Vec::new(); phrase_count];
+    for (position, phrases) in functions.iter().enumerate() {
+        phrases.iter().for_each(|phrase| users[*phrase].push(position));
+    }
+
+    let mut order = Vec::new();
+    let mut left: Vec<usize> = (0..functions.len()).collect();
+    let mut next = 0;
+    while !left.is_empty() {
+        let last = left.remove(next);
+        order.push(last);
+        let mut shared = vec![0; functions.len()];
+        for user in functions[last].iter().flat_map(|phrase| &users[*phrase]) {
+            shared[*user] += 1;
+        }
+        // The similarity is the shared part of the phrases that either function has.
+        let similarity = |other: usize| {
+            let either = functions[last].len() + functions[other].len() - shared[other];
+            (shared[other] as u64 * u64::from(u32::MAX)) / either.max(1) as u64
+        };
+        next =
+            (0..left.len()).rev().max_by_key(|place| similarity(left[*place])).unwrap_or_default();
+    }
+    order
 }
 
 struct Renumbering {
