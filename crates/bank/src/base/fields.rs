@@ -7,7 +7,7 @@
 use serde::de::value::MapDeserializer;
 use serde::de::{Error, MapAccess, Visitor};
 use serde::{Deserialize, Deserializer};
-use serde_json::value::RawValue;
+use serde_json::value::{RawValue, Value};
 use std::fmt;
 
 /// Several times the field count of our largest object. It bounds the quadratic check for
@@ -49,6 +49,13 @@ impl<'de> Fields<'de> {
     #[doc(hidden)]
     pub fn parse<T: Deserialize<'de>>(self) -> Result<T, serde_json::Error> {
         T::deserialize(MapDeserializer::new(self.0.into_iter()))
+    }
+
+    /// Writes the fields as a JSON object again.
+    pub(crate) fn to_json(&self) -> String {
+        let field =
+            |(name, value): &(String, &RawValue)| format!("{}:{value}", Value::from(&**name));
+        format!("{{{}}}", self.0.iter().map(field).collect::<Vec<_>>().join(","))
     }
 
     fn raw(&mut self, name: &str) -> Option<&'de str> {

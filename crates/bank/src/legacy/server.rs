@@ -60,7 +60,10 @@ macro_rules! shapes {
                 $(fields.take::<$type>(stringify!($field))?;)*
                 $(fields.or(stringify!($optional), <$other>::default())?;)*
                 fields.end(())?;
-                all.parse::<$real>().map(|_| Self).map_err(|error| error.to_string())
+                // Only the type's own validation is left. Parsing a text needs no second copy of
+                // its deserializer in the page's download, as `Fields::parse` would.
+                let real = serde_json::from_str::<$real>(&all.to_json());
+                real.map(|_| Self).map_err(|error| error.to_string())
             }
         }
     )*};
