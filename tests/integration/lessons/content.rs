@@ -38,7 +38,7 @@ fn violations(playback: &Playback) -> Vec<Property> {
 
 /// Returns the rules that are off, apart from the two extensions that the paper's Raft lacks.
 fn rules_off(rules: Rules) -> Vec<Rule> {
-    rules.off().filter(|rule| ![Rule::PreVote, Rule::CheckQuorum].contains(rule)).collect()
+    rules.off().filter(|rule| !Rule::EXTENSIONS.contains(rule)).collect()
 }
 
 /// Returns the rule that a lesson in the rules chapter is named after.

@@ -74,7 +74,7 @@ fn add_side_tools(
     match side_tools::finish(compilation.wait(), build_env, profile, dist) {
         Ok(()) => println!("{}", side_tools::BUILT),
         Err(reason) => {
-            println!("{reason}. Change Raft, the Log lab and the log viewer cannot be opened.")
+            println!("{reason}. Side tools such as Change Raft cannot be opened.")
         }
     }
     Ok(None)

@@ -1,7 +1,8 @@
 //! Adds the side tools' module to a page that was built without it, for `serve` and for Trunk.
 //!
-//! The side tools are Change Raft, the Log lab and the log viewer: a second WebAssembly module,
-//! which the page fetches when one of them opens. Building it afterwards lets the bank open sooner.
+//! The side tools are Change Raft, grading, the Log lab and the log viewer: a second WebAssembly
+//! module, which the page fetches when one of them opens. Building it afterwards lets the bank open
+//! sooner.
 
 use super::module::{Bound, SIDE_TOOLS, compilation, compile};
 use super::{LOCAL, PUBLISHED};
@@ -23,7 +24,7 @@ pub const STATUS: &str = "raftbank-tools.status";
 pub const BUILDING: &str = "building";
 
 /// The line that a server prints when it has the module.
-pub const BUILT: &str = "Change Raft, the Log lab and the log viewer are built.";
+pub const BUILT: &str = "Change Raft, grading, the Log lab and the log viewer are built.";
 
 /// A text in the script with which `trunk serve` reloads its page. `trunk build` adds no such script.
 const TRUNK_RELOAD: &str = ".well-known/trunk/ws";
