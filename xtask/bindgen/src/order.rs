@@ -1,9 +1,9 @@
 //! Puts similar functions next to each other, which makes the compressed module about 4% smaller,
 //! and more with gzip, which looks back only 32 KB.
 //!
-//! wasm-bindgen orders functions by size. Here each is followed by the remaining one that shares
-//! most of its *phrases*, the runs of three instructions. The copies of a generic function thus
-//! become neighbours, and so do the indexes by which they are called.
+//! wasm-bindgen orders functions by size. Here the next function is the one that shares most of its
+//! *phrases*, the pairs of instructions, with those just before it. The copies of a generic
+//! function thus become neighbours, and so do the indexes by which they are called.
 
 use std::collections::HashMap;
 use std::convert::Infallible;
@@ -13,7 +13,10 @@ use wasmparser::{
     CodeSectionReader, FunctionBody, FunctionSectionReader, Parser, Payload, TypeRef,
 };
 
-const PHRASE_LENGTH: usize = 3;
+const PHRASE_LENGTH: usize = 2;
+
+/// The score for one phrase that a function shares with the last one placed.
+const PHRASE_SCORE: u64 = 1 << 20;
 
 /// Returns the same module, with its functions sorted and renumbered.
 pub fn sort_functions(wasm: &[u8]) -> Result<Vec<u8>, Error> {
@@ -76,18 +79,21 @@ fn by_similarity(functions: &[Vec<usize>], phrase_count: usize) -> Vec<usize> {
 
     let mut order = Vec::new();
     let mut left: Vec<usize> = (0..functions.len()).collect();
+    let mut scores = vec![0; functions.len()];
     let mut next = 0;
     while !left.is_empty() {
         let last = left.remove(next);
         order.push(last);
-        let mut shared = vec![0; functions.len()];
+
+        // Compression refers to earlier functions too, so their phrases still count, by half each
+        // time.
+        scores.iter_mut().for_each(|score| *score /= 2);
         for user in functions[last].iter().flat_map(|phrase| &users[*phrase]) {
-            shared[*user] += 1;
+            scores[*user] += PHRASE_SCORE;
         }
-        // The similarity is the shared part of the phrases that either function has.
+        // A long function shares many phrases by chance.
         let similarity = |other: usize| {
-            let either = functions[last].len() + functions[other].len() - shared[other];
-            (shared[other] as u64 * u64::from(u32::MAX)) / either.max(1) as u64
+            scores[other] / (functions[last].len() + functions[other].len()).max(1) as u64
         };
         next =
             (0..left.len()).rev().max_by_key(|place| similarity(left[*place])).unwrap_or_default();

@@ -201,7 +201,12 @@ fn segments_cross(a: Point, b: Point, c: Point, d: Point) -> bool {
 
 /// Returns the unit vector for an angle, given as a fraction of a full turn.
 pub fn direction(part: f64) -> Point {
-    let (sine, cosine) = (TAU * part).sin_cos();
+    let angle = TAU * part;
+    // The browser has these functions already. Rust's own would add to the download.
+    #[cfg(target_arch = "wasm32")]
+    let (sine, cosine) = (js_sys::Math::sin(angle), js_sys::Math::cos(angle));
+    #[cfg(not(target_arch = "wasm32"))]
+    let (sine, cosine) = angle.sin_cos();
     Point::new(cosine, sine)
 }
 
