@@ -5,7 +5,7 @@
 //! *phrases*, the pairs of instructions, with those just before it. The copies of a generic
 //! function thus become neighbours, and so do the indexes by which they are called.
 
-use std::collections::HashMap;
+use std::collections::BTreeMap;
 use std::convert::Infallible;
 use wasm_encoder::reencode::{Error, Reencode};
 use wasm_encoder::{CodeSection, FunctionSection, Module};
@@ -21,7 +21,7 @@ const PHRASE_SCORE: u64 = 1 << 20;
 /// Returns the same module, with its functions sorted and renumbered.
 pub fn sort_functions(wasm: &[u8]) -> Result<Vec<u8>, Error> {
     let mut imported = 0;
-    let mut numbers = HashMap::new();
+    let mut numbers = BTreeMap::new();
     let mut functions = Vec::new();
     for payload in Parser::new(0).parse_all(wasm) {
         match payload? {
@@ -51,7 +51,7 @@ pub fn sort_functions(wasm: &[u8]) -> Result<Vec<u8>, Error> {
 fn phrases<'a>(
     wasm: &'a [u8],
     body: &FunctionBody<'_>,
-    numbers: &mut HashMap<&'a [u8], usize>,
+    numbers: &mut BTreeMap<&'a [u8], usize>,
 ) -> Result<Vec<usize>, Error> {
     let mut operators = body.get_operators_reader()?;
     let mut offsets = vec![operators.original_position()];
