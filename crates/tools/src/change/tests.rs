@@ -112,7 +112,11 @@ fn every_call_in_the_guide_works() {
         let entry = #{ term: 1, command: command }; let list = [1]; let map = #{ k: 1 };";
     for call in guide::FUNCTIONS.iter().flat_map(|(calls, _)| *calls) {
         let call = call.replace("delete_from(i)", "delete_from(1)");
-        let body = format!("{values} let result = [{call}, list, map]; throw \"reached\";");
+        let is_command = ["append(", "delete_from(", "push(", "sort(", "reverse(", "send_"]
+            .iter()
+            .any(|name| call.contains(name));
+        let statement = if is_command { call.clone() } else { format!("list.push({call})") };
+        let body = format!("{values} {statement}; throw [\"reached\", list, map];");
         let script = FIGURE_2.replace("this.currentTerm += 1;", &body);
         let report = raftbank_change::search(&script, SEED, |_| {});
         let failure = report.unwrap_or_else(|mistake| panic!("{call}: {mistake:?}")).failure;
