@@ -25,7 +25,7 @@ pub struct Healing {
     repeats: bool,
 }
 
-/// What happens in a round, without the numbers that keep rising, such as terms.
+/// The events of a round, without the numbers that keep rising, such as terms.
 #[derive(PartialEq)]
 struct Pattern {
     steps: Vec<Step>,

@@ -11,7 +11,7 @@ use rhai::{Array, Dynamic, Engine, ImmutableString};
 use std::cmp::Ordering;
 use std::ops::{Range, RangeInclusive};
 
-/// What a value is, in a student's terms.
+/// The kind of a value, in a student's terms.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Kind {
     None,

@@ -18,7 +18,7 @@ use std::collections::BTreeSet;
 /// The limit for the readings that are tried, each of which is compiled and replayed.
 const MAX_READINGS: usize = 12;
 
-/// What people write for `None` in other languages.
+/// The words that people write for `None` in other languages.
 const NOTHINGS: [&str; 8] =
     ["-1", "0", "false", "\"\"", "\"None\"", "\"none\"", "\"null\"", "\"nil\""];
 

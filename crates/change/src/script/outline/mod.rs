@@ -44,7 +44,7 @@ pub struct Function {
     pub calls: Vec<Call>,
     /// The variables and maps that stand alone as a statement.
     pub idle_values: Vec<Origin>,
-    /// What is indexed with a negative literal.
+    /// The value that is indexed with a negative literal.
     pub indexed_from_end: Vec<Origin>,
     /// Each `switch` token, with the value that it tests.
     pub switches: Vec<(usize, Origin)>,
@@ -128,7 +128,7 @@ pub struct Call {
     visible_after: usize,
 }
 
-/// What becomes of the value of an expression.
+/// The fate of the value of an expression.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Usage {
     Discarded,
