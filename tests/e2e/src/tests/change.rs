@@ -97,12 +97,12 @@ pub async fn an_edit_is_searched_survives_a_reload_and_is_a_link(page: &Page) {
     assert!(page.text_field("The script").value().await.contains(indented));
     page.reload().await;
     page.button("Suggested changes").click().await;
-    page.button("Your earlier edit").appears().await;
+    page.named("Your earlier edit").appears().await;
     page.type_keys(&char::from(Key::Escape).to_string()).await;
-    page.wait_until("the menu closes", async || !page.button("Your earlier edit").exists().await)
+    page.wait_until("the menu closes", async || !page.named("Your earlier edit").exists().await)
         .await;
     page.button("Suggested changes").click().await;
-    page.button("Your earlier edit").click().await;
+    page.named("Your earlier edit").click().await;
     result.shows("It violates Election Safety").await;
 
     let forget =
