@@ -16,6 +16,9 @@ const FONT: f64 = 12.0;
 /// The room after the names for the arrow of nextIndex, in pixels.
 const ARROW_ROOM: u64 = 20;
 
+/// The room before the names for the marks of payments, if the block has both, in pixels.
+const PAYMENTS_ROOM: u64 = 28;
+
 /// The least height of a block that has room for two lines, in pixels.
 const TWO_LINES_HEIGHT: u64 = 30;
 
@@ -27,7 +30,7 @@ pub(super) struct Configuration {
     pub name: String,
     /// Its members, in one or two lines.
     lines: Vec<String>,
-    /// The x of these lines within the block, which is after the term.
+    /// The x of these lines within the block, which is after the term and any payments.
     indent: u64,
     /// The width by which it exceeds an ordinary block.
     extra_width: u64,
@@ -37,14 +40,15 @@ impl Configuration {
     /// Finds the configuration blocks in a range of indexes.
     fn all(view: &ClusterView, logs: &Logs, heights: IndexRange, layout: &Layout) -> Vec<Self> {
         let read = |server: &ServerView, index: u64| {
-            // Reading a block from a disk is costly, and one with payments has no members.
-            let entry = server.log.entry(Index(index)).filter(|entry| entry.commands == Some(0))?;
+            let entry = server.log.entry(Index(index))?;
             let block = logs.block_of(server.id, Index(index))?;
             let lines = member_lines(block.body().membership.as_ref()?);
             let name = lines.join(", ");
             let lines =
                 if layout.block.1 < TWO_LINES_HEIGHT { vec![name.clone()] } else { narrow(lines) };
-            let indent = if entry.term.0 > 9 { 33 } else { 26 };
+            let after_term = if entry.term.0 > 9 { 33 } else { 26 };
+            let has_payments = !block.body().transactions.is_empty();
+            let indent = after_term + if has_payments { PAYMENTS_ROOM } else { 0 };
             let text = lines.iter().map(|line| tight_width(line, FONT) as u64).max()?;
             let extra_width = (indent + text + ARROW_ROOM).saturating_sub(layout.block.0);
             Some(Self { server: server.id, index, name, lines, indent, extra_width })

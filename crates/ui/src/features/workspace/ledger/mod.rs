@@ -309,9 +309,9 @@ impl<'a> Painter<'a> {
         let members = configurations.find(|block| (block.server, block.index) == (server.id, at));
         let name = entry.map_or(status.to_owned(), |_| {
             let differs = if differs { ", not the leader's" } else { "" };
-            let content = members.map(|members| members.name.clone());
-            let content = content.or_else(|| payments.as_ref().map(Payments::name));
-            let content = content.map_or(String::new(), |content| content + ", ");
+            let members = members.map(|members| members.name.clone());
+            let contents = members.into_iter().chain(payments.as_ref().map(Payments::name));
+            let content: String = contents.map(|content| content + ", ").collect();
             format!("term {term}, {content}{status}{differs}")
         });
 
