@@ -92,7 +92,9 @@ pub async fn an_edit_is_searched_survives_a_reload_and_is_a_link(page: &Page) {
     page.button("Reset").click().await;
     page.reload().await;
     result.shows("Which rules does Raft need?").await;
-    replace(page, "this.currentTerm += 1;", "if true {\nthis.currentTerm += 2;\n}").await;
+    let lines = ["if true {", "this.currentTerm += 2;", "}"];
+    let enter = char::from(Key::Enter).to_string();
+    replace(page, "this.currentTerm += 1;", &lines.join(&enter)).await;
     let indented = "\n    if true {\n        this.currentTerm += 2;\n    }\n";
     assert!(page.text_field("The script").value().await.contains(indented));
     page.reload().await;

@@ -157,6 +157,10 @@ async fn switch_off_verification(page: &Page) {
     page.named("Rules").click().await;
     page.find("switch", RULE).click().await;
     page.sidebar().shows("One rule is off.").await;
+    // The rule's buttons appear below it. WebKit's driver would click where the sidebar hides them.
+    let center = "document.querySelector('aside [role=switch][aria-checked=false]')
+        .scrollIntoView({ block: 'center' })";
+    page.run(center, vec![]).await;
     page.fix_random_numbers().await;
 }
 
