@@ -30,6 +30,12 @@ async fn replace(page: &Page, old: &str, new: &str) {
     page.type_keys(new).await;
 }
 
+/// Waits for the page to move the focus, which it does just after it has drawn.
+async fn wait_for_focus(page: &Page, id: &str) {
+    let focused = async || page.run("return document.activeElement.id", vec![]).await;
+    page.wait_until("the focus has moved", async || focused().await == id).await;
+}
+
 async fn open(page: &Page, fragment: &str) {
     page.go(&format!("{}#{fragment}", page.address())).await;
     page.text_field("The script").appears().await;
@@ -87,6 +93,7 @@ pub async fn an_edit_is_searched_survives_a_reload_and_is_a_link(page: &Page) {
     // Neither Reset nor typing in another script takes the draft away.
     page.button("Reset").click().await;
     page.button("Bring it back").appears().await;
+    wait_for_focus(page, "change-headline").await;
     page.type_keys(&format!("{}z", char::from(Key::Control))).await;
     result.shows("It violates Election Safety").await;
     page.button("Reset").click().await;
@@ -100,6 +107,7 @@ pub async fn an_edit_is_searched_survives_a_reload_and_is_a_link(page: &Page) {
     page.reload().await;
     page.button("Suggested changes").click().await;
     page.named("Your earlier edit").appears().await;
+    wait_for_focus(page, "change-menu").await;
     page.type_keys(&char::from(Key::Escape).to_string()).await;
     page.wait_until("the menu closes", async || !page.named("Your earlier edit").exists().await)
         .await;
