@@ -266,7 +266,7 @@ fn find(selector: &str) -> Option<Element> {
     document().query_selector(selector).ok()?
 }
 
-pub(crate) fn element_exists(selector: &str) -> bool {
+pub fn element_exists(selector: &str) -> bool {
     find(selector).is_some()
 }
 

@@ -17,9 +17,6 @@ pub(super) fn reveal() {
 }
 
 pub(super) fn view(close: Callback<MouseEvent>) -> Html {
-    let document = browser::window().document();
-    let has_manual = document
-        .is_some_and(|document| matches!(document.query_selector("link[rel=help]"), Ok(Some(_))));
     html! {
         <section class="guide" tabindex="0" aria-labelledby={HEADING}>
             <header>
@@ -40,7 +37,7 @@ pub(super) fn view(close: Callback<MouseEvent>) -> Html {
             <ul>for difference in DIFFERENCES { <li>{ with_code(difference) }</li> }</ul>
             <p>
                 { "Once you have typed or clicked in the script, Tab indents. Press Escape, and Tab moves on. " }
-                if has_manual {
+                if browser::element_exists("link[rel=help]") {
                     <a href="manual/docs/change-raft.html" target="_blank" rel="noopener">{ "The manual explains the search and its limits." }</a>
                 }
             </p>
