@@ -37,7 +37,7 @@ pub struct Finished<T> {
     pub cost: u64,
 }
 
-/// A lesson on its way to becoming a [`Task`].
+/// A lesson that is being played, to make a [`Task`] of it.
 pub struct Playing {
     entry: Option<&'static Entry>,
     fingerprint: String,

@@ -1,4 +1,4 @@
-//! How a run that gets stuck is told.
+//! Tests of the sentences for a run that gets stuck.
 
 use super::changes::story;
 use super::{changed, failure};

@@ -1,4 +1,4 @@
-//! What each function of a script declares, reads, changes and calls.
+//! Lists what each function of a script declares, reads, changes and calls.
 //!
 //! `walk` collects these facts from Rhai's syntax tree. What depends on other functions, such as
 //! whether a call changes its receiver, is added here. A fact names its place by a token's index.

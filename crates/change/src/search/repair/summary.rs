@@ -1,4 +1,4 @@
-//! What the search by repairs needs to know about a world, a state of the model cluster: which
+//! Summarises a world, a state of the model cluster, so that the search by repairs knows which
 //! worlds are similar, and which moves are worth trying.
 //!
 //! This only guides the search. No verdict rests on it, so it may guess that a script's
