@@ -6,6 +6,7 @@ pub mod duration;
 pub mod evidence;
 pub mod files;
 pub mod findings;
+pub mod interrupt;
 pub mod open_run;
 pub mod seed_thread;
 pub mod solution;
