@@ -36,8 +36,8 @@ pub enum SourceError {
     )]
     Bank,
     #[error(
-        "it begins with '{0}'. A run begins with '{{', and in a scenario the first line is the claim: \
-         '# ' and what it shows"
+        "it begins with '{0}'. A run begins with '{{', and a scenario with 'cluster', 'title' or a \
+         '#' comment"
     )]
     Unknown(String),
     #[error("it is an exercise of the Log lab: open it with 'raftbank lab'")]
