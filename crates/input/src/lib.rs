@@ -122,7 +122,7 @@ pub enum Kind {
 }
 
 impl Kind {
-    /// Classifies a text by its first character and, for JSON, by its top-level keys.
+    /// Classifies a text by its beginning and, for JSON, by its top-level keys.
     pub fn of(text: &str) -> Self {
         let text = text.trim_start_matches('\u{feff}').trim_start();
         if text.starts_with('{') {
@@ -130,7 +130,20 @@ impl Kind {
         } else if text.strip_prefix('#').is_some_and(|rest| !link::is_fragment(rest)) {
             Self::Scenario
         } else {
-            Link::find(text).map_or(Self::Unknown, Self::Link)
+            Self::of_words(text)
+        }
+    }
+
+    /// Tells a scenario without a first comment from a text with a link in it.
+    fn of_words(text: &str) -> Self {
+        let mut words = text.lines().next().unwrap_or_default().split_whitespace();
+        let has_keyword = matches!(words.next(), Some("cluster" | "title"));
+        // A scenario may mention a link, and a sentence with a link may begin with a keyword.
+        let is_prose = |word: &str| word != "original" && word.chars().all(char::is_alphabetic);
+        match Link::find(text) {
+            Some(link) if !has_keyword || words.next().is_some_and(is_prose) => Self::Link(link),
+            _ if has_keyword => Self::Scenario,
+            _ => Self::Unknown,
         }
     }
 

@@ -108,6 +108,12 @@ fn kind_is_detected_from_the_content() {
         ("{“bank”: {}}", Kind::Excerpt),
         (r#"{"raftbank/cluster": {}}"#, Kind::Disk),
         (r#"{"name": "bank"}"#, Kind::Run),
+        ("\n cluster\ncheck", Kind::Scenario),
+        ("cluster original # See #lesson=terms", Kind::Scenario),
+        ("title \"See #lesson=terms\"", Kind::Scenario),
+        ("cluster trouble in #lesson=terms", Kind::Link(Link::Lesson("terms".into()))),
+        ("title,author", Kind::Unknown),
+        ("", Kind::Unknown),
         ("LEAD S1 term=1", Kind::Unknown),
     ] {
         assert_eq!(Kind::of(text), kind, "{text}");

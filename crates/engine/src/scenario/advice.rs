@@ -45,14 +45,14 @@ pub(super) const BY_WORD_IN_CONDITION: &Table = &[
 const A_CLIENT: &str = "alice pay send";
 const A_SERVER: &str = "s1";
 
-const A_COMMENT: &str = "a comment on a line of its own, after #";
+const A_COMMENT: &str = "a comment as # with a space on each side";
 
 /// Appends advice to the syntax error of a line, if there is any for it.
 pub(super) fn advise(text: &str, mut error: ScenarioError) -> ScenarioError {
     let rest: String = text.chars().skip(error.column - 1).collect();
     let (first, found) = (key(text), key(&rest));
     let has_condition = ["expect", "answer", "run", "goal", "seek"].contains(&first.as_str());
-    let is_comment = rest.starts_with("# ") || rest.starts_with("//");
+    let is_comment = found.ends_with('#') || rest.starts_with("//");
 
     // A message that is not about the line's form, such as one about a limit, needs no example.
     if !error.message.starts_with("expected") && !error.message.starts_with("''") {

@@ -196,7 +196,8 @@ fn a_form_that_does_not_parse_gets_one_that_does() {
         ("expect S2 and S3 down", "in each condition"),
         ("expect S2 term > S1 term", "a server and a number"),
         ("expect S1 mined > 2", "'S1 log > 3'"),
-        ("crash S1 # the leader", "a line of its own"),
+        ("crash S1 // the leader", "a comment as #"),
+        ("crash S1# the leader", "a space on each side"),
         ("cluster servers = 3", "without spaces"),
         ("cluster off=pre-vote, check-quorum", "without spaces"),
     ] {

@@ -14,7 +14,8 @@ const DISKS_WARNING: &str = "# The disks were not empty when this run began, and
     cannot record their contents. It starts from an empty bank;\n# export the run as a file to \
     keep everything.\n";
 
-/// Writes a run as a scenario: its settings, then each action at its time.
+/// Writes a run as a scenario: its settings, then each action at its time. `claim` becomes its
+/// first comment, unless it is empty.
 ///
 /// The scenario produces exactly the same events. Where the time alone would leave their order
 /// open, it says `run 2s in 40 steps`. It cannot hold the disks' initial contents; if there were
@@ -23,7 +24,7 @@ const DISKS_WARNING: &str = "# The disks were not empty when this run began, and
 /// This replays the run, and fails if the replay does.
 pub fn to_text(run: &Run, claim: &str) -> Result<String, RunError> {
     let claim = claim.split_whitespace().collect::<Vec<_>>().join(" ");
-    let mut text = format!("# {claim}\n");
+    let mut text = if claim.is_empty() { claim } else { format!("# {claim}\n") };
     if !run.disks.is_empty() {
         text += DISKS_WARNING;
     }

@@ -27,7 +27,7 @@ impl Scenario {
     pub(super) fn marks(&self) -> Vec<usize> {
         // `Statement::Answer` is released and cannot gain a field, so the source is read again. No
         // condition ends with the mark's letters.
-        let source = self.blocks.iter().flat_map(|block| &block.source);
+        let source = self.written_lines();
         let written = source.filter(|text| text.split_whitespace().next() == Some("answer"));
         let parsed = self
             .statements()

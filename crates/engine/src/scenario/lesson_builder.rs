@@ -16,6 +16,9 @@ use super::{Past, Playback, Scenario, ScenarioError};
 use raftbank_bank::base::Endpoint;
 use raftbank_sim::sim::Simulation;
 
+/// The title of a scenario that has neither a `title` nor a first comment.
+pub(super) const UNTITLED: &str = "Untitled scenario";
+
 #[derive(Clone, Debug, Default)]
 pub(super) struct LessonBuilder {
     /// The moment at which the cluster finished setting up.
@@ -284,16 +287,17 @@ impl LessonBuilder {
             let deeds = end.actions - challenge.from.actions;
             Challenge { deeds, ..challenge }
         });
+        let summary = Some(scenario.claim.as_str()).filter(|comment| !comment.is_empty());
         let mut steps = self.steps;
         // A scenario without steps is shown as one step, unless it only sets up a challenge.
         if steps.is_empty() && challenge.is_none() {
             let from = self.opened.expect("the world was set up");
-            let sentence = scenario.claim.clone();
+            let sentence = summary.unwrap_or("Watch what happens.").to_owned();
             let (caption, spotlight, question) = (None, Vec::new(), None);
             steps.push(Step { sentence, caption, spotlight, question, from, stop: end, to: end });
         }
         Playback {
-            title: scenario.title().unwrap_or(&scenario.claim).to_owned(),
+            title: scenario.title().or(summary).unwrap_or(UNTITLED).to_owned(),
             claim: scenario.claim.clone(),
             run: simulation.to_run(),
             end,

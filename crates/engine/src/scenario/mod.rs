@@ -1,7 +1,7 @@
 //! Scenarios: simulation runs written as text. `docs/scenarios.md` describes the language.
 //!
 //! The tests, the lesson [`library`], the page's editor and the command line all use it. A
-//! [`Scenario`] is a one-line claim followed by blocks of statements.
+//! [`Scenario`] is blocks of statements. A comment in its first line may say what it shows.
 //!
 //! - [`play`] executes one in a [`Simulation`](raftbank_sim::sim::Simulation) and returns a
 //!   transcript.
@@ -31,6 +31,7 @@ mod advice;
 mod annotations;
 #[cfg(test)]
 mod author_tests;
+mod comment;
 mod comparison;
 mod condition;
 mod error;

@@ -82,9 +82,9 @@ pub struct Challenge {
 /// A played scenario, ready to be shown.
 #[derive(Clone, Debug)]
 pub struct Playback {
-    /// The title, or the claim if it has no title.
+    /// The title, or else the first comment, or else "Untitled scenario".
     pub title: String,
-    /// The scenario's first line.
+    /// The comment in the scenario's first line. Empty if there is none.
     pub claim: String,
     /// The run, including the solution of the goal.
     pub run: Run,

@@ -1,6 +1,7 @@
 //! A fully played lesson: one [`Playback`] for each `cluster` line, and the view of the page (such
 //! as the servers' logs) that each step opens.
 
+use super::lesson_builder::UNTITLED;
 use super::view::Show;
 use super::{Challenge, Playback, Preparation, Question, Scenario, ScenarioError, Step, View};
 use raftbank_nakamoto::RaceSettings;
@@ -78,20 +79,26 @@ impl PreparedLesson {
     /// title only if the lesson has no question or challenge, since it would give the answer away.
     pub fn title(&self) -> &str {
         let Playback { title, claim, challenge, .. } = self.last_run();
-        if title != claim {
+        if title != claim && !(claim.is_empty() && title == UNTITLED) {
             title
         } else if challenge.is_some() {
             "Untitled challenge"
         } else if self.questions().next().is_some() {
             "Untitled lesson"
         } else {
-            claim
+            title
         }
     }
 
-    /// Returns the scenario's first line.
+    /// Returns the comment in the scenario's first line. It is empty if there is none.
     pub fn claim(&self) -> &str {
         &self.last_run().claim
+    }
+
+    /// Returns the sentence to end with: the lesson's `know`, or else its first comment.
+    #[doc(hidden)]
+    pub fn conclusion(&self) -> Option<&str> {
+        self.know().or(Some(self.claim()).filter(|comment| !comment.is_empty()))
     }
 
     /// Returns the lesson's conclusion.

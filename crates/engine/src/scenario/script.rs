@@ -1,10 +1,10 @@
-//! Parses a scenario file: a claim, then blocks of statements, each with its expected transcript.
+//! Parses a scenario file: blocks of statements, each with its expected transcript.
 //!
 //! ```text
-//! # A claim: one sentence that the scenario shows.
+//! # An optional first comment: one sentence that the scenario shows.
 //! cluster servers=3 leader=S1
 //! Alice: transfer Bob 4
-//! run 2s
+//! run 2s  # long enough for a commit
 //! ---
 //! Alice #1 → S1: pays Bob 4
 //! …
@@ -21,7 +21,7 @@
 use super::opening::Opening;
 use super::statement::{Statement, statements};
 use super::view::{Show, show};
-use super::{ScenarioError, order};
+use super::{ScenarioError, comment, order};
 use raftbank_input::{self as input, InputError};
 use std::fmt::Write;
 
@@ -32,7 +32,7 @@ const MAX_LINES: usize = 10_000;
 /// A parsed scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Scenario {
-    /// The first line: a sentence that the scenario demonstrates.
+    /// The comment in the first line, which says what the scenario shows. Empty if there is none.
     pub claim: String,
     /// The blocks; never empty.
     pub blocks: Vec<Block>,
@@ -62,14 +62,9 @@ impl Scenario {
             return Err(error(MAX_LINES + 1, message));
         }
 
-        // The claim is the first line that is not blank. The blocks keep it, as a comment.
-        let mut lines = (1..).zip(text.lines().map(str::trim));
-        let (number, first) = lines.find(|(_, line)| !line.is_empty()).unwrap_or((1, ""));
-        let claim = first.strip_prefix('#').map(str::trim).filter(|claim| !claim.is_empty());
-        let Some(claim) = claim else {
-            let message = "the first line is the claim: '# ' and what the scenario shows";
-            return Err(error(number, message.to_owned()));
-        };
+        // The blocks keep the first comment too, like any other.
+        let first = text.trim_start().lines().next().unwrap_or_default();
+        let claim = first.strip_prefix('#').unwrap_or_default().trim();
 
         // Parse each line on its own, and then check that the statements are in a valid order.
         let (blocks, shows) = blocks(text)?;
@@ -77,7 +72,7 @@ impl Scenario {
         let statements: Vec<_> = scenario.statements().collect();
         if statements.is_empty() {
             let message = "there is no statement, such as 'cluster servers=3'".to_owned();
-            return Err(error(text.lines().count(), message));
+            return Err(error(text.lines().count().max(1), message));
         }
         order::check(&statements, &shows)?;
         scenario.check_marks()?;
@@ -90,16 +85,19 @@ impl Scenario {
         statements.map(|(line, statement)| (*line, statement))
     }
 
+    /// Iterates over the statements and `show` lines as they were written, without comments.
+    pub(super) fn written_lines(&self) -> impl Iterator<Item = &str> {
+        let source = self.blocks.iter().flat_map(|block| &block.source);
+        source.map(|line| comment::strip(line)).filter(|line| !line.is_empty())
+    }
+
     /// Returns the view that each `step` opens, in order.
     pub(super) fn views(&self) -> Vec<Option<Show>> {
         let mut views = Vec::new();
         // A `show` line names the view of its step. It is no statement, so the source is parsed
         // again to find it. The line number, 0, would only appear in errors, which are ignored
         // here.
-        for line in self.blocks.iter().flat_map(|block| &block.source) {
-            if line.split_whitespace().next().is_none_or(|word| word.starts_with('#')) {
-                continue;
-            }
+        for line in self.written_lines() {
             if let (Ok(Some(view)), Some(last)) = (show(0, line), views.last_mut()) {
                 *last = Some(view);
             } else if matches!(statements(0, line).as_deref(), Ok([Statement::Step(_)])) {
@@ -160,7 +158,8 @@ fn blocks(text: &str) -> Result<(Vec<Block>, Vec<usize>), ScenarioError> {
                 continue;
             }
             block.source.push(line.to_owned());
-            if !line.is_empty() && !line.trim_start().starts_with('#') {
+            let line = comment::strip(line);
+            if !line.is_empty() {
                 match show(number, line)? {
                     Some(_) => shows.push(number),
                     None => {

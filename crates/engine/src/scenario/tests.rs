@@ -46,8 +46,8 @@ fn syntax_errors_give_line_and_column() {
             "line 2, column 13: expected a balance, 'answered', 'retries', or a request such as #1, found the end of the line",
         ),
         (
-            "expect Alice #x committed",
-            "line 2, column 14: expected a balance, 'answered', 'retries', or a request such as #1, found '#x'",
+            "expect Alice #1x committed",
+            "line 2, column 14: expected a balance, 'answered', 'retries', or a request such as #1, found '#1x'",
         ),
         (
             "expect Alice #1 lost",
@@ -109,13 +109,8 @@ fn syntax_errors_give_line_and_column() {
 
 #[test]
 fn text_that_is_not_a_scenario_is_refused() {
-    let no_claim =
-        "line 1, column 1: the first line is the claim: '# ' and what the scenario shows";
     for (text, expected) in [
-        ("", no_claim),
-        ("\ncluster", &no_claim.replace("line 1", "line 2")),
-        ("#\ncluster", no_claim),
-        ("cluster servers=3", no_claim),
+        ("", "line 1, column 1: there is no statement, such as 'cluster servers=3'"),
         ("# A claim.\n\n", "line 2, column 1: there is no statement, such as 'cluster servers=3'"),
         (
             "# A claim.\nrun 2s\n",

@@ -151,8 +151,11 @@ fn summary(player: &LessonPlayer) -> Narration {
         deeds: [detour(player), change, hand_in(player)].into_iter().flatten().collect(),
         note: place,
         foot: Footer::new("", buttons.into_iter().chain(next).collect()),
-        // `know` is the lesson's conclusion. Without one, `claim`, its first line, stands in.
-        ..page(player, Tone::Done, typeset(playback.know.as_ref().unwrap_or(&playback.claim)))
+        ..page(
+            player,
+            Tone::Done,
+            typeset(player.prepared().conclusion().unwrap_or("That is the end.")),
+        )
     }
 }
 

@@ -99,8 +99,7 @@ impl Printout {
             let step_name = format!("Step {} of {}", index + 1, lesson.step_count());
             Some(PrintContext { step: step_name, ..step_figure(step, has_answers)? })
         });
-        // `know` is the lesson's closing sentence. Without one, `claim`, its first line, stands in.
-        let conclusion = lesson.know().unwrap_or(lesson.claim());
+        let conclusion = lesson.conclusion().unwrap_or("Answers");
         let (about, headline) =
             if has_answers { (lesson.title(), conclusion) } else { ("Worksheet", lesson.title()) };
         let scenes = figures.collect::<Option<_>>()?;

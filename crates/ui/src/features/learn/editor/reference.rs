@@ -12,7 +12,7 @@ pub(crate) const SECTIONS: [Section; 6] = [
     Section {
         name: "Lessons",
         rows: &[
-            ("# One server may fail.", "the first line: the conclusion"),
+            ("# One server may fail.", "a comment; as the first line, the conclusion"),
             ("title \"A crash\"", "the title; avoid spoilers"),
             (
                 "cluster servers=3 leader=S1 off=pre-vote,check-quorum",
