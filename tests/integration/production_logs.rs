@@ -57,7 +57,7 @@ fn a_network_fault_is_measured_and_kills_nobody() {
         ("majority-called-unresponsive", brief, "n1 was cut off from the leader 6 times."),
         (
             "follower-cut-off",
-            "The log shows no outage.",
+            "The log reader found no outage after the first election.",
             "n1 was cut off from the leader for 19 s.",
         ),
         ("skewed-clock", "between 700 ms and 3.7 s.", "n1 was cut off from the leader for 20 s."),
@@ -114,7 +114,7 @@ fn a_cause_that_the_lines_state_is_passed_on() {
         ("clock-difference.log", "reported that a peer's clock differs."),
         ("snapshot-rejected.log", "reported a failed snapshot."),
         ("kraft-bootstrap-servers.log", "could not reach ctl-0, ctl-1 and ctl-2."),
-        ("voter-without-leader.log", "No line names a leader."),
+        ("voter-without-leader.log", "no win was recognised."),
     ] {
         let headline = diagnose(&read(case)).headline;
         assert!(headline.contains(words), "{case}: {headline}");

@@ -9,10 +9,6 @@ use std::collections::BTreeSet;
 use std::fmt;
 use std::ops::Range;
 
-/// The start of the message for another program's log. The text marks that case, because a new
-/// variant of the public [`Unusable`] would break its users' matches.
-pub(crate) const UNSUPPORTED: &str = "Format not supported";
-
 /// The parsed log of a Raft cluster, read from one or more files.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Log {
@@ -126,7 +122,7 @@ pub enum Unusable {
     Empty,
     /// The input is not text.
     Binary,
-    /// No line contains a Raft event.
+    /// No line was recognised as a Raft event.
     NoEvent { lines: usize, nearest: Option<Fault>, unknown_words: UnknownWords },
 }
 
@@ -137,25 +133,18 @@ impl fmt::Display for Unusable {
             Self::Binary => {
                 f.write_str("This is not a text file. If it is compressed, unpack it first.")
             }
-            Self::NoEvent { nearest: Some(fault), .. } if fault.why.starts_with(UNSUPPORTED) => {
+            // Whole sentences explain the whole log. A new variant would break users' matches.
+            Self::NoEvent { nearest: Some(fault), .. } if fault.why.ends_with('.') => {
                 f.write_str(&fault.why)
             }
-            Self::NoEvent { nearest: Some(fault), .. } => {
-                write!(f, "No line contains a Raft event. The closest is {fault}.")
+            Self::NoEvent { nearest, unknown_words, .. } => {
+                f.write_str("No line was recognised as a Raft event. ")?;
+                match (nearest, unknown_words.first()) {
+                    (Some(fault), _) => write!(f, "The closest is {fault}."),
+                    (_, Some((word, _))) => write!(f, "'{word}' is no keyword like VOTE or LEAD."),
+                    _ => f.write_str("A Raft of your own can print '000412 VOTE S1 -> S2 term=4'."),
+                }
             }
-            Self::NoEvent { nearest: None, unknown_words, .. } if !unknown_words.is_empty() => {
-                write!(
-                    f,
-                    "No line contains a Raft event with a known keyword, such as VOTE or LEAD. \
-                     The log has '{}' instead.",
-                    unknown_words[0].0
-                )
-            }
-            Self::NoEvent { lines, nearest: None, .. } => write!(
-                f,
-                "None of its lines ({lines}) contains a Raft event. Print lines such as \
-                 '000412 VOTE S1 -> S2 term=4'."
-            ),
         }
     }
 }
@@ -257,7 +246,7 @@ impl Log {
     /// Returns an explanation if the log has no events because its format is not supported.
     pub fn unsupported(&self) -> Option<&str> {
         let fault = self.unsupported.as_ref()?;
-        self.events.is_empty().then_some(&*fault.why)
+        self.formats.is_empty().then_some(&*fault.why)
     }
 
     /// Returns the number of distinct servers over all runs, or more if a tester says so.
@@ -267,7 +256,8 @@ impl Log {
         stated.fold(names.collect::<BTreeSet<_>>().len(), usize::max)
     }
 
-    /// Returns the formats in which events were found.
+    /// Returns the formats in which events were found. Without events, it returns those of the
+    /// supported products whose loggers were recognised.
     pub fn formats(&self) -> BTreeSet<Format> {
         self.formats.clone()
     }
@@ -291,9 +281,17 @@ impl Log {
 
     /// Returns the error to report if the log has no events.
     pub fn unusable(&self) -> Option<Unusable> {
+        let of_product = self.formats.first().map(|format| {
+            let why = format!(
+                "This looks like a log of {}, but no line was recognised as an event. The log \
+                 reader needs the lines about elections: give it whole logs, of all servers.",
+                format.name()
+            );
+            Fault { line: 1, why }
+        });
         self.events.is_empty().then(|| Unusable::NoEvent {
             lines: self.lines.len(),
-            nearest: self.unsupported.as_ref().or(self.faults.first()).cloned(),
+            nearest: of_product.or(self.unsupported.as_ref().or(self.faults.first()).cloned()),
             unknown_words: self.unknown_words.clone(),
         })
     }

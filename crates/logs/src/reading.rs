@@ -11,7 +11,11 @@ impl Log {
         let run = self.run_of(position);
         let name = |server: Server| self.name_in(run, server);
         let action = match (event.what, context.detail) {
-            (EventKind::Note | EventKind::Crash, Some(detail)) => of_detail(detail, &name),
+            (_, Some(Detail::LostLeader { leader })) if leader == Some(event.server) => {
+                "no longer leads".to_owned()
+            }
+            (EventKind::Note | EventKind::Crash, Some(detail))
+            | (_, Some(detail @ Detail::Transfer { .. })) => of_detail(detail, &name),
             (kind, Some(Detail::Refused { reason, .. })) => of_event(kind, &name) + reason.clause(),
             (kind, _) => of_event(kind, &name),
         };

@@ -128,6 +128,7 @@ fn drop_unmatched_gossip(records: &mut Records, names: &Names, given: &BTreeMap<
     }
 
     // Collect the servers that may have led, and the announcements that match no server.
+    let shows_roles = records.shows_roles();
     let mut possible = Servers::default();
     let mut peers = Servers::default();
     let mut lost = Servers::default();
@@ -136,6 +137,7 @@ fn drop_unmatched_gossip(records: &mut Records, names: &Names, given: &BTreeMap<
         let (event, context) = records.at(position);
         match (event.what, context.detail) {
             (_, Some(Detail::LeaderIs { leader, .. })) => match names.target(leader) {
+                Some(_) if context.is_guess && !shows_roles => {}
                 // A server's own lines tell when it leads, and gossip may be old.
                 Some(leader) if leader == event.server && context.is_guess => {
                     ignored.push(position as usize)

@@ -97,6 +97,9 @@ pub(crate) fn log(mut log: Log, mut records: Records) -> Log {
 
     log.notices.extend(unsupported_notice(&records, &log));
     log.unsupported = records.unsupported.first().cloned();
+    if records.events.is_empty() {
+        log.formats = records.products();
+    }
 
     log.servers = naming.servers.iter().map(|id| names.get(id).unwrap_or(id).clone()).collect();
     log.notices.extend(speakers::notice(&records, &naming.servers, &log.servers));
@@ -140,7 +143,7 @@ fn unsupported_notice(records: &Records, log: &Log) -> Option<String> {
         1 => format!("{first} has"),
         count => format!("{count} files, such as {first}, have"),
     };
-    Some(format!("{files} lines whose format is not supported. They were skipped."))
+    Some(format!("{files} lines that the log reader cannot read. They were skipped."))
 }
 
 /// Moves the event at `positions[n]` to `n`. A copy would raise the peak memory by a third.

@@ -289,14 +289,14 @@ pub(super) fn notice(records: &Records, ids: &[String], names: &[String]) -> Opt
     });
     if let Some(name) = unnamed.and_then(|server| names.get(server.index())) {
         return Some(format!(
-            "The lines of {name} do not say which server printed them, so it may be counted twice."
+            "The server that printed the lines of {name} was not identified, so it may be counted twice."
         ));
     }
     // HashiCorp's warnings name a peer by its address, or by an ID that no line may link to that.
     let is_hashicorp = records.contexts.first()?.format == Format::HashiCorp;
     let mut silent = identified.iter().filter(|server| is_hashicorp && !speakers.contains(*server));
     let id = silent.find_map(|server| ids.get(server.index()).filter(|id| !id.contains(':')))?;
-    Some(format!("No line gives the address of {id}, so it may be counted twice."))
+    Some(format!("No address was recognised for {id}, so it may be counted twice."))
 }
 
 fn sorted<'a>(names: impl Iterator<Item = &'a str>) -> Vec<String> {

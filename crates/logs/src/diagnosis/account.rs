@@ -9,8 +9,8 @@ use super::history::{End, EndKind, Leadership, Round, WarningKind};
 use super::periods::LeaderPeriod;
 use super::run_context::{RunContext, election_count, repeatedly, short_list, statement, times};
 use super::{Statement, causes, lengths};
-use crate::{Detail, Server, Servers};
-use raftbank_text::{capitalize, plural};
+use crate::{Detail, EventKind, Server, Servers};
+use raftbank_text::plural;
 use std::collections::BTreeMap;
 
 const MAX_STATEMENTS: usize = 12;
@@ -150,7 +150,11 @@ fn ending(cx: &RunContext, period: &LeaderPeriod) -> Option<Statement> {
 
     // The leader's own stop or step-down counts if it came before its successor's win.
     if let Some(end) = leadership.end.filter(|end| period.is_before_next(end.event)) {
+        // A leader does not campaign, so it must have stepped down before such a line.
+        let is_late = matches!(cx.log.events[end.event].what, EventKind::Timeout { .. })
+            || matches!(cx.detail(end.event), Some(Detail::PreCandidate { .. }));
         let text = match end.kind {
+            _ if is_late => format!("{name} no longer led."),
             _ if cx.detail(end.event) == Some(Detail::Removed) => return None,
             EndKind::Stopped => format!("{name} {} while it led.", cx.stop_verb(end.event)),
             EndKind::QuorumLost => format!("{name} lost its majority and stepped down."),
@@ -201,41 +205,26 @@ fn elections(cx: &RunContext, period: &LeaderPeriod) -> Vec<Statement> {
     statements
 }
 
-/// Describes failed elections. It says that nobody won only if the log would have shown a winner.
+/// Describes failed elections. A server whose lines are missing may have won their terms.
 fn lost_votes(cx: &RunContext, period: &LeaderPeriod, rounds: &[&Round]) -> String {
     let candidates: Servers = rounds.iter().map(|round| round.candidate).collect();
     let (names, count) = (cx.names(candidates), rounds.len());
     let all_terms = || rounds.iter().map(|round| round.term);
     let highest = all_terms().max().unwrap_or_default();
     let is_one_term = all_terms().all(|term| term == highest);
-    // If the log shows only one server, another may have won the term.
-    let lacks_voters = cx.is_production() && !cx.has_all_voters(rounds[0].begin);
-    let is_complete = !lacks_voters && cx.run.speakers.len() > 1 && cx.history.shows.victories;
     let is_open = period.next.is_none() && rounds.iter().all(|round| !round.is_over);
     let elections = plural(count, "an election", "elections");
     let counted = election_count(count);
     let Some(terms) = cx.terms(all_terms()) else {
         return format!("{names} started {counted}.");
     };
-    match (candidates.len(), period.leadership) {
+    match candidates.len() {
         _ if is_open || cx.may_miss_victories || rounds.iter().all(|round| !round.is_own) => {
             format!("{names} started {elections} in {terms}.")
         }
-        (1, _) if is_one_term => format!("{names} started {counted} in {terms} and did not win."),
-        (1, _) if is_complete => format!("{names} was the only candidate in {terms} and won none."),
-        (1, _) => format!("{names} started elections in {terms} and won none."),
-        _ if lacks_voters => format!("{names} started {elections} in {terms}."),
-        (number, _) if is_one_term => {
-            let number = if number == 2 { "two".to_owned() } else { number.to_string() };
-            format!("{} had {number} candidates, {names}, and no winner.", capitalize(&terms))
-        }
-        (_, Some(before)) if period.next.is_none() && before.term > 0 => {
-            let (last_led, highest) = (cx.term(before.term), cx.term(highest));
-            format!(
-                "Nobody was elected after{last_led}, up to{highest}: {names} started {counted}."
-            )
-        }
-        _ => format!("{} had no winner: {names} started {counted}.", capitalize(&terms)),
+        1 if is_one_term => format!("{names} started {counted} in {terms} and did not win."),
+        1 => format!("{names} started elections in {terms} and won none."),
+        _ => format!("{names} started {counted} in {terms}; no win was recognised."),
     }
 }
 

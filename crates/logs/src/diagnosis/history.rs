@@ -139,8 +139,6 @@ pub(super) struct Round {
     pub unreachable: Servers,
     /// The servers that were down when the round began.
     pub down: Servers,
-    /// The last heartbeat that the candidate got, if the next one was not yet overdue.
-    pub fresh_heartbeat: Option<usize>,
     /// The leadership that the candidate accepted next.
     pub joined: Option<usize>,
     /// Positions in [`History::answers`].
@@ -325,7 +323,6 @@ impl Round {
             asked: Servers::default(),
             unreachable: Servers::default(),
             down: Servers::default(),
-            fresh_heartbeat: None,
             joined: None,
             answers: Vec::new(),
         }

@@ -7,7 +7,6 @@
 
 use super::Outage;
 use super::availability::{Downtime, Leaderless, TimeRange};
-use super::history::Leadership;
 use super::run_context::RunContext;
 use crate::Span;
 
@@ -103,7 +102,7 @@ pub(super) fn of_outages(cx: &RunContext) -> String {
     };
     let known = known.map(|known| format!(" ({known})")).unwrap_or_default();
     let witness = leaderless.map(|leaderless| format!(": {}", of_leaderless(cx, leaderless)));
-    format!("The log cannot tell {question}{known}{}.", witness.unwrap_or_default())
+    format!("The log reader cannot tell {question}{known}{}.", witness.unwrap_or_default())
 }
 
 /// Whether a leadership ended or was succeeded, apart from those of a new cluster's setup.
@@ -142,19 +141,24 @@ fn occasions(outages: &[Outage]) -> String {
         _ => format!(" in {count} outages"),
     };
     let is_ongoing = outages.last().is_some_and(|outage| outage.is_ongoing);
-    what + if is_ongoing { ", and the log shows no recovery" } else { "" }
+    what + if is_ongoing { ", and no recovery was recognised" } else { "" }
 }
 
 /// Returns the sentence for a run without outages.
 fn no_outage(cx: &RunContext) -> String {
-    // The lack of an outage means something only if the log shows a leader at all.
-    let was_available = cx.timelines.available.iter().next().is_some();
-    if !was_available && !cx.leaderships().any(Leadership::is_identified) {
-        return "The log cannot tell whether the cluster could commit.".to_owned();
-    }
-    match unobserved(cx) {
-        Some(span) => format!("The log shows no outage, but has a gap of {span}."),
-        None => "The log shows no outage.".to_owned(),
+    const CANNOT_TELL: &str = "The log reader cannot tell whether the cluster could commit";
+
+    // The lack of an outage means something only from the first known leader on. An excerpt may
+    // begin during an outage, whereas a new cluster has none before its first election.
+    let first = cx.leaderships().find(|leadership| leadership.is_identified());
+    let Some(since) = first.and_then(|first| cx.log.contexts()[first.begin].time) else {
+        return format!("{CANNOT_TELL}.");
+    };
+    let gap =
+        unobserved(cx).map(|gap| format!(", but the log has a gap of {gap}")).unwrap_or_default();
+    match cx.setup_end {
+        Some(_) => format!("The log reader found no outage after the first election{gap}."),
+        None => format!("{CANNOT_TELL} before {since}. It found no later outage{gap}."),
     }
 }
 

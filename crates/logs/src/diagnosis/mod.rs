@@ -12,6 +12,10 @@
 //! - Only the order of each server's own lines is exact. Leaderships and replies are matched by
 //!   term where the log has terms, and by time only where it has none.
 //! - A missing line counts as evidence only if the run shows that such lines are printed.
+//! - An election soon after a heartbeat is no evidence of a faulty timer. A handover looks the same
+//!   in a log that does not print it.
+//! - Any line may have gone unrecognised. So a sentence for "nothing found" speaks of what the
+//!   reader recognised, and not of what the log contains.
 //!
 //! # Terms
 //!

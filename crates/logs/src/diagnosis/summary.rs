@@ -20,7 +20,7 @@ const SHORT_TENURE_US: u64 = 600 * SECOND_US;
 /// A leader that has lasted this many times the median tenure counts as stable.
 const SETTLED_FACTOR: u64 = 5;
 
-const NO_REASON: &str = "The log does not show why.";
+const NO_REASON: &str = "No cause was recognised.";
 const NO_VICTORY: &str =
     "No line was recognised as an election win; add a LEAD pattern if there is one.";
 
@@ -41,9 +41,8 @@ pub(super) fn summarize(
         Health::Stuck => (stuck(cx), cause.or(Some(NO_REASON))),
         Health::Unstable => (unstable(cx), cause.or(Some(NO_REASON))),
         Health::Recovered => {
-            let why = "The log does not show why the leader changed.";
             let has_changed = cx.leaderships().count() > 1 && rival(cx).is_none();
-            (ending(cx), cause.or(has_changed.then_some(why)))
+            (ending(cx), cause.or(has_changed.then_some(NO_REASON)))
         }
         Health::Unknown if cx.may_miss_victories => (ending(cx), Some(NO_VICTORY)),
         Health::Steady | Health::Unknown => (ending(cx), cause),
@@ -81,18 +80,18 @@ fn for_operator(cx: &RunContext, health: Health, cause: Option<&Explanation>) ->
         (Health::Unstable, _) => Some(unstable(cx)),
         _ if rival(cx).is_some() => Some(ending(cx)),
         (_, Some(leadership)) if !leadership.is_identified() => {
-            Some(format!("The last leader that the log names is {}.", cx.name(leadership.leader)))
+            Some(format!("The last recognised leader is {}.", cx.name(leadership.leader)))
         }
         (_, Some(leadership)) => Some(format!("{} at the end.", leads(cx, leadership))),
         (Health::Stuck, _) => None,
-        _ if has_unnamed_leader => {
-            Some("The cluster had a leader again later, which no line names.".to_owned())
-        }
-        _ if cx.last_period().leadership.is_none() => {
-            reason.is_none().then(|| "No line names a leader.".to_owned())
-        }
-        _ if cx.timelines.ongoing_outage().is_some() => {
-            reason.is_none().then(|| "No line names a later leader.".to_owned())
+        _ if has_unnamed_leader => Some(
+            "The cluster had a leader again later, but its name was not recognised.".to_owned(),
+        ),
+        _ if reason.is_some()
+            && (cx.last_period().leadership.is_none()
+                || cx.timelines.ongoing_outage().is_some()) =>
+        {
+            None
         }
         _ => Some(ending(cx)),
     };
@@ -203,7 +202,7 @@ fn stuck(cx: &RunContext) -> String {
     let is_timed = cx.history.shows.times && !cx.is_free_text();
     match own.filter(|leaderless| is_timed && leaderless.range.length_us() > 0) {
         Some(leaderless) => lengths::of_leaderless(cx, leaderless) + ".",
-        None if period.challengers.is_empty() => "The log shows no leader at the end.".to_owned(),
+        None if period.challengers.is_empty() => "No leader was recognised at the end.".to_owned(),
         None => format!("{} had no leader at the end.", cx.names(period.challengers)),
     }
 }
@@ -232,12 +231,12 @@ fn ending(cx: &RunContext) -> String {
     // Without any leader, there are at most elections to report.
     let Some(last) = period.leadership else {
         let (Some(latest), Some(_)) = (period.failed.last(), period.leaderless_from) else {
-            return "The log does not show who led.".to_owned();
+            return "No line was recognised as naming a leader.".to_owned();
         };
         let elections = plural(period.failed.len(), "an election", "elections");
         let terms = period.failed.iter().map(|round| round.term);
         let in_terms = if latest.is_pre_vote { String::new() } else { cx.in_terms(terms) };
-        let outcome = if cx.may_miss_victories { "" } else { "; the log shows no winner" };
+        let outcome = if cx.may_miss_victories { "" } else { "; no win was recognised" };
         return format!("{} started {elections}{in_terms}{outcome}.", cx.names(period.challengers));
     };
 
@@ -259,7 +258,6 @@ fn ending(cx: &RunContext) -> String {
                 if speakers.len() > 1 { "the servers".to_owned() } else { cx.names(speakers) };
             format!("{name} led{term} until {who} stopped.")
         }
-        (None, _) if cx.may_miss_victories => format!("{name} led{term}."),
-        (None, _) => format!("{name} led{term}; the log ends before it shows a successor."),
+        (None, _) => format!("{name} led{term}; no successor was recognised."),
     }
 }

@@ -6,6 +6,7 @@
 
 use super::kind::{Field, Fields, Kind, Missing, NumberError, Peer};
 use super::prose;
+use crate::context::Detail;
 use crate::read::line::Line;
 use crate::read::names;
 use crate::read::output::Output;
@@ -74,6 +75,8 @@ pub(super) struct OwnLine<'a> {
     body: Body<'a>,
     /// Whether the line may mean something else, so that it must not prove a violation.
     is_guess: bool,
+    /// Whether this is a note such as `HANDOVER S1 -> S2`. The released `KINDS` cannot grow.
+    is_handover: bool,
 }
 
 /// The reason why a line with a kind is malformed.
@@ -114,6 +117,10 @@ impl<'a> OwnLine<'a> {
             if let Some(kind) = words.kind(name) {
                 return Some(Self::split(kind, time, rest));
             }
+            if name == "HANDOVER" {
+                let note = Self::split(Kind::Note, time, rest);
+                return note.peer.is_some().then_some(Self { is_handover: true, ..note });
+            }
             if let Some(kind) = Kind::parse(name) {
                 let is_first = || ends_header(before, line);
                 if name == kind.name() {
@@ -141,7 +148,7 @@ impl<'a> OwnLine<'a> {
         // reports a failure.
         let is_guess = body.has_negation && kind != Kind::Note && kind != Kind::Crash;
         let is_guess = is_guess && !matches!(kind, Kind::Deny | Kind::Reject | Kind::Timeout);
-        Self { fit: Fit::Certain, kind, time, speaker, peer, body, is_guess }
+        Self { fit: Fit::Certain, kind, time, speaker, peer, body, is_guess, is_handover: false }
     }
 
     /// Decides how well a line whose kind is in capitals fits this format. Returns `None` if it is
@@ -210,7 +217,10 @@ impl<'a> OwnLine<'a> {
         if self.is_guess {
             out.guess();
         }
-        kind.into_iter().for_each(|kind| out.event(kind));
+        match peer {
+            Some(Peer::To(to)) if self.is_handover => out.detail(Detail::Transfer { to: Some(to) }),
+            _ => kind.into_iter().for_each(|kind| out.event(kind)),
+        }
         Ok(())
     }
 }

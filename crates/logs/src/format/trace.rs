@@ -3,6 +3,7 @@
 //! That is the record of a simulated Raftbank cluster, with one event on each line. Its log entries
 //! are the *blocks* of the bank's chain.
 
+use crate::context::Detail;
 use crate::event::{Content, EventKind, Message, Position, Value};
 use crate::read::line::Line;
 use crate::read::output::Output;
@@ -105,7 +106,8 @@ impl Record<'_> {
             _ => EventKind::Note,
         };
         out.time(Timestamp::elapsed(self.at_us));
-        out.event(kind);
+        let is_handover = self.kind == "sent" && self.message?.kind == "timeout now";
+        out.event_with(kind, is_handover.then(|| Detail::Transfer { to: kind.peer() }));
         Some(())
     }
 }

@@ -33,6 +33,14 @@ static UNIT: LazyLock<Regex> = LazyLock::new(|| {
         .expect("the regex is valid")
 });
 
+/// Matches what follows the timestamp of a log export: perhaps a pod and its container, and then
+/// the start of a server's line, which has a time of its own.
+static EXPORT: LazyLock<Regex> = LazyLock::new(|| {
+    let line = r#"\{"(?:@|level")|(?:\[|raft)?\d{4}[-/]\d\d[-/]\d\d"#;
+    Regex::new(&format!(r"(?-u)^\s+(?:([a-z][\w.-]*[-\d]\w*)\s+(?:[a-z-]+\s+)?)?({line})"))
+        .expect("the regex is valid")
+});
+
 /// The JSON fields that hold a whole line of another program.
 const WRAPPED: [&str; 3] = ["Output", "log", "MESSAGE"];
 const MESSAGES: [&str; 3] = ["msg", "@message", "message"];
@@ -133,6 +141,11 @@ fn strip_prefixes<'a>(
         }
         envelope.time = Some(time);
         return rest[unit.len()..].trim_start();
+    }
+    if let Some(found) = EXPORT.is_match(rest).then(|| EXPORT.captures(rest)).flatten() {
+        envelope.source = found.get(1).map(|pod| pod.as_str()).or(envelope.source);
+        envelope.time = Some(time);
+        return found.get(2).map_or(rest, |line| &rest[line.start()..]);
     }
     // A leading UTC timestamp with nanoseconds comes from `--timestamps` of kubectl or Docker.
     if range.start == 0 && time.is_utc() && stamp.len() >= "2025-02-03T08:00:01.123456789Z".len() {

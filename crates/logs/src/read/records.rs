@@ -91,10 +91,11 @@ impl Records {
     pub fn finish(&mut self) {
         let is_free_text = !self.marks.is_empty()
             || self.streams.iter().any(|stream| stream.survey.is_free_text());
+        let shows_roles = self.shows_roles();
         let mut rejected = BTreeSet::new();
         for (number, stream) in (0..).zip(&self.streams) {
             let verdict = stream.survey.verdict(is_free_text);
-            if verdict.is_some() || stream.production.is_some() && !stream.has_raft {
+            if verdict.is_some() || shows_roles && stream.production.is_some() && !stream.has_raft {
                 rejected.insert(number);
             } else {
                 self.zone = self.zone.into_iter().chain(stream.zone).reduce(TimeZone::merge);
@@ -104,6 +105,20 @@ impl Records {
         if !rejected.is_empty() {
             self.remove_streams(&rejected);
         }
+    }
+
+    /// Whether any event is more than a note. If none is, the leaders that Consul's agents announce
+    /// are the best evidence there is.
+    pub fn shows_roles(&self) -> bool {
+        self.events.iter().any(|event| event.what != EventKind::Note)
+    }
+
+    /// Returns the supported products whose loggers were recognised.
+    pub fn products(&self) -> BTreeSet<Format> {
+        let surveys = self.streams.iter().map(|stream| &stream.survey);
+        surveys
+            .filter_map(|survey| survey.known_product().map_or(survey.logger, |_| None))
+            .collect()
     }
 
     /// Turns a skipped line into a note.

@@ -10,7 +10,7 @@ use super::output::Output;
 use super::time::Clock;
 use crate::context::Format;
 use crate::event::EventKind;
-use crate::log::{Fault, UNSUPPORTED};
+use crate::log::Fault;
 use regex::bytes::{RegexSet, RegexSetBuilder};
 use std::sync::LazyLock;
 
@@ -58,6 +58,8 @@ static SIGNATURES: LazyLock<RegexSet> = LazyLock::new(|| {
 pub(super) struct Survey {
     /// Whether some line is a test harness's, or has a supported format other than free text.
     pub has_format: bool,
+    /// The supported product whose logger printed a line, with or without an event.
+    pub logger: Option<Format>,
     first_line: Option<u32>,
     lines: usize,
     /// The lines with a date, and those of an HTTP access log. They suggest a service, since a
@@ -81,6 +83,7 @@ impl Survey {
         format: Option<Format>,
         out: &Output,
     ) {
+        self.logger = self.logger.or(out.product);
         self.has_format |= format.is_some_and(|format| format != Format::Prose);
         if self.has_format {
             return;
@@ -112,7 +115,7 @@ impl Survey {
 
     /// Returns the product that was recognised, if at least half of the sampled lines have a
     /// signature.
-    fn known_product(&self) -> Option<&'static str> {
+    pub fn known_product(&self) -> Option<&'static str> {
         self.product.filter(|_| 2 * self.signed >= self.sampled)
     }
 
@@ -125,11 +128,14 @@ impl Survey {
         }
         let line = self.first_line?;
         let is_service = !is_free_text && 2 * self.dated > self.lines;
-        let product = self.known_product().or(is_service.then_some("an unknown program"))?;
+        let verdict = match self.known_product() {
+            Some(product) => format!("Format not supported: this looks like the log of {product}"),
+            None if is_service => "The format of these lines was not recognised".to_owned(),
+            None => return None,
+        };
         let why = format!(
-            "{UNSUPPORTED}: this looks like the log of {product}. Raftbank reads etcd, HashiCorp \
-             Raft (Consul, Nomad, Vault), raft-rs, KRaft and the debug output of your own Raft. \
-             Other lines need a pattern."
+            "{verdict}. Raftbank reads the elections of etcd, HashiCorp Raft (Consul, Nomad, Vault), \
+             raft-rs and KRaft, and the debug output of your own Raft. Other lines need a pattern."
         );
         Some(Fault { line, why })
     }

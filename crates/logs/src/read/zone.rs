@@ -55,7 +55,7 @@ impl fmt::Display for TimeZone {
                 write!(f, "Times are in UTC; the log's own are UTC{sign}{hours:02}:{minutes:02}.")
             }
             Self::Several => f.write_str("Times are in UTC; the log has several time zones."),
-            Self::Unstated => f.write_str("Times are as printed; the log states no time zone."),
+            Self::Unstated => f.write_str("Times are as printed; no time zone was recognised."),
             Self::PartlyStated => f.write_str(
                 "Times are in UTC where a line states its time zone, and otherwise as printed.",
             ),

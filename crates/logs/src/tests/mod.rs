@@ -211,15 +211,14 @@ fn unusable_input_gets_a_helpful_error() {
         (b"", "The log is empty."),
         (b" \n\n", "The log is empty."),
         (b"\x1f\x8b\x08\x00\x00", "This is not a text file."),
-        (b"PASS\nok\n", "None of its lines (2) contains a Raft event."),
+        (b"PASS\nok\n", "No line was recognised as a Raft event. A Raft of your own"),
         (
             b"12 RequestVote S1 -> S2 term=4\n",
-            "No line contains a Raft event with a known keyword, such as VOTE or LEAD. \
-             The log has 'RequestVote' instead.",
+            "No line was recognised as a Raft event. 'RequestVote' is no keyword",
         ),
         (
             b"12 LEAD S1\n",
-            "No line contains a Raft event. The closest is line 1: LEAD needs 'term='",
+            "No line was recognised as a Raft event. The closest is line 1: LEAD needs 'term='",
         ),
     ];
     for (text, expected) in cases {

@@ -45,7 +45,7 @@ fn a_panic_is_not_blamed_on_elections() {
          range [31] with length 17."
     );
     assert_eq!((analysis.outcome, analysis.recording_advice), (Outcome::Holds, None));
-    assert_eq!(analysis.diagnoses[0].headline, "The last leader in the log is S1 in term 16.");
+    assert_eq!(analysis.diagnoses[0].headline, "The last recognised leader is S1 in term 16.");
     assert_eq!(causes(text), []);
 }
 
@@ -144,7 +144,7 @@ fn a_counter_that_outlasts_the_test_is_not_a_time() {
     assert!(has_times(&text.replace("2.90s", "29.00s")));
     let analysis = analyze(text);
     assert_eq!(analysis.outcome, Outcome::Holds);
-    assert_eq!(analysis.diagnoses[0].headline, "The last leader in the log is S0 in term 3.");
+    assert_eq!(analysis.diagnoses[0].headline, "The last recognised leader is S0 in term 3.");
 }
 
 #[test]

@@ -14,7 +14,7 @@ pub(crate) struct Card {
     pub caption: String,
     /// Whether the server is a candidate or knows no leader, which highlights the caption.
     pub is_open: bool,
-    /// A second line, such as `27 rounds, no reply logged`.
+    /// A second line, such as `27 rounds, no reply found`.
     pub remark: Option<String>,
     /// The server's full name, if its label abbreviates it.
     pub name: Option<String>,
@@ -33,7 +33,7 @@ impl Card {
         let labels = |ids: &[ServerId]| list_or_nobody(ids.iter().map(|id| label(moment, *id)));
         let is_candidate = server.role == Some(Role::Candidate);
         let remark = if is_candidate && facts.unanswered_rounds > 1 {
-            Some(format!("{} rounds, no reply logged", facts.unanswered_rounds))
+            Some(format!("{} rounds, no reply found", facts.unanswered_rounds))
         } else if !facts.unreachable.is_empty() {
             Some(format!("cannot reach {}", labels(&facts.unreachable)))
         } else {
@@ -79,8 +79,8 @@ fn caption(log: &Log, moment: &Moment, server: &ServerView, facts: &ServerFacts)
     // `None` means that the logs do not tell. A leader of `Some(None)` means that the server is
     // known to have none.
     match (server.role, server.leader, server.vote) {
-        (None, ..) if facts.last.is_none() => "No lines of its own".to_owned(),
-        (None, ..) if facts.latest.is_none() => "Nothing logged yet".to_owned(),
+        (None, ..) if facts.last.is_none() => "No own lines found".to_owned(),
+        (None, ..) if facts.latest.is_none() => "No event found yet".to_owned(),
         (None, ..) => "Role unknown".to_owned(),
         (Some(Role::Leader), ..) => {
             server.term.map_or("Leads".to_owned(), |term| format!("Leads term {term}"))

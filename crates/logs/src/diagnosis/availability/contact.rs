@@ -216,7 +216,12 @@ impl Tracker<'_> {
                 // KRaft's for an epoch already seen or just after a start, and HashiCorp's unless
                 // the server had no leader.
                 let is_memory = match format {
-                    Format::Kraft => former == term || former == 0 && self.state.led.is_none(),
+                    Format::Kraft => {
+                        former == term
+                            || former == 0
+                                && self.state.led.is_none()
+                                && self.state.leaderless.is_none()
+                    }
                     Format::HashiCorp => self.state.leaderless.is_none(),
                     _ => false,
                 };

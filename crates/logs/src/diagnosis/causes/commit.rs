@@ -35,7 +35,7 @@ pub(super) fn stalled(cx: &RunContext) -> Option<Explanation> {
     let text = format!("{name} stored entry {index}, and had not committed it {span} later.");
     let mut shown = vec![
         statement(text, [stored, last]),
-        statement(format!("No server committed beyond entry {committed}."), [commit_event]),
+        statement(format!("No commit beyond entry {committed} was recognised."), [commit_event]),
     ];
     let links = || (0..).map(Server).zip(&leadership.links);
     let acknowledgement = |link: &Link| {

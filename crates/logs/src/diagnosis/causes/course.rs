@@ -49,7 +49,7 @@ pub(super) fn keep_supported(cx: &RunContext, found: &mut Vec<Explanation>) {
     }
     // An exact log keeps the causes that no test provokes, and those that outlasted that wait.
     found.retain(|explanation| match explanation.cause.kind {
-        EmptyDisk | TimeoutsDespiteHeartbeats => true,
+        EmptyDisk => true,
         VotesUncounted | VotesRefused | SplitVotes | CommitStalled => {
             has_waited && explanation.is_current
         }
@@ -85,7 +85,7 @@ pub(in crate::diagnosis) fn summarize(
     };
     let verb = if is_guess(cx, last.begin) { "seems to be" } else { "is" };
     let (name, in_term) = (cx.name(last.leader), cx.in_terms([last.term]));
-    Some((health, format!("The last leader in the log {verb} {name}{in_term}.")))
+    Some((health, format!("The last recognised leader {verb} {name}{in_term}.")))
 }
 
 /// Consecutive votes for one candidate.
@@ -145,7 +145,8 @@ fn uncounted_votes(cx: &RunContext) -> Option<Explanation> {
     let names = cx.names(ballots.iter().map(|ballot| ballot.candidate).collect());
     let rounds = ballots.len();
     let text = format!("{names} had the votes of a majority in {rounds} elections, and won none.");
-    let summary = format!("A majority voted for a candidate {rounds} times, but no win follows.");
+    let summary =
+        format!("A majority voted for a candidate {rounds} times, but no win was recognised.");
     let shown = vec![statement(text, ballots[0].events.iter().copied())];
     let explanation = Explanation::new(cx, CauseKind::VotesUncounted, summary, shown);
     Some(explanation.suggesting("The votes are not counted, or not before the next timeout."))

@@ -44,8 +44,6 @@ pub(in crate::diagnosis) enum LeaderLoss {
     Disrupted(Server),
     /// This server started an election (as this event shows), and the leader saw its higher term.
     NewerTerm(Server, usize),
-    /// A follower started an election just after receiving a heartbeat.
-    EarlyTimeout,
     /// This follower stopped answering the leader and started an election.
     FollowerSilent(Server),
     /// The leader was deposed by an earlier leader that had lost its majority and never regained
@@ -136,9 +134,6 @@ fn of_period(cx: &RunContext, period: &LeaderPeriod) -> Option<LeaderLoss> {
     }
     if let Some(loss) = newer_term(cx, period, leadership) {
         return Some(loss);
-    }
-    if period.challenge.is_some_and(|round| round.fresh_heartbeat.is_some()) {
-        return Some(LeaderLoss::EarlyTimeout);
     }
     Some(lost.map_or(LeaderLoss::Unexplained, LeaderLoss::FollowerSilent))
 }

@@ -60,7 +60,6 @@ pub(super) fn explain(cx: &RunContext, losses: &[Option<LeaderLoss>]) -> Vec<Exp
             .and_then(|group| slow(cx, &group)),
         explain(|loss| matches!(loss, FollowerSilent(_)), follower_silent),
         explain(|loss| matches!(loss, Transfer), transferred),
-        early_timeouts(cx),
     ];
     found.into_iter().flatten().collect()
 }
@@ -278,30 +277,11 @@ fn transferred(cx: &RunContext, group: &Group) -> Option<Explanation> {
         _ => "started a planned leadership transfer",
     };
     let text = format!("{name} led{term} and {action}.");
-    Some(Explanation::stating(cx, CauseKind::PlannedTransfer, text, transfer.as_slice()))
-}
-
-/// Explains repeated timeouts despite heartbeats. A single one may be a race with a heartbeat, or
-/// part of a leadership transfer.
-fn early_timeouts(cx: &RunContext) -> Option<Explanation> {
-    let rounds = cx.history.rounds.iter();
-    let early: Vec<_> = rounds.filter_map(|round| Some((round, round.fresh_heartbeat?))).collect();
-    let [(first, heartbeat), .., (last, _)] = early[..] else { return None };
-    if cx.leaderships().any(|leadership| leadership.transfer.is_some()) {
-        return None;
+    let mut explanation =
+        Explanation::stating(cx, CauseKind::PlannedTransfer, text, transfer.as_slice());
+    // A headline that measures the outages has counted the handovers already.
+    if group.all.len() > 1 && !cx.has_measured_outages() {
+        explanation.summary = format!("There were {} planned handovers.", group.all.len());
     }
-    let names = cx.names(early.iter().map(|(round, _)| round.candidate).collect());
-    let count = times(early.len());
-    let delay = cx.span(heartbeat, first.begin).map_or("right".to_owned(), |span| span.to_string());
-    let name = cx.name(first.candidate);
-    let example = format!("{name} started an election {delay} after its leader's last message.");
-    let shown = vec![
-        statement(format!("{names} timed out {count} while heartbeats arrived."), [last.begin]),
-        statement(example, [heartbeat, first.begin]),
-    ];
-    let summary = "Followers timed out although heartbeats reached them.".to_owned();
-    let is_current = cx.last_period().begin().is_some_and(|begin| begin < last.begin);
-    let explanation = Explanation::new(cx, CauseKind::TimeoutsDespiteHeartbeats, summary, shown);
-    let suggestion = "Heartbeats do not reset the election timer, or the timeout is too short.";
-    Some(explanation.suggesting(suggestion).current_if(is_current))
+    Some(explanation)
 }

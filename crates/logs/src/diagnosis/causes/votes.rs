@@ -197,7 +197,7 @@ fn refused(cx: &RunContext, tallies: &[Tally], reason: Option<Refusal>) -> Expla
              up-to-date log than the candidate's."
         ),
         Some(Refusal::Unstated) => {
-            format!("{voters} refused{count}, in lines that give no reason.")
+            format!("{voters} refused{count}; no reason was recognised.")
         }
         Some(_) => format!("{voters} refused{count}{because}."),
     };
@@ -256,7 +256,7 @@ fn split(cx: &RunContext, tallies: &[Tally]) -> Explanation {
     let first_term = tallies.iter().filter(|tally| tally.round.term == tallies[0].round.term);
     let text = match (terms, candidates(tallies).len()) {
         (Some(terms), 2..) => {
-            format!("{} had rival candidates and no winner: {names}.", capitalize(&terms))
+            format!("{} had rival candidates and no known winner: {names}.", capitalize(&terms))
         }
         _ => format!("{names} {} and did not win.", started(cx, tallies)),
     };
@@ -276,7 +276,7 @@ fn split(cx: &RunContext, tallies: &[Tally]) -> Explanation {
 fn uncounted(cx: &RunContext, tallies: &[Tally]) -> Explanation {
     let (names, first) = (cx.names(candidates(tallies)), &tallies[0]);
     let count = repeatedly(tallies.len());
-    let summary = format!("A majority voted for {names}{count}, but no leader was elected.");
+    let summary = format!("A majority voted for {names}{count}, but no win was recognised.");
     let text =
         format!("{names} had the votes of a majority{} and did not lead.", in_terms(cx, tallies));
     let grants = first.grants.iter().map(|answer| answer.event);

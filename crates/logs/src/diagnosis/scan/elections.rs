@@ -129,12 +129,7 @@ impl Scan<'_> {
         if format == Format::Etcd {
             round.unreachable = member.unreachable;
         }
-
-        // A timeout just after a heartbeat points to a faulty timer.
-        let shows_heartbeats = member.shows_heartbeats && self.history.shows.times;
         let state = &mut self.states[server.index()];
-        let heartbeat = state.heartbeats.take_fresh(self.log.events[at].at_us);
-        round.fresh_heartbeat = if shows_heartbeats { heartbeat } else { None };
         state.round = Some(self.history.rounds.len());
         state.last_round = state.round;
         state.open_rounds.push(self.history.rounds.len());

@@ -13,30 +13,8 @@ use crate::event::Message;
 use crate::read::time::SECOND_US;
 use crate::{Content, Context, Detail, Event, EventKind, Format, Server};
 
-/// A transfer that has not ended the leadership within this time has failed.
+/// A product's transfer that has not ended the leadership within this time has failed.
 const TRANSFER_US: u64 = 15 * SECOND_US;
-
-/// The timing of the latest messages that a follower received from its leader.
-#[derive(Clone, Default)]
-pub(super) struct Heartbeats {
-    /// The last message's event, time and log index.
-    last: Option<(usize, u64, u64)>,
-    /// The latest intervals between messages; 0 if unknown.
-    intervals_us: [u64; 3],
-}
-
-impl Heartbeats {
-    /// Returns the last heartbeat unless the next one is overdue at `now_us`, and resets the
-    /// record.
-    pub fn take_fresh(&mut self, now_us: u64) -> Option<usize> {
-        let Self { last, mut intervals_us } = std::mem::take(self);
-        let (event, at_us, _) = last?;
-        intervals_us.sort_unstable();
-        // The median of the three intervals is the usual one, and half as much again is overdue.
-        let usual_us = intervals_us[1];
-        (now_us.saturating_sub(at_us) < usual_us.saturating_add(usual_us / 2)).then_some(event)
-    }
-}
 
 impl Scan<'_> {
     /// Records what the event shows about the beginning, the activity or the end of a leadership.
@@ -49,6 +27,12 @@ impl Scan<'_> {
                 self.accept(at, server, leadership);
             }
 
+            // KRaft's line goes on to the new role, which then ends this leadership.
+            Some(Detail::LostLeader { leader })
+                if leader == Some(server) && context.format == Format::Kraft =>
+            {
+                self.leadership(at, server, self.history.member(server).term);
+            }
             // A log may begin with the loss of a leader whose election it does not show.
             Some(Detail::LostLeader { leader: Some(leader) })
                 if self.history.leaderships.is_empty()
@@ -59,6 +43,9 @@ impl Scan<'_> {
                 let transfer = self.state(server).transfer;
                 let position = self.leadership(transfer.unwrap_or(begin).min(begin), leader, 0);
                 self.history.leaderships[position].transfer = transfer;
+                if leader == server {
+                    self.end_leadership(at, server, EndKind::SteppedDown(0));
+                }
             }
             // HashiCorp's followers name a leader only when they lose it.
             Some(Detail::LostLeader { leader: Some(leader) })
@@ -79,15 +66,19 @@ impl Scan<'_> {
                 self.end_leadership(at, server, EndKind::QuorumLost);
             }
             Some(Detail::Removed) => self.end_leadership(at, server, EndKind::SteppedDown(0)),
-            Some(Detail::LinkCut { to } | Detail::LinkDegraded { to }) => {
-                self.state(to).heartbeats = Heartbeats::default()
-            }
             Some(Detail::StepDown) => {
                 if let Some(leadership) = self.state(server).leading {
                     self.history.leaderships[leadership].transfer = Some(at);
                 }
             }
             Some(Detail::Transfer { to }) => {
+                // An excerpt may begin here. HashiCorp's line may come after the leadership.
+                if self.history.leaderships.is_empty()
+                    && to != Some(server)
+                    && context.format != Format::HashiCorp
+                {
+                    self.leadership(at, server, self.history.member(server).term);
+                }
                 let latest = self.history.leaderships.len().checked_sub(1);
                 // A leader may report the transfer only after its successor has won.
                 let State { leading, last_won, .. } = *self.state(server);
@@ -210,8 +201,14 @@ impl Scan<'_> {
             let leadership = &mut self.history.leaderships[leadership];
             leadership.end = Some(End { event: at, kind });
             let at_us = |event: usize| self.log.events[event].at_us;
+            // Only a product announces its stop before the handover is done.
+            let limit_us = match (self.history.format.is_production(), has_stepped_down) {
+                (true, _) => TRANSFER_US,
+                (false, true) => SECOND_US,
+                (false, false) => 0,
+            };
             let is_recent =
-                |transfer: &usize| at_us(at).saturating_sub(at_us(*transfer)) <= TRANSFER_US;
+                |transfer: &usize| at_us(at).saturating_sub(at_us(*transfer)) < limit_us;
             leadership.transfer = leadership.transfer.filter(is_recent).or(shutdown);
         }
     }
@@ -285,12 +282,10 @@ impl Scan<'_> {
     /// Records that a follower received a message from its leader.
     fn receive_from_leader(&mut self, at: usize, follower: Server, leadership: usize, index: u64) {
         let now_us = self.log.events[at].at_us;
-        let heartbeats = &mut self.states[follower.index()].heartbeats;
-        if let Some((_, before_us, former_index)) = heartbeats.last.replace((at, now_us, index))
+        if let Some((before_us, former_index)) =
+            self.state(follower).last_append.replace((now_us, index))
             && now_us > before_us
         {
-            heartbeats.intervals_us.rotate_left(1);
-            heartbeats.intervals_us[2] = now_us - before_us;
             // A message that brings no new index is a heartbeat.
             self.member(follower).shows_heartbeats |= index == former_index;
         }

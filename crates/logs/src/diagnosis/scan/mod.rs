@@ -103,7 +103,8 @@ struct State {
     /// The last term in which the server voted, was a candidate or accepted a leader, and for whom.
     vote: Option<(u32, Server)>,
     log_end: Option<Position>,
-    heartbeats: leaders::Heartbeats,
+    /// The time and the log index of the last message from a leader.
+    last_append: Option<(u64, u64)>,
     /// Whether the server has printed more than the lines that may precede its start line.
     has_run: bool,
     /// The peers whose connections it has reported as working, and not as broken since.
@@ -272,7 +273,7 @@ impl Scan<'_> {
         state.unconfirmed = None;
         state.has_run = false;
         state.last_won = None;
-        state.heartbeats = Default::default();
+        state.last_append = None;
         let member = self.member(server);
         member.stopped = None;
         member.unreachable = Servers::default();
@@ -283,11 +284,6 @@ impl Scan<'_> {
     }
 
     fn stop(&mut self, at: usize, server: Server) {
-        // Once the leader has stopped, a timeout soon after its last heartbeat is no sign of a
-        // faulty timer.
-        if self.state(server).leading.is_some() {
-            self.states.iter_mut().for_each(|state| state.heartbeats = Default::default());
-        }
         self.end_leadership(at, server, EndKind::Stopped);
         self.state(server).round = None;
         self.down.insert(server);

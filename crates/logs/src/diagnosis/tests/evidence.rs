@@ -110,7 +110,7 @@ fn a_files_name_is_not_the_subject_of_a_sentence() {
     let text = hashicorp(&["Failed to contact 10.9.0.2:8300 in 700ms"]);
     assert_eq!(
         analyze_files([("logs/last night.log", text)]).diagnoses[0].headline,
-        "The log cannot tell whether the cluster could commit. This server could not reach 10.9.0.2:8300."
+        "The log reader cannot tell whether the cluster could commit. This server could not reach 10.9.0.2:8300."
     );
 }
 
@@ -204,13 +204,13 @@ fn a_cluster_mismatch_ranks_above_the_unanswered_requests_it_causes() {
 }
 
 #[test]
-fn a_timeout_after_the_leaders_crash_is_not_early() {
+fn an_election_soon_after_a_heartbeat_does_not_blame_the_timer() {
     let log = |crash| {
         let beats = heartbeats(5..=10, &["B", "C"]);
         kinds(&diagnose(&format!(
             "{ELECTED}{beats}{crash}530 TIMEOUT B term=2\n531 TIMEOUT C term=2\n"
         )))
     };
-    assert_eq!(log(""), [CauseKind::TimeoutsDespiteHeartbeats]);
+    assert_eq!(log(""), []);
     assert_eq!(log("510 CRASH A\n"), [CauseKind::LeaderStopped]);
 }

@@ -181,7 +181,7 @@ fn missing_replies_are_not_evidence_if_replies_are_never_printed() {
     check(
         &repeat(1..=6, 300, &rounds),
         expect![[r#"
-            stuck: A had no leader for the last 1.5 s. The log does not show why.
+            stuck: A had no leader for the last 1.5 s. No cause was recognised.
             - A started elections in terms 1 to 6 and won none.
         "#]],
     );
@@ -201,7 +201,7 @@ fn refusals_without_a_reason_point_to_the_voter() {
             stuck: No leader for the last 1.5 s. B asked for votes 5 times, and every answer was a refusal, for no valid reason.
             - A became leader of term 1.
             - A stopped while it led.
-            - B was the only candidate in terms 2 to 6 and won none.
+            - B started elections in terms 2 to 6 and won none.
             votes-refused
               shows: B asked for votes 5 times in terms 2 to 6, and every answer was a refusal.
               shows: C refused 5 times without having voted in that term, and without a more up-to-date log than the candidate's.
@@ -219,7 +219,7 @@ fn refusals_without_a_reason_point_to_the_voter() {
             stuck: No leader for the last 1.5 s. B asked for votes 5 times, and every answer was a refusal: the candidate's log was behind.
             - A became leader of term 1.
             - A stopped while it led.
-            - B was the only candidate in terms 2 to 6 and won none.
+            - B started elections in terms 2 to 6 and won none.
             votes-refused
               shows: B asked for votes 5 times in terms 2 to 6, and every answer was a refusal.
               shows: C refused 5 times: the candidate's log was behind.
@@ -245,9 +245,9 @@ fn simultaneous_candidates_split_the_votes() {
         &repeat(1..=5, 300, &round),
         expect![[r#"
             stuck: No leader for the last 1.2 s. The votes were split in terms 1 to 5.
-            - Terms 1 to 5 had no winner: A and B started 10 elections.
+            - A and B started 10 elections in terms 1 to 5; no win was recognised.
             split-votes
-              shows: Terms 1 to 5 had rival candidates and no winner: A and B.
+              shows: Terms 1 to 5 had rival candidates and no known winner: A and B.
               shows: B refused because it had already voted.
               suggests: The election timeouts are too similar, or too short for the network's delay.
               next: Draw a new random timeout for every election, from a range much wider than a round trip, and with a different seed on each server.
@@ -261,10 +261,10 @@ fn votes_that_elect_nobody_are_uncounted() {
     check(
         &(ELECTED.to_owned() + &repeat(2..=6, 300, &round)),
         expect![[r#"
-            stuck: No leader for the last 1.2 s. A majority voted for B 4 times, but no leader was elected.
+            stuck: No leader for the last 1.2 s. A majority voted for B 4 times, but no win was recognised.
             - A became leader of term 1.
             - B stopped following A.
-            - B was the only candidate in terms 2 to 6 and won none.
+            - B started elections in terms 2 to 6 and won none.
             votes-uncounted
               shows: B had the votes of a majority in terms 2 to 5 and did not lead.
               suggests: The answers are lost, come after the next timeout, or are not counted; or the win is not logged.
@@ -286,15 +286,10 @@ fn many_leaderships_are_summarised() {
     check(
         &text,
         expect![[r#"
-            unstable: 20 leaderships in 4 s. Followers timed out although heartbeats reached them.
+            unstable: 20 leaderships in 4 s. No cause was recognised.
             - B became leader of term 1.
             - 18 more leaderships followed in 3.6 s: A (9 terms from 2 to 18) and B (9 terms from 3 to 19).
             - A became leader of term 20.
-            timeouts-despite-heartbeats
-              shows: A and B timed out 19 times while heartbeats arrived.
-              shows: A started an election 40 ms after its leader's last message.
-              suggests: Heartbeats do not reset the election timer, or the timeout is too short.
-              next: Check that every AppendEntries of the current leader resets the election timer, and that the timeout is several heartbeat intervals long.
         "#]],
     );
 }
@@ -312,7 +307,7 @@ fn a_server_that_returns_with_a_high_term_disrupts() {
         expect![[r#"
             recovered: The leader changed once, and B leads term 6 at the end. C deposed a working leader.
             - A became leader of term 1.
-            - C was the only candidate in terms 2 to 5 and won none.
+            - C started elections in terms 2 to 5 and won none.
             - A learned of term 5 and stepped down.
             - B became leader of term 6, after between 300 ms and 308 ms without a working leader.
             disruptive-server
@@ -331,15 +326,15 @@ fn an_acknowledged_entry_that_is_not_committed_is_stalled() {
     check(
         &format!("{ELECTED}{stored}{}", repeat(3..=20, 100, &round)),
         expect![[r#"
-        stuck: A leads term 1, but cannot commit. The commit index has been stuck at 1 for 1.8 s.
-        - A became leader of term 1.
-        commit-stalled
-          shows: A stored entry 2, and had not committed it 1.8 s later.
-          shows: No server committed beyond entry 1.
-          shows: B acknowledged it, which makes a majority.
-          suggests: The leader does not get the acknowledgements, or does not count them.
-          next: Print nextIndex and matchIndex after each answer, and check the rule that advances commitIndex (Raft paper, figure 2).
-    "#]],
+            stuck: A leads term 1, but cannot commit. The commit index has been stuck at 1 for 1.8 s.
+            - A became leader of term 1.
+            commit-stalled
+              shows: A stored entry 2, and had not committed it 1.8 s later.
+              shows: No commit beyond entry 1 was recognised.
+              shows: B acknowledged it, which makes a majority.
+              suggests: The leader does not get the acknowledgements, or does not count them.
+              next: Print nextIndex and matchIndex after each answer, and check the rule that advances commitIndex (Raft paper, figure 2).
+        "#]],
     );
 }
 
@@ -372,7 +367,7 @@ fn advice_is_specific_to_the_product() {
     check(
         &hashicorp(&stepped_down),
         expect![[r#"
-            unknown: The log cannot tell how long the cluster could not commit. 10.9.0.1:8300 lost its majority.
+            unknown: The log reader cannot tell how long the cluster could not commit. 10.9.0.1:8300 lost its majority.
             - 10.9.0.1:8300 became leader.
             - 10.9.0.1:8300 lost its majority and stepped down.
             majority-lost
@@ -384,7 +379,7 @@ fn advice_is_specific_to_the_product() {
     check(
         &hashicorp(&[follower, "no known peers, aborting election"]),
         expect![[r#"
-            unknown: The log cannot tell whether the cluster could commit. 10.9.0.1:8300 did not start an election (not a voter, or no known peers).
+            unknown: The log reader cannot tell whether the cluster could commit. 10.9.0.1:8300 did not start an election (not a voter, or no known peers).
             not-a-voter
               shows: 10.9.0.1:8300 did not start an election (not a voter, or no known peers).
               suggests: The server had not joined a cluster as a voter, or was removed from it.
@@ -448,7 +443,7 @@ fn an_excerpt_with_repeated_pre_votes_is_stuck() {
     check(
         &etcd(&lines),
         expect![[r#"
-            stuck: The log cannot tell whether the cluster could commit: a1 had no leader for the last 4 s. a1 asked for pre-votes 3 times and got no answer.
+            stuck: The log reader cannot tell whether the cluster could commit: a1 had no leader for the last 4 s. a1 asked for pre-votes 3 times and got no answer.
             - b2 led term 7, according to a1.
             - a1 stopped following b2.
             - a1 asked for pre-votes 3 times in 4 s, which leaves the term at 7.

@@ -69,7 +69,9 @@ fn a_follower_that_stays_quiet_has_a_leader() {
     let diagnosis = &analysis.diagnoses[0];
     assert_eq!((analysis.outcome, diagnosis.health), (Outcome::CannotTell, Health::Unknown));
     assert_eq!(outages_ms(diagnosis), [(0, Some(6800))]);
-    assert!(diagnosis.headline.ends_with("had a leader again later, which no line names."));
+    assert!(
+        diagnosis.headline.ends_with("had a leader again later, but its name was not recognised.")
+    );
 }
 
 #[test]
@@ -116,7 +118,7 @@ fn initialising_vault_is_no_failure() {
     assert_eq!(analysis.report.log.servers, ["vault-0"]);
     assert_eq!(
         analysis.diagnoses[0].headline,
-        "The log shows no outage. vault-0 leads term 3 at the end."
+        "The log reader found no outage after the first election. vault-0 leads term 3 at the end."
     );
 }
 

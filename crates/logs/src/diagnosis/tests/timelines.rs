@@ -116,7 +116,7 @@ fn one_server_without_a_leader_is_no_outage() {
     assert_eq!(states_at(&diagnosis, 23_000), (ServerState::Up, ClusterState::Available));
     let own = diagnose(&[LED, ALONE, cut, END], &[3]);
     assert_eq!(states_at(&own, 23_000), (ServerState::Unknown, ClusterState::Unknown));
-    assert!(own.headline.starts_with("The log cannot tell whether"));
+    assert!(own.headline.starts_with("The log reader cannot tell whether"));
 }
 
 #[test]

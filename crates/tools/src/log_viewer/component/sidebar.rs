@@ -55,8 +55,8 @@ pub(crate) fn Report(Props { sidebar, send }: &Props) -> Html {
                 <>{ for sidebar.notices.iter().map(|notice| html! { <p class="prose">{ notice }</p> }) }</>
             }
             <div class="coverage">
-                { checks("These logs are enough to check", &sidebar.checked, true) }
-                { checks(if sidebar.checked.is_empty() { "These logs are not enough to check" } else { "They are not enough to check" }, &sidebar.unchecked, false) }
+                { checks("The log reader checked", &sidebar.checked, true) }
+                { checks("The log reader could not check", &sidebar.unchecked, false) }
                 if sidebar.unchecked.iter().any(|check| !check.needs.is_empty()) {
                     <details>
                         <summary class="why">{ "What to print" }</summary>

@@ -105,9 +105,7 @@ impl Sidebar {
     /// Builds the sidebar of a log without events.
     pub(crate) fn without_run(analysis: &Analysis) -> Self {
         let mut sidebar = Self::common(analysis);
-        let unsupported = analysis.report.log.unsupported();
-        sidebar.headline =
-            unsupported.unwrap_or("No line contains a Raft event in a known format.").to_owned();
+        sidebar.headline.extend(analysis.report.log.unusable().map(|why| why.to_string()));
         sidebar.add_tester_findings(analysis, &tester::findings(analysis, None), false);
         sidebar
     }
@@ -172,8 +170,6 @@ impl Sidebar {
         } else if analysis.outcome == Outcome::Broken {
             sidebar.outcome =
                 Some((Outcome::Broken, "Another run violated an invariant".to_owned()));
-        } else if analysis.outcome == Outcome::CannotTell && !has_news(diagnosis) {
-            sidebar.headline = "These lines are not enough to check any invariant.".to_owned();
         }
 
         // The remaining sections are the tester's findings, the diagnosis, and what is only
@@ -229,8 +225,7 @@ impl Sidebar {
             let next_step = (!is_injected).then(|| cause.next_step.clone());
             self.add(advice_title, next_step, Vec::new());
         }
-        let is_new = has_news(diagnosis) && diagnosis.headline != self.headline;
-        let headline = is_new.then(|| diagnosis.headline.clone());
+        let headline = (diagnosis.headline != self.headline).then(|| diagnosis.headline.clone());
         self.add("What happened", headline, evidence(&diagnosis.account));
     }
 
@@ -249,13 +244,6 @@ impl Sidebar {
             }
         }
     }
-}
-
-/// Whether the diagnosis says more than that the state is unknown.
-fn has_news(diagnosis: &Diagnosis) -> bool {
-    diagnosis.health != Health::Unknown
-        || !diagnosis.causes.is_empty()
-        || !diagnosis.outages.is_empty()
 }
 
 fn source(log: &Log, event: usize) -> Source {

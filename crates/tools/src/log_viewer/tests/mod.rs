@@ -65,8 +65,8 @@ fn an_outage_marks_silent_servers_as_unknown() {
         cluster.summaries,
         [
             "a1b2: Unknown since 09:10:01, a1b2c3d4e5f60718, one.log",
-            "b7e1: Asks for pre-votes, 8 rounds, no reply logged, b7e1f00d12345678, two.log",
-            "c0ff: No lines of its own, c0ffee0011223344",
+            "b7e1: Asks for pre-votes, 8 rounds, no reply found, b7e1f00d12345678, two.log",
+            "c0ff: No own lines found, c0ffee0011223344",
         ]
     );
     assert_eq!(cluster.svg.matches(" unknown\"").count(), 2);

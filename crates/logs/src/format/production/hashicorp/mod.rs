@@ -165,9 +165,12 @@ pub(super) const RULES: &[Rule] = &[
 const LOGGERS: [&str; 9] =
     ["agent", "consul", "nomad", "serf", "memberlist", "storage", "core", "raft-net", "snapshot"];
 
-/// Recognizes other lines by their logger, as in `[INFO]  agent.server: `.
+/// Recognizes other lines by their logger, as in `[INFO]  agent.server: `, or a journal's unit.
 pub(super) fn recognize(line: &Line) -> Option<Format> {
-    LOGGERS.contains(&logger(line)?.split('.').next()?).then_some(Format::HashiCorp)
+    let is_known = LOGGERS.contains(&logger(line)?.split('.').next()?);
+    let has_unit =
+        || [" consul[", " nomad[", " vault["].iter().any(|unit| line.whole.contains(unit));
+    (is_known || has_unit()).then_some(Format::HashiCorp)
 }
 
 /// Returns the name of the hclog logger that printed the line.

@@ -74,10 +74,12 @@ pub(super) const RULES: &[Rule] = &[
 
 /// Recognizes other lines by their context or their logger.
 pub(super) fn recognize(line: &Line) -> Option<Format> {
-    let logger = line.text.rsplit_once(" (").map_or("", |(_, logger)| logger);
+    let logger = line.text.rsplit_once(" (").map_or(line.text, |(_, logger)| logger);
     let is_kafka =
         ["org.apache.kafka.", "kafka.", "state.change."].map(|package| logger.starts_with(package));
-    (is_kafka.contains(&true) || line.message.contains("[RaftManager ")).then_some(Format::Kraft)
+    let has_context =
+        || ["[RaftManager ", "[QuorumController "].iter().any(|tag| line.message.contains(tag));
+    (is_kafka.contains(&true) || has_context()).then_some(Format::Kraft)
 }
 
 /// Sets the speaker from `[RaftManager id=2]` or `[RaftManager nodeId=2]`.
@@ -132,7 +134,7 @@ fn completed(found: &Match, out: &mut Output) -> Option<()> {
     Some(())
 }
 
-/// Emits the events that the old state reveals: the vote replies received, and the commit index.
+/// Emits the events that the old state reveals: vote replies, the commit index and the leader.
 fn left(old: &State, new: &State, own: Server, out: &mut Output) {
     let term = old.epoch;
     let is_retry = matches!(new.kind, Kind::Candidate | Kind::Prospective);
@@ -156,7 +158,10 @@ fn left(old: &State, new: &State, own: Server, out: &mut Output) {
     if matches!(old.kind, Kind::Leader | Kind::Follower) {
         committed(old.high_watermark(), term, out);
     }
-    if old.kind == Kind::Follower && matches!(new.kind, Kind::Candidate | Kind::Prospective) {
+    if old.kind == Kind::Leader {
+        note_in_term(term, Detail::LostLeader { leader: Some(own) }, out);
+    }
+    if old.kind == Kind::Follower && new.kind != Kind::Follower {
         let leader = old.leader().and_then(|id| peer(id, out));
         out.detail(Detail::LostLeader { leader });
     }

@@ -13,7 +13,9 @@ fn check(line: &str, expected: Expect) {
 fn a_transition_takes_its_role_from_the_new_state() {
     check(
         "[RaftManager id=2] Completed transition to Unattached(epoch=8, voters=[1, 2]) from Leader(localId=2, epoch=7, highWatermark=Optional[LogOffsetMetadata(offset=44, metadata=Optional.empty)])",
-        expect!["2: Commit index=44 + Term 7; Members [1 2]; Follow term=8"],
+        expect![
+            "2: Commit index=44 + Term 7; Term 7; LostLeader leader=2; Members [1 2]; Follow term=8"
+        ],
     );
     check(
         "[RaftManager id=2] Completed transition to Leader(localId=2, epoch=7, epochStartOffset=40) from CandidateState(localId=2, epoch=7, voteStates={1=GRANTED, 2=GRANTED, 3=REJECTED})",

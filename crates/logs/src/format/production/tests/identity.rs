@@ -110,7 +110,7 @@ fn neither_a_rotated_file_nor_a_client_adds_a_server() {
 fn a_file_that_may_be_a_known_servers_gets_a_notice() {
     let known = ("a.log", "raft.node: a11ce001 elected leader b0b0b002 at term 4");
     let log = read_files(&[known, ("x.log", "slow fdatasync")]);
-    assert!(log.notices()[0].starts_with("The lines of x do not say"));
+    assert!(log.notices()[0].starts_with("The server that printed the lines of x"));
     let log = read_files(&[known, ("x.log", "rafthttp: peer b0b0b002 became active")]);
     assert!(log.notices().is_empty());
 }

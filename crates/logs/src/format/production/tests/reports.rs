@@ -206,7 +206,7 @@ fn the_time_zone_is_stated() {
         (["Z", "+00:00"], "Times are in UTC."),
         (["-0330", "-03:30"], "the log's own are UTC-03:30."),
         (["Z", "+08:00"], "several time zones."),
-        (["", ""], "states no time zone."),
+        (["", ""], "no time zone was recognised."),
         (["", "Z"], "otherwise as printed."),
     ] {
         let lines =

@@ -13,13 +13,19 @@ fn another_products_log_is_not_supported() {
         ("NATS", "[7] 2024/03/01 10:00:00.000001 [INF] JetStream cluster new metadata leader: n2"),
         ("MongoDB", r#"{"t":{"$date":"2024-03-01T10:00:00Z"},"msg":"Election won","term":4}"#),
         ("nginx", "2024/03/01 10:00:00 [error] 7#7: *1 upstream server 2 timed out"),
-        ("unknown", r#"a - - [01/Mar/2024:10:00:01 +0000] "POST /vote/server/2 HTTP/1.1" 200"#),
-        ("unknown", "2024-03-01T10:00:00Z INFO queue a: detected a new leader {'%2F_a'} in term 4"),
-        ("unknown", "2024-03-01 10:00:00 INFO listening on port 80"),
+        (
+            "not recognised",
+            r#"a - - [01/Mar/2024:10:00:01 +0000] "POST /vote/server/2 HTTP/1.1" 200"#,
+        ),
+        (
+            "not recognised",
+            "2024-03-01T10:00:00Z INFO queue a: detected a new leader {'%2F_a'} in term 4",
+        ),
+        ("not recognised", "2024-03-01 10:00:00 INFO listening on port 80"),
     ] {
         let log = read_files(&[("a.log", line)]);
         let why = log.unusable().expect(line).to_string();
-        assert!(why.starts_with("Format not supported") && why.contains(product), "{line}: {why}");
+        assert!(why.contains(product), "{line}: {why}");
         assert_eq!((log.unsupported(), log.servers.len()), (Some(&*why), 0));
     }
 }
@@ -28,7 +34,7 @@ fn another_products_log_is_not_supported() {
 fn an_unsupported_file_among_others_is_named() {
     let log = read_files(&[("mq.log", RABBIT), ("a.log", "a11ce001 became leader at term 4")]);
     assert_eq!((log.unsupported(), log.time_zone(), log.events.len()), (None, None, 1));
-    assert!(log.notices()[0].starts_with("mq.log has lines whose format is not supported"));
+    assert!(log.notices()[0].starts_with("mq.log has lines that the log reader cannot read"));
 }
 
 #[test]

@@ -65,16 +65,12 @@ fn unchecked(analysis: &Analysis) -> String {
     }
     let mut text = checked(analysis) + "\n";
     // Advice on what to print helps only those who write the program that made the log.
-    let is_own = |format: &Format| matches!(format, Format::Own | Format::Prose | Format::Pattern);
-    let can_print = log.formats().iter().any(is_own);
+    let can_print = !log.formats().iter().any(|format| format.is_production());
     for verdict in verdicts.iter().filter(|verdict| !verdict.is_checked()) {
         text += &format!("  not checked: {}\n", verdict.promise.meaning());
         if can_print {
             text.extend(verdict.missing.iter().map(|need| format!("    print {}\n", need.print())));
         }
-    }
-    if !can_print && !verdicts.iter().any(|verdict| verdict.is_checked()) {
-        text += "No line names a leader with its term, or a vote. Add the other servers' logs, or more of this one.\n";
     }
     text
 }
@@ -94,11 +90,9 @@ fn unread(analysis: &Analysis) -> String {
         );
     }
 
-    // Unread lines are shown only if an invariant lacks evidence, and the log is not that of a
-    // production system such as etcd.
+    // Unread lines are shown only if an invariant lacks evidence.
     let is_enough = analysis.report.verdicts.iter().all(|verdict| verdict.is_checked());
-    let is_production = log.formats().iter().any(|format| format.is_production());
-    if !is_enough && !is_production && !log.unread_shapes().is_empty() {
+    if !is_enough && !log.unread_shapes().is_empty() {
         text += "Lines that were not understood; --line \"KIND=PATTERN\" gives one a meaning:\n";
         for shape in log.unread_shapes().iter().take(ITEMS_SHOWN) {
             text += &format!("  {:>7}  {}\n", format!("{}×", shape.count), shape.template);

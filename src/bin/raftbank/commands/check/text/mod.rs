@@ -71,21 +71,15 @@ fn render(analysis: &Analysis, limits: Limits, coverage: String) -> String {
     // The last paragraph says what the log shows about safety, and claims no more than was checked.
     // A violation has been described above.
     let has_failed = analysis.report.log.tests().iter().any(|test| test.passed == Some(false));
-    let is_any_checked = analysis.report.verdicts.iter().any(|verdict| verdict.is_checked());
     let safety = match analysis.outcome {
         Outcome::Broken => "",
-        Outcome::Holds if !analysis.test_failures.is_empty() => {
-            "The log reader checks less than the tester, and found nothing further.\n"
+        _ if has_failed => {
+            "The log reader checks less than the tester, and proved nothing further.\n"
         }
-        Outcome::Holds if has_failed || !analysis.suspicions.is_empty() => {
-            "The log proves no violation.\n"
-        }
-        Outcome::Holds if !is_any_checked => {
-            "No term went back, but the log shows nothing else about safety.\n"
-        }
-        Outcome::Holds => "No invariant was violated in what the log shows.\n",
+        Outcome::Holds if !analysis.suspicions.is_empty() => "No violation was proved.\n",
+        Outcome::Holds => "No violation was found in the lines that were recognised.\n",
         Outcome::CannotTell => {
-            "Cannot tell whether it was safe: no invariant can be checked with these lines.\n"
+            "Cannot tell whether it was safe: too little was recognised to check an invariant.\n"
         }
     };
     paragraphs.push(format!("{safety}{coverage}"));
