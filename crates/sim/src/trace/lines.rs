@@ -55,7 +55,7 @@ fn of_fact(fact: &Fact) -> Option<(&'static str, String)> {
     })
 }
 
-/// Formats a vote, an append or a reply to one. Pre-votes and other messages have no line.
+/// Formats a vote, an append, a reply to either, or a handover. Pre-votes have no line.
 fn sent(envelope: &Envelope) -> Option<String> {
     let (Endpoint::Server(from), Endpoint::Server(to)) = (envelope.from, envelope.to) else {
         return None;
@@ -80,6 +80,7 @@ fn sent(envelope: &Envelope) -> Option<String> {
             }
             AppendOutcome::Stale => ("REJECT", String::new()),
         },
+        Message::TimeoutNow(_) => ("HANDOVER", String::new()),
         _ => return None,
     };
     Some(format!("{kind} {from} -> {to} term={}{fields}", message.term()))

@@ -25,14 +25,14 @@ pub async fn violations_in_a_log_are_shown(page: &Page) {
     page.find("grid", "All logs, aligned by index").appears().await;
     page.find("tab", "Log text").click().await;
     page.find("searchbox", "Find in the log").fill("s2 grant").await;
-    page.find("tabpanel", "Log text").shows("12 lines").await;
+    page.find("tabpanel", "Log text").shows("10 lines").await;
     // The Home key.
     page.find("slider", "Moment").press("\u{e011}").await;
     let timeline = page.region("Timeline");
     timeline.shows("0.000").await;
     timeline.choice("Speed").choose("100× speed").await;
     timeline.button("Play").click().await;
-    timeline.shows("1.636").await;
+    timeline.shows("1.896").await;
     timeline.button("Play").appears().await;
 
     page.reload().await;
