@@ -55,7 +55,7 @@ fn nothing_checked_is_no_all_clear() {
     let printed = text(&output.stdout);
     assert_eq!(output.status.code(), Some(2));
     assert!(printed.starts_with("TestOne failed"), "{printed}");
-    assert!(printed.contains("print LEAD") && !printed.contains("No invariant was"), "{printed}");
+    assert!(printed.contains("print LEAD") && !printed.contains("No violation was"), "{printed}");
     let [json] = lines(&check(&[("a.log", log)], &["--json"])).try_into().unwrap();
     assert_eq!((&json["ok"], &json["verdict"]), (&json!(false), &json!("cannot-tell")));
 }
@@ -174,4 +174,74 @@ fn a_failure_of_raftbank_test_comes_first_with_its_proof() {
     let (first, _) = printed.split_once("\n\n").unwrap();
     assert!(first.contains("although") && first.contains(" ANSWER "), "{printed}");
     assert!(!printed.contains("RAFTBANK FAILED") && !printed.contains("no violation"), "{printed}");
+}
+
+/// The excerpts were written for this test, and their expected results are model-labelled.
+#[test]
+fn an_excerpt_gets_only_what_the_reader_recognised() {
+    for (name, code, expected) in [
+        ("lost-election-no-outage", 0, "cannot tell whether the cluster could commit before"),
+        ("no-cluster-leader-no-outage", 0, "could commit before 09:01:30."),
+        ("kraft-leader-resigns", 2, "1 led epoch 12; no successor was recognised."),
+        ("kraft-leader-replaced", 0, "2 leads epoch 13 at the end."),
+        ("leader-named-behind-export-prefix", 2, "The last recognised leader is consul-server-1."),
+        ("export-without-pod", 2, "The last recognised leader is n2."),
+        ("late-step-down", 2, "09:00:01  1111aaaa1111aaaa stepped down. (line 1)"),
+        ("consul-leader-changes", 2, "09:04:10  n3 led"),
+        // This file is named after one of the leaders that it announces.
+        ("n2", 2, "09:00:03  n3 led"),
+        ("consul-follower-log-mismatch", 2, "read as HashiCorp Raft"),
+        ("nomad-without-events", 2, "looks like a log of HashiCorp Raft"),
+        ("vault-without-events", 2, "looks like a log of HashiCorp Raft"),
+        ("kafka-renounces", 2, "looks like a log of KRaft"),
+        ("etcd-without-events", 2, "looks like a log of etcd"),
+        ("tikv-without-events", 2, "looks like a log of raft-rs"),
+        ("etcd-handover", 0, "in a planned handover"),
+        ("kraft-handover", 0, "stepped down for a planned shutdown"),
+        ("tikv-handover", 2, "started a planned leadership transfer"),
+    ] {
+        let output = raftbank(&["check", "-v", &format!("tests/data/logs/excerpts/{name}.log")]);
+        let printed = format!("{}{}", text(&output.stdout), text(&output.stderr));
+        assert_eq!(output.status.code(), Some(code), "{name}: {printed}");
+        assert!(printed.contains(expected), "{name}: {printed}");
+        for wrong in ["no outage", "no line names", "print ", "timer"] {
+            assert!(!printed.to_lowercase().contains(wrong), "{name}: {printed}");
+        }
+    }
+}
+
+fn full_report(log: &[u8]) -> String {
+    String::from_utf8(check(&[("a.log", log)], &["-v"]).stdout).unwrap()
+}
+
+#[test]
+fn a_planned_handover_gets_no_advice_about_timers() {
+    let run = |form| raftbank(&["run", "tests/data/logs/planned_handovers.txt", form]).stdout;
+    let [printed, traced] = ["--lines", "--trace"].map(run);
+    for log in [&printed, &traced] {
+        let report = full_report(log);
+        assert!(report.contains("There were 3 planned handovers."), "{report}");
+    }
+
+    // Earlier releases printed no line for a handover.
+    let unmarked = text(&printed).replace("HANDOVER", "NOTE").into_bytes();
+    for log in [printed, traced, unmarked, fs::read("docs/log-samples/example.log").unwrap()] {
+        let report = full_report(&log);
+        assert!(!report.contains("timer") && !report.contains("timed out"), "{report}");
+    }
+}
+
+#[test]
+fn a_failed_handover_does_not_explain_a_later_change_of_leader() {
+    for end in ["200 CRASH S1", "3000 FOLLOW S1 term=2"] {
+        let log = format!("1 LEAD S1 term=1\n100 HANDOVER S1 -> S2\n{end}\n3010 LEAD S3 term=2\n");
+        let report = full_report(log.as_bytes());
+        assert!(report.contains("changed once") && !report.contains("planned"), "{report}");
+    }
+}
+
+#[test]
+fn a_failure_that_the_tester_recorded_is_not_doubted() {
+    let report = full_report(&fs::read("tests/released/610e3e1/test/failure.log").unwrap());
+    assert!(report.contains("key 0 does not exist") && !report.contains("Cannot tell"), "{report}");
 }
