@@ -3,13 +3,19 @@
 //! The user edits a script of the paper's Figure 2, and [`search`] runs it. This module reads the
 //! script from a file or a link, and prints the failing run step by step.
 
+use crate::support::interrupt::{self, Interrupt, PARTIAL};
+use crate::support::names;
+use crate::support::open_run::display_name;
+use crate::support::playable::{self, PlayableError};
 use crate::support::source::{self, SourceError};
 use crate::support::terminal::{self, Progress, errln};
 use clap::Args;
 use raftbank::input::{Fragment, repair_fragment};
 use raftbank_change::{
-    FIGURE_2, Failure, LIMITS, LinkError, Mistake, Moment, Report, script_of_link, search,
+    FIGURE_2, Failure, LIMITS, LinkError, Mistake, Moment, Report, SUGGESTIONS, script_of_link,
+    search,
 };
+use raftbank_text::thousands;
 use serde_json::json;
 use std::process::ExitCode;
 
@@ -37,8 +43,12 @@ pub struct Arguments {
 enum ChangeError {
     #[error("cannot read it: {0}")]
     Source(#[from] SourceError),
+    #[error(transparent)]
+    OtherLink(#[from] PlayableError),
     #[error("cannot open the link: {0}")]
     Link(#[from] LinkError),
+    #[error("there is no prepared change of that name. Did you mean '{0}'?")]
+    Misspelt(&'static str),
     #[error(transparent)]
     Mistake(#[from] Mistake),
 }
@@ -49,16 +59,18 @@ pub fn main(arguments: &Arguments) -> ExitCode {
         terminal::print(FIGURE_2);
         return ExitCode::SUCCESS;
     };
-    let mut progress = Progress::start("searching");
-    let report = read(file)
-        .and_then(|script| Ok(search(&script, arguments.seed, |now| progress.update(now.done))?));
+    let script = read(file);
+    let interrupt = Interrupt::catch();
+    let report = script.and_then(|script| Ok(search_or_exit(&script, arguments, &interrupt)?));
     let (output, code) = match report {
         Ok(report) => {
             let code = if report.failure.is_some() { FAILURE } else { NO_FAILURE };
             (if arguments.json { as_json(&report) } else { as_text(&report) }, code)
         }
         Err(error) => {
-            errln!("{}: {error}", raftbank::base::quote(file));
+            let name =
+                link_code(file).map_or_else(|| display_name(file), |_| "the link".to_owned());
+            errln!("{name}: {error}");
             let line = if let ChangeError::Mistake(mistake) = &error { mistake.line } else { None };
             let json = json!({ "error": error.to_string(), "line": line });
             (if arguments.json { format!("{json}\n") } else { String::new() }, UNREADABLE)
@@ -66,24 +78,66 @@ pub fn main(arguments: &Arguments) -> ExitCode {
     };
     // The exit code is the verdict, even if nobody reads the run to its end.
     terminal::try_print(&output);
+    interrupt.finish();
     ExitCode::from(code)
+}
+
+/// Searches. At Ctrl-C, it prints the result so far and ends the program.
+fn search_or_exit(
+    script: &str,
+    arguments: &Arguments,
+    interrupt: &Interrupt,
+) -> Result<Report, Mistake> {
+    let mut progress = Progress::start("searching");
+    let mut passed = 0;
+    search(script, arguments.seed, |now| {
+        progress.update(now.done);
+        // The count includes the run that is under way, and later those that shorten a failure.
+        if !now.has_failure {
+            passed = now.runs.saturating_sub(1);
+        }
+        if interrupt.has_come() {
+            terminal::try_print(&so_far(arguments, passed, now.has_failure));
+            interrupt::exit();
+        }
+    })
+}
+
+/// Formats a partial result.
+fn so_far(arguments: &Arguments, passed: u64, has_failure: bool) -> String {
+    let headline = if has_failure {
+        format!("{PARTIAL} A run has failed, but is not yet shortened or explained.")
+    } else {
+        format!("{PARTIAL} Runs without a failure so far: {}.", thousands(passed))
+    };
+    let json = json!({
+        "interrupted": true, "seed": arguments.seed, "headline": headline,
+        "searched": { "runs": passed }, "has_failure": has_failure,
+    });
+    if arguments.json { format!("{json}\n") } else { headline + "\n" }
 }
 
 /// Returns the script that an argument holds as a link, or names as a file.
 fn read(argument: &str) -> Result<String, ChangeError> {
     if let Some(code) = link_code(argument) {
-        return Ok(script_of_link(&code)?);
+        return follow(&code);
     }
-    source::refuse_homework(argument)?;
-    let text = match argument {
-        "-" => source::read_input(std::io::stdin())?,
-        _ => source::read_file(argument)?,
-    };
+    playable::refuse_homework(argument)?;
+    let text = source::read_file(argument)?;
     // A script may have a link in a comment, but isn't one word.
     match link_code(&text) {
-        Some(code) if text.split_whitespace().count() == 1 => Ok(script_of_link(&code)?),
+        Some(code) if text.split_whitespace().count() == 1 => follow(&code),
         _ => Ok(text),
     }
+}
+
+/// Returns the script that a link's code holds or names.
+fn follow(code: &str) -> Result<String, ChangeError> {
+    let known = SUGGESTIONS.iter().map(|change| change.name);
+    script_of_link(code).map_err(|error| match (error, names::closest(code, known)) {
+        (LinkError::UnknownName, Some(name)) => ChangeError::Misspelt(name),
+        (error, _) => error.into(),
+    })
 }
 
 /// Returns the encoded script in an address with `#change=…`, even if the address was wrapped.

@@ -2,10 +2,10 @@
 //!
 //! This reads the files and prints the rows. `raftbank-grade` does the rest, as it does for the page.
 
+use crate::support::interrupt::{Interrupt, PARTIAL};
 use crate::support::terminal::{self, Progress, errln, outln};
-use crate::support::{files, source};
+use crate::support::{columns, files, source};
 use clap::Args;
-use raftbank::base::quote;
 use raftbank::input::Link;
 use raftbank_grade::{CAVEAT, Class, Table};
 use std::error::Error;
@@ -21,8 +21,8 @@ const COLUMN_WIDTH_MAX: usize = 60;
 #[derive(Args)]
 pub struct Arguments {
     /// The links that students handed in, or files that have them: a list, saved mail, or a form's
-    /// export as CSV. '-' reads standard input. Quote each link, because the shell takes an '&' for
-    /// a command.
+    /// export as CSV. A folder stands for the files in it and below it, and '-' reads standard
+    /// input. Quote each link, because the shell takes an '&' for a command.
     #[arg(value_name = "LINK or FILE", required = true)]
     sources: Vec<String>,
     /// Prints the rows as CSV, for a spreadsheet.
@@ -34,21 +34,13 @@ pub struct Arguments {
 pub fn main(arguments: &Arguments) -> ExitCode {
     // Every argument gets at least one row, even if it is unreadable, so that no work goes missing.
     let mut class = Class::default();
-    let sources = arguments.sources.iter().flat_map(|argument| expand(argument));
-    for (number, argument) in (1..).zip(sources) {
-        let position = format!("link {number}");
-        if Link::find(&argument).is_some() {
-            class.add_link(&position, &argument);
-        } else if let Err(why) = add_file(&mut class, &argument) {
-            let name = quote(&argument);
-            let why =
-                format!("'{name}' is not a link to a lesson, and cannot be read as a file: {why}");
-            class.add_unreadable(&position, &why);
-        }
+    for (number, argument) in (1..).zip(&arguments.sources) {
+        add_argument(&mut class, &format!("link {number}"), argument);
     }
 
+    let interrupt = Interrupt::catch();
     let mut progress = Progress::start("grading");
-    while !class.advance(STEPS_PER_UPDATE) {
+    while !class.advance(STEPS_PER_UPDATE) && !interrupt.has_come() {
         class.supply_built_in();
         let (done, all) = class.progress();
         progress.update(done as f64 / all as f64);
@@ -68,25 +60,43 @@ pub fn main(arguments: &Arguments) -> ExitCode {
     if unread > 0 {
         errln!("{unread} of {} could not be read.", rows.len());
     }
+    let (done, all) = class.progress();
+    if done < all {
+        errln!("{PARTIAL} It covers {done} of {all} rows. The others say 'waiting'.");
+    }
+    interrupt.finish();
     ExitCode::from(u8::from(unread > 0))
 }
 
-/// Replaces a file pattern by its matches. A link may contain `?` or `*` too, and stays as it is.
-fn expand(argument: &str) -> Vec<String> {
+/// Adds the rows of a link, a file or a folder. `position` names a row that comes from no file.
+fn add_argument(class: &mut Class, position: &str, argument: &str) {
+    // A link may contain `?` or `*`, so it must be recognised before a file pattern is.
     if Link::find(argument).is_some() {
-        return vec![argument.to_owned()];
+        return class.add_link(position, argument);
     }
-    files::expand(Path::new(argument)).iter().map(|path| path.display().to_string()).collect()
+    let paths = match files::find(Path::new(argument), None) {
+        Ok(paths) => paths,
+        Err(why) => return class.add_unreadable(&source::name(argument), &why.to_string()),
+    };
+    for path in paths {
+        let Err(why) = add_file(class, &path) else { continue };
+        let name = source::name(&path);
+        // Only an argument that names no file may have been meant as a link.
+        if path.exists() || source::is_stdin(&path) {
+            class.add_unreadable(&name, &why.to_string());
+        } else {
+            let why =
+                format!("'{name}' is not a link to a lesson, and cannot be read as a file: {why}");
+            class.add_unreadable(position, &why);
+        }
+    }
 }
 
-fn add_file(class: &mut Class, path: &str) -> Result<(), Box<dyn Error>> {
-    let bytes = match path {
-        "-" => source::read_bytes(std::io::stdin())?,
-        _ => source::read_bytes(source::open(path)?)?,
-    };
-    class.add(path, &raftbank_grade::decode(&bytes)?);
+fn add_file(class: &mut Class, path: &Path) -> Result<(), Box<dyn Error>> {
+    let bytes = source::read_bytes(path)?;
+    class.add(&path.to_string_lossy(), &raftbank_grade::decode(&bytes)?);
     if let Some(note) = raftbank_grade::encoding_note(&bytes) {
-        errln!("{path}: {note}");
+        errln!("{}: {note}", source::name(path));
     }
     Ok(())
 }
@@ -100,7 +110,6 @@ fn print(table: &Table) {
     };
     let widths: Vec<usize> = (0..table.heading.len()).map(width).collect();
     for line in lines() {
-        let cells = line.iter().zip(&widths).map(|(cell, width)| format!("{cell:<width$}"));
-        outln!("{}", cells.collect::<Vec<_>>().join("  ").trim_end());
+        outln!("{}", columns::line(line, &widths));
     }
 }

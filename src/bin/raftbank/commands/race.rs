@@ -4,6 +4,7 @@
 //! succeed is printed beside the exact probability from the formula of Grunspan and Pérez-Marco
 //! ("Double spend races").
 
+use crate::support::interrupt::{Interrupt, PARTIAL};
 use crate::support::terminal::{Progress, errln, outln};
 use clap::Args;
 use raftbank::nakamoto::{Attack, Race, RaceSettings};
@@ -45,25 +46,38 @@ pub fn main(arguments: &Arguments) -> ExitCode {
             return ExitCode::from(2);
         }
     };
+
+    // Ctrl-C is looked at after an attack, so that there is always a rate to print.
+    let interrupt = Interrupt::catch();
     let mut race = Race::new(settings, arguments.seed);
     let mut progress = Progress::start("racing");
     for trial in 1..=arguments.trials {
         race.run_attack();
+        if interrupt.has_come() {
+            break;
+        }
         progress.update(trial as f64 / arguments.trials as f64);
     }
+
+    let is_partial = race.tally().trials() < arguments.trials;
     if arguments.json {
-        print_json(&race, arguments.seed)
+        print_json(&race, arguments.seed, is_partial);
     } else {
-        print_text(&race)
+        print_text(&race);
+        if is_partial {
+            let [done, all] = [race.tally().trials(), arguments.trials].map(thousands);
+            outln!("\n{PARTIAL} It covers {done} of {all} attacks.");
+        }
     }
+    interrupt.finish();
     ExitCode::SUCCESS
 }
 
-fn print_json(race: &Race, seed: u64) {
+fn print_json(race: &Race, seed: u64, is_partial: bool) {
     let settings = race.settings();
     let tally = race.tally();
     let interval = race.tally().interval();
-    let result = json!({
+    let mut result = json!({
         "share": settings.share(),
         "confirmations": settings.confirmations(),
         "seed": seed,
@@ -72,6 +86,9 @@ fn print_json(race: &Race, seed: u64) {
         "interval_95": [interval.start(), interval.end()],
         "formula": settings.formula(),
     });
+    if is_partial {
+        result["interrupted"] = true.into();
+    }
     outln!("{result}");
 }
 

@@ -6,7 +6,7 @@
 
 use crate::support::open_run::{Opened, Print, display_name, replay};
 use crate::support::terminal::{self, errln, outln};
-use crate::support::{evidence, solution, source, trace};
+use crate::support::{evidence, playable, solution, trace};
 use clap::Args;
 use raftbank::base::verdict::Verdict;
 use raftbank::scenario::library::{Chapter, core_path};
@@ -23,7 +23,8 @@ use std::process::ExitCode;
 #[derive(Args)]
 pub struct Arguments {
     /// A run as the page exports it, a link to one, a scenario as text, or a scenario of the
-    /// library by its name. The link of a solved challenge is graded again.
+    /// library by its name; '-' reads standard input. The link of a solved challenge is graded
+    /// again.
     #[arg(value_name = "FILE or LINK", required_unless_present = "list")]
     file: Option<String>,
     /// Prints every event with the state of its server, as lines of JSON.
@@ -89,7 +90,7 @@ fn list() {
 
 /// Plays what the argument names. Returns true if every run passed.
 fn play(file: &str, arguments: &Arguments) -> Result<bool, Box<dyn Error>> {
-    let (text, options) = source::read_playable(file)?;
+    let (text, options) = playable::read(file)?;
     if let Some(code) = options.solution {
         return grade(&text, &code, arguments);
     }

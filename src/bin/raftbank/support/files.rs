@@ -3,6 +3,7 @@
 //! Unix shells expand patterns such as `*.log`, but those of Windows leave that to the program. Only
 //! arguments that name files are expanded, so `*` and `?` are safe in all others.
 
+use super::source;
 use std::io;
 use std::path::{Path, PathBuf};
 use walkdir::WalkDir;
@@ -26,11 +27,11 @@ pub enum FindError {
 
 /// Returns the files that an argument names, in the order of their names. An `extension` selects
 /// among the files of a folder. A file that is named directly is always returned, even if it is
-/// missing.
+/// missing, and so is `-`.
 pub fn find(argument: &Path, extension: Option<&'static str>) -> Result<Vec<PathBuf>, FindError> {
     let mut files = Vec::new();
     for path in expand(argument) {
-        if path.is_dir() {
+        if path.is_dir() && !source::is_stdin(&path) {
             files.extend(files_in(&path, extension)?);
         } else if is_pattern(&path) {
             return Err(FindError::NoMatch);
@@ -43,7 +44,7 @@ pub fn find(argument: &Path, extension: Option<&'static str>) -> Result<Vec<Path
 
 /// Returns the matches of a pattern on Windows. As in a Unix shell, an argument that matches nothing
 /// is returned unchanged.
-pub fn expand(argument: &Path) -> Vec<PathBuf> {
+fn expand(argument: &Path) -> Vec<PathBuf> {
     #[cfg(windows)]
     if is_pattern(argument) {
         let matches = matches_of(&argument.to_string_lossy());

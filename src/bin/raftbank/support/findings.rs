@@ -3,13 +3,14 @@
 //! The swarm makes one random run with faults for each seed. A run that fails is shrunk: actions
 //! are removed for as long as it still fails.
 
-use crate::support::seed_thread::with_seed;
+use crate::support::interrupt::Interrupt;
+use crate::support::seed_thread::{unless_interrupted, with_seed};
 use crate::support::terminal::{errln, outln};
 use raftbank::base::{Revision, Rule};
 use raftbank::scenario::to_text;
 use raftbank::sim::run::OPEN_END;
 use raftbank::sim::shrink::{Shrunk, shrink};
-use raftbank::sim::swarm::{Failure, FailureKind, Report, Situation};
+use raftbank::sim::swarm::{Failure, FailureKind, FailureReason, Report, Situation};
 use serde_json::json;
 use std::collections::BTreeMap;
 use std::fs;
@@ -63,14 +64,17 @@ impl Totals {
     }
 
     /// Prints the totals.
-    pub fn print(&self, as_json: bool) {
+    pub fn print(&self, as_json: bool, is_interrupted: bool) {
         let Self { passed, failed, events, virtual_us } = self;
         if as_json {
-            outln!(
-                "{}",
-                json!({ "summary": true, "passed": passed, "failed": failed, "events": events,
-                        "virtual_us": virtual_us })
-            );
+            let mut line = json!({
+                "summary": true, "passed": passed, "failed": failed, "events": events,
+                "virtual_us": virtual_us,
+            });
+            if is_interrupted {
+                line["interrupted"] = true.into();
+            }
+            outln!("{line}");
         } else {
             outln!("{events} events checked in {} s of virtual time", virtual_us / 1_000_000);
             outln!("{passed} passed, {failed} failed");
@@ -111,27 +115,48 @@ impl SituationCounts {
     }
 }
 
-/// Prints the result of one seed. A failing run is shrunk and saved first. Shrinking replays it at
+/// Prints the result of one seed. A failing run is also shrunk and saved. Shrinking replays it at
 /// most `executions` times, and the files go into the folder `out`.
-pub fn print(outcome: &Outcome, as_json: bool, out: &Path, executions: u32) {
-    match outcome {
-        Outcome::Passed(report) if as_json => outln!("{}", passed(report)),
-        Outcome::Passed(_) => {}
-        Outcome::Failed(failure) => {
-            let shrunk = with_seed(failure.seed, || shrink(failure, executions));
-            let files = with_seed(failure.seed, || save(out, failure, &shrunk));
-            if as_json {
-                outln!("{}", failed(failure, &shrunk, files.as_deref()));
-            } else {
-                outln!("seed {} failed: {}", failure.seed, failure.wrong);
-                let from = failure.run.actions.len();
-                let to = shrunk.run.actions.len();
-                outln!("  shrunk from {from} actions to {to}, {} events", shrunk.events);
-                files.iter().for_each(|file| outln!("  the run: {}", file.display()));
-                print_reproduction(failure);
-            }
-        }
+pub fn print(outcome: &Outcome, as_json: bool, out: &Path, executions: u32, interrupt: &Interrupt) {
+    let failure = match outcome {
+        Outcome::Passed(report) if as_json => return outln!("{}", passed(report)),
+        Outcome::Passed(_) => return,
+        Outcome::Failed(failure) => failure,
+    };
+
+    // Shrinking can take minutes, so a reader learns of the failure before it.
+    if !as_json {
+        outln!("seed {} failed: {}", failure.seed, reason(&failure.wrong));
     }
+    let shrunk = shrink_unless_interrupted(failure, executions, interrupt);
+    let file = with_seed(failure.seed, || save(out, failure, shrunk.as_ref()));
+    if as_json {
+        return outln!("{}", failed(failure, shrunk.as_ref(), file.as_deref()));
+    }
+    let from = failure.run.actions.len();
+    match shrunk {
+        Some(Shrunk { run, events, .. }) => {
+            outln!("  shrunk from {from} actions to {}, {events} events", run.actions.len());
+        }
+        None => outln!("  not shrunk: {from} actions, {} events", failure.events),
+    }
+    file.iter().for_each(|file| outln!("  the run: {}", file.display()));
+    print_reproduction(failure);
+}
+
+/// Shrinks a failing run with at most `executions` replays. Returns nothing after Ctrl-C.
+pub fn shrink_unless_interrupted(
+    failure: &Failure,
+    executions: u32,
+    interrupt: &Interrupt,
+) -> Option<Shrunk> {
+    let failure = failure.clone();
+    unless_interrupted(failure.seed, interrupt, move || shrink(&failure, executions))
+}
+
+/// Words a failure. The text of a violation begins with its invariant's name already.
+fn reason(wrong: &FailureReason) -> String {
+    if wrong.why.starts_with(wrong.kind.name()) { wrong.why.clone() } else { wrong.to_string() }
 }
 
 /// Prints the command that reproduces a failure.
@@ -158,24 +183,33 @@ fn passed(report: &Report) -> serde_json::Value {
     line
 }
 
-fn failed(failure: &Failure, shrunk: &Shrunk, file: Option<&Path>) -> serde_json::Value {
-    json!({
+fn failed(failure: &Failure, shrunk: Option<&Shrunk>, file: Option<&Path>) -> serde_json::Value {
+    let actions = failure.run.actions.len();
+    let mut line = json!({
         "seed": failure.seed, "passed": false, "property": failure.wrong.kind.name(),
         "why": failure.wrong.why, "events": failure.events, "virtual_us": failure.run.until.0,
-        "actions": failure.run.actions.len(), "shrunk_actions": shrunk.run.actions.len(),
-        "shrunk_events": shrunk.events, "run": file,
-    })
+        "actions": actions,
+        "shrunk_actions": shrunk.map_or(actions, |shrunk| shrunk.run.actions.len()),
+        "shrunk_events": shrunk.map_or(failure.events, |shrunk| shrunk.events),
+        "run": file,
+    });
+    if shrunk.is_none() {
+        line["interrupted"] = true.into();
+    }
+    line
 }
 
-/// Saves a failing run, its shrunk form, and that form as scenario text. Returns the path of the
-/// shrunk run, which the page and `raftbank run` open.
-fn save(folder: &Path, failure: &Failure, shrunk: &Shrunk) -> Option<PathBuf> {
+/// Saves a failing run and, if it was shrunk, that form as a run and as scenario text. Returns the
+/// path of the shorter run, which the page and `raftbank run` open.
+fn save(folder: &Path, failure: &Failure, shrunk: Option<&Shrunk>) -> Option<PathBuf> {
     let name = |ending: &str| folder.join(format!("seed-{}{ending}", failure.seed));
-    let file = name(".min.json");
-    let written = fs::create_dir_all(folder)
-        .and_then(|()| fs::write(name(".json"), failure.run.to_json()))
-        .and_then(|()| fs::write(name(".txt"), scenario_text(shrunk)))
-        .and_then(|()| fs::write(&file, shrunk.run.to_json()));
+    let file = name(if shrunk.is_some() { ".min.json" } else { ".json" });
+    let written = fs::create_dir_all(folder).and_then(|()| {
+        fs::write(name(".json"), failure.run.to_json())?;
+        let Some(shrunk) = shrunk else { return Ok(()) };
+        fs::write(name(".txt"), scenario_text(shrunk))?;
+        fs::write(&file, shrunk.run.to_json())
+    });
     match written {
         Ok(()) => Some(file),
         Err(error) => {
@@ -189,7 +223,7 @@ fn save(folder: &Path, failure: &Failure, shrunk: &Shrunk) -> Option<PathBuf> {
 /// because replaying that step would panic again.
 fn scenario_text(shrunk: &Shrunk) -> String {
     let mut run = shrunk.run.clone();
-    let claim = shrunk.wrong.to_string();
+    let claim = reason(&shrunk.wrong);
     if shrunk.wrong.kind == FailureKind::Assertion {
         run.steps = run.steps.saturating_sub(1);
         run.until = OPEN_END;
@@ -201,23 +235,12 @@ fn scenario_text(shrunk: &Shrunk) -> String {
     }
 }
 
-/// Formats a row of the table that `--prove` prints: with `rule` switched off, how many seeds from
-/// `from` on it took to find a violation, and how small the shrunk run is.
-pub fn row(rule: Rule, from: u64, tried: u64, found: Option<&Failure>, executions: u32) -> String {
-    let Some(failure) = found else { return format!("| {rule} | none of {tried} | | | | |") };
-    let Shrunk { run, events, .. } = with_seed(failure.seed, || shrink(failure, executions));
-    let seeds = failure.seed - from + 1;
-    let violated = failure.wrong.kind.name();
-    let servers = run.config.servers;
-    format!("| {rule} | {seeds} | {violated} | {} | {events} | {servers} |", run.actions.len())
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
     use raftbank::base::Rules;
     use raftbank::scenario::{Scenario, play_exactly};
-    use raftbank::sim::swarm::{FailureReason, sample};
+    use raftbank::sim::swarm::sample;
 
     fn shrunk(kind: FailureKind) -> Shrunk {
         let run = sample(3, Rules::ALL_ON);

@@ -10,6 +10,9 @@ use std::process;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering::SeqCst};
 
+/// The sentence that marks a result as incomplete.
+pub const PARTIAL: &str = "Interrupted, so this result is partial.";
+
 /// What shells report for a program that SIGINT ended.
 const INTERRUPTED: i32 = 130;
 
@@ -34,6 +37,13 @@ impl Interrupt {
 
     pub fn has_come(&self) -> bool {
         self.0.load(SeqCst)
+    }
+
+    /// Stops catching Ctrl-C, and calls [`exit`] if it has come.
+    pub fn finish(self) {
+        if self.0.swap(true, SeqCst) {
+            exit();
+        }
     }
 }
 

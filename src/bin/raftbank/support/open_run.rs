@@ -5,6 +5,7 @@
 //! *engine revision* is a version of the simulator's behaviour. Older ones are kept, so that the
 //! runs of earlier releases still replay exactly.
 
+use super::source;
 use super::terminal::Progress;
 use raftbank::input::{Kind, Link};
 use raftbank::scenario::{Preparation, Scenario, ScenarioError, Statement};
@@ -16,8 +17,8 @@ use std::error::Error;
 pub const STEPS_PER_UPDATE: u64 = 1000;
 
 /// Returns the name of an argument in a message. A link is too long to repeat.
-pub fn display_name(argument: &str) -> &str {
-    if is_link(argument) { "the link" } else { argument }
+pub fn display_name(argument: &str) -> String {
+    if is_link(argument) { "the link".to_owned() } else { source::name(argument) }
 }
 
 fn is_link(argument: &str) -> bool {
@@ -46,7 +47,8 @@ impl Opened {
         if Kind::of(text) != Kind::Run {
             return Ok(play_scenario(text)?);
         }
-        let claim = format!("The run of {}.", if is_link(file) { "a link" } else { file });
+        let origin = if is_link(file) { "a link".to_owned() } else { source::name(file) };
+        let claim = format!("The run of {origin}.");
         Ok(Self::stored(Run::from_json(text)?, claim))
     }
 

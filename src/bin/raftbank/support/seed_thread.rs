@@ -4,22 +4,54 @@
 //! aborts at one, and nothing catches a stack overflow. Rust names the thread in both cases, so
 //! each seed runs on a thread that is named after it.
 
+use crate::support::interrupt::Interrupt;
 use crate::support::terminal::{errln, outln};
 use raftbank::sim::swarm::FailureKind;
 use serde_json::json;
 use std::collections::BTreeSet;
 use std::sync::Mutex;
+use std::sync::mpsc::{RecvTimeoutError, channel};
+use std::time::Duration;
 use std::{panic, process, thread};
 
 const NAME_PREFIX: &str = "seed ";
 
+const POLL_INTERVAL: Duration = Duration::from_millis(20);
+
 /// Does the work for a seed on a thread with its name, and waits for the result.
 pub fn with_seed<T: Send>(seed: u64, work: impl FnOnce() -> T + Send) -> T {
     thread::scope(|scope| {
-        let builder = thread::Builder::new().name(format!("{NAME_PREFIX}{seed}"));
-        let worker = builder.spawn_scoped(scope, work).expect("a thread can be started");
+        let worker = builder(seed).spawn_scoped(scope, work).expect("a thread can be started");
         worker.join().unwrap_or_else(|panic| panic::resume_unwind(panic))
     })
+}
+
+/// Like [`with_seed`], but stops waiting at Ctrl-C. The work then goes on until the program ends.
+pub fn unless_interrupted<T: Send + 'static>(
+    seed: u64,
+    interrupt: &Interrupt,
+    work: impl FnOnce() -> T + Send + 'static,
+) -> Option<T> {
+    if interrupt.has_come() {
+        return None;
+    }
+    // Nothing is sent: the channel closes when the work returns or panics.
+    let (running, ended) = channel::<()>();
+    let worker = builder(seed).spawn(move || {
+        let _running = running;
+        work()
+    });
+    let worker = worker.expect("a thread can be started");
+    while ended.recv_timeout(POLL_INTERVAL) == Err(RecvTimeoutError::Timeout) {
+        if interrupt.has_come() {
+            return None;
+        }
+    }
+    Some(worker.join().unwrap_or_else(|panic| panic::resume_unwind(panic)))
+}
+
+fn builder(seed: u64) -> thread::Builder {
+    thread::Builder::new().name(format!("{NAME_PREFIX}{seed}"))
 }
 
 /// Prints each place that panics once: shrinking a run repeats its panic hundreds of times. Where

@@ -19,7 +19,7 @@ use std::process::ExitCode;
 #[derive(Args)]
 pub struct Arguments {
     /// Receipts and server disks saved from the page, or the files of 'raftbank run --evidence'. A
-    /// folder stands for the .json files in it and below it.
+    /// folder stands for the .json files in it and below it, and '-' reads standard input.
     #[arg(required = true, value_name = "FILE")]
     files: Vec<PathBuf>,
     /// Prints the result as one line of JSON.
@@ -37,7 +37,9 @@ pub fn main(arguments: &Arguments) -> ExitCode {
     // JSON results must keep the order of the arguments.
     if !arguments.json {
         inputs.sort_by(|(one, _), (other, _)| one.cmp(other));
-        inputs.dedup_by(|(one, _), (other, _)| one == other);
+        inputs.dedup_by(|(name, content), (other_name, other_content)| {
+            name == other_name && content.is_ok() == other_content.is_ok()
+        });
     }
     let (names, excerpts): (Vec<_>, Vec<_>) = inputs.into_iter().unzip();
     let report = Report::of(&excerpts);
@@ -57,10 +59,9 @@ pub fn main(arguments: &Arguments) -> ExitCode {
 /// Returns the name and the content of each file that an argument names. An argument that names none
 /// counts as one unreadable file, so that the verdict cannot pass over it.
 fn read_all(argument: &Path) -> Vec<(String, Result<Excerpt, NoProof>)> {
-    let name = |path: &Path| path.display().to_string();
     match files::find(argument, Some("json")) {
-        Ok(paths) => paths.iter().map(|path| (name(path), read(path))).collect(),
-        Err(error) => vec![(name(argument), Err(NoProof::Unreadable(error.to_string())))],
+        Ok(paths) => paths.iter().map(|path| (source::name(path), read(path))).collect(),
+        Err(error) => vec![(source::name(argument), Err(NoProof::Unreadable(error.to_string())))],
     }
 }
 

@@ -4,7 +4,6 @@ use crate::support::files::{self, FindError};
 use crate::support::source::{self, SourceError};
 use raftbank::logs::{FileSet, Log, MAX_BYTES, Options, Pattern, PatternError, Unusable};
 use serde_json::json;
-use std::fs::File;
 use std::io::{self, Read};
 use std::path::{MAIN_SEPARATOR, Path, PathBuf};
 
@@ -12,13 +11,11 @@ const PIECE_BYTES: usize = 1 << 20;
 
 #[derive(Debug, thiserror::Error)]
 pub enum Error {
-    #[error("{}: {}", .0.display(), .1)]
-    Io(PathBuf, io::Error),
-    #[error("{}: {}", .0.display(), .1)]
+    #[error("{}: {}", source::name(.0), .1)]
     Find(PathBuf, FindError),
-    #[error("{}: {}", .0.display(), .1)]
+    #[error("{}: {}", source::name(.0), .1)]
     Read(PathBuf, SourceError),
-    #[error("{}: {}", .0.display(), .1)]
+    #[error("{}: {}", source::name(.0), .1)]
     Pattern(PathBuf, PatternError),
     #[error("{0}: {1}")]
     Unusable(String, Unusable),
@@ -27,7 +24,7 @@ pub enum Error {
 impl Error {
     pub fn unusable(paths: &[PathBuf], why: Unusable) -> Self {
         let name = match paths {
-            [path] => path.display().to_string(),
+            [path] => source::name(path),
             paths => format!("{} files", paths.len()),
         };
         Self::Unusable(name, why)
@@ -41,12 +38,8 @@ impl Inputs {
     pub fn find(paths: &[PathBuf]) -> Result<Self, Error> {
         let mut inputs = Vec::new();
         for path in paths {
-            if path.as_os_str() == "-" {
-                inputs.push(path.clone());
-            } else {
-                let found = files::find(path, None);
-                inputs.extend(found.map_err(|error| Error::Find(path.clone(), error))?);
-            }
+            let found = files::find(path, None);
+            inputs.extend(found.map_err(|error| Error::Find(path.clone(), error))?);
         }
         Ok(Self(inputs))
     }
@@ -57,8 +50,8 @@ impl Inputs {
         let is_shared = |folder: &&Path| self.0.iter().all(|file| file.starts_with(folder));
         let shared = self.0.first().and_then(|first| first.ancestors().skip(1).find(is_shared));
         let name = |file: &PathBuf| {
-            if file.as_os_str() == "-" {
-                return "stdin".to_owned();
+            if source::is_stdin(file) {
+                return source::name(file);
             }
             let relative = shared.and_then(|folder| file.strip_prefix(folder).ok()).unwrap_or(file);
             relative.to_string_lossy().replace(MAIN_SEPARATOR, "/")
@@ -71,8 +64,8 @@ impl Inputs {
         let mut set = FileSet::new(options);
         let mut piece = vec![0; PIECE_BYTES];
         for (path, name) in self.0.iter().zip(self.names()) {
-            let failed = |error| Error::Io(path.clone(), error);
-            let mut input = open(path).map_err(failed)?;
+            let failed = |error| Error::Read(path.clone(), error);
+            let mut input = source::open(path).map_err(failed)?;
             set.begin_file(&name);
             loop {
                 // `push` returns false once the rest of the file is not needed.
@@ -80,7 +73,7 @@ impl Inputs {
                     Ok(length) if length > 0 && set.push(&piece[..length]) => {}
                     Ok(_) => break,
                     Err(error) if error.kind() == io::ErrorKind::Interrupted => {}
-                    Err(error) => return Err(failed(error)),
+                    Err(error) => return Err(failed(error.into())),
                 }
             }
         }
@@ -97,17 +90,13 @@ impl Inputs {
         let mut room = MAX_BYTES + 1;
         for (number, path) in self.0.iter().enumerate() {
             let mut content = Vec::new();
-            let read = open(path).and_then(|file| file.take(room as u64).read_to_end(&mut content));
-            room -= read.map_err(|error| Error::Io(path.clone(), error))?;
+            let read = source::open(path)
+                .and_then(|file| Ok(file.take(room as u64).read_to_end(&mut content)?));
+            room -= read.map_err(|error| Error::Read(path.clone(), error))?;
             files.push((number.to_string(), content));
         }
         Ok(files)
     }
-}
-
-/// A file, or the standard input for `-`.
-fn open(path: &Path) -> io::Result<Box<dyn Read>> {
-    Ok(if path.as_os_str() == "-" { Box::new(io::stdin()) } else { Box::new(File::open(path)?) })
 }
 
 /// Reads the file of `--patterns`.

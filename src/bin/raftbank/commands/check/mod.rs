@@ -20,7 +20,7 @@ const CANNOT_TELL: u8 = 2;
 
 #[derive(Args)]
 pub struct Arguments {
-    /// Logs or folders of logs, plain or in gzip; '-' for the standard input.
+    /// Logs or folders of logs, plain or in gzip; '-' reads standard input.
     #[arg(required = true, value_name = "FILE")]
     files: Vec<PathBuf>,
     /// Maps a word in the log to a kind of line. May be given several times.
@@ -30,7 +30,7 @@ pub struct Arguments {
     /// several times.
     #[arg(long, value_name = "KIND=PATTERN")]
     line: Vec<Pattern>,
-    /// A file with such a pattern on each line.
+    /// A file with such a pattern on each line; '-' reads standard input.
     #[arg(long, value_name = "FILE")]
     patterns: Option<PathBuf>,
     /// Prints the full report: all evidence, the invariants that could not be checked, and the lines

@@ -9,7 +9,7 @@ mod text;
 
 use crate::support::open_run::{Opened, STEPS_PER_UPDATE, display_name, replay};
 use crate::support::terminal::{Progress, errln, outln};
-use crate::support::{solution, source};
+use crate::support::{playable, solution};
 use clap::Args;
 use raftbank::base::verdict::Verdict;
 use raftbank::input::LinkOptions;
@@ -21,8 +21,8 @@ use std::process::ExitCode;
 
 #[derive(Args)]
 pub struct Arguments {
-    /// Whatever 'raftbank run' takes: a run, a link, a scenario or a lesson's name. Or a prepared
-    /// run: double_spend, short_double_spend, three_down or calm_network.
+    /// Whatever 'raftbank run' takes: a run, a link, a scenario, a lesson's name or '-'. Or a
+    /// prepared run: double_spend, short_double_spend, three_down or calm_network.
     #[arg(value_name = "RUN")]
     file: String,
     /// The mean time between two blocks of the longest chain, from 10ms to 600s. The default is
@@ -61,7 +61,7 @@ pub fn main(arguments: &Arguments) -> ExitCode {
 
 fn compare(arguments: &Arguments) -> Result<ExitCode, Box<dyn Error>> {
     // Flags override the settings of a link, which override the defaults.
-    let (text, link) = source::read_playable(&arguments.file)?;
+    let (text, link) = playable::read(&arguments.file)?;
     let [protocol, interval, confirmations] =
         [&link.compare, &link.interval, &link.confirmations].map(Option::as_deref);
     let of_link = Settings::default().with_text(protocol, interval, confirmations)?;

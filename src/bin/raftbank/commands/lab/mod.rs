@@ -5,12 +5,15 @@
 //! answers.
 
 mod json;
+mod question;
 mod text;
 
-use crate::support::source::{SourceError, read_input, refuse_homework};
+use crate::support::playable::{PlayableError, refuse_homework};
+use crate::support::source::{self, SourceError};
 use crate::support::terminal::{self, errln};
 use clap::Args;
-use clap::builder::{PossibleValuesParser, TypedValueParser};
+use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
+use question::Question;
 use raftbank::base::{ServerId, Term};
 use raftbank::input::{Fragment, Link};
 use raftbank_lab::{
@@ -59,8 +62,24 @@ pub struct Arguments {
 
 fn notation() -> impl TypedValueParser<Value = Notation> {
     let find = |key: String| Notation::ALL.iter().copied().find(|notation| notation.key() == key);
-    PossibleValuesParser::new(Notation::ALL.iter().map(|notation| notation.key()))
+    let value = |notation: &Notation| PossibleValue::new(notation.key()).help(meaning(*notation));
+    PossibleValuesParser::new(Notation::ALL.iter().map(value))
         .try_map(move |key| find(key).ok_or("no such notation"))
+}
+
+fn meaning(notation: Notation) -> &'static str {
+    match notation {
+        Notation::Terms => "Each number is a term",
+        Notation::Digits => "Each digit is a term, so 133 is three entries",
+        Notation::Heading => "The first row holds the indexes",
+        Notation::Named => "Only the rows with a name are logs",
+        Notation::IndexTerm => "Each entry is an index, then a term",
+        Notation::TermIndex => "Each entry is a term, then an index",
+        Notation::TermCommand => "Each entry is a term, then a command",
+        Notation::TermCount => "3.2 is the second entry of term 3",
+        Notation::Footer => "The last row is not a log, but a total or the like",
+        _ => "",
+    }
 }
 
 #[derive(Debug, thiserror::Error)]
@@ -69,10 +88,10 @@ enum LabError {
     Ambiguous(Box<[Reading; 2]>),
     #[error(transparent)]
     Read(ReadError),
-    #[error("standard input: {0}")]
+    #[error("stdin: {0}")]
     Source(#[from] SourceError),
     #[error(transparent)]
-    Link(SourceError),
+    Link(PlayableError),
     #[error("there are {logs} logs, more than the cluster’s {size} servers")]
     ClusterTooSmall { logs: usize, size: usize },
     #[error("there is no log for {name}; the servers are {servers}")]
@@ -105,6 +124,8 @@ struct Exercise {
     givens: Givens,
     /// The notation and its description, unless the logs came from a link.
     reading: Option<(Notation, String)>,
+    /// The question that the link asks.
+    link_question: Option<Question>,
     commit: Option<(ServerId, Result<Commit, CommitError>)>,
     repairs: Vec<Repair>,
     message: Option<AppendEntries>,
@@ -115,7 +136,7 @@ struct Exercise {
 pub fn main(arguments: &Arguments) -> ExitCode {
     let answers = match Exercise::solve(arguments) {
         Ok(exercise) if arguments.json => json::answers(&exercise).to_string(),
-        Ok(exercise) => text::answers(&exercise),
+        Ok(exercise) => text::answers(&exercise, &question::in_order(arguments, &exercise)),
         Err(error) => {
             errln!("{error}");
             return ExitCode::from(BAD_INPUT);
@@ -171,7 +192,7 @@ impl Exercise {
     /// Reads the logs. A single argument is a link or a whole table, and several are one log each.
     fn read(arguments: &Arguments) -> Result<Self, LabError> {
         let text = match arguments.logs.as_slice() {
-            [one] if one == "-" => Some(read_input(std::io::stdin())?),
+            [one] if source::is_stdin(one) => Some(source::read_file(one)?),
             [one] if !one.trim().is_empty() => Some(one.clone()),
             _ => None,
         };
@@ -195,13 +216,23 @@ impl Exercise {
         let givens = Givens::from_link(|key| link.get(key));
         let fields = givens.message.as_ref().map(|fields| fields.each_ref().map(String::as_str));
         let message = fields.map(AppendEntries::from_fields).transpose()?;
-        Ok(Self { message, ..Self::new(logs, givens) })
+        let link_question = link.get("ask").and_then(Question::from_key);
+        Ok(Self { link_question, message, ..Self::new(logs, givens) })
     }
 
     fn new(logs: Logs, givens: Givens) -> Self {
         let repairs = Vec::new();
         let deliveries = Vec::new();
-        Self { logs, givens, reading: None, commit: None, repairs, message: None, deliveries }
+        Self {
+            logs,
+            givens,
+            reading: None,
+            link_question: None,
+            commit: None,
+            repairs,
+            message: None,
+            deliveries,
+        }
     }
 
     /// Overrides what the logs' notes or the link gave.

@@ -2,21 +2,24 @@
 //!
 //! Each function answers one question. The sentences come from [`words`], which the page uses too.
 
-use super::Exercise;
+use super::{Exercise, Question};
 use raftbank::base::Index;
 use raftbank_lab::{Election, Logs, Occurrence, Repair, Round, Safety, words};
 
-pub fn answers(exercise: &Exercise) -> String {
+/// Shows how the logs were read, and answers the questions in the given order.
+pub fn answers(exercise: &Exercise, questions: &[Question]) -> String {
     let Exercise { logs, givens, .. } = exercise;
     let mut lines: Vec<_> = exercise.reading.iter().map(|(_, text)| text.clone()).collect();
     lines.extend(table(logs));
     lines.extend([words::cluster(logs), words::assumption(logs)]);
-    lines.extend(election(&Election::new(logs, &givens.down), logs));
-    lines.extend(safety(logs));
-    lines.extend(occurrence(logs));
-    lines.extend(commit(exercise));
-    lines.extend(deliveries(exercise));
-    lines.extend(exercise.repairs.iter().flat_map(|repair| repair_lines(exercise, repair)));
+    lines.extend(questions.iter().flat_map(|question| match question {
+        Question::Election => election(&Election::new(logs, &givens.down), logs),
+        Question::Safety => safety(logs),
+        Question::Occurrence => occurrence(logs),
+        Question::Commit => commit(exercise),
+        Question::Append => deliveries(exercise),
+        Question::Repair => repairs(exercise),
+    }));
     lines.join("\n")
 }
 
@@ -106,6 +109,21 @@ fn deliveries(Exercise { logs, message, deliveries, .. }: &Exercise) -> Vec<Stri
         format!("\nWhat does {name} do with the AppendEntries? {verdict}\n  {reason}")
     };
     deliveries.iter().map(answer).collect()
+}
+
+/// Shows the repairs that the flags ask for, or else the one that the link does.
+fn repairs(exercise: &Exercise) -> Vec<String> {
+    let Exercise { logs, givens, repairs, link_question, .. } = exercise;
+    if repairs.is_empty()
+        && *link_question == Some(Question::Repair)
+        && let (Some(leader), Some(follower)) = (givens.leader, givens.follower)
+    {
+        return match Repair::with_backup(logs, leader, follower, givens.backup) {
+            Ok(repair) => repair_lines(exercise, &repair),
+            Err(why) => vec![format!("\n{}", words::no_repair(logs, &why))],
+        };
+    }
+    repairs.iter().flat_map(|repair| repair_lines(exercise, repair)).collect()
 }
 
 fn repair_lines(Exercise { logs, givens, .. }: &Exercise, repair: &Repair) -> Vec<String> {

@@ -7,12 +7,15 @@
 
 #![expect(clippy::disallowed_types, reason = "time limits and progress use real time")]
 
+mod prove;
+
 use crate::support::findings::{self, Outcome, SituationCounts};
+use crate::support::interrupt::{Interrupt, PARTIAL};
+use crate::support::names;
 use crate::support::seed_thread::{report_panics, with_seed};
 use crate::support::terminal::{errln, outln};
 use clap::Args;
 use raftbank::base::{Revision, Rule, Rules, Span};
-use raftbank::check::RuleEffect;
 use raftbank::sim::shrink;
 use raftbank::sim::swarm::{self, Failure, Options, Report, Situation};
 use std::path::PathBuf;
@@ -46,10 +49,10 @@ pub struct Arguments {
     #[arg(long, conflicts_with = "prove")]
     situations: bool,
     /// The folder for failing runs.
-    #[arg(long, default_value = "target/swarm")]
+    #[arg(long, value_name = "FOLDER", default_value = "target/swarm")]
     out: PathBuf,
     /// Switches a rule off. May be given several times.
-    #[arg(long, value_name = "RULE")]
+    #[arg(long, value_name = "RULE", value_parser = names::rule_parser())]
     rule_off: Vec<Rule>,
     /// Makes servers and clients sign their messages.
     #[arg(long)]
@@ -107,12 +110,18 @@ pub fn parse_seeds(text: &str) -> Result<Seeds, ArgumentError> {
 /// caused no violation.
 pub fn main(arguments: &Arguments) -> ExitCode {
     report_panics(arguments.json);
-    let passed = if arguments.prove { prove(arguments) } else { run_seeds(arguments) };
+    let interrupt = Interrupt::catch();
+    let passed = if arguments.prove {
+        prove::prove(arguments, &interrupt)
+    } else {
+        run_seeds(arguments, &interrupt)
+    };
+    interrupt.finish();
     if passed { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 
 /// Runs the seeds under the chosen rules, and prints the results. Returns true if all passed.
-fn run_seeds(arguments: &Arguments) -> bool {
+fn run_seeds(arguments: &Arguments, interrupt: &Interrupt) -> bool {
     let mut rules = Rules::ALL_ON;
     rules.revision = arguments.revision.unwrap_or_default();
     if arguments.signatures {
@@ -122,50 +131,34 @@ fn run_seeds(arguments: &Arguments) -> bool {
     let mut totals = findings::Totals::default();
     let options = Options { rules, digest: arguments.digest, sought: None };
     let mut situations = SituationCounts::default();
-    search(arguments, &options, arguments.first, |outcome, reached| {
+    search(arguments, &options, arguments.first, interrupt, |outcome, reached| {
         totals.add(outcome);
         situations.add(reached);
-        findings::print(outcome, arguments.json, &arguments.out, arguments.shrink);
+        findings::print(outcome, arguments.json, &arguments.out, arguments.shrink, interrupt);
     });
     if arguments.situations {
         situations.print(arguments.json);
     }
-    totals.print(arguments.json);
-    totals.failed == 0
-}
+    let is_interrupted = interrupt.has_come();
+    totals.print(arguments.json, is_interrupted);
 
-/// For each safety rule, finds the first seed that violates its invariant when the rule is off, and
-/// prints the size of the shrunk run.
-fn prove(arguments: &Arguments) -> bool {
-    outln!("| rule | seeds | violated | actions | events | servers |");
-    outln!("|---|---|---|---|---|---|");
-    let mut are_all_found = true;
-    for rule in Rule::ALL {
-        // The other rules protect only liveness, so there is no violation to find.
-        let RuleEffect::Safety(property) = RuleEffect::of(rule) else { continue };
-        let rules = Rules::ALL_ON.without(rule);
-        let options = Options { rules, digest: false, sought: Some(property) };
-        // Outcomes arrive in any order, so the lowest failing seed is kept.
-        let mut first: Option<Failure> = None;
-        search(arguments, &options, true, |outcome, _| {
-            let Outcome::Failed(failure) = outcome else { return };
-            if first.as_ref().is_none_or(|first| failure.seed < first.seed) {
-                first = Some(failure.clone());
-            }
-        });
-        are_all_found &= first.is_some();
-        let Seeds { first: from, end } = arguments.seeds;
-        outln!("{}", findings::row(rule, from, end - from, first.as_ref(), arguments.shrink));
+    // Seeds are taken in order and always finished, so those that ran have no gaps.
+    if is_interrupted && !arguments.json {
+        let Seeds { first, end } = arguments.seeds;
+        let reached = first + totals.passed + totals.failed;
+        outln!("{PARTIAL} It covers the seeds {first}..{reached} of {first}..{end}.");
     }
-    are_all_found
+    totals.failed == 0
 }
 
 /// Runs seeds in parallel, and passes each outcome to `each` as it arrives, with its situations if
 /// they were requested. With `until_failure`, every seed below the first failing one is still run.
+/// After Ctrl-C, the seeds that have begun are finished.
 fn search(
     arguments: &Arguments,
     options: &Options,
     until_failure: bool,
+    interrupt: &Interrupt,
     mut each: impl FnMut(&Outcome, &[Situation]),
 ) {
     let jobs = arguments.jobs.map_or_else(processors, usize::from).max(1);
@@ -188,8 +181,8 @@ fn search(
         for _ in 0..jobs {
             let sender = sender.clone();
             let next = &next;
-            let stop = &stop;
-            scope.spawn(move || work(next, end, stop, run, &sender));
+            let must_stop = || stop.load(Ordering::Relaxed) || interrupt.has_come();
+            scope.spawn(move || work(next, end, must_stop, run, &sender));
         }
 
         // The loop below ends when the last sender is gone, so only the workers may hold one.
@@ -224,11 +217,11 @@ fn processors() -> usize {
 fn work(
     next: &AtomicU64,
     end: u64,
-    stop: &AtomicBool,
+    must_stop: impl Fn() -> bool,
     run: impl Fn(u64) -> (Result<Report, Failure>, Vec<Situation>) + Sync,
     outcomes: &Sender<(Outcome, Vec<Situation>)>,
 ) {
-    while !stop.load(Ordering::Relaxed) {
+    while !must_stop() {
         // The counter stops at the end, which may be the largest number.
         let advance = |seed: u64| (seed < end).then(|| seed + 1);
         let Ok(seed) = next.try_update(Ordering::Relaxed, Ordering::Relaxed, advance) else {

@@ -1,0 +1,138 @@
+//! Reads the run or scenario that an argument names: a file, a link, or a lesson of the library.
+//!
+//! A link is an address of Raftbank's page, whose fragment holds or names what to open. A *run* is
+//! a recorded simulation in JSON, a *scenario* is a script for one, and the *library* is the
+//! scenarios that are built in.
+
+use super::names;
+use super::source::{self, SourceError};
+use raftbank::base::quote;
+use raftbank::input::{Fragment, Kind, Link, LinkOptions};
+use raftbank::nakamoto::Example;
+use raftbank::scenario::library;
+use raftbank::sim::run::link::{self, LinkError};
+
+#[derive(Debug, thiserror::Error)]
+pub enum PlayableError {
+    #[error(transparent)]
+    Source(#[from] SourceError),
+    #[error(transparent)]
+    Link(#[from] LinkError),
+    #[error("there is no such file or lesson. {}", hint(.0))]
+    NoFileOrLesson(Option<&'static str>),
+    #[error("there is no lesson '{name}'. {}", hint(.closest))]
+    NoLesson { name: String, closest: Option<&'static str> },
+    #[error("it is a receipt, a chain or a disk: check it with 'raftbank audit'")]
+    Evidence,
+    #[error(
+        "it is a saved bank, which has no actions to replay: open it in the page, under Your banks"
+    )]
+    Bank,
+    #[error(
+        "it begins with '{0}'. A run begins with '{{', and a scenario with 'cluster', 'title' or a comment"
+    )]
+    Unknown(String),
+    #[error("it is an exercise of the Log lab: open it with 'raftbank lab'")]
+    Exercise,
+    #[error("it is a student's homework: grade it with 'raftbank grade'")]
+    Homework,
+    #[error("this kind of link cannot be played in a terminal")]
+    UnsupportedLink,
+    #[error("it is a link to the race, which has no run: use 'raftbank race'")]
+    Race,
+    #[error("it is a link to a changed Raft, which has no run yet: use 'raftbank change'")]
+    Change,
+    #[error(
+        "it compares the bank in the browser that opens it, and holds no run: make a link with Share"
+    )]
+    OwnBank,
+}
+
+/// Returns the text of the run or scenario that an argument names, and the options of its link.
+pub fn read(argument: &str) -> Result<(String, LinkOptions), PlayableError> {
+    // A file comes first. Without one, the argument may be the name of a lesson, which a folder of
+    // the same name does not hide.
+    match read_file_or_link(argument) {
+        Err(PlayableError::Source(error)) if !matches!(error, SourceError::Input(_)) => {
+            match lesson(argument) {
+                Some(text) => Ok((text, LinkOptions::default())),
+                None if matches!(error, SourceError::NotFound) && may_be_name(argument) => {
+                    Err(PlayableError::NoFileOrLesson(names::closest(argument, names::playable())))
+                }
+                None => Err(error.into()),
+            }
+        }
+        other => other,
+    }
+}
+
+/// Like [`read`], but does not take the argument for the name of a lesson.
+pub fn read_file_or_link(argument: &str) -> Result<(String, LinkOptions), PlayableError> {
+    if let Some(link) = Link::find(argument) {
+        return Ok((follow(link)?, LinkOptions::find(argument)));
+    }
+    let text = source::read_file(argument).map_err(|error| match error {
+        SourceError::NotFound | SourceError::Io(_) => without_run(argument).unwrap_or(error.into()),
+        _ => error.into(),
+    })?;
+
+    // A file may hold a link too. For what cannot be played, the error says where to open it.
+    match Kind::of(&text) {
+        Kind::Link(link) => Ok((follow(link)?, LinkOptions::find(&text))),
+        Kind::Excerpt | Kind::Disk => Err(PlayableError::Evidence),
+        Kind::Bank => Err(PlayableError::Bank),
+        Kind::Unknown => {
+            let first = text.trim().lines().next().unwrap_or_default();
+            Err(without_run(first).unwrap_or_else(|| PlayableError::Unknown(quote(first))))
+        }
+        _ => Ok((text, LinkOptions::default())),
+    }
+}
+
+/// False for an argument with a folder or an extension, which was surely meant as a file.
+fn may_be_name(argument: &str) -> bool {
+    !argument.contains(['.', '/', '\\'])
+}
+
+fn hint(closest: &Option<&str>) -> String {
+    match closest {
+        Some(name) => format!("Did you mean '{name}'?"),
+        None => "'raftbank run --list' names the library".to_owned(),
+    }
+}
+
+/// Fails for a homework link, which only `raftbank grade` reads.
+pub fn refuse_homework(argument: &str) -> Result<(), PlayableError> {
+    match Link::find(argument) {
+        Some(Link::Homework(_)) => Err(PlayableError::Homework),
+        _ => Ok(()),
+    }
+}
+
+/// Returns the error for an address of the page that holds no run.
+fn without_run(address: &str) -> Option<PlayableError> {
+    let fragment = Fragment::of(address);
+    let race = fragment.has("race").then_some(PlayableError::Race);
+    race.or(fragment.has("change").then_some(PlayableError::Change))
+        .or(fragment.has("compare").then_some(PlayableError::OwnBank))
+}
+
+/// Returns the text of the run or scenario that a link names or holds.
+fn follow(link: Link) -> Result<String, PlayableError> {
+    match link {
+        Link::Run(code) => Ok(link::read_text(&code)?),
+        Link::Lesson(name) | Link::Example(name) => lesson(&name).ok_or_else(|| {
+            let name = quote(&name);
+            PlayableError::NoLesson { closest: names::closest(&name, names::playable()), name }
+        }),
+        Link::Lab(_) => Err(PlayableError::Exercise),
+        Link::Homework(_) => Err(PlayableError::Homework),
+        _ => Err(PlayableError::UnsupportedLink),
+    }
+}
+
+/// Returns the text of a lesson, or of one of the prepared runs of `raftbank compare`.
+fn lesson(name: &str) -> Option<String> {
+    let lesson = library::find(name).map(|entry| entry.text());
+    lesson.or(Example::find(name).map(|example| example.text)).map(str::to_owned)
+}
