@@ -1,27 +1,45 @@
 //! Generates `docs/cli.md` from the clap definitions. `UPDATE_EXPECT=1 cargo test` rewrites it.
 
-use super::Arguments;
-use clap::{Arg, Args, Command, CommandFactory};
+use super::help::Notes;
+use clap::{Arg, Args, Command};
 
 const INTRODUCTION: &str = "# Command line
 
-This page is generated from the program's own help, which `raftbank help COMMAND` prints.
+Use the program `raftbank` to play, check and search runs without a browser, or from a script. This
+finds out what goes wrong if followers do not verify their leader's blocks:
 
-Every command exits with 2 if its arguments are invalid, and with 141 if its output pipe closes before
-it has a result. Files may be UTF-8 or UTF-16, with any line endings.
+```console
+$ raftbank search --rule-off verification
+seed 0 failed; shrunk from 17 actions to 1, without signatures:
+  200.000ms  tamper S2 -> S1
+  515.287ms  Valid Chain is violated
+```
 
-Put a link, or a value with spaces, in double quotes: `cmd.exe` does not understand single ones. On
-Windows, `audit`, `check` and `grade` expand `*` and `?` in file names themselves.
+`raftbank help COMMAND` prints a command's flags and examples, and this page is generated from that
+help. To complete commands, lessons and rules with Tab, [add one line](#raftbank-completions) to your
+shell's settings.
+
+## What all commands share
+
+**Input.** In place of a file, `-` reads standard input. `audit`, `check` and `grade` also take folders.
+Files may be UTF-8 or UTF-16, with any line endings.
+
+**Quoting.** Put a link, or a value with spaces, in double quotes: `cmd.exe` does not understand single
+ones. On Windows, `audit`, `check` and `grade` expand `*` and `?` in file names themselves.
+
+**Scripts.** [JSON output](json.md) lists the fields of `--json`. Every command exits with 2 if its
+arguments are invalid, and with 141 if its output pipe closes before it has a result.
+
+**Ctrl-C.** `change`, `grade`, `race`, `search` and `swarm` print their result so far, and say that it is
+partial. Their JSON then has `\"interrupted\": true`, and the shell reports the status 130. A second Ctrl-C
+ends the program at once.
+
+## Commands
 ";
 
 #[test]
 fn the_manual_matches_the_help() {
-    // Tests build the program without the page, and so without the flags of `serve`.
-    let program = Arguments::command().mut_subcommand("serve", |stub| {
-        let serve = raftbank_host::Options::augment_args(Command::new("serve"));
-        serve.about(stub.get_about().cloned().unwrap_or_default())
-    });
-    let mut commands: Vec<_> = program.get_subcommands().cloned().collect();
+    let mut commands: Vec<_> = program().get_subcommands().cloned().collect();
     commands.sort_by(|one, other| one.get_name().cmp(other.get_name()));
 
     let mut page = format!("{INTRODUCTION}\n| command | purpose |\n|---|---|\n");
@@ -33,15 +51,42 @@ fn the_manual_matches_the_help() {
     expect_test::expect_file!["../../../../docs/cli.md"].assert_eq(&page);
 }
 
+/// The integration tests also run the examples, except those that need another program.
+#[test]
+fn every_example_parses_and_fits_a_terminal() {
+    for command in program().get_subcommands() {
+        let examples = Notes::of(command).examples;
+        let own_call = format!("raftbank {}", command.get_name());
+        assert!(examples.iter().any(|line| line.contains(&own_call)), "{own_call}");
+        assert!(examples.iter().all(|line| line.len() <= 78), "{own_call}");
+        let parts = examples.iter().flat_map(|line| line.split(['|', '>', '(', ')']));
+        for call in parts.filter(|part| part.trim().starts_with("raftbank ")) {
+            let parsed = program().try_get_matches_from(shlex::split(call).unwrap());
+            parsed.unwrap_or_else(|error| panic!("{call}: {error}"));
+        }
+    }
+}
+
+/// Returns the command line with the flags of `serve`, which a build without the page lacks.
+fn program() -> Command {
+    super::program().mut_subcommand("serve", |stub| {
+        let serve = raftbank_host::Options::augment_args(Command::new("serve"));
+        serve.about(stub.get_about().cloned().unwrap_or_default())
+    })
+}
+
 fn section(command: Command) -> String {
     let name = format!("raftbank {}", command.get_name());
     let mut command = command.bin_name(&name).disable_help_flag(true);
     let usage = command.render_usage().to_string().replace("Usage: ", "");
-    let mut text = format!("\n## {name}\n\n{}.\n\n```text\n{usage}\n```\n\n", about(&command));
+    let Notes { examples, exit_codes, .. } = Notes::of(&command);
+    let arguments = || command.get_arguments().filter(|argument| !argument.is_hide_set());
+    let mut text = format!("\n## {name}\n\n{}.\n\n", about(&command));
+    text += &format!("```sh\n{}\n```\n\nUsage: `{usage}`\n\n", examples.join("\n"));
     text += "| argument | meaning |\n|---|---|\n";
-    text.extend(command.get_arguments().filter(|argument| !argument.is_hide_set()).map(row));
-    text.extend(command.get_after_help().map(|note| format!("\n{note}\n")));
-    text
+    text.extend(arguments().map(row));
+    text.extend(arguments().filter_map(value_table));
+    text + &format!("\nExit code: {exit_codes}\n")
 }
 
 fn about(command: &Command) -> String {
@@ -53,7 +98,25 @@ fn row(argument: &Arg) -> String {
     if argument.get_action().takes_values() {
         let defaults = argument.get_default_values().iter().filter(|value| !value.is_empty());
         help.extend(defaults.map(|value| format!(" [default: {}]", value.display())));
+        let values = argument.get_possible_values();
+        if !values.is_empty() && value_table(argument).is_none() {
+            let names: Vec<_> =
+                values.iter().map(|value| format!("`{}`", value.get_name())).collect();
+            help += &format!(" [possible values: {}]", names.join(", "));
+        }
     }
     let short = argument.get_short().map(|short| format!("`-{short}`, ")).unwrap_or_default();
     format!("| {short}`{argument}` | {} |\n", help.replace('|', "\\|"))
+}
+
+/// Returns a table of a flag's values, if they have explanations.
+fn value_table(argument: &Arg) -> Option<String> {
+    let mut rows = String::new();
+    for value in argument.get_possible_values() {
+        let meaning = value.get_help()?.to_string();
+        assert!(!meaning.is_empty(), "{} is not explained", value.get_name());
+        rows += &format!("| `{}` | {meaning} |\n", value.get_name());
+    }
+    let flag = argument.get_long()?;
+    (!rows.is_empty()).then(|| format!("\n| `--{flag}` | meaning |\n|---|---|\n{rows}"))
 }

@@ -47,7 +47,7 @@ pub struct Arguments {
     /// The seeds to run, without the second one [default: 0..200 in lockstep, else 0..1].
     #[arg(long, value_parser = parse_seeds)]
     seeds: Option<Seeds>,
-    /// Runs the plan of an earlier failure.
+    /// Runs the plan of an earlier failure; '-' reads standard input.
     #[arg(long, value_name = "FILE", conflicts_with_all = [
         "seeds", "node_count", "time_limit", "faults", "election_timeout", "answers_only", "rate",
         "concurrency", "latency", "nemesis", "nemesis_interval", "test_count",
@@ -84,7 +84,7 @@ pub struct Arguments {
     #[command(flatten)]
     pub port: Port,
 
-    /// The only workload.
+    /// The workload: a linearizable key-value store.
     #[arg(short, long, value_parser = ["lin-kv"], help_heading = MAELSTROM)]
     workload: Option<String>,
     /// The node's program. COMMAND then holds its arguments.

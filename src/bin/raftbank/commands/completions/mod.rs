@@ -1,0 +1,81 @@
+//! `raftbank completions`: prints the script with which a shell completes the arguments.
+//!
+//! clap generates it. Its scripts complete an argument either as a name or as a file, but `run` and
+//! `compare` take both, so each script gets a small addition.
+
+use crate::support::{names, terminal};
+use clap::{Arg, Args, Command, ValueHint};
+use clap_complete::Shell;
+use raftbank::nakamoto::Protocol;
+use std::collections::BTreeSet;
+use std::process::ExitCode;
+
+/// The commands that take the name of a lesson in place of a file.
+const PLAYERS: [&str; 2] = ["run", "compare"];
+
+#[derive(Args)]
+pub struct Arguments {
+    /// The shell. Elvish and PowerShell complete only commands and flags.
+    shell: Shell,
+}
+
+pub fn main(arguments: &Arguments) -> ExitCode {
+    terminal::print(&script(arguments.shell));
+    ExitCode::SUCCESS
+}
+
+fn script(shell: Shell) -> String {
+    let mut program = super::program().mut_subcommands(with_candidates);
+    let mut script = Vec::new();
+    clap_complete::generate(shell, &mut program, "raftbank", &mut script);
+    let script = String::from_utf8_lossy(&script).into_owned();
+    let names = names::playable().collect::<Vec<_>>().join(" ");
+    let players = PLAYERS.join(" ");
+    match shell {
+        Shell::Bash => {
+            script + &include_str!("files.bash").replace("VALUE_FLAGS", &value_flags(&program))
+        }
+        Shell::Zsh => script.replace(
+            &format!(":({names})'"),
+            &format!(r#":{{_alternative "lessons:lesson:({names})" "files:file:_files"}}'"#),
+        ),
+        Shell::Fish => format!(
+            "{script}complete -c raftbank -n '__fish_seen_subcommand_from {players}' -a '{names}'\n"
+        ),
+        _ => script,
+    }
+}
+
+/// Tells clap the values of the arguments that the commands check themselves.
+fn with_candidates(command: Command) -> Command {
+    let is_player = PLAYERS.contains(&command.get_name());
+    command.mut_args(|argument| {
+        if is_player && argument.is_positional() {
+            return argument.value_parser(names::playable().collect::<Vec<_>>());
+        }
+        match argument.get_value_names().and_then(<[_]>::first).map(|name| name.as_str()) {
+            Some("FILE") => argument.value_hint(ValueHint::FilePath),
+            Some("FOLDER") => argument.value_hint(ValueHint::DirPath),
+            Some("PROTOCOL") => {
+                let protocols = [Protocol::LongestChain, Protocol::NoConsensus];
+                argument.value_parser(protocols.map(Protocol::name))
+            }
+            #[cfg(unix)]
+            Some("LANGUAGE") => {
+                let languages = raftbank_tester::STARTERS.iter().map(|starter| starter.language);
+                argument.value_parser(languages.collect::<Vec<_>>())
+            }
+            _ => argument,
+        }
+    })
+}
+
+/// Returns a shell pattern for the flags that take a value.
+fn value_flags(program: &Command) -> String {
+    let spellings = |flag: &Arg| {
+        let long = flag.get_long().map(|long| format!("--{long}"));
+        long.into_iter().chain(flag.get_short().map(|short| format!("-{short}")))
+    };
+    let flags = program.get_subcommands().flat_map(Command::get_opts).flat_map(spellings);
+    Vec::from_iter(BTreeSet::from_iter(flags)).join("|")
+}
