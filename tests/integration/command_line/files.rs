@@ -10,7 +10,7 @@ use tempfile::{NamedTempFile, TempDir};
 const SCENARIO: &str = "# A claim.\ntitle \"One less\"\ncluster servers=3 leader=S1\ncrash S2\n\
                         change S2 state '\"term\":1' to '\"term\":2'\nrestart S2\nrun 500ms\n";
 
-fn released(name: &str) -> String {
+pub(super) fn released(name: &str) -> String {
     fs::read_to_string(format!("tests/released/{name}")).unwrap()
 }
 
@@ -107,7 +107,7 @@ fn what_is_too_large_or_ambiguous_is_refused_with_its_cause() {
         ("audit", " ".repeat(17 << 20), "longer than 16 MB"),
         ("audit", format!(r#"{{"bank":{deep}}}"#), "invalid type: sequence"),
         ("audit", format!(r#"{{{keys}"a":1}}"#), "does not say whose disk"),
-        ("check", format!(r#"{{"a":{}"#, "[".repeat(500_000)), "contains a Raft event"),
+        ("check", format!(r#"{{"a":{}"#, "[".repeat(500_000)), "recognised as a Raft event"),
         ("check", "\n".repeat(17_000_000), "empty"),
     ] {
         let (code, printed) = result(command, content);
@@ -128,7 +128,7 @@ fn a_link_to_a_lesson_plays_it() {
 }
 
 /// Makes a folder with these files.
-fn folder_with(files: &[(&str, &str)]) -> TempDir {
+pub(super) fn folder_with(files: &[(&str, &str)]) -> TempDir {
     let folder = TempDir::new().unwrap();
     for (name, content) in files {
         let path = folder.path().join(name);
@@ -139,7 +139,7 @@ fn folder_with(files: &[(&str, &str)]) -> TempDir {
 }
 
 /// Runs the program in a folder, without a shell. Returns the exit code and the output.
-fn result_in(folder: &TempDir, arguments: &[&str]) -> (Option<i32>, String) {
+pub(super) fn result_in(folder: &TempDir, arguments: &[&str]) -> (Option<i32>, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_raftbank"));
     let output = command.current_dir(folder).args(arguments).output().unwrap();
     (output.status.code(), text(&output.stdout) + &text(&output.stderr))
@@ -152,7 +152,7 @@ fn a_folder_in_place_of_a_file_is_called_a_folder() {
         (&["run", "work"][..], 1),
         (&["compare", "work"], 2),
         (&["change", "work"], 2),
-        (&["grade", "work"], 1),
+        (&["search", "work"], 2),
         (&["check", "work", "--patterns", "work"], 2),
     ] {
         let (code, printed) = result_in(&folder, arguments);

@@ -103,6 +103,27 @@ fn flags_ask_the_further_questions() {
 }
 
 #[test]
+fn the_question_that_was_asked_comes_first() {
+    let logs = "1 3 3; 1 2; 1 3";
+    let message = "prevLogIndex=1 prevLogTerm=1 entries=[3] leaderCommit=4";
+    for (logs, flags, question) in [
+        (logs, &[][..], "Who can win"),
+        ("1 3 3 3", &["--append", message], "What does S1 do"),
+        (logs, &["--leader", "S1", "--term", "3", "--append", message], "What does S2 do"),
+        (logs, &["--leader", "S1"], "How far may S1"),
+        (logs, &["--leader", "S1", "--follower", "S3"], "How does S1 repair S3"),
+        (logs, &["--leader", "S1", "--fast-backup"], "How does S1 repair S2"),
+        ("#lab=1.3-1.2-1&ask=safe", &[], "Which entries are safe"),
+        ("#lab=1.3-1.2-1&ask=safe", &["--down", "S1"], "Who can win"),
+        ("#lab=1.3-1.2-1&ask=repair&leader=S1&follower=S2", &[], "How does S1 repair S2"),
+    ] {
+        let printed = text(&lab(&[logs], flags).stdout);
+        let first = printed.lines().find(|line| line.contains('?'));
+        assert!(first.is_some_and(|line| line.starts_with(question)), "{flags:?}: {printed}");
+    }
+}
+
+#[test]
 fn bad_input_is_named() {
     for (logs, flags, error) in [
         (&["1", "1 \u{1b}[2J"][..], &[][..], "S2, index 2: “\\u001b” is not a term"),

@@ -2,18 +2,24 @@
 //!
 //! `UPDATE=1 cargo test --test integration command_line` rewrites the golden files.
 
+mod arguments;
 mod audit;
 mod change;
 mod compare;
+mod completions;
 mod files;
 #[cfg(unix)]
 mod go_lab;
 mod grade;
+mod help;
+#[cfg(target_os = "linux")]
+mod interrupt;
 mod lab;
 mod lessons;
 mod logs;
 mod parsers;
 mod search;
+mod swarm;
 #[cfg(unix)]
 mod tester;
 
@@ -28,9 +34,22 @@ use std::path::Path;
 use std::process::{Command, Output, Stdio};
 
 fn raftbank(arguments: &[&str]) -> Output {
+    program(arguments).output().expect("the program was built with this test")
+}
+
+fn program(arguments: &[&str]) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_raftbank"));
     command.current_dir(env!("CARGO_MANIFEST_DIR")).args(arguments);
-    command.output().expect("the program was built with this test")
+    command
+}
+
+/// Runs a shell script in which `raftbank` is the program under test.
+#[cfg(unix)]
+fn in_shell(shell: &str, script: &str, folder: &Path) -> Output {
+    let script = format!("raftbank() {{ \"$PROGRAM\" \"$@\"; }}\n{script}");
+    let mut command = Command::new(shell);
+    command.env("PROGRAM", env!("CARGO_BIN_EXE_raftbank")).current_dir(folder);
+    command.args(["-c", &script]).output().expect("the shell is installed")
 }
 
 fn text(output: &[u8]) -> String {
@@ -276,7 +295,7 @@ fn the_first_violation_in_a_log_is_named() {
     let advice = printed.lines().find_map(|line| line.strip_prefix("Look next: "));
     assert!(advice.is_some_and(|advice| advice.starts_with("Persist votedFor")), "{printed}");
     assert!(
-        printed.contains(" GRANT S2 -> S3 term=4\n>     307  001116 LEAD S3 term=4\n"),
+        printed.contains(" GRANT S2 -> S3 term=4\n>     329  001411 LEAD S3 term=4\n"),
         "{printed}"
     );
 
@@ -284,7 +303,7 @@ fn the_first_violation_in_a_log_is_named() {
     assert_eq!(output.status.code(), Some(1));
     let [line] = lines(&output).try_into().expect("it is one line");
     assert_eq!((&line["ok"], &line["findings"][0]["text"]), (&false.into(), &sentence.into()));
-    assert_eq!(line["findings"][0]["proof"][3]["line"], 307);
+    assert_eq!(line["findings"][0]["proof"][3]["line"], 329);
     assert_eq!(line["findings"][0]["next"].as_str(), advice);
 
     // The example log is the output of the core with one rule off.
@@ -309,13 +328,17 @@ fn our_own_trace_can_be_checked() {
     }
     let output = check_input(b"PASS\nok\n");
     assert_eq!(output.status.code(), Some(2));
-    assert!(text(&output.stderr).contains("Print lines such as '000412 VOTE"), "{output:?}");
+    assert!(text(&output.stderr).contains("can print '000412 VOTE"), "{output:?}");
     assert_eq!(raftbank(&["check", "no such file"]).status.code(), Some(2));
 }
 
 fn check_input(input: &[u8]) -> Output {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_raftbank"));
-    let command = command.args(["check", "-"]).stdin(Stdio::piped());
+    with_input(&["check", "-"], input)
+}
+
+fn with_input(arguments: &[&str], input: &[u8]) -> Output {
+    let mut command = program(arguments);
+    command.stdin(Stdio::piped());
     let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("it runs");
     child.stdin.take().expect("it is piped").write_all(input).expect("it reads");
     child.wait_with_output().expect("it ends")

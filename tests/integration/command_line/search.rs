@@ -27,5 +27,8 @@ fn finding_nothing_and_an_error_have_their_own_exit_codes() {
 
     let output = raftbank(&["search", "Cargo.toml"]);
     assert_eq!(output.status.code(), Some(2));
-    assert!(text(&output.stderr).starts_with("The settings could not be read"), "{output:?}");
+    assert_eq!(
+        text(&output.stderr),
+        "Cargo.toml: it begins with '[package]'. An exported run begins with '{'\n"
+    );
 }
