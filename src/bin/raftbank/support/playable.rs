@@ -29,7 +29,8 @@ pub enum PlayableError {
     )]
     Bank,
     #[error(
-        "it begins with '{0}'. A run begins with '{{', and a scenario with 'cluster', 'title' or a comment"
+        "it begins with '{0}'. A run begins with '{{', and a scenario with 'cluster', 'title' or a \
+         '#' comment"
     )]
     Unknown(String),
     #[error("it is an exercise of the Log lab: open it with 'raftbank lab'")]
