@@ -8,9 +8,8 @@ use crate::world::Request;
 use raftbank_logs::Span;
 use raftbank_text::list;
 
-/// The number of last requests to show, and of different errors to quote.
+/// The number of last requests to show.
 const REQUESTS_SHOWN: usize = 3;
-const ERRORS_QUOTED: usize = 3;
 
 impl Record {
     /// Words the failure of a run that has made no progress since `since_ms`.
@@ -95,6 +94,6 @@ impl Record {
         let leader = self.inference.leader();
         groups.sort_by_key(|(_, nodes)| leader.is_none_or(|leader| !nodes.contains(&leader)));
         let quote = |(error, nodes)| format!(" {} answered {error}.", list(nodes));
-        groups.into_iter().take(ERRORS_QUOTED).map(quote).collect()
+        groups.into_iter().map(quote).collect()
     }
 }

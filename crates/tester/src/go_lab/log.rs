@@ -150,6 +150,8 @@ impl<'a> Writer<'a> {
             (Stage::Sent, _) if self.lost_repetition(number, call) => {}
             (Stage::Sent, _) => {
                 if let Some(fields) = request_fields(&call.request) {
+                    // As in `rules`, the sender of a request counts as its author.
+                    let fields = format!(r#"{fields},"leader":"{0}","candidate":"{0}""#, call.from);
                     self.send(number, (call.from, call.to), "msg_id", &fields);
                 }
             }

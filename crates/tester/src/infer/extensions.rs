@@ -48,6 +48,7 @@ impl Inference {
             replica.term = 0;
             replica.role = Role::Follower;
             replica.election.clear();
+            replica.received.clear();
             replica.inbox.turn_votes_into_pre_votes();
         }
         Shape::VoteRequest { term, last }

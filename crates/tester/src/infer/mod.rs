@@ -23,7 +23,7 @@ use crate::protocol::{Body, Node};
 use crate::trace::{LineId, Source::Inferred, Trace};
 use inbox::{Inbox, Pending, Request};
 use log::{Catalog, NodeLog};
-use rpc::{Append, Position, Shape, Unknown};
+use rpc::{Append, Position, Shape};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The most lines of one election to keep as evidence.
@@ -52,8 +52,6 @@ pub(crate) struct Inference {
     first_empty_append: Option<i64>,
     /// A vote request has named an entry.
     has_vote_with_entries: bool,
-    /// The sender of each term's first append, and its field that names the leader.
-    named_leaders: BTreeMap<u32, (Node, String)>,
     /// Whether the first acknowledgement has a second flag that is true.
     first_acknowledgement_flag: Option<bool>,
     /// The leaders, by term and node.
@@ -87,6 +85,8 @@ struct Replica {
     log: NodeLog,
     commit: Option<i64>,
     inbox: Inbox,
+    /// The headings of the requests that it has received since it last started.
+    received: BTreeSet<String>,
     /// An upper bound on the node's last index. It is unknown once the node has led or restarted.
     longest_log: i64,
     /// Since it became a candidate, it got a message that might be a vote in a form that is not known.
@@ -114,6 +114,8 @@ pub(crate) struct Tag {
     /// `u32::MAX` for a request whose term cannot be read.
     term: u32,
     request: Option<Request>,
+    /// What a request keeps when it is passed on, such as its term and the author that it names.
+    heading: Option<String>,
     may_be_vote: bool,
     may_have_entries: bool,
     /// Whether it has the fields of a message of Figure 2, all of which may arrive twice.
@@ -144,6 +146,7 @@ impl Inference {
             log: NodeLog::new(node),
             commit: None,
             inbox: Inbox::default(),
+            received: BTreeSet::new(),
             longest_log: -1,
             may_have_other_votes: false,
             may_have_other_entries: false,
@@ -189,6 +192,7 @@ impl Inference {
         replica.commit = None;
         replica.longest_log = i64::MAX;
         replica.inbox = Inbox::default();
+        replica.received.clear();
         replica.log.restart(trace);
     }
 
@@ -200,8 +204,8 @@ impl Inference {
             return tag;
         }
 
-        // Recognise the message. What looks like a vote request may be a pre-vote, and what looks
-        // like an append may only be passed on.
+        // Recognise the message. What looks like a vote request may be a pre-vote, and any
+        // request may only be passed on. Then neither it nor its reply proves anything.
         let mut shape = rpc::recognise(body);
         tag.may_repeat =
             matches!(shape, Shape::VoteRequest { .. } | Shape::Append(_) | Shape::Reply(_));
@@ -209,12 +213,11 @@ impl Inference {
             tag.triggers.push(Trigger::VoteRequest);
             shape = self.classify_vote_request((from, number), body.kind(), (term, last), trace);
         }
-        if let Shape::Append(append) = &shape
-            && self.is_relayed(from, append.term, body)
-        {
-            self.doubt_logs(|| format!("{from} passed on an append that names another leader"));
-            let term = Some(append.term);
-            shape = Shape::Unknown(Unknown { term, may_change_log: true, names_snapshot: false });
+        if self.may_be_relayed(from, &shape, body, &mut tag) {
+            if let Shape::Append(_) = shape {
+                self.doubt_logs(|| format!("{from} may have passed on another node's append"));
+            }
+            return Tag { request: Some(Request::Unknown), ..tag };
         }
         self.has_recognised |= !matches!(shape, Shape::Unknown(_) | Shape::Other);
 
@@ -226,7 +229,12 @@ impl Inference {
                 tag.term = term;
                 tag.request = Some(Request::Vote);
                 self.campaign(from, term, last, trace);
-                fields = format!(" last={} lastterm={}", last.index, last.term);
+                // A log's line cannot say that a last entry has no term.
+                if last.term > 0 || self.is_initial(last.index) {
+                    fields = format!(" last={} lastterm={}", last.index, last.term);
+                } else {
+                    self.doubt_logs(|| format!("{from} stated a last entry with a term below 1"));
+                }
             }
             Shape::Append(append) => {
                 self.append(from, &append, &mut tag, trace);
@@ -264,6 +272,7 @@ impl Inference {
     /// Records that a message arrives, and keeps a request until the receiver answers it.
     pub fn deliver(&mut self, link @ (from, to): (Node, Node), tag: &Tag, trace: &mut Trace) {
         let replica = &mut self.replicas[to.index()];
+        replica.received.extend(tag.heading.clone());
         replica.may_have_other_votes |= tag.may_be_vote;
         replica.may_have_other_entries |= tag.may_have_entries;
 
@@ -307,11 +316,37 @@ impl Inference {
         self.log_doubt = self.log_doubt.take().or_else(|| self.first_unknown.clone());
     }
 
-    /// Whether an append names the same leader as one of that term from another node.
-    fn is_relayed(&mut self, node: Node, term: u32, body: &Body) -> bool {
-        let Some(leader) = rpc::named_leader(body) else { return false };
-        let first = self.named_leaders.entry(term).or_insert_with(|| (node, leader.to_owned()));
-        first.0 != node && first.1 == leader
+    /// Whether a request may be another node's, because its sender has received one with the same
+    /// heading, or it names another author. Notes the term and the heading in the tag.
+    fn may_be_relayed(&self, node: Node, shape: &Shape, body: &Body, tag: &mut Tag) -> bool {
+        let (role, term, last) = match shape {
+            Shape::VoteRequest { term, last } => ("candidate", *term, Some(last)),
+            Shape::Append(append) => ("leader", append.term, None),
+            _ => return false,
+        };
+        let replica = &self.replicas[node.index()];
+        let author = rpc::named_author(body, role);
+        let named = author.and_then(|name| Node::parse(name.trim_matches('"')));
+        tag.term = term;
+        let heading = tag.heading.insert(format!("{term} {author:?} {last:?}"));
+
+        // A candidate that names another leader may only have forgotten to update that field.
+        let has_campaigned = replica.term == term && replica.role != Role::Follower;
+        let has_won = self.tally(node, term) * 2 > self.replicas.len();
+        let is_own = if last.is_some() { has_campaigned && author.is_none() } else { has_won };
+        let names_other = !has_campaigned && named.is_some_and(|named| named != node);
+        !is_own && (names_other || replica.received.contains(heading))
+    }
+
+    /// Counts the votes that have reached a candidate, with its own.
+    fn tally(&self, node: Node, term: u32) -> usize {
+        1 + self.votes.get(&(node, term)).map_or(0, BTreeSet::len)
+    }
+
+    /// Whether an index is among the built-in entries with which all logs may begin, and which
+    /// nobody sends. The first vote request shows where those end.
+    fn is_initial(&self, index: i64) -> bool {
+        self.first_vote.as_ref().is_none_or(|(_, end)| index <= *end)
     }
 
     /// Whether vote requests were seen to number entries as appends do, or at least an empty log.
@@ -403,6 +438,7 @@ impl Inference {
     /// Records a new leader, and checks that a majority's votes had reached it.
     fn lead(&mut self, node: Node, term: u32, trace: &mut Trace) {
         let node_count = self.replicas.len();
+        let votes = self.tally(node, term);
         // No vote request of this term was seen from the node. An unknown message may have been
         // that request, and would have told where its log ends.
         if self.replicas[node.index()].term < term {
@@ -415,7 +451,6 @@ impl Inference {
         replica.longest_log = i64::MAX;
         let line = trace.add(Inferred, format_args!("LEAD {node} term={term}"));
         self.leaders.insert((term, node), Leadership { line, last_append_ms: trace.now_ms });
-        let votes = 1 + self.votes.get(&(node, term)).map_or(0, BTreeSet::len);
         // The votes cannot be counted if no vote request was ever seen, as with a leader that is
         // fixed from the start, or if an unrecognised message may have been a vote.
         if self.first_vote.is_none() || replica.may_have_other_votes {

@@ -23,15 +23,15 @@ impl Inference {
         trace: &mut Trace,
     ) -> String {
         // Find the request. A reply that may answer anything but a vote request or an append gets
-        // no line.
+        // no line. Nor does a vote that nobody asked this node for, which may only be passed on.
         let replica = &mut self.replicas[node.index()];
         if self.marks_pre_vote_replies && in_reply_to.is_none() {
             replica.inbox.forget_pre_votes();
         }
         let request = match replica.inbox.take(asker, in_reply_to, reply) {
-            Match::Basic(request) => request,
+            Match::Basic(request) if request.is_some() || !(is_yes && is_vote) => request,
             other => {
-                tag.may_be_vote = is_yes && matches!(other, Match::Ambiguous);
+                tag.may_be_vote = is_yes && !matches!(other, Match::Extension);
                 tag.triggers.extend((is_yes && is_vote).then_some(Trigger::Vote));
                 return String::new();
             }
@@ -88,9 +88,7 @@ impl Inference {
     /// cannot have the previous entry.
     fn has_previous(&mut self, node: Node, append: &Append, line: LineId, trace: &Trace) -> bool {
         let (replica, Position { index, term }) = (&self.replicas[node.index()], append.previous);
-        // All logs may begin with the same built-in entries, which nobody sends. The first vote
-        // request shows where those end.
-        let is_initial = self.first_vote.as_ref().is_none_or(|(_, end)| index <= *end);
+        let is_initial = self.is_initial(index);
         let has_it = is_initial || replica.log.has_seen(append.previous);
         if is_initial || replica.may_have_other_entries {
             return has_it;

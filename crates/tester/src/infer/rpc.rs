@@ -123,12 +123,12 @@ pub(crate) fn recognise(body: &Body) -> Shape {
     })
 }
 
-/// Returns the text of an append's field that names its leader.
-pub(super) fn named_leader<'a>(body: &Body<'a>) -> Option<&'a str> {
+/// Returns the value of a request's field that names its author, who is a `leader` or a `candidate`.
+pub(super) fn named_author<'a>(body: &Body<'a>, role: &str) -> Option<&'a str> {
     let mut name = String::new();
     body.fields().find_map(|(written, value)| {
         normalise(written, &mut name);
-        matches!(&*name, "leader" | "leaderid" | "leadername" | "leadernode").then(|| value.get())
+        matches!(name.strip_prefix(role)?, "" | "id" | "name" | "node").then(|| value.get())
     })
 }
 

@@ -2,6 +2,7 @@
 //! implementations.
 
 mod extensions;
+mod relays;
 mod shapes;
 
 use super::*;
@@ -124,6 +125,20 @@ fn an_append_that_is_passed_on_makes_no_second_leader() {
         script.pass(0, 1, append("n0"));
         script.pass(1, 2, append(named));
         assert_eq!(script.violations().contains(&"one-leader"), is_second_leader);
+    }
+}
+
+#[test]
+fn a_last_entry_without_a_term_is_not_taken_for_a_lost_log() {
+    for last_term in [0, -1, -2] {
+        let mut script = Script::new();
+        script.elect(0, 1, 1, (0, 0));
+        script.replicate((0, 1), 1, (0, 0), &[1], 0);
+        script.replicate((0, 1), 1, (1, 1), &[], 1);
+        script.pass(1, 0, json!({ "term": 2, "last_log_index": 1, "last_log_term": last_term }));
+        script.inference.finish(&mut script.trace);
+        assert!(script.inference.log_doubt.is_some());
+        assert_eq!(script.violations(), [""; 0]);
     }
 }
 
