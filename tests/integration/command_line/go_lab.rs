@@ -117,17 +117,28 @@ fn each_planted_bug_is_named() {
         TestBugForgetsVote, passed=true, one-vote: n1 voted for both n0 and n2 in term 1.
         TestBugCountsRefusals, passed=true, majority-elects: n2 acted as the leader of term 1 with at most 1 of 3 votes in that term, counting its own.
         TestBugForgetsTerm, passed=true, nothing-goes-back: n1 sent a request of term 1 after it had acted in term 2.
-        TestBugForgetsLog, passed=true, follower-keeps: n1 acknowledged entry 1 of term 1, but later asked for votes with a log that ends at entry 0 of term 0.
-        TestBugIgnoresLogs, passed=true, complete-log-wins: n1 acknowledged entry 1 of term 1, but then voted for n2, whose log ends at entry 0 of term 0.
+        TestBugForgetsLog, passed=true, follower-keeps: n1 acknowledged entry 1 of term 1, but later asked for votes with last index 0 and last term 0.
+        TestBugIgnoresLogs, passed=true, complete-log-wins: n1 acknowledged entry 1 of term 1, but then voted for n2, who asked with last index 0 and last term 0.
         TestBugAlwaysTruncates, passed=false, follower-keeps: n1 acknowledged entry 1 of term 1, accepted a request that ends at entry 0, and then refused one that follows the acknowledged entry.
         TestBugIgnoresPrevious, passed=true, previous-entry: n0 accepted a request that requires entry 1 of term 2, which it had never stored.
         TestBugCountsLost, passed=true, majority-commits: n0, the leader of term 1, committed entry 1 of term 1 when at most 1 of 3 servers had it.
         TestBugCommitsOldTerms, passed=true, majority-commits: n0, the leader of term 2, committed entry 1 of term 1 when neither it nor a later entry had reached a majority in its own term.
-        TestBugKeepsVote, passed=false, votes-refused: Nobody acted as leader after 3 elections. No candidate had a more up-to-date log than n1, who got 3 refusals: 3 for no reason that the RPCs show.
+        TestBugKeepsVote, passed=false, votes-refused: Nobody acted as leader after 3 elections. n1 got 3 refusals of the requests that state the most up-to-date log. In 0 of those, the voter was seen to have voted already, or to be in a later term.
         TestBugOmitsOwnVote, passed=false, votes-uncounted: n0 got 2 of 3 votes in term 1, counting its own, but sent the connected servers no heartbeat.
         TestBugNeverBacksUp, passed=false, appends-refused: n1, the leader of term 2, got 8 refusals in a row from n2. The previous index was 1 in the first and 1 in the last.
         TestBugNeverCommits, passed=false, commit-stalled: n0, the leader of term 1, had a majority for entry 1 of its own term, but announced no commit in 15 later requests.
+        TestBugWrongLastTerm, passed=false, follower-keeps: n1 acknowledged entry 1 of term 1, but later asked for votes with last index 1 and last term -1.
+        TestBugNeverVotes, passed=false, votes-refused: Nobody acted as leader after 75 elections. n0, n1 and n2 got 150 refusals of the requests that state the most up-to-date log. In 0 of those, the voter was seen to have voted already, or to be in a later term.
     "#]].assert_eq(&found);
+}
+
+#[test]
+#[ignore = "needs Go; `cargo xtask test --all` runs it"]
+fn a_violation_gives_the_only_advice() {
+    let report = printed(&mut Lab::new().command(".", "test --go-test -- -run WrongLastTerm"), 1);
+    assert_has(&report, "n1 and n2 got 6 refusals");
+    assert_has(&report, "Check how you compute LastLogIndex and LastLogTerm");
+    assert_eq!(report.matches("Look next").count(), 1, "{report}");
 }
 
 #[test]

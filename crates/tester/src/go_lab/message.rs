@@ -34,6 +34,8 @@ pub(super) struct Request {
     /// The struct, as Go prints it with `%+v`.
     pub text: String,
     pub term: u32,
+    /// Whether its last term is -1, which a [`Position`] reads as 0.
+    pub has_negative_last_term: bool,
     pub kind: Kind,
 }
 
@@ -120,7 +122,11 @@ impl Request {
                 _ => (stated_term, Kind::Unknown),
             },
         };
-        Self { text: excerpt(&format!("{method}{value}")), method, term, kind }
+        let is_last_term =
+            |name: &str| ["last", "term"].iter().all(|word| name.to_lowercase().contains(word));
+        let has_negative_last_term = integer(&fields, is_last_term) == Some(-1);
+        let text = excerpt(&format!("{method}{value}"));
+        Self { text, method, term, has_negative_last_term, kind }
     }
 
     pub fn is_vote(&self) -> bool {

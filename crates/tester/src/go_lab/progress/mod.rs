@@ -129,7 +129,8 @@ impl<'a> Period<'a> {
     fn progress(&self) -> Vec<Statement> {
         let unknown = self.calls.iter().rfind(|call| matches!(call.request.kind, Kind::Unknown));
         if let Some(call) = unknown {
-            let text = "Cannot tell what they did: this request has term 0, or unknown fields.";
+            let text =
+                "Cannot tell what they did: this request has no positive term, or unknown fields.";
             let next = Some("Only fields whose names start with a capital letter are sent.");
             return vec![self.recording.statement("unknown-rpc", text.into(), next, [call.sent])];
         }

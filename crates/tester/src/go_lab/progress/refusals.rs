@@ -1,147 +1,88 @@
-//! Explains failed elections by what happened to the most up-to-date log, which must be able to win.
+//! Describes failed elections by the refusals of the requests that state the most up-to-date log.
 //!
-//! The other logs are refused in every healthy cluster too, so their refusals say nothing. The
-//! evidence is the recorded RPCs of a `Period`: the end of a failed test, after its last fault.
+//! Other logs are refused in every healthy cluster too. No voter is blamed: a request may misstate
+//! its log, and the voter's is not recorded. The evidence is the RPCs after a test's last fault.
 
 use super::{Period, REPEATED};
 use crate::go_lab::Statement;
 use crate::go_lab::message::Kind;
 use crate::go_lab::recording::Call;
-use crate::protocol::Node;
 use raftbank_text::{count, list};
-use std::collections::{BTreeMap, BTreeSet};
-
-/// The number of refusals to classify. Each takes a pass over the recording.
-const MAX_REFUSALS: usize = 100;
+use std::collections::BTreeSet;
 
 /// A candidate's requests may be recorded this long after it has voted for itself.
 const SENDING_MS: u64 = 20;
 
-const NEVER_ASKS: &str = "Only that server can win, so find out why it starts no election. One \
-    reason would be a timer that is reset by a vote that it refuses.";
-const COMPARE_TERMS_FIRST: &str = "Those voters have a longer log with an older last term. Compare \
-    the last terms first, and the last indexes only if those are equal (section 5.4.1).";
-const GRANT: &str = "Such a voter must grant its vote. Check that it adopts a higher term and clears \
-    votedFor before it decides, and that a log equal to its own is enough.";
-const RANDOMISE: &str = "The rivals asked for votes at the same moment each time. Draw a new random \
-    timeout for every election, from a wide range.";
-
-/// The term and the index of a log's last entry, if messages have those fields.
-type LogEnd = Option<(u32, i64)>;
-
-/// The fact in the RPCs that accounts for a refused vote.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Refusal {
-    Unexplained,
-    LaterTerm,
-    HasVoted,
-}
-
-impl Refusal {
-    fn phrase(self) -> &'static str {
-        match self {
-            Self::Unexplained => "for no reason that the RPCs show",
-            Self::LaterTerm => "by a server in a later term",
-            Self::HasVoted => "by a server that had voted for itself or another in that term",
-        }
-    }
-}
-
-fn log_end(call: &Call) -> LogEnd {
-    match &call.request.kind {
-        Kind::Vote { last, .. } => last.map(|last| (last.term, last.index)),
-        Kind::Append(append) => Some((append.last().term, append.last().index)),
-        _ => None,
-    }
-}
+const BOTH_SIDES: &str = "Check both sides. A candidate must state the index and term of its last \
+    entry. A voter must clear votedFor in a higher term, compare the last terms before the indexes \
+    (section 5.4.1), and not reset its election timer when it refuses.";
+const RANDOMISE: &str = "The rivals asked for votes at the same moment in several terms. Draw a new \
+    random timeout for every election, from a wide range.";
 
 impl Period<'_> {
-    /// Describes the refusals that the best candidate got. `start` begins the sentence, and
+    /// Describes the refusals that the best candidates got. `start` begins the sentence, and
     /// `requests` are the vote requests in the order of their terms.
     pub(super) fn refusals(&self, start: &str, requests: &[&Call]) -> Option<Statement> {
-        // Find the most up-to-date log among the candidates, and its latest refusals.
-        let logs: BTreeMap<Node, LogEnd> =
-            requests.iter().map(|call| (call.from, log_end(call))).collect();
-        let best = logs.values().copied().max()?;
-        let refused =
-            requests.iter().copied().filter(|call| log_end(call) == best && call.is_refused());
-        let refused: Vec<_> = refused.rev().take(MAX_REFUSALS).collect();
-
-        // A voter that never asks for votes does not state its log, which may be a better one.
-        if let Some(voter) = refused.iter().map(|call| call.to).find(|to| !logs.contains_key(to))
-            && self.has_shown_better_log(voter, best)
-        {
-            let answers =
-                refused.iter().filter(|call| call.to == voter).filter_map(|call| call.answered);
-            let text = format!(
-                "{start}. {voter} has shown a more up-to-date log than any candidate, and refuses \
-                 them, but never asked for votes itself."
-            );
-            let events = answers.take(REPEATED);
-            return Some(self.recording.statement("votes-refused", text, Some(NEVER_ASKS), events));
-        }
-
-        // Classify the refusals. The advice follows from the first reason in the order of
-        // `Refusal`, so an unexplained refusal outweighs the others.
-        let mut by_reason = BTreeMap::<Refusal, Vec<&Call>>::new();
-        refused.iter().for_each(|call| by_reason.entry(self.refusal(call)).or_default().push(call));
-        let (main, examples) = by_reason.first_key_value()?;
-        let is_longer = |call: &&Call| {
-            logs.get(&call.to).copied().flatten().map(|end| end.1) > best.map(|end| end.1)
+        // If any request states no readable log, none can be called the best, and all count.
+        let stated_end = |call: &&Call| match call.request.kind {
+            Kind::Vote { last, .. } => last.map(|last| (last.term, last.index)),
+            _ => None,
         };
-        let is_split = by_reason.keys().eq([&Refusal::HasVoted]);
-        let next = match main {
-            Refusal::Unexplained if examples.iter().all(is_longer) => Some(COMPARE_TERMS_FIRST),
-            Refusal::Unexplained => Some(GRANT),
-            _ => (is_split && self.are_simultaneous(requests)).then_some(RANDOMISE),
-        };
-        let candidates = list(refused.iter().map(|call| call.from).collect::<BTreeSet<_>>());
-        let reasons =
-            by_reason.iter().map(|(why, calls)| format!("{} {}", calls.len(), why.phrase()));
+        let ends: Option<BTreeSet<_>> = requests.iter().map(stated_end).collect();
+        let best = ends.and_then(|mut ends| ends.pop_last());
+        let counts =
+            |call: &&Call| call.is_refused() && (best.is_none() || stated_end(call) == best);
+        let refused: Vec<_> = requests.iter().copied().filter(counts).collect();
+        refused.first()?;
+
+        // A server must refuse if it has voted in that term, or is in a later one. Of a request that
+        // was resent only the first matters, which keeps the search short.
+        let mut votes: Vec<_> = self.all_calls().filter(|call| call.request.is_vote()).collect();
+        let ballot = |call: &Call| (call.request.term, call.from, call.to, call.is_accepted());
+        votes.sort_by_key(|call| (ballot(call), call.arrived.filter(|_| call.is_accepted())));
+        votes.dedup_by_key(|call| ballot(call));
+        let is_outdated =
+            |call: &Call| call.reply.as_ref().is_some_and(|reply| reply.term > call.request.term);
+        let mut others = refused.clone();
+        others.retain(|call| is_outdated(call) || !self.had_voted(call, &votes));
+        let is_split = others.is_empty();
+        others.retain(|call| !is_outdated(call));
+
         let text = format!(
-            "{start}. No candidate had a more up-to-date log than {candidates}, who got {}: {}.",
+            "{start}. {} got {}{}. In {} of those, the voter was seen to have voted already, or to \
+             be in a later term.",
+            list(refused.iter().map(|call| call.from).collect::<BTreeSet<_>>()),
             count(refused.len(), "refusal"),
-            list(reasons)
+            if best.is_some() { " of the requests that state the most up-to-date log" } else { "" },
+            refused.len() - others.len(),
         );
+        let (examples, next) = if others.is_empty() {
+            (refused, (is_split && self.are_simultaneous(requests)).then_some(RANDOMISE))
+        } else {
+            (others, Some(BOTH_SIDES))
+        };
         let name = if is_split { "split-votes" } else { "votes-refused" };
-        let events = examples.iter().take(REPEATED).filter_map(|call| call.answered);
+        let events = examples.iter().rev().take(REPEATED).filter_map(|call| call.answered);
         Some(self.recording.statement(name, text, next, events))
     }
 
-    /// Whether a server has sent or accepted an append that ends in a more up-to-date entry than
-    /// `other`.
-    fn has_shown_better_log(&self, server: Node, other: LogEnd) -> bool {
-        let appends = self.all_calls().filter(|call| call.request.is_append());
-        let own =
-            appends.filter(|call| call.from == server || call.to == server && call.is_accepted());
-        own.map(log_end).any(|end| end > other && end.is_some_and(|(term, _)| term > 0))
-    }
-
-    /// Looks in the RPCs for a reason that entitled the voter to refuse.
-    fn refusal(&self, refused: &Call) -> Refusal {
+    /// Whether a server that refused had voted in that term. `votes` are sorted by their terms.
+    fn had_voted(&self, refused: &Call, votes: &[&Call]) -> bool {
         let (voter, term) = (refused.to, refused.request.term);
-        let reply_term = refused.reply.as_ref().map_or(0, |reply| reply.term);
         let answered = refused.answered.unwrap_or(refused.sent);
-        let is_earlier_vote = |call: &Call| {
+        let first = votes.partition_point(|call| call.request.term < term);
+        votes[first..].iter().take_while(|call| call.request.term == term).any(|call| {
             if call.from != voter {
                 let is_other = call.to == voter && call.from != refused.from;
                 is_other && call.is_accepted() && call.arrived < Some(answered)
-            } else if reply_term == term {
+            } else if refused.reply.as_ref().is_some_and(|reply| reply.term == term) {
                 // The voter was a candidate itself. Its reply may have been recorded before its own
                 // requests, so those count for a little longer.
                 self.recording.time_ms(call.sent) <= self.recording.time_ms(answered) + SENDING_MS
             } else {
                 call.sent < answered
             }
-        };
-        let mut votes = self.all_calls().filter(|call| call.request.is_vote());
-        if reply_term > term {
-            Refusal::LaterTerm
-        } else if votes.any(|call| call.request.term == term && is_earlier_vote(call)) {
-            Refusal::HasVoted
-        } else {
-            Refusal::Unexplained
-        }
+        })
     }
 
     /// Whether, in several terms, a second candidate began before the first one's requests could count.

@@ -13,8 +13,8 @@ use crate::protocol::Node;
 use raftbank_text::count;
 use std::collections::BTreeMap;
 
-const BACK_UP: &str = "Lower nextIndex after a refusal, and check the follower's test of PrevLogIndex \
-    and PrevLogTerm.";
+const BACK_UP: &str = "Lower nextIndex after a refusal. Check how the leader computes PrevLogIndex \
+    and PrevLogTerm, and how the follower tests them.";
 const BACK_UP_FASTER: &str = "Back up by a whole term after a refusal, and try again at once.";
 const STEP_DOWN: &str = "Step down when a reply has a higher term.";
 const AFTER_SNAPSHOT: &str = "Raise nextIndex and matchIndex when InstallSnapshot returns.";
@@ -142,14 +142,13 @@ impl Period<'_> {
         // Nothing is visibly wrong, so describe the end of the leader's log.
         let end = appends.map(|(_, append)| append.last()).max_by_key(|last| last.index);
         let end = end.filter(|last| last.index > numbering.empty);
-        let log = end.map_or("no entries".to_owned(), |end| {
-            format!("a log up to entry {} of term {}", end.index, end.term)
-        });
+        let log = end.map_or("no entries".into(), |end| format!("a log up to entry {}", end.index));
         let time = self.since(calls[0].sent);
         let mut text = format!(
             "{leader} sent {requests} in the last {time}. They show {log}, and {announced}."
         );
-        if end.is_some_and(|end| Some(end.index) > committed && end.term < calls[0].request.term) {
+        let earlier_terms = 1..calls[0].request.term;
+        if end.is_some_and(|end| Some(end.index) > committed && earlier_terms.contains(&end.term)) {
             text += " It cannot commit the rest without an entry of its own term.";
         }
         let is_done = is_unexplained && end.map(|end| end.index) <= committed;

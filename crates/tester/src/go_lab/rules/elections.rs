@@ -120,7 +120,7 @@ impl Elections {
         let tally = self.tallies.entry((node, term)).or_default();
         let (votes, servers) = (1 + tally.len(), context.recording.node_count);
         if context.check_fails(Rule::OneLeader, first == node) {
-            let text = format!("{first} and {node} both acted as the leader of term {term}.");
+            let text = format!("{first} and {node} both sent AppendEntries in term {term}.");
             context.report(Rule::OneLeader, text, COUNT_VOTES, [event]);
         }
         if context.check_fails(Rule::MajorityElects, votes >= context.recording.majority()) {

@@ -157,6 +157,12 @@ impl Followers {
     }
 }
 
+/// Quotes what a vote request says about its log, which need not be true of that log.
+fn stated_end(call: &Call, Position { index, term }: Position) -> String {
+    let term = if term == 0 && call.request.has_negative_last_term { -1 } else { i64::from(term) };
+    format!("last index {index} and last term {term}")
+}
+
 impl Bounds {
     /// Whether the server may ever have had an entry. Without `term`, any entry at `index` counts.
     fn may_have(&self, index: i64, term: Option<u32>) -> bool {
@@ -180,10 +186,8 @@ impl Bounds {
         if context.check_fails(Rule::FollowerKeeps, !is_behind) {
             let node = call.from;
             let had = entry(held.position);
-            let has = entry(last);
-            let text = format!(
-                "{node} acknowledged {had}, but later asked for votes with a log that ends at {has}."
-            );
+            let has = stated_end(call, last);
+            let text = format!("{node} acknowledged {had}, but later asked for votes with {has}.");
             let next = [STATE_LAST, PERSIST_LOG];
             context.report_forgotten(Rule::FollowerKeeps, text, next, (node, held.event));
         }
@@ -196,9 +200,10 @@ impl Bounds {
         let is_behind = context.numbering.is_behind(last, held.position);
         if context.check_fails(Rule::CompleteLogWins, !is_behind) {
             let Call { from: candidate, to: voter, .. } = *call;
-            let [own, other] = [held.position, last].map(entry);
+            let own = entry(held.position);
+            let other = stated_end(call, last);
             let text = format!(
-                "{voter} acknowledged {own}, but then voted for {candidate}, whose log ends at {other}."
+                "{voter} acknowledged {own}, but then voted for {candidate}, who asked with {other}."
             );
             let earlier = (voter, held.event);
             context.report_forgotten(Rule::CompleteLogWins, text, COMPARE_LOGS, earlier);

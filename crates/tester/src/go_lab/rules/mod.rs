@@ -145,7 +145,7 @@ impl<'a> Context<'a> {
             let flags = call.reply.as_ref().map_or(0, |reply| reply.flags);
             let (reason, rules): (_, &[Rule]) = match &call.request.kind {
                 Kind::Unknown if call.arrived.is_some() => (
-                    "has term 0, or fields that are not recognised",
+                    "has no positive term, or fields that are not recognised",
                     &[
                         MajorityElects,
                         MajorityCommits,

@@ -41,12 +41,12 @@ fn a_healthy_or_unknown_ending_gets_no_cause() {
     assert_explained(
         healthy,
         "n0, the leader of term 1, sent 2 requests in the last 90 ms. They show a log up to \
-         entry 1 of term 1, and commits up to entry 1.",
+         entry 1, and commits up to entry 1.",
     );
     let unknown = Run::new().no(0, 1, "RequestVote Id:0".to_owned()).wait(5000);
     assert_explained(
         unknown,
-        "Cannot tell what they did: this request has term 0, or unknown fields.",
+        "Cannot tell what they did: this request has no positive term, or unknown fields.",
     );
 }
 
@@ -65,7 +65,7 @@ fn only_candidates_that_begin_together_are_told_to_randomise() {
         };
         advice(&(1..=3).fold(Run::new(), round))
     };
-    assert!(rounds(0).contains("6 by a server that had voted") && rounds(0).contains("random"));
+    assert!(rounds(0).contains("In 6 of those") && rounds(0).contains("random"));
     assert!(rounds(200).ends_with("No advice."), "{}", rounds(200));
 }
 
@@ -76,8 +76,7 @@ fn only_the_refusals_of_the_best_log_count() {
         _ => run.no(0, 2, vote(term, (4, 1))),
     };
     let advice = advice(&(3..=12).fold(Run::new(), round));
-    assert!(advice.contains("than n2, who got 4 refusals: 4 for no reason"), "{advice}");
-    assert!(advice.contains("5.4.1") && !advice.contains("timer"), "{advice}");
+    assert!(advice.contains("n2 got 4 refusals of the requests that state"), "{advice}");
 }
 
 #[test]
@@ -85,14 +84,41 @@ fn a_later_vote_does_not_explain_a_refusal() {
     let round =
         |run: Run, term| run.no(0, 1, vote(term, (0, 0))).wait(100).lost(1, 2, vote(term, (0, 0)));
     let advice = advice(&(1..=3).fold(Run::new(), round));
-    assert!(advice.contains("3 for no reason") && advice.contains("votedFor"), "{advice}");
+    assert!(advice.contains("In 0 of those") && advice.contains("votedFor"), "{advice}");
 }
 
 #[test]
-fn a_best_log_that_never_asks_for_votes_is_named() {
-    let start = Run::led().yes(0, 1, append(1, (0, 0), "1", 0)).then(EventKind::Crash(Node(0)));
-    let advice = advice(&(2..=5).fold(start, |run, term| run.no(2, 1, vote(term, (0, 0)))));
-    assert!(advice.contains("n1 has shown a more up-to-date log"), "{advice}");
+fn a_misstated_log_is_quoted_and_no_voter_is_blamed() {
+    for (index, last_term) in [(1, -1), (-1, -1), (1, 0), (0, 1), (1, -7), (-3, 1)] {
+        let request =
+            |term| format!("RequestVote Term:{term} LastLogIndex:{index} LastLogTerm:{last_term}");
+        let start = Run::led().yes(0, 1, append(1, (0, 0), "1", 0)).then(EventKind::Crash(Node(0)));
+        let run = (2..=5).fold(start, |run, term| run.no(1, 2, request(term)));
+        let advice = advice(&run);
+        assert!(advice.contains("n1 got 4 refusals") && advice.contains("both sides"), "{advice}");
+
+        let is_readable = index.min(last_term) >= -1;
+        assert_eq!(advice.contains("most up-to-date"), is_readable, "{advice}");
+        let stated = format!("last index {index} and last term {last_term}.");
+        let is_quoted = run.0.check().violation.map(|violation| violation.text.ends_with(&stated));
+        assert_eq!(is_quoted, is_readable.then_some(true), "{stated}");
+    }
+}
+
+#[test]
+fn every_refusal_is_counted() {
+    for resends in [1_u32, 500] {
+        let refuse = |run: Run, number: u32| run.no(0, 1, vote(1 + number / resends, (0, 0)));
+        let advice = advice(&(0..1_500).fold(Run::new(), refuse)).replace(',', "");
+        assert!(advice.contains("n0 got 1500 refusals"), "{advice}");
+    }
+}
+
+#[test]
+fn a_negative_previous_term_is_not_taken_for_an_old_term() {
+    let request = "AppendEntries Term:1 PrevLogIndex:1 PrevLogTerm:-1 LeaderCommit:0";
+    let advice = advice(&Run::led().yes(0, 1, heartbeat(1)).no(0, 1, request.to_owned()));
+    assert!(advice.ends_with("a log up to entry 1, and no commit. No advice."), "{advice}");
 }
 
 #[test]

@@ -99,10 +99,14 @@ impl Summary {
         // The course's reason for failing the test decides what to look for in the RPCs.
         let output = test.output();
         let complaint = (!has_passed).then(|| Complaint::find(&test.name, &output));
-        let observations = match (&complaint, &recording) {
+        let mut observations = match (&complaint, &recording) {
             (Some(complaint), Some(recording)) => complaint.explain(test.ending, recording),
             _ => Vec::new(),
         };
+        // Their advice assumes that the invariants held, so a violation's advice replaces it.
+        if violation.is_some() {
+            observations.iter_mut().for_each(|observation| observation.next = None);
+        }
         let failure = Failure {
             test: test.name,
             run,
