@@ -1,3 +1,4 @@
+#!/usr/bin/env node
 // A node for `raftbank test`. Write your Raft in the class Raft; the rest is plumbing.
 //
 //     raftbank test --lockstep -- node node.mjs

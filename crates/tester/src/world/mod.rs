@@ -240,6 +240,8 @@ impl World {
 
     /// Checks the run. `lag_ms` is the longest time for which the caller fell behind its clock
     /// after healing.
+    ///
+    /// A run that is not over is checked as far as it has got, and need not have made progress.
     pub fn finish(mut self, lag_ms: u64) -> Report {
         if self.plan.elections_only {
             self.inference.doubt_logs(|| "the plan has elections_only".to_owned());
@@ -250,7 +252,7 @@ impl World {
             trace: self.trace,
             history: self.clients.history,
             inference: self.inference,
-            ending: self.ending.expect("a run is checked when it is over"),
+            ending: self.ending.unwrap_or(Ending::Completed),
             steps: self.steps,
             has_saved: self.has_saved,
             has_joined_lines: self.has_joined_lines,

@@ -5,6 +5,7 @@
 //! injects faults. With `--lockstep` it also controls their time, so that a run can be repeated.
 
 mod evidence;
+mod interrupt;
 mod misbehaving;
 mod planted;
 mod starters;

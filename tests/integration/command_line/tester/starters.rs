@@ -38,6 +38,9 @@ fn check(Starter { language, file, build, command, durable }: Starter) {
     assert_contains(&result["faults"], "crash");
     assert_eq!(result["notices"], serde_json::json!([]), "it repeats and forgets");
     folder.test(&format!("--node-count 1 --time-limit 1 -- {command}"), 0);
+    if build.is_none() {
+        folder.test(&format!("-w lin-kv --bin {file} --node-count 1 --time-limit 1"), 0);
+    }
 
     let edited = folder.read(file);
     assert_eq!(folder.run(&init).status.code(), Some(2));
@@ -127,4 +130,18 @@ fn go() {
             ),
         ],
     });
+}
+
+#[test]
+#[ignore = "needs Python; `cargo xtask test --all` runs it"]
+fn a_plan_from_standard_input_is_replayed_and_saved() {
+    let folder = Folder::new();
+    folder.run("test --init python");
+    folder.test("--lockstep --bin node.py", 1);
+    let plan = std::fs::File::open(folder.0.path().join("failure.json")).unwrap();
+    let mut replay = folder.command("test --replay - --out again --bin node.py");
+    let output = replay.stdin(plan).output().unwrap();
+    assert_eq!(output.status.code(), Some(1), "{}", text(&output.stderr));
+    assert!(text(&output.stdout).contains("--replay again/failure.json"));
+    assert_eq!(folder.read("again/failure.json"), folder.read("failure.json"));
 }

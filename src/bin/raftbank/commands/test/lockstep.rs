@@ -14,6 +14,9 @@ use std::time::{Duration, Instant};
 
 const STEP_TIMEOUT: Duration = Duration::from_secs(5);
 
+/// The longest wait. Ctrl-C wakes only one thread, so the others must look for it.
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
+
 /// A process for each node, which is kept from run to run because starting one is slow.
 pub struct Pool<'a> {
     program: Program<'a>,
@@ -55,8 +58,10 @@ impl Nodes for Pool<'_> {
 
     fn read(&mut self, node: Node) -> Result<Result<String, NodeFailure>, RunError> {
         let (began, timeout) = self.step;
+        let program = self.program;
         let process = self.process(node);
         loop {
+            program.check_interrupt()?;
             if let Some(line) = process.next_line()? {
                 return Ok(Ok(line));
             }
@@ -64,7 +69,7 @@ impl Nodes for Pool<'_> {
             if left.is_zero() || process.has_closed_output() {
                 return Ok(Err(process.failure(timeout)?));
             }
-            exchange(std::slice::from_mut(process), left)?;
+            exchange(std::slice::from_mut(process), left.min(POLL_INTERVAL))?;
         }
     }
 

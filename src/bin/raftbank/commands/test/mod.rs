@@ -20,6 +20,7 @@ pub use arguments::Arguments;
 
 use crate::commands::check::exit_code;
 use crate::commands::serve;
+use crate::support::interrupt::{self, Interrupt};
 use crate::support::source::{self, SourceError};
 use crate::support::terminal::{self, errln, outln};
 use raftbank::logs::Outcome;
@@ -27,6 +28,7 @@ use raftbank_tester::{Plan, PlanError, RunError, Starter};
 use search::Tester;
 use std::fs::{self, File};
 use std::io::{self, Read, Write};
+use std::os::unix::fs::OpenOptionsExt;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use summary::Summary;
@@ -41,9 +43,9 @@ enum Error {
     Run { run: String, cause: RunError },
     #[error("{}: {}", .0.display(), .1)]
     File(PathBuf, io::Error),
-    #[error("{}: {}", .0.display(), .1)]
+    #[error("{}: {}", source::name(.0), .1)]
     Read(PathBuf, SourceError),
-    #[error("{}: {}", .0.display(), .1)]
+    #[error("{}: {}", source::name(.0), .1)]
     Plan(PathBuf, PlanError),
     #[error("{} exists already, and was left as it is", .0.display())]
     Exists(PathBuf),
@@ -72,7 +74,10 @@ pub fn main(arguments: &Arguments) -> ExitCode {
 /// Writes the skeleton of a node, and prints the command that tests it.
 fn init(starter: Starter) -> Result<ExitCode, Error> {
     let Starter { file, source, build, command, .. } = starter;
-    let written = File::create_new(file).and_then(|mut new| new.write_all(source.as_bytes()));
+    // A script is executable, so that `--bin` can name it. The user's umask still applies.
+    let mode = if source.starts_with("#!") { 0o777 } else { 0o666 };
+    let created = File::options().write(true).create_new(true).mode(mode).open(file);
+    let written = created.and_then(|mut new| new.write_all(source.as_bytes()));
     written.map_err(|error| match error.kind() {
         io::ErrorKind::AlreadyExists => Error::Exists(file.into()),
         _ => Error::File(file.into(), error),
@@ -86,9 +91,11 @@ fn init(starter: Starter) -> Result<ExitCode, Error> {
 /// Searches or replays, saves a failure, and prints the result.
 fn test(arguments: &Arguments) -> Result<ExitCode, Error> {
     let command = arguments.command();
-    let tester = Tester::new(&command, arguments.log_stderr);
-    let mut summary = match &arguments.replay {
-        Some(path) => tester.replay(&read_plan(path)?)?,
+    let plan = arguments.replay.as_deref().map(read_plan).transpose()?;
+    let interrupt = Interrupt::catch();
+    let tester = Tester::new(&command, arguments.log_stderr, &interrupt);
+    let mut summary = match &plan {
+        Some(plan) => tester.replay(plan)?,
         None => tester.search(arguments.settings()?, &arguments.scope())?,
     };
     // A failure that cannot be saved is still reported.
@@ -98,6 +105,11 @@ fn test(arguments: &Arguments) -> Result<ExitCode, Error> {
     });
     let render = if arguments.json { output::json } else { output::text };
     terminal::try_print(&render(&summary, files.as_ref(), &command));
+    if interrupt.has_come() {
+        interrupt::exit();
+    }
+    // From here on, the first Ctrl-C ends the program, and with it the page's server.
+    drop(interrupt);
     if arguments.open
         && let Some(found) = &summary.found
     {
@@ -135,7 +147,8 @@ fn write_files(summary: &Summary, arguments: &Arguments) -> Result<Option<Files>
     fs::create_dir_all(&folder).map_err(|error| Error::File(folder.clone(), error))?;
     let log = folder.join(LOG_FILE);
     replace(&log, &found.failure.log, LOG_MARKER)?;
-    if let Some(plan) = arguments.replay.clone() {
+    // A plan from standard input is saved, so that the printed command can repeat it.
+    if let Some(plan) = arguments.replay.clone().filter(|path| !source::is_stdin(path)) {
         return Ok(Some(Files { log, plan }));
     }
     let plan = folder.join(PLAN_FILE);

@@ -20,6 +20,7 @@ const MAX_ITEMS_SHOWN: usize = 20;
 pub fn text(summary: &Summary, files: Option<&Files>, command: &[OsString]) -> String {
     let mut paragraphs = match (&summary.found, &summary.doubt) {
         (Some(found), _) => vec![failure(found), plan(found)],
+        (None, Some(doubt)) if summary.runs == 0 => vec![format!("Cannot tell: {doubt}.\n")],
         (None, doubt) => vec![
             doubt.as_ref().map(|doubt| format!("Cannot tell: {doubt}.\n")).unwrap_or_default(),
             limits(summary),

@@ -101,7 +101,10 @@ pub fn exchange(processes: &mut [Process], timeout: Duration) -> io::Result<()> 
 }
 
 impl Process {
-    pub fn spawn(node: Node, Program { command, logs_stderr }: Program) -> Result<Self, RunError> {
+    pub fn spawn(
+        node: Node,
+        Program { command, logs_stderr, .. }: Program,
+    ) -> Result<Self, RunError> {
         let failed = |command: &str| {
             let command = command.to_owned();
             move |cause| RunError::Spawn { command, cause }

@@ -2,6 +2,7 @@
 //!
 //! The system's errors mislead: a script whose interpreter is missing is "no such file".
 
+use crate::support::interrupt::Interrupt;
 use raftbank_tester::{RunError, excerpt};
 use rustix::io::Errno;
 use std::env;
@@ -19,6 +20,8 @@ pub struct Program<'a> {
     pub command: &'a [OsString],
     /// Whether its standard error is copied to ours.
     pub logs_stderr: bool,
+    /// The Ctrl-C that ends its runs, if they may be interrupted.
+    pub interrupt: Option<&'a Interrupt>,
 }
 
 #[derive(Debug, thiserror::Error)]
@@ -45,6 +48,15 @@ enum Obstacle {
 }
 
 impl Program<'_> {
+    pub fn is_interrupted(self) -> bool {
+        self.interrupt.is_some_and(Interrupt::has_come)
+    }
+
+    /// Fails after Ctrl-C, to abandon a run.
+    pub fn check_interrupt(self) -> io::Result<()> {
+        if self.is_interrupted() { Err(ErrorKind::Interrupted.into()) } else { Ok(()) }
+    }
+
     /// Replaces the error of a program that did not start by its cause, if the file shows one.
     pub fn explain(self, error: RunError) -> RunError {
         let name = Path::new(&self.command[0]);

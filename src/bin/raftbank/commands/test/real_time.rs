@@ -13,6 +13,7 @@ use std::time::{Duration, Instant};
 /// The longest wait, so that a stall of this machine shows as a late return.
 const POLL_INTERVAL_MS: u64 = 20;
 
+/// Runs a plan to its end, or until Ctrl-C, and checks what has happened by then.
 pub fn run(plan: &Plan, program: Program) -> Result<Report, RunError> {
     let nodes = Node::first(plan.node_count());
     let processes = nodes.clone().map(|node| Process::spawn(node, program));
@@ -24,6 +25,7 @@ pub fn run(plan: &Plan, program: Program) -> Result<Report, RunError> {
     while let Some(late) = nodes.clone().find(|node| !cluster.world.has_answered_init(*node))
         && !cluster.world.is_over()
     {
+        program.check_interrupt()?;
         if spawned.elapsed() > INIT_TIMEOUT {
             cluster.world.fail(cluster.processes[late.index()].failure(INIT_TIMEOUT)?)?;
         }
@@ -36,7 +38,9 @@ pub fn run(plan: &Plan, program: Program) -> Result<Report, RunError> {
     let began = Instant::now();
     let now_ms = || began.elapsed().as_millis() as u64;
     let mut lag_ms = 0;
-    while let Some(next_ms) = cluster.world.next_time_ms() {
+    while let Some(next_ms) = cluster.world.next_time_ms()
+        && !program.is_interrupted()
+    {
         let before_ms = now_ms();
         let wait_ms = next_ms.saturating_sub(before_ms).min(POLL_INTERVAL_MS);
         cluster.collect(wait_ms, now_ms)?;

@@ -14,6 +14,7 @@ use super::program::Program;
 use super::shrink_limit::ShrinkLimit;
 use super::summary::{Found, Summary};
 use super::{Error, real_time};
+use crate::support::interrupt::Interrupt;
 use crate::support::terminal::{Progress, errln};
 use raftbank_tester::lockstep::{self, Difference, Transcript};
 use raftbank_tester::{FaultKind, Plan, Property, Report, RunError, Settings};
@@ -46,13 +47,33 @@ pub struct Tester<'a> {
 }
 
 impl<'a> Tester<'a> {
-    pub fn new(command: &'a [OsString], logs_stderr: bool) -> Self {
-        let program = Program { command, logs_stderr };
+    pub fn new(command: &'a [OsString], logs_stderr: bool, interrupt: &'a Interrupt) -> Self {
+        let program = Program { command, logs_stderr, interrupt: Some(interrupt) };
         Self { program, summary: Summary::default(), needs_fresh: false }
     }
 
     /// Runs one saved plan in new processes, without shrinking it.
     pub fn replay(mut self, plan: &Plan) -> Result<Summary, Error> {
+        let result = self.run_replay(plan);
+        self.finish(result)
+    }
+
+    /// Runs seeds until a failure is confirmed, or the seeds or the time are used up.
+    pub fn search(mut self, settings: Settings, scope: &Scope) -> Result<Summary, Error> {
+        let result = self.run_search(settings, scope);
+        self.finish(result)
+    }
+
+    /// Returns the summary. After Ctrl-C it is no pass, and the abandoned run's error is dropped.
+    fn finish(mut self, result: Result<(), Error>) -> Result<Summary, Error> {
+        if !self.program.is_interrupted() {
+            return result.map(|()| self.summary);
+        }
+        self.summary.doubt = Some("the test was interrupted, with no confirmed failure".into());
+        Ok(self.summary)
+    }
+
+    fn run_replay(&mut self, plan: &Plan) -> Result<(), Error> {
         self.summary.is_lockstep = plan.is_lockstep();
         self.summary.election_timeout_ms = plan.election_timeout_ms();
         let began = Instant::now();
@@ -65,11 +86,10 @@ impl<'a> Tester<'a> {
             let plan = plan.clone();
             self.summary.found = Some(Found { failure, plan, seed: None, items_before, repeats });
         }
-        Ok(self.summary)
+        Ok(())
     }
 
-    /// Runs seeds until a failure is confirmed, or the seeds or the time are used up.
-    pub fn search(mut self, mut settings: Settings, scope: &Scope) -> Result<Summary, Error> {
+    fn run_search(&mut self, mut settings: Settings, scope: &Scope) -> Result<(), Error> {
         self.summary.is_lockstep = settings.lockstep;
         self.summary.seeds = Some(scope.seeds.start..scope.seeds.start);
         self.calibrate(&mut settings, scope)?;
@@ -92,7 +112,7 @@ impl<'a> Tester<'a> {
         if !(is_single_node && scope.has_default_faults) {
             self.summary.require_effect(is_single_node);
         }
-        Ok(self.summary)
+        Ok(())
     }
 
     /// Measures the election timeout, and detects whether the node saves to disk, is deterministic,
@@ -147,7 +167,9 @@ impl<'a> Tester<'a> {
             Some(Err(error)) => (calm, Some(error.to_string())),
             None => (calm, None),
         };
-        if let Some(obstacle) = obstacle {
+        if let Some(obstacle) = obstacle
+            && !self.program.is_interrupted()
+        {
             let run = "the run that measures the election timeout";
             self.summary.doubt = Some(format!("{run} failed"));
             self.summary.notices.push(format!("In {run}: {obstacle}"));
@@ -187,7 +209,12 @@ impl<'a> Tester<'a> {
     /// adds a notice, once.
     fn repeats(&mut self, plan: &Plan, transcript: &Transcript) -> Result<bool, Error> {
         const START: &str = "Runs do not repeat, so a failure is not shrunk.";
-        let Some(difference) = transcript.difference(&self.run_fresh(plan)?.1) else {
+        let again = self.run_fresh(plan);
+        // Ctrl-C leaves the question open, but must not lose the failure.
+        if self.program.is_interrupted() {
+            return Ok(false);
+        }
+        let Some(difference) = transcript.difference(&again?.1) else {
             return Ok(true);
         };
         if !self.summary.notices.iter().any(|notice| notice.starts_with(START)) {
@@ -219,7 +246,9 @@ impl<'a> Tester<'a> {
         let (sender, results) = mpsc::sync_channel(scope.jobs);
         let work = |sender: mpsc::SyncSender<_>| {
             let mut pool = Pool::new(program, is_fresh);
-            while let Some(seed) = take_seed() {
+            while let Some(seed) = take_seed()
+                && !program.is_interrupted()
+            {
                 let plan = settings.plan(seed);
                 let mut run = execute(&plan, program, &mut pool);
                 // A run that passed gives up its transcript, which is large and is not compared.
@@ -227,6 +256,7 @@ impl<'a> Tester<'a> {
                     Ok((report, transcript)) if report.failure.is_none() => {
                         *transcript = Transcript::default()
                     }
+                    Err(_) if program.is_interrupted() => break,
                     _ => _ = end.fetch_min(seed, Relaxed),
                 }
                 let _ = sender.send((seed, plan, run));
@@ -282,7 +312,12 @@ impl<'a> Tester<'a> {
         let (reused, (report, transcript)) = if was_fresh || !plan.is_lockstep() {
             (None, in_run(plan, run)?)
         } else {
-            (Some(run), self.run_fresh(plan)?)
+            let fresh = self.run_fresh(plan).inspect_err(|_| {
+                // After Ctrl-C the summary is printed, and should name this seed.
+                let notice = format!("A failure in {} had yet to be confirmed.", plan.name());
+                self.summary.notices.push(notice);
+            });
+            (Some(run), fresh?)
         };
         self.summary.add(plan, &report);
 
@@ -320,7 +355,7 @@ impl<'a> Tester<'a> {
         let mut limit = ShrinkLimit::new(self.needs_fresh);
         let mut pool = Pool::new(self.program, self.needs_fresh);
         let plan = raftbank_tester::shrink(&found.plan, found.failure.at_ms, |plan| {
-            if !limit.begin_attempt() {
+            if self.program.is_interrupted() || !limit.begin_attempt() {
                 return None;
             }
             let (report, _) = execute(plan, self.program, &mut pool).ok()?;
@@ -333,10 +368,16 @@ impl<'a> Tester<'a> {
             self.summary.notices.push(format!(
                 "Shrinking stopped after {attempts} attempts, so a shorter plan may fail too."
             ));
+        } else if self.program.is_interrupted() {
+            let notice = "Shrinking was interrupted, so a shorter plan may fail too.";
+            self.summary.notices.push(notice.to_owned());
         }
 
-        // The attempts may have reused processes, so the result is confirmed in new ones.
-        match self.run_fresh(&plan)?.0.failure.filter(|failure| failure.property == property) {
+        // The attempts may have reused processes, so the result is confirmed in new ones. That one
+        // run is made even after Ctrl-C, which would otherwise lose all that shrinking has gained.
+        let program = Program { interrupt: None, ..self.program };
+        let (report, _) = in_run(&plan, execute(&plan, program, &mut Pool::new(program, true)))?;
+        match report.failure.filter(|failure| failure.property == property) {
             Some(failure) => {
                 found.failure = failure;
                 found.plan = plan;

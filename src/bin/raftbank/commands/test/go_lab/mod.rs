@@ -5,7 +5,6 @@
 //! output into tests, [`summary`] checks each recording, and [`output`] formats the result.
 
 mod flags;
-mod interrupt;
 mod layout;
 mod output;
 mod summary;
@@ -14,9 +13,9 @@ mod transcript;
 
 use super::{Arguments, Error, LOG_FILE};
 use crate::commands::check::exit_code;
+use crate::support::interrupt::Interrupt;
 use crate::support::terminal::{self, errln};
 use flags::Flags;
-use interrupt::Interrupt;
 use layout::Layout;
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -89,7 +88,7 @@ fn record(arguments: &Arguments) -> Result<Summary, LabError> {
     let flags = Flags::new(arguments.command())?;
     let toolchain = Toolchain::prepare(Layout::find(&env::current_dir()?)?)?;
     let mut summary = Summary::default();
-    let interrupt = Arc::new(Interrupt::catch()?);
+    let interrupt = Arc::new(Interrupt::catch());
     let unexplained = toolchain.test(&flags, interrupt.clone(), |test| {
         summary.is_interrupted = interrupt.has_come();
         let progress = summary.add(test)?;

@@ -6,18 +6,19 @@
 
 use super::LabError;
 use super::flags::Flags;
-use super::interrupt::Interrupt;
 use super::layout::Layout;
 use super::transcript::{self, Test};
 use crate::commands::test::process::Group;
+use crate::support::interrupt::Interrupt;
 use raftbank_tester::go_lab::{INSTRUMENTER, RECORDER};
 use serde_json::json;
 use std::fs::{self, File};
 use std::io::{self, BufReader, ErrorKind};
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
-use std::process::{Child, Command, Stdio};
+use std::process::{Child, Command, ExitStatus, Stdio};
 use std::sync::{Arc, mpsc};
+use std::time::Duration;
 use std::{env, path, thread};
 
 /// The first version of Go that has `-overlay`.
@@ -25,6 +26,11 @@ const MIN_MINOR_VERSION: u32 = 16;
 
 /// The most finished tests that may wait to be checked.
 const MAX_WAITING_TESTS: usize = 64;
+
+const POLL_INTERVAL: Duration = Duration::from_millis(20);
+
+/// The polls for which interrupted tests may print their goroutines before they are killed.
+const GRACE_POLLS: u32 = 250;
 
 /// Makes `go test` run its test program in another folder.
 const EXEC_ELSEWHERE: &str = r#"-exec=/bin/sh -c 'cd "$RAFTBANK_FOLDER" && exec "$@"' sh"#;
@@ -96,7 +102,7 @@ impl Toolchain {
         // The command holds the pipe's writing end, which would keep the reader from ever ending.
         drop(go);
         // Servers that outlive a failed test hold the pipe open until their group is killed.
-        let waiter = thread::spawn(move || interrupt.wait(child, group));
+        let waiter = thread::spawn(move || wait(child, group, &interrupt));
         // The pipe is read while a test is being checked, since a full pipe would stall the next.
         let (sender, tests) = mpsc::sync_channel(MAX_WAITING_TESTS);
         let folder = folder.clone();
@@ -186,6 +192,23 @@ impl Drop for Scratch {
         // Waiting closes the remover's input.
         let _ = self.remover.wait();
     }
+}
+
+/// Waits for the tests, and then kills the rest of their group. Ctrl-C is passed on to them, so that
+/// what they have recorded can still be reported.
+fn wait(mut child: Child, group: Group, interrupt: &Interrupt) -> io::Result<ExitStatus> {
+    let mut polls = 0;
+    while child.try_wait()?.is_none() && polls < GRACE_POLLS {
+        if interrupt.has_come() {
+            if polls == 0 {
+                group.interrupt();
+            }
+            polls += 1;
+        }
+        thread::sleep(POLL_INTERVAL);
+    }
+    drop(group);
+    child.wait()
 }
 
 #[cfg(test)]
