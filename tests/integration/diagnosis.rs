@@ -217,8 +217,8 @@ struct Score {
 }
 
 /// Runs that are easy to misread: clocks that hide a silence, a leader elected below a lone
-/// candidate's term, and a last request that looks healthy.
-const HARD_SEEDS: [u64; 4] = [2792, 3071, 3279, 3487];
+/// candidate's term, a last request that looks healthy, and outdated logs that are rightly refused.
+const HARD_SEEDS: [u64; 5] = [2792, 3071, 3279, 3487, 5147];
 
 fn seeds() -> Vec<u64> {
     let Ok(text) = env::var("RAFTBANK_SEEDS") else {

@@ -71,12 +71,13 @@ fn is_trouble(cx: &RunContext, period: &LeaderPeriod, failure: Failure, tallies:
     let is_startup = period.leadership.is_none()
         && period.next.is_some()
         && period.failed.first().is_some_and(|round| round.term <= FIRST_TERMS);
-    // A production server's refusal is Raft at work, and the cause is whatever began the election.
+    // These refusals are Raft at work, and the cause is whatever began the election.
     let is_routine = match failure {
         Failure::Refused(Refusal::OutdatedLog) => period.next.is_some(),
-        other => matches!(other, Failure::Refused(Refusal::StaleTerm | Refusal::Unstated)),
+        Failure::Refused(Refusal::StaleTerm | Refusal::Unstated) => cx.is_production(),
+        _ => false,
     };
-    if is_routine && cx.is_production() {
+    if is_routine {
         return false;
     }
 
