@@ -135,6 +135,9 @@ fn a_second_ctrl_c_ends_the_program_at_once() {
     let mut child = start("grade links", folder.path());
     press_ctrl_c(&child);
     child.stdout.as_mut().unwrap().read_exact(&mut [0]).unwrap();
+    // A signal just after the first counts as the same press, until the thread that times this ends.
+    let threads = format!("/proc/{}/task", child.id());
+    wait_until(&mut child, |_| fs::read_dir(&threads).unwrap().count() == 1);
     press_ctrl_c(&child);
     assert_eq!(child.wait().unwrap().signal(), Some(Signal::INT.as_raw()));
 }

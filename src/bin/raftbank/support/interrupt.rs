@@ -6,9 +6,10 @@
 use signal_hook::consts::SIGINT;
 use signal_hook::{flag, low_level};
 use std::io::{self, Write};
-use std::process;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering::SeqCst};
+use std::time::Duration;
+use std::{process, thread};
 
 /// The sentence that marks a result as incomplete.
 pub const PARTIAL: &str = "Interrupted, so this result is partial.";
@@ -16,32 +17,51 @@ pub const PARTIAL: &str = "Interrupted, so this result is partial.";
 /// What shells report for a program that SIGINT ended.
 const INTERRUPTED: i32 = 130;
 
+/// Signals that come within this time count as one Ctrl-C. `timeout -s INT` sends two: to the program,
+/// and to its process group.
+const SAME_PRESS: Duration = Duration::from_millis(50);
+
 /// A guard that records the first Ctrl-C. A second one, or one after the guard is dropped, ends the
 /// program at once. A program therefore makes only one guard.
-pub struct Interrupt(Arc<AtomicBool>);
+pub struct Interrupt {
+    has_come: Arc<AtomicBool>,
+    /// Whether the next Ctrl-C ends the program.
+    is_fatal: Arc<AtomicBool>,
+}
 
 impl Interrupt {
     /// Starts to catch Ctrl-C. If the system refuses, Ctrl-C ends the program as usual.
     pub fn catch() -> Self {
         let has_come = Arc::new(AtomicBool::new(false));
-        // The order matters: the first handler ends the program only if the flag is set already,
-        // and the second sets it.
-        let first = if cfg!(unix) {
-            flag::register_conditional_default(SIGINT, has_come.clone())
-        } else {
-            flag::register_conditional_shutdown(SIGINT, INTERRUPTED, has_come.clone())
-        };
-        let _ = first.and_then(|_| flag::register(SIGINT, has_come.clone()));
-        Self(has_come)
+        let is_fatal = Arc::new(AtomicBool::new(false));
+        let guard = Self { has_come: has_come.clone(), is_fatal: is_fatal.clone() };
+        let _ = flag::register(SIGINT, has_come.clone()).and_then(|_| {
+            if cfg!(unix) {
+                flag::register_conditional_default(SIGINT, is_fatal.clone())
+            } else {
+                flag::register_conditional_shutdown(SIGINT, INTERRUPTED, is_fatal.clone())
+            }
+        });
+
+        // A thread of its own arms the second Ctrl-C, because the command may be stuck.
+        thread::spawn(move || {
+            while !has_come.load(SeqCst) && !is_fatal.load(SeqCst) {
+                thread::sleep(SAME_PRESS);
+            }
+            thread::sleep(SAME_PRESS);
+            is_fatal.store(true, SeqCst);
+        });
+        guard
     }
 
     pub fn has_come(&self) -> bool {
-        self.0.load(SeqCst)
+        self.has_come.load(SeqCst)
     }
 
     /// Stops catching Ctrl-C, and calls [`exit`] if it has come.
     pub fn finish(self) {
-        if self.0.swap(true, SeqCst) {
+        self.is_fatal.store(true, SeqCst);
+        if self.has_come() {
             exit();
         }
     }
@@ -49,7 +69,7 @@ impl Interrupt {
 
 impl Drop for Interrupt {
     fn drop(&mut self) {
-        self.0.store(true, SeqCst);
+        self.is_fatal.store(true, SeqCst);
     }
 }
 
