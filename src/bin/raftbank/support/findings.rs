@@ -10,7 +10,7 @@ use raftbank::base::{Revision, Rule};
 use raftbank::scenario::to_text;
 use raftbank::sim::run::OPEN_END;
 use raftbank::sim::shrink::{Shrunk, shrink};
-use raftbank::sim::swarm::{Failure, FailureKind, FailureReason, Report, Situation};
+use raftbank::sim::swarm::{Failure, FailureKind, Report, Situation};
 use serde_json::json;
 use std::collections::BTreeMap;
 use std::fs;
@@ -126,7 +126,7 @@ pub fn print(outcome: &Outcome, as_json: bool, out: &Path, executions: u32, inte
 
     // Shrinking can take minutes, so a reader learns of the failure before it.
     if !as_json {
-        outln!("seed {} failed: {}", failure.seed, reason(&failure.wrong));
+        outln!("seed {} failed: {}", failure.seed, failure.wrong);
     }
     let shrunk = shrink_unless_interrupted(failure, executions, interrupt);
     let file = with_seed(failure.seed, || save(out, failure, shrunk.as_ref()));
@@ -152,11 +152,6 @@ pub fn shrink_unless_interrupted(
 ) -> Option<Shrunk> {
     let failure = failure.clone();
     unless_interrupted(failure.seed, interrupt, move || shrink(&failure, executions))
-}
-
-/// Words a failure. The text of a violation begins with its invariant's name already.
-fn reason(wrong: &FailureReason) -> String {
-    if wrong.why.starts_with(wrong.kind.name()) { wrong.why.clone() } else { wrong.to_string() }
 }
 
 /// Prints the command that reproduces a failure.
@@ -223,7 +218,7 @@ fn save(folder: &Path, failure: &Failure, shrunk: Option<&Shrunk>) -> Option<Pat
 /// because replaying that step would panic again.
 fn scenario_text(shrunk: &Shrunk) -> String {
     let mut run = shrunk.run.clone();
-    let claim = reason(&shrunk.wrong);
+    let claim = shrunk.wrong.to_string();
     if shrunk.wrong.kind == FailureKind::Assertion {
         run.steps = run.steps.saturating_sub(1);
         run.until = OPEN_END;
@@ -240,7 +235,7 @@ mod tests {
     use super::*;
     use raftbank::base::Rules;
     use raftbank::scenario::{Scenario, play_exactly};
-    use raftbank::sim::swarm::sample;
+    use raftbank::sim::swarm::{FailureReason, sample};
 
     fn shrunk(kind: FailureKind) -> Shrunk {
         let run = sample(3, Rules::ALL_ON);
