@@ -14,6 +14,7 @@ mod view_model;
 mod views;
 
 use crate::model::command::Command;
+use crate::model::selection::Panel;
 use crate::text::word_search::{SearchTerms, Word};
 use crate::widgets::Icon;
 use raftbank_bank::base::shared_sort;
@@ -126,7 +127,7 @@ fn search(entries: &[Entry], text: &str) -> Vec<Found> {
 }
 
 /// Returns the position of the entry with exactly the typed name, or else of the first. A lesson
-/// that only mentions the words gives way to a view that matches them as well.
+/// that only mentions the words, or a definition, gives way to a view that matches them as well.
 fn best_match(found: &[Found], typed: &str) -> usize {
     let entries = || found.iter().map(|found| &found.entry);
     let is_named =
@@ -134,13 +135,19 @@ fn best_match(found: &[Found], typed: &str) -> usize {
     if let Some(position) = entries().position(is_named) {
         return position;
     }
-    if !entries().next().is_some_and(|first| first.group == Group::Learn && !first.is_on_term) {
+    let is_definition = |entry: &Entry| {
+        entry.is_on_term && matches!(entry.command, Command::Show(Some(Panel::Glossary)))
+    };
+    let only_mentions = |entry: &Entry| entry.group == Group::Learn && !entry.is_on_term;
+    if !entries().next().is_some_and(|first| only_mentions(first) || is_definition(first)) {
         return 0;
     }
     let terms = SearchTerms::new(typed);
-    // The best rank wins, and on a tie anything but a lesson. The entry that searches the log
-    // quotes the query, so it would always match.
-    let ranks = entries().enumerate().filter(|(_, entry)| entry.group != Group::Log);
+    // The best rank wins, and on a tie anything but a lesson. A definition and the entry that
+    // searches the log quote the query, so they would always match.
+    let ranks = entries()
+        .enumerate()
+        .filter(|(_, entry)| entry.group != Group::Log && !is_definition(entry));
     let ranks = ranks.filter_map(|(position, entry)| {
         Some((rank(entry.texts(), &terms)?, entry.group == Group::Learn, position))
     });

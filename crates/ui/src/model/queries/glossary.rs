@@ -26,7 +26,7 @@ pub(crate) const LAB_KEYWORDS: &str =
 
 /// Words of scenario files, command-line flags and JSON that differ from the page's, with their meanings.
 /// They keep their spelling so that existing files and scripts still work. Searches do not look here.
-pub(crate) const KEYWORDS: [(&str, &str); 10] = [
+pub(crate) const KEYWORDS: [(&str, &str); 13] = [
     ("height", "A block's index."),
     ("seal", "A run's replay checksum. It shows whether a replay matches the original run."),
     ("promise", "An invariant: a safety property that is checked, such as Election Safety."),
@@ -37,6 +37,9 @@ pub(crate) const KEYWORDS: [(&str, &str); 10] = [
     ("heal", "Ends a partition, and resets all links to the network's settings."),
     ("nudge", "Makes a server's election timeout expire now."),
     ("clock, story", "In an embed's address, the timeline and the sidebar."),
+    ("One Vote a Term", "One Vote per Term, in the terminal and in JSON."),
+    ("Acknowledged Stays", "Durable Replies, in the terminal and in JSON."),
+    ("Nothing Goes Back", "Monotonic Terms and Indexes, in the terminal and in JSON."),
 ];
 
 /// The heading of [`KEYWORDS`].
@@ -100,11 +103,12 @@ mod tests {
 
     #[test]
     fn the_manual_has_the_same_glossary() {
-        let mut text = "# Glossary\n\nThe terms of the [Raft paper](https://raft.github.io/raft.pdf), and what Raftbank calls them. The page has\nthe same list under Help, and its search finds the paper's terms.\n".to_owned();
+        let mut text = "# Glossary\n\nLook up a term of the [Raft paper](https://raft.github.io/raft.pdf) or of Raftbank here, or under *Help* in the page.\nWhere the page shows a term differently, that follows in parentheses.\n".to_owned();
         for (title, terms) in SECTIONS {
-            text += &format!("\n## {title}\n\n| term | in Raftbank | meaning |\n|---|---|---|\n");
+            text += &format!("\n## {title}\n\n| term | meaning |\n|---|---|\n");
             for Term { paper, ours, meaning, .. } in terms {
-                text += &format!("| {paper} | {ours} | {meaning} |\n");
+                let ours = if ours.is_empty() { String::new() } else { format!(" ({ours})") };
+                text += &format!("| {paper}{ours} | {meaning} |\n");
             }
         }
         text += &format!("\n## {KEYWORDS_TITLE}\n\n");
@@ -119,9 +123,11 @@ mod tests {
 
     #[test]
     fn every_term_is_found_and_has_a_lesson() {
+        let (_, simulation) =
+            SECTIONS.iter().find(|(title, _)| *title == "The simulation").unwrap();
         for term in SECTIONS.iter().flat_map(|(_, terms)| *terms) {
             assert!(look_up(&term.paper.to_uppercase()).contains(&term), "{}", term.paper);
-            let is_about_the_page = ["statement", "Auto speed"].contains(&term.paper);
+            let is_about_the_page = term.paper == "statement" || simulation.contains(term);
             assert_eq!(term.lessons().next().is_none(), is_about_the_page, "{}", term.paper);
         }
     }
