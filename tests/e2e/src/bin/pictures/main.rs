@@ -33,7 +33,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     let driver = Driver::start(Browser::Chromium);
     Builder::new_current_thread().enable_all().build()?.block_on(async {
         let page = Page::open(&driver, server.address(), Frames::Full).await;
-        let result = take_pictures(&page).await;
+        let result = take_pictures(&page).await.and(take_pictures_of_links(&page).await);
         page.close().await;
         result?;
 
@@ -79,6 +79,13 @@ async fn take_pictures(page: &Page) -> io::Result<()> {
     page.set_viewport(1200, 630).await;
     save("www/icons/preview.png", page.screenshot().await)?;
 
+    // The servers' logs in that partition.
+    page.set_viewport(1440, 900).await;
+    page.open_tab("Ledger").await;
+    page.settle().await;
+    save("docs/images/workspace.png", page.screenshot().await)?;
+    // This key closes the Workspace.
+    page.type_keys("w").await;
     page.set_viewport(1280, 720).await;
 
     // A block whose amount is being changed.
@@ -89,9 +96,19 @@ async fn take_pictures(page: &Page) -> io::Result<()> {
     chain.text_field("Amount").fill("50").await;
     // The caret blinks.
     page.run("document.activeElement.blur()", vec![]).await;
-    save("docs/images/tamper.png", page.screenshot().await)?;
+    save("docs/images/tamper.png", page.screenshot().await)
+}
 
-    // Compare and Change Raft open from their addresses.
+/// Takes the pictures of the lessons and the tools, which open from their addresses.
+async fn take_pictures_of_links(page: &Page) -> io::Result<()> {
+    save_link(page, "race=30&confirmations=5", "Run 1,000 attacks", "race").await?;
+    save_link(page, "lab=1.2.4-1.2-1.2-1-1.3", "restarted in term", "lab").await?;
+
+    page.open_from_menu("Log viewer").await;
+    page.named("Try the example").click().await;
+    page.sidebar().shows("The first violation").await;
+    save("docs/images/log-viewer.png", page.screenshot().await)?;
+
     page.go_afresh(&format!("{}#compare&example=short_double_spend&step=4", page.address())).await;
     page.region("Bitcoin’s rule").shows("confirmed, then reversed").await;
     save("docs/images/compare.png", page.screenshot().await)?;
@@ -100,7 +117,25 @@ async fn take_pictures(page: &Page) -> io::Result<()> {
     page.go(&format!("{}#change=commit-old-term", page.address())).await;
     page.button("Skip").click().await;
     page.region("Result").shows("This Raft loses a payment").await;
-    save("docs/images/change.png", page.screenshot().await)
+    save("docs/images/change.png", page.screenshot().await)?;
+
+    // Lessons come last, because the tab remembers them and the top bar says so.
+    page.set_viewport(1280, 720).await;
+    let lesson = "lesson=two_leaders_at_once";
+    save_link(page, lesson, "It has to wait", "lesson").await?;
+    save_link(page, &format!("{lesson}&step=2&view=lecture"), "Two of five", "presentation").await
+}
+
+/// Opens a link, and saves its picture under this name once the page shows the text.
+async fn save_link(page: &Page, fragment: &str, text: &str, name: &str) -> io::Result<()> {
+    page.go_afresh(&format!("{}#{fragment}", page.address())).await;
+    page.wait_patiently(&format!("the page shows '{text}'"), async || {
+        let shows = "return document.body.innerText.includes(arguments[0])";
+        page.run(shows, vec![json!(text)]).await == json!(true)
+    })
+    .await;
+    page.settle().await;
+    save(&format!("docs/images/{name}.png"), page.screenshot().await)
 }
 
 /// Lets virtual time pass.
