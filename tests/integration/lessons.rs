@@ -174,16 +174,12 @@ fn the_registry_matches_the_files() {
 
 #[test]
 fn the_docs_link_only_to_existing_lessons() {
-    let docs = Path::new(env!("CARGO_MANIFEST_DIR")).join("docs");
     let mut links = 0;
-    for name in ["lecture.md", "teacher.md"] {
-        let text = fs::read_to_string(docs.join(name)).expect("the document is there");
-        for link in text.split("/#lesson=").skip(1) {
-            let lesson =
-                link.split(|letter: char| !letter.is_ascii_alphanumeric() && letter != '_').next();
-            assert!(lesson.and_then(find).is_some(), "{name}: there is no lesson {lesson:?}");
-            links += 1;
-        }
+    for link in include_str!("../../docs/teacher.md").split("#lesson=").skip(1) {
+        let lesson =
+            link.split(|letter: char| !letter.is_ascii_alphanumeric() && letter != '_').next();
+        assert!(lesson.and_then(find).is_some(), "there is no lesson {lesson:?}");
+        links += 1;
     }
     assert!(links > 10, "the plan for a lecture has its links");
 }

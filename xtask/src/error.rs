@@ -55,8 +55,6 @@ pub enum TaskError {
     Snippets,
     #[error("index.html has a directive that xtask/src/page does not understand: {0}")]
     Directive(String),
-    #[error("README.md has no table of pages under the heading Documentation")]
-    NoManualIndex,
     #[error("{} holds no page that `cargo xtask build` has made", .0.display())]
     NoPage(PathBuf),
     #[error("the tag is {0}, but Cargo.toml has version {version}", version = env!("CARGO_PKG_VERSION"))]

@@ -129,8 +129,10 @@ impl Driver {
             .env("DISPLAY", format!(":{display}"))
             // Without a graphics card, compositing takes a whole core.
             .env("WEBKIT_DISABLE_COMPOSITING_MODE", "1")
-            // The signals of a concurrent compiler can overwrite a running WebAssembly function's
-            // stack frame: see `docs/limits.md`.
+            // After each call, WebKit's baseline WebAssembly compiler (BBQ) for x86-64 restores the
+            // stack pointer in two instructions. A signal between them overwrites the function's
+            // locals, and WebKit sends one whenever it has compiled a function in the background.
+            // Any module is affected. By WebKit's source, macOS and iOS use no signals for this.
             .env("JSC_useConcurrentJIT", "0")
             .stdout(Stdio::null())
             .stderr(Stdio::null())

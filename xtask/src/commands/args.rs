@@ -182,6 +182,28 @@ mod tests {
     use super::*;
 
     #[test]
+    fn the_manuals_commands_are_accepted() {
+        let root = crate::build_env::BuildEnv::open().unwrap().root;
+        let mut pages = crate::files::files_in(&root.join("docs")).unwrap();
+        pages.retain(|page| page.extension().is_some_and(|ending| ending == "md"));
+        pages.push(root.join("README.md"));
+        let text: String =
+            pages.iter().map(|page| std::fs::read_to_string(page).unwrap()).collect();
+        let commands: Vec<_> = text
+            .split("cargo xtask ")
+            .skip(1)
+            .filter_map(|rest| rest.split(['`', '#', '\n']).next())
+            .collect();
+        assert!(commands.len() > 10);
+        for command in commands {
+            let parsed =
+                Task::try_parse_from(["xtask"].into_iter().chain(command.split_whitespace()));
+            // Clap returns the help as an error with the exit code 0.
+            assert!(parsed.err().is_none_or(|error| error.exit_code() == 0), "{command}");
+        }
+    }
+
+    #[test]
     fn released_command_lines_are_accepted_and_bad_values_are_not() {
         for (line, is_valid) in [
             ("xtask serve --port 9000 --debug --release --no-open", true),

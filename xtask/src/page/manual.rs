@@ -1,11 +1,11 @@
 //! Makes the manual's pages with mdBook.
 //!
-//! The README's table of documentation is the table of contents. Every other file that those pages
+//! The lists in `docs/README.md` are the table of contents. Every other file that those pages
 //! link to is published with them, at its path in the clone, so that no link has to be rewritten.
 
 use crate::build_env::BuildEnv;
 use crate::child::run;
-use crate::error::{Result, TaskError};
+use crate::error::Result;
 use crate::files::{copy, empty, read_text, write};
 use std::path::Path;
 
@@ -13,6 +13,8 @@ use std::path::Path;
 const FOLDER: &str = "manual";
 
 const FIRST_PAGE: &str = "README.md";
+
+const INDEX: &str = "docs/README.md";
 
 /// mdBook's settings. Its default preprocessors would rename each README and break the links to it,
 /// and its button that runs an example would send requests to another server.
@@ -56,21 +58,20 @@ pub fn link_from(index: &str) -> String {
 
 /// Returns mdBook's table of contents, and all files of the manual. `read` returns a page's text.
 fn contents(read: impl Fn(&str) -> Result<String>) -> Result<(String, Vec<String>)> {
-    let readme = read(FIRST_PAGE)?;
-    let (_, index) = readme.split_once("\n## Documentation\n").ok_or(TaskError::NoManualIndex)?;
-    let mut summary = format!("[Raftbank]({FIRST_PAGE})\n");
-    let mut files = vec![FIRST_PAGE.to_owned()];
+    let mut summary = format!("[Raftbank]({FIRST_PAGE})\n[The manual]({INDEX})\n");
+    let mut files = vec![FIRST_PAGE.to_owned(), INDEX.to_owned()];
 
-    // A row has the readers, unless they are those of the row above, and then a link.
-    for row in index.lines().filter(|line| line.starts_with('|')) {
-        let mut cells = row.split('|').skip(1).map(str::trim);
-        let (Some(readers), Some(link)) = (cells.next(), cells.next()) else { continue };
-        let Some(page) = links(FIRST_PAGE, link).next() else { continue };
-        if !readers.is_empty() {
-            summary += &format!("\n# For {readers}\n\n");
+    // Each heading of the index begins a part, and each list item begins with a page's link.
+    for line in read(INDEX)?.lines() {
+        if let Some(part) = line.strip_prefix("## ") {
+            summary += &format!("\n# {part}\n\n");
+        } else if let Some((title, _)) =
+            line.strip_prefix("- [").and_then(|rest| rest.split_once("]("))
+            && let Some(page) = links(INDEX, line).next()
+        {
+            summary += &format!("- [{title}]({page})\n");
+            files.push(page);
         }
-        summary += &format!("- {link}\n");
-        files.push(page);
     }
 
     // Follow the links of each page. mdBook publishes a page only if the contents list it.
@@ -117,12 +118,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_contents_follow_the_readmes_table_and_then_the_links() {
-        let readme = "![](a.png)\n## Documentation\n| for | page |\n|---|---|\n\
-                      | students | [One](docs/one.md) |\n| | [Two](docs/two.md) |\n";
+    fn the_contents_follow_the_index_and_then_the_links() {
+        let index = "# Manual\n## For students\n- [One](one.md): a topic.\n- [Two](two.md)\n";
         let (summary, files) = contents(|name| {
             Ok(match name {
-                "README.md" => readme,
+                "README.md" => "![](a.png)",
+                "docs/README.md" => index,
                 "docs/one.md" => "[a](two.md#top) [b](#top) [c](https://example.org/x.md)",
                 "docs/two.md" => "[d](../crates/README.md)",
                 "crates/README.md" => "# The crates\n[e](../README.md) [f](x.rs)",
@@ -131,10 +132,11 @@ mod tests {
             .to_owned())
         })
         .unwrap();
-        let expected = "[Raftbank](README.md)\n\n# For students\n\n- [One](docs/one.md)\n\
+        let expected = "[Raftbank](README.md)\n[The manual](docs/README.md)\n\n\
+                        # For students\n\n- [One](docs/one.md)\n\
                         - [Two](docs/two.md)\n\n# Further pages\n\n- [The crates](crates/README.md)\n";
         assert_eq!(summary, expected);
-        assert_eq!(files[3..], ["a.png", "crates/README.md", "crates/x.rs"]);
+        assert_eq!(files[4..], ["a.png", "crates/README.md", "crates/x.rs"]);
     }
 
     #[test]

@@ -1,5 +1,5 @@
-//! Tests that Help links to the manual if the site has one, and that the manual's own links
-//! resolve.
+//! Tests that Help links to the manual if the site has one, that the manual's own links resolve,
+//! and that its script runs.
 
 use super::hosting::copy_built_page;
 use e2e::Page;
@@ -65,4 +65,15 @@ pub async fn help_has_no_link_without_a_manual(page: &Page) {
     page.go(server.address()).await;
     open_help(page).await;
     assert!(!page.sidebar().find("link", "The manual").exists().await);
+}
+
+/// The example's last line is an expression, with its value in a comment.
+pub async fn the_manuals_script_gives_its_value(page: &Page) {
+    let (_, rest) = include_str!("../../../../docs/library.md").split_once("```js\n").unwrap();
+    let (example, _) = rest.split_once("\n```").unwrap();
+    let (statements, last_line) = example.rsplit_once('\n').unwrap();
+    let (expression, value) = last_line.split_once("// ").unwrap();
+    page.state().await;
+    let script = format!("return (async () => {{ {statements} return {expression} }})()");
+    assert_eq!(page.run(&script, vec![]).await.to_string(), value);
 }

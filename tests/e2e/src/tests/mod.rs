@@ -280,6 +280,7 @@ pub const TESTS: &[Test] = tests![
     updates::a_visitor_of_release_0_4_0_tries_again_and_gets_the_tool,
     manual::help_leads_to_the_manual,
     manual::help_has_no_link_without_a_manual,
+    manual::the_manuals_script_gives_its_value,
     hosting::a_slow_start_with_site_data_blocked_is_no_failure,
     settings::the_originals_set_up_is_one_press_and_can_be_undone,
     settings::saved_state_and_logs_are_two_presses_away,

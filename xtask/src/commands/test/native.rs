@@ -10,7 +10,8 @@ use std::time::{SystemTime, UNIX_EPOCH};
 
 /// Parts of the names of the tests that run `raftbank test`. Its limits are in real time, so these
 /// do not run beside the tests that keep every core busy.
-const TESTER_TESTS: [&str; 4] = [
+const TESTER_TESTS: [&str; 5] = [
+    "the_testers_commands_print",
     "command_line::tester::",
     "command_line::go_lab::",
     "the_testers_plan_fails_the_same_node_again",
