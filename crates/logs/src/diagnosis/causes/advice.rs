@@ -97,7 +97,9 @@ fn for_operator(kind: CauseKind, product: &Product) -> String {
              an out-of-memory kill."
                 .to_owned()
         }
-        PlannedTransfer => "Nothing, if the transfer was intended.".to_owned(),
+        PlannedTransfer => {
+            "If the transfer was not intended, find out who requested it.".to_owned()
+        }
         ClusterMismatch => format!(
             "Compare {members} on each server, and look for a data directory left from another \
              cluster."
@@ -151,7 +153,7 @@ fn for_author(kind: CauseKind) -> &'static str {
         LeaderStopped | ServerDown => {
             "Nothing, if the test stopped it. Otherwise, read its last lines."
         }
-        PlannedTransfer => "Nothing, if the transfer was intended.",
+        PlannedTransfer => "If the transfer was not intended, find out who requested it.",
         SlowServer => "Look for a lock that is held during a disk write or an RPC.",
         ClusterMismatch | NotAVoter | MembershipChange => {
             "Compare the lists of peers that the servers start with."

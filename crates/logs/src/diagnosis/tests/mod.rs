@@ -405,7 +405,7 @@ fn a_leadership_transfer_is_steady() {
             - b2 led term 4, according to a1.
             planned-transfer
               shows: a1 led term 3 and started a planned leadership transfer.
-              next: Nothing, if the transfer was intended.
+              next: If the transfer was not intended, find out who requested it.
         "#]],
     );
 }
