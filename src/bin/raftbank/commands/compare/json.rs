@@ -1,5 +1,5 @@
 //! The result of `raftbank compare` as JSON: the same actions under Raft and under another
-//! protocol. `docs/longest-chain.md` defines the fields.
+//! protocol. `docs/json.md` defines the fields.
 
 use raftbank::base::{Span, Time};
 use raftbank::nakamoto::{Balances, Comparison, Record};
