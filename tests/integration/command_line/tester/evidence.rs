@@ -120,12 +120,12 @@ fn a_death_in_the_forced_election_rules_out_a_pass() {
 }
 
 #[test]
-#[ignore = "needs Python; `cargo xtask test --all` runs it"]
+#[ignore = "needs Node.js; `cargo xtask test --all` runs it"]
 fn a_follower_that_passes_on_heartbeats_is_no_leader() {
     let folder = Folder::new();
-    folder.write("relay.py", include_str!("../../../data/tester/relay.py"));
+    folder.write("relay.mjs", include_str!("../../../data/tester/relay.mjs"));
     let flags = "--faults none --node-count 3 --election-timeout 500 --time-limit 3";
-    let result = folder.test(&format!("{flags} -- python3 relay.py"), 0);
+    let result = folder.test(&format!("{flags} -- node relay.mjs"), 0);
     assert_contains(&result["elections_only"], "n1 may have passed on");
     assert_eq!(result["leader_changes"], 0);
 }
