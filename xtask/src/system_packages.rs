@@ -168,6 +168,9 @@ fn find_missing(build_env: &BuildEnv, needs: &[Need]) -> Result<Vec<Missing>> {
     } else if is_needed(Need::Node) && fails("node", "--version") {
         add("Node.js, on PATH", &["nodejs"]);
     }
+    if is_needed(Need::ShellCheck) && is_absent("shellcheck") {
+        add("ShellCheck, on PATH", &["shellcheck"]);
+    }
     if is_needed(Need::Languages) {
         if fails(if cfg!(windows) { "python" } else { "python3" }, "--version") {
             add("Python 3, on PATH", &["python3"]);

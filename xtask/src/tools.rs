@@ -70,6 +70,8 @@ pub enum Need {
     Node,
     /// Python, Java and Go.
     Languages,
+    /// The linter of shell scripts.
+    ShellCheck,
     /// The etcd server, whose logs a test reads on Linux.
     Etcd,
     /// cargo-semver-checks.
@@ -99,7 +101,12 @@ pub fn provide(build_env: &mut BuildEnv, need: Need) -> Result<()> {
         Need::AnyBrowser if Browser::preferred()? == Browser::Chromium => Ok(()),
         Need::AnyBrowser | Need::Firefox => provide_tool(build_env, &geckodriver()),
         // System packages are all that these need.
-        Need::Chromium | Need::Fonts | Need::WebKit | Need::Node | Need::Languages => Ok(()),
+        Need::Chromium
+        | Need::Fonts
+        | Need::WebKit
+        | Need::Node
+        | Need::Languages
+        | Need::ShellCheck => Ok(()),
         Need::Npm => {
             let flags = ["--prefer-offline", "--ignore-scripts", "--no-audit", "--no-fund"];
             run(build_env.command(NPM).arg("ci").args(flags))

@@ -24,6 +24,10 @@ pub fn scripts(Context { build_env, .. }: &mut Context) -> Result<()> {
     run(build_env.command(NPM).args(["run", "--silent", "check"]))
 }
 
+pub fn shell(Context { build_env, .. }: &mut Context) -> Result<()> {
+    run(build_env.command("shellcheck").arg("src/bin/raftbank/commands/completions/files.bash"))
+}
+
 pub fn clippy(Context { build_env, .. }: &mut Context) -> Result<()> {
     deny_warnings(lint(build_env).args(["--workspace", "--all-targets"]))?;
     // Naming a test keeps the features of the first command, so only the program is read again.

@@ -67,6 +67,7 @@ impl Step {
 pub const STEPS: &[Step] = &[
     Step::new(All, "fmt", "the formatting is rustfmt's", lints::fmt).with(&[Components]),
     Step::new(All, "scripts", "the page's JavaScript passes ESLint and TypeScript", lints::scripts).with(&[Npm]),
+    Step::new(All, "shell", "our part of Bash's completions passes ShellCheck", lints::shell).with(&[Need::ShellCheck]),
     Step::new(All, "clippy", "no warning natively", lints::clippy).with(&[Components]),
 
     Step::new(Default, "swarm", "random runs with faults, from fixed seeds", native::swarm),
