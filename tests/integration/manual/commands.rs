@@ -52,7 +52,7 @@ fn the_commands_and_flags_in_sentences_exist() {
             // A word in capitals is a placeholder. Clap checks all words before `--help`.
             let words = span.split_whitespace().filter(|word| *word != "help");
             let words: Vec<_> =
-                words.take_while(|word| !word.starts_with(char::is_uppercase)).collect();
+                words.take_while(|word| !word.contains(char::is_uppercase)).collect();
             let output = shell(folder.path(), &format!("{} --help", words.join(" ")));
             assert!(output.status.success(), "{}: {span}", page.name);
             count += 1;
