@@ -113,10 +113,13 @@ impl Checkers {
         let Run { prescan, replicas, .. } = &mut self.run;
         let replica = &mut replicas[event.server.index()];
         let own = replica.latest_term;
+        // A commit may be printed just before a later leader's entry that it covers.
+        let covers_later_term =
+            next.stored.is_some_and(|entry| entry.index <= index && entry.term > own);
         // Find an upper bound on the term of the commit. The server's last printed term is one only
         // if it cannot have entered a later one silently. Otherwise use the next term that it
         // prints, or else the highest of the whole cluster.
-        let is_current = next.term <= own || next.is_entered;
+        let is_current = !covers_later_term && (next.term <= own || next.is_entered);
         let term = match context.detail {
             Some(Detail::Term(term)) => term,
             _ if is_current
@@ -135,7 +138,7 @@ impl Checkers {
             index,
             term,
             led: leads.then_some(own),
-            is_last: next.term == 0,
+            is_last: next.term == 0 && !covers_later_term,
             value,
         });
     }

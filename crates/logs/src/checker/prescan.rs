@@ -35,6 +35,8 @@ pub(super) struct Prescan {
     pub prints_replication: bool,
     /// Whether there are signs that lines were dropped.
     pub has_missing_lines: bool,
+    /// The servers whose applies leave out more than a no-op, so that a restart may be missing too.
+    pub with_missing_applies: Servers,
 }
 
 /// The next term that a server mentions after some event.
@@ -44,6 +46,8 @@ pub(super) struct NextTerm {
     pub term: u32,
     /// Whether the line shows the server entering the term, so that it was not in it before.
     pub is_entered: bool,
+    /// The entry that the server stores in its very next line.
+    pub stored: Option<Position>,
 }
 
 impl Prescan {
@@ -86,6 +90,7 @@ impl Prescan {
         // An entry that its server stored without having led its term is a follower's.
         prescan.followers_store = !led.is_empty() && !stored.is_subset(&led);
         prescan.has_missing_lines = gaps.found(prescan.followers_store);
+        prescan.with_missing_applies = gaps.with_missing_applies();
         // Terms order the servers' events without any clock. The sort is stable and each server's
         // keys only rise, so its own order is kept.
         prescan.order = (0..events.len() as u32).collect();
@@ -133,15 +138,19 @@ fn next_terms(events: &[Event], contexts: &[Context]) -> Vec<NextTerm> {
                 // Such a term is only a lower bound, so it replaces the next one only if it is
                 // higher.
                 if (1..term).contains(&next.term) {
-                    *next = NextTerm { term, is_entered: false };
+                    *next = NextTerm { term, is_entered: false, stored: None };
                 }
             }
             _ if own_term == 0 => {}
             EventKind::Follow { .. } | EventKind::Timeout { .. } => {
-                *next = NextTerm { term: own_term, is_entered: true };
+                *next = NextTerm { term: own_term, is_entered: true, stored: None };
             }
-            _ => *next = NextTerm { term: own_term, is_entered: false },
+            _ => *next = NextTerm { term: own_term, is_entered: false, stored: None },
         }
+        next.stored = match event.what {
+            EventKind::Store { index, term, .. } => Some(Position { term, index }),
+            _ => None,
+        };
     }
     all
 }
@@ -236,6 +245,18 @@ impl GapDetector {
             }
             _ => {}
         }
+    }
+
+    /// Returns the servers that skipped two indexes in a row, and never applied them.
+    fn with_missing_applies(&self) -> Servers {
+        let lacks = |server, index| {
+            self.applied.get(&index).is_none_or(|servers| !servers.contains(server))
+        };
+        let skips = self
+            .skipped
+            .iter()
+            .filter(|(server, index)| lacks(*server, *index) && lacks(*server, index - 1));
+        skips.map(|(server, _)| *server).collect()
     }
 
     fn found(&self, followers_store: bool) -> bool {

@@ -120,7 +120,8 @@ impl Checkers {
         };
         let finding = finding(event, Property::NothingGoesBack, text, &[before.line]);
         let is_inexact = matches!(context.format, Format::Prose | Format::EtcdTrace)
-            || context.format.is_production();
+            || context.format.is_production()
+            || self.run.prescan.with_missing_applies.contains(event.server);
         let basis = if looks_restarted || is_inexact { RESTARTED } else { Basis::WholeLog };
         self.resolve_regression(event.server);
         self.replica(event.server).regression = Some((finding, basis));

@@ -101,6 +101,15 @@ fn findings_name_the_underlying_bug() {
     }
 }
 
+#[test]
+fn applies_out_of_order_are_a_violation_if_none_is_missing() {
+    let applies = [1, 4, 2, 3].map(|index| format!("2 APPLY S1 index={index}\n")).concat();
+    assert_eq!(
+        finding_texts(&format!("1 START S1 term=0\n{applies}")),
+        "S1 applied entry 2 after entry 4."
+    );
+}
+
 /// Information that servers omit never leads to a finding.
 #[test]
 fn incomplete_logs_give_no_findings() {
@@ -114,6 +123,16 @@ fn incomplete_logs_give_no_findings() {
             "a server may step down without printing it",
             "1 LEAD S1 term=1\n2 STORE S1 index=1 term=1 value=a\n3 LEAD S2 term=2\n\
              4 STORE S1 index=1 term=2 value=b\n5 ACK S1 -> S2 term=2 index=1\n",
+        ),
+        (
+            "a deposed leader may print a commit before the entry that replaces its own",
+            "1 LEAD S1 term=1\n2 STORE S1 index=1 term=1\n3 LEAD S2 term=2\n\
+             4 STORE S2 index=1 term=2\n5 COMMIT S2 index=1\n6 COMMIT S1 index=1\n\
+             7 STORE S1 index=1 term=2\n",
+        ),
+        (
+            "a restart may be missing where applies are",
+            "1 START S1 term=0\n2 APPLY S1 index=1\n3 APPLY S1 index=5\n4 APPLY S1 index=2\n",
         ),
         (
             "a commit index may reset if starts are not printed",
