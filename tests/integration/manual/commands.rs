@@ -5,9 +5,10 @@
 //! folder. It has the files of the clone that they name, and the scenarios that the page says to save.
 
 use super::{Page, ROOT, pages};
+use crate::command_line::in_shell;
+use std::fs;
 use std::path::Path;
-use std::process::{Command, Output};
-use std::{env, fs};
+use std::process::Output;
 use tempfile::TempDir;
 use walkdir::WalkDir;
 
@@ -153,13 +154,9 @@ fn copy_named_files(command: &str, folder: &Path) {
     }
 }
 
-/// Runs a command with the program on PATH. As in a terminal, its errors appear among its output.
+/// Runs a command. As in a terminal, its errors appear among its output.
 fn shell(folder: &Path, command: &str) -> Output {
-    let programs = Path::new(env!("CARGO_BIN_EXE_raftbank")).parent().unwrap();
-    let path = format!("{}:{}", programs.display(), env::var("PATH").unwrap());
-    let mut shell = Command::new("sh");
-    shell.arg("-c").arg(format!("exec 2>&1; {command}")).current_dir(folder);
-    shell.env("PATH", path).env("GOPROXY", "off").output().unwrap()
+    in_shell("sh", &format!("export GOPROXY=off; exec 2>&1; {command}"), folder)
 }
 
 /// Recognises a line such as `racing: 18%`, which only a slow machine prints.

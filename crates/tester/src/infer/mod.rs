@@ -114,7 +114,7 @@ pub(crate) struct Tag {
     /// `u32::MAX` for a request whose term cannot be read.
     term: u32,
     request: Option<Request>,
-    /// What a request keeps when it is passed on, such as its term and the author that it names.
+    /// The fields that a relayed request keeps, such as its term and the author that it names.
     heading: Option<String>,
     may_be_vote: bool,
     may_have_entries: bool,

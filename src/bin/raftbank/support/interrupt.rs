@@ -14,7 +14,7 @@ use std::{process, thread};
 /// The sentence that marks a result as incomplete.
 pub const PARTIAL: &str = "Interrupted, so this result is partial.";
 
-/// What shells report for a program that SIGINT ended.
+/// The status that shells report for a program that SIGINT ended.
 const INTERRUPTED: i32 = 130;
 
 /// Signals that come within this time count as one Ctrl-C. `timeout -s INT` sends two: to the program,

@@ -5,7 +5,7 @@
 use std::io::{self, ErrorKind, Write};
 use std::time::{Duration, Instant};
 
-/// What shells report for a program that SIGPIPE ended.
+/// The status that shells report for a program that SIGPIPE ended.
 const BROKEN_PIPE: i32 = 141;
 
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(2);

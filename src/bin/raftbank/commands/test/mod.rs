@@ -20,7 +20,7 @@ pub use arguments::Arguments;
 
 use crate::commands::check::exit_code;
 use crate::commands::serve;
-use crate::support::interrupt::{self, Interrupt};
+use crate::support::interrupt::Interrupt;
 use crate::support::source::{self, SourceError};
 use crate::support::terminal::{self, errln, outln};
 use raftbank::logs::Outcome;
@@ -105,11 +105,8 @@ fn test(arguments: &Arguments) -> Result<ExitCode, Error> {
     });
     let render = if arguments.json { output::json } else { output::text };
     terminal::try_print(&render(&summary, files.as_ref(), &command));
-    if interrupt.has_come() {
-        interrupt::exit();
-    }
     // From here on, the first Ctrl-C ends the program, and with it the page's server.
-    drop(interrupt);
+    interrupt.finish();
     if arguments.open
         && let Some(found) = &summary.found
     {
