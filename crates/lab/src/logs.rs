@@ -5,7 +5,7 @@
 
 use crate::Layout;
 use raftbank_raft::Position;
-use raftbank_raft::base::{Index, MAX_SERVERS, ServerId, Term, majority, shared_sort};
+use raftbank_raft::base::{Index, MAX_SERVERS, ServerId, Term, majority};
 use std::collections::BTreeMap;
 use std::ops;
 
@@ -142,7 +142,7 @@ impl Logs {
     /// Returns every entry once, ordered by index and then by term.
     pub fn distinct_entries(&self) -> Vec<Position> {
         let mut all: Vec<Position> = self.terms.iter().flat_map(|log| entries(log)).collect();
-        shared_sort::sort_by_key(&mut all, |entry| (entry.index, entry.term));
+        all.sort_by_key(|entry| (entry.index, entry.term));
         all.dedup();
         all
     }
@@ -151,13 +151,13 @@ impl Logs {
     /// the same logs. The entries of a run are all safe, or all overwritten by the same future.
     pub fn stretches(&self) -> Vec<[Position; 2]> {
         let mut all = self.distinct_entries();
-        shared_sort::sort(&mut all);
+        all.sort();
         let runs = all.chunk_by(|one, next| {
             let follows = one.term == next.term && one.index.next() == next.index;
             follows && self.holders(*one) == self.holders(*next)
         });
         let mut runs: Vec<_> = runs.map(|run| [run[0], run[run.len() - 1]]).collect();
-        shared_sort::sort_by_key(&mut runs, |[first, _]| (first.index, first.term));
+        runs.sort_by_key(|[first, _]| (first.index, first.term));
         runs
     }
 

@@ -2,7 +2,7 @@
 //! that follows from them.
 
 use crate::logs::Logs;
-use raftbank_raft::base::{ServerId, Term, shared_sort};
+use raftbank_raft::base::{ServerId, Term};
 use std::iter;
 
 /// One term: a server wins an election, appends entries, and replicates part of its log to some
@@ -36,7 +36,7 @@ impl Logs {
         let changes =
             |(follower, end): &(ServerId, usize)| !self[*follower].starts_with(&log[..*end]);
         let mut copies: Vec<_> = copies.into_iter().filter(changes).collect();
-        shared_sort::sort(&mut copies);
+        copies.sort();
         for (follower, end) in &copies {
             *self.log_mut(*follower) = log[..*end].to_vec();
         }

@@ -22,7 +22,7 @@
 use crate::logs::{Logs, entries, has, last, shared};
 use crate::{Round, Violation};
 use raftbank_raft::Position;
-use raftbank_raft::base::{Index, ServerId, Term, shared_sort};
+use raftbank_raft::base::{Index, ServerId, Term};
 use std::cmp::Reverse;
 
 /// The safe prefix of a set of logs.
@@ -116,7 +116,7 @@ fn safe_in_any_cluster(logs: &Logs) -> Vec<Term> {
 /// Returns all servers, the most up-to-date one first.
 fn ranking(logs: &Logs) -> Vec<ServerId> {
     let mut servers: Vec<_> = logs.servers().collect();
-    shared_sort::sort_by_key(&mut servers, |server| Reverse(last(&logs[*server])));
+    servers.sort_by_key(|server| Reverse(last(&logs[*server])));
     servers
 }
 

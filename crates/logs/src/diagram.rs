@@ -6,7 +6,6 @@
 
 use super::checker::replica::Role;
 use super::event::{Content, Event, EventKind, Message as EventMessage, Server};
-use raftbank_raft::base::shared_sort;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -289,7 +288,7 @@ impl Diagram {
                 }
             }
         }
-        shared_sort::sort_by_key(&mut spans, |span| (span.from.at_us, span.from.line));
+        spans.sort_by_key(|span| (span.from.at_us, span.from.line));
         spans
     }
 }

@@ -7,7 +7,7 @@
 
 use crate::{ClusterView, LinkFault, ServerView, Status, Tally};
 use raftbank_raft::Role;
-use raftbank_raft::base::{Membership, ServerId, Term, shared_sort};
+use raftbank_raft::base::{Membership, ServerId, Term};
 
 /// The cluster's leader, as far as it is known.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -107,10 +107,10 @@ impl ClusterView {
             let is_linked = |other: &ServerId| passes(id, *other) || passes(*other, id);
             let joined = groups.extract_if(.., |group| group.iter().any(is_linked));
             let mut group: Vec<ServerId> = joined.flatten().chain([id]).collect();
-            shared_sort::sort(&mut group);
+            group.sort();
             groups.push(group);
         }
-        shared_sort::sort(&mut groups);
+        groups.sort();
         groups
     }
 

@@ -11,7 +11,7 @@ use super::context::{ExplainContext, is_quorum};
 use super::past;
 use super::words::timestamp;
 use raftbank_bank::base::random::Ppm;
-use raftbank_bank::base::{Endpoint, ServerId, Set, Time, shared_sort};
+use raftbank_bank::base::{Endpoint, ServerId, Set, Time};
 use raftbank_bank::channel::DropReason;
 use raftbank_sim::action::{Action, ActionKind};
 use raftbank_sim::sim::Stamped;
@@ -74,7 +74,7 @@ impl<'a> ExplainContext<'a> {
                 }
                 _ => None,
             }));
-            shared_sort::sort_by_key(&mut changes, LinkChange::order);
+            changes.sort_by_key(LinkChange::order);
         }
         LinkHistory { changes, is_complete: reliable == 0 }
     }

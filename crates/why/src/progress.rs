@@ -7,7 +7,7 @@ use super::context::{ExplainContext, reported};
 use super::request;
 use super::request_history::{RequestHistory, mining_height, outcome_in};
 use raftbank_bank::bank::{Outcome, Request, RequestId, Verdict};
-use raftbank_bank::base::{Index, Membership, ServerId, Set, shared_sort};
+use raftbank_bank::base::{Index, Membership, ServerId, Set};
 use raftbank_bank::chain::Block;
 use raftbank_bank::client::{self, Status};
 use raftbank_bank::server::{Fact, Server};
@@ -128,7 +128,7 @@ pub fn progress(world: &World, trace: &Trace, id: RequestId) -> Option<RequestPr
     }
 
     // A block's `Stored` milestones were added together with its `Mined`, out of order.
-    shared_sort::sort_by_key(&mut milestones, |(event, _)| *event);
+    milestones.sort_by_key(|(event, _)| *event);
     let reply = match state.status {
         Status::Done { verdict, .. } => Some(verdict),
         Status::Pending => None,

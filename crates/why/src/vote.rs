@@ -10,7 +10,7 @@ use super::past::PastState;
 use super::reply::{self, Response, raft_message};
 use super::tracked_message::{MessageOutcome, TrackedMessage, between};
 use super::{Answer, Claim, Reason, removal};
-use raftbank_bank::base::{Endpoint, Map, Rule, ServerId, Term, shared_sort};
+use raftbank_bank::base::{Endpoint, Map, Rule, ServerId, Term};
 use raftbank_bank::server::{Fact, Server};
 use raftbank_raft::{Message, RequestVote, RequestVoteReply, Role};
 use raftbank_sim::trace::{Envelope, Event, EventKind, Trace};
@@ -323,7 +323,7 @@ pub fn won(context: &ExplainContext<'_>, leader: ServerId, term: Term) -> Option
         });
         let mut late: Vec<_> =
             cast.filter(|(voter, _)| counted.iter().all(|(id, _)| id != voter)).collect();
-        shared_sort::sort_by_key(&mut late, |(voter, _)| *voter);
+        late.sort_by_key(|(voter, _)| *voter);
         late
     });
     Some(context.describe(ElectionFact::Won { leader, term, won, votes, uncounted }))

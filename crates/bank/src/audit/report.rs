@@ -8,7 +8,7 @@ use super::findings::examine;
 use super::members::{Basis, KnownMembers};
 use super::{Conflict, Conviction, Excerpt};
 use crate::base::verdict::Verdict;
-use crate::base::{Hash, Map, shared_sort};
+use crate::base::{Hash, Map};
 use crate::chain::Block;
 use crate::sign::BlockId;
 
@@ -123,7 +123,7 @@ fn prove_all(files: &[Result<Excerpt, NoProof>], trusted: usize) -> Vec<Result<P
     files[..trusted].iter().flatten().for_each(|chain| members.learn(chain, Basis::Chain));
     let mut order: Vec<_> = files.iter().enumerate().collect();
     // Among files that start at the same index, those that claim changed members come last.
-    shared_sort::sort_by_key(&mut order, |(_, file)| {
+    order.sort_by_key(|(_, file)| {
         let excerpt = file.as_ref().ok()?;
         Some((excerpt.blocks.first().map(Block::height), excerpt.members.is_some()))
     });

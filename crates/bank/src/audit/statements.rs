@@ -4,7 +4,7 @@
 //! (`Text::Answer`). A block's `place()` is its term and index, by which voters compare logs.
 
 use super::Conviction;
-use crate::base::{Hash, Index, Map, ServerId, Term, shared_sort};
+use crate::base::{Hash, Index, Map, ServerId, Term};
 use crate::sign::{BlockId, Signature, Text};
 use std::fmt;
 use std::sync::Arc;
@@ -206,7 +206,7 @@ fn is_before(known: &Map<Hash, (Index, Hash)>, one: &BlockId, other: &BlockId) -
 impl Lie {
     /// Orders the statements canonically, regardless of which was seen first.
     fn new(liar: ServerId, pair: Pair, mut texts: [Text; 2]) -> Self {
-        shared_sort::sort(&mut texts);
+        texts.sort();
         if pair == Pair::VoteForLess {
             // Votes sort first, but in this pair the acknowledgement was made first.
             texts.reverse();

@@ -1,5 +1,4 @@
-//! Stable sorts that release 0.2.0 exported. They forward to the standard library, and the engine no
-//! longer uses them: new code calls the standard sorts or `shared_sort`.
+//! Stable sorts that release 0.2.0 exported. They forward to the standard library.
 
 use std::cmp::Ordering;
 

@@ -7,7 +7,6 @@
 
 use super::ScenarioError;
 use super::statement::Statement;
-use raftbank_bank::base::shared_sort;
 
 /// The maximum number of answers to a question.
 const MAX_ANSWERS: usize = 6;
@@ -62,7 +61,7 @@ pub(super) fn check(
     let mut lines: Vec<_> =
         statements.iter().map(|&(line, statement)| (line, Some(statement))).collect();
     lines.extend(shows.iter().map(|line| (*line, None)));
-    shared_sort::sort_by_key(&mut lines, |(line, _)| *line);
+    lines.sort_by_key(|(line, _)| *line);
 
     let mut part = Part::Head;
     let mut clusters = Vec::new();

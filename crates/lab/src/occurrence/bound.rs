@@ -11,7 +11,7 @@
 
 use super::tree::{Node, ROOT, Tree};
 use crate::Violation;
-use raftbank_raft::base::{Term, shared_sort};
+use raftbank_raft::base::Term;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
@@ -71,7 +71,7 @@ impl<'a> Bound<'a> {
         }
         // An empty log constrains nothing, and the order of the servers does not matter.
         fixed.retain(|log| *log != Fixed::at(ROOT));
-        shared_sort::sort(&mut fixed);
+        fixed.sort();
         let key = (term, fixed);
         if let Some(known) = self.known.get(&key) {
             return *known;

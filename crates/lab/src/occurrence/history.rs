@@ -13,7 +13,7 @@ use super::bound::Bound;
 use super::tree::{Node, ROOT, Tree};
 use crate::{Logs, Round};
 use fixedbitset::FixedBitSet;
-use raftbank_raft::base::{ServerId, Term, shared_sort};
+use raftbank_raft::base::{ServerId, Term};
 
 /// The maximum number of terms that one search examines.
 const BUDGET: usize = 2_000;
@@ -121,7 +121,7 @@ impl Search<'_, '_> {
         };
         let may_lead = |server: &usize| after[*server].contains(end) && is_new(server);
         let mut leaders: Vec<_> = members.iter().copied().filter(may_lead).collect();
-        shared_sort::sort_by_key(&mut leaders, |server| after[*server].contains(ROOT));
+        leaders.sort_by_key(|server| after[*server].contains(ROOT));
         leaders.into_iter().find_map(|leader| {
             let mut before = before.clone();
             before[leader] = self.only(start);
@@ -147,7 +147,7 @@ impl Search<'_, '_> {
         let (certain, mut possible): (Vec<_>, Vec<_>) =
             voters.partition(|server| votes(before[*server].maximum()));
         let missing = self.tree.logs.majority().saturating_sub(certain.len());
-        shared_sort::sort_by_key(&mut possible, |server| before[*server].count_ones(..));
+        possible.sort_by_key(|server| before[*server].count_ones(..));
         if missing > possible.len() {
             return None;
         }

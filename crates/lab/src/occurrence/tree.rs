@@ -5,7 +5,7 @@
 
 use crate::logs::{Logs, has, last};
 use raftbank_raft::Position;
-use raftbank_raft::base::{Term, shared_sort};
+use raftbank_raft::base::Term;
 use std::ops::Range;
 
 /// The number of a prefix. A greater node is more up to date.
@@ -24,7 +24,7 @@ impl<'a> Tree<'a> {
     pub fn of(logs: &'a Logs) -> Self {
         let prefixes = logs.iter().flat_map(|(_, log)| (0..=log.len()).map(|end| &log[..end]));
         let mut prefixes: Vec<_> = prefixes.collect();
-        shared_sort::sort_by_key(&mut prefixes, |prefix| last(prefix));
+        prefixes.sort_by_key(|prefix| last(prefix));
         prefixes.dedup_by_key(|prefix| last(prefix));
         Self { logs, prefixes }
     }

@@ -12,7 +12,7 @@ mod state;
 mod tests;
 
 use crate::{Log, Position, Report, Server, Servers};
-use raftbank_raft::base::{MAX_MEMBERS, ServerId, shared_sort};
+use raftbank_raft::base::{MAX_MEMBERS, ServerId};
 use raftbank_view::ClusterView;
 use state::{Cluster, State};
 use std::ops::Range;
@@ -87,9 +87,9 @@ impl Replay {
     pub fn new(log: &Log, run: usize) -> Self {
         let run = &log.run_details()[run];
         let mut servers: Vec<Server> = run.servers.iter().collect();
-        shared_sort::sort_by_key(&mut servers, |server| !run.speakers.contains(*server));
+        servers.sort_by_key(|server| !run.speakers.contains(*server));
         servers.truncate(MAX_MEMBERS.into());
-        shared_sort::sort(&mut servers);
+        servers.sort();
         let named = servers.into_iter().map(|server| (server, log.name_in(run, server).to_owned()));
         Self::of(log, run.events.clone(), named.collect())
     }

@@ -22,10 +22,10 @@ pub mod random;
 mod revision;
 mod rule;
 mod set;
-#[doc(hidden)]
-pub mod shared_sort;
 mod time;
 
+#[doc(hidden)]
+pub use crate::legacy::shared_sort;
 #[doc(hidden)]
 pub use identity::Identity;
 #[doc(hidden)]

@@ -1,9 +1,11 @@
-//! Behaviour that exists only so that runs saved by earlier releases replay exactly.
+//! Code that exists only so that the runs and programs of earlier releases keep working.
 //!
 //! Each run of the simulation names its *engine revision*, the version of the behaviour that it was
 //! made with. A `Change` is a behaviour that some revision introduced.
 
 mod conflict;
+#[doc(hidden)]
+pub mod shared_sort;
 
 pub use conflict::Conflict;
 

@@ -5,7 +5,7 @@
 //! show the current violation.
 
 use super::LoadedLog;
-use raftbank_bank::base::{Time, shared_sort};
+use raftbank_bank::base::Time;
 use raftbank_logs::{Detail, EventKind, Log, Server};
 use raftbank_ui::features::workspace::axis::Window;
 use raftbank_ui::features::workspace::axis::drawing::Target;
@@ -79,7 +79,7 @@ impl Harness {
             links.extend(kind.map(|kind| (event.server, to, kind)));
             harness.set_links(&links, Time(event.at_us));
         }
-        shared_sort::sort(&mut harness.lost);
+        harness.lost.sort();
         harness
     }
 
@@ -160,7 +160,7 @@ impl LoadedLog {
                 self.add_exchange(diagram, exchange, lane);
             }
         }
-        shared_sort::sort_by_key(&mut diagram.messages, |message| message.sent);
+        diagram.messages.sort_by_key(|message| message.sent);
     }
 
     /// Picks the clients that get a lane: those in the proof, then the most recent ones, up to

@@ -25,7 +25,7 @@ mod timeline;
 pub use lines::{Row, SHOWN_MAX, Search};
 
 use harness::Harness;
-use raftbank_bank::base::{Span, Time, shared_sort};
+use raftbank_bank::base::{Span, Time};
 use raftbank_logs::{
     Analysis, Finding, Log, Moment, Replay, Run, Server, ServerState, TestFailure,
 };
@@ -110,7 +110,7 @@ impl LoadedLog {
     pub fn new(analysis: Rc<Analysis>) -> Option<Self> {
         let (run, log) = (analysis.main_run()?, &analysis.report.log);
         let mut by_line: Vec<u32> = (0..log.events.len() as u32).collect();
-        shared_sort::sort_by_key(&mut by_line, |index| log.events[*index as usize].line);
+        by_line.sort_by_key(|index| log.events[*index as usize].line);
         let is_production = log.contexts().iter().any(|context| context.format.is_production());
 
         // Most fields that depend on the run are placeholders, which `show_run` fills in.

@@ -6,7 +6,7 @@
 //! its arrival.
 
 use super::{LoadedLog, cite};
-use raftbank_bank::base::{Span, Time, shared_sort};
+use raftbank_bank::base::{Span, Time};
 use raftbank_logs::{self as logs, Content, Event, EventKind, Point, Role, Stretch};
 use raftbank_ui::features::workspace::axis::Window;
 use raftbank_ui::features::workspace::axis::drawing::Target;
@@ -37,7 +37,7 @@ impl Timing {
             Some(received.at_us.saturating_sub(sent.at_us))
         });
         let mut times: Vec<u64> = whole.collect();
-        shared_sort::sort(&mut times);
+        times.sort();
         let median = times.get(times.len() / 2).map_or(DEFAULT_LATENCY, |middle| Span(*middle));
         let longest = times.last().map_or(median, |longest| Span(*longest));
         let heartbeats =
@@ -45,7 +45,7 @@ impl Timing {
         let mut heartbeats: Vec<(u8, u64)> = heartbeats
             .filter_map(|message| Some((message.to.0, message.received?.at_us)))
             .collect();
-        shared_sort::sort(&mut heartbeats);
+        heartbeats.sort();
         Self { median, longest, heartbeats }
     }
 

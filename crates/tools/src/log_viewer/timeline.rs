@@ -5,7 +5,7 @@
 //! left and right edges, `reigns` are the leaders' bars, and `signs` mark crashes and violations.
 
 use super::{LoadedLog, cite};
-use raftbank_bank::base::{Span, Time, shared_sort};
+use raftbank_bank::base::{Span, Time};
 use raftbank_logs::{self as logs, Finding, Property, Role, Server};
 use raftbank_ui::features::timeline::{
     Label, LeaderSpan, SPEED_DEFAULT, Seek, Track, TrackMarker, in_rows, nearest_speed,
@@ -218,7 +218,7 @@ fn merge_short_bars(mut spans: Vec<LeaderSpan>) -> Vec<LeaderSpan> {
 
 /// Sorts positions on the timeline, and drops those too close to the previous one.
 fn thinned(mut places: Vec<f64>) -> Vec<f64> {
-    shared_sort::sort_by(&mut places, f64::total_cmp);
+    places.sort_by(f64::total_cmp);
     places.dedup_by(|next, kept| *next - *kept < GAP_MIN);
     places
 }

@@ -1,6 +1,5 @@
 //! Points, rectangles and convex polygons, in the diagram's pixel coordinates.
 
-use raftbank_bank::base::shared_sort;
 use std::f64::consts::TAU;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -123,7 +122,7 @@ pub fn hull(mut points: Vec<Point>) -> Vec<Point> {
     if points.len() < 2 {
         return points;
     }
-    shared_sort::sort_by(&mut points, |a, b| a.x.total_cmp(&b.x).then(a.y.total_cmp(&b.y)));
+    points.sort_by(|a, b| a.x.total_cmp(&b.x).then(a.y.total_cmp(&b.y)));
     let mut polygon: Vec<Point> = Vec::with_capacity(points.len() + 1);
 
     // Each pass builds one half of the hull. It drops every point at which the outline would not

@@ -10,7 +10,7 @@
 //! commit index.
 
 use super::MessageProof;
-use crate::base::{Change, Index, Map, ServerId, shared_sort};
+use crate::base::{Change, Index, Map, ServerId};
 use crate::server::Server;
 use crate::sign::{Answer, CommitCertificate};
 use std::sync::Arc;
@@ -38,7 +38,7 @@ impl Server {
         });
         let mut answers: Vec<(ServerId, Answer)> = lowest.collect();
         answers.push((self.id, signing.answer(block.id())));
-        shared_sort::sort_by_key(&mut answers, |(_, answer)| answer.height);
+        answers.sort_by_key(|(_, answer)| answer.height);
 
         // Add them from the lowest upwards, until they form a quorum.
         let mut chosen: Map<ServerId, Answer> = Map::new();

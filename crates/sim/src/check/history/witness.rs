@@ -9,7 +9,7 @@
 use super::{Answer, History, Operation, Write};
 use crate::trace::EventId;
 use raftbank_bank::bank::{self, Outcome, Refusal, RequestId};
-use raftbank_bank::base::{AccountId, Map, shared_sort};
+use raftbank_bank::base::{AccountId, Map};
 use std::collections::BTreeMap;
 
 /// A linearization: the position of each operation in the history, or `None` if it had no effect.
@@ -168,7 +168,7 @@ impl History {
         let all = self.operations.iter().enumerate();
         let mut sorted: Vec<_> =
             all.filter_map(|(at, operation)| Some((moment(operation)?, at))).collect();
-        shared_sort::sort(&mut sorted);
+        sorted.sort();
         sorted
     }
 }

@@ -7,7 +7,6 @@
 mod tester;
 
 use super::{cite, names};
-use raftbank_bank::base::shared_sort;
 use raftbank_logs::{
     Analysis, Diagnosis, Health, Log, Outcome, Property, Statement, TestFailure, Verdict,
 };
@@ -283,7 +282,7 @@ fn runs(analysis: &Analysis, focus: &Focus) -> Vec<(usize, String)> {
     if runs.len() == 1 {
         return Vec::new();
     }
-    shared_sort::sort_by_key(&mut runs, |run| problem(*run).is_none());
+    runs.sort_by_key(|run| problem(*run).is_none());
     // Keep the first `RUNS_MAX` in that order, and the displayed run wherever it ranks.
     let offered =
         runs.into_iter().enumerate().filter(|ranked| ranked.0 < RUNS_MAX || ranked.1 == focus.run);

@@ -12,7 +12,7 @@ mod tests;
 use crate::features::workspace::ledger::role;
 use crate::model::queries;
 use crate::model::workspace::requests::{RequestSummary, pending, refused_requests};
-use raftbank_bank::base::{Index, Span, Time, shared_sort};
+use raftbank_bank::base::{Index, Span, Time};
 use raftbank_sim::sim::history::{Branch, BranchId, Branches};
 use raftbank_sim::sim::{Simulation, World};
 use raftbank_text::count;
@@ -44,7 +44,7 @@ impl Comparison {
     /// Compares the two displayed branches. Returns `None` if only one is displayed.
     pub fn of(branches: &Branches) -> Option<Self> {
         let mut pair = [branches.viewed(), branches.compared()?];
-        shared_sort::sort_by_key(&mut pair, |branch| branch.id());
+        pair.sort_by_key(|branch| branch.id());
         let viewed = usize::from(pair[1].id() == branches.viewed().id());
         let rows = rows(pair.map(Branch::shown));
         let says =
@@ -98,7 +98,7 @@ fn without_leader(branch: &Branch, since: Time) -> Span {
     let periods = branch.history().leader_spans().iter().map(|period| period.span);
     let mut periods: Vec<(Time, Time)> =
         periods.map(|span| (span.from.max(since), span.until.unwrap_or(now).min(now))).collect();
-    shared_sort::sort(&mut periods);
+    periods.sort();
 
     // Leaders may overlap, so only the gaps count. An empty period at the end closes the last gap.
     let (mut led_until, mut gaps) = (since, 0);

@@ -2,7 +2,7 @@
 
 use crate::model::queries::{most_advanced, refusals};
 use raftbank_bank::bank::{MAX_OUTSTANDING, Operation, Request, RequestId, Verdict};
-use raftbank_bank::base::{AccountId, ClientId, Index, Time, shared_sort};
+use raftbank_bank::base::{AccountId, ClientId, Index, Time};
 use raftbank_bank::chain::Block;
 use raftbank_bank::client::{Client, RequestState, Status};
 use raftbank_bank::server::Server;
@@ -172,7 +172,7 @@ impl<'a> Account<'a> {
     pub(crate) fn activity(&self, count: usize) -> Vec<Activity> {
         let answers = self.requests.iter().filter_map(|state| Activity::off_chain(state));
         let mut answers: Vec<(Time, Activity)> = answers.collect();
-        shared_sort::sort_by_key(&mut answers, |(at, _)| *at);
+        answers.sort_by_key(|(at, _)| *at);
 
         // Merge two lists, newest first: the chain's payments, and the answers that no block
         // records.

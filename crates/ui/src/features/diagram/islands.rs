@@ -8,7 +8,6 @@
 use super::geometry::{Point, hull};
 use super::sizes::LEADER;
 use super::{ClusterDiagram, Layout};
-use raftbank_bank::base::shared_sort;
 
 impl ClusterDiagram {
     pub(crate) fn group_of(&self, server: usize) -> Option<usize> {
@@ -59,7 +58,7 @@ impl ClusterDiagram {
             return vec![larger.to_vec()];
         }
         let mut islands = self.islands();
-        shared_sort::sort_by_key(&mut islands, |island| usize::MAX - island.len());
+        islands.sort_by_key(|island| usize::MAX - island.len());
         islands
     }
 

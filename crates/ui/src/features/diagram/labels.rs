@@ -9,7 +9,6 @@ use super::motion::{MarkKind, endpoints};
 use super::obstacles::Obstacle;
 use super::text_width::tight_width;
 use super::{ClusterDiagram, Motion, Placement};
-use raftbank_bank::base::shared_sort;
 
 /// The sides of a message on which its label can be, as the signs of its offset.
 const SIDES: [(f64, f64); 8] = [
@@ -148,7 +147,7 @@ impl Label {
     fn place(&self, part: f64, room: &Room, is_free: &dyn Fn(&Rect) -> bool) -> Option<Rect> {
         // The order of the sides is the same for the whole flight, so the label seldom changes sides.
         let mut sides = SIDES.map(|side| (self.drawbacks(side, room), side));
-        shared_sort::sort_by_key(&mut sides, |(drawbacks, _)| *drawbacks);
+        sides.sort_by_key(|(drawbacks, _)| *drawbacks);
 
         // The stops are fixed points of the path, so a label that waits at one stands still.
         let spacing = STOP_SPACING / self.from.distance(self.to).max(1.0);

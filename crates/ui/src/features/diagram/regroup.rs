@@ -8,7 +8,7 @@ use super::islands::outline;
 use super::layout::reserved;
 use super::{ClusterDiagram, Placement};
 use crate::model::queries::isolation::restore_links;
-use raftbank_bank::base::{Endpoint, ServerId, shared_sort};
+use raftbank_bank::base::{Endpoint, ServerId};
 use raftbank_bank::channel::Groups;
 use raftbank_sim::sim::{Action, World};
 
@@ -61,8 +61,8 @@ impl ClusterDiagram {
             Destination::Alone => diagram.groups.push(vec![server]),
         }
         diagram.groups.retain(|group| !group.is_empty());
-        diagram.groups.iter_mut().for_each(|group| shared_sort::sort(group));
-        shared_sort::sort(&mut diagram.groups);
+        diagram.groups.iter_mut().for_each(|group| group.sort());
+        diagram.groups.sort();
         diagram.assign_letters();
         diagram
     }

@@ -4,7 +4,7 @@
 //! user has edited.
 
 use super::json::{Json, unquoted};
-use raftbank_bank::base::{ServerId, shared_sort};
+use raftbank_bank::base::ServerId;
 use raftbank_bank::disk::layout::{ServerKey, server_prefix};
 use raftbank_sim::sim::{World, disk_file};
 
@@ -27,7 +27,7 @@ impl SavedState {
     /// Summarises a disk's `keys`. It reads blocks, newest first, only until it has enough
     /// transactions.
     pub(super) fn of(mut keys: Vec<ServerKey>, read: impl Fn(ServerKey) -> String) -> Self {
-        shared_sort::sort_by_key(&mut keys, |key| std::cmp::Reverse(*key));
+        keys.sort_by_key(|key| std::cmp::Reverse(*key));
         let mut summary = Summary::default();
         for key in keys {
             // One transaction more than is shown tells whether there are older ones.
@@ -48,7 +48,7 @@ pub(crate) fn file(world: &World, server: ServerId, disk: Vec<(String, String)>)
     let prefix = server_prefix(server);
     let key_of = |name: &str| unquoted(name).strip_prefix(&prefix)?.parse::<ServerKey>().ok();
     // The server's own records come first, in the order of their keys.
-    shared_sort::sort_by_key(&mut records, |(name, _)| (key_of(name).is_none(), key_of(name)));
+    records.sort_by_key(|(name, _)| (key_of(name).is_none(), key_of(name)));
 
     // The summary is built from the end, as the inspector's is.
     let mut summary = Summary::default();

@@ -19,7 +19,6 @@ use crate::model::queries::glossary;
 use crate::text::word_search::SearchTerms;
 use editor::Problem;
 use progress::Progress;
-use raftbank_bank::base::shared_sort;
 use raftbank_engine::scenario::library::{self, Chapter, Entry, LIBRARY, core_path};
 use std::rc::Rc;
 
@@ -164,7 +163,7 @@ pub fn found(progress: &Progress, search: &str) -> Vec<Lesson> {
         Some((position.or_else(by_words)?, entry))
     });
     let mut found: Vec<(usize, &Entry)> = ranked.collect();
-    shared_sort::sort_by_key(&mut found, |(rank, _)| *rank);
+    found.sort_by_key(|(rank, _)| *rank);
     lessons(found.into_iter().map(|(_, entry)| entry), progress)
 }
 

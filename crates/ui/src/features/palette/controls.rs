@@ -11,7 +11,7 @@ use crate::model::tamper::TamperCommand;
 use crate::model::workspace::{Query, Tab, WorkspaceCommand};
 use crate::widgets::Icon;
 use raftbank_bank::bank::Operation;
-use raftbank_bank::base::{ClientId, Index, ServerId, shared_sort};
+use raftbank_bank::base::{ClientId, Index, ServerId};
 use raftbank_sim::sim::{Action, World};
 use std::cmp::Ordering;
 
@@ -55,7 +55,7 @@ pub(crate) fn playback() -> Vec<Entry> {
     let mut all = vec![control("Auto speed", about, "automatic", Command::SlowDown(true))];
     // Only a few results are shown, so those that span the range come first.
     let mut speeds: Vec<_> = SPEEDS.iter().enumerate().collect();
-    shared_sort::sort_by_key(&mut speeds, |(_, (_, speed))| !COMMON_SPEEDS.contains(speed));
+    speeds.sort_by_key(|(_, (_, speed))| !COMMON_SPEEDS.contains(speed));
     all.extend(speeds.into_iter().map(|(index, (label, speed))| {
         let (about, also) = match speed.cmp(&REAL_TIME) {
             Ordering::Less => ("slow motion", "slower down"),

@@ -17,7 +17,6 @@ use crate::model::command::Command;
 use crate::model::selection::Panel;
 use crate::text::word_search::{SearchTerms, Word};
 use crate::widgets::Icon;
-use raftbank_bank::base::shared_sort;
 use raftbank_sim::sim::World;
 use view_model::entries;
 
@@ -116,7 +115,7 @@ fn search(entries: &[Entry], text: &str) -> Vec<Found> {
             Some((rank, entry))
         });
         let mut ranked: Vec<(usize, &Entry)> = ranked.collect();
-        shared_sort::sort_by_key(&mut ranked, |(rank, _)| *rank);
+        ranked.sort_by_key(|(rank, _)| *rank);
         found.extend(ranked.into_iter().take(group.limit()).map(|(_, entry)| Found {
             name: marked(&entry.name, &terms),
             about: marked(&entry.about, &terms),
@@ -164,7 +163,7 @@ pub fn rank(texts: [&str; 3], terms: &SearchTerms) -> Option<usize> {
 /// Splits a text into segments, each with whether it matches the query.
 fn marked(text: &str, terms: &SearchTerms) -> Vec<(String, bool)> {
     let mut ranges: Vec<_> = terms.words().iter().filter_map(|word| word.find(text)).collect();
-    shared_sort::sort_by_key(&mut ranges, |range| range.start);
+    ranges.sort_by_key(|range| range.start);
     let mut parts = Vec::new();
     let mut done = 0;
     for range in ranges {

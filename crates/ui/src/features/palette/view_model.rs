@@ -8,7 +8,7 @@ use crate::model::selection::{Panel, Selection};
 use crate::model::workspace::Query;
 use crate::text::input;
 use crate::widgets::Icon;
-use raftbank_bank::base::{Endpoint, ServerId, shared_sort};
+use raftbank_bank::base::{Endpoint, ServerId};
 use raftbank_bank::channel::Groups;
 use raftbank_engine::scenario::library::LIBRARY;
 use raftbank_sim::sim::{Action, LoadRate, World};
@@ -40,7 +40,7 @@ pub(crate) fn entries(world: &World, typed: &str) -> Vec<Entry> {
     let mut lessons: Vec<_> = LIBRARY.iter().collect();
     let on_term = glossary::lessons_on(typed);
     let position = |name: &str| on_term.iter().position(|lesson| lesson.name == name);
-    shared_sort::sort_by_key(&mut lessons, |lesson| position(lesson.name).unwrap_or(usize::MAX));
+    lessons.sort_by_key(|lesson| position(lesson.name).unwrap_or(usize::MAX));
     entries.extend(lessons.into_iter().map(|lesson| {
         let begin = Command::Lesson(lesson.name);
         let entry = entry(Group::Learn, Icon::Learn, lesson.title, lesson.summary, begin);

@@ -9,7 +9,7 @@ use crate::model::selection::{Pane, ViewState};
 use crate::model::workspace::requests::{RequestSummary, refused_requests};
 use crate::text::time::{format_exact, format_time};
 use crate::text::typeset::typeset;
-use raftbank_bank::base::{Time, shared_sort};
+use raftbank_bank::base::Time;
 use raftbank_engine::scenario::{LessonStep, PreparedLesson};
 use raftbank_sim::sim::history::{Branches, Mark, MarkKind};
 use raftbank_text::sentence;
@@ -160,7 +160,7 @@ fn marks(branches: &Branches) -> Vec<(String, String)> {
     events.extend(refused_requests(branches.shown().world()).into_iter().map(|(at, state)| {
         (at, format!("{}: {}.", state.request.id.client, RequestSummary::of(state).text()))
     }));
-    shared_sort::sort_by_key(&mut events, |(at, _)| *at);
+    events.sort_by_key(|(at, _)| *at);
     let newest = events.split_off(events.len().saturating_sub(EVENTS_MAX));
     newest.into_iter().map(|(at, text)| (format_exact(at), text)).collect()
 }

@@ -5,7 +5,7 @@
 
 use super::{LeaderSpan, Tab, TimelineBar, Track, TrackMarker};
 use crate::text::time::{format_time, format_time_and_unit};
-use raftbank_bank::base::{Time, shared_sort};
+use raftbank_bank::base::Time;
 use raftbank_sim::sim::history::{self, Branch, Branches, MarkKind, Stretch};
 use std::rc::Rc;
 
@@ -182,7 +182,7 @@ fn leader_periods(branches: &Branches) -> Vec<history::LeaderSpan> {
             None => all.push(*period),
         }
     }
-    shared_sort::sort_by_key(&mut all, |period| period.span.from);
+    all.sort_by_key(|period| period.span.from);
     all
 }
 
@@ -190,7 +190,7 @@ fn leader_periods(branches: &Branches) -> Vec<history::LeaderSpan> {
 /// input must be sorted by start.
 pub fn in_rows(all: &[LeaderSpan]) -> Vec<LeaderSpan> {
     let mut edges: Vec<f64> = all.iter().flat_map(|span| [span.from, span.until]).collect();
-    shared_sort::sort_by(&mut edges, f64::total_cmp);
+    edges.sort_by(f64::total_cmp);
     edges.dedup();
     let mut parts: Vec<LeaderSpan> = Vec::new();
     // A sweep: `active` holds the spans that cover the current interval.

@@ -12,7 +12,6 @@ pub(crate) use filters::QueryEdit;
 pub use filters::{FollowState, MessageKind, Query, Search};
 
 use heights::{BlocksPane, Position};
-use raftbank_bank::base::shared_sort;
 
 /// The views, in the order of their tabs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -89,7 +88,7 @@ impl OpenViews {
     /// Returns the open views that fit on the screen, in tab order.
     pub fn shown(&self) -> Vec<Tab> {
         let mut shown = self.tabs[self.tabs.len().saturating_sub(self.room)..].to_vec();
-        shared_sort::sort_by_key(&mut shown, |tab| *tab as usize);
+        shown.sort_by_key(|tab| *tab as usize);
         shown
     }
 

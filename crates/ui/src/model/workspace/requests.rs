@@ -4,7 +4,7 @@
 use crate::model::queries::refusals;
 use crate::widgets::Glyph;
 use raftbank_bank::bank::{Operation, Verdict};
-use raftbank_bank::base::{Time, shared_sort};
+use raftbank_bank::base::Time;
 use raftbank_bank::client::{RequestState, Status};
 use raftbank_sim::sim::World;
 
@@ -101,7 +101,7 @@ pub(crate) fn refused_requests(world: &World) -> Vec<(Time, &RequestState)> {
         Status::Pending => None,
     });
     let mut refused: Vec<_> = refused.collect();
-    shared_sort::sort_by_key(&mut refused, |(at, _)| *at);
+    refused.sort_by_key(|(at, _)| *at);
     refused
 }
 

@@ -59,7 +59,7 @@ impl Session {
         let own = &self.own_run().entry;
         let mut entries: Vec<Entry> = self.listed_entries().cloned().collect();
         let newest_first = |entry: &Entry| (u64::MAX - entry.created_ms, entry.id.clone());
-        raftbank_bank::base::shared_sort::sort_by_key(&mut entries, newest_first);
+        entries.sort_by_key(newest_first);
         let problem = match (self.saver.storage(), &self.archive.problem) {
             (None, _) => Some(SessionError::NoAccess.to_string()),
             (Some(_), problem) => problem.as_ref().map(|problem| {

@@ -7,7 +7,7 @@ use crate::features::settings::preset::{TRY_PAPERS_RAFT, papers_raft};
 use crate::model::command::Command;
 use crate::model::queries::{leader, members, voters_up};
 use crate::text::prose::{number, quorum_size};
-use raftbank_bank::base::{ServerId, shared_sort};
+use raftbank_bank::base::ServerId;
 use raftbank_sim::sim::{Simulation, World};
 use raftbank_sim::trace::Trace;
 use raftbank_text::{list_or_nobody, plural};
@@ -53,9 +53,7 @@ pub(crate) fn of(simulation: &Simulation, question: &Question) -> Inspector {
     }
     causes.truncate(CAUSES_MAX);
     // Reasons about the present go after past events.
-    shared_sort::sort_by_key(&mut causes, |cause| {
-        cause.at.as_ref().map_or(u64::MAX, |at| at.event)
-    });
+    causes.sort_by_key(|cause| cause.at.as_ref().map_or(u64::MAX, |at| at.event));
     let start_again = papers_raft(world, &answer.reasons)
         .map(|start| ActionButton::show(TRY_PAPERS_RAFT, vec![Command::Why(None), start]));
     let deeds = remedies(&answer).chain(start_again).collect();

@@ -6,7 +6,7 @@ use super::moment;
 use crate::features::inspector::Cause;
 use crate::model::queries::can_talk;
 use crate::text::prose::{number, quorum_size};
-use raftbank_bank::base::{Hash, ServerId, shared_sort};
+use raftbank_bank::base::{Hash, ServerId};
 use raftbank_bank::server::Fact;
 use raftbank_sim::sim::Simulation;
 use raftbank_sim::trace::{Event, EventKind, Trace};
@@ -22,7 +22,7 @@ pub(crate) fn causes(progress: &RequestProgress, trace: &Trace, also: Option<Cau
         Some(Cause { at: moment(trace, *event), text: describe(progress, milestone)? })
     });
     let mut causes: Vec<Cause> = milestones.chain(also).collect();
-    shared_sort::sort_by_key(&mut causes, |cause| cause.at.as_ref().map(|at| at.event));
+    causes.sort_by_key(|cause| cause.at.as_ref().map(|at| at.event));
     if causes.len() > CAUSES_MAX {
         causes.drain(1..=causes.len() - CAUSES_MAX);
     }

@@ -2,7 +2,7 @@
 //! made to tell.
 
 use super::{ReadStorage, actions, fact, paper, since};
-use raftbank_bank::base::{Endpoint, Index, Rule, ServerId, shared_sort};
+use raftbank_bank::base::{Endpoint, Index, Rule, ServerId};
 use raftbank_bank::disk::Image;
 use raftbank_bank::disk::layout::{Key, ServerKey, server_prefix};
 use raftbank_sim::action::Trick;
@@ -226,8 +226,8 @@ fn files(id: ServerId, image: &Image, stored: ReadStorage) -> Vec<File> {
             _ => files.push(file(record.0.to_string(), &[record])),
         }
     }
-    shared_sort::sort_by_key(&mut blocks, |(index, _)| Reverse(*index));
-    shared_sort::sort_by_key(&mut files, |file| file.name != "state");
+    blocks.sort_by_key(|(index, _)| Reverse(*index));
+    files.sort_by_key(|file| file.name != "state");
 
     // The newest block stands alone, and the older ones share a file.
     let Some(((newest, record), older)) = blocks.split_first() else { return files };

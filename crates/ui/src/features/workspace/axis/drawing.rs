@@ -9,7 +9,7 @@ pub use crate::model::workspace::axis::Target;
 use super::style::{Colour, Style};
 use super::{Axis, Window};
 use crate::text::decimal::tenths;
-use raftbank_bank::base::{Time, shared_sort};
+use raftbank_bank::base::Time;
 
 /// A view with a time axis that can draw itself at any size.
 pub trait TimeView {
@@ -296,7 +296,7 @@ impl Drawing {
             return self.next_moment(from, forward);
         }
         let mut order: Vec<&HitArea> = self.spots.iter().collect();
-        shared_sort::sort_by(&mut order, |one, other| one.from.0.total_cmp(&other.from.0));
+        order.sort_by(|one, other| one.from.0.total_cmp(&other.from.0));
         let index = order.iter().position(|area| Some(area.target) == from);
         let next = match (index, forward) {
             (Some(index), true) => index + 1,

@@ -15,7 +15,6 @@ use crate::features::workspace::faults::Faults;
 use crate::model::selection::{Selection, UiState};
 use operations::{TracedOperation, find};
 use raftbank_bank::bank::{RequestId, Verdict as Answer};
-use raftbank_bank::base::shared_sort;
 use raftbank_bank::base::{Span, Time};
 use raftbank_sim::check::Property;
 use raftbank_sim::sim::Simulation;
@@ -122,7 +121,7 @@ pub fn history(branches: &Branches, state: &UiState) -> History {
 fn usual_span(world: &World) -> Span {
     let requests = world.clients().flat_map(|client| client.requests());
     let mut ages: Vec<Span> = requests.map(|state| world.now().since(state.submitted_at)).collect();
-    shared_sort::sort(&mut ages);
+    ages.sort();
     let oldest = ages.into_iter().take(LATEST_REQUESTS).next_back().unwrap_or_default();
     // A twentieth is added as a margin before the oldest request.
     DEFAULT_SPAN.max(Span(oldest.0 + oldest.0 / 20))

@@ -9,7 +9,7 @@ use crate::features::diagram::symbols::{Sign, sign};
 use crate::model::queries::{client_ids, messages, most_advanced};
 use crate::model::selection::Selection;
 use crate::text::link::{loss, ms};
-use raftbank_bank::base::{Endpoint, Span, shared_sort};
+use raftbank_bank::base::{Endpoint, Span};
 use raftbank_bank::channel::DropReason;
 use raftbank_bank::server::PacketKind;
 use raftbank_sim::sim::{Flight, World};
@@ -84,7 +84,7 @@ pub fn links(world: &World, selection: Option<Selection>) -> Links {
         (!is_selected(id, flight), sign(world, flight) == Sign::Heartbeat, id)
     };
     let mut flights: Vec<_> = world.in_flight().map(order).collect();
-    shared_sort::sort_by_key(&mut flights, |order| *order);
+    flights.sort_by_key(|order| *order);
     let listed = flights.iter().take(MESSAGES_MAX);
     let messages = listed.filter_map(|(is_other, _, id)| {
         Some(list_entry(world, *id, world.flight(*id)?, !is_other))

@@ -11,7 +11,7 @@ use crate::features::workspace::faults::{Faults, role_spans};
 use crate::features::workspace::history::operations::find;
 use crate::model::queries::messages::refusal;
 use crate::model::selection::{Selection, UiState};
-use raftbank_bank::base::{Endpoint, Map, Span, Time, shared_sort};
+use raftbank_bank::base::{Endpoint, Map, Span, Time};
 use raftbank_bank::client;
 use raftbank_bank::server::{Packet, PacketKind};
 use raftbank_raft::Message as RaftMessage;
@@ -50,7 +50,7 @@ pub fn diagram(branches: &Branches, state: &UiState) -> Diagram {
             Search { simulation, selection, message_ids: Vec::new(), found: Vec::new() };
         search.run(&window);
         messages = search.found;
-        shared_sort::sort_by_key(&mut messages, |message| message.sent);
+        messages.sort_by_key(|message| message.sent);
     }
     let latencies = messages.iter().map(|message| message.ends.since(message.sent));
     Diagram {
