@@ -5,6 +5,8 @@
 //! checksum of its events, so a replay that matches it shows that the engine still behaves as it
 //! did.
 
+#[path = "../released/3065275c/api/mod.rs"]
+mod api_3065275c;
 #[path = "../released/46b5c647/api/mod.rs"]
 mod api_46b5c647;
 #[path = "../released/610e3e1/api/mod.rs"]
@@ -34,8 +36,12 @@ use raftbank::sim::{Replay, Run, RunError, Simulation};
 use serde_json::{Value, json};
 
 /// The releases up to 0.3.0, in the order of their engine revisions. They have the same set of
-/// files, which 0.4.0 (46b5c647) does not share.
+/// files, which later releases do not share.
 const RELEASES: [&str; 4] = ["bef1916", "fa2ac1b", "b2d0f07", "610e3e1"];
+
+/// The releases from 0.4.0 on, in the order of their engine revisions. Each has the files of a whole
+/// browser profile.
+const PROFILE_RELEASES: [&str; 2] = ["46b5c647", "3065275c"];
 
 fn read(path: &str) -> String {
     let path = format!("{}/tests/released/{path}", env!("CARGO_MANIFEST_DIR"));
@@ -91,25 +97,44 @@ fn every_released_run_replays_to_its_seal() {
     }
 }
 
-#[test]
-fn runs_of_revision_4_replay_to_their_seals_and_keep_their_violations() {
-    for (name, expected_violation) in [
-        ("payments", None),
-        ("faults", None),
-        ("members", None),
-        ("balance_goes_back", Some(Property::Linearizability)),
-    ] {
-        let replay = open(&unpack(&read(&format!("46b5c647/{name}.link")))).unwrap();
-        assert_eq!(replay.verdict(), Verdict::Holds, "{name}");
-        let simulation = replay.simulation();
-        assert_eq!(simulation.world().config().rules.revision, Revision(4), "{name}");
+/// Replays the link of a run, and checks its seal and its engine revision.
+#[track_caller]
+fn replay_sealed(path: &str, revision: Revision) -> Replay {
+    let replay = open(&unpack(&read(path))).unwrap();
+    assert_eq!(replay.verdict(), Verdict::Holds, "{path}");
+    assert_eq!(replay.simulation().world().config().rules.revision, revision, "{path}");
+    replay
+}
 
-        let violations = simulation.checkers().violations();
-        let violated: Vec<_> = violations.map(|violation| violation.property).collect();
-        match expected_violation {
-            Some(property) => assert!(violated.contains(&property), "{name}: {violated:?}"),
-            None => assert!(violated.is_empty(), "{name}: {violated:?}"),
+fn violated(replay: &Replay) -> Vec<Property> {
+    replay.simulation().checkers().violations().map(|violation| violation.property).collect()
+}
+
+#[test]
+fn runs_from_revision_4_on_replay_to_their_seals() {
+    for (release, revision) in PROFILE_RELEASES.into_iter().zip((4..).map(Revision)) {
+        for name in ["payments", "faults", "members"] {
+            let violated = violated(&replay_sealed(&format!("{release}/{name}.link"), revision));
+            assert!(violated.is_empty(), "{release} {name}: {violated:?}");
         }
+    }
+}
+
+#[test]
+fn a_run_of_revision_4_keeps_its_violation() {
+    let violated = violated(&replay_sealed("46b5c647/balance_goes_back.link", Revision(4)));
+    assert!(violated.contains(&Property::Linearizability), "{violated:?}");
+}
+
+#[test]
+fn runs_of_revision_5_end_with_their_balances() {
+    for (name, expected) in [
+        ("payments", json!({ "Alice": 90, "Bob": 85, "Carol": 125 })),
+        ("faults", json!({ "Alice": 91, "Bob": 102, "Carol": 107 })),
+        ("members", json!({ "Alice": 121, "Bob": 106, "Carol": 73 })),
+    ] {
+        let replay = replay_sealed(&format!("3065275c/{name}.link"), Revision(5));
+        assert_eq!(balances(replay.simulation()), expected, "{name}");
     }
 }
 

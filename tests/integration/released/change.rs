@@ -1,16 +1,20 @@
-//! Tests that the links and scripts of Change Raft from release 0.4.0 still open the same edited
+//! Tests that the links and scripts of Change Raft from release 0.4.0 on still open the same edited
 //! Raft, and that the search finds the same kind of failure in it.
 
 use super::command_line::{folder, run_in};
-use super::{read, read_json};
+use super::{PROFILE_RELEASES, read, read_json};
 use raftbank_change::{FIGURE_2, script_of_link};
 use serde_json::Value;
 use std::collections::BTreeSet;
 
+/// Each release, with the script that its `change.link` opens.
+const LINKED_SCRIPTS: [(&str, &str); 2] =
+    [("46b5c647", "change.rhai"), ("3065275c", "change_earlier_1.rhai")];
+
 /// Searches a script or a link in which a failure must be found, and returns the JSON report.
 #[track_caller]
-fn report(source: &str) -> Value {
-    serde_json::from_str(&run_in(&folder("46b5c647"), &["change", "--json", source], 1)).unwrap()
+fn report(release: &str, source: &str) -> Value {
+    serde_json::from_str(&run_in(&folder(release), &["change", "--json", source], 1)).unwrap()
 }
 
 /// Checks the verdict of a report. A later search may find a shorter run than the release did.
@@ -42,31 +46,54 @@ fn fields(json: &Value, path: &str) -> BTreeSet<String> {
 /// A link holds its edits by line number, so any other text would alter what released links open.
 #[test]
 fn figure_2_keeps_its_lines() {
-    assert_eq!(FIGURE_2, read("46b5c647/figure2.rhai"));
+    for release in PROFILE_RELEASES {
+        assert_eq!(FIGURE_2, read(&format!("{release}/figure2.rhai")));
+    }
 }
 
 #[test]
 fn the_link_opens_exactly_its_script() {
-    let link = read("46b5c647/change.link");
-    let code = link.trim().strip_prefix("#change=").unwrap();
-    assert_eq!(script_of_link(code).unwrap(), read("46b5c647/change.rhai"));
+    for (release, script) in LINKED_SCRIPTS {
+        let link = read(&format!("{release}/change.link"));
+        let code = link.trim().strip_prefix("#change=").unwrap();
+        assert_eq!(script_of_link(code).unwrap(), read(&format!("{release}/{script}")));
+    }
 }
 
 #[test]
 fn the_script_and_its_link_get_a_report_with_the_released_fields() {
-    let actual = report("change.rhai");
-    assert_loses_a_payment(&actual, "election_safety", 5);
-    assert_eq!(report(read("46b5c647/change.link").trim()), actual);
+    for (release, script) in LINKED_SCRIPTS {
+        let actual = report(release, script);
+        assert_loses_a_payment(&actual, "election_safety", 5);
+        assert_eq!(report(release, read(&format!("{release}/change.link")).trim()), actual);
 
-    // The run itself depends on the search, so its values are not compared.
-    let released = fields(&read_json("46b5c647/change.expected.json"), "");
-    let missing = &released - &fields(&actual, "");
-    assert!(missing.is_empty(), "the report lacks {missing:?}");
+        // The run itself depends on the search, so its values are not compared.
+        let released = fields(&read_json(&format!("{release}/change.expected.json")), "");
+        let missing = &released - &fields(&actual, "");
+        assert!(missing.is_empty(), "the report lacks {missing:?} of {release}");
+    }
 }
 
 #[test]
 fn the_stored_draft_violates_leader_completeness() {
-    let storage = read_json("46b5c647/localStorage.json");
-    assert_eq!(storage["raftbank-change-draft"], read("46b5c647/change_draft.rhai"));
-    assert_loses_a_payment(&report("change_draft.rhai"), "leader_completeness", 6);
+    for release in PROFILE_RELEASES {
+        let storage = read_json(&format!("{release}/localStorage.json"));
+        assert_eq!(storage["raftbank-change-draft"], read(&format!("{release}/change_draft.rhai")));
+        assert_loses_a_payment(&report(release, "change_draft.rhai"), "leader_completeness", 6);
+    }
+}
+
+#[test]
+fn the_stored_earlier_edits_open_exactly_their_scripts() {
+    let storage = read_json("3065275c/localStorage.json");
+    let codes = storage["raftbank-change-earlier"].as_str().unwrap().lines();
+    let scripts: Vec<_> = codes.map(|code| script_of_link(code).unwrap()).collect();
+    let expected = ["3065275c/change_earlier_1.rhai", "3065275c/change_earlier_2.rhai"].map(read);
+    assert_eq!(scripts, expected);
+}
+
+#[test]
+fn a_harmless_edit_has_no_failure() {
+    let output = run_in(&folder("3065275c"), &["change", "change_earlier_2.rhai"], 0);
+    assert!(output.contains("No failure found"), "{output}");
 }

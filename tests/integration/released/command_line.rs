@@ -1,7 +1,7 @@
 //! Tests that the `raftbank` program still accepts the flags, links and files of releases from
 //! 0.2.0 on, and keeps their JSON fields. Their files are in `tests/released`, by commit.
 
-use super::read;
+use super::{PROFILE_RELEASES, read};
 use clap::Args;
 use raftbank::input::Fragment;
 use serde_json::Value;
@@ -94,18 +94,28 @@ fn every_command_and_flag_still_exists() {
     }
 }
 
-/// The `cli.txt` of 0.4.0 has no command lines, so each command is read from its usage line.
+/// From 0.4.0 on, `cli.txt` has no command lines, so each command is read from its usage line.
 #[test]
-fn every_command_and_flag_of_release_0_4_still_exists() {
-    let helps = read("46b5c647/cli.txt");
-    let sections: Vec<_> = helps.split("Usage: raftbank ").skip(1).collect();
-    assert_eq!(sections.len(), 12);
-    let mut count = 0;
-    for section in sections {
-        let (command, help) = section.split_once(' ').unwrap();
-        count += compare_help("46b5c647", &format!("{command} --help"), help);
+fn every_command_and_flag_from_release_0_4_on_still_exists() {
+    for (release, commands) in PROFILE_RELEASES.into_iter().zip([12, 13]) {
+        let helps = read(&format!("{release}/cli.txt"));
+        let sections: Vec<_> = helps.split("Usage: raftbank ").skip(1).collect();
+        assert_eq!(sections.len(), commands, "{release}");
+        let mut count = 0;
+        for section in sections {
+            let (command, help) = section.split_once(' ').unwrap();
+            count += compare_help(release, &format!("{command} --help"), &flag_rows(help));
+        }
+        assert!(count > 60, "only {count} flags of {release} were read");
     }
-    assert!(count > 60, "only {count} flags were read");
+}
+
+/// Keeps the lines of a help text that begin a flag or one of its values. Wrapped descriptions,
+/// examples and exit codes are indented too, but may be reworded.
+fn flag_rows(help: &str) -> String {
+    let starts = ["  -", "      --", "          - "];
+    let rows = help.lines().filter(|line| starts.iter().any(|start| line.starts_with(*start)));
+    rows.collect::<Vec<_>>().join("\n")
 }
 
 /// Checks that today's output for a command line has the options of its released output, and returns
@@ -181,18 +191,29 @@ fn csv_rows(text: &str) -> Vec<BTreeMap<String, String>> {
 
 #[test]
 fn handed_in_work_gets_the_same_grade() {
-    let link = read("46b5c647/hand_in.link");
-    let table = run("46b5c647", &["grade", link.trim()]);
-    let words = table.split_whitespace().collect::<Vec<_>>().join(" ");
-    assert!(words.contains("Alice terms 1 of 1 right"), "{table}");
+    for (release, file, row) in [
+        ("46b5c647", "hand_in.link", "Alice terms 1 of 1 right"),
+        ("3065275c", "homework.link", "1 of 2 right; 1 of 1 challenge solved"),
+    ] {
+        let link = read(&format!("{release}/{file}"));
+        let table = run(release, &["grade", link.trim()]);
+        let words = table.split_whitespace().collect::<Vec<_>>().join(" ");
+        assert!(words.contains(row), "{table}");
 
-    // New columns are allowed.
-    let released = csv_rows(&read("46b5c647/grade.expected.csv"));
-    let actual = csv_rows(&run("46b5c647", &["grade", "--csv", link.trim()]));
-    assert_eq!((actual.len(), released.len()), (1, 1));
-    for (column, cell) in &released[0] {
-        assert_eq!(actual[0].get(column), Some(cell), "{column}");
+        // New columns are allowed.
+        let released = csv_rows(&read(&format!("{release}/grade.expected.csv")));
+        let actual = csv_rows(&run(release, &["grade", "--csv", link.trim()]));
+        assert_eq!((actual.len(), released.len()), (1, 1));
+        for (column, cell) in &released[0] {
+            assert_eq!(actual[0].get(column), Some(cell), "{release} {column}");
+        }
     }
+}
+
+/// The lesson's own expectations decide the exit code.
+#[test]
+fn a_lesson_in_the_syntax_of_release_0_5_plays() {
+    run("3065275c", &["run", "lesson.txt"]);
 }
 
 #[test]

@@ -2,7 +2,7 @@
 //! with all their money. Their storage is in `tests/released`, and is loaded into a native
 //! simulation.
 
-use super::{RELEASES, balances, expected, read, read_json};
+use super::{PROFILE_RELEASES, RELEASES, balances, expected, read, read_json};
 use raftbank::bank::Outcome;
 use raftbank::base::{Index, Rule, Span, Time};
 use raftbank::disk::{Disk, MemoryDisk, record};
@@ -47,66 +47,75 @@ fn a_previous_bank_starts_with_all_its_money() {
     assert_eq!(balances(&simulation), expected("610e3e1")["previous"]["balances"]);
 }
 
-/// Returns what `expected.json` of release 0.4.0 says about the bank with this name.
-fn expected_bank(name: &Value) -> Value {
-    let expected = expected("46b5c647");
+/// Returns what a release's `expected.json` says about the bank with this name.
+fn expected_bank(release: &str, name: &Value) -> Value {
+    let expected = expected(release);
     let mut banks = expected["banks"].as_array().unwrap().iter();
     banks.find(|bank| bank["name"] == *name).unwrap().clone()
 }
 
-/// Starts a bank of release 0.4.0, and checks its settings, its balances and every server's chain.
-fn assert_starts_as_expected(name: &Value, keys: Keys) {
-    let bank = expected_bank(name);
+/// Starts a bank of a profile, and checks its settings, its balances and every server's chain.
+fn assert_starts_as_expected(release: &str, name: &Value, keys: Keys) {
+    let bank = expected_bank(release, name);
     let simulation = start(keys);
     let world = simulation.world();
-    assert_eq!(bank["seed"], world.seed(), "{name}");
-    assert_eq!(bank["servers"], world.nodes().count(), "{name}");
-    assert!(world.config().rules.is_on(Rule::Signatures), "{name}");
-    assert_eq!(balances(&simulation), bank["balances"], "{name}");
-    assert_eq!(simulation.checkers().violations().count(), 0, "{name}");
+    assert_eq!(bank["seed"], world.seed(), "{release} {name}");
+    assert_eq!(bank["servers"], world.nodes().count(), "{release} {name}");
+    assert!(world.config().rules.is_on(Rule::Signatures), "{release} {name}");
+    assert_eq!(balances(&simulation), bank["balances"], "{release} {name}");
+    assert_eq!(simulation.checkers().violations().count(), 0, "{release} {name}");
+
+    // The banks of 0.4.0 have every rule on, and no such field.
+    let rules_off: Vec<_> = world.config().rules.off().map(Rule::name).collect();
+    let expected_off = bank["rules_off"].as_array().cloned().unwrap_or_default();
+    assert_eq!(expected_off, rules_off, "{release} {name}");
 
     // The new leader has added a block, so the stored chain ends below the tip.
     let commit = bank["commit"].as_u64().unwrap();
     for (id, node) in world.nodes() {
         let server = node.server().unwrap();
         let block = |height: u64| server.block_at(Index(height)).unwrap();
-        assert_eq!(json!(block(commit).hash()), bank["tip_hash"], "{name} {id}");
+        assert_eq!(json!(block(commit).hash()), bank["tip_hash"], "{release} {name} {id}");
         let receipts = (1..=commit).flat_map(|height| block(height).receipts());
         let payments = receipts.filter(|(_, outcome)| *outcome == Outcome::Applied).count();
-        assert_eq!(bank["payments"], payments, "{name} {id}");
+        assert_eq!(bank["payments"], payments, "{release} {name} {id}");
     }
 }
 
 /// Returns the records of a store of the database `raftbank-banks`: JSON text under each bank's id.
-fn archive(store: &str) -> BTreeMap<String, String> {
-    let mut file = read_json(&format!("46b5c647/indexedDB.banks.{store}.json"));
+fn archive(release: &str, store: &str) -> BTreeMap<String, String> {
+    let mut file = read_json(&format!("{release}/indexedDB.banks.{store}.json"));
     let records: Vec<(String, String)> = serde_json::from_value(file["records"].take()).unwrap();
     records.into_iter().collect()
 }
 
 #[test]
 fn every_bank_of_a_profile_starts_with_its_chain() {
-    let open_keys = saved_keys("46b5c647");
-    let open_entry: Value = serde_json::from_str(&open_keys["raftbank/entry"]).unwrap();
-    assert_starts_as_expected(&open_entry["name"], open_keys);
+    for release in PROFILE_RELEASES {
+        let open_keys = saved_keys(release);
+        let open_entry: Value = serde_json::from_str(&open_keys["raftbank/entry"]).unwrap();
+        assert_starts_as_expected(release, &open_entry["name"], open_keys);
 
-    // The archive's copy of the open bank is out of date.
-    let mut entries = archive("entries");
-    entries.retain(|id, _| open_entry["id"] != *id);
-    assert_eq!(entries.len(), 2);
-    let archived_keys = archive("keys");
-    for (id, entry) in entries {
-        let entry: Value = serde_json::from_str(&entry).unwrap();
-        let keys = serde_json::from_str(&archived_keys[&id]).unwrap();
-        assert_starts_as_expected(&entry["name"], keys);
+        // If the archive has a copy of the open bank, that is out of date.
+        let mut entries = archive(release, "entries");
+        entries.retain(|id, _| open_entry["id"] != *id);
+        assert_eq!(entries.len(), 2);
+        let archived_keys = archive(release, "keys");
+        for (id, entry) in entries {
+            let entry: Value = serde_json::from_str(&entry).unwrap();
+            let keys = serde_json::from_str(&archived_keys[&id]).unwrap();
+            assert_starts_as_expected(release, &entry["name"], keys);
+        }
     }
 }
 
 #[test]
 fn a_downloaded_bank_is_recognized_and_starts_with_its_chain() {
-    let text = read("46b5c647/downloaded.bank.json");
-    assert!(matches!(Kind::of(&text), Kind::Bank));
-    let mut file: Value = serde_json::from_str(&text).unwrap();
-    let keys = serde_json::from_value(file["keys"].take()).unwrap();
-    assert_starts_as_expected(&file["name"], keys);
+    for release in PROFILE_RELEASES {
+        let text = read(&format!("{release}/downloaded.bank.json"));
+        assert!(matches!(Kind::of(&text), Kind::Bank));
+        let mut file: Value = serde_json::from_str(&text).unwrap();
+        let keys = serde_json::from_value(file["keys"].take()).unwrap();
+        assert_starts_as_expected(release, &file["name"], keys);
+    }
 }

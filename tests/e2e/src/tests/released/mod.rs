@@ -1,16 +1,20 @@
 //! Compatibility tests: today's page opens the runs, links, receipts and storage of earlier releases
 //! (`tests/released`), and leaves a newer version's bank untouched.
 
-use super::banks::{expect_status, listed, open_bank, open_list};
+mod profile;
+
+pub use profile::*;
+
+use super::banks::open_bank;
 use e2e::Page;
 use serde_json::{Value, json};
 
 /// The releases up to 0.3.0, in the order of their engine revisions. They have the same set of
-/// files, which 0.4.0 (46b5c647) does not share.
+/// files, which later releases do not share.
 pub const RELEASES: [&str; 4] = ["bef1916", "fa2ac1b", "b2d0f07", "610e3e1"];
 
-/// Script that replaces localStorage, and each IndexedDB database of which it is given stores. A
-/// database is created anew, so that it has the version of its release.
+/// Script that replaces localStorage and IndexedDB, and empties sessionStorage. A database is created
+/// anew, so that it has the version of its release.
 const RESTORE_STORAGE: &str = "
     const keys = JSON.parse(arguments[0]);
     const files = arguments[1].map((text) => JSON.parse(text));
@@ -19,9 +23,9 @@ const RESTORE_STORAGE: &str = "
       request.onerror = () => reject(request.error);
     });
     return (async () => {
+      for (const name of ['raftbank', 'raftbank-banks']) await result(indexedDB.deleteDatabase(name));
       for (const name of new Set(files.map((file) => file.database))) {
         const stores = files.filter((file) => file.database === name);
-        await result(indexedDB.deleteDatabase(name));
         const request = indexedDB.open(name, stores[0].version ?? 1);
         request.onupgradeneeded = () => {
           for (const { store, records } of stores) {
@@ -31,6 +35,7 @@ const RESTORE_STORAGE: &str = "
         };
         (await result(request)).close();
       }
+      sessionStorage.clear();
       localStorage.clear();
       for (const [key, value] of Object.entries(keys)) localStorage.setItem(key, value);
     })()";
@@ -62,70 +67,19 @@ pub async fn install_bank(page: &Page, address: &str, release: &str) {
     page.run(install, vec![read(&format!("{release}/localStorage.json")).into()]).await;
 }
 
-/// Opens the page on a release's storage. `keys` is localStorage as JSON, and `stores` names a file
-/// for each store of IndexedDB.
-async fn open_with_storage(page: &Page, keys: &str, stores: &[&str]) {
+/// Leaves the page, and writes a release's storage. `keys` is localStorage as JSON, and `stores` names
+/// a file of the release for each store of IndexedDB.
+async fn restore_storage(page: &Page, release: &str, keys: &str, stores: &[&str]) {
     page.state().await;
     navigate_away(page, page.address()).await;
-    let stores: Vec<String> = stores.iter().copied().map(read).collect();
+    let stores: Vec<_> = stores.iter().map(|file| read(&format!("{release}/{file}"))).collect();
     page.run(RESTORE_STORAGE, vec![json!(keys), json!(stores)]).await;
+}
+
+/// Opens the page on nothing but a release's journal.
+async fn open_journal(page: &Page, release: &str) {
+    restore_storage(page, release, UNFLUSHED_STORAGE, &["indexedDB.json"]).await;
     page.go(page.address()).await;
-}
-
-/// Opens the page on all that release 0.4.0 stored in one browser profile.
-async fn open_profile(page: &Page) {
-    let stores = [
-        "46b5c647/indexedDB.json",
-        "46b5c647/indexedDB.banks.entries.json",
-        "46b5c647/indexedDB.banks.keys.json",
-    ];
-    open_with_storage(page, &read("46b5c647/localStorage.json"), &stores).await;
-    expect_status(page, "Saved").await;
-}
-
-/// Returns what the `expected.json` of release 0.4.0 says about the bank with this name.
-fn expected_bank(name: &str) -> Value {
-    let expected: Value =
-        serde_json::from_str(&read("46b5c647/expected.json")).expect("it is JSON");
-    let mut banks = expected["banks"].as_array().expect("it lists banks").iter();
-    banks.find(|bank| bank["name"] == name).expect("it has this bank").clone()
-}
-
-/// Waits until the page runs this bank of release 0.4.0, with its balances on every server.
-async fn wait_for_bank(page: &Page, name: &str) {
-    let bank = expected_bank(name);
-    page.set_real_time_speed().await;
-    page.wait_until(&format!("every server has the balances of {name}"), async || {
-        let state = page.state().await;
-        let servers = state["servers"].as_array().expect("it lists servers");
-        state["seed"] == bank["seed"]
-            && bank["servers"] == servers.len()
-            && servers.iter().all(|server| server["balances"] == bank["balances"])
-    })
-    .await;
-    expect_status(page, "Saved").await;
-    page.assert_no_violations().await;
-}
-
-/// Waits until `raftbank.banks()` lists exactly these banks of release 0.4.0, of which the first is
-/// open. The order of the list is not compared.
-async fn wait_for_list(page: &Page, names: &[&str]) {
-    let summary = |bank: &Value, is_open: bool| {
-        json!([bank["name"], bank["balances"], bank["payments"], is_open]).to_string()
-    };
-    let mut expected = Vec::new();
-    for (position, name) in names.iter().enumerate() {
-        expected.push(summary(&expected_bank(name), position == 0));
-    }
-    expected.sort();
-    page.wait_until(&format!("the banks are {expected:?}"), async || {
-        let banks = page.run("return raftbank.banks()", vec![]).await;
-        let banks = banks.as_array().expect("it is a list").iter();
-        let mut actual: Vec<_> = banks.map(|bank| summary(bank, bank["open"] == true)).collect();
-        actual.sort();
-        actual == expected
-    })
-    .await;
 }
 
 pub async fn wait_for_alice_balance(page: &Page, balance: u64) {
@@ -211,81 +165,9 @@ pub async fn files_open_despite_encoding_and_line_wrapping(page: &Page) {
 
 /// The browser was killed before it flushed localStorage, so only the journal of 0.3.0 has its banks.
 pub async fn a_released_journal_restores_both_banks(page: &Page) {
-    open_with_storage(page, UNFLUSHED_STORAGE, &["610e3e1/indexedDB.json"]).await;
+    open_journal(page, "610e3e1").await;
     wait_for_alice_balance(page, 82).await;
     open_bank(page, "Previous bank", 59).await;
-}
-
-/// With its localStorage, the page would not need the journal of 0.4.0.
-pub async fn a_released_journal_restores_a_named_bank(page: &Page) {
-    open_with_storage(page, UNFLUSHED_STORAGE, &["46b5c647/indexedDB.json"]).await;
-    wait_for_bank(page, "Holiday").await;
-    wait_for_list(page, &["Holiday"]).await;
-}
-
-/// IndexedDB also has an older copy of the open bank, which must be neither listed nor opened.
-pub async fn a_released_profile_keeps_its_three_banks(page: &Page) {
-    let names = ["Holiday", "Café “Zürich”", "Rent"];
-    open_profile(page).await;
-    page.sidebar().shows("The chain was recovered up to block 6.").await;
-    wait_for_bank(page, "Holiday").await;
-    wait_for_list(page, &names).await;
-    assert_eq!(listed(page, "name").await, json!(names));
-    let list = open_list(page).await;
-    for name in names {
-        list.shows(name).await;
-    }
-
-    // Holiday comes last, so that it is opened from the copy that leaving it has stored.
-    let ids = listed(page, "id").await;
-    for (position, name) in names.into_iter().enumerate().rev() {
-        page.run("return raftbank.openBank(arguments[0])", vec![ids[position].clone()]).await;
-        wait_for_bank(page, name).await;
-    }
-}
-
-/// The profile already has the bank that was downloaded, so the file adds it under another name.
-pub async fn a_released_bank_file_adds_a_bank(page: &Page) {
-    open_profile(page).await;
-    page.drop_file(read("46b5c647/downloaded.bank.json")).await;
-    wait_for_bank(page, "Café “Zürich”").await;
-    let banks = page.run("return raftbank.banks()", vec![]).await;
-    let banks = banks.as_array().expect("it is a list");
-    let added = banks.iter().find(|bank| bank["open"] == true).expect("a bank is open");
-    assert_eq!(banks.len(), 4);
-    assert_eq!(added["name"], "Café “Zürich” (2)");
-    assert_eq!(added["payments"], expected_bank("Café “Zürich”")["payments"]);
-}
-
-pub async fn a_released_hand_in_link_is_marked(page: &Page) {
-    let sidebar = page.sidebar();
-    page.state().await;
-    page.go(&format!("{}{}", page.address(), read("46b5c647/hand_in.link").trim())).await;
-    sidebar.shows("First answers in this link: 1 of 1 right.").await;
-    sidebar.shows("Terms").await;
-    sidebar.shows("The link gives the name “Alice”.").await;
-}
-
-/// The number of steps depends on the search, so it is not compared.
-pub async fn a_released_change_link_opens_its_script(page: &Page) {
-    let result = page.region("Result");
-    page.state().await;
-    page.go(&format!("{}{}", page.address(), read("46b5c647/change.link").trim())).await;
-    result.shows("Is this change safe?").await;
-    assert_eq!(page.text_field("The script").value().await, read("46b5c647/change.rhai"));
-    result.button("Skip").click().await;
-    result.shows("This Raft loses a payment").await;
-    result.shows("It violates Election Safety").await;
-}
-
-/// A draft is the visitor's own, so its result appears without a prediction.
-pub async fn a_released_change_draft_is_opened_and_searched(page: &Page) {
-    let result = page.region("Result");
-    open_profile(page).await;
-    page.button("Change Raft").click().await;
-    result.shows("This Raft loses a payment").await;
-    result.shows("It violates Leader Completeness").await;
-    assert_eq!(page.text_field("The script").value().await, read("46b5c647/change_draft.rhai"));
 }
 
 pub async fn a_newer_bank_is_left_untouched(page: &Page) {

@@ -1,0 +1,321 @@
+//! Tests of the releases from 0.4.0 on, whose files hold a whole browser profile and the links that
+//! were made in it.
+
+use super::{open_journal, read, restore_storage};
+use crate::tests::banks::{expect_status, listed, open_list};
+use e2e::{Locator, Page};
+use serde_json::{Value, json};
+
+/// The names that differ between the profiles of two releases.
+struct Profile {
+    release: &'static str,
+    /// The banks, in the order of *Your banks*. The first is open.
+    names: [&'static str; 3],
+    /// The bank in `downloaded.bank.json`.
+    downloaded: &'static str,
+    /// The script that `change.link` opens.
+    linked_script: &'static str,
+}
+
+const PROFILES: [Profile; 2] = [
+    Profile {
+        release: "46b5c647",
+        names: ["Holiday", "Café “Zürich”", "Rent"],
+        downloaded: "Café “Zürich”",
+        linked_script: "change.rhai",
+    },
+    Profile {
+        release: "3065275c",
+        names: ["Attacked", "Paper “Zürich”", "Rent"],
+        downloaded: "Paper “Zürich”",
+        linked_script: "change_earlier_1.rhai",
+    },
+];
+
+fn read_json(path: &str) -> Value {
+    serde_json::from_str(&read(path)).unwrap_or_else(|error| panic!("{path}: {error}"))
+}
+
+/// Leaves the page, and writes all that a release stored in one browser profile.
+async fn restore_profile(page: &Page, release: &str) {
+    let stores = ["indexedDB.json", "indexedDB.banks.entries.json", "indexedDB.banks.keys.json"];
+    restore_storage(page, release, &read(&format!("{release}/localStorage.json")), &stores).await;
+}
+
+async fn open_profile(page: &Page, release: &str) {
+    restore_profile(page, release).await;
+    page.go(page.address()).await;
+    expect_status(page, "Saved").await;
+}
+
+/// Returns what a release's `expected.json` says about the bank with this name.
+fn expected_bank(release: &str, name: &str) -> Value {
+    let expected = read_json(&format!("{release}/expected.json"));
+    let mut banks = expected["banks"].as_array().expect("it lists banks").iter();
+    banks.find(|bank| bank["name"] == name).expect("it has this bank").clone()
+}
+
+/// Waits until the page runs this bank of a release, with its balances on every server.
+async fn wait_for_bank(page: &Page, release: &str, name: &str) {
+    let bank = expected_bank(release, name);
+    page.set_real_time_speed().await;
+    page.wait_until(&format!("every server has the balances of {name}"), async || {
+        let state = page.state().await;
+        let servers = state["servers"].as_array().expect("it lists servers");
+        state["seed"] == bank["seed"]
+            && bank["servers"] == servers.len()
+            && servers.iter().all(|server| server["balances"] == bank["balances"])
+    })
+    .await;
+    expect_status(page, "Saved").await;
+    page.assert_no_violations().await;
+}
+
+/// Waits until `raftbank.banks()` lists exactly these banks of a release, of which the first is
+/// open. The order of the list is not compared.
+async fn wait_for_list(page: &Page, release: &str, names: &[&str]) {
+    let summary = |bank: &Value, is_open: bool| {
+        json!([bank["name"], bank["balances"], bank["payments"], is_open]).to_string()
+    };
+    let mut expected = Vec::new();
+    for (position, name) in names.iter().enumerate() {
+        expected.push(summary(&expected_bank(release, name), position == 0));
+    }
+    expected.sort();
+    page.wait_until(&format!("the banks are {expected:?}"), async || {
+        let banks = page.run("return raftbank.banks()", vec![]).await;
+        let banks = banks.as_array().expect("it is a list").iter();
+        let mut actual: Vec<_> = banks.map(|bank| summary(bank, bank["open"] == true)).collect();
+        actual.sort();
+        actual == expected
+    })
+    .await;
+}
+
+/// With its localStorage, the page would not need the journal.
+pub async fn a_released_journal_restores_a_named_bank(page: &Page) {
+    for Profile { release, names, .. } in PROFILES {
+        open_journal(page, release).await;
+        wait_for_bank(page, release, names[0]).await;
+        wait_for_list(page, release, &names[..1]).await;
+    }
+}
+
+/// The IndexedDB of 0.4.0 also has an older copy of the open bank, which must be neither listed nor
+/// opened.
+pub async fn a_released_profile_keeps_its_three_banks(page: &Page) {
+    for Profile { release, names, .. } in PROFILES {
+        let commit = expected_bank(release, names[0])["commit"].take();
+        open_profile(page, release).await;
+        page.sidebar().shows(&format!("The chain was recovered up to block {commit}.")).await;
+        wait_for_bank(page, release, names[0]).await;
+        wait_for_list(page, release, &names).await;
+        assert_eq!(listed(page, "name").await, json!(names));
+        let list = open_list(page).await;
+        for name in names {
+            list.shows(name).await;
+        }
+
+        // The open bank comes last, so that it is opened from the copy that leaving it has stored.
+        let ids = listed(page, "id").await;
+        for (position, name) in names.into_iter().enumerate().rev() {
+            page.run("return raftbank.openBank(arguments[0])", vec![ids[position].clone()]).await;
+            wait_for_bank(page, release, name).await;
+        }
+    }
+}
+
+/// The profile already has the bank that was downloaded, so the file adds it under another name.
+pub async fn a_released_bank_file_adds_a_bank(page: &Page) {
+    for Profile { release, names, downloaded, .. } in PROFILES {
+        open_profile(page, release).await;
+        page.drop_file(read(&format!("{release}/downloaded.bank.json"))).await;
+        wait_for_bank(page, release, downloaded).await;
+        let banks = page.run("return raftbank.banks()", vec![]).await;
+        let banks = banks.as_array().expect("it is a list");
+        let added = banks.iter().find(|bank| bank["open"] == true).expect("a bank is open");
+        assert_eq!(banks.len(), 4);
+        assert_eq!(added["name"], format!("{downloaded} (2)"));
+        assert_eq!(added["payments"], expected_bank(release, downloaded)["payments"]);
+        for name in names {
+            let kept = banks.iter().find(|bank| bank["name"] == name).expect("the bank is kept");
+            let expected = expected_bank(release, name);
+            assert_eq!(kept["balances"], expected["balances"], "{release} {name}");
+            assert_eq!(kept["payments"], expected["payments"], "{release} {name}");
+        }
+    }
+}
+
+pub async fn a_released_hand_in_link_is_marked(page: &Page) {
+    let sidebar = page.sidebar();
+    page.state().await;
+    page.go(&format!("{}{}", page.address(), read("46b5c647/hand_in.link").trim())).await;
+    sidebar.shows("First answers in this link: 1 of 1 right.").await;
+    sidebar.shows("Terms").await;
+    sidebar.shows("The link gives the name “Alice”.").await;
+
+    let homework = format!("{}{}", page.address(), read("3065275c/homework.link").trim());
+    expect_homework_grade(page, &homework).await;
+
+    // The page's CSV has the cells of the command line's, after the first, which is the link's source.
+    sidebar.button("Close").click().await;
+    page.open_from_menu("Grade homework").await;
+    page.text_field("Links to grade").appears().await;
+    page.drop_file(&homework).await;
+    page.find("table", "Class").shows("1 of 2 right").await;
+    let csv = page.download(&sidebar.button("Download CSV")).await.text;
+    for line in read("3065275c/grade.expected.csv").lines() {
+        let (_, cells) = line.split_once(',').expect("it has several cells");
+        assert!(csv.contains(cells), "{csv} lacks {cells}");
+    }
+}
+
+/// Opens a link, which must hold the homework of release 0.5.0.
+async fn expect_homework_grade(page: &Page, link: &str) {
+    page.go_afresh(link).await;
+    page.sidebar().shows("This link gives the name “Zoë O’Neil”.").await;
+    page.sidebar().shows("1 of 2 right; 1 of 1 challenge solved").await;
+    let lessons = page.find("list", "Lessons");
+    expect_item(page, &lessons, "Terms", "0 of 1 right").await;
+    expect_item(page, &lessons, "b8f44a622da8c4e9", "1 of 1 right").await;
+}
+
+/// Waits until one item of a list shows both a title and its status.
+async fn expect_item(page: &Page, list: &Locator<'_>, title: &str, status: &str) {
+    page.wait_until(&format!("{list} shows '{status}' for {title}"), async || {
+        let items = list.any("listitem").texts().await;
+        items.iter().any(|item| item.contains(title) && item.contains(status))
+    })
+    .await;
+}
+
+/// The number of steps depends on the search, so it is not compared.
+pub async fn a_released_change_link_opens_its_script(page: &Page) {
+    for Profile { release, linked_script, .. } in PROFILES {
+        let result = page.region("Result");
+        page.state().await;
+        let link = read(&format!("{release}/change.link"));
+        page.go_afresh(&format!("{}{}", page.address(), link.trim())).await;
+        result.shows("Is this change safe?").await;
+        assert_eq!(
+            page.text_field("The script").value().await,
+            read(&format!("{release}/{linked_script}"))
+        );
+        result.button("Skip").click().await;
+        result.shows("This Raft loses a payment").await;
+        result.shows("It violates Election Safety").await;
+    }
+}
+
+/// A draft is the visitor's own, so its result appears without a prediction.
+pub async fn a_released_change_draft_is_opened_and_searched(page: &Page) {
+    for Profile { release, .. } in PROFILES {
+        let result = page.region("Result");
+        open_profile(page, release).await;
+        page.button("Change Raft").click().await;
+        result.shows("This Raft loses a payment").await;
+        result.shows("It violates Leader Completeness").await;
+        assert_eq!(
+            page.text_field("The script").value().await,
+            read(&format!("{release}/change_draft.rhai"))
+        );
+    }
+}
+
+pub async fn a_released_profile_keeps_its_progress_homework_and_drafts(page: &Page) {
+    open_profile(page, "3065275c").await;
+    page.button("Learn").click().await;
+    expect_progress(page).await;
+    let link = hand_in(page).await;
+    page.button("Learn").click().await;
+    expect_lesson_drafts(page).await;
+    page.button("Change Raft").click().await;
+    expect_earlier_edits(page).await;
+    expect_homework_grade(page, &link).await;
+}
+
+/// Checks the progress that *Learn* shows in the profile of 0.5.0.
+async fn expect_progress(page: &Page) {
+    let learn = page.region("Learn");
+    learn.named("Continue").shows("The tour").await;
+    learn.named("Continue").shows("Step 3 of 8").await;
+    let search = learn.find("searchbox", "Find a lesson");
+    search.fill("Terms").await;
+    learn.named("Terms").shows(", done").await;
+    search.fill("").await;
+}
+
+/// Hands in the homework of 0.5.0 from *Learn*, and returns its link. The unfinished lesson must not
+/// be in it.
+async fn hand_in(page: &Page) -> String {
+    page.region("Learn").named("Hand in your answers").click().await;
+    page.sidebar().shows("It holds 2 lessons and 1 challenge.").await;
+    assert_eq!(page.text_field("Your name").value().await, "Zoë O’Neil");
+    let lessons = page.sidebar().list("In the link");
+    lessons.shows("Terms").await;
+    lessons.shows("Zoë’s majority").await;
+    expect_item(page, &lessons, "Wake the bank", "solved").await;
+    assert_eq!(lessons.any("listitem").count().await, 3);
+    page.wait_for("there is a link", async || {
+        Some(page.text_field("Link").value().await).filter(|link| link.contains("#homework="))
+    })
+    .await
+}
+
+/// Goes from *Learn* through the three lesson drafts of 0.5.0, and plays the finished one.
+async fn expect_lesson_drafts(page: &Page) {
+    let learn = page.region("Learn");
+    let editor = learn.text_field("Text of the lesson");
+    let lesson = read("3065275c/lesson.txt");
+    learn.button("Write a lesson").click().await;
+    assert_eq!(editor.value().await, lesson);
+
+    let storage = read_json("3065275c/localStorage.json");
+    for (key, has_error) in [
+        ("raftbank-draft-before-2", true),
+        ("raftbank-draft-before", false),
+        ("raftbank-draft", false),
+    ] {
+        learn.button("Restore the previous text").click().await;
+        let is_restored = async || storage[key] == editor.value().await;
+        page.wait_until(&format!("the editor has the text of {key}"), is_restored).await;
+        assert_eq!(learn.button("Show me").exists().await, has_error, "{key}");
+    }
+    learn.button("Play it").click().await;
+    page.sidebar().shows("Three of five servers are down.").await;
+}
+
+/// Opens both earlier edits of 0.5.0 from the menu of *Change Raft*. Native tests search them.
+async fn expect_earlier_edits(page: &Page) {
+    for (line, file) in [(37, "change_earlier_1.rhai"), (70, "change_earlier_2.rhai")] {
+        let script = read(&format!("3065275c/{file}"));
+        page.button("Suggested changes").click().await;
+        page.named(&format!("Your earlier edit line {line}:")).click().await;
+        let is_open = async || page.text_field("The script").value().await == script;
+        page.wait_until(&format!("the editor has {file}"), is_open).await;
+    }
+}
+
+/// A tab carries its sessionStorage across a reload, which may be the one into a newer release.
+pub async fn a_released_tab_keeps_its_tour_and_its_attacks(page: &Page) {
+    restore_profile(page, "3065275c").await;
+    let restore_tab =
+        "for (const pair of Object.entries(arguments[0])) sessionStorage.setItem(...pair)";
+    page.run(restore_tab, vec![read_json("3065275c/sessionStorage.json")]).await;
+    page.go(page.address()).await;
+
+    page.sidebar().shows("3. Copies").await;
+    let expected = read_json("3065275c/expected.json");
+    page.wait_patiently("five servers have the balances of the tour", async || {
+        let servers = page.servers().await;
+        servers.len() == 5
+            && servers.iter().all(|server| server["balances"] == expected["tour"]["balances"])
+    })
+    .await;
+
+    // The tab has stored five attacks, and this reload is the sixth.
+    page.button("Leave").click().await;
+    expect_status(page, "Saved").await;
+    page.set_real_time_speed().await;
+    page.region("Your attacks").shows("6 survived, no money lost").await;
+}
