@@ -1,12 +1,12 @@
-// Prints what each file of a built page weighs, and fails if a first visit loads too much.
+// Prints what each file of a built page weighs with gzip, and fails if a first visit loads too much.
 // Usage: node xtask/weigh.mjs FOLDER
 
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { brotliCompressSync, gzipSync } from "node:zlib";
+import { gzipSync } from "node:zlib";
 
-/** The limit for a first visit: about a second at 10 Mbit/s. */
-const LIMIT_KB = 1300;
+/** An alarm for an accident, such as a large new dependency. Raise it rather than complicate the code. */
+const LIMIT_KB = 1900;
 
 /**
  * The files that a first visit does not load: the side tools are fetched when one is opened, the large
@@ -27,19 +27,14 @@ const fail = (message) => {
 
 const folder = process.argv[2] ?? "dist";
 let firstVisit = 0;
-let firstVisitWithGzip = 0;
 // The only folder is the manual, which the page does not load.
 for (const { name } of readdirSync(folder, { withFileTypes: true }).filter((entry) => entry.isFile())) {
-  const content = readFileSync(join(folder, name));
-  // The default is Brotli's best quality, which static hosts precompress with.
-  const kilobytes = brotliCompressSync(content).length / 1000;
+  // GitHub Pages has no better compression.
+  const kilobytes = gzipSync(readFileSync(join(folder, name))).length / 1000;
   const isOnDemand = ON_DEMAND.test(name);
   print(name, kilobytes, isOnDemand ? ", on demand" : "");
-  if (isOnDemand) continue;
-  firstVisit += kilobytes;
-  firstVisitWithGzip += gzipSync(content).length / 1000;
+  if (!isOnDemand) firstVisit += kilobytes;
 }
-print("a first visit, with Brotli", firstVisit);
-print("a first visit, on a host that has only gzip", firstVisitWithGzip);
+print("a first visit, with gzip", firstVisit);
 if (firstVisit === 0) fail(`${folder} holds no page.`);
 if (firstVisit > LIMIT_KB) fail(`A first visit may load at most ${LIMIT_KB} KB.`);

@@ -34,12 +34,7 @@ const MDBOOK: &str = "0.5.2";
 const BINDGEN_LOCK: &str = include_str!("../bindgen/Cargo.lock");
 
 /// The sources of [`small_bindgen`].
-const BINDGEN_SOURCES: [&str; 4] = [
-    include_str!("../bindgen/src/main.rs"),
-    include_str!("../bindgen/src/locals.rs"),
-    include_str!("../bindgen/src/order.rs"),
-    BINDGEN_LOCK,
-];
+const BINDGEN_SOURCES: [&str; 2] = [include_str!("../bindgen/src/main.rs"), BINDGEN_LOCK];
 
 /// A prerequisite of a command or a test step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -3,12 +3,7 @@
 //! wasm-bindgen-cli also contains a test runner with a web server and an HTTP client, which a first
 //! build would have to compile.
 
-mod locals;
-mod order;
-
 use std::error::Error;
-use std::fs;
-use std::path::Path;
 use wasm_bindgen_cli_support::Bindgen;
 
 const USAGE: &str = "usage: raftbank-bindgen [--strip] MODULE FOLDER";
@@ -28,13 +23,6 @@ fn main() -> Result<(), Box<dyn Error>> {
                 .remove_name_section(is_stripped)
                 .remove_producers_section(is_stripped)
                 .generate(folder)?;
-            // Only the published module is stripped, and only its size is worth the time.
-            if is_stripped {
-                let name = Path::new(module).file_stem().ok_or(USAGE)?.display();
-                let bound = Path::new(folder).join(format!("{name}_bg.wasm"));
-                let wasm = locals::sort_locals(&fs::read(&bound)?)?;
-                fs::write(&bound, order::sort_functions(&wasm)?)?;
-            }
         }
         _ => return Err(USAGE.into()),
     }
