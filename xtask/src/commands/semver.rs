@@ -5,11 +5,11 @@ use crate::child::{output_of, run};
 use crate::error::TaskError;
 use crate::tools::{self, Need};
 
-/// The commit of the last release, 0.4.0.
-pub const BASELINE: &str = "46b5c647e456ab826dd73c9783970494953d8365";
+/// The commit of the last release, 0.5.0.
+pub const BASELINE: &str = "3065275c2e25f67870592350bb3604cbca6c64b9";
 
 /// The library crates of that release. `raftbank-ui` and `raftbank-tools` are the page's own code.
-pub const CRATES: [&str; 16] = [
+pub const CRATES: [&str; 17] = [
     "raftbank-raft",
     "raftbank-text",
     "raftbank-view",
@@ -22,6 +22,7 @@ pub const CRATES: [&str; 16] = [
     "raftbank-sim",
     "raftbank-why",
     "raftbank-engine",
+    "raftbank-grade",
     "raftbank-nakamoto",
     "raftbank-tester",
     "raftbank-host",
@@ -48,7 +49,7 @@ pub fn check(mut build_env: BuildEnv, only: &[String]) -> Result<(), SemverError
         command.args(["semver-checks", "--package", name]);
         // The features add no documented item, and `page` would build the whole page.
         command.args(["--baseline-rev", BASELINE, "--default-features"]);
-        // Otherwise a step from 0.4 to 0.5 would allow every break.
+        // Otherwise a step from 0.5 to 0.6 would allow every break.
         command.args(["--release-type", "minor"]);
         if let Err(reason) = run(&mut command) {
             eprintln!("{reason}");
