@@ -2,11 +2,12 @@
 
 use crate::HostError;
 use std::env;
-use std::io::ErrorKind;
+use std::io::{self, ErrorKind};
 use std::net::TcpListener;
 
 const DEFAULT_PORT: u16 = 8080;
 const LAST_FALLBACK_PORT: u16 = 8099;
+const ANY_PORT: u16 = 0;
 
 #[derive(Debug, clap::Args)]
 pub struct Options {
@@ -22,20 +23,32 @@ pub struct Options {
 }
 
 impl Options {
-    /// Binds the port that was asked for, or else the first free one of the default range.
+    /// Binds the port that was asked for, or else the first free one of the default range, or any.
     pub fn listen(&self) -> Result<TcpListener, HostError> {
-        let first = self.port.unwrap_or(DEFAULT_PORT);
-        for port in first..=self.port.unwrap_or(LAST_FALLBACK_PORT) {
-            // An IPv6 address may be written in brackets, as in a URL.
-            match TcpListener::bind((self.host.trim_matches(['[', ']']), port)) {
-                Ok(listener) => return Ok(listener),
-                Err(error) if error.kind() == ErrorKind::AddrInUse => {}
-                Err(source) => {
-                    return Err(HostError::Listen { host: self.host.clone(), port, source });
-                }
+        // An IPv6 address may be written in brackets, as in a URL.
+        self.listen_with(|port| TcpListener::bind((self.host.trim_matches(['[', ']']), port)))
+    }
+
+    pub(crate) fn listen_with<T>(
+        &self,
+        bind: impl Fn(u16) -> io::Result<T>,
+    ) -> Result<T, HostError> {
+        let failure = |port, source: io::Error| match source.kind() {
+            ErrorKind::AddrInUse => HostError::PortInUse(port),
+            _ => HostError::Listen { host: self.host.clone(), port, source },
+        };
+        if let Some(port) = self.port {
+            return bind(port).map_err(|error| failure(port, error));
+        }
+        // Windows denies the ports that Hyper-V has reserved, a hundred in a row.
+        let taken = [ErrorKind::AddrInUse, ErrorKind::PermissionDenied];
+        for port in DEFAULT_PORT..=LAST_FALLBACK_PORT {
+            match bind(port) {
+                Err(error) if taken.contains(&error.kind()) => {}
+                result => return result.map_err(|error| failure(port, error)),
             }
         }
-        Err(HostError::PortInUse(first))
+        bind(ANY_PORT).map_err(|error| failure(ANY_PORT, error))
     }
 
     /// Returns notices for the user about this socket: a fallback port, or access from other

@@ -107,3 +107,16 @@ fn it_listens_on_loopback_and_names_a_port_in_use() {
     assert!(matches!(second, Err(HostError::PortInUse(port)) if port == socket.port()));
     assert_eq!(url("0.0.0.0:80".parse().unwrap()), "http://127.0.0.1:80/");
 }
+
+#[test]
+fn reserved_ports_are_passed_over_unless_one_was_asked_for() {
+    let listen = |line, last_reserved| {
+        options(line).listen_with(|port| {
+            let is_reserved = (8000..=last_reserved).contains(&port);
+            if is_reserved { Err(std::io::ErrorKind::PermissionDenied.into()) } else { Ok(port) }
+        })
+    };
+    assert_eq!(listen("serve", 8082).unwrap(), 8083);
+    assert_eq!(listen("serve", 8099).unwrap(), 0);
+    assert!(matches!(listen("serve --port 8080", 8082), Err(HostError::Listen { port: 8080, .. })));
+}
