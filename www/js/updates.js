@@ -1,6 +1,8 @@
 // Lets the page open without a network, and tells it of a newer version: see worker.js. In a
 // frame of another page nothing is kept, and `trunk serve` loads the page anew by itself.
 addEventListener("TrunkApplicationStarted", async () => {
+  // A sandboxed frame has no origin, and there even reading `serviceWorker` throws.
+  if (window.origin === "null") return;
   const workers = navigator.serviceWorker;
   const reloads = [...document.scripts].some((it) => it.text.includes(".well-known/" + "trunk/ws"));
   if (!workers || reloads || /[#&]view=embed/.test(location.hash)) return;
