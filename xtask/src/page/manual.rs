@@ -1,7 +1,7 @@
 //! Makes the manual's pages with mdBook.
 //!
 //! The lists in `docs/README.md` are the table of contents. Every other file that those pages
-//! link to is published with them, at its path in the clone, so that no link has to be rewritten.
+//! link to is published with them, at its path in the clone.
 
 use crate::build_env::BuildEnv;
 use crate::child::run;
@@ -15,6 +15,12 @@ const FOLDER: &str = "manual";
 const FIRST_PAGE: &str = "README.md";
 
 const INDEX: &str = "docs/README.md";
+
+/// The address at which the pages' sources link to the bank: that of `raftbank serve`.
+const LOCAL_BANK: &str = "http://127.0.0.1:8080/";
+
+/// The kinds of file that a browser shows, whatever the host. It would download any other.
+const SHOWN: [&str; 5] = [".md", ".txt", ".png", ".gif", ".svg"];
 
 /// mdBook's settings. Its default preprocessors would rename each README and break the links to it,
 /// and its button that runs an example would send requests to another server.
@@ -42,7 +48,11 @@ pub fn build(build_env: &BuildEnv, site: &Path) -> Result<()> {
     empty(&book)?;
     let (summary, files) = contents(|name| read_text(&build_env.root.join(name)))?;
     for name in files {
-        copy(&build_env.root.join(&name), &book.join("src").join(&name))?;
+        let file = book.join("src").join(published_name(&name));
+        copy(&build_env.root.join(&name), &file)?;
+        if name.ends_with(".md") {
+            write(&file, published_page(&name, &read_text(&file)?).as_bytes())?;
+        }
     }
     write(&book.join("src").join("SUMMARY.md"), summary.as_bytes())?;
     write(&book.join("book.toml"), SETTINGS.as_bytes())?;
@@ -54,6 +64,25 @@ pub fn build(build_env: &BuildEnv, site: &Path) -> Result<()> {
 pub fn link_from(index: &str) -> String {
     let link = format!("<link rel=\"help\" href=\"{FOLDER}/index.html\"></head>");
     index.replacen("</head>", &link, 1)
+}
+
+/// Returns a file's name in the manual, where source code and logs are plain text.
+fn published_name(name: &str) -> String {
+    let is_shown = SHOWN.iter().any(|ending| name.ends_with(ending));
+    if is_shown { name.to_owned() } else { format!("{name}.txt") }
+}
+
+/// Returns a page's text with links to the published files, and to the bank beside the manual.
+fn published_page(name: &str, text: &str) -> String {
+    let bank = "../".repeat(name.split('/').count());
+    let mut page = text.replace(&format!("]({LOCAL_BANK}"), &format!("]({bank}"));
+    for target in targets(text) {
+        page = page.replace(&format!("]({target})"), &format!("]({})", published_name(target)));
+    }
+    if name == FIRST_PAGE {
+        page = page.replacen("\n\n", &format!("\n\n[Open the bank]({bank})\n\n"), 1);
+    }
+    page
 }
 
 /// Returns mdBook's table of contents, and all files of the manual. `read` returns a page's text.
@@ -98,8 +127,7 @@ fn contents(read: impl Fn(&str) -> Result<String>) -> Result<(String, Vec<String
 
 /// Returns the files that a page's text links to, as paths from the clone's top folder.
 fn links<'a>(page: &'a str, text: &'a str) -> impl Iterator<Item = String> + 'a {
-    let targets = text.split("](").skip(1).filter_map(|rest| rest.split([')', '#']).next());
-    targets.filter(|target| !target.is_empty() && !target.contains("://")).map(move |target| {
+    targets(text).map(move |target| {
         let mut path: Vec<_> = page.split('/').collect();
         path.pop();
         for part in target.split('/') {
@@ -111,6 +139,12 @@ fn links<'a>(page: &'a str, text: &'a str) -> impl Iterator<Item = String> + 'a 
         }
         path.join("/")
     })
+}
+
+/// Returns the files that a text links to, as it writes them.
+fn targets(text: &str) -> impl Iterator<Item = &str> {
+    let targets = text.split("](").skip(1).filter_map(|rest| rest.split([')', '#']).next());
+    targets.filter(|target| !target.is_empty() && !target.contains("://"))
 }
 
 #[cfg(test)]
@@ -137,6 +171,20 @@ mod tests {
                         - [Two](docs/two.md)\n\n# Further pages\n\n- [The crates](crates/README.md)\n";
         assert_eq!(summary, expected);
         assert_eq!(files[4..], ["a.png", "crates/README.md", "crates/x.rs"]);
+    }
+
+    #[test]
+    fn published_links_lead_to_the_bank_beside_the_manual_and_to_plain_text() {
+        let unchanged =
+            "[a](b.md#c) ![](d.png) [e](https://example.org/f.rs) http://127.0.0.1:8080/";
+        for (name, text, expected) in [
+            ("docs/a.md", "[a](http://127.0.0.1:8080/#lesson=tour)", "[a](../../#lesson=tour)"),
+            ("docs/a.md", "[a](b.rs) [a](b.rs)", "[a](b.rs.txt) [a](b.rs.txt)"),
+            ("docs/a.md", unchanged, unchanged),
+            ("README.md", "# A\n\n[b](LICENSE)", "# A\n\n[Open the bank](../)\n\n[b](LICENSE.txt)"),
+        ] {
+            assert_eq!(published_page(name, text), expected);
+        }
     }
 
     #[test]
