@@ -9,11 +9,12 @@ import { gzipSync } from "node:zlib";
 const LIMIT_KB = 1900;
 
 /**
- * The files that a first visit does not load: the side tools are fetched when one is opened, the large
- * icons when the page is installed, and the preview by sites that show a link. All others count,
- * because the service worker caches them on that visit. An end-to-end test in hosting.rs checks the same list against a browser.
+ * The files that a first visit does not load: the side tools and the licence notices are fetched when
+ * they are opened, the large icons when the page is installed, and the preview by sites that show a link.
+ * All others count, because the service worker caches them on that visit. An end-to-end test in
+ * hosting.rs checks the same list against a browser.
  */
-const ON_DEMAND = /^(raftbank-tools-|(preview|icon-512|icon-maskable)\.png$)/;
+const ON_DEMAND = /^(raftbank-tools-|licences\.html$|(preview|icon-512|icon-maskable)\.png$)/;
 
 /** @type {(name: string, kilobytes: number, note?: string) => void} */
 const print = (name, kilobytes, note = "") =>

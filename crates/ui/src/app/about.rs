@@ -23,6 +23,7 @@ pub(crate) fn panel(send: &Callback<Command>) -> Html {
                 </p>
                 <h2>{ "Version and licence" }</h2>
                 <p>{ concat!("Version ", env!("CARGO_PKG_VERSION"), ", under the ", env!("CARGO_PKG_LICENSE"), " licence.") }</p>
+                <p>{ "The " }{ external_link("licence notices", "licences.html") }{ " name the libraries that Raftbank contains." }</p>
             </div>
         </>
     }

@@ -304,7 +304,7 @@ pub async fn a_first_visit_loads_only_what_is_weighed(page: &Page) {
         let is_loaded =
             loaded.contains(&json!(name)) || ["index.html", "worker.js"].contains(&&*name);
         let is_on_demand = name.starts_with("raftbank-tools-")
-            || ["manual", "preview.png", "icon-512.png", "icon-maskable.png"]
+            || ["manual", "licences.html", "preview.png", "icon-512.png", "icon-maskable.png"]
                 .contains(&name.as_str());
         assert_eq!(is_loaded, !is_on_demand, "{name}");
     }
