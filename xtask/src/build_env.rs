@@ -3,10 +3,10 @@
 use crate::child::output;
 use crate::error::{Result, TaskError};
 use serde_json::Value;
-use std::env;
 use std::ffi::{OsStr, OsString};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
+use std::{env, fs};
 
 /// Paths and tools that all child processes share.
 pub struct BuildEnv {
@@ -87,17 +87,35 @@ pub fn find_on_path(name: &str) -> Option<PathBuf> {
         .find(|path| path.is_file())
 }
 
-/// Returns the compiler flags that keep the builder's home folder out of a published file, as a TOML
-/// array. Panic messages would otherwise hold the path of each dependency's source.
-pub fn flags_without_home() -> String {
+/// Whether a program is a snap, or Ubuntu's script that starts one. A snap cannot read the temporary
+/// folder, in which the tests keep a browser's profile.
+pub fn is_snap(program: &Path) -> bool {
+    let is_short = fs::metadata(program).is_ok_and(|file| file.len() < 100_000);
+    let starts_snap = || fs::read_to_string(program).is_ok_and(|text| text.contains("/snap/bin/"));
+    program.starts_with("/snap") || is_short && starts_snap()
+}
+
+/// Returns the compiler flags that keep the builder's home folder out of a published file.
+/// Panic messages would otherwise hold the path of each dependency's source.
+pub fn flags_without_home() -> Vec<String> {
     let cargo_home = env::var_os("CARGO_HOME").map(PathBuf::from);
     // The last prefix that matches applies.
     let folders = [(env::home_dir(), "~"), (cargo_home, "~/.cargo")];
     let flags = folders.into_iter().filter_map(|(folder, name)| {
         Some(format!("--remap-path-prefix={}={name}", folder?.display()))
     });
+    flags.collect()
+}
+
+/// Returns cargo's argument that adds compiler flags to those of a table in `.cargo/config.toml`.
+pub fn adding_rustflags(table: &str, flags: Vec<String>) -> String {
     // TOML reads a JSON array of strings.
-    flags.collect::<Value>().to_string()
+    format!("--config={table}.rustflags={}", Value::from(flags))
+}
+
+/// Returns the tool cache, in which each tool has a folder.
+pub fn tools_folder() -> Result<PathBuf> {
+    Ok(cache_folder()?.join("tools"))
 }
 
 /// The user's cache folder for Raftbank, outside any clone.

@@ -16,8 +16,10 @@ pub enum TaskError {
     Exit { command: String, status: ExitStatus },
     #[error("cargo did not report {0}")]
     NotReported(String),
-    #[error("{0}\n`cargo xtask test --quick` needs only Rust.")]
-    CannotTest(Box<Self>),
+    #[error("--rest continues `cargo xtask test`, whose native tests have not passed here")]
+    NothingToContinue,
+    #[error("the API check failed for {}; the reasons are above", .0.join(", "))]
+    ApiChanged(Vec<&'static str>),
     #[error("some steps did not pass. To repeat them: {0}")]
     StepsFailed(String),
 
@@ -30,22 +32,26 @@ pub enum TaskError {
          or install it with your system's Rust"
     )]
     NoRustup(String),
+    #[error(
+        "rustup has added {0}, but not to the Rust that is on PATH. Put rustup's folder first on \
+         PATH, or add it in the way that you installed that Rust"
+    )]
+    OtherRust(String),
     #[error("{0} was installed but does not run")]
     BrokenTool(&'static str),
     #[error("Cargo.lock names no wasm-bindgen")]
     NoWasmBindgen,
-    #[error("these programs are missing, and cannot be installed for you on this system:\n{0}")]
-    MissingPrograms(String),
+    #[error("these programs are missing, and must be installed:\n  {}", .0.join("\n  "))]
+    MissingPrograms(Vec<&'static str>),
     #[error(
         "nothing was installed. Install the packages yourself, or repeat the command with --yes:\n  \
          sudo apt-get install --no-install-recommends {0}"
     )]
     InstallDeclined(String),
-    #[error(
-        "git cannot find commit {0}, which is a release. In a shallow clone, run \
-         `git fetch --unshallow`"
-    )]
-    MissingRelease(&'static str),
+    #[error("this shallow clone lacks commit {0}, which is a release. Run `git fetch --unshallow`")]
+    ShallowClone(&'static str),
+    #[error("git cannot find commit {0}, which is a release. That takes a clone with the history")]
+    NoHistory(&'static str),
 
     #[error("{} holds other files, which a build would delete", .0.display())]
     FolderInUse(PathBuf),

@@ -52,6 +52,13 @@ pub fn empty(folder: &Path) -> Result<()> {
     fs::create_dir_all(folder).map_err(cannot("create", folder))
 }
 
+/// Waits until no other process holds this lock file. Dropping the result releases it.
+pub fn lock(path: &Path) -> Result<fs::File> {
+    let file = fs::File::create(path).map_err(cannot("create", path))?;
+    file.lock().map_err(cannot("lock", path))?;
+    Ok(file)
+}
+
 /// Creates a folder outside the clone, which is removed when the value is dropped.
 #[cfg(feature = "commands")]
 pub fn temporary_folder() -> Result<tempfile::TempDir> {

@@ -7,11 +7,15 @@
 #![allow(clippy::disallowed_types)]
 #![cfg_attr(not(feature = "commands"), allow(dead_code, reason = "only commands use some helpers"))]
 
+// Other systems have browsers outside PATH.
+#[cfg(all(test, target_os = "linux"))]
+mod bare_machine;
 mod browser;
 mod build_env;
 mod child;
 #[cfg(feature = "commands")]
 mod commands;
+mod consent;
 mod error;
 mod files;
 mod page;

@@ -5,13 +5,13 @@
 //! one, is only unpacked into the user's cache.
 
 use crate::browser::{self, Browser};
-use crate::build_env::{BuildEnv, cache_folder, find_on_path};
+use crate::build_env::{BuildEnv, find_on_path, tools_folder};
 use crate::child::{output_of, run};
+use crate::consent::{Consent, is_root};
 use crate::error::{Result, TaskError, cannot};
 use crate::tools::{NPM, Need};
-use std::io::{self, BufRead, IsTerminal};
+use std::fs;
 use std::path::{Path, PathBuf};
-use std::{env, fs};
 
 /// Settings that stop package scripts from starting or restarting services, under systemd, System V
 /// init and needrestart. Unlike a `policy-rc.d` file, they leave nothing behind if we are killed.
@@ -20,71 +20,39 @@ const NO_SERVICES: [&str; 4] =
 
 /// A missing program.
 #[derive(Debug)]
-struct Missing {
+pub struct Missing {
     /// The program, and how to provide it without apt-get.
     advice: &'static str,
     /// The packages that have the program. There are none if apt-get cannot provide it.
     packages: &'static [&'static str],
 }
 
-/// The way in which apt-get gets permission to install.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Permission {
-    Root,
-    /// Through sudo, without asking.
-    Granted,
-    /// Through sudo, if the user agrees.
-    Ask,
-    /// There is no terminal to ask on.
-    Denied,
-}
-
-impl Permission {
-    fn of(is_root: bool, is_approved: bool, has_terminal: bool) -> Self {
-        match (is_root, is_approved, has_terminal) {
-            (true, ..) => Self::Root,
-            (_, true, _) => Self::Granted,
-            (.., true) => Self::Ask,
-            _ => Self::Denied,
-        }
-    }
-}
-
-/// Installs all missing packages for these needs at once. `is_approved` is the flag `--yes`.
-pub fn provide(build_env: &BuildEnv, needs: &[Need], is_approved: bool) -> Result<()> {
-    // If apt-get cannot provide everything, nothing is installed, and the user gets advice instead.
-    let missing = find_missing(build_env, needs)?;
-    let unavailable = missing.iter().filter(|program| !has_apt() || program.packages.is_empty());
-    let advice: Vec<_> = unavailable.map(|program| format!("  {}", program.advice)).collect();
-    if !advice.is_empty() {
-        return Err(TaskError::MissingPrograms(advice.join("\n")));
-    }
+/// Offers to install, all at once, those of the missing programs that apt-get has.
+pub fn offer(build_env: &BuildEnv, missing: &[Missing], consent: Consent) -> Result<()> {
     let packages: Vec<_> = missing.iter().flat_map(|program| program.packages).copied().collect();
-    if packages.is_empty() {
+    if packages.is_empty() || !has_apt() {
         return Ok(());
     }
-
-    // Installing needs consent, which root, `--yes` and CI give in advance.
-    let is_root = output_of(build_env.command("id").arg("-u")).as_deref() == Some("0");
-    let is_ci = env::var("CI").is_ok_and(|value| !["", "0", "false"].contains(&&*value));
-    let permission = Permission::of(is_root, is_approved || is_ci, io::stdin().is_terminal());
-
     println!("The tests need these Debian packages: {}", packages.join(" "));
-    let is_allowed = match permission {
-        Permission::Root | Permission::Granted => true,
-        Permission::Ask => ask(&mut io::stdin().lock()),
-        Permission::Denied => false,
-    };
-    if !is_allowed {
+    if !consent.allows("Install them with `sudo apt-get install`?") {
         return Err(TaskError::InstallDeclined(packages.join(" ")));
     }
     println!("Installing them with apt-get (once; a few minutes).");
     let install = [&["install", "-y", "--no-install-recommends"], &packages[..]].concat();
     for arguments in [vec!["update"], install] {
-        let words = apt_command(permission, &arguments);
+        let words = apt_command(is_root(), &arguments);
         run(build_env.command(words[0]).args(&words[1..]))?;
     }
     Ok(())
+}
+
+/// Fails with advice unless the programs for these needs are installed.
+pub fn require(build_env: &BuildEnv, needs: &[Need]) -> Result<()> {
+    let missing = find_missing(build_env, needs)?;
+    if missing.is_empty() {
+        return Ok(());
+    }
+    Err(TaskError::MissingPrograms(missing.iter().map(|program| program.advice).collect()))
 }
 
 /// Puts `etcd` on the PATH of child processes. It needs no privileges, and installs nothing.
@@ -103,7 +71,7 @@ pub fn provide_etcd(build_env: &mut BuildEnv) -> Result<()> {
 }
 
 fn etcd_home() -> Result<PathBuf> {
-    Ok(cache_folder()?.join("tools").join("etcd"))
+    Ok(tools_folder()?.join("etcd"))
 }
 
 /// Downloads a package and extracts its files into `home`, without running its scripts.
@@ -134,28 +102,26 @@ fn unpack(build_env: &BuildEnv, package: &str, home: &Path) -> Result<()> {
 }
 
 /// Returns the programs that these needs require, and that are not installed.
-fn find_missing(build_env: &BuildEnv, needs: &[Need]) -> Result<Vec<Missing>> {
+pub fn find_missing(build_env: &BuildEnv, needs: &[Need]) -> Result<Vec<Missing>> {
     // Being on PATH proves little: macOS has a `javac` without Java, and Windows a `python` without
     // Python.
     let output = |program, argument| output_of(build_env.command(program).arg(argument));
     let fails = |program, argument| output(program, argument).is_none();
     let is_absent = |program| find_on_path(program).is_none();
     let is_needed = |need| needs.contains(&need);
-    // Ubuntu's browsers are snaps, which cannot read the profiles that the tests make.
-    let unless_ubuntu = |packages| if is_ubuntu() { &[][..] } else { packages };
 
     let mut missing = Vec::new();
     let mut add = |advice, packages| missing.push(Missing { advice, packages });
     if is_needed(Need::Chromium) && !Browser::Chromium.is_installed()? {
-        add(browser::CHROMIUM_ADVICE, unless_ubuntu(&["chromium", "chromium-driver"]));
+        add(browser::CHROMIUM_ADVICE, chromium_packages()?);
     } else if is_needed(Need::AnyBrowser) && !Browser::preferred()?.is_installed()? {
-        add(browser::ANY_ADVICE, unless_ubuntu(&["chromium", "chromium-driver"]));
+        add(browser::ANY_ADVICE, chromium_packages()?);
     }
     if is_needed(Need::Firefox) && !Browser::Firefox.is_installed()? {
         add(browser::FIREFOX_ADVICE, unless_ubuntu(&["firefox-esr"]));
     }
-    if is_needed(Need::WebKit) && (is_absent("WebKitWebDriver") || is_absent("Xvfb")) {
-        add("WebKitWebDriver and Xvfb, on PATH", &["webkit2gtk-driver", "xvfb"]);
+    if is_needed(Need::WebKit) && (!Browser::WebKit.is_installed()? || is_absent("Xvfb")) {
+        add("WebKitWebDriver and Xvfb, on PATH", webkit_packages(build_env));
     }
     if is_needed(Need::Fonts) && cfg!(target_os = "linux") {
         let fonts = output("fc-list", ":family=Liberation Sans").unwrap_or_default();
@@ -170,6 +136,9 @@ fn find_missing(build_env: &BuildEnv, needs: &[Need]) -> Result<Vec<Missing>> {
     }
     if is_needed(Need::ShellCheck) && is_absent("shellcheck") {
         add("ShellCheck, on PATH", &["shellcheck"]);
+    }
+    if is_needed(Need::Curl) && is_absent("curl") {
+        add("curl, on PATH", &["curl"]);
     }
     if is_needed(Need::Languages) {
         if fails(if cfg!(windows) { "python" } else { "python3" }, "--version") {
@@ -190,25 +159,35 @@ fn find_missing(build_env: &BuildEnv, needs: &[Need]) -> Result<Vec<Missing>> {
     Ok(missing)
 }
 
-fn is_ubuntu() -> bool {
+/// Returns no packages beside a Chrome from elsewhere, which Debian's driver need not fit.
+fn chromium_packages() -> Result<&'static [&'static str]> {
+    let browser = Browser::Chromium.program()?;
+    let is_from_elsewhere = browser.is_some_and(|browser| !browser.ends_with("bin/chromium"));
+    Ok(if is_from_elsewhere { &[] } else { unless_ubuntu(&["chromium", "chromium-driver"]) })
+}
+
+/// Returns the packages of WebKit's driver, which newer systems have renamed, and of a display.
+pub fn webkit_packages(build_env: &BuildEnv) -> &'static [&'static str] {
+    const RENAMED: &str = "webkitgtk-webdriver";
+    let description = output_of(build_env.command("apt-cache").args(["show", RENAMED]));
+    let is_renamed = description.is_some_and(|text| !text.is_empty());
+    if is_renamed { &[RENAMED, "xvfb"] } else { &["webkit2gtk-driver", "xvfb"] }
+}
+
+/// Returns no packages on Ubuntu, whose browsers are snaps.
+fn unless_ubuntu(packages: &'static [&'static str]) -> &'static [&'static str] {
     let release = fs::read_to_string("/etc/os-release").unwrap_or_default();
-    release.lines().any(|line| line.starts_with("ID") && line.contains("ubuntu"))
+    let is_ubuntu = release.lines().any(|line| line.starts_with("ID") && line.contains("ubuntu"));
+    if is_ubuntu { &[] } else { packages }
 }
 
 fn has_apt() -> bool {
     Path::new("/etc/debian_version").is_file() && find_on_path("apt-get").is_some()
 }
 
-/// Asks for consent. Anything but a clear yes is a no.
-fn ask(input: &mut impl BufRead) -> bool {
-    eprint!("Install them with `sudo apt-get install`? [y/N] ");
-    let mut answer = String::new();
-    input.read_line(&mut answer).is_ok() && ["y", "yes"].contains(&&*answer.trim().to_lowercase())
-}
-
 /// The settings go through `env`, because sudo drops the caller's environment.
-fn apt_command<'a>(permission: Permission, arguments: &[&'a str]) -> Vec<&'a str> {
-    let sudo: &[&str] = if permission == Permission::Root { &[] } else { &["sudo"] };
+fn apt_command<'a>(is_root: bool, arguments: &[&'a str]) -> Vec<&'a str> {
+    let sudo: &[&str] = if is_root { &[] } else { &["sudo"] };
     [sudo, &["env"], &NO_SERVICES, &["apt-get", "-qq"], arguments].concat()
 }
 
@@ -217,29 +196,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_root_and_prior_approval_install_without_asking() {
-        for has_terminal in [false, true] {
-            assert_eq!(Permission::of(true, false, has_terminal), Permission::Root);
-            assert_eq!(Permission::of(false, true, has_terminal), Permission::Granted);
-        }
-        assert_eq!(Permission::of(false, false, true), Permission::Ask);
-        assert_eq!(Permission::of(false, false, false), Permission::Denied);
-    }
-
-    #[test]
-    fn only_a_clear_yes_is_consent() {
-        for (answer, is_yes) in
-            [("y\n", true), (" Yes\r\n", true), ("\n", false), ("n\n", false), ("", false)]
-        {
-            assert_eq!(ask(&mut answer.as_bytes()), is_yes, "{answer:?}");
-        }
-    }
-
-    #[test]
     fn service_starts_stay_disabled_behind_sudo() {
-        let command = apt_command(Permission::Ask, &["install", "npm"]).join(" ");
+        let command = apt_command(false, &["install", "npm"]).join(" ");
         assert!(command.starts_with("sudo env ") && command.ends_with(" apt-get -qq install npm"));
         assert!(command.contains(" SYSTEMD_OFFLINE=1 RUNLEVEL=1 "), "{command}");
-        assert_eq!(apt_command(Permission::Root, &["update"])[0], "env");
+        assert_eq!(apt_command(true, &["update"])[0], "env");
     }
 }

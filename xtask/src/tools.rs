@@ -4,7 +4,7 @@
 //! downloaded or compiled into that cache. Debian's packages are left to `system_packages`.
 
 use crate::browser::Browser;
-use crate::build_env::{BuildEnv, cache_folder, find_on_path};
+use crate::build_env::{BuildEnv, find_on_path, is_snap, tools_folder};
 use crate::child::{Background, output_of, run, run_with_progress};
 use crate::error::{Result, TaskError, cannot};
 use crate::files::digest;
@@ -30,6 +30,9 @@ const SEMVER_CHECKS: &str = "0.51.0";
 
 /// The mdBook that makes the manual's pages. conda-forge has this version too.
 const MDBOOK: &str = "0.5.2";
+
+/// The cargo-about that wrote `www/licences.html`.
+const CARGO_ABOUT: &str = "0.9.3";
 
 const BINDGEN_LOCK: &str = include_str!("../bindgen/Cargo.lock");
 
@@ -71,12 +74,10 @@ pub enum Need {
     Etcd,
     /// cargo-semver-checks.
     SemverChecks,
-}
-
-/// Finds or installs all these prerequisites. `is_approved` allows system packages without asking.
-pub fn provide_all(build_env: &mut BuildEnv, needs: &[Need], is_approved: bool) -> Result<()> {
-    system_packages::provide(build_env, needs, is_approved)?;
-    needs.iter().try_for_each(|need| provide(build_env, *need))
+    /// The generator of the licence notices.
+    CargoAbout,
+    /// curl, for the tests of downloading a browser.
+    Curl,
 }
 
 /// Finds or installs a prerequisite, except for its system packages.
@@ -97,6 +98,7 @@ pub fn provide(build_env: &mut BuildEnv, need: Need) -> Result<()> {
         Need::AnyBrowser | Need::Firefox => provide_tool(build_env, &geckodriver()),
         // System packages are all that these need.
         Need::Chromium
+        | Need::Curl
         | Need::Fonts
         | Need::WebKit
         | Need::Node
@@ -108,33 +110,41 @@ pub fn provide(build_env: &mut BuildEnv, need: Need) -> Result<()> {
         }
         Need::Etcd => system_packages::provide_etcd(build_env),
         Need::SemverChecks => provide_tool(build_env, &semver_checks()),
+        Need::CargoAbout => provide_tool(build_env, &cargo_about()),
     }
 }
 
 fn provide_components(build_env: &BuildEnv) -> Result<()> {
     let works = |task| output_of(build_env.cargo().args([task, "--version"])).is_some();
-    if works("fmt") && works("clippy") {
-        return Ok(());
-    }
-    with_rustup(build_env, &["component", "add", "rustfmt", "clippy"], "rustfmt and clippy")
+    let arguments = ["component", "add", "rustfmt", "clippy"];
+    with_rustup(build_env, &arguments, "rustfmt and clippy", || works("fmt") && works("clippy"))
 }
 
 /// Adds Rust's standard library for a target, unless it is installed.
 pub fn provide_target(build_env: &BuildEnv, target: &str) -> Result<()> {
     let mut rustc = build_env.command("rustc");
     let libraries = output_of(rustc.args(["--print", "target-libdir", "--target", target]));
-    if libraries.is_some_and(|folder| Path::new(&folder).is_dir()) {
-        return Ok(());
-    }
-    with_rustup(build_env, &["target", "add", target], &format!("Rust's {target} target"))
+    let is_installed = || libraries.as_ref().is_some_and(|folder| Path::new(folder).is_dir());
+    let what = format!("Rust's {target} target");
+    with_rustup(build_env, &["target", "add", target], &what, is_installed)
 }
 
-fn with_rustup(build_env: &BuildEnv, args: &[&str], what: &str) -> Result<()> {
+/// Adds a part of Rust with these arguments of rustup, unless it is installed.
+fn with_rustup(
+    build_env: &BuildEnv,
+    arguments: &[&str],
+    what: &str,
+    is_installed: impl Fn() -> bool,
+) -> Result<()> {
+    if is_installed() {
+        return Ok(());
+    }
     if find_on_path("rustup").is_none() {
         return Err(TaskError::NoRustup(what.to_owned()));
     }
     println!("Adding {what} with rustup (once; less than a minute).");
-    run(build_env.command("rustup").args(args))
+    run(build_env.command("rustup").args(arguments))?;
+    if is_installed() { Ok(()) } else { Err(TaskError::OtherRust(what.to_owned())) }
 }
 
 /// A tool that cargo can install.
@@ -177,6 +187,11 @@ fn mdbook() -> Tool {
 fn semver_checks() -> Tool {
     let tool = Tool::new(&["cargo-semver-checks"], SEMVER_CHECKS);
     Tool { duration: "about 3 minutes", source: Source::Registry, ..tool }
+}
+
+fn cargo_about() -> Tool {
+    let tool = Tool::new(&["cargo-about"], CARGO_ABOUT);
+    Tool { features: "cli", duration: "about 3 minutes", source: Source::Registry, ..tool }
 }
 
 /// The wasm-bindgen CLI must have exactly the version of the crate in `Cargo.lock`.
@@ -301,11 +316,12 @@ impl Tool {
         if self.is_optimised {
             name.push_str("-optimised");
         }
-        Ok(cache_folder()?.join("tools").join(name))
+        Ok(tools_folder()?.join(name))
     }
 
     fn is_on_path(&self) -> bool {
-        self.programs.iter().all(|program| self.is_version_of(Path::new(program)))
+        let is_usable = |program: PathBuf| !is_snap(&program) && self.is_version_of(&program);
+        self.programs.iter().all(|program| find_on_path(program).is_some_and(is_usable))
     }
 
     fn is_in(&self, home: &Path) -> bool {

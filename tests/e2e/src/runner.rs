@@ -63,7 +63,9 @@ fn main() -> ExitCode {
             ("webkit", Browser::WebKit, test.marks.contains(&Mark::WebKit)),
         ] {
             let name = format!("{prefix}::{}", test.name);
-            trials.extend(applies.then(|| Trial::test(name, move || run(browser, test))));
+            let trial = Trial::test(name, move || run(browser, test))
+                .with_ignored_flag(test.marks.contains(&Mark::OldRelease));
+            trials.extend(applies.then_some(trial));
         }
     }
     let conclusion = libtest_mimic::run(&arguments, trials);

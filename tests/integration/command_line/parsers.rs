@@ -6,6 +6,7 @@ mod targets;
 use proptest::prelude::*;
 use proptest::sample::Index;
 use proptest::test_runner::RngSeed;
+use test_effort::effort;
 
 fn sample(parser: &str) -> &'static str {
     match parser {
@@ -21,7 +22,7 @@ fn sample(parser: &str) -> &'static str {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), cases: effort(32, 256), ..ProptestConfig::default() })]
 
     #[test]
     fn every_parser_survives_mutations(

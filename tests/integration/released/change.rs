@@ -93,6 +93,7 @@ fn the_stored_earlier_edits_open_exactly_their_scripts() {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --all` runs it"]
 fn a_harmless_edit_has_no_failure() {
     let output = run_in(&folder("3065275c"), &["change", "change_earlier_2.rhai"], 0);
     assert!(output.contains("No failure found"), "{output}");

@@ -10,11 +10,11 @@ use std::path::PathBuf;
 /// Builds, serves and tests Raftbank.
 ///
 /// The commands install what is missing: Rust's targets with rustup, and tools such as wasm-bindgen
-/// and mdBook in the user's cache folder. On Debian and its relatives, the tests also offer to
-/// install a browser, and with --all npm, Python, Java and Go. As root, or if CI is set, they do so
-/// without asking. They never start a system service.
+/// and mdBook in the user's cache folder. The tests also offer to download Chrome and its driver
+/// into that folder, and on Debian and its relatives to install system packages. As root, or if CI is
+/// set, they do so without asking. They never start a system service.
 ///
-/// CHROME, CHROMEDRIVER and FIREFOX name those programs if they are not on PATH.
+/// CHROME, CHROMEDRIVER and FIREFOX choose those programs.
 #[derive(Debug, Parser)]
 #[command(bin_name = "cargo xtask")]
 pub enum Task {
@@ -44,7 +44,7 @@ pub enum Task {
     BuildTimes(BuildTimesOptions),
     /// Takes the screenshots in docs/images and the link preview again.
     Pictures {
-        /// Installs missing system packages without asking.
+        /// Installs missing system packages and browsers without asking.
         #[arg(long)]
         yes: bool,
     },
@@ -63,6 +63,8 @@ pub enum Task {
         #[arg(long, value_name = "CRATE", value_parser = semver::CRATES)]
         only: Vec<String>,
     },
+    /// Writes the licence notices in www/licences.html again, after a change of dependencies.
+    Notices,
     /// Puts the lessons beside the page that trunk builds.
     #[command(hide = true)]
     Lessons,
@@ -87,15 +89,21 @@ pub struct TestOptions {
     #[arg(long, value_name = "STEP", value_parser = step_names())]
     pub only: Vec<String>,
     /// Runs the formatter's check, Clippy and the native tests. It needs nothing but Rust.
-    #[arg(long, conflicts_with_all = ["only", "all", "explore"])]
+    #[arg(long, conflicts_with_all = ["only", "all", "explore", "release"])]
     pub quick: bool,
-    /// Adds every other repeatable check, and runs the slow tests at full size.
+    /// Adds the lints, the published page and more browsers, and runs the slow tests at full size.
     #[arg(long, conflicts_with = "explore")]
     pub all: bool,
+    /// With --all, leaves out the tests that a plain `cargo xtask test` has just run at the same size.
+    #[arg(long, requires = "all")]
+    pub rest: bool,
+    /// Runs the checks of a release instead: the archive, the API, and updates from an old release.
+    #[arg(long, conflicts_with_all = ["all", "explore"])]
+    pub release: bool,
     /// Runs the checks whose results vary instead: new seeds, live clusters and long measurements.
     #[arg(long)]
     pub explore: bool,
-    /// Installs missing system packages without asking.
+    /// Installs missing system packages and browsers without asking.
     #[arg(long)]
     pub yes: bool,
 }
@@ -142,7 +150,7 @@ pub struct MeasureOptions {
     /// Measures only this part, such as "speed". A wrong name lists them. Can be given several times.
     #[arg(long, value_name = "PART")]
     pub only: Vec<String>,
-    /// Installs missing system packages without asking.
+    /// Installs missing system packages and browsers without asking.
     #[arg(long)]
     pub yes: bool,
 }
@@ -225,6 +233,7 @@ mod tests {
             ("xtask test --quick --only e2e", false),
             ("xtask test --all --only native", true),
             ("xtask test --all --explore", false),
+            ("xtask test --rest", false),
             ("xtask measure --only change", true),
             ("xtask dist", true),
             ("xtask wasm-runner test.wasm --bench --help", true),

@@ -2,8 +2,8 @@
 
 use super::args::DistOptions;
 use super::server::{SERVE, Server};
-use super::{archive, programs};
-use crate::build_env::{BuildEnv, flags_without_home};
+use super::{archive, notices, programs};
+use crate::build_env::{BuildEnv, adding_rustflags, flags_without_home};
 use crate::child::output;
 use crate::error::{Result, TaskError};
 use crate::files::{absolute, copy, copy_folder, digest, empty, read, temporary_folder, write};
@@ -37,7 +37,8 @@ pub fn dist(mut build_env: BuildEnv, options: &DistOptions) -> Result<()> {
     let mut cargo = build_env.cargo();
     cargo.args(["build", "--locked", "--profile", "dist", "--bin", "raftbank"]);
     cargo.args(["--features", "page", "--target", &release.target]).env("RAFTBANK_PAGE", &site);
-    cargo.arg("--config").arg(format!("build.rustflags={}", flags_without_home()));
+    // RUSTFLAGS would silently replace these flags.
+    cargo.arg(adding_rustflags("build", rustflags(&release.target))).env_remove("RUSTFLAGS");
     let program = programs::executable(&mut cargo, "raftbank")?;
 
     release.pack(&build_env, &program, &site)?;
@@ -49,6 +50,16 @@ pub fn dist(mut build_env: BuildEnv, options: &DistOptions) -> Result<()> {
     }
     println!("The archive is {}", release.archive.display());
     Ok(())
+}
+
+/// Returns the compiler flags of a program that other machines run.
+fn rustflags(target: &str) -> Vec<String> {
+    let mut flags = flags_without_home();
+    // The program would otherwise load vcruntime140.dll, which a fresh Windows lacks.
+    if target.ends_with("-msvc") {
+        flags.push("-Ctarget-feature=+crt-static".to_owned());
+    }
+    flags
 }
 
 /// The archive for one target.
@@ -89,6 +100,7 @@ impl Release {
         copy_folder(site, &folder.join("site"))?;
         copy(program, &folder.join(self.program()))?;
         copy(&build_env.root.join("LICENSE"), &folder.join("LICENSE"))?;
+        copy(&build_env.root.join("www").join(notices::FILE), &folder.join(notices::FILE))?;
         write(&folder.join("README.txt"), include_bytes!("dist_readme.txt"))?;
         archive::pack(&folder, &self.archive)?;
 

@@ -1,6 +1,7 @@
 //! `cargo xtask measure`: measures the page's download size, the README's steps, speed and memory.
 
 use super::args::MeasureOptions;
+use super::prerequisites::provide_all;
 use super::programs;
 use super::test::weigh;
 use crate::browser::Browser;
@@ -8,7 +9,7 @@ use crate::build_env::BuildEnv;
 use crate::child::run;
 use crate::error::Result;
 use crate::page::{self, Extent};
-use crate::tools::{Need, provide_all};
+use crate::tools::Need;
 
 /// Builds the page and measures it. Exceeding a limit is reported but is not an error, because a
 /// busy machine could cause it.

@@ -3,11 +3,15 @@
 mod archive;
 mod args;
 mod build_times;
+mod chrome_download;
 mod dist;
+mod history;
 mod incidents;
 mod measure;
+mod notices;
 mod pictures;
 mod planted;
+mod prerequisites;
 mod programs;
 mod semver;
 mod serve;
@@ -59,9 +63,10 @@ fn run_task(task: Task) -> Result<(), Box<dyn Error>> {
         Task::SideTools { after_trunk: true } => page::side_tools::after_trunk(&build_env)?,
         Task::Serve(options) => serve::serve(build_env, &options)?,
         Task::Measure(options) => measure::measure(build_env, &options)?,
+        Task::Notices => notices::generate(build_env)?,
         Task::Pictures { yes } => pictures::take(build_env, yes)?,
         Task::Planted(options) => planted::planted(&build_env, &options)?,
-        Task::Semver { only } => semver::check(build_env, &only)?,
+        Task::Semver { only } => semver::check(&mut build_env, &only)?,
         Task::Test(options) => test::test(build_env, &options)?,
         Task::WasmRunner { arguments } => wasm_runner::run_in_browser(build_env, &arguments)?,
     }

@@ -1,12 +1,13 @@
 //! `cargo xtask pictures`: takes the pictures of the documentation again.
 
+use super::prerequisites::provide_all;
 use super::programs;
 use crate::browser::Browser;
 use crate::build_env::BuildEnv;
 use crate::child::run;
 use crate::error::Result;
 use crate::page::{self, Extent};
-use crate::tools::{Need, provide_all};
+use crate::tools::Need;
 
 /// Builds the page, and replaces `docs/images` and the link preview with screenshots of it.
 /// They include the README's animation.

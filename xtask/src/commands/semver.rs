@@ -1,8 +1,9 @@
 //! `cargo xtask semver`: compares the public API of each library crate with the last release's.
 
+use super::history::require_commit;
 use crate::build_env::BuildEnv;
-use crate::child::{output_of, run};
-use crate::error::TaskError;
+use crate::child::run;
+use crate::error::{Result, TaskError};
 use crate::tools::{self, Need};
 
 /// The commit of the last release, 0.5.0.
@@ -29,18 +30,10 @@ pub const CRATES: [&str; 17] = [
     "raftbank",
 ];
 
-#[derive(Debug, thiserror::Error)]
-pub enum SemverError {
-    #[error(transparent)]
-    Task(#[from] TaskError),
-    #[error("the API check failed for {}; the reasons are above", .0.join(", "))]
-    Failed(Vec<&'static str>),
-}
-
 /// Checks the crates in `only`, or all of them. One crate's failure does not stop the others.
-pub fn check(mut build_env: BuildEnv, only: &[String]) -> Result<(), SemverError> {
-    require_commit(&build_env, BASELINE)?;
-    tools::provide(&mut build_env, Need::SemverChecks)?;
+pub fn check(build_env: &mut BuildEnv, only: &[String]) -> Result<()> {
+    require_commit(build_env, BASELINE)?;
+    tools::provide(build_env, Need::SemverChecks)?;
     let mut failed = Vec::new();
     let is_chosen = |name: &&str| only.is_empty() || only.iter().any(|chosen| chosen == name);
     for name in CRATES.into_iter().filter(is_chosen) {
@@ -56,23 +49,5 @@ pub fn check(mut build_env: BuildEnv, only: &[String]) -> Result<(), SemverError
             failed.push(name);
         }
     }
-    if failed.is_empty() { Ok(()) } else { Err(SemverError::Failed(failed)) }
-}
-
-/// Fails unless the clone has a release's commit.
-pub fn require_commit(build_env: &BuildEnv, commit: &'static str) -> Result<(), TaskError> {
-    let found = output_of(build_env.command("git").args(["cat-file", "-e", commit]));
-    found.map(drop).ok_or(TaskError::MissingRelease(commit))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_missing_baseline_says_how_to_fetch_it() {
-        let missing = "0123456789012345678901234567890123456789";
-        let error = require_commit(&BuildEnv::open().unwrap(), missing).unwrap_err().to_string();
-        assert!(error.contains(missing) && error.contains("--unshallow"), "{error}");
-    }
+    if failed.is_empty() { Ok(()) } else { Err(TaskError::ApiChanged(failed)) }
 }

@@ -145,7 +145,13 @@ mod tests {
             fs::read(root.join("src/read.rs")).unwrap();
             fs::write(root.join("notes.txt"), "no source").unwrap();
             fs::write(root.join(source), "changed").unwrap();
-            assert_eq!(changes.recv_timeout(Duration::from_secs(60)), Ok(root.join(source)));
+            let mut reported =
+                std::iter::from_fn(|| changes.recv_timeout(Duration::from_secs(60)).ok());
+            // macOS also reports what was created just before the watch began.
+            let is_from_set_up = |path: &PathBuf| {
+                cfg!(target_os = "macos") && (path.is_dir() || path.ends_with("src/read.rs"))
+            };
+            assert_eq!(reported.find(|path| !is_from_set_up(path)), Some(root.join(source)));
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Compiles a WebAssembly module, and generates its JavaScript glue.
 
 use super::PUBLISHED;
-use crate::build_env::{BuildEnv, flags_without_home};
+use crate::build_env::{BuildEnv, adding_rustflags, flags_without_home};
 use crate::child::{run, run_with_progress};
 use crate::error::{Result, TaskError, cannot};
 use crate::files::{empty, read, write};
@@ -43,7 +43,7 @@ pub fn compilation(mut command: Command, profile: &str, modules: &[Module]) -> C
         command.args(["--package", program, "--bin", program]);
     }
     if profile == PUBLISHED {
-        command.arg("--config").arg(format!("target.{WASM}.rustflags={}", flags_without_home()));
+        command.arg(adding_rustflags(&format!("target.{WASM}"), flags_without_home()));
     }
     // RUSTFLAGS would silently replace the flags in .cargo/config.toml, simd128 with them.
     command.env_remove("RUSTFLAGS");

@@ -9,11 +9,10 @@ use super::{LOCAL, PUBLISHED};
 use crate::build_env::BuildEnv;
 use crate::child::{Background, cannot_start};
 use crate::error::{Result, TaskError, cannot};
-use crate::files::{read_text, write};
-use std::fs::{self, File};
+use crate::files::{lock, read_text, write};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
-use std::{env, thread};
+use std::{env, fs, thread};
 
 /// The file names in `www/js/tools.js`. The published names also have digests.
 pub const SCRIPT: &str = "raftbank-tools.js";
@@ -53,9 +52,7 @@ pub fn after_trunk(build_env: &BuildEnv) -> Result<()> {
     }
 
     // Each rebuild starts one of these processes, and an older one must not finish last.
-    let lock_file = build_env.target.join("side-tools.lock");
-    let lock = File::create(&lock_file).map_err(cannot("create", &lock_file))?;
-    lock.lock().map_err(cannot("lock", &lock_file))?;
+    let _lock = lock(&build_env.target.join("side-tools.lock"))?;
 
     let compiled = compile(build_env, trunk_profile(), &[SIDE_TOOLS]);
     finish(compiled, build_env, trunk_profile(), &trunk_folder("TRUNK_DIST_DIR")?)?;

@@ -10,6 +10,7 @@ use crate::server::Setup;
 use crate::server::recovered::Recovered;
 use crate::server::recovery::tests::{DIFFICULTY, setup};
 use proptest::prelude::*;
+use test_effort::effort;
 
 /// An in-memory log, and the disk that mirrors it.
 struct Follower {
@@ -178,7 +179,7 @@ impl Follower {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(64))]
+    #![proptest_config(ProptestConfig::with_cases(effort(32, 64)))]
 
     #[test]
     fn every_prefix_of_the_writes_can_be_recovered(

@@ -11,6 +11,7 @@ use crate::{FIGURE_2, Mistake};
 use expect_test::expect_file;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
+use test_effort::effort;
 
 /// The statement on line 42, which the first election runs.
 const STATEMENT: &str = "this.role = \"candidate\";";
@@ -151,7 +152,7 @@ fn a_mistake_is_not_hidden_by_a_failure_that_comes_earlier() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), cases: 200, ..Default::default() })]
+    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), cases: effort(32, 200), ..Default::default() })]
 
     #[test]
     fn a_damaged_script_never_panics(

@@ -5,6 +5,7 @@ use super::advice::{BY_FIRST_WORD, BY_WORD_IN_CONDITION};
 use super::*;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
+use test_effort::effort;
 
 /// A lesson whose second answer is right in the paper's Raft, and wrong with pre-vote.
 const TERMS_RISE: &str = "# Terms rise.\ncluster servers=5 leader=S1\ncrash S1 S2 S3\n\
@@ -218,7 +219,7 @@ fn every_example_in_the_advice_parses() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), cases: effort(32, 256), ..ProptestConfig::default() })]
 
     #[test]
     fn a_line_gives_an_error_within_it_or_a_condition_that_round_trips(

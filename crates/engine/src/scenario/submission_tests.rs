@@ -5,6 +5,7 @@ use crate::scenario::library::{self, Chapter};
 use crate::scenario::{Difference, Scenario, parse_action, prepare_exactly};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
+use test_effort::effort;
 
 const CHALLENGE: &str = "# A claim.\ntitle \"Depose\"\ncluster servers=3 leader=S1\nrun 100ms\n\
     goal \"Depose S1.\" reach not S1 leads within 3s\nforbid crash S1\nforbid more than 1 pause\n\
@@ -144,7 +145,7 @@ fn released_titles_and_claims_are_still_recognised() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 64, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: effort(32, 64), rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
 
     #[test]
     fn a_damaged_submission_is_graded_or_refused(at: prop::sample::Index, patch in "[0-9]{0,19}|[ -~]") {

@@ -7,6 +7,7 @@ use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use raftbank_bank::base::base64url;
 use std::sync::LazyLock;
+use test_effort::effort;
 
 static LINKS: LazyLock<[String; 2]> = LazyLock::new(|| {
     let lessons = vec![of_course("terms"), of_course("wake_the_bank")];
@@ -62,7 +63,7 @@ fn presentations(link: &str) -> [String; 9] {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), cases: 1500, ..Default::default() })]
+    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), cases: effort(32, 1500), ..Default::default() })]
 
     #[test]
     fn any_width_and_any_quoting_give_the_same_links(

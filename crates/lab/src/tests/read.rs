@@ -5,6 +5,7 @@ use crate::{Givens, Layout, Notation, Occurrence, ReadError, Safety, Table, word
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed};
 use raftbank_raft::base::Term;
+use test_effort::effort;
 
 /// Reads a text, and returns its logs and layout as in a link.
 fn read(text: &str, choices: &[Notation]) -> Result<String, ReadError> {
@@ -266,7 +267,7 @@ fn errors_use_the_typed_names_and_indexes() {
 }
 
 proptest! {
-    #![proptest_config(Config { rng_seed: RngSeed::Fixed(1), failure_persistence: None, cases: 3000, ..Config::default() })]
+    #![proptest_config(Config { rng_seed: RngSeed::Fixed(1), failure_persistence: None, cases: effort(32, 3000), ..Config::default() })]
 
     #[test]
     fn any_text_is_read_or_refused(

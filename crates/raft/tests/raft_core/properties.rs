@@ -13,7 +13,11 @@ use test_effort::effort;
 
 fn settings() -> ProptestConfig {
     // Turn a failure into a named test here instead of keeping a file of seeds.
-    ProptestConfig { failure_persistence: None, ..ProptestConfig::default() }
+    ProptestConfig {
+        cases: effort(32, 256),
+        failure_persistence: None,
+        ..ProptestConfig::default()
+    }
 }
 
 /// Runs in which little happens would pass the checker too. This counts the interesting events in a

@@ -8,6 +8,7 @@ use raftbank_raft::{
     Message, NotLeader, Position, Raft, RequestVoteReply, Rng, Role, Round, ServerId, Snapshot,
     Span, StartError, Stored, StoredError, Term, Time, TryProposeError, Writes,
 };
+use test_effort::effort;
 
 type Server = Raft<Proposal>;
 
@@ -294,7 +295,7 @@ fn any_stored() -> impl Strategy<Value = Stored<Proposal>> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 4000, failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: effort(32, 4000), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn no_stored_state_causes_a_panic(stored in any_stored()) {

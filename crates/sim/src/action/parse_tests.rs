@@ -6,6 +6,7 @@ use proptest::prelude::*;
 use raftbank_bank::base::{AccountId, Span};
 use raftbank_bank::base::{MAX_CLIENTS, MAX_SERVERS};
 use raftbank_bank::channel;
+use test_effort::effort;
 
 fn server() -> impl Strategy<Value = ServerId> {
     (1..=MAX_SERVERS).prop_map(|number| ServerId::new(number).expect("it is in range"))
@@ -107,7 +108,7 @@ fn any_action() -> impl Strategy<Value = Action> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(2000))]
+    #![proptest_config(ProptestConfig::with_cases(effort(32, 2000)))]
 
     #[test]
     fn every_action_is_read_as_it_is_printed(action in any_action()) {

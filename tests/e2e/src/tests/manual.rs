@@ -1,7 +1,7 @@
 //! Tests that Help links to the manual if the site has one, that the manual's own links resolve,
-//! and that its script runs.
+//! that its script runs, and that About links to the licence notices.
 
-use super::hosting::copy_built_page;
+use super::hosting::{copy, copy_built_page};
 use e2e::Page;
 use raftbank_host::{Server, Site};
 use serde_json::json;
@@ -23,8 +23,10 @@ const CRAWL: &str = "return (async () => {
           const url = new URL(element.getAttribute('href') ?? element.getAttribute('src'), address);
           if (url.origin !== location.origin) {
             if (element.localName !== 'a') faults.push(`${address} loads ${url}`);
+            if (url.hostname === '127.0.0.1') faults.push(`${address} links to ${url}`);
             continue;
           }
+          if (url.pathname === '/') continue; // The bank's addresses name no headings.
           const file = url.origin + url.pathname;
           if (!pages.has(file)) pages.set(file, await load(file));
           const target = pages.get(file);
@@ -41,14 +43,39 @@ async fn open_help(page: &Page) {
     page.sidebar().button("About Raftbank").appears().await;
 }
 
-pub async fn help_leads_to_the_manual(page: &Page) {
-    open_help(page).await;
-    page.sidebar().find("link", "The manual").click().await;
+/// Presses a link in the sidebar, and goes to the tab that it opens.
+async fn follow_link(page: &Page, name: &str) {
+    page.sidebar().find("link", name).click().await;
     let client = page.client();
     let bank = client.window().await.expect("the bank has a tab");
     let other_tab = async || client.windows().await.ok()?.into_iter().find(|tab| *tab != bank);
-    let manual = page.wait_for("a second tab opens", other_tab).await;
-    client.switch_to_window(manual).await.expect("the tab is open");
+    let opened = page.wait_for("a second tab opens", other_tab).await;
+    client.switch_to_window(opened).await.expect("the tab is open");
+}
+
+pub async fn about_leads_to_the_licence_notices(page: &Page) {
+    open_help(page).await;
+    page.sidebar().button("About Raftbank").click().await;
+    follow_link(page, "licence notices").await;
+    for text in ["The Raftbank authors", "ed25519-dalek", "Mozilla Public License"] {
+        page.main().shows(text).await;
+    }
+}
+
+pub async fn the_manual_opens_a_lesson_in_the_page_beside_it(page: &Page) {
+    let host = tempfile::tempdir().expect("the temporary folder is writable");
+    copy(&crate::built_page(), &host.path().join("course"));
+    let server = Server::local(Site::folder(host.path())).expect("some port is free");
+    let guide = format!("{}course/manual/docs/teacher.html", server.address());
+    page.client().goto(&guide).await.expect("the guide loads");
+    page.main().find("link", "Challenge: Stop the bank").click().await;
+    page.sidebar().shows("Stop the bank").await;
+    assert_eq!(page.run("return location.pathname", vec![]).await, "/course/");
+}
+
+pub async fn help_leads_to_the_manual(page: &Page) {
+    open_help(page).await;
+    follow_link(page, "The manual").await;
     page.main().shows("A bank that you can break").await;
 
     let found = page.run(CRAWL, vec![]).await;

@@ -64,7 +64,7 @@ impl Test {
     }
 }
 
-/// A further use of a test, which otherwise runs only in Chromium, on the published page.
+/// A change to where a test runs. Without one, that is only in Chromium, on the published page.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Mark {
     /// The plain `cargo xtask test` runs it on the local page, in Chromium or Firefox. It must need
@@ -74,6 +74,8 @@ pub enum Mark {
     Firefox,
     /// It also runs in WebKit, which cannot resolve a host name for plain HTTP either.
     WebKit,
+    /// It needs the page of release 0.4.0, so it is ignored except in `cargo xtask test --release`.
+    OldRelease,
 }
 
 /// Builds the list of tests, naming each after its function.
@@ -278,9 +280,11 @@ pub const TESTS: &[Test] = tests![
     hosting::a_withdrawn_version_is_not_shown,
     updates::a_link_to_a_tool_opens_after_an_update,
     updates::a_tool_offers_the_new_version_to_a_visitor_who_is_at_work,
-    updates::a_visitor_of_release_0_4_0_reloads_and_gets_the_tool,
-    updates::a_visitor_of_release_0_4_0_tries_again_and_gets_the_tool,
+    updates::a_visitor_of_release_0_4_0_reloads_and_gets_the_tool [OldRelease],
+    updates::a_visitor_of_release_0_4_0_tries_again_and_gets_the_tool [OldRelease],
     manual::help_leads_to_the_manual,
+    manual::the_manual_opens_a_lesson_in_the_page_beside_it,
+    manual::about_leads_to_the_licence_notices,
     manual::help_has_no_link_without_a_manual,
     manual::the_manuals_script_gives_its_value,
     hosting::a_slow_start_with_site_data_blocked_is_no_failure,

@@ -59,7 +59,7 @@ fn earlier_build() -> TempDir {
 
 fn release_0_4_0() -> TempDir {
     let built = env::var_os("RAFTBANK_OLD_PAGE").map(PathBuf::from);
-    let built = built.expect("RAFTBANK_OLD_PAGE is set, as `cargo xtask test --only e2e` does");
+    let built = built.expect("RAFTBANK_OLD_PAGE is set, as `cargo xtask test --release` does");
     let folder = tempfile::tempdir().expect("the temporary folder is writable");
     copy(&built, folder.path());
     folder

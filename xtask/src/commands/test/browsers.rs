@@ -11,6 +11,7 @@ use crate::error::Result;
 use crate::files::temporary_folder;
 use crate::page::module::PAGE;
 use crate::page::{self, Extent, side_tools};
+use crate::system_packages::webkit_packages;
 use crate::tools::WASM;
 use std::process::Command;
 
@@ -40,8 +41,12 @@ pub fn mission(context: &mut Context) -> Result<()> {
 /// Runs all of a browser's tests on the published page.
 pub fn published(context: &mut Context, browser: Browser) -> Result<()> {
     print_versions(&context.build_env, browser)?;
-    let mut tests = e2e(&context.build_env, browser, "")?;
-    tests.env("RAFTBANK_OLD_PAGE", newcomer::old_page()?);
+    run_counting(&mut e2e(&context.build_env, browser, "")?, &mut context.test_counts)
+}
+
+pub fn updates(context: &mut Context) -> Result<()> {
+    let mut tests = e2e(&context.build_env, Browser::Chromium, "")?;
+    tests.arg("--ignored").env("RAFTBANK_OLD_PAGE", newcomer::old_page()?);
     run_counting(&mut tests, &mut context.test_counts)
 }
 
@@ -58,6 +63,8 @@ pub fn wasm_tests(context: &mut Context) -> Result<()> {
     cargo.env("WASM_BINDGEN_TEST_TIMEOUT", "300");
     // With the engine's own frames in it, a failure's message would be hard to find.
     cargo.env("RUST_BACKTRACE", "0");
+    // The runner starts in another folder, where a relative path in CHROME would be wrong.
+    Browser::preferred()?.pass_to(&mut cargo)?;
     run_counting(&mut cargo, &mut context.test_counts)
 }
 
@@ -79,6 +86,7 @@ pub fn program(context: &mut Context) -> Result<()> {
     for test in [
         "the_bank_survives_a_reload",
         "help_leads_to_the_manual",
+        "about_leads_to_the_licence_notices",
         "logs_are_taken_from_the_command_line",
         "a_tests_failure_is_drawn",
     ] {
@@ -111,9 +119,9 @@ fn print_versions(build_env: &BuildEnv, browser: Browser) -> Result<()> {
     }
     let version = if browser == Browser::WebKit {
         // Its driver has no such flag.
-        output_of(build_env.command("dpkg-query").args(["--show", "webkit2gtk-driver"]))
+        output_of(build_env.command("dpkg-query").arg("--show").args(webkit_packages(build_env)))
     } else {
-        let program = browser.programs()?.into_iter().find_map(|(_, program)| program);
+        let program = browser.program()?;
         program.and_then(|program| output_of(build_env.command(program).arg("--version")))
     };
     println!("Browser: {}", version.as_deref().unwrap_or("its version is unknown"));

@@ -1,7 +1,9 @@
 //! The steps of `cargo xtask test` that need no browser. The table in `steps.rs` describes each.
 
 use super::Context;
-use crate::child::{run, run_counting};
+use super::plan::Size;
+use super::sized_tests::SizedTests;
+use crate::child::{output, run, run_counting};
 use crate::commands::programs;
 use crate::error::Result;
 use std::env;
@@ -27,13 +29,11 @@ const LONG_TESTS: [&str; 4] = [
 ];
 
 pub fn tests(context: &mut Context) -> Result<()> {
-    let mut cargo = sized_tests(context, &["--tests"]);
-    run_counting(cargo.args(skipping(&TESTER_TESTS)), &mut context.test_counts)
+    run_sized(context, "native", &["--tests"], &Vec::from_iter(skipping(&TESTER_TESTS)))
 }
 
 pub fn tester(context: &mut Context) -> Result<()> {
-    let mut cargo = sized_tests(context, &["--test", "integration"]);
-    run_counting(cargo.args(TESTER_TESTS), &mut context.test_counts)
+    run_sized(context, "tester", &["--test", "integration"], &TESTER_TESTS)
 }
 
 pub fn doctests(context: &mut Context) -> Result<()> {
@@ -61,16 +61,28 @@ fn cargo_test(context: &Context, targets: &[&str]) -> Command {
     cargo
 }
 
-/// Like [`cargo_test`], at the size that the command line asks for.
-fn sized_tests(context: &Context, targets: &[&str]) -> Command {
+/// Runs a step's tests, which `filters` select in `targets`, at the size of the command.
+fn run_sized(context: &mut Context, step: &str, targets: &[&str], filters: &[&str]) -> Result<()> {
+    let sized_tests = SizedTests::of(&context.build_env, step);
     let mut cargo = cargo_test(context, targets);
-    if context.is_full {
-        // The ignored tests are slow, or need other programs.
-        cargo.env("RAFTBANK_EFFORT", "full").arg("--include-ignored").args(skipping(&LONG_TESTS));
-    } else {
-        cargo.env("PROPTEST_CASES", "32");
+    cargo.args(filters).args(skipping(&LONG_TESTS));
+    match context.size {
+        Size::Small => {
+            let counts = &mut context.test_counts;
+            return sized_tests.record(&mut cargo, |cargo| run_counting(cargo, counts));
+        }
+        Size::Full => {}
+        Size::Rest => {
+            let sized = sized_tests.read()?;
+            let ignored = output(cargo.args(["--list", "--ignored"]))?;
+            let ignored = ignored.lines().filter_map(|line| line.strip_suffix(": test"));
+            cargo = cargo_test(context, targets);
+            cargo.arg("--exact").args(sized).args(ignored);
+        }
     }
-    cargo
+    // The ignored tests are slow, or need other programs.
+    cargo.env("RAFTBANK_EFFORT", "full").arg("--include-ignored");
+    run_counting(&mut cargo, &mut context.test_counts)
 }
 
 fn skipping<'a>(names: &'a [&str]) -> impl Iterator<Item = &'a str> {
@@ -78,7 +90,12 @@ fn skipping<'a>(names: &'a [&str]) -> impl Iterator<Item = &'a str> {
 }
 
 pub fn swarm(context: &mut Context) -> Result<()> {
-    run_swarm(context, if context.is_full { "0..500" } else { "0..200" })
+    let seeds = match context.size {
+        Size::Small => "0..200",
+        Size::Full => "0..500",
+        Size::Rest => "200..500",
+    };
+    run_swarm(context, seeds)
 }
 
 pub fn new_seeds(context: &mut Context) -> Result<()> {

@@ -9,7 +9,7 @@ use crate::browser::Browser;
 use crate::build_env::{BuildEnv, cache_folder};
 use crate::child::run;
 use crate::commands::archive;
-use crate::commands::semver::require_commit;
+use crate::commands::history::require_commit;
 use crate::commands::server::{SERVE, Server};
 use crate::error::{Result, TaskError, cannot};
 use crate::files::{copy_folder, empty, files_in, read, remove, temporary_folder};
@@ -35,13 +35,14 @@ pub fn build(Context { build_env, .. }: &mut Context) -> Result<()> {
     check_for_home_folder(&build_env.dist())
 }
 
-pub fn dist(Context { build_env, .. }: &mut Context) -> Result<()> {
+pub fn build_with_old_cache(Context { build_env, .. }: &mut Context) -> Result<()> {
     let machine = Machine::new(build_env)?;
     copy_folder(&old_page()?.with_file_name("cache"), &machine.cache())?;
-    let mut cargo = machine.cargo();
-    // Optimising the program would take many minutes, and needs no further tool.
-    cargo.env("CARGO_PROFILE_DIST_OPT_LEVEL", "0").env("CARGO_PROFILE_DIST_LTO", "off");
-    run(cargo.env("CARGO_PROFILE_DIST_CODEGEN_UNITS", "16").args(["xtask", "dist", "--check"]))
+    run(machine.cargo().args(["xtask", "build"]).arg(machine.folder.path().join("site")))
+}
+
+pub fn dist(Context { build_env, .. }: &mut Context) -> Result<()> {
+    run(Machine::new(build_env)?.cargo().args(["xtask", "dist", "--check"]))
 }
 
 pub fn install(Context { build_env, .. }: &mut Context) -> Result<()> {

@@ -7,10 +7,19 @@ use crate::tools::Need;
 /// The steps of `--quick`.
 const QUICK: [&str; 4] = ["fmt", "clippy", "native", "tester"];
 
+/// The size at which the slow tests run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Size {
+    Small,
+    Full,
+    /// Full size, but without the tests that are the same at both sizes.
+    Rest,
+}
+
 /// The steps of one test command, in the order in which they run.
 pub struct Plan {
     pub steps: Vec<&'static Step>,
-    is_full: bool,
+    pub size: Size,
 }
 
 impl Plan {
@@ -18,7 +27,9 @@ impl Plan {
         let is_chosen = |step: &Step| match step.tier {
             _ if options.quick => QUICK.contains(&step.name),
             _ if !options.only.is_empty() => options.only.iter().any(|name| name == step.name),
-            Tier::Default => !options.explore,
+            Tier::Default if options.rest => step.has_full_size(),
+            Tier::Default => !options.explore && !options.release,
+            Tier::Release => options.release,
             Tier::All => options.all,
             Tier::Explore => options.explore,
         };
@@ -29,17 +40,22 @@ impl Plan {
                 steps.insert(0, step);
             }
         }
-        Self { steps, is_full: options.all }
+        let size = match options {
+            TestOptions { rest: true, .. } => Size::Rest,
+            TestOptions { all: true, .. } => Size::Full,
+            _ => Size::Small,
+        };
+        Self { steps, size }
     }
 
     /// Returns the prerequisites of all steps.
     pub fn needs(&self) -> Vec<Need> {
-        self.steps.iter().flat_map(|step| step.needs(self.is_full)).collect()
+        self.steps.iter().flat_map(|step| step.needs(self.size)).collect()
     }
 
     /// Returns the command that repeats these steps at the same size.
     pub fn repeating(&self, names: &[&str]) -> String {
-        let size = if self.is_full { " --all" } else { "" };
+        let size = if self.size == Size::Small { "" } else { " --all" };
         format!("cargo xtask test{size} --only {}", names.join(" --only "))
     }
 }
@@ -74,12 +90,22 @@ mod tests {
     }
 
     #[test]
-    fn each_step_is_in_either_all_or_explore() {
-        let (all, explore) = (names("cargo xtask test --all"), names("cargo xtask test --explore"));
+    fn each_step_is_in_one_tier_unless_another_needs_its_build() {
+        let tiers = ["--all", "--release", "--explore"];
+        let tiers = tiers.map(|flag| names(&format!("cargo xtask test {flag}")));
         for Step { name, .. } in STEPS {
-            assert_ne!(all.contains(name), explore.contains(name), "{name}");
+            let expected = if ["harness", "build"].contains(name) { 2 } else { 1 };
+            assert_eq!(tiers.iter().filter(|tier| tier.contains(name)).count(), expected, "{name}");
         }
-        assert!(names("cargo xtask test").iter().all(|name| all.contains(name)));
+        assert!(names("cargo xtask test").iter().all(|name| tiers[0].contains(name)));
+    }
+
+    #[test]
+    fn the_rest_leaves_out_the_default_steps_that_have_one_size() {
+        let rest = names("cargo xtask test --all --rest");
+        let mut left_out = names("cargo xtask test --all");
+        left_out.retain(|name| !rest.contains(name));
+        assert_eq!(left_out, ["page", "mission", "browser"]);
     }
 
     #[test]
@@ -95,6 +121,6 @@ mod tests {
     fn the_last_line_repeats_the_failed_steps_at_the_same_size() {
         let line = plan("cargo xtask test --all").repeating(&["fmt", "native"]);
         assert_eq!(names(&line), ["fmt", "native"]);
-        assert!(plan(&line).is_full);
+        assert_eq!(plan(&line).size, Size::Full);
     }
 }

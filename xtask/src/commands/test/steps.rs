@@ -1,20 +1,24 @@
 //! The table of the steps of `cargo xtask test`.
 
 use super::lints::{MACOS, WINDOWS};
+use super::plan::Size;
 use super::{Context, browsers, lints, native, newcomer};
 use crate::browser::Browser;
+use crate::commands::semver;
 use crate::error::Result;
 use crate::tools::Need::{AnyBrowser, Chromium, Components, Fonts, Languages, Node, Npm, Target};
 use crate::tools::{Need, WASM};
-use Tier::{All, Default, Explore};
+use Tier::{All, Default, Explore, Release};
 
 /// The command that runs a step.
 #[derive(Clone, Copy)]
 pub enum Tier {
     /// The plain command, and `--all`. It needs Rust and one browser, and passes on any later Rust.
     Default,
-    /// `--all`: every other check that gives the same result each time.
+    /// `--all`: the other checks that every change must pass.
     All,
+    /// `--release`: the checks that need the optimised archive or an earlier release.
+    Release,
     /// `--explore`: checks whose result depends on luck or on real time, and long measurements.
     Explore,
 }
@@ -29,35 +33,39 @@ pub struct Step {
     /// The earlier steps whose results this one uses.
     pub after: &'static [&'static str],
     needs: &'static [Need],
-    /// The further prerequisites at full size.
-    needs_when_full: &'static [Need],
+    /// The further prerequisites at full size, if the step has two sizes.
+    needs_when_full: Option<&'static [Need]>,
     pub run: fn(&mut Context) -> Result<()>,
 }
 
 impl Step {
-    const fn new(
+    pub const fn new(
         tier: Tier,
         name: &'static str,
         about: &'static str,
         run: fn(&mut Context) -> Result<()>,
     ) -> Self {
-        Self { name, about, tier, after: &[], needs: &[], needs_when_full: &[], run }
+        Self { name, about, tier, after: &[], needs: &[], needs_when_full: None, run }
     }
 
-    const fn after(self, after: &'static [&'static str]) -> Self {
+    pub const fn after(self, after: &'static [&'static str]) -> Self {
         Self { after, ..self }
     }
 
-    const fn with(self, needs: &'static [Need]) -> Self {
+    pub const fn with(self, needs: &'static [Need]) -> Self {
         Self { needs, ..self }
     }
 
-    const fn when_full_with(self, needs_when_full: &'static [Need]) -> Self {
-        Self { needs_when_full, ..self }
+    const fn larger_with(self, needs: &'static [Need]) -> Self {
+        Self { needs_when_full: Some(needs), ..self }
     }
 
-    pub fn needs(&self, is_full: bool) -> impl Iterator<Item = Need> {
-        let further = if is_full { self.needs_when_full } else { &[] };
+    pub fn has_full_size(&self) -> bool {
+        self.needs_when_full.is_some()
+    }
+
+    pub fn needs(&self, size: Size) -> impl Iterator<Item = Need> {
+        let further = self.needs_when_full.filter(|_| size != Size::Small).unwrap_or_default();
         self.needs.iter().chain(further).copied()
     }
 }
@@ -70,10 +78,10 @@ pub const STEPS: &[Step] = &[
     Step::new(All, "shell", "our part of Bash's completions passes ShellCheck", lints::shell).with(&[Need::ShellCheck]),
     Step::new(All, "clippy", "no warning natively", lints::clippy).with(&[Components]),
 
-    Step::new(Default, "swarm", "random runs with faults, from fixed seeds", native::swarm),
-    Step::new(Default, "native", "the tests that need no browser", native::tests).when_full_with(&[Languages]),
+    Step::new(Default, "swarm", "random runs with faults, from fixed seeds", native::swarm).larger_with(&[]),
+    Step::new(Default, "native", "the tests that need no browser", native::tests).larger_with(&[Languages, Need::Curl]),
     Step::new(Default, "tester", "the tests of `raftbank test`, which have real time limits", native::tester)
-        .when_full_with(&[Node, Languages]),
+        .larger_with(&[Node, Languages]),
     Step::new(Default, "harness", "the program that drives browsers builds", browsers::harness),
     Step::new(Default, "page", "the page that `cargo xtask serve` builds", browsers::local_page),
     Step::new(Default, "mission", "paying, crashing, partitioning and reloading on that page", browsers::mission)
@@ -102,11 +110,6 @@ pub const STEPS: &[Step] = &[
     Step::new(All, "build", "`cargo xtask build` works with only Rust and an empty tool cache", newcomer::build),
     Step::new(All, "weight", "a first visit's download stays within its limit", |context| newcomer::weigh(&context.build_env))
         .after(&["build"]).with(&[Node]),
-    Step::new(All, "old-release", "the page of release 0.4.0, and the tool cache that it leaves", newcomer::old_release),
-    Step::new(All, "dist", "`cargo xtask dist` works with only Rust and that cache", newcomer::dist)
-        .after(&["old-release"]),
-    Step::new(All, "serve", "the archive's program serves the page from another folder", browsers::program)
-        .after(&["harness", "build", "dist"]).with(&[Chromium, Fonts, Npm]),
     Step::new(All, "firefox", "the cross-browser tests pass in Firefox", |context| browsers::published(context, Browser::Firefox))
         .after(&["harness", "build"]).with(&[Need::Firefox, Fonts, Npm]),
     // WebKitGTK exists for Linux alone.
@@ -114,7 +117,17 @@ pub const STEPS: &[Step] = &[
     Step::new(All, "webkit", "the same tests pass in WebKit", |context| browsers::published(context, Browser::WebKit))
         .after(&["harness", "build"]).with(&[Need::WebKit, Fonts, Npm]),
     Step::new(All, "e2e", "the published page, used as a person would", |context| browsers::published(context, Browser::Chromium))
-        .after(&["harness", "build", "old-release"]).with(&[Chromium, Fonts, Npm]),
+        .after(&["harness", "build"]).with(&[Chromium, Fonts, Npm]),
+
+    Step::new(Release, "dist", "`cargo xtask dist` works with only Rust and an empty tool cache", newcomer::dist),
+    Step::new(Release, "serve", "the archive's program serves the page from another folder", browsers::program)
+        .after(&["harness", "build", "dist"]).with(&[Chromium, Fonts, Npm]),
+    Step::new(Release, "old-release", "the page of release 0.4.0, and the tool cache that it leaves", newcomer::old_release),
+    Step::new(Release, "old-cache", "`cargo xtask build` works with that cache", newcomer::build_with_old_cache)
+        .after(&["old-release"]),
+    Step::new(Release, "updates", "a visitor of that page gets the new one", browsers::updates)
+        .after(&["harness", "build", "old-release"]).with(&[Chromium]),
+    Step::new(Release, "semver", "the libraries keep the last release's API", |context| semver::check(&mut context.build_env, &[])),
 
     Step::new(Explore, "new-seeds", "random runs with faults, from new seeds", native::new_seeds),
     Step::new(Explore, "new-cases", "the property tests, from a new seed", native::new_cases),

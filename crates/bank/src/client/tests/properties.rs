@@ -3,6 +3,7 @@
 use super::*;
 use crate::base::{Map, Set};
 use proptest::prelude::*;
+use test_effort::effort;
 
 /// One random step of the test.
 #[derive(Clone, Debug)]
@@ -157,6 +158,7 @@ fn pick<T>(items: &mut Vec<T>, which: usize) -> Option<T> {
 }
 
 proptest! {
+    #![proptest_config(ProptestConfig::with_cases(effort(32, 256)))]
     /// Under any faults, each sequence number names one request and is answered at most once. Once
     /// the network heals, every request is answered.
     #[test]

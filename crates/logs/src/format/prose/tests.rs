@@ -3,6 +3,7 @@
 use crate::format::tests::{read, seeded, summary};
 use crate::{Analysis, Examination};
 use proptest::prelude::*;
+use test_effort::effort;
 
 /// Checks a table whose rows are `line => expected events`. ` ~ ` separates the lines of a longer
 /// log, and `?` marks a guess.
@@ -288,7 +289,7 @@ const PIECES: &str = "(S[0-2]|T[0-3]|[0-9]{1,11}|term|leader|follower|became|vot
     [-,:=(){}\\[\\]'.?]|\n| | | )";
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 500, ..seeded() })]
+    #![proptest_config(ProptestConfig { cases: effort(32, 500), ..seeded() })]
 
     #[test]
     fn events_stay_within_their_log(text in proptest::string::string_regex(&format!("{PIECES}{{0,40}}")).unwrap()) {

@@ -284,6 +284,7 @@ mod damaged {
     use super::*;
     use proptest::prelude::*;
     use std::sync::OnceLock;
+    use test_effort::effort;
 
     fn original() -> &'static Run {
         static ORIGINAL: OnceLock<Run> = OnceLock::new();
@@ -309,7 +310,7 @@ mod damaged {
     }
 
     proptest! {
-        #![proptest_config(ProptestConfig::with_cases(300))]
+        #![proptest_config(ProptestConfig::with_cases(effort(32, 300)))]
 
         #[test]
         fn links_never_panic(place in 0.0..1.0_f64, bit in 0..6_u32, cut in 0.0..1.0_f64) {

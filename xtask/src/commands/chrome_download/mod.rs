@@ -1,0 +1,133 @@
+//! Downloads Chrome and chromedriver from Google's Chrome for Testing into the tool cache.
+//!
+//! curl or wget makes the requests: they know the system's certificates and proxies, and a library
+//! for HTTPS would slow the first build of every command.
+
+#[cfg(all(test, target_os = "linux"))]
+mod tests;
+
+use super::archive;
+use crate::browser::chrome::{self, Download, platform};
+use crate::build_env::{find_on_path, tools_folder};
+use crate::child::run;
+use crate::consent::Consent;
+use crate::error::{TaskError, cannot};
+use crate::files::{empty, lock, read, remove};
+use serde_json::Value;
+use std::env;
+use std::fs::{self, File};
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+
+/// The site with the indexes of all builds. `RAFTBANK_CHROME_MIRROR` names another.
+const SITE: &str = "https://googlechromelabs.github.io/chrome-for-testing";
+
+/// The seconds without progress after which a download is given up.
+const STALL_LIMIT: &str = "30";
+
+#[derive(Debug, thiserror::Error)]
+pub enum DownloadError {
+    #[error(transparent)]
+    Task(#[from] TaskError),
+    #[error("nothing was downloaded. To allow it, repeat the command with --yes")]
+    Declined,
+    #[error("a download needs curl or wget, and neither is on PATH")]
+    NoClient,
+    #[error("{url} is no index of Chrome for Testing: {source}")]
+    NoIndex { url: String, source: serde_json::Error },
+    #[error("Chrome for Testing has no {} for {}", .0, platform())]
+    NoBuild(String),
+    #[error("{url} does not hold {}", program.display())]
+    WrongArchive { url: String, program: PathBuf },
+    #[error("{} does not tell its version. Start it by hand: it may lack a library", .0.display())]
+    NoVersion(PathBuf),
+}
+
+/// Offers to download a driver, and also a browser if there is none.
+pub fn offer(consent: Consent) -> Result<(), DownloadError> {
+    offer_from(env::var("RAFTBANK_CHROME_MIRROR").as_deref().unwrap_or(SITE), consent)
+}
+
+fn offer_from(site: &str, consent: Consent) -> Result<(), DownloadError> {
+    let site = site.trim_end_matches('/');
+    let tools = tools_folder()?;
+    let browser = chrome::find_browser()?;
+    match &browser {
+        Some(browser) => println!("The tests need a driver for {}.", browser.display()),
+        None => println!("The tests need Chrome with its driver (about 200 MB)."),
+    }
+    if !consent.allows(&format!("Download it from {site} into {}?", tools.display())) {
+        return Err(DownloadError::Declined);
+    }
+    let browser = browser.map_or_else(|| install(Download::Browser, site, &tools), Ok)?;
+    if chrome::find_driver(Some(&browser))?.is_none() {
+        let milestone = chrome::milestone_of_browser(&browser);
+        let milestone = milestone.ok_or(DownloadError::NoVersion(browser))?;
+        install(Download::Driver { milestone }, site, &tools)?;
+    }
+    Ok(())
+}
+
+/// Downloads an archive, unpacks it in the tool cache, and returns its program.
+fn install(download: Download, site: &str, tools: &Path) -> Result<PathBuf, DownloadError> {
+    // Another command may be fetching the same archive.
+    let home = tools.join(download.name());
+    fs::create_dir_all(tools).map_err(cannot("create", tools))?;
+    let _lock = lock(&home.with_extension("lock"))?;
+    if let Some(program) = download.find_in(tools) {
+        return Ok(program);
+    }
+
+    // The work is done in another folder, so that an interruption leaves no half of a browser.
+    let work = home.with_extension("download");
+    empty(&work)?;
+    let url = archive_url(download, site, &work)?;
+    println!("Fetching {url} into {} (once).", home.display());
+    let packed = work.join("archive.zip");
+    let unpacked = work.join("files");
+    fetch(&url, &packed)?;
+    archive::unpack(&packed, &unpacked)?;
+    if !unpacked.join(download.program()).is_file() {
+        return Err(DownloadError::WrongArchive { url, program: download.program() });
+    }
+    remove(&home)?;
+    fs::rename(&unpacked, &home).map_err(cannot("write", &home))?;
+    remove(&work)?;
+    Ok(home.join(download.program()))
+}
+
+/// Looks up this machine's archive in the site's index, which it saves in the folder `work`.
+fn archive_url(download: Download, site: &str, work: &Path) -> Result<String, DownloadError> {
+    let (index, pointer) = match download {
+        Download::Browser => {
+            ("last-known-good-versions", "/channels/Stable/downloads/chrome".to_owned())
+        }
+        Download::Driver { milestone } => (
+            "latest-versions-per-milestone",
+            format!("/milestones/{milestone}/downloads/chromedriver"),
+        ),
+    };
+    let url = format!("{site}/{index}-with-downloads.json");
+    let file = work.join("index.json");
+    fetch(&url, &file)?;
+    let index: Value = serde_json::from_slice(&read(&file)?)
+        .map_err(|source| DownloadError::NoIndex { url, source })?;
+    let mut builds = index.pointer(&pointer).and_then(Value::as_array).into_iter().flatten();
+    let build = builds.find(|build| build["platform"] == platform());
+    let url = build.and_then(|build| build["url"].as_str());
+    url.map(str::to_owned).ok_or_else(|| DownloadError::NoBuild(download.name()))
+}
+
+fn fetch(url: &str, file: &Path) -> Result<(), DownloadError> {
+    let mut client;
+    if let Some(curl) = find_on_path("curl") {
+        client = Command::new(curl);
+        client.args(["--fail", "--location", "--progress-bar"]);
+        client.args(["--connect-timeout", STALL_LIMIT, "--speed-time", STALL_LIMIT]);
+    } else {
+        client = Command::new(find_on_path("wget").ok_or(DownloadError::NoClient)?);
+        client.args(["--no-verbose", "--tries=1", "--output-document=-", "--timeout", STALL_LIMIT]);
+    }
+    let output = File::create(file).map_err(cannot("create", file))?;
+    Ok(run(client.args(["--", url]).stdin(Stdio::null()).stdout(output))?)
+}

@@ -1,0 +1,61 @@
+//! How a step of the test command ended, and what that means for the command.
+
+use crate::error::{Result, TaskError};
+use std::fmt;
+
+/// The end of one step.
+#[derive(Debug, PartialEq, Eq)]
+pub enum Outcome {
+    Passed,
+    Failed(String),
+    /// It needs the result of this earlier step, which has none.
+    Blocked(&'static str),
+    /// It needs programs that the user must install. Each text says how.
+    MissingPrograms(Vec<&'static str>),
+    /// It needs an earlier release, and this copy of the sources, such as a ZIP file, has none.
+    NoHistory,
+}
+
+impl Outcome {
+    pub fn of(result: Result<()>) -> Self {
+        match result {
+            Ok(()) => Self::Passed,
+            Err(TaskError::MissingPrograms(advice)) => Self::MissingPrograms(advice),
+            Err(TaskError::NoHistory(_)) => Self::NoHistory,
+            Err(reason) => Self::Failed(reason.to_string()),
+        }
+    }
+
+    /// Returns the outcome of a step that needs this one, which is called `name`, unless it can run.
+    pub fn of_dependent(&self, name: &'static str) -> Option<Self> {
+        match self {
+            Self::Passed => None,
+            Self::NoHistory => Some(Self::NoHistory),
+            _ => Some(Self::Blocked(name)),
+        }
+    }
+
+    /// Whether the command fails. A missing history is the one thing that the user cannot mend.
+    pub fn is_failure(&self) -> bool {
+        !matches!(self, Self::Passed | Self::NoHistory)
+    }
+
+    /// Returns the advice on the programs that the step lacked.
+    pub fn missing_programs(&self) -> &[&'static str] {
+        if let Self::MissingPrograms(advice) = self { advice } else { &[] }
+    }
+}
+
+impl fmt::Display for Outcome {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Passed => write!(f, "passed"),
+            Self::Failed(reason) => write!(f, "FAILED: {reason}"),
+            Self::Blocked(earlier) => write!(f, "skipped, because it needs {earlier}"),
+            Self::MissingPrograms(_) => write!(f, "NOT RUN, because a program is missing"),
+            Self::NoHistory => {
+                write!(f, "NOT RUN, because git finds no earlier release in this copy")
+            }
+        }
+    }
+}
