@@ -12,8 +12,16 @@ permissions:
 jobs:
   explore:
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 300
     steps:
       - uses: actions/checkout@v7
       - run: rustup toolchain install 1.95 && rustup default 1.95
       - run: cargo xtask test --explore --yes
+
+  advisories:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v7
+      - run: cargo install --locked cargo-audit
+      - run: cargo audit && cargo audit --file xtask/bindgen/Cargo.lock

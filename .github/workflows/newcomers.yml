@@ -12,8 +12,12 @@ permissions:
 
 jobs:
   linux:
+    # A teacher's fork only publishes.
+    if: github.event_name != 'push' || !github.event.repository.fork
     runs-on: ubuntu-24.04
     timeout-minutes: 60
+    env:
+      CHROME: google-chrome # The runner's Chromium is a snapshot build.
     steps:
       - uses: actions/checkout@v7
       - run: rustup toolchain install stable && rustup default stable
@@ -21,6 +25,7 @@ jobs:
       - run: cargo xtask build
 
   other-systems:
+    if: github.event_name != 'push' || !github.event.repository.fork
     strategy:
       fail-fast: false
       matrix:

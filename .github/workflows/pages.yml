@@ -2,6 +2,8 @@
 name: Pages
 
 on:
+  push:
+    branches: [main]
   workflow_dispatch:
   workflow_run:
     workflows: [Test]
@@ -11,15 +13,15 @@ on:
 permissions:
   contents: read
 
-concurrency:
-  group: pages
-
 jobs:
   publish:
-    # By hand, or after the tests of a push. A pull request's branch can be named main too.
+    # By hand, on a push to a fork, or after the tests of a push. A pull request's branch can be named main too.
     if: >-
       github.event_name == 'workflow_dispatch' ||
-      github.event.workflow_run.conclusion == 'success' && github.event.workflow_run.event == 'push'
+      github.event.repository.fork && github.event_name == 'push' ||
+      !github.event.repository.fork && github.event.workflow_run.conclusion == 'success' && github.event.workflow_run.event == 'push'
+    # On the job, so that a run that is skipped cannot replace one that waits.
+    concurrency: pages
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     permissions:
