@@ -184,7 +184,7 @@ async fn expect_homework_grade(page: &Page, link: &str) {
 async fn expect_item(page: &Page, list: &Locator<'_>, title: &str, status: &str) {
     page.wait_until(&format!("{list} shows '{status}' for {title}"), async || {
         let items = list.any("listitem").texts().await;
-        items.iter().any(|item| item.contains(title) && item.contains(status))
+        items.iter().any(|row| row.contains(title) && row.contains(status))
     })
     .await;
 }
