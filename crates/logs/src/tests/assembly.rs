@@ -4,6 +4,7 @@
 use super::*;
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed};
+use test_effort::effort;
 
 fn analyze(files: &[(&str, &str)]) -> Analysis {
     let mut set = FileSet::new(&Options::default());
@@ -313,7 +314,7 @@ fn any_line() -> impl Strategy<Value = String> {
 }
 
 proptest! {
-    #![proptest_config(Config { rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..Config::default() })]
+    #![proptest_config(Config { rng_seed: RngSeed::Fixed(1), failure_persistence: None, cases: effort(32, 256), ..Config::default() })]
 
     #[test]
     fn any_lines_make_one_timeline(files in prop::collection::vec(prop::collection::vec(any_line(), 1..40), 1..4)) {

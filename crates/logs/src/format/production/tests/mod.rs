@@ -13,6 +13,7 @@ use crate::context::Format;
 use crate::{Examination, Outcome};
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed};
+use test_effort::effort;
 
 #[test]
 fn students_lines_are_left_to_other_formats() {
@@ -101,7 +102,7 @@ fn any_line() -> impl Strategy<Value = String> {
 }
 
 proptest! {
-    #![proptest_config(Config { rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..Config::default() })]
+    #![proptest_config(Config { rng_seed: RngSeed::Fixed(1), failure_persistence: None, cases: effort(32, 256), ..Config::default() })]
 
     #[test]
     fn arbitrary_lines_are_parsed_and_checked(lines in prop::collection::vec(any_line(), 1..12)) {
