@@ -48,10 +48,13 @@ pub fn build(build_env: &BuildEnv, site: &Path) -> Result<()> {
     empty(&book)?;
     let (summary, files) = contents(|name| read_text(&build_env.root.join(name)))?;
     for name in files {
-        let file = book.join("src").join(published_name(&name));
+        let file = book.join("src").join(&name);
         copy(&build_env.root.join(&name), &file)?;
         if name.ends_with(".md") {
             write(&file, published_page(&name, &read_text(&file)?).as_bytes())?;
+        } else if published_name(&name) != name {
+            // The first copy stays, at the address that earlier releases gave it.
+            copy(&file, &book.join("src").join(published_name(&name)))?;
         }
     }
     write(&book.join("src").join("SUMMARY.md"), summary.as_bytes())?;

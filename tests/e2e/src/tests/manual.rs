@@ -1,7 +1,7 @@
 //! Tests that Help links to the manual if the site has one, that the manual's own links resolve,
 //! that its script runs, and that About links to the licence notices.
 
-use super::hosting::{copy, copy_built_page};
+use super::hosting::copy_built_page;
 use e2e::Page;
 use raftbank_host::{Server, Site};
 use serde_json::json;
@@ -63,14 +63,11 @@ pub async fn about_leads_to_the_licence_notices(page: &Page) {
 }
 
 pub async fn the_manual_opens_a_lesson_in_the_page_beside_it(page: &Page) {
-    let host = tempfile::tempdir().expect("the temporary folder is writable");
-    copy(&crate::built_page(), &host.path().join("course"));
-    let server = Server::local(Site::folder(host.path())).expect("some port is free");
-    let guide = format!("{}course/manual/docs/teacher.html", server.address());
-    page.client().goto(&guide).await.expect("the guide loads");
+    page.go(&format!("{}manual/docs/teacher.html", page.address())).await;
     page.main().find("link", "Challenge: Stop the bank").click().await;
-    page.sidebar().shows("Stop the bank").await;
-    assert_eq!(page.run("return location.pathname", vec![]).await, "/course/");
+    page.sidebar().shows("Six links connect four servers.").await;
+    let expected = format!("{}#lesson=stop_the_bank", page.address());
+    assert_eq!(page.run("return location.href", vec![]).await, expected);
 }
 
 pub async fn help_leads_to_the_manual(page: &Page) {
