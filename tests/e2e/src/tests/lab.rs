@@ -187,12 +187,8 @@ pub async fn back_and_forward_stay_on_the_site(page: &Page) {
     page.button("Learn").click().await;
     learn.named("Take the tour").click().await;
     sidebar.named("Step 1 of").appears().await;
-    page.wait_until("the second step", async || {
-        page.run("document.querySelector('.sidebar .footer .button:last-child').click()", vec![])
-            .await;
-        sidebar.named("Step 2 of").exists().await
-    })
-    .await;
+    sidebar.button("Skip").click().await;
+    sidebar.named("Step 2 of").appears().await;
     page.open_from_menu("Log lab").await;
     page.region("Logs").button("Figure 7").click().await;
 

@@ -108,6 +108,7 @@ pub async fn the_tour_fits_a_phone(page: &Page) {
         sidebar.named(&name).appears().await;
         page.wait_until(&format!("{name} is over"), async || {
             page.tap(ADVANCE).await;
+            page.settle().await;
             !sidebar.named(&name).exists().await
         })
         .await;
