@@ -44,6 +44,9 @@ pub fn check(build_env: &mut BuildEnv, only: &[String]) -> Result<()> {
         command.args(["--baseline-rev", BASELINE, "--default-features"]);
         // Otherwise a step from 0.5 to 0.6 would allow every break.
         command.args(["--release-type", "minor"]);
+        // The tool has a target folder for each crate and version, and would compile the same
+        // dependencies in each.
+        command.env("CARGO_BUILD_BUILD_DIR", build_env.work("semver"));
         if let Err(reason) = run(&mut command) {
             eprintln!("{reason}");
             failed.push(name);
