@@ -104,7 +104,9 @@ fn every_command_and_flag_from_release_0_4_on_still_exists() {
         let mut count = 0;
         for section in sections {
             let (command, help) = section.split_once(' ').unwrap();
-            count += compare_help(release, &format!("{command} --help"), &flag_rows(help));
+            // The help of 0.4.0 is not wrapped and has no examples, so all its rows are compared.
+            let rows = if release == "46b5c647" { help.to_owned() } else { flag_rows(help) };
+            count += compare_help(release, &format!("{command} --help"), &rows);
         }
         assert!(count > 60, "only {count} flags of {release} were read");
     }
