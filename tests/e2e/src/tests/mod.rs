@@ -74,7 +74,7 @@ pub enum Mark {
     Firefox,
     /// It also runs in WebKit, which cannot resolve a host name for plain HTTP either.
     WebKit,
-    /// It needs the page of release 0.4.0, so it is ignored except in `cargo xtask test --release`.
+    /// The test needs the page of release 0.4.0, so only `cargo xtask test --release` runs it.
     OldRelease,
 }
 

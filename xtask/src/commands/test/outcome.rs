@@ -1,4 +1,4 @@
-//! How a step of the test command ended, and what that means for the command.
+//! The outcome of a step of the test command, and its effect on that command.
 
 use crate::error::{Result, TaskError};
 use std::fmt;
@@ -8,11 +8,11 @@ use std::fmt;
 pub enum Outcome {
     Passed,
     Failed(String),
-    /// It needs the result of this earlier step, which has none.
+    /// The step needs the result of this earlier step, which has none.
     Blocked(&'static str),
-    /// It needs programs that the user must install. Each text says how.
+    /// The step needs programs that the user must install. Each text says how.
     MissingPrograms(Vec<&'static str>),
-    /// It needs an earlier release, and this copy of the sources, such as a ZIP file, has none.
+    /// The step needs an earlier release, and this copy of the sources, such as a ZIP file, has none.
     NoHistory,
 }
 
