@@ -17,6 +17,7 @@ impl Controller {
     /// Starts the attack that is on offer. The last one takes place in a bank of its own.
     pub(super) fn begin_next_attack(&mut self) {
         self.finish_seek();
+        self.play(true);
         let Some(setting) = self.attack_setting() else { return };
         let run = &mut self.session.run;
         let Some((history, campaign)) = run.attacks.press_next(&run.branches, setting) else {
@@ -28,6 +29,7 @@ impl Controller {
         self.show_imported(history, imported);
         self.session.run.attacks = campaign;
         self.skip_announcements();
+        self.play(true);
     }
 
     /// Takes the step of a prepared attack that is due, and updates the score.

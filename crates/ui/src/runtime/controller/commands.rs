@@ -1,18 +1,20 @@
 //! Routes each [`Command`] to the code that executes it.
 //!
-//! Commands fall into four groups: the view, playback, the run, and navigation. A group's function
-//! executes its own commands, and returns any other for the next group. What is left at the end
-//! needs a browser, and goes back to the driver.
+//! One match lists every command, so a command without a handler does not compile. The few that
+//! need a browser go back to the driver as a [`BrowserRequest`].
 
 use super::{Controller, Effect};
 use crate::features::lesson::player::PlaybackRequest;
 use crate::features::timeline::Speed;
 use crate::features::workspace::axis::AxisCommand;
 use crate::features::workspace::{Tab, WorkspaceCommand};
-use crate::model::command::{Command, CompareCommand, SearchCommand};
+use crate::model::command::{Command, CompareCommand, Download, SearchCommand};
+use crate::model::hand_in::Delivery;
 use crate::model::selection::Panel;
+use crate::model::share_options::ShareEdit;
 use crate::model::strip::StripCommand;
 use crate::model::tamper::TamperCommand;
+use crate::model::workspace::Query;
 use crate::platform::address::{CHANGE, GRADE, RACE, Tool};
 
 /// The driver's next step after a command.
@@ -23,8 +25,25 @@ pub(crate) enum Sequel {
     RefreshTimeViews,
     /// Dispatch these commands in order. Each of them has a sequel of its own.
     Commands(Vec<Command>),
-    /// Execute this command, which needs a browser.
-    ForBrowser(Command),
+    ForBrowser(BrowserRequest),
+}
+
+/// A [`Command`] that only a browser can execute.
+#[derive(Debug)]
+pub(crate) enum BrowserRequest {
+    ChooseFile,
+    ChooseBankFile,
+    Import(String),
+    Download(Download),
+    EditShare(ShareEdit),
+    CopyShared,
+    SendLink,
+    Deliver(Delivery),
+    StartSearch,
+    FollowAddress,
+    Reload,
+    LoadNewVersion,
+    SaveForReload,
 }
 
 impl Controller {
@@ -40,44 +59,25 @@ impl Controller {
         self.uncover_sheet(&command);
         self.uncover_cluster(&command);
 
-        match command {
-            Command::All(commands) => Sequel::Commands(commands),
-            Command::Press(shortcut, server) => match self.command_for(shortcut, server) {
-                Some(command) => Sequel::Commands(vec![command]),
-                None => Sequel::Refresh,
-            },
-            Command::NextAttack => {
-                self.begin_next_attack();
-                Sequel::Commands(vec![Command::Play(true)])
-            }
-            // Panning sends many commands, and affects only the open views.
-            Command::Dock(command @ WorkspaceCommand::Axis(AxisCommand::Show(_))) => {
-                self.workspace_command(command);
-                Sequel::RefreshTimeViews
-            }
-            Command::Return => {
-                self.leave(was_racing);
-                Sequel::Refresh
-            }
-            _ => self.route(command).map_or(Sequel::Refresh, Sequel::ForBrowser),
-        }
+        self.route(command, was_racing)
     }
 
-    /// Offers a command to each group. Returns it if none has executed it.
-    fn route(&mut self, command: Command) -> Option<Command> {
-        let command = self.view_command(command)?;
-        let command = self.playback_command(command)?;
-        let command = self.run_command(command)?;
-        self.navigation_command(command)
-    }
-
-    /// Executes a command that changes what is selected, open or laid out.
-    fn view_command(&mut self, command: Command) -> Option<Command> {
+    fn route(&mut self, command: Command, was_racing: bool) -> Sequel {
+        use {BrowserRequest as Request, Sequel::ForBrowser};
         let state = &mut self.screen.state;
         match command {
+            // These stand for other commands.
+            Command::All(commands) => return Sequel::Commands(commands),
+            Command::Press(shortcut, server) => {
+                if let Some(command) = self.command_for(shortcut, server) {
+                    return Sequel::Commands(vec![command]);
+                }
+            }
             // The driver has already turned the gesture into a selection or into actions.
             Command::Stage(_) => {}
-            // Escape closes the Tamper panel as its own button does.
+
+            // These change what is selected, open or laid out. Escape closes the Tamper panel as
+            // its own button does.
             Command::Select(None) if state.tampering.is_some() => self.tamper(TamperCommand::Close),
             Command::Select(selection) => self.select(selection),
             Command::Pay(client) => state.look.paying = client,
@@ -85,14 +85,12 @@ impl Controller {
             Command::Blocks(index) => state.blocks_to = index,
             Command::Why(question) => state.why = question,
             Command::Explain(is_shown) => state.is_explaining = is_shown,
-            Command::Work(is_open) => {
-                state.look.workspace = is_open;
-                // These two panels would cover the workspace.
-                state.look.panel.take_if(|panel| matches!(panel, Panel::Learn | Panel::Menu));
-            }
-            Command::SearchLog(query) => {
-                state.dock.query = query;
-                self.workspace_command(WorkspaceCommand::Open(Tab::Log));
+            Command::Work(is_open) => self.show_workspace(is_open),
+            Command::SearchLog(query) => self.search_log(query),
+            // Panning sends many commands, and affects only the open views.
+            Command::Dock(command @ WorkspaceCommand::Axis(AxisCommand::Show(_))) => {
+                self.workspace_command(command);
+                return Sequel::RefreshTimeViews;
             }
             Command::Dock(command) => self.workspace_command(command),
             Command::Strip(command) => self.strip_command(command),
@@ -104,42 +102,26 @@ impl Controller {
             Command::Display(display) => self.set_display(display),
             Command::Print(is_printing) => self.screen.is_printing = is_printing,
             Command::Resized => self.measure_window(),
-            _ => return Some(command),
-        }
-        None
-    }
 
-    /// Executes a command that moves through time, or changes how fast it passes.
-    fn playback_command(&mut self, command: Command) -> Option<Command> {
-        match command {
-            Command::Play(true) => match self.resume_lesson() {
-                PlaybackRequest::Stay => self.play(true),
-                request => self.apply_request(request),
-            },
+            // These move through time, or change how fast it passes.
+            Command::Play(true) => self.resume(),
             Command::Play(false) => self.play(false),
             Command::Step => self.step_to_next_event(),
             Command::Beat => self.play_to_next_event(),
             Command::Speed(index) => self.set_speed(Speed::fixed(index)),
             Command::SlowDown(is_on) => self.set_auto_speed(is_on),
             Command::Travel(travel) => self.travel(travel),
-            Command::Jump(event) => {
-                self.seek_to_event(event);
-                self.effects.push_back(Effect::ScrollToCluster);
-            }
-            _ => return Some(command),
-        }
-        None
-    }
+            Command::Jump(event) => self.jump_to_event(event),
 
-    /// Executes a command that changes the run, or replaces it.
-    fn run_command(&mut self, command: Command) -> Option<Command> {
-        match command {
+            // These change the run, or replace it.
             Command::Act(action) => self.act(action),
+            Command::NextAttack => self.begin_next_attack(),
             Command::Configure(config) => self.configure(*config),
             Command::Rejoin(server) => self.rejoin(server),
             Command::Tamper(command) => self.tamper(command),
             Command::PlayLogs(start) => self.play_logs(*start),
             Command::Abandon => self.cancel_loading(),
+            Command::Return => self.leave(was_racing),
             Command::Reset { .. }
             | Command::ResetWith(_)
             | Command::Rules(_)
@@ -148,14 +130,8 @@ impl Controller {
             | Command::StartAnew
             | Command::KeepAgain
             | Command::Banks(_) => self.execute_in_session(&command),
-            _ => return Some(command),
-        }
-        None
-    }
 
-    /// Executes a command of a panel, a tool, a lesson, Compare or *Find a failure*.
-    fn navigation_command(&mut self, command: Command) -> Option<Command> {
-        match command {
+            // These belong to a panel, a tool, a lesson, Compare or *Find a failure*.
             Command::Show(Some(Panel::HandIn)) => self.open_hand_in(),
             Command::HandIn(command) => self.hand_in_command(command),
             Command::Show(panel) => {
@@ -169,10 +145,8 @@ impl Controller {
                 self.show_tool(Some(Tool::Change(script.unwrap_or(CHANGE.into()))));
             }
             Command::Lab(exercise) => self.open_lab(exercise),
-            Command::Learn => match self.screen.state.look.panel {
-                Some(Panel::Learn) => self.screen.state.look.panel = None,
-                _ => self.open_learn(),
-            },
+            Command::Learn if state.look.panel == Some(Panel::Learn) => state.look.panel = None,
+            Command::Learn => self.open_learn(),
             Command::Lesson(name) => self.begin_lesson(name),
             Command::Scenario(text) => self.begin_scenario(&text, 0),
             Command::Story(command) => self.lesson_command(command),
@@ -181,9 +155,48 @@ impl Controller {
             Command::Search(SearchCommand::Open(tab)) => self.open_search_tab(tab),
             Command::Search(SearchCommand::Watch) => self.watch_search_result(),
             Command::Search(SearchCommand::Close) => self.close_search(),
-            _ => return Some(command),
+
+            // These need a browser.
+            Command::Search(SearchCommand::Start) => return ForBrowser(Request::StartSearch),
+            Command::ChooseFile => return ForBrowser(Request::ChooseFile),
+            Command::ChooseBankFile => return ForBrowser(Request::ChooseBankFile),
+            Command::Import(text) => return ForBrowser(Request::Import(text)),
+            Command::Download(download) => return ForBrowser(Request::Download(download)),
+            Command::EditShare(edit) => return ForBrowser(Request::EditShare(edit)),
+            Command::CopyShared => return ForBrowser(Request::CopyShared),
+            Command::SendLink => return ForBrowser(Request::SendLink),
+            Command::Deliver(delivery) => return ForBrowser(Request::Deliver(delivery)),
+            Command::AddressChanged => return ForBrowser(Request::FollowAddress),
+            Command::Reload => return ForBrowser(Request::Reload),
+            Command::LoadNewVersion => return ForBrowser(Request::LoadNewVersion),
+            Command::Leave => return ForBrowser(Request::SaveForReload),
         }
-        None
+        Sequel::Refresh
+    }
+
+    fn show_workspace(&mut self, is_open: bool) {
+        let view_state = &mut self.screen.state.look;
+        view_state.workspace = is_open;
+        // These two panels would cover the workspace.
+        view_state.panel.take_if(|panel| matches!(panel, Panel::Learn | Panel::Menu));
+    }
+
+    fn search_log(&mut self, query: Query) {
+        self.screen.state.dock.query = query;
+        self.workspace_command(WorkspaceCommand::Open(Tab::Log));
+    }
+
+    /// Plays the run, or the step of a lesson that is waiting.
+    fn resume(&mut self) {
+        match self.resume_lesson() {
+            PlaybackRequest::Stay => self.play(true),
+            request => self.apply_request(request),
+        }
+    }
+
+    fn jump_to_event(&mut self, event: u64) {
+        self.seek_to_event(event);
+        self.effects.push_back(Effect::ScrollToCluster);
     }
 }
 

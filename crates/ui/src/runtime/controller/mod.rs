@@ -35,6 +35,7 @@ mod lesson_loader;
 mod navigation;
 mod platform;
 mod playback;
+mod reload;
 mod screen;
 mod script;
 mod search;
@@ -49,9 +50,10 @@ mod tour;
 mod view_models;
 mod workspace;
 
-pub(crate) use commands::Sequel;
+pub(crate) use commands::{BrowserRequest, Sequel};
 pub(crate) use lesson_loader::Start;
 pub(crate) use platform::{Effect, Platform};
+pub(crate) use reload::SavedScreen;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use {playback::FAST_FORWARD_WORK_MS, screen::Drawn};
 

@@ -2,9 +2,9 @@
 
 use super::{Driver, Runtime};
 use crate::features::sidebar::rescue;
-use crate::model::command::{Command, SearchCommand};
+use crate::model::command::Command;
 use crate::platform::browser;
-use crate::runtime::controller::Sequel;
+use crate::runtime::controller::{BrowserRequest, Sequel};
 
 impl Driver {
     pub(super) fn dispatch(&mut self, command: Command, runtime: &Runtime) {
@@ -27,35 +27,37 @@ impl Driver {
                 return commands.into_iter().for_each(|command| self.dispatch(command, runtime));
             }
             // The page is going away, so nothing is drawn.
-            Sequel::ForBrowser(Command::Leave) => return self.save_for_reload(),
-            Sequel::ForBrowser(command) => self.browser_command(command, runtime),
+            Sequel::ForBrowser(request @ BrowserRequest::SaveForReload) => {
+                return self.carry_out(request, runtime);
+            }
+            Sequel::ForBrowser(request) => self.carry_out(request, runtime),
         }
         self.carry_out_effects(runtime);
         self.sync_sharing(runtime);
         self.redraw();
     }
 
-    fn browser_command(&mut self, command: Command, runtime: &Runtime) {
-        match command {
-            Command::ChooseFile => {
+    fn carry_out(&mut self, request: BrowserRequest, runtime: &Runtime) {
+        match request {
+            BrowserRequest::ChooseFile => {
                 let runtime = runtime.clone();
                 browser::choose_file(move |bytes| runtime.open_file(&bytes));
             }
-            Command::ChooseBankFile => {
+            BrowserRequest::ChooseBankFile => {
                 let runtime = runtime.clone();
                 browser::choose_file(move |bytes| runtime.open_bank_file(&bytes));
             }
-            Command::Import(text) => self.import(&text, runtime),
-            Command::Download(download) => self.download(&download, runtime),
-            Command::EditShare(edit) => self.edit_share(edit, runtime),
-            Command::CopyShared => self.copy_shared(runtime),
-            Command::SendLink => self.send_link(),
-            Command::Deliver(delivery) => self.deliver(delivery, runtime),
-            Command::Search(SearchCommand::Start) => self.start_search(runtime),
-            Command::AddressChanged => self.address_changed(runtime),
-            Command::Reload => browser::reload(),
-            Command::LoadNewVersion => browser::dispatch_event(browser::LOAD_NEW_VERSION),
-            _ => unreachable!("the controller executes every other command"),
+            BrowserRequest::Import(text) => self.import(&text, runtime),
+            BrowserRequest::Download(download) => self.download(&download, runtime),
+            BrowserRequest::EditShare(edit) => self.edit_share(edit, runtime),
+            BrowserRequest::CopyShared => self.copy_shared(runtime),
+            BrowserRequest::SendLink => self.send_link(),
+            BrowserRequest::Deliver(delivery) => self.deliver(delivery, runtime),
+            BrowserRequest::StartSearch => self.start_search(runtime),
+            BrowserRequest::FollowAddress => self.address_changed(runtime),
+            BrowserRequest::Reload => browser::reload(),
+            BrowserRequest::LoadNewVersion => browser::dispatch_event(browser::LOAD_NEW_VERSION),
+            BrowserRequest::SaveForReload => self.save_for_reload(),
         }
     }
 }

@@ -7,15 +7,14 @@
 //! so a new visit begins a new list.
 
 use super::{Driver, Runtime, open_run};
-use crate::features::attacks::Campaign;
 use crate::features::compare::CompareOptions;
 use crate::features::sidebar::imported_run::Origin;
 use crate::features::sidebar::recovery::{self, Faults};
 use crate::platform::address::{COMPARE, LinkTarget};
 use crate::platform::browser;
+use crate::runtime::controller::SavedScreen;
 use crate::runtime::session::OpenMode;
 use raftbank_input::Fragment;
-use serde::{Deserialize, Serialize};
 
 const KEY: &str = "raftbank-on-screen";
 
@@ -29,67 +28,28 @@ const FAULTS_KEY: &str = "raftbank-faults";
 
 const ATTACKS_KEY: &str = "raftbank-attacks";
 
-/// The stored form of the run on screen.
-#[derive(Serialize, Deserialize)]
-enum SavedScreen {
-    /// A run, as JSON.
-    Run(String),
-    /// A run that was started from the Log lab, as JSON.
-    LabRun(String),
-    /// A scenario's text, and the current step.
-    #[serde(rename = "Story")]
-    Lesson(String, usize),
-    /// The tour's text, the current step, and the visitor's run in it as JSON.
-    Tour(String, usize, String),
-}
-
 impl Driver {
     /// Stores the run that is on screen, unless it is the user's own bank.
     pub(super) fn save_for_reload(&self) {
         self.save_faults();
-        self.save_attacks();
-        let run = &self.controller.session.run;
+        if let Some(note) = self.controller.attacks_note() {
+            browser::tab_storage_set(ATTACKS_KEY, &note);
+        }
         browser::tab_storage_remove(LESSON_KEY);
-        let saved = match (&run.script.reader, &run.imported) {
-            // Somebody else's work must not come back as a lesson that this user has finished.
-            (Some(reader), _) if reader.is_reviewing() => return browser::tab_storage_remove(KEY),
-            (Some(reader), _) => {
-                let name = reader.source().course().map_or("", |entry| entry.name);
-                browser::tab_storage_set(LESSON_KEY, name);
-                let (text, step) = (reader.text.to_string(), reader.step_index());
-                match self.controller.tour_bank() {
-                    Some(run) => SavedScreen::Tour(text, step, run.to_json()),
-                    None => SavedScreen::Lesson(text, step),
-                }
-            }
-            (None, Some(imported)) if imported.origin == Origin::Lab => {
-                SavedScreen::LabRun(self.controller.run_for_export().to_json())
-            }
-            (None, Some(_)) => SavedScreen::Run(self.controller.run_for_export().to_json()),
-            (None, None) => return browser::tab_storage_remove(KEY),
+        let Some(saved) = self.controller.saved_screen() else {
+            return browser::tab_storage_remove(KEY);
         };
+        if let Some(name) = self.controller.saved_lesson_name() {
+            browser::tab_storage_set(LESSON_KEY, name);
+        }
         if let Ok(text) = serde_json::to_string(&saved) {
             browser::tab_storage_set(KEY, &text);
         }
     }
 
-    /// Stores the attacks on the user's own bank, also while another run covers it.
-    fn save_attacks(&self) {
-        let own = self.controller.session.own_run();
-        if self.controller.session.can_save()
-            && let Some(note) = own.attacks.note(own.branches.live().history().tip())
-        {
-            browser::tab_storage_set(ATTACKS_KEY, &note);
-        }
-    }
-
-    /// Continues the list of attacks from before the reload. The own bank must be shown.
     pub(super) fn restore_attacks(&mut self) {
-        let note = browser::tab_storage_take(ATTACKS_KEY).unwrap_or_default();
-        if self.controller.session.saves_live_branch() {
-            self.controller.session.run.attacks =
-                Campaign::after_reload(&note, self.controller.simulation().world());
-        }
+        self.controller
+            .restore_attacks(&browser::tab_storage_take(ATTACKS_KEY).unwrap_or_default());
     }
 
     fn save_faults(&self) {

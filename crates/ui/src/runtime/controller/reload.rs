@@ -1,0 +1,62 @@
+//! Decides what a tab carries across a reload, beside the saved bank. The driver stores it.
+
+use super::Controller;
+use crate::features::attacks::Campaign;
+use crate::features::sidebar::imported_run::Origin;
+use serde::{Deserialize, Serialize};
+
+/// The stored form of the run on screen.
+#[derive(Serialize, Deserialize)]
+pub(crate) enum SavedScreen {
+    /// A run, as JSON.
+    Run(String),
+    /// A run that was started from the Log lab, as JSON.
+    LabRun(String),
+    /// A scenario's text, and the current step.
+    #[serde(rename = "Story")]
+    Lesson(String, usize),
+    /// The tour's text, the current step, and the visitor's run in it as JSON.
+    Tour(String, usize, String),
+}
+
+impl Controller {
+    /// Returns the run that is on screen, unless a reload is to open the user's own bank.
+    pub(crate) fn saved_screen(&self) -> Option<SavedScreen> {
+        let run = &self.session.run;
+        Some(match (&run.script.reader, &run.imported) {
+            // Somebody else's work must not come back as a lesson that this user has finished.
+            (Some(reader), _) if reader.is_reviewing() => return None,
+            (Some(reader), _) => {
+                let (text, step) = (reader.text.to_string(), reader.step_index());
+                match self.tour_bank() {
+                    Some(run) => SavedScreen::Tour(text, step, run.to_json()),
+                    None => SavedScreen::Lesson(text, step),
+                }
+            }
+            (None, Some(imported)) if imported.origin == Origin::Lab => {
+                SavedScreen::LabRun(self.run_for_export().to_json())
+            }
+            (None, Some(_)) => SavedScreen::Run(self.run_for_export().to_json()),
+            (None, None) => return None,
+        })
+    }
+
+    /// Returns the open lesson's name in the course. It is empty for any other lesson.
+    pub(crate) fn saved_lesson_name(&self) -> Option<&'static str> {
+        let reader = self.session.run.script.reader.as_ref()?;
+        Some(reader.source().course().map_or("", |entry| entry.name))
+    }
+
+    /// Writes down the attacks on the user's own bank, also while another run covers it.
+    pub(crate) fn attacks_note(&self) -> Option<String> {
+        let own = self.session.own_run();
+        own.attacks.note(own.branches.live().history().tip()).filter(|_| self.session.can_save())
+    }
+
+    /// Continues the list of attacks from before the reload. The own bank must be shown.
+    pub(crate) fn restore_attacks(&mut self, note: &str) {
+        if self.session.saves_live_branch() {
+            self.session.run.attacks = Campaign::after_reload(note, self.simulation().world());
+        }
+    }
+}
