@@ -14,7 +14,7 @@ use crate::features::compare::component::CompareSidebar;
 use crate::features::hand_in::component as hand_in;
 use crate::features::inspector::{InspectorView, in_lesson};
 use crate::features::search;
-use crate::features::settings::component::SettingsPanel;
+use crate::features::settings::component as settings;
 use crate::features::share::component as share;
 use crate::features::sidebar::component::{self, NarrationView};
 use crate::features::sidebar::{Footer, Tone};
@@ -81,8 +81,9 @@ fn content(page: &PageModel, send: &Callback<Command>, choose: &Callback<Option<
         Some(Panel::Help) => help::legend(&page.status, send),
         Some(Panel::About) => about::panel(send),
         Some(Panel::Glossary) => help::glossary(send),
-        Some(panel) => html! {
-            <SettingsPanel key={panel as usize} {panel} run={page.settings.clone()} config={page.config.clone()} {send} />
+        Some(_) => match &page.settings_view {
+            Some(view) => settings::panel(view, send),
+            None => Html::default(),
         },
         None => narration(page, send),
     }

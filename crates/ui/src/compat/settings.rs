@@ -5,7 +5,42 @@ pub use crate::features::settings::SettingsSummary as ThisRun;
 
 #[cfg(target_arch = "wasm32")]
 pub mod component {
-    pub use crate::features::settings::component::{Props, SettingsPanel};
+    use crate::features::settings::SettingsSummary;
+    use crate::features::settings::component::panel;
+    use crate::features::settings::draft::{Context, Draft};
+    use crate::model::command::Command;
+    use crate::model::selection::Panel;
+    use raftbank_sim::sim::Config;
+    use std::rc::Rc;
+    use yew::prelude::*;
+
+    #[derive(Properties, PartialEq)]
+    pub struct Props {
+        pub panel: Panel,
+        pub run: Rc<SettingsSummary>,
+        pub config: Rc<Config>,
+        pub send: Callback<Command>,
+    }
+
+    /// A Settings panel that keeps its own draft, and sends only the commands that change the bank.
+    #[component]
+    pub fn SettingsPanel(props: &Props) -> Html {
+        let draft = use_mut_ref(Draft::default);
+        let redraw = use_force_update();
+        let context = Context {
+            panel: props.panel,
+            run: (*props.run).clone(),
+            config: (*props.config).clone(),
+        };
+        let view = draft.borrow().view(&context);
+        let send = props.send.filter_reform(move |command| {
+            let Command::Settings(command) = command else { return Some(command) };
+            let change = draft.borrow_mut().execute(command, &context);
+            redraw.force_update();
+            change
+        });
+        panel(&view, &Callback::from(move |command| send.emit(command).unwrap_or_default()))
+    }
 }
 
 pub mod form {

@@ -7,10 +7,12 @@
 mod banks;
 mod compare;
 mod lesson;
+mod settings;
 
 pub(crate) use banks::{BankId, BanksCommand};
 pub(crate) use compare::CompareCommand;
 pub use lesson::LessonCommand;
+pub use settings::{Field, SettingsCommand};
 
 use super::selection::{Pane, Panel, Selection};
 use super::shortcuts::Shortcut;
@@ -163,6 +165,7 @@ pub enum Command {
     Resized,
     /// Prepares and makes the attack that *Your attacks* offers next.
     NextAttack,
+    Settings(SettingsCommand),
 }
 
 impl From<ToolRequest> for Command {

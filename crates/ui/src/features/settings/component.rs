@@ -2,20 +2,18 @@
 
 mod fields;
 
-use super::SettingsSummary;
-use super::form::{Errors, Form};
 use super::preset::Preset;
+use super::{SettingsSummary, SettingsView};
 use crate::features::sidebar::rules::missing;
-use crate::model::command::{Command, SearchCommand};
+use crate::model::command::{Command, SearchCommand, SettingsCommand};
 use crate::model::queries::rules::{demo_lesson, label, risk};
 use crate::model::selection::Panel;
 use crate::platform::browser;
 use crate::text::input;
-use crate::widgets::press::{on, press, value_of};
+use crate::widgets::press::{press, value_of};
 use crate::widgets::{Icon, choices, close_button};
 use raftbank_bank::base::{Rule, Rules};
-use raftbank_sim::sim::{Action, Chaos, Config, LoadRate};
-use std::rc::Rc;
+use raftbank_sim::sim::{Action, Chaos, LoadRate};
 use yew::prelude::*;
 
 /// The choices of load, in automatic payments per second.
@@ -32,30 +30,20 @@ const FAULTS: [(Chaos, &str); 4] = [
 /// The DOM id of a sub-panel's header.
 const HEAD_ID: &str = "settings-head";
 
-#[derive(Properties, PartialEq)]
-pub struct Props {
-    pub panel: Panel,
-    pub run: Rc<SettingsSummary>,
-    pub config: Rc<Config>,
-    pub send: Callback<Command>,
+/// Renders the open Settings panel.
+pub(crate) fn panel(view: &SettingsView, send: &Callback<Command>) -> Html {
+    match view {
+        SettingsView::Overview { run, presets, seed } => overview(run, presets, seed, send),
+        SettingsView::Rules(rules) => rules_view(*rules, send),
+        SettingsView::Form { panel, fields } => fields::view(*panel, fields, send),
+    }
 }
 
-/// One Settings panel. It is keyed by `panel`, so switching panels resets the form.
+/// Scrolls to a panel's header. The sidebar would stay scrolled down to the link that led there.
 #[component]
-pub fn SettingsPanel(props: &Props) -> Html {
-    let Props { panel, run, config, send } = props;
-    let seed = use_state(|| None::<String>);
-    let form = use_state(|| Form::of(config));
-    let errors = use_state(Errors::new);
-    // The sidebar would stay scrolled down to the link that led here, and hide the first switches.
+fn ScrollToHead() -> Html {
     use_effect_with((), |()| browser::scroll_into_view(HEAD_ID));
-    match panel {
-        Panel::Rules => rules_view(run.rules, send),
-        Panel::Members | Panel::Network | Panel::Timing => {
-            fields::view(*panel, &form, &errors, send)
-        }
-        _ => overview(run, config, &seed, send),
-    }
+    Html::default()
 }
 
 /// Renders a sub-panel's header: a back button, its name and a close button.
@@ -64,32 +52,24 @@ fn head(name: &'static str, send: &Callback<Command>) -> Html {
     html! {
         <p class="overline" id={HEAD_ID}>
             <button class="up" onclick={show(Some(Panel::ThisRun))}>{ Icon::Back.view() }{ "Settings" }</button>
-            <b>{ name }</b>
+            <b>{ name }</b><ScrollToHead key={name} />
             { close_button(show(None)) }
         </p>
     }
 }
 
-/// Renders the first Settings panel. `typed` is the seed's text, once the user has edited it.
+/// Renders the first Settings panel.
 fn overview(
     run: &SettingsSummary,
-    config: &Config,
-    typed: &UseStateHandle<Option<String>>,
+    presets: &[Preset],
+    text: &str,
     send: &Callback<Command>,
 ) -> Html {
-    let text = (**typed).clone().unwrap_or_else(|| run.seed.to_string());
-    let seed = input::seed(&text);
+    let seed = input::seed(text);
     let show = |panel: Option<Panel>| press(send, Command::Show(panel));
-    let oninput = on(typed.setter(), |typed, event: InputEvent| typed.set(Some(value_of(&event))));
-    let current = run.seed;
-
-    // Start again, and Enter in the seed's field, both start a bank with the seed that is shown.
-    let start = on((typed.clone(), send.clone()), move |(typed, send), ()| {
-        if let Ok(seed) = typed.as_deref().map_or(Ok(current), input::seed) {
-            typed.set(None);
-            send.emit(Command::Reset { seed });
-        }
-    });
+    let edit = send.reform(Command::Settings);
+    let oninput = edit.reform(|event: InputEvent| SettingsCommand::EditSeed(value_of(&event)));
+    let start = edit.reform(|()| SettingsCommand::Apply);
     let onsubmit = start.reform(|event: SubmitEvent| event.prevent_default());
     let rate = RATES.iter().find(|(rate, _)| LoadRate::per_second(*rate) == run.load);
     let set_rate =
@@ -111,11 +91,11 @@ fn overview(
                     <button class="button go" onclick={press(send, Command::Undo)}>{ "Undo" }</button>
                 }
             </div>
-            <div class="presets">{ for Preset::offered(config).into_iter().enumerate().map(|numbered| preset(numbered, send)) }</div>
+            <div class="presets">{ for presets.iter().cloned().enumerate().map(|numbered| preset(numbered, send)) }</div>
             <form class="set" {onsubmit}>
                 <h3>{ "Seed" }</h3>
                 <div>
-                    <input class="field" aria-label="Seed" inputmode="numeric" autocomplete="off" value={text}
+                    <input class="field" aria-label="Seed" inputmode="numeric" autocomplete="off" value={text.to_owned()}
                         aria-invalid={seed.is_err().to_string()} aria-describedby="seed-says" {oninput} />
                     <span id="seed-says" role={seed.is_err().then_some("alert")}>
                         { seed.err().unwrap_or_else(|| "The seed sets the timers. Each bank gets its own keys.".to_owned()) }

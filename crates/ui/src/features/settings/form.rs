@@ -1,5 +1,6 @@
 //! The model of the settings form: the text of each field, parsed and validated into a [`Config`].
 
+pub use crate::model::command::Field;
 pub use crate::text::decimal::{decimal, parse_decimal};
 
 use raftbank_bank::base::random::{Ppm, percent};
@@ -9,27 +10,6 @@ use raftbank_bank::channel::{DELAY_LONGEST, DELAY_SHORTEST, RATE_HIGHEST};
 use raftbank_sim::sim::{Config, ConfigError};
 use raftbank_text::sentence;
 use std::ops::RangeInclusive;
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Field {
-    DelayMin,
-    DelayMax,
-    Loss,
-    Duplication,
-    Corruption,
-    Servers,
-    Spares,
-    Clients,
-    Difficulty,
-    Capacity,
-    Compact,
-    HashRate,
-    ElectionMin,
-    ElectionMax,
-    Heartbeat,
-    Opening,
-    History,
-}
 
 impl Field {
     /// Each field with its name in a [`ConfigError`], its scale (stored units per displayed unit),

@@ -7,8 +7,11 @@
 
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod component;
+pub(crate) mod draft;
 pub(crate) mod form;
 pub(crate) mod preset;
+
+pub(crate) use draft::SettingsView;
 
 use raftbank_bank::base::{Rule, Rules, ServerId};
 use raftbank_sim::sim::{Chaos, Config, LoadRate, World};

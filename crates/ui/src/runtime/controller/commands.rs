@@ -117,6 +117,7 @@ impl Controller {
             Command::Act(action) => self.act(action),
             Command::NextAttack => self.begin_next_attack(),
             Command::Configure(config) => self.configure(*config),
+            Command::Settings(command) => self.settings_command(command),
             Command::Rejoin(server) => self.rejoin(server),
             Command::Tamper(command) => self.tamper(command),
             Command::PlayLogs(start) => self.play_logs(*start),

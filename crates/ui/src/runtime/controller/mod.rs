@@ -39,6 +39,7 @@ mod reload;
 mod screen;
 mod script;
 mod search;
+mod settings;
 mod shortcuts;
 mod strip;
 mod switch;

@@ -42,6 +42,7 @@ impl Controller {
 
     /// Shows a panel, or none. Learn stays open below the menu.
     pub(super) fn show_panel(&mut self, panel: Option<Panel>) {
+        self.prepare_settings(panel);
         let was_learning = self.is_learning();
         self.navigation.is_menu_over_learn = was_learning;
         let shown = &mut self.screen.state.look.panel;

@@ -5,6 +5,7 @@ use super::{Controller, Effect};
 use crate::features::chain_strip::Strip;
 use crate::features::lesson::step_view::StepView;
 use crate::features::narrator::Narrator;
+use crate::features::settings::draft::Draft;
 use crate::features::sidebar::Narration;
 use crate::features::sidebar::banner::Banner;
 use crate::features::tracker::Follower;
@@ -37,6 +38,8 @@ pub(crate) struct Screen {
     pub(super) step_view: StepView,
     /// The width of Compare's lanes, once it is measured.
     pub(super) compare_width: Option<u32>,
+    /// The edits in Settings that are not applied yet.
+    pub(super) settings: Draft,
     pub(crate) is_printing: bool,
     /// Whether the diagram must be painted in the next frame, once Yew has rendered the page.
     pub(crate) needs_paint: bool,

@@ -15,7 +15,7 @@ use crate::features::inspector::Inspector;
 use crate::features::learn::Learn;
 use crate::features::race::branches::RaceView;
 use crate::features::search;
-use crate::features::settings::SettingsSummary;
+use crate::features::settings::{SettingsSummary, SettingsView};
 use crate::features::share::print::Printout;
 use crate::features::share::{self, Share, window_title};
 use crate::features::sidebar::Narration;
@@ -31,7 +31,6 @@ use crate::platform::address::{Display, Tool};
 use crate::platform::browser;
 use crate::runtime::controller::Drawn;
 use raftbank_bank::base::{Rules, Time};
-use raftbank_sim::sim::Config;
 use std::rc::Rc;
 
 /// The interval between refreshes while the engine runs as fast as it can.
@@ -73,8 +72,8 @@ pub(crate) struct PageModel {
     /// The list of banks, while it is open.
     pub banks: Option<Rc<BankList>>,
     pub settings: Rc<SettingsSummary>,
-    /// The settings for the next reset.
-    pub config: Rc<Config>,
+    /// Settings, while it is open.
+    pub settings_view: Option<Rc<SettingsView>>,
     /// The sidebar's narration.
     pub narration: Rc<Narration>,
     /// The number of servers.
@@ -239,7 +238,7 @@ impl Driver {
             status: controller.session.status(),
             banks,
             settings: Rc::new(SettingsSummary::of(controller.simulation().world(), undo_message)),
-            config: Rc::new(controller.session.run.config.clone()),
+            settings_view: controller.settings_view().map(Rc::new),
             share,
             printout,
             servers: controller.simulation().world().nodes().count(),
