@@ -142,9 +142,9 @@ fn branch_note(
     let first = record.block(branch[0]);
     let holders: Vec<ServerId> = moment.holders(branch[0]).collect();
 
-    // The branch competes with the main chain's blocks from the fork on. One that lost with a
-    // reversal stays in view, so it is measured against the chain of that moment.
-    let lost_at = fork.reversal.filter(|_| holders.is_empty()).map(|(at, _)| at);
+    // The branch competes with the main chain's blocks from the fork on. Miners go on after it has
+    // lost, so it is measured against their chain of that moment.
+    let lost_at = fork.lost_at.filter(|_| moment.protocol.is_some());
     let winner = lost_at.map_or(moment.main, |at| record.best(at).tip);
     let main_height = record.block(winner).block.height().0;
     let rival = (main_height + 1).saturating_sub(first.block.height().0) as usize;

@@ -2,7 +2,8 @@
 //!
 //! A payment is *reversed* if it was confirmed, and its block has left the chain since. The branch
 //! with the latest reversal stays in view, however old it is. It gives way only to the branch of a
-//! later partition, and only while servers still run on that.
+//! later partition, and only while servers still run on that. Without a reversal, the branch
+//! that lost the last partition stays.
 
 use super::Moment;
 use super::blocks::{is_confirmed_in, reversals_in};
@@ -25,6 +26,8 @@ pub(super) struct Fork<'a> {
     pub reversal: Option<(Time, BlockNumber)>,
     /// The sides of the partition that caused the fork, if one did.
     pub sides: Option<Sides<'a>>,
+    /// The time at which the last server left the branch, if none has it any more.
+    pub lost_at: Option<Time>,
 }
 
 /// The blocks of a record, as seen from its main chain.
@@ -63,19 +66,24 @@ impl<'a> Fork<'a> {
         let forked_at = most_held.filter(|branch| is_live_side(branch));
         let forked_at = forked_at.map(|branch| record.block(branch[0]).at);
         let reversal = blocks.latest_reversal().filter(|(at, _)| Some(*at) >= forked_at);
-        let branch = match (reversal, most_held) {
-            (Some((_, block)), _) => blocks.branch_to(blocks.highest_above(block)),
-            (None, Some(branch)) => branch.clone(),
+        let healed = || blocks.healed_branch(partitions);
+        let other = || most_held.cloned().or_else(|| blocks.recent_branch());
+        let branch = match reversal {
+            Some((_, block)) => Some(blocks.branch_to(blocks.highest_above(block))),
             // A fork that is over would hide the groups of the present partition.
-            (None, None) if partitions.is_split() => Vec::new(),
-            (None, None) => blocks.recent_branch(),
+            None if partitions.is_split() || forked_at.is_some() => most_held.cloned(),
+            // Raft forks only after a fault, so its latest fork is news. Miners fork by accident.
+            None if moment.protocol.is_none() => other().or_else(healed),
+            None => healed().or_else(other),
         };
+        let branch = branch.unwrap_or_default();
 
         // Branches are counted by their first blocks.
         let roots: Set<_> = held.iter().map(|branch| branch[0]).collect();
         let others = roots.iter().filter(|root| Some(*root) != branch.first()).count();
         let sides = sides(&branch);
-        Self { main, branch, others, reversal, sides }
+        let lost_at = blocks.lost_at(&branch);
+        Self { main, branch, others, reversal, sides, lost_at }
     }
 }
 
@@ -125,14 +133,42 @@ impl Blocks<'_> {
         reversals.max().map(|(at, _, Reverse(number))| (at, number))
     }
 
+    /// Returns the longest branch that one side of the last partition had when the network healed.
+    fn healed_branch(&self, partitions: &Partitions) -> Option<Vec<BlockNumber>> {
+        let tips = self.moment.record.servers(partitions.healed_at()?).map(|(_, state)| state.tip);
+        let beside: Set<_> = tips.filter(|tip| self.beside.binary_search(tip).is_ok()).collect();
+        // A side mines on until it hears of the other's blocks.
+        let branches = beside.iter().map(|tip| self.branch_to(self.highest_above(*tip)));
+        branches
+            .filter(|branch| partitions.sides(self.moment, branch, self.rival(branch)).is_some())
+            .max_by_key(Vec::len)
+    }
+
+    /// Finds the time at which the last server left a branch, by bisection from its newest block on.
+    fn lost_at(&self, branch: &[BlockNumber]) -> Option<Time> {
+        let record = self.moment.record;
+        let (&first, &tip) = branch.first().zip(branch.last())?;
+        let is_held =
+            |at| record.servers(at).any(|(_, state)| record.is_ancestor(first, state.tip));
+        let (mut held, mut lost) = (record.block(tip).at, self.moment.at);
+        if is_held(lost) {
+            return None;
+        }
+        while held.0 + 1 < lost.0 {
+            let middle = Time(held.0.midpoint(lost.0));
+            if is_held(middle) { held = middle } else { lost = middle }
+        }
+        Some(lost)
+    }
+
     /// Returns a branch among the newest blocks, preferably one with payments.
-    fn recent_branch(&self) -> Vec<BlockNumber> {
+    fn recent_branch(&self) -> Option<Vec<BlockNumber>> {
         let record = self.moment.record;
         let oldest = record.blocks(self.moment.at).len().saturating_sub(RECENT_BLOCKS);
         let has_payment =
             |number: &BlockNumber| !record.block(*number).block.body().transactions.is_empty();
         let tips = self.beside.iter().copied().filter(|tip| *tip >= oldest);
         let tip = tips.max_by_key(|tip| self.branch_to(*tip).iter().any(has_payment));
-        tip.map_or_else(Vec::new, |tip| self.branch_to(tip))
+        tip.map(|tip| self.branch_to(tip))
     }
 }

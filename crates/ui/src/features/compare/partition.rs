@@ -54,6 +54,11 @@ impl<'a> Partitions<'a> {
         self.current.is_some()
     }
 
+    /// Returns the time at which the last partition ended, unless the network is split now.
+    pub(super) fn healed_at(&self) -> Option<Time> {
+        self.ended.last().filter(|_| !self.is_split()).map(|partition| partition.until)
+    }
+
     /// Returns the sides of the partition that kept a branch apart from the main chain, if one did.
     /// `rival` is the main chain's block at the height of the branch's first.
     pub(super) fn sides(

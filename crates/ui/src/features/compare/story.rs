@@ -8,12 +8,13 @@ use super::blocks::reversals_of;
 use super::fork::Fork;
 use super::{Moment, clients, rival_name};
 use crate::model::queries::is_paid_in;
+use crate::text::prose::count_in_words;
 use raftbank_bank::bank::Operation;
 use raftbank_bank::base::Time;
 use raftbank_nakamoto::{Power, Protocol, RequestRecord, Settings, Status};
 use raftbank_sim::sim::{Action, World};
 use raftbank_text::time::{duration, seconds};
-use raftbank_text::{capitalize, count, plural, thousands};
+use raftbank_text::{capitalize, count, list, plural, thousands};
 
 const TRADE_OFF: &str = "Raft commits a block once a majority of its members has it. That is fast, and final, but \
     without a majority it stops. Bitcoin’s rule needs no majority and no list of members, and with enough \
@@ -30,8 +31,8 @@ pub(super) struct Story {
 }
 
 impl Story {
-    /// Tells the most striking thing: reversals, else conflicting balances, else the progress of
-    /// the latest payment, or under load that of all payments.
+    /// Tells the most striking thing: reversals, else conflicting balances, else the end of a
+    /// partition's fork, else the progress of the latest payment, or under load that of all payments.
     pub(super) fn of(
         moments: &[Moment; 2],
         forks: &[Fork; 2],
@@ -52,7 +53,8 @@ impl Story {
         let news = reversal(raft, other, since)
             .or_else(new_conflict)
             .or_else(|| reversal(other, raft, since))
-            .or_else(|| conflict(other));
+            .or_else(|| conflict(other))
+            .or_else(|| healed(moments, &forks[1], since, settings).filter(|_| !has_load));
         let mut story = news.unwrap_or_else(|| {
             let headline = if has_load { totals(moments) } else { progress(moments, settings) };
             Self { headline, why: Vec::new() }
@@ -145,6 +147,26 @@ fn paid_again(side: &Moment) -> Option<String> {
     (all > 1).then(|| {
         format!("Of the {all} reversed payments, {again} {verb} {} again.", side.totals.word)
     })
+}
+
+/// Tells how a partition's fork ended without a reversal, unless that was before `since`.
+fn healed(moments: &[Moment; 2], fork: &Fork, since: Time, settings: Settings) -> Option<Story> {
+    let [losers, _] = fork.sides.as_ref()?.groups;
+    if fork.reversal.is_some() || fork.lost_at? < since {
+        return None;
+    }
+    let mut headline = format!(
+        "The partition has healed. {}, the branch of {} lost its {}.",
+        capitalize(rival_name(settings.protocol())),
+        list(losers),
+        count_in_words(fork.branch.len(), "block")
+    );
+    if moments.iter().all(|side| side.totals.reversed == 0) {
+        headline += " No payment was reversed.";
+    }
+    let cause = "Both sides kept mining, and then the branch with the most work won. Only a payment \
+        that the other branch alone had confirmed would have been reversed.";
+    Some(Story { headline, why: vec![cause.to_owned()] })
 }
 
 /// Tells how many payments each side has made.

@@ -152,6 +152,40 @@ fn each_of_two_partitions_in_a_row_shows_its_own_fork() {
 }
 
 #[test]
+fn a_partitions_fork_stays_with_its_result_although_nothing_was_reversed() {
+    for seed in 0..effort(2, 12) {
+        let mut run = new_simulation(Config { difficulty: 4, ..Config::default() }, seed);
+        let settings = Settings::new(Protocol::LongestChain, Span::ms(250), 3).unwrap();
+        let mut comparison = Comparison::new(&run, settings);
+        act(&mut run, "Alice: transfer Bob 10");
+        run_ms(&mut run, 3_000);
+        act(&mut run, "partition S1 S2 | S3 S4 S5");
+        run_ms(&mut run, 5_000);
+        act(&mut run, "heal");
+
+        // The first view in which the fork has ended has the lengths at the switch.
+        let mut results = Vec::new();
+        for _ in 0..100 {
+            run_ms(&mut run, 100);
+            let view = checked_view(&mut comparison, &run);
+            let (side, headline) = (&view.sides[1], view.headline().to_owned());
+            assert!(labels(side).contains(&"Minority: S1, S2"), "seed {seed}: {:?}", labels(side));
+            if !results.is_empty() || headline.starts_with("The partition has healed.") {
+                assert!(headline.ends_with("No payment was reversed."), "{headline}");
+                let [_, roomy] = Compared::of(&comparison, &run, 10.0 * WIDE).sides;
+                let note = roomy.grid.rows[0].note.clone();
+                results.extend(note.map(|note| (headline, note)));
+            }
+        }
+        results.dedup();
+        assert_eq!(results.len(), 1, "seed {seed}: {results:?}");
+
+        act(&mut run, "Carol: transfer Bob 1");
+        assert!(checked_view(&mut comparison, &run).headline().contains("Carol’s 1 to Bob"));
+    }
+}
+
+#[test]
 fn a_payment_by_hand_takes_the_headline_but_leaves_the_reversal_in_view() {
     let mut run = super::play(raftbank_nakamoto::Example::SHORT_DOUBLE_SPEND, at(60_000));
     act(&mut run, "Carol: transfer Bob 1");
