@@ -118,6 +118,24 @@ fn one_link_holds_the_first_answers_and_solutions_of_all_tabs_in_the_courses_ord
 }
 
 #[test]
+fn lessons_that_ask_at_the_same_step_keep_their_own_first_answers() {
+    let browser = Browser::default();
+    let taken = [("who_may_lead", 1), ("two_leaders_at_once", 0)];
+    for (name, answer) in taken {
+        let mut controller = browser.open(Display::Page);
+        controller.open_lesson(name, 0);
+        assert!(controller.reader().is_asking(), "{name} begins with a question");
+        controller.take_steps(answer);
+    }
+    let expected = taken.map(|(name, answer)| {
+        let lesson = prepared(text(name));
+        let questions = lesson.steps().filter(|shown| shown.step.question.is_some());
+        LessonWork::new(course(name), &lesson, questions.map(|_| Some(answer)).collect(), None)
+    });
+    assert_eq!(browser.open(Display::Page).handed_in(), expected);
+}
+
+#[test]
 fn the_link_waits_for_a_name_which_is_remembered() {
     let browser = Browser::default();
     let mut controller = browser.open(Display::Page);
