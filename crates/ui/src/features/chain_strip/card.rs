@@ -17,6 +17,7 @@ use raftbank_view::ClusterView;
 const EMPTY: &str = "No payments";
 const NEW_LEADER: &str = "New leader, no payments";
 const NEW_LEADER_BRIEF: &str = "New leader";
+const MEMBERSHIP: &str = "Membership";
 
 /// A block as a card: a header, two lines of content, and a foot with its hashes.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -43,6 +44,8 @@ pub struct BlockCard {
     pub(crate) requests: Vec<RequestId>,
     /// Whether another card in view has one of these requests too.
     pub(crate) is_twin: bool,
+    /// Whether the block changes the membership, and has no payments.
+    pub(crate) is_about_members: bool,
 }
 
 /// The state of a block, which decides its card's status and colour.
@@ -170,6 +173,7 @@ impl BlockCard {
             remark: None,
             requests: body.transactions.iter().map(|payment| payment.id).collect(),
             is_twin: false,
+            is_about_members: body.membership.is_some() && body.transactions.is_empty(),
         }
     }
 
@@ -188,8 +192,18 @@ impl BlockCard {
 
     /// Returns the content of a block without payments, in the words that fit a slim card.
     pub(crate) fn brief(&self) -> &'static str {
+        if self.is_about_members {
+            return MEMBERSHIP;
+        }
         let opens_term = matches!(&self.lines[..], [Line::Remark(text)] if text == NEW_LEADER);
         if opens_term { NEW_LEADER_BRIEF } else { EMPTY }
+    }
+
+    /// Replaces the lists of members with one word, unless the card reports a broken link.
+    pub(crate) fn omit_members(&mut self) {
+        if self.is_about_members && self.state != CardState::Unlinked {
+            self.lines = vec![Line::Remark(MEMBERSHIP.into())];
+        }
     }
 
     /// Shortens the content of a new leader's block, which a phone's card has no room for.

@@ -73,9 +73,29 @@ pub(crate) struct ForkRow {
     pub omitted: String,
 }
 
+/// The way in which blocks that change the membership are drawn.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum MemberBlocks {
+    /// With their lists of servers.
+    Full,
+    /// As briefly as other blocks without payments.
+    Brief,
+}
+
 impl Strip {
-    /// Builds the strip for the moment that is shown. Returns `None` if there is no room for it.
+    /// Builds the strip as it is outside the tour.
+    #[cfg(all(test, not(target_arch = "wasm32")))]
     pub(crate) fn of(branches: &Branches, state: &UiState, display: Display) -> Option<Self> {
+        Self::build(branches, state, display, MemberBlocks::Full)
+    }
+
+    /// Builds the strip for the moment that is shown. Returns `None` if there is no room for it.
+    pub(crate) fn build(
+        branches: &Branches,
+        state: &UiState,
+        display: Display,
+        members: MemberBlocks,
+    ) -> Option<Self> {
         let (shown, edit) = (branches.shown(), state.tampering.as_deref());
         let layout = Layout::new(state, display)?;
         let logs = Logs::with_commits(shown);
@@ -89,12 +109,16 @@ impl Strip {
         // Choose the blocks that fit, and build their cards. The view starts one block earlier,
         // because a card looks at its parent's term.
         let mut indexes = visible_indexes(&main, copy, state, layout.cards);
-        let columns = fit_columns(&main, fork.as_ref(), &mut indexes, layout, edit.is_some());
+        let columns =
+            fit_columns(&main, fork.as_ref(), &mut indexes, layout, edit.is_some(), members);
         let view = shown.view(|_| indexes.first.saturating_sub(1)..=indexes.last);
         let mut cards = match edit.zip(copy) {
             Some((edit, server)) => copy_cards(&logs, &view, edit, server, &indexes),
             None => main_cards(&main, &view, &indexes),
         };
+        if members == MemberBlocks::Brief {
+            cards.iter_mut().for_each(BlockCard::omit_members);
+        }
         if layout.is_narrow {
             cards.iter_mut().for_each(BlockCard::shorten);
         }
@@ -229,6 +253,7 @@ fn fit_columns(
     indexes: &mut IndexRange,
     layout: Layout,
     is_tampering: bool,
+    members: MemberBlocks,
 ) -> Vec<Column> {
     let forked = fork.map_or(0..0, Fork::indexes);
     let is_fork_in_view = indexes.iter().any(|index| forked.contains(&index));
@@ -242,15 +267,16 @@ fn fit_columns(
         let is_settled = Index(index) <= main.committed_height() && !forked.contains(&index);
         !are_all_full
             && is_settled
-            && main.block(Index(index)).is_some_and(|block| is_empty(&block))
+            && main.block(Index(index)).is_some_and(|block| is_empty(&block, members))
     };
     columns::fit(indexes, layout, is_fork_pinned, &is_slim)
 }
 
-/// Whether a block changes nothing. Block 0 has the opening balances.
-fn is_empty(block: &Block) -> bool {
+/// Whether a block has nothing to list. Block 0 has the opening balances.
+fn is_empty(block: &Block, members: MemberBlocks) -> bool {
     let body = block.body();
-    block.height() > Index::ZERO && body.transactions.is_empty() && body.membership.is_none()
+    let lists_members = body.membership.is_some() && members == MemberBlocks::Full;
+    block.height() > Index::ZERO && body.transactions.is_empty() && !lists_members
 }
 
 /// Builds the cards of the main chain, and of the block that its leader is mining.

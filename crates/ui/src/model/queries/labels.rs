@@ -1,8 +1,9 @@
 //! The short labels that messages carry in the diagram. Only one message of each topic has one.
 
 use raftbank_bank::bank::{Operation, Verdict};
+use raftbank_bank::base::Endpoint;
 use raftbank_bank::server::{Packet, PacketKind};
-use raftbank_raft::Message;
+use raftbank_raft::{AppendOutcome, Flow, Message};
 use raftbank_sim::sim::view::message_kind;
 use raftbank_sim::sim::{Flight, World};
 use raftbank_sim::trace::MessageId;
@@ -37,13 +38,28 @@ impl Topic {
             MessageKind::ClientRequest => Self::Request,
             MessageKind::ClientReply => Self::Reply,
             MessageKind::Entries(..) => Self::Block,
-            MessageKind::Stored(_) => Self::Stored,
+            MessageKind::Stored(_) if !confirms_old_blocks(world, flight) => Self::Stored,
             MessageKind::VoteRequest => Self::VoteRequest,
             MessageKind::VoteReply => Self::Vote,
             _ if flight.packet.kind() == PacketKind::Heartbeat => Self::Heartbeat,
             _ => return None,
         })
     }
+}
+
+/// Whether a reply only tells a probing leader of blocks that the follower had before, as the first
+/// replies to a new leader do. The leader learns something, but nothing was stored.
+pub(crate) fn confirms_old_blocks(world: &World, flight: &Flight) -> bool {
+    let Packet::Raft(Message::AppendEntriesReply(reply), _) = &*flight.packet else { return false };
+    let AppendOutcome::Accepted { match_index } = reply.outcome else { return false };
+    let (Endpoint::Server(follower), Endpoint::Server(leader)) = (flight.from, flight.to) else {
+        return false;
+    };
+    // A probe's blocks, if it has any, begin at the next index.
+    let progress = world.server(leader).and_then(|server| server.raft().progress(follower));
+    progress.is_some_and(|progress| {
+        matches!(progress.flow(), Flow::Probe { .. }) && match_index < progress.next_index()
+    })
 }
 
 pub(crate) fn is_pre_vote(flight: &Flight) -> bool {

@@ -23,7 +23,8 @@ pub(crate) enum ActionError {
 
 impl Controller {
     /// Applies an action, or shows the reason why it was refused.
-    pub(super) fn act(&mut self, action: Action) {
+    pub(super) fn act(&mut self, mut action: Action) {
+        self.route_in_tour(&mut action);
         let result = self.try_act(action);
         self.show_error(result);
     }

@@ -85,6 +85,9 @@ impl Controller {
         self.return_to_lesson();
         self.sync_reader_branch();
         self.cancel_replay();
+        if matches!(command, LessonCommand::Next) && self.continue_tour_step() {
+            return;
+        }
 
         // Going back needs a replay. Until that finishes, the old reader state stays in place.
         let before = self.session.run.script.reader.clone();
@@ -250,7 +253,7 @@ impl Controller {
     }
 
     /// Grades the challenge against the current state. Pauses once it is decided, so the user sees
-    /// why.
+    /// why, and at each stop of the tour.
     pub(super) fn grade(&mut self) {
         if self.is_in_script()
             && let Some(reader) = &mut self.session.run.script.reader
@@ -276,8 +279,10 @@ impl Controller {
             return PlaybackRequest::Stay;
         }
         let was_waiting = std::mem::take(&mut self.session.run.script.is_waiting);
+        // The visitor's tour waits within a step, so time goes on but the step stays.
+        let ends_step = was_waiting && !self.is_in_own_tour();
         match &mut self.session.run.script.reader {
-            Some(reader) if was_waiting => reader.proceed(),
+            Some(reader) if ends_step => reader.proceed(),
             _ => PlaybackRequest::Stay,
         }
     }

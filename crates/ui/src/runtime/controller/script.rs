@@ -83,14 +83,15 @@ impl Controller {
     }
 
     /// Drops the rest of the script, because the user has acted. A lesson that is left in this way
-    /// ends its own pause, since its Next button is gone.
+    /// ends its own pause, since its Next button is gone. So does the tour, to show the result.
     pub(super) fn abandon_script(&mut self) {
         self.session.run.script.steps.clear();
         let was_waiting = std::mem::take(&mut self.session.run.script.is_waiting);
         self.session.run.script.fast_forward_to = None;
+        let is_in_tour = self.is_in_own_tour();
         if let Some(reader) = &mut self.session.run.script.reader {
             reader.act();
-            self.session.run.playing |= was_waiting && reader.is_away();
+            self.session.run.playing |= was_waiting && (reader.is_away() || is_in_tour);
         }
     }
 }

@@ -2,7 +2,7 @@
 //! commands.
 
 use super::Controller;
-use crate::features::chain_strip::Strip;
+use crate::features::chain_strip::{MemberBlocks, Strip};
 use crate::model::selection::Panel;
 use crate::model::strip::StripCommand;
 use crate::model::tamper::{TamperCommand, Tampering};
@@ -19,7 +19,10 @@ impl Controller {
         if is_covered || (state.emphasis.is_about_raft && state.tampering.is_none()) {
             return None;
         }
-        let mut strip = Strip::of(&run.branches, state, self.screen.display)?;
+        // The tour's bank grows from one server to five, but how it does is another lesson.
+        let members =
+            if self.tour_reader().is_some() { MemberBlocks::Brief } else { MemberBlocks::Full };
+        let mut strip = Strip::build(&run.branches, state, self.screen.display, members)?;
         // The note predicts which branch will win, and a lesson may be asking just that.
         if self.is_asking() {
             strip.fork.iter_mut().for_each(|fork| fork.note.clear());

@@ -5,23 +5,54 @@
 //! *slides*, which show a forged block themselves. The *reader* is the lesson's player.
 
 use super::Controller;
-use super::lesson_loader::Start;
-use crate::features::lesson::player::{LessonPlayer, Source};
+use super::lesson_loader::{BLOCKING_MS, Start};
+use crate::features::lesson::player::{LessonPlayer, PlaybackRequest, Source};
 use crate::features::lesson::tour;
 use crate::model::selection::Selection;
 use crate::platform::address::Display;
+use raftbank_bank::base::Span;
 use raftbank_engine::scenario::library;
-use raftbank_sim::sim::Run;
+use raftbank_sim::sim::{Action, Run};
 use std::rc::Rc;
 
+/// The most virtual time that one press of *Next* skips on the way to a stop.
+const SKIP_MAX: Span = Span::secs(1);
+
 impl Controller {
-    fn tour_reader(&self) -> Option<&LessonPlayer> {
+    pub(super) fn tour_reader(&self) -> Option<&LessonPlayer> {
         self.session.run.script.reader.as_ref().filter(|reader| tour::is_tour(reader))
     }
 
     /// Whether one of the tour's steps is open.
     pub(super) fn is_in_tour(&self) -> bool {
         self.tour_reader().is_some_and(|reader| reader.shown_step().is_some())
+    }
+
+    /// Whether one of the tour's steps is open, and the visitor makes its moves.
+    pub(super) fn is_in_own_tour(&self) -> bool {
+        self.is_in_tour() && self.tour_reader().is_some_and(LessonPlayer::is_hands_on)
+    }
+
+    /// Handles *Next* within a step: plays on from a stop, or else skips the wait for the next one.
+    /// Returns false if *Next* leaves the step.
+    pub(super) fn continue_tour_step(&mut self) -> bool {
+        if !self.tour_reader().is_some_and(tour::is_under_way) {
+            return false;
+        }
+        if self.is_playing() && !self.session.run.script.is_waiting {
+            self.session.run.script.fast_forward_to = Some(self.tip().world().now() + SKIP_MAX);
+            self.fast_forward(BLOCKING_MS);
+        } else {
+            self.apply_request(PlaybackRequest::Play);
+        }
+        true
+    }
+
+    /// Lets the tour choose the server for a request that names none.
+    pub(super) fn route_in_tour(&self, action: &mut Action) {
+        if let Some(reader) = self.tour_reader() {
+            tour::route_request(reader, action, self.simulation().world());
+        }
     }
 
     /// Clears what the tour's last step has left on screen, and sets the bank up for this one.
@@ -53,6 +84,8 @@ impl Controller {
             && reader.is_hands_on()
         {
             run.script.branch = Some(viewed.id());
+            // A stop belongs to the branch that is left.
+            run.playing |= std::mem::take(&mut run.script.is_waiting);
             tour::enter_branch(reader, viewed.history().tip());
         }
     }

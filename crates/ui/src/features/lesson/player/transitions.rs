@@ -80,7 +80,9 @@ impl LessonPlayer {
             self.handed_in = handed_in;
             return request;
         }
-        let goes_to_previous = self.phase == Phase::Reading || self.is_slide_show;
+        let has_started =
+            self.phase != Phase::Reading || self.tour().is_some_and(TourProgress::has_stopped);
+        let goes_to_previous = !has_started || self.is_slide_show;
         if goes_to_previous && !self.is_away && self.round.is_none() {
             self.step_index = self.step_index.saturating_sub(1);
         }
@@ -155,9 +157,11 @@ impl LessonPlayer {
     }
 
     /// Grades the attempt after the simulation has advanced. Returns true if playback must
-    /// pause: the challenge is decided, or waits for a move.
+    /// pause: the challenge is decided or waits for a move, or the tour has reached a stop.
     pub(crate) fn observe(&mut self, simulation: &Simulation) -> bool {
-        self.observe_tour(simulation, false);
+        if let Some(progress) = &mut self.tour {
+            return progress.observe(self.step_index, simulation, false);
+        }
         match &mut self.round {
             _ if self.progress.shows_solution => false,
             Some(round) => round.observe(simulation),

@@ -7,11 +7,14 @@
 //!
 //! A step's *task* is what the visitor must do in it. The text states only rules and instructions.
 //! Whatever is said about this particular bank is derived from it, and stands below the text.
+//!
+//! Two steps also pause at [`stops`]. Those have no step numbers, which links and saved progress name.
 
 mod evidence;
 mod preparation;
 mod progress;
 mod slides;
+mod stops;
 mod task;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
@@ -21,7 +24,7 @@ pub(crate) use slides::forgery;
 
 use super::narration::{lesson_button, next_or_skip};
 use super::player::LessonPlayer;
-use crate::features::sidebar::{Actions, ButtonStyle, FooterButton, Narration};
+use crate::features::sidebar::{ButtonStyle, FooterButton, Narration};
 use crate::model::command::{Command, LessonCommand, Travel};
 use crate::model::queries::members;
 use progress::Stage;
@@ -81,6 +84,21 @@ pub(crate) fn kept_bank(player: &LessonPlayer) -> Option<Run> {
     player.kept_bank.as_deref().cloned()
 }
 
+/// Whether *Next* stays within the visitor's step, and leads to its next stop or its result.
+pub(crate) fn is_under_way(player: &LessonPlayer) -> bool {
+    player.tour().is_some_and(TourProgress::is_under_way)
+}
+
+/// Sends a request to the server that the visitor's step is about, unless they have chosen one. Left
+/// alone, a client may ask any server, even one that is not drawn yet.
+pub(crate) fn route_request(player: &LessonPlayer, action: &mut Action, world: &World) {
+    if let Action::Submit { via: via @ None, .. } = action
+        && player.tour().is_some()
+    {
+        *via = TASKS[player.step_index()].payment_target(world);
+    }
+}
+
 /// Adapts a step's narration: it says how the task stands, offers the next move, and *Next* once
 /// the task is done.
 pub(super) fn narration(
@@ -94,34 +112,33 @@ pub(super) fn narration(
 
     // Whether the step's last button is Next or Skip depends on the task here.
     narration.foot.ways.pop();
-    narration.foot.ways.push(next_or_skip(progress.result.is_some()));
+    narration.foot.ways.push(next_or_skip(progress.result.is_some() || progress.has_stopped()));
     if progress.stage == Stage::Failed {
         narration.says = BEYOND_REPAIR.to_owned();
     }
 
-    // The spotlight dims the servers that have yet to join. After Back, they have joined.
+    // The spotlight is on the only server. After Back, the others have joined.
     if members(world).voters().len() > 1 {
         narration.lit.clear();
     }
 
-    // Left alone, a client may ask another server than the one that the step is about. So the Pay
-    // button, in the first slot, names that server.
-    let mut actions = Actions::of(world, simulation.trace());
-    if let Some(Command::Act(Action::Submit { via, .. })) = &mut actions.slots[0].command {
-        *via = task.payment_target(world);
+    let title = player.step().and_then(|step| step.caption.as_deref()).unwrap_or_default();
+    narration.who = format!("{}. {}", step + 1, title.trim_end_matches('.'));
+    if let Some(stop) = &progress.stop {
+        narration.who += &format!(": {}", stop.kind.title());
+        narration.says = stop.kind.rule().to_owned();
     }
 
+    // Hashes appear with the first payment, whose mining explains them.
+    let has_request = world.clients().any(|client| !client.requests().is_empty());
     let (feedback, prompt) = guidance(task, progress, world);
-    let title = player.step().and_then(|step| step.caption.as_deref()).unwrap_or_default();
     Narration {
-        who: format!("{}. {}", step + 1, title.trim_end_matches('.')),
         feedback,
         is_feedback_announced: true,
         prompt,
-        actions: Some(actions),
         has_tracker: !matches!(task, Task::Crash | Task::Election | Task::Forge),
         hides_terms: task < Task::Election,
-        hides_hashes: task < Task::Forge,
+        hides_hashes: task == Task::PayOnOneServer && !has_request,
         ..narration
     }
 }
@@ -152,6 +169,9 @@ fn guidance(
     }
     if progress.result.is_some() {
         return (progress.result.clone(), None);
+    }
+    if let Some(stop) = &progress.stop {
+        return (Some(stop.report.clone()), None);
     }
     let Some(obstacle) = task.obstacle(world, progress.fork.as_ref()) else {
         return (progress.remark.clone(), task.next_move(world));

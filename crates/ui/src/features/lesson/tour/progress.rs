@@ -1,11 +1,13 @@
 //! Follows the visitor through one step of the tour, and words its result.
 
-use super::evidence::{Fork, count_down, payments};
+use super::evidence::{Fork, count_down, is_waiting, payments};
+use super::stops::{Stop, StopKind};
 use super::task::{TASKS, Task};
 use crate::model::queries::{leader, members};
 use crate::text::prose::{block, count_in_words};
 use raftbank_bank::base::{Term, Time};
 use raftbank_sim::sim::{Simulation, World};
+use raftbank_sim::trace::EventId;
 
 /// Whether the bank has been set up for a step.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -23,7 +25,7 @@ pub(crate) struct TourProgress {
     pub(super) stage: Stage,
     /// The time from which payments count for the task.
     since: Time,
-    /// The highest term when the step began.
+    /// The leader's term when the step began, or 0 if there was no leader.
     term: Term,
     /// The old leader's conflicting block with which the step began, if its task is to heal the
     /// network.
@@ -32,6 +34,10 @@ pub(crate) struct TourProgress {
     /// actions up to it.
     turn: u64,
     actions: usize,
+    /// The latest event that was observed.
+    event: EventId,
+    /// The latest stop, which the step shows until the next one.
+    pub(super) stop: Option<Stop>,
     /// A sentence on how the step was set up, or on the visitor's last action if the step did not
     /// ask for it.
     pub(super) remark: Option<String>,
@@ -52,10 +58,12 @@ impl TourProgress {
         let mut progress = Self {
             stage: Stage::Ready,
             since: world.now(),
-            term: world.view().latest_term().unwrap_or_default(),
+            term: leader(world).map(|leader| leader.raft().term()).unwrap_or_default(),
             fork: if task == Task::Heal { Fork::find(simulation, Time::ZERO) } else { None },
             turn: world.turn(),
             actions: world.actions().len(),
+            event: simulation.trace().last_id(),
+            stop: None,
             remark,
             result: None,
         };
@@ -68,28 +76,43 @@ impl TourProgress {
         self.stage == Stage::Failed
     }
 
+    /// Whether the step shows a stop, and no longer its own text.
+    pub(crate) fn has_stopped(&self) -> bool {
+        self.stop.is_some()
+    }
+
+    /// Whether the step is at or after a stop, and needs only time to reach the next or its result.
+    pub(super) fn is_under_way(&self) -> bool {
+        self.has_stopped() && self.result.is_none()
+    }
+
     /// Whether `world` is a past moment, as the timeline shows it.
     pub(super) fn is_later_than(&self, world: &World) -> bool {
         world.turn() < self.turn
     }
 
     /// Checks the visitor's last action, and whether the step's task is done. It then stays done.
-    /// `has_forged` says that the visitor is tampering with a block.
-    pub(crate) fn observe(&mut self, step: usize, simulation: &Simulation, has_forged: bool) {
+    /// `has_forged` says that the visitor is tampering with a block. Returns true at a new stop.
+    pub(crate) fn observe(
+        &mut self,
+        step: usize,
+        simulation: &Simulation,
+        has_forged: bool,
+    ) -> bool {
         let world = simulation.world();
-        let Some(task) = TASKS.get(step).copied() else { return };
+        let Some(task) = TASKS.get(step).copied() else { return false };
         if self.stage != Stage::Ready {
-            return;
+            return false;
         }
         if task == Task::Forge && has_forged {
             self.result = Some("Your edit gave that copy of the block another hash.".to_owned());
         }
         if self.is_later_than(world) {
-            return;
+            return false;
         }
         self.turn = world.turn();
         if self.result.is_some() {
-            return;
+            return false;
         }
         if let Some(latest) = world.actions().get(self.actions..).and_then(<[_]>::last) {
             self.remark = task.detour(&latest.action, world);
@@ -99,9 +122,37 @@ impl TourProgress {
         // A payment counts only if two servers were down for its whole journey.
         if task == Task::PayWithTwoDown && count_down(world) < 2 {
             self.since = world.now();
-            return;
+            return false;
         }
         self.result = self.result_of(task, simulation);
+        self.follow_stops(task, simulation)
+    }
+
+    /// Looks for a stop among the new events, and returns whether there is one.
+    fn follow_stops(&mut self, task: Task, simulation: &Simulation) -> bool {
+        let (world, trace) = (simulation.world(), simulation.trace());
+        let previous = self.stop.as_ref().map(|stop| stop.kind);
+        let mut events = trace.after(std::mem::replace(&mut self.event, trace.last_id()));
+        let reached = events.find_map(|event| Stop::at(&event.what, task, previous, simulation));
+        if previous.is_none() && reached.is_none() {
+            return false;
+        }
+
+        // If time alone will bring no result, the step asks for its task again. Otherwise it would
+        // stop at each of a minority's endless elections.
+        let was_refused = previous == Some(StopKind::Mining) && !is_waiting(world);
+        if self.result.is_none() && (was_refused || task.obstacle(world, None).is_some()) {
+            self.stop = None;
+            return false;
+        }
+
+        let Some(stop) = reached else { return false };
+        if stop.kind == StopKind::Majority {
+            self.result = Some(stop.report.clone());
+        }
+        self.remark = None;
+        self.stop = Some(stop);
+        true
     }
 
     /// Says what has happened, if that completes the task.
@@ -127,12 +178,10 @@ impl TourProgress {
                 let is_down = world.server(only).is_none();
                 is_down.then(|| format!("{only} went down, and the bank stopped."))
             }
-            // An election counts only if it is for a new term, and a server is down.
             Task::Election => {
                 let leader = leader(world)?;
                 let term = leader.raft().term();
-                let is_successor = term > self.term && count_down(world) > 0;
-                is_successor.then(|| format!("{} was elected for term {term}.", leader.id()))
+                (term > self.term).then(|| format!("{} was elected for term {term}.", leader.id()))
             }
             Task::PayInPartition => {
                 let Fork { server, block: stale, paid_in } = Fork::find(simulation, self.since)?;

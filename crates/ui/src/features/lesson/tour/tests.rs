@@ -148,7 +148,8 @@ impl Visit {
         for _ in 0..200 {
             self.wait(reading);
             let narration = self.narration();
-            if narration.foot.ways.last().expect("a button leads on").name == "Next" {
+            let onward = narration.foot.ways.last().expect("a button leads on");
+            if onward.name == "Next" && !is_under_way(&self.player) {
                 return pressed;
             }
             let Some(prompt) = narration.prompt else {
@@ -172,7 +173,7 @@ fn each_step_waits_for_its_moves_however_long_the_visitor_reads() {
         let (mut visit, mut verbs, mut counts) = (Visit::at(0), Vec::new(), Vec::new());
         for step in 0..TASKS.len() {
             let shown = visit.narration();
-            assert_eq!((shown.hides_terms, shown.hides_hashes), (step < 4, step < 7));
+            assert_eq!((shown.hides_terms, shown.hides_hashes), (step < 4, step == 0));
             let pressed = visit.finish_task(reading);
             let verb = |name: &String| name.split(' ').next().unwrap_or_default().to_owned();
             verbs.push(pressed.iter().map(verb).collect::<Vec<_>>().join(" "));

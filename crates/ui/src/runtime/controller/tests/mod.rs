@@ -8,4 +8,5 @@ mod lessons;
 mod playback;
 mod slides;
 mod time_travel;
+mod tour;
 mod view;

@@ -1,0 +1,208 @@
+//! The moments within a step at which the tour pauses, because they pass too quickly to be seen: a
+//! block is mined, and an election has its timeout, its votes and its majority.
+//!
+//! A stop has a rule, which holds in every bank, and a report from the trace. The report is about
+//! the past, so it stays true whatever the visitor does next.
+
+use super::task::Task;
+use crate::features::chain_strip::hash::ShortHash;
+use crate::model::queries::{members, voters_up, votes_needed};
+use crate::text::prose::{block, number};
+use raftbank_bank::base::{Endpoint, Map, ServerId, Set, Term};
+use raftbank_bank::chain::Block;
+use raftbank_bank::server::{Fact, Packet};
+use raftbank_raft::Message;
+use raftbank_sim::sim::Simulation;
+use raftbank_sim::trace::{Envelope, EventKind};
+use raftbank_text::{list, plural, thousands};
+
+#[derive(Clone, Debug)]
+pub(super) struct Stop {
+    pub kind: StopKind,
+    pub report: String,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum StopKind {
+    Mining,
+    /// The first server has asked for votes in this term.
+    Timeout(Term),
+    /// The votes that decide this term are cast, and the last of them is still in flight.
+    Votes(Term),
+    Majority,
+}
+
+/// A vote for another server.
+struct Vote {
+    term: Term,
+    voter: ServerId,
+    candidate: ServerId,
+}
+
+impl Stop {
+    /// Returns the stop that the newest event leads to, after the step's `previous` one.
+    pub(super) fn at(
+        event: &EventKind,
+        task: Task,
+        previous: Option<StopKind>,
+        simulation: &Simulation,
+    ) -> Option<Self> {
+        match (task, event) {
+            (Task::PayOnOneServer, EventKind::Server(miner, Fact::Mined { block, attempts })) => {
+                let is_first_payment = previous.is_none() && !block.body().transactions.is_empty();
+                is_first_payment.then(|| mining(*miner, block, *attempts))
+            }
+            (Task::Election, EventKind::Sent(envelope)) => {
+                timeout(envelope, previous).or_else(|| votes(envelope, previous, simulation))
+            }
+            (Task::Election, EventKind::Server(winner, Fact::BecameLeader(term))) => {
+                majority(*winner, *term, simulation)
+            }
+            _ => None,
+        }
+    }
+}
+
+impl StopKind {
+    pub(super) fn title(self) -> &'static str {
+        match self {
+            Self::Mining => "mining",
+            Self::Timeout(_) => "the timeout",
+            Self::Votes(_) => "the votes",
+            Self::Majority => "the majority",
+        }
+    }
+
+    /// Returns the text that takes the place of the step's own.
+    pub(super) fn rule(self) -> &'static str {
+        match self {
+            Self::Mining => {
+                "To mine a block, a server tries numbers, called *nonces*, until the block’s \
+                 fingerprint, its *hash*, starts with enough zeros."
+            }
+            Self::Timeout(_) => {
+                "Without heartbeats, the timer rings run down. A server whose ring runs out becomes \
+                 a *candidate* in a new *term*."
+            }
+            Self::Votes(_) => {
+                "A server has one vote in each term. It goes to the first candidate that asks, \
+                 unless that one’s chain is behind."
+            }
+            Self::Majority => {
+                "A candidate with a majority of the votes becomes the leader. Its heartbeats refill \
+                 the others’ rings."
+            }
+        }
+    }
+
+    /// Returns the term of the election, while that is undecided.
+    fn open_term(self) -> Option<Term> {
+        match self {
+            Self::Timeout(term) | Self::Votes(term) => Some(term),
+            Self::Mining | Self::Majority => None,
+        }
+    }
+}
+
+impl Vote {
+    fn granted_in(envelope: &Envelope) -> Option<Self> {
+        let Packet::Raft(Message::RequestVoteReply(reply), _) = &*envelope.packet else {
+            return None;
+        };
+        let Endpoint::Server(voter) = envelope.from else { return None };
+        let Endpoint::Server(candidate) = envelope.to else { return None };
+        (reply.granted && !reply.pre_vote).then_some(Self { term: reply.term, voter, candidate })
+    }
+}
+
+fn mining(miner: ServerId, mined: &Block, attempts: u64) -> Stop {
+    let report = format!(
+        "{miner} tried {} {} for {}. The last one gave the hash {}…",
+        thousands(attempts),
+        plural(attempts as usize, "nonce", "nonces"),
+        block(mined.height()),
+        ShortHash::new(mined.hash(), mined.header().difficulty)
+    );
+    Stop { kind: StopKind::Mining, report }
+}
+
+/// Stops at the first vote request of a term, unless a leader has asked for that election.
+fn timeout(sent: &Envelope, previous: Option<StopKind>) -> Option<Stop> {
+    let Packet::Raft(Message::RequestVote(request), _) = &*sent.packet else { return None };
+    let (candidate, term) = (sent.from, request.term);
+    let undecided = previous.and_then(StopKind::open_term);
+    if request.pre_vote || request.transfer || undecided >= Some(term) {
+        return None;
+    }
+    let cause = match undecided {
+        Some(earlier) => format!("Nobody had won term {earlier} when {candidate}’s timer ran out."),
+        None => format!("{candidate}’s timer ran out."),
+    };
+    let report = format!("{cause} It voted for itself in term {term}, and asked for votes.");
+    Some(Stop { kind: StopKind::Timeout(term), report })
+}
+
+/// Stops once a candidate has been given enough votes, or every running server has used its own.
+fn votes(sent: &Envelope, previous: Option<StopKind>, simulation: &Simulation) -> Option<Stop> {
+    let Some(StopKind::Timeout(term)) = previous else { return None };
+    let Packet::Raft(Message::RequestVoteReply(_), _) = &*sent.packet else { return None };
+    let (world, supporters) = (simulation.world(), supporters(term, simulation));
+    let needed = votes_needed(world);
+    let has_enough = supporters.values().any(|others| others.len() + 1 >= needed);
+    let has_voted = |id: ServerId| {
+        supporters.iter().any(|(candidate, others)| *candidate == id || others.contains(&id))
+    };
+    if !has_enough && !voters_up(world).iter().all(|server| has_voted(server.id())) {
+        return None;
+    }
+
+    // A vote for a candidate that has crashed since is spent all the same.
+    let describe = |(candidate, others): (&ServerId, &Set<ServerId>)| {
+        if others.is_empty() {
+            return format!("{candidate} voted for itself.");
+        }
+        let fate = if world.server(*candidate).is_none() { ", which went down" } else { "" };
+        format!("{} voted for {candidate}{fate}.", list(others))
+    };
+    let mut sentences: Vec<String> = supporters.iter().map(describe).collect();
+    if !has_enough {
+        sentences.push(format!("The vote was split: nobody got {}.", number(needed)));
+    }
+    Some(Stop { kind: StopKind::Votes(term), report: sentences.join(" ") })
+}
+
+/// Lists the candidates of a term, each with the other servers that have sent it their vote.
+fn supporters(term: Term, simulation: &Simulation) -> Map<ServerId, Set<ServerId>> {
+    let mut supporters: Map<ServerId, Set<ServerId>> = Map::new();
+    for event in simulation.trace().iter() {
+        let EventKind::Sent(sent) = &event.what else { continue };
+        if let Some(vote) = Vote::granted_in(sent).filter(|vote| vote.term == term) {
+            supporters.entry(vote.candidate).or_default().insert(vote.voter);
+        } else if let Packet::Raft(Message::RequestVote(request), _) = &*sent.packet
+            && let Endpoint::Server(candidate) = sent.from
+            && request.term == term
+        {
+            supporters.entry(candidate).or_default();
+        }
+    }
+    supporters
+}
+
+/// Stops at a victory, if the trace still has the votes that reached the winner.
+fn majority(winner: ServerId, term: Term, simulation: &Simulation) -> Option<Stop> {
+    let arrived = simulation.trace().iter().filter_map(|event| match &event.what {
+        EventKind::Arrived(envelope) => Vote::granted_in(envelope),
+        _ => None,
+    });
+    let received = arrived.filter(|vote| vote.term == term && vote.candidate == winner);
+    let others: Set<ServerId> = received.map(|vote| vote.voter).collect();
+    let (world, votes) = (simulation.world(), others.len() + 1);
+    let owners = others.iter().map(|voter| format!("{voter}’s"));
+    let report = format!(
+        "{winner} was elected for term {term} with {} of {} votes: {}.",
+        number(votes),
+        number(members(world).voters().len()),
+        list(std::iter::once("its own".to_owned()).chain(owners))
+    );
+    (votes >= votes_needed(world)).then_some(Stop { kind: StopKind::Majority, report })
+}
