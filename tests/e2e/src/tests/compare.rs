@@ -15,6 +15,10 @@ const BITCOIN: &str = "Bitcoin’s rule";
 /// Script that returns how far the sidebar's content reaches past its right edge.
 const SIDEBAR_OVERFLOW: &str = "const sidebar = document.querySelector('aside'); return sidebar.scrollWidth - sidebar.clientWidth";
 
+const ARE_ACCOUNTS_IN_VIEW: &str = "const bottom = element => element.getBoundingClientRect().bottom;
+    const pane = document.querySelector('.compare');
+    return [...pane.querySelectorAll('.account')].every(account => bottom(account) <= bottom(pane) + 1)";
+
 /// By pointer and at the default speed, with a reload in the middle.
 pub async fn the_double_spend_is_told_in_five_steps(page: &Page) {
     let (sidebar, bitcoin) = (page.sidebar(), page.region(BITCOIN));
@@ -80,6 +84,12 @@ pub async fn compare_acts_on_both_sides_and_leaves_the_bank_unchanged(page: &Pag
     page.button("Compare").click().await;
     page.find("radio", "Your own run").click().await;
     page.sidebar().shows("This bank was reloaded, so the comparison starts there").await;
+
+    // On a phone, that caveat and a partition take room, but not from the balances.
+    page.set_viewport(390, 844).await;
+    page.action("Partition the network").click().await;
+    sides[1].shows("Minority: ").await;
+    assert_eq!(page.run(ARE_ACCOUNTS_IN_VIEW, vec![]).await, json!(true));
 }
 
 /// A shared link has the settings, and shows the same chains.

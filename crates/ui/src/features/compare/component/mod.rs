@@ -19,6 +19,9 @@ use std::rc::Rc;
 use toolbar::Tab;
 use yew::prelude::*;
 
+/// The number of accounts that fit into one line at their full size.
+const FULL_ACCOUNTS_MAX: usize = 3;
+
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
     pub view: Rc<CompareView>,
@@ -81,6 +84,7 @@ pub(crate) fn Pane(props: &PaneProps) -> Html {
 
 /// Renders one side. With `send` it has totals, and pressing an account opens its payment form.
 fn side(side: &Side, send: Option<&Callback<Command>>) -> Html {
+    let are_many = side.accounts.len() > FULL_ACCOUNTS_MAX;
     html! {
         <section class="side" aria-label={side.title}>
             <header>
@@ -88,7 +92,7 @@ fn side(side: &Side, send: Option<&Callback<Command>>) -> Html {
                 <>{ for send.map(|_| totals(side.totals)) }</>
             </header>
             { grid::view(&side.grid) }
-            <div class="accounts">{ for side.accounts.iter().map(|side_account| account(side_account, send)) }</div>
+            <div class={classes!("accounts", are_many.then_some("are-many"))}>{ for side.accounts.iter().map(|side_account| account(side_account, send)) }</div>
         </section>
     }
 }
