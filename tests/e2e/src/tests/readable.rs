@@ -128,6 +128,16 @@ pub async fn the_tour_waits_for_each_move(page: &Page) {
             sidebar.button("Skip").appears().await;
             sidebar.button(name).click().await;
         }
+        let stops: &[&str] = match step {
+            1 => &["One server: mining"],
+            5 => &["An election: the timeout", "An election: the votes"],
+            _ => &[],
+        };
+        for stop in stops {
+            page.wait_patiently(stop, async || sidebar.text().await.contains(stop)).await;
+            assert_readable(page, stop).await;
+            sidebar.button("Next").click().await;
+        }
         page.run("return raftbank.run(3000).then(() => null)", vec![]).await;
         sidebar.button("Next").click().await;
     }

@@ -102,6 +102,15 @@ impl Motion {
             let is_vote = |kind| matches!(kind, MessageKind::VoteRequest | MessageKind::VoteReply);
             messages.retain(|message| !(is_vote(message.kind) && is_pre_vote(message.id)));
         }
+        // Only the acknowledgement of a block that was just stored is drawn as a block.
+        for message in &mut messages {
+            if matches!(message.kind, MessageKind::Stored(_))
+                && let Some(flight) = world.flight(MessageId(message.id))
+                && labels::confirms_old_blocks(world, flight)
+            {
+                message.kind = MessageKind::HeartbeatReply;
+            }
+        }
         let mut marks = Self::draw(&messages, diagram).marks;
         let label = |id: &MessageId| {
             let flight = world.flight(*id)?;

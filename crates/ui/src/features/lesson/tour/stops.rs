@@ -4,12 +4,12 @@
 //! A stop has a rule, which holds in every bank, and a report from the trace. The report is about
 //! the past, so it stays true whatever the visitor does next.
 
+use super::evidence::is_waiting;
 use super::task::Task;
 use crate::features::chain_strip::hash::ShortHash;
 use crate::model::queries::{members, voters_up, votes_needed};
 use crate::text::prose::{block, number};
 use raftbank_bank::base::{Endpoint, Map, ServerId, Set, Term};
-use raftbank_bank::chain::Block;
 use raftbank_bank::server::{Fact, Packet};
 use raftbank_raft::Message;
 use raftbank_sim::sim::Simulation;
@@ -48,9 +48,8 @@ impl Stop {
         simulation: &Simulation,
     ) -> Option<Self> {
         match (task, event) {
-            (Task::PayOnOneServer, EventKind::Server(miner, Fact::Mined { block, attempts })) => {
-                let is_first_payment = previous.is_none() && !block.body().transactions.is_empty();
-                is_first_payment.then(|| mining(*miner, block, *attempts))
+            (Task::PayOnOneServer, EventKind::Persisted(server, _)) if previous.is_none() => {
+                mining(*server, simulation)
             }
             (Task::Election, EventKind::Sent(envelope)) => {
                 timeout(envelope, previous).or_else(|| votes(envelope, previous, simulation))
@@ -115,7 +114,16 @@ impl Vote {
     }
 }
 
-fn mining(miner: ServerId, mined: &Block, attempts: u64) -> Stop {
+/// Stops when a server has stored the block that it mined for a client who still waits.
+fn mining(miner: ServerId, simulation: &Simulation) -> Option<Stop> {
+    let (mined, attempts) =
+        simulation.trace().iter().rev().find_map(|event| match &event.what {
+            EventKind::Server(id, Fact::Mined { block, attempts }) if *id == miner => {
+                Some((block, *attempts))
+            }
+            _ => None,
+        })?;
+    let is_awaited = is_waiting(simulation.world()) && !mined.body().transactions.is_empty();
     let report = format!(
         "{miner} tried {} {} for {}. The last one gave the hash {}…",
         thousands(attempts),
@@ -123,7 +131,7 @@ fn mining(miner: ServerId, mined: &Block, attempts: u64) -> Stop {
         block(mined.height()),
         ShortHash::new(mined.hash(), mined.header().difficulty)
     );
-    Stop { kind: StopKind::Mining, report }
+    is_awaited.then_some(Stop { kind: StopKind::Mining, report })
 }
 
 /// Stops at the first vote request of a term, unless a leader has asked for that election.
@@ -138,7 +146,9 @@ fn timeout(sent: &Envelope, previous: Option<StopKind>) -> Option<Stop> {
         Some(earlier) => format!("Nobody had won term {earlier} when {candidate}’s timer ran out."),
         None => format!("{candidate}’s timer ran out."),
     };
-    let report = format!("{cause} It voted for itself in term {term}, and asked for votes.");
+    let report = format!(
+        "{cause} It voted for itself in term {term}, asked for votes, and reset its timer."
+    );
     Some(Stop { kind: StopKind::Timeout(term), report })
 }
 
@@ -165,9 +175,11 @@ fn votes(sent: &Envelope, previous: Option<StopKind>, simulation: &Simulation) -
         format!("{} voted for {candidate}{fate}.", list(others))
     };
     let mut sentences: Vec<String> = supporters.iter().map(describe).collect();
-    if !has_enough {
-        sentences.push(format!("The vote was split: nobody got {}.", number(needed)));
-    }
+    sentences.push(if has_enough {
+        "A vote counts once it arrives.".to_owned()
+    } else {
+        format!("The vote was split: nobody got {}.", number(needed))
+    });
     Some(Stop { kind: StopKind::Votes(term), report: sentences.join(" ") })
 }
 

@@ -92,8 +92,8 @@ fn no_way_of_going_on_passes_a_stop_of_the_election() {
             reports.push(report(&mut controller));
         }
         let expected = [
-            "S2’s timer ran out. It voted for itself in term 3, and asked for votes.",
-            "S3 and S4 voted for S2.",
+            "S2’s timer ran out. It voted for itself in term 3, asked for votes, and reset its timer.",
+            "S3 and S4 voted for S2. A vote counts once it arrives.",
             "S2 was elected for term 3 with three of five votes: its own, S3’s and S4’s.",
         ];
         assert_eq!(reports, expected);
