@@ -41,7 +41,11 @@ impl Account<'_> {
             waiting.next().map(|state| Line::Pending(1 + waiting.count(), state.request.operation));
         let answered = newest_first().filter(|state| state.status != Status::Pending);
         let replies = answered.take(REPLIES).map(|state| Line::of(state));
-        tampered.into_iter().chain(self.was.map(Line::Was)).chain(pending).chain(replies).collect()
+
+        // A closed card has one line, which a balance check needs for its answer.
+        let latest = self.requests.last().map(|state| state.request.operation);
+        let was = self.was.filter(|_| latest != Some(Operation::Balance)).map(Line::Was);
+        tampered.into_iter().chain(was).chain(pending).chain(replies).collect()
     }
 
     /// Returns the serial number of the request that the first of these lines is about.
@@ -52,6 +56,15 @@ impl Account<'_> {
 }
 
 impl Line {
+    /// Returns the lines that an open card has room for above its statement. A refusal takes two
+    /// rows, so one refusal hides the one before it.
+    pub(crate) fn on_open_card(lines: &[Self]) -> &[Self] {
+        match lines {
+            [Self::Refused(..), Self::Refused(..), ..] => &lines[..1],
+            _ => &lines[..lines.len().min(REPLIES)],
+        }
+    }
+
     pub(crate) fn of(state: &RequestState) -> Self {
         let operation = state.request.operation;
         match state.status {

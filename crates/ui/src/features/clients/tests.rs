@@ -73,6 +73,14 @@ fn an_overdraft_is_refused_with_or_without_a_block() {
 }
 
 #[test]
+fn an_open_card_shows_only_the_latest_of_two_refusals() {
+    let simulation = bank_after(&["Bob: transfer Alice 150", "Bob: transfer Alice 5000"]);
+    let lines = Account::of(&simulation, client("Bob")).lines(None);
+    let [shown] = Line::on_open_card(&lines) else { panic!("{lines:?}") };
+    assert_eq!(shown.to_string(), "5000 to Alice: refused, insufficient funds");
+}
+
+#[test]
 fn a_balance_stays_first_although_an_earlier_payment_finishes_last() {
     let mut simulation = bank_after(&["Alice: balance"]);
     act(&mut simulation, "Alice: transfer Bob 15");

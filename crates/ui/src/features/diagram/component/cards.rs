@@ -42,8 +42,11 @@ pub(crate) fn ClientCard(Props { card, send }: &Props) -> Html {
             </button>
         };
     }
-    // The card opens on any press, so its Check balance button only has to add the request.
-    let check = Command::Act(Action::Submit { client, operation: Operation::Balance, via: None });
+    // Any other press opens the card. The answer to this one fits on the closed card.
+    let check = send.reform(move |event: MouseEvent| {
+        event.stop_propagation();
+        Command::Act(Action::Submit { client, operation: Operation::Balance, via: None })
+    });
     html! {
         <div {class} ~style={position(place)} role="group" aria-label={mark.name()} onclick={press(send, open)}>
             <span>{ client.to_string() }</span>
@@ -56,7 +59,7 @@ pub(crate) fn ClientCard(Props { card, send }: &Props) -> Html {
             }
             <div>
                 <button type="button" class="button" data-client={client.to_string()}>{ "Pay" }</button>
-                <button type="button" class="button" onclick={press(send, check)}>{ "Check balance" }</button>
+                <button type="button" class="button" onclick={check}>{ "Check balance" }</button>
             </div>
         </div>
     }

@@ -2,8 +2,8 @@
 //! payee, an amount and, where it matters, the server to send the request to.
 
 use super::position;
-use crate::features::clients::Statement;
 use crate::features::clients::component::{StatementTable, line};
+use crate::features::clients::{Line, Statement};
 use crate::features::diagram::controls::PayForm;
 use crate::model::command::Command;
 use crate::platform::browser;
@@ -161,7 +161,7 @@ pub(crate) fn PayCard(props: &Props) -> Html {
                         { hint }
                     }
                 </p>
-                <div class="latest" aria-live={if *is_announced { "polite" } else { "off" }}>{ for mark.lines.iter().take(2).map(line) }</div>
+                <div class="latest" aria-live={if *is_announced { "polite" } else { "off" }}>{ for Line::on_open_card(&mark.lines).iter().map(line) }</div>
             </form>
             if let Some(statement) = &props.statement {
                 <StatementTable {statement} {send} />
