@@ -26,6 +26,8 @@ pub(crate) struct Listing {
     pub open: BankId,
     /// The reason why the list may lack banks, or cannot take any.
     pub problem: Option<String>,
+    /// Whether IndexedDB is blocked, so that Delete cannot reach the copies there.
+    pub is_archive_blocked: bool,
 }
 
 /// The view model of the panel.
@@ -82,7 +84,12 @@ impl BankList {
                 0 => "last use unknown".to_owned(),
                 used_ms => format!("used {}", time_ago(now_ms.saturating_sub(used_ms))),
             };
-            Row::of(entry, &last_use, is_open && shows_own)
+            let mut row = Row::of(entry, &last_use, is_open && shows_own);
+            if listing.is_archive_blocked {
+                row.question += " An older copy may remain in IndexedDB, and return once the \
+                                 browser no longer blocks that.";
+            }
+            row
         };
         Self { rows: listing.entries.iter().map(row).collect(), problem: listing.problem }
     }
@@ -140,7 +147,12 @@ mod tests {
     const HOUR_MS: u64 = 3_600_000;
 
     fn row(entry: Entry) -> Row {
-        let listing = Listing { entries: vec![entry], open: BankId("other".into()), problem: None };
+        let listing = Listing {
+            entries: vec![entry],
+            open: BankId("other".into()),
+            problem: None,
+            is_archive_blocked: false,
+        };
         BankList::of(listing, true, 5 * HOUR_MS).rows.remove(0)
     }
 

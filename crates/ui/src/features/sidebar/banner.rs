@@ -221,7 +221,8 @@ impl Banner {
             Self::Emptied => (
                 SAVED_BANK,
                 "Your saved bank was deleted. This tab still has all of it.",
-                "Save it again to keep it. Otherwise a reload starts a new bank, and this one is lost."
+                "Save it again to keep further changes. Otherwise a reload starts a new bank. If you \
+                 have used this one, it stays in Your banks, unless IndexedDB is blocked or full."
                     .into(),
             ),
             Self::NotRestored { why } => (

@@ -17,8 +17,8 @@ pub(crate) fn listed(name: &str) -> Narration {
     notice(
         "Your saved bank was deleted, but a copy is in Your banks.",
         format!(
-            "Something cleared this site’s localStorage, perhaps another page on the same host. \
-             The copy is named “{name}”."
+            "Something cleared this site’s localStorage, perhaps another page on the same host, \
+             or you deleted the bank while IndexedDB was blocked. The copy is named “{name}”."
         ),
         Suggestion::new(Icon::Show, "See your banks", "to open the copy", list),
     )

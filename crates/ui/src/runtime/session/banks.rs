@@ -66,7 +66,12 @@ impl Session {
                 format!("{problem}. Until that changes, a bank that you have used can’t be left")
             }),
         };
-        Listing { entries, open: own.id.clone(), problem: problem.as_deref().map(sentence) }
+        Listing {
+            entries,
+            open: own.id.clone(),
+            problem: problem.as_deref().map(sentence),
+            is_archive_blocked: matches!(self.archive.problem, Some(ArchiveError::Blocked(_))),
+        }
     }
 
     /// Returns one entry for each bank, wherever it is stored.

@@ -1,7 +1,7 @@
 //! Tests of a `localStorage` that another page has cleared, while the bank was closed or open.
 
 use super::browser::{START_AGAIN, Site, balance, names, pay, stored_balances, used_bank, wait};
-use crate::features::banks::SaveStatus;
+use crate::features::banks::{BankList, SaveStatus};
 use crate::features::sidebar::banner::Banner;
 use crate::model::command::BanksCommand;
 use crate::runtime::session::{ArchiveError, Output, Request, SessionError, rescue};
@@ -180,6 +180,16 @@ fn a_bank_that_is_cleared_while_open_is_archived_with_what_the_journal_lacks() {
     assert_eq!(session.status(), SaveStatus::Storage(Banner::Emptied));
     assert_eq!(rescue_from(&site, &journal), reported("Bank 1"));
     assert_eq!(stored_balances(&site), [100, 65]);
+}
+
+#[test]
+fn delete_warns_of_a_copy_that_it_cannot_reach() {
+    let (site, _) = used_bank();
+    let warns =
+        || BankList::of(site.open().listing(), true, 0).rows[0].question.contains("may remain");
+    assert!(!warns());
+    site.break_archive(Some(ArchiveError::Blocked("denied".into())));
+    assert!(warns());
 }
 
 #[test]
