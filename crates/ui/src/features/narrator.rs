@@ -17,6 +17,7 @@ use crate::features::sidebar::{
     rules, violation,
 };
 use crate::model::command::Command;
+use crate::model::queries::breaches::Breaches;
 use crate::model::queries::lies::is_accused;
 use raftbank_bank::base::Set;
 use raftbank_sim::check::Accountability;
@@ -70,6 +71,8 @@ pub struct Narrator {
     pub(crate) rescue: Option<Narration>,
     /// Whether this tab saves nothing, and so cannot keep an imported run.
     pub(crate) is_read_only: bool,
+    /// The lies and edits that the bank had seen before this run began.
+    pub(crate) earlier_breaches: Breaches,
     /// Whether the answer to "Why?" is shown. Only then is the trace searched for it.
     pub(crate) is_explaining: bool,
     /// The undoable operation, with the action count and the time at which it was first offered.
@@ -152,7 +155,10 @@ impl Narrator {
         }
         let broken =
             violation::first(simulation).filter(|found| !self.dismissed.contains(&found.event));
-        broken.map(|found| violation::narration(simulation, found))
+        broken.map(|found| match input.guest {
+            Some(_) => violation::narration(simulation, found),
+            None => violation::in_own_bank(simulation, found, &self.earlier_breaches),
+        })
     }
 
     /// Returns a footer that offers to undo a recent operation.
@@ -174,6 +180,8 @@ impl Narrator {
     fn now(&mut self, input: &NarrationInput) -> Narration {
         let world = input.simulation.world();
         let headline = Headline::of(world);
+        // A bank stays broken when its alarm is closed.
+        let rebuild = || violation::way_out(input.simulation).filter(|_| input.guest.is_none());
         let mut narration = Narration {
             tone: Tone::Live,
             says: if input.looks_back { headline.at(world.now()) } else { headline.now() },
@@ -181,7 +189,7 @@ impl Narrator {
             // The report of the recovery goes away with the run's first action.
             news: self.recovery.clone().filter(|_| world.actions().is_empty()),
             has_tracker: true,
-            way_out: way_out(world, &headline),
+            way_out: way_out(world, &headline).or_else(rebuild),
             foot: foot(input),
             ..Narration::default()
         };

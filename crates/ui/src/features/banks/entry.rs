@@ -2,8 +2,10 @@
 //! opens none of them.
 
 use crate::model::command::BankId;
+use crate::model::queries::divergence::diverged;
 use raftbank_bank::bank::Outcome;
-use raftbank_bank::base::Index;
+use raftbank_bank::base::{AccountId, Index};
+use raftbank_bank::server::Server;
 use raftbank_sim::sim::Simulation;
 use raftbank_text::{plural, thousands};
 use serde::{Deserialize, Serialize};
@@ -67,30 +69,40 @@ impl Entry {
     /// Catches up with the blocks that a bank has committed. Returns whether anything has changed.
     pub(crate) fn update(&mut self, simulation: &Simulation) -> bool {
         let committed = simulation.checkers().committed();
-        let height = committed.height().0;
-        // Servers that have just restarted may know fewer commits than the entry does.
-        if height <= self.payments.up_to && !self.balances.is_empty() {
+        let diverged = diverged(simulation);
+        let height = diverged.map_or(committed.height(), Server::applied).0;
+        // Servers that have just restarted may know fewer commits than the entry does. But in a
+        // broken bank, another chain of any length may have replaced the one that was summarised.
+        let is_sound = simulation.checkers().is_clean();
+        if is_sound && height <= self.payments.up_to && !self.balances.is_empty() {
             return false;
         }
+        let before = self.clone();
         let config = simulation.world().config();
         self.servers = config.servers;
         self.rules_off = config.rules.off().count();
         self.is_as_in_paper = config.rules.are_as_in_paper();
-        let balances = committed.balances().iter();
-        self.balances = balances.map(|(account, held)| (account.to_string(), *held)).collect();
+        let balance = |(account, held): &(AccountId, u64)| {
+            let reported = diverged.and_then(|server| server.committed_ledger().balance(*account));
+            (account.to_string(), reported.unwrap_or(*held))
+        };
+        self.balances = committed.balances().iter().map(balance).collect();
 
         // Only the blocks since the last update are counted. A snapshot may have replaced some.
         let payments = &mut self.payments;
         let uncounted = payments.up_to.saturating_add(1);
-        payments.has_gap |= uncounted < committed.base().0;
-        let indexes = uncounted.max(committed.base().0)..=height;
-        let blocks = indexes.filter_map(|index| committed.block(Index(index)));
+        let base = diverged.map_or(committed.base(), Server::base).0;
+        payments.has_gap |= uncounted < base;
+        let indexes = uncounted.max(base)..=height;
+        let blocks = indexes.map(Index).filter_map(|index| {
+            diverged.map_or(committed.block(index), |server| server.block_at(index))
+        });
         let outcomes = blocks.flat_map(|block| &block.body().outcomes);
         let applied = outcomes.filter(|outcome| **outcome == Outcome::Applied).count();
         payments.count = payments.count.saturating_add(applied as u64);
         payments.up_to = payments.up_to.max(height);
         self.is_used |= payments.count > 0;
-        true
+        *self != before
     }
 }
 

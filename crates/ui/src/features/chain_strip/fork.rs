@@ -5,6 +5,8 @@
 use crate::model::queries::actions::is_cut;
 use crate::model::queries::logs::{Held, Log};
 use crate::model::queries::main_chain::{MainChain, leader_of};
+use crate::model::queries::{divergence, is_paid_in};
+use raftbank_bank::bank::Transaction;
 use raftbank_bank::base::{Index, ServerId};
 use raftbank_bank::chain::Block;
 use raftbank_sim::sim::history::{Branches, Dropped, Loss};
@@ -118,8 +120,27 @@ impl Fork {
         Some(Self { first, blocks, servers, miner: None, is_overwritten: true, others: 0 })
     }
 
+    /// Lists the fork's payments that were committed, and that the main chain does not have.
+    fn lost_payments(&self, main: &MainChain) -> Vec<&Transaction> {
+        // A block that is no longer known may have the payment.
+        let may_be_kept = |payment: &Transaction| {
+            let mut blocks = (self.first.0..=main.tip().0).map(|index| main.block(Index(index)));
+            blocks.any(|block| block.is_none_or(|block| is_paid_in(&block, payment.id)))
+        };
+        let committed = self.blocks.iter().filter(|block| main.logs.was_committed(block));
+        committed.flat_map(divergence::paid).filter(|payment| !may_be_kept(payment)).collect()
+    }
+
     /// Explains what becomes of the fork.
     pub(crate) fn fate(&self, main: &MainChain) -> String {
+        match self.lost_payments(main)[..] {
+            [] => self.fate_of_blocks(main),
+            [payment] => format!("{}’s payment was committed, and then lost.", payment.from()),
+            ref lost => format!("{} payments were committed, and then lost.", lost.len()),
+        }
+    }
+
+    fn fate_of_blocks(&self, main: &MainChain) -> String {
         let (world, index) = (main.logs.world, self.first);
         let these = plural(self.blocks.len().max(1), "this one", "these");
         if self.is_overwritten {
@@ -142,6 +163,11 @@ impl Fork {
             return format!(
                 "Two versions of block {index} have the same term, but different hashes."
             );
+        }
+
+        // A server never gives up a block that it has committed, so no discarding is promised.
+        if main.logs.was_committed(first) {
+            return format!("This block {index} was committed, but the other chain lacks it.");
         }
 
         // If a client's retry has been committed meanwhile, discarding the fork loses no payment.

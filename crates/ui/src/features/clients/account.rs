@@ -1,6 +1,6 @@
 //! Reads one client's balance and recent activity from the committed chain and its own requests.
 
-use crate::model::queries::{most_advanced, refusals};
+use crate::model::queries::{divergence, refusals};
 use raftbank_bank::bank::{MAX_OUTSTANDING, Operation, Request, RequestId, Verdict};
 use raftbank_bank::base::{AccountId, ClientId, Index, Time};
 use raftbank_bank::chain::Block;
@@ -19,7 +19,8 @@ pub(crate) struct Account<'a> {
     pub id: ClientId,
     /// The committed balance.
     pub balance: Option<u64>,
-    /// The balance on the originally committed chain, if the servers have diverged from that chain.
+    /// The balance on the originally committed chain, if the servers have diverged from that chain,
+    /// until the client's next payment.
     pub was: Option<u64>,
     pub(super) simulation: &'a Simulation,
     /// The server whose chain is read instead of the original one, once they have diverged.
@@ -86,22 +87,27 @@ impl<'a> Account<'a> {
     /// Reads an account from the committed chain. If the servers report a different committed
     /// chain, which violates an invariant, it follows theirs and keeps the original balance.
     pub(crate) fn of(simulation: &'a Simulation, id: ClientId) -> Self {
-        let (world, checkers) = (simulation.world(), simulation.checkers());
-        let original = |index| checkers.committed().balance_at(id.account(), index);
+        let committed = simulation.checkers().committed();
+        let original = |index| committed.balance_at(id.account(), index);
         let reported = |server: &Server| server.committed_ledger().balance(id.account());
-        let diverged = most_advanced(world).filter(|server| {
-            !checkers.is_clean()
-                && original(server.applied())
-                    .is_some_and(|balance| Some(balance) != reported(server))
-        });
-        Self {
+        let diverged = divergence::diverged(simulation);
+        let account = Self {
             id,
-            balance: diverged.map_or_else(|| original(checkers.committed().height()), reported),
-            was: diverged.and_then(|server| original(server.applied())),
+            balance: diverged.map_or_else(|| original(committed.height()), reported),
+            was: None,
             simulation,
             diverged,
-            requests: world.client(id).map(Client::requests).unwrap_or_default(),
-        }
+            requests: simulation.world().client(id).map(Client::requests).unwrap_or_default(),
+        };
+
+        // After a later payment, the difference between the two balances is no longer the loss.
+        let was = diverged
+            .and_then(|server| original(server.applied().min(committed.height())))
+            .filter(|was| Some(*was) != account.balance)
+            .filter(|_| {
+                account.payments().next().is_none_or(|last| last.index <= committed.height())
+            });
+        Self { was, ..account }
     }
 
     /// Returns the index of the block that the balance is from, or `None` for the opening balance.

@@ -1,24 +1,25 @@
-//! The sidebar's contents when an invariant is violated: what happened to whom, the rule that would
-//! have prevented it, and a jump to the cause.
+//! The sidebar's contents when an invariant is violated: what happened to whom, the rule, lie or
+//! edit behind it, a jump to the cause, and the way out of a broken bank.
 //!
 //! The checkers report the invariant and the event. The details come from that event, the trace
 //! before it, and the replies that clients received. Details that cannot be found are left out.
 
 use super::{ButtonStyle, Footer, FooterButton, Narration, Suggestion, Tone};
-use crate::model::command::Command;
+use crate::model::command::{BanksCommand, Command};
+use crate::model::queries::breaches::Breaches;
+use crate::model::queries::divergence::{StrandedPayment, stranded_payment};
 use crate::model::queries::{leader, lies, most_advanced};
 use crate::model::workspace::{Tab, WorkspaceCommand};
 use crate::text::prose::{block, short_time};
 use crate::widgets::Icon;
 use raftbank_bank::bank::{Operation, RequestId, Verdict};
-use raftbank_bank::base::{AccountId, Endpoint, Index, Rule, ServerId, Term};
+use raftbank_bank::base::{AccountId, Endpoint, Index, Rule, ServerId, Term, Time};
 use raftbank_bank::client::{self, Status};
 use raftbank_bank::server::{Fact, Packet, Server};
 use raftbank_raft::{Message, Role};
 use raftbank_sim::check::{Property, RuleEffect, Violation};
-use raftbank_sim::sim::{Simulation, World};
-use raftbank_sim::trace::{Event, EventId, EventKind};
-use raftbank_text::list_or_nobody;
+use raftbank_sim::sim::{Down, Node, Simulation, World};
+use raftbank_sim::trace::{Event, EventId, EventKind, StopReason};
 use raftbank_why::holds;
 
 /// Returns the violation to report: preferably one that a switched-off rule would have prevented,
@@ -33,6 +34,41 @@ pub fn first(simulation: &Simulation) -> Option<&Violation> {
 
 /// Builds the alarm for a violation. It offers to switch on the rule that is to blame.
 pub fn narration(simulation: &Simulation, found: &Violation) -> Narration {
+    alarm(simulation, found, &Breaches::default())
+}
+
+/// Builds the alarm for the visitor's own bank, which has a past and needs a way out. `earlier` holds
+/// the lies and edits before this run.
+pub(crate) fn in_own_bank(
+    simulation: &Simulation,
+    found: &Violation,
+    earlier: &Breaches,
+) -> Narration {
+    let mut narration = alarm(simulation, found, earlier);
+    narration.deeds.splice(..0, way_out(simulation));
+    narration
+}
+
+/// Suggests the way to a sound bank, after a violation that no switched-off rule would repeat.
+pub(crate) fn way_out(simulation: &Simulation) -> Option<Suggestion> {
+    if culprit(simulation, first(simulation)?.property).is_some() {
+        return None;
+    }
+    let may_be_whole = |node: &Node| match node.server() {
+        Some(server) => !server.raft().is_abstaining(),
+        None => !matches!(node.down(), Some(Down::Stopped(StopReason::Unreadable(_)))),
+    };
+    let world = simulation.world();
+    Some(if world.nodes().any(|(_, node)| may_be_whole(node)) {
+        let about = "from its newest chain; the old bank is kept";
+        Suggestion::new(Icon::Run, "Rebuild the bank", about, Command::Banks(BanksCommand::Rebuild))
+    } else {
+        let start = Command::Reset { seed: world.seed() };
+        Suggestion::new(Icon::Run, "Start a new bank", "the old bank is kept", start)
+    })
+}
+
+fn alarm(simulation: &Simulation, found: &Violation, earlier: &Breaches) -> Narration {
     let rules = simulation.world().config().rules;
     let rule =
         culprit(simulation, found.property).map(|off| (off, Command::Rules(rules.with(off))));
@@ -40,6 +76,8 @@ pub fn narration(simulation: &Simulation, found: &Violation) -> Narration {
         let name = "Run it again with the rule on";
         Suggestion::new(Icon::Fork, name, "everything else as it was", command)
     });
+    let blame = breaches_before(simulation, found, earlier).describe();
+    let blame = blame.or_else(|| rule.is_none().then(|| unexplained(simulation)));
     let all = Property::ALL.len();
     let held = all - simulation.checkers().violations().count();
     let open_safety = Command::Dock(WorkspaceCommand::Open(Tab::Safety));
@@ -48,7 +86,7 @@ pub fn narration(simulation: &Simulation, found: &Violation) -> Narration {
         comes_first: true,
         // This command dismisses the alarm.
         leave: Some(("Close", Command::HearPromise(found.event))),
-        because: rule.is_none().then(|| ("", blame(simulation))),
+        because: blame.map(|text| ("", text)),
         rule,
         deeds: jump_to_cause(simulation, found).into_iter().chain(again).collect(),
         foot: Footer::new(format!("{held} of {all} invariants still hold."), vec![see]),
@@ -56,14 +94,27 @@ pub fn narration(simulation: &Simulation, found: &Violation) -> Narration {
     }
 }
 
-/// Says what is to blame for a violation that no rule would have prevented.
-fn blame(simulation: &Simulation) -> String {
-    let liars: Vec<ServerId> = lies::liars(simulation).into_iter().collect();
-    match liars.as_slice() {
-        [] if simulation.world().config().rules.all_on() => "All the rules are on.".to_owned(),
-        [] => "All the rules that protect an invariant are on.".to_owned(),
-        liars => format!("{} lied. No rule prevents that.", list_or_nobody(liars)),
+/// Returns the lies and edits that may have caused a violation.
+fn breaches_before(simulation: &Simulation, found: &Violation, earlier: &Breaches) -> Breaches {
+    let world = simulation.world();
+    let mut breaches = earlier.clone();
+    breaches.add_actions(world.actions().iter().take_while(|action| action.at <= found.at));
+    if breaches.is_empty() {
+        breaches.add_convicted(world, lies::liars(simulation).into_iter());
     }
+    breaches
+}
+
+/// Says what is known about a violation that no rule, lie or edit explains.
+fn unexplained(simulation: &Simulation) -> String {
+    if !simulation.initial_disks().is_empty() {
+        return "The data that this bank started from cannot tell whether a server lied or a disk was \
+                edited. Raft tolerates neither."
+            .to_owned();
+    }
+    let are_all_on = simulation.world().config().rules.all_on();
+    let rules = if are_all_on { "rules" } else { "rules that protect an invariant" };
+    format!("All the {rules} are on. No lie or edit came before this.")
 }
 
 /// Returns the switched-off rule that would have protected the invariant, or else any rule that is
@@ -81,6 +132,10 @@ pub fn describe(simulation: &Simulation, found: &Violation) -> String {
     // Lost money matters more to a reader than the invariant that noticed it.
     if let Some(lost) = lost(world) {
         return lost.sentence();
+    }
+    if let Some(StrandedPayment { payment, server, index }) = stranded_payment(world) {
+        let (to, amount, place) = (payment.to, payment.amount, block(index));
+        return format!("{to}’s {amount} are gone. The bank went on without {server}’s {place}.");
     }
     let event = simulation.trace().get(found.event);
     let in_detail = match (found.property, event) {
@@ -262,7 +317,8 @@ fn jump_to_cause(simulation: &Simulation, found: &Violation) -> Option<Suggestio
         return go("Go to the vote that did it", about, event.id);
     }
     let trace = simulation.trace();
-    let event = trace.get(found.event)?;
+    // The cause of a violation that the servers started with lies before this run.
+    let event = trace.get(found.event).filter(|event| event.at > Time::ZERO)?;
     // If the violation is the newest event, the visitor is there already, so its cause is offered.
     match event.cause {
         Some(cause) if trace.last_id() == event.id => {

@@ -32,4 +32,6 @@ pub enum BanksCommand {
     Import(String),
     /// Shows the bank that could not be opened, without saving it.
     RunInMemory,
+    /// Leaves a bank that has violated an invariant for a new one with its newest committed chain.
+    Rebuild,
 }

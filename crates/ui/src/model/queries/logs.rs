@@ -3,7 +3,7 @@
 
 pub use raftbank_sim::sim::view::{Held, Log};
 
-use crate::model::queries::leader;
+use crate::model::queries::{divergence, leader};
 use raftbank_bank::base::{AccountId, Index, ServerId};
 use raftbank_bank::chain::Block;
 use raftbank_bank::server::Server;
@@ -19,18 +19,24 @@ pub struct Logs<'a> {
     pub world: &'a World,
     /// The commits that the checkers saw, if the caller has them.
     pub(super) observed: Option<&'a Committed>,
+    /// A server that has the bank's committed chain, if that is no longer the observed one.
+    pub(super) diverged: Option<&'a Server>,
 }
 
 impl<'a> Logs<'a> {
     pub fn of(world: &'a World) -> Self {
         let all = world.nodes().map(|(id, node)| Log::of(id, node)).collect();
-        Self { all, reference: leader(world), world, observed: None }
+        Self { all, reference: leader(world), world, observed: None, diverged: None }
     }
 
     /// Like [`Self::of`], but also knows the commits that the checker saw and all servers have
     /// forgotten.
     pub(crate) fn with_commits(simulation: &'a Simulation) -> Self {
-        Self { observed: Some(simulation.checkers().committed()), ..Self::of(simulation.world()) }
+        Self {
+            observed: Some(simulation.checkers().committed()),
+            diverged: divergence::diverged(simulation),
+            ..Self::of(simulation.world())
+        }
     }
 
     pub fn get(&self, id: ServerId) -> Option<&Log<'a>> {
@@ -52,12 +58,29 @@ impl<'a> Logs<'a> {
 
     /// Returns the leader's block at an index, or else the committed one.
     pub fn agreed(&self, index: Index) -> Option<Block> {
-        // Prefer the leader's block, then the one that the checkers saw committed, and last that of
-        // any server which has committed this index.
+        // Prefer the leader's block, then that of the committed chain, and last that of any
+        // server which has committed this index.
         let known = self.reference.and_then(|leader| leader.block_at(index));
         let mut witnesses = self.all.iter().filter(|log| index <= log.commit());
-        let known = known.or_else(|| self.observed?.block(index)).cloned();
+        let known = known.or_else(|| self.committed_block(index)).cloned();
         known.or_else(|| witnesses.find_map(|log| self.at(log, index).block()))
+    }
+
+    /// Returns a block of the bank's committed chain, if it is known.
+    pub(super) fn committed_block(&self, index: Index) -> Option<&'a Block> {
+        match self.diverged {
+            Some(server) => server.block_at(index).filter(|_| index <= server.applied()),
+            None => self.observed?.block(index),
+        }
+    }
+
+    /// Whether the checkers or a running server take a block for committed, on whichever chain.
+    pub(crate) fn was_committed(&self, block: &Block) -> bool {
+        let index = block.height();
+        let mut servers = self.all.iter().filter_map(Log::server);
+        self.observed.is_some_and(|observed| observed.block(index) == Some(block))
+            || servers
+                .any(|server| index <= server.applied() && server.block_at(index) == Some(block))
     }
 
     /// Returns an account's committed balance after a block, if the checker has seen it.

@@ -78,7 +78,7 @@ impl<'a> MainChain<'a> {
             return None;
         }
         let known = self.leader().and_then(|leader| leader.block_at(index));
-        let known = known.or_else(|| self.logs.observed?.block(index)).cloned();
+        let known = known.or_else(|| self.logs.committed_block(index)).cloned();
         let in_reference = || self.logs.at(self.reference?, index).block();
         known.or_else(in_reference).or_else(|| self.logs.agreed(index))
     }
@@ -87,13 +87,14 @@ impl<'a> MainChain<'a> {
     /// latest blocks are searched.
     pub(crate) fn payment_of(&self, request: RequestId, last: Index) -> Option<Index> {
         let newest_first = (0..=last.0).rev().take(SEARCH_MAX);
-        let mut blocks = newest_first.map_while(|index| self.logs.observed?.block(Index(index)));
+        let mut blocks = newest_first.map_while(|index| self.logs.committed_block(Index(index)));
         blocks.find(|block| is_paid_in(block, request)).map(Block::height)
     }
 
     /// Returns the index of the last committed block.
     pub(crate) fn committed_height(&self) -> Index {
-        self.logs.observed.map_or(Index::ZERO, |committed| committed.height())
+        let observed = self.logs.observed.map_or(Index::ZERO, |committed| committed.height());
+        self.logs.diverged.map_or(observed, Server::applied)
     }
 
     /// Finds a server that stores a block, preferring `wanted`, and then the one whose chain it is.

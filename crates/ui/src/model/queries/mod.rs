@@ -3,7 +3,9 @@
 
 pub(crate) mod action_text;
 pub(crate) mod actions;
+pub(crate) mod breaches;
 mod condition;
+pub(crate) mod divergence;
 pub(crate) mod faults;
 pub(crate) mod glossary;
 pub(crate) mod invariants;

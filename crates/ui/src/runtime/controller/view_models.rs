@@ -49,6 +49,7 @@ impl Controller {
             is_frame: self.screen.display == Display::Embed,
         };
         self.screen.narrator.is_read_only = !self.session.can_save();
+        self.screen.narrator.earlier_breaches.clone_from(&self.session.run.earlier_breaches);
         self.screen.narrator.is_explaining = self.screen.state.is_explaining;
         let mut narration = self.screen.narrator.narration(&input);
         // The diagram keeps its layout while an alarm, a banner or loading replaces a lesson's text.

@@ -8,6 +8,7 @@ use super::run::OpenRun;
 use super::storage::Storage;
 use crate::features::banks::Entry;
 use crate::features::sidebar::banner::Banner;
+use crate::model::queries::breaches::Breaches;
 use raftbank_bank::base::{Identity, Revision, Rule};
 use raftbank_bank::disk::layout::{Key, server_prefix};
 use raftbank_bank::disk::{Disk, DiskError, Image, MemoryDisk, format, record};
@@ -22,6 +23,9 @@ const FIRST_SEED: u64 = 42;
 
 /// The key of the open bank's [`Entry`]. Earlier releases treat it as a part of the bank.
 pub(super) const ENTRY_KEY: &str = "raftbank/entry";
+
+/// The key of the bank's [`Breaches`], if it has any. Earlier releases keep it with the bank too.
+const BREACHES_KEY: &str = "raftbank/breaches";
 
 /// A reason why stored keys do not open as a bank.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -93,6 +97,7 @@ pub(super) fn open(image: Image, storage: Option<Storage>) -> Result<Option<Open
     let mut run = OpenRun::new(History::new(simulation));
     // Nobody can tell whether a bank without an entry was used.
     run.entry = stored_entry(&image).unwrap_or_else(|| Entry { is_used: true, ..Entry::default() });
+    run.earlier_breaches = read_breaches(&image, run.branches.shown());
     let mut storage = storage.unwrap_or_else(|| Storage::memory(image));
     run.sticky_banners = lost.into_iter().map(|lost| set_aside(&mut storage, lost)).collect();
     run.mirror = Mirror::new(storage);
@@ -129,7 +134,11 @@ pub(super) fn with_entry(mut image: Image, entry: &Entry) -> Image {
 
 /// Returns all keys that store a world.
 pub(super) fn image(world: &World) -> Image {
-    let Disks { servers, clients } = world.disks();
+    image_with_disks(world, world.disks())
+}
+
+/// Returns the keys that store a world's settings with these disks.
+pub(super) fn image_with_disks(world: &World, Disks { servers, clients }: Disks) -> Image {
     let mut image = Image::from(settings(world).map(|(key, value)| (key.into(), value.into())));
     for (server, disk) in servers {
         let prefix = server_prefix(server);
@@ -151,6 +160,29 @@ pub(super) fn write_records(disk: &mut dyn Disk, world: &World) -> Result<(), Di
         }
     }
     Ok(())
+}
+
+/// Stores a bank's lies and edits, unless the disk has them already.
+pub(super) fn write_breaches(disk: &mut dyn Disk, breaches: &Breaches) -> Result<(), DiskError> {
+    if breaches.is_empty() {
+        return Ok(());
+    }
+    let text = to_json(breaches);
+    if disk.read(BREACHES_KEY)?.as_deref() != Some(&text) {
+        disk.write(BREACHES_KEY, &text)?;
+    }
+    Ok(())
+}
+
+/// Returns the lies and edits of a bank that has just started from these keys. Releases up to 0.5.0
+/// stored none, but the signatures in a broken bank may still prove a lie.
+fn read_breaches(image: &Image, started: &Simulation) -> Breaches {
+    let stored = image.get(BREACHES_KEY).and_then(|text| serde_json::from_str(text).ok());
+    let mut breaches: Breaches = stored.unwrap_or_default();
+    if !started.checkers().is_clean() {
+        breaches.add_audit(started.world());
+    }
+    breaches
 }
 
 fn settings(world: &World) -> [(String, String); 2] {

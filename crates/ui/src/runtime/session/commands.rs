@@ -77,6 +77,7 @@ impl Session {
                 self.begin_switch(Target::Run(run), Change::Opened);
             }
             BanksCommand::RunInMemory => self.run_in_memory(),
+            BanksCommand::Rebuild => self.rebuild()?,
         }
         Ok(())
     }

@@ -29,6 +29,7 @@ mod load;
 mod names;
 mod navigation;
 mod previous;
+mod rebuild;
 mod rescue;
 mod run;
 mod saver;
@@ -128,6 +129,8 @@ pub(crate) enum SessionError {
     Name(#[from] NameError),
     #[error("another bank has that name. Choose a different one")]
     NameTaken,
+    #[error("no disk has a sound chain to rebuild the bank from. Start again in Your banks")]
+    NoSoundDisk,
     #[error("something else was opened meanwhile")]
     Cancelled,
     #[error(transparent)]

@@ -64,7 +64,7 @@ fn number_of(name: &str) -> Option<u32> {
 }
 
 /// Appends a suffix, and shortens the name where both would be too long.
-fn with_suffix(name: &str, suffix: &str) -> String {
+pub(super) fn with_suffix(name: &str, suffix: &str) -> String {
     let room = NAME_MAX - suffix.chars().count();
     name.chars().take(room).chain(suffix.chars()).collect()
 }

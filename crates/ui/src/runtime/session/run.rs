@@ -16,6 +16,7 @@ use crate::features::sidebar::imported_run::ImportedRun;
 use crate::features::timeline::auto_speed::{Demand, Pacer};
 use crate::features::timeline::lag::LagMeter;
 use crate::features::timeline::{SPEEDS, Speed};
+use crate::model::queries::breaches::Breaches;
 use raftbank_bank::base::{ServerId, Time};
 use raftbank_bank::chain::forge::Forgery;
 use raftbank_bank::disk::{Disk, DiskError, Image, MemoryDisk};
@@ -33,6 +34,8 @@ pub(crate) struct OpenRun {
     pub(super) entry: Entry,
     /// The other branches that have been banks, with the entries that they had when they were left.
     pub(super) former_banks: Vec<(BranchId, Entry)>,
+    /// The lies and edits that the bank had seen before this run began.
+    pub earlier_breaches: Breaches,
     /// The settings for the next reset.
     pub config: Config,
     /// The description of an imported run. `None` for the user's own bank.
@@ -84,6 +87,7 @@ impl OpenRun {
             branches: Branches::new(history),
             entry: Entry::default(),
             former_banks: Vec::new(),
+            earlier_breaches: Breaches::default(),
             imported: None,
             compare: None,
             from_lesson: None,
@@ -121,15 +125,26 @@ impl OpenRun {
         copy.remove(ENTRY_KEY)?;
         // A full storage may have refused these.
         bank::write_records(&mut copy, self.live_world())?;
+        bank::write_breaches(&mut copy, &self.breaches())?;
         Ok(copy.image().clone())
     }
 
-    /// Brings the entry up to date with the live branch, and stores it if it has changed.
+    /// Returns all lies and edits up to the end of the live branch.
+    fn breaches(&self) -> Breaches {
+        let mut breaches = self.earlier_breaches.clone();
+        breaches.add_actions(self.live_world().actions());
+        breaches
+    }
+
+    /// Brings the stored entry and breaches up to date with the live branch.
     pub(super) fn update_entry(&mut self) {
         if self.entry.update(self.branches.live().history().tip()) {
             // An entry that is behind catches up when its bank is opened.
             let _ = self.write_entry();
         }
+        // Without room for these, a later alarm says that it cannot tell the cause.
+        let breaches = self.breaches();
+        let _ = bank::write_breaches(self.mirror.storage_mut(), &breaches);
     }
 
     pub(super) fn write_entry(&mut self) -> Result<(), DiskError> {

@@ -53,6 +53,7 @@ pub(crate) enum Change {
     Loaded,
     Opened,
     Kept,
+    Rebuilt,
     /// The page returns to a bank. That cannot be undone in turn.
     Returned,
 }

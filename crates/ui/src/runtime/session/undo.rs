@@ -54,6 +54,7 @@ impl Session {
                 let what = match change {
                     Change::Started => "A new bank has started.",
                     Change::Replayed => "A new bank has replayed the run under these rules.",
+                    Change::Rebuilt => "Every server has restarted with the same chain.",
                     Change::Loaded => "The run is open as a new bank.",
                     Change::Opened | Change::Returned => "Another bank is open.",
                     Change::Kept if self.can_save() => "This is your bank now.",

@@ -1,6 +1,7 @@
 //! Tests of the session, on a fake browser whose storage can fill up, fail, or answer late.
 
 mod banks;
+mod broken;
 pub(crate) mod browser;
 mod cleared;
 mod files;

@@ -1,0 +1,91 @@
+//! Queries about a bank whose servers have committed different chains. That takes a lie, an edited
+//! disk or a rule that is switched off.
+//!
+//! The checkers stay with the chain that was committed first, or after a reload with that of the
+//! first server to start. The bank goes on with the chain that was committed in the latest term,
+//! because that is the one that a leader and its majority extend.
+
+use super::{is_paid_in, running};
+use raftbank_bank::bank::{Outcome, Transaction};
+use raftbank_bank::base::{Index, ServerId, Term};
+use raftbank_bank::chain::Block;
+use raftbank_bank::server::Server;
+use raftbank_raft::Role;
+use raftbank_sim::sim::{Simulation, World};
+
+/// A payment that a server has committed, and that the bank's chain lacks.
+pub(crate) struct StrandedPayment {
+    pub payment: Transaction,
+    pub server: ServerId,
+    pub index: Index,
+}
+
+/// Returns the server with the newest committed chain. A leader's own chain wins within its term,
+/// in which a liar may have built a second one.
+pub(crate) fn newest_committed<'a>(
+    servers: impl Iterator<Item = &'a Server>,
+) -> Option<&'a Server> {
+    servers.max_by_key(|server| {
+        let (term, raft) = (committed_term(server), server.raft());
+        let leads_that_term = raft.role() == Role::Leader && raft.term() == term;
+        (term, leads_that_term, server.applied(), raft.last_index())
+    })
+}
+
+/// Returns a server that has the bank's committed chain, if the checkers follow another one.
+pub(crate) fn diverged(simulation: &Simulation) -> Option<&Server> {
+    let checkers = simulation.checkers();
+    if checkers.is_clean() {
+        return None;
+    }
+    let (server, original) = (newest_committed(running(simulation.world()))?, checkers.committed());
+
+    // While the servers that have the newest chain are down, only the checkers know it.
+    if committed_term(server) < original.block(original.height())?.term() {
+        return None;
+    }
+
+    // Without verification, blocks with one hash can lead to different balances.
+    let index = server.applied();
+    let has_other_balances = || {
+        let mut balances = original.balances_at(index).into_iter().flat_map(|all| all.iter());
+        balances.any(|(account, held)| server.committed_ledger().balance(*account) != Some(*held))
+    };
+    let has_diverged = index > original.height()
+        || differ(server.block_at(index), original.block(index))
+        || has_other_balances();
+    has_diverged.then_some(server)
+}
+
+/// Finds a payment that is committed only on a chain that the bank has left. Unlike the clients'
+/// replies, this evidence survives a reload. A payment under a snapshot cannot be checked.
+pub(crate) fn stranded_payment(world: &World) -> Option<StrandedPayment> {
+    let newest = newest_committed(running(world))?;
+    let is_on_other_chain = |server: &&Server| {
+        let index = server.applied().min(newest.applied());
+        differ(server.block_at(index), newest.block_at(index))
+    };
+    let is_kept = |payment: &Transaction| {
+        newest.raft().log().iter().any(|(_, block)| is_paid_in(block, payment.id))
+    };
+    running(world).filter(is_on_other_chain).find_map(|server| {
+        (newest.base().0 + 1..=server.applied().0).map(Index).find_map(|index| {
+            let payment = paid(server.block_at(index)?).find(|payment| !is_kept(payment))?;
+            Some(StrandedPayment { payment: *payment, server: server.id(), index })
+        })
+    })
+}
+
+/// Lists the payments of a block that moved money.
+pub(crate) fn paid(block: &Block) -> impl Iterator<Item = &Transaction> {
+    block.receipts().filter(|(_, outcome)| *outcome == Outcome::Applied).map(|(payment, _)| payment)
+}
+
+fn committed_term(server: &Server) -> Term {
+    server.block_at(server.applied()).map(Block::term).unwrap_or_default()
+}
+
+/// Whether two blocks are both known, and not the same.
+fn differ(one: Option<&Block>, other: Option<&Block>) -> bool {
+    one.zip(other).is_some_and(|(one, other)| one.hash() != other.hash())
+}
