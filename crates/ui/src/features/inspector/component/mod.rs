@@ -52,9 +52,23 @@ pub fn InspectorView(props: &Props) -> Html {
         shows_paper.then_some("names-too"),
         shows_disk.then_some("files-too")
     );
+
+    // A server's explanation and facts change length as it works, so its actions go above them.
+    let is_server = inspector.disk.is_some();
+    let actions = || {
+        html! {
+            <>
+                { sections::buttons(inspector, (!*shows_all_actions).then(|| reveal(&shows_all_actions)), send) }
+                if *shows_all_actions && !inspector.tricks.is_empty() {
+                    <TricksView name={inspector.name.clone()} choices={inspector.tricks.clone()} {send} />
+                }
+            </>
+        }
+    };
     html! {
         <section {class} aria-label="Inspector">
             { title(inspector, send) }
+            if is_server { { actions() } }
             <h1 class="headline">
                 { &inspector.say }
                 if let Some(onclick) = ask {
@@ -79,10 +93,7 @@ pub fn InspectorView(props: &Props) -> Html {
             <>{ for inspector.directions.iter().map(|way| html! {
                 <DirectionForm key={format!("{} {}", way.from, way.to)} way={*way} {send} />
             }) }</>
-            { sections::buttons(inspector, (!*shows_all_actions).then(|| reveal(&shows_all_actions)), send) }
-            if *shows_all_actions && !inspector.tricks.is_empty() {
-                <TricksView name={inspector.name.clone()} choices={inspector.tricks.clone()} {send} />
-            }
+            if !is_server { { actions() } }
             { sections::latency(inspector) }
             { sections::chain(inspector, send) }
             if let Some(in_paper) = &inspector.paper {
