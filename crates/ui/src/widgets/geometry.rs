@@ -75,6 +75,13 @@ impl Rect {
         Self::new(self.x - x, self.y - y, self.width + 2.0 * x, self.height + 2.0 * y)
     }
 
+    /// Returns this rectangle, moved as little as possible to lie within `other`.
+    pub(crate) fn moved_into(&self, other: &Self) -> Self {
+        let x = self.x.min(other.right() - self.width).max(other.x);
+        let y = self.y.min(other.bottom() - self.height).max(other.y);
+        Self { x, y, ..*self }
+    }
+
     pub(crate) fn corners(&self) -> [Point; 4] {
         let (right, bottom) = (self.right(), self.bottom());
         [(self.x, self.y), (right, self.y), (right, bottom), (self.x, bottom)]
@@ -151,6 +158,16 @@ pub(crate) fn cross_product(a: Point, b: Point, c: Point) -> f64 {
 /// Whether a point lies inside a convex polygon.
 pub fn is_inside(polygon: &[Point], at: Point) -> bool {
     polygon.len() > 2 && sides(polygon).all(|(one, other)| cross_product(one, other, at) >= 0.0)
+}
+
+/// Whether a point is inside a polygon, which need not be convex: a ray from it then crosses an odd
+/// number of sides.
+pub(crate) fn encloses(polygon: &[Point], at: Point) -> bool {
+    let crosses_ray = |(from, to): &(Point, Point)| {
+        (from.y > at.y) != (to.y > at.y)
+            && at.x < from.x + (to.x - from.x) * (at.y - from.y) / (to.y - from.y)
+    };
+    !sides(polygon).filter(crosses_ray).count().is_multiple_of(2)
 }
 
 /// Returns the edges of a polygon.

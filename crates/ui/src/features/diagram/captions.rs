@@ -4,13 +4,16 @@
 //! the caption is left out: the server's shape and colour carry the same information.
 
 use super::geometry::{Point, Rect};
-use super::layout::{Layout, Spot, beyond, reserved};
+use super::layout::{Layout, Spot, beyond, disk, reserved};
 use super::sizes::{CAPTION_ROOM, LEADER};
 use super::text_width::tight_width;
 use super::{Caption, Sizes, Tone};
 
 /// The width and height of a Restart button.
 const BUTTON: (f64, f64) = (56.0, 24.0);
+
+/// The distance by which a caption is nearer to its own server or disk than to any other.
+const OWNER_LEAD: f64 = 6.0;
 
 /// The alternative texts of one caption, longest first.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -60,7 +63,8 @@ pub(crate) fn button(server: usize, layout: &Layout, taken: &[Rect]) -> Option<R
             && others.all(|(_, other)| is_clear_of(at, *other, sizes))
             && !taken.iter().any(|other| at.is_near(other, 0.0))
     };
-    let under = Some(own).filter(|own| spot.up && is_free(own));
+    let has_room = |at: &Rect| for_caption.is_none() || is_nearest_to(server, at, layout);
+    let under = Some(own).filter(|own| spot.up && is_free(own) && has_room(own));
 
     // A button that is as near to another server would seem to belong to that one.
     let is_plainly_own = |at: &Rect| {
@@ -75,6 +79,21 @@ fn is_clear_of(at: &Rect, server: Spot, sizes: &Sizes) -> bool {
     at.distance(server.at) > sizes.radius * LEADER && !at.is_near(&reserved(server, sizes), 2.0)
 }
 
+/// Whether a box is clearly nearer to this server than to any other.
+fn is_nearest_to(server: usize, at: &Rect, layout: &Layout) -> bool {
+    let to = |server: usize| distance_to_server(at, layout.servers[server], &layout.sizes);
+    let least = to(server) + OWNER_LEAD;
+    (0..layout.servers.len()).all(|other| other == server || to(other) >= least)
+}
+
+/// Returns the distance from a box to a server's shape or disk, whichever is nearer.
+pub(super) fn distance_to_server(at: &Rect, server: Spot, sizes: &Sizes) -> f64 {
+    let to_shape = at.distance(server.at) - sizes.radius * LEADER;
+    let disk = disk(server, sizes);
+    let to_disk = disk.grown(at.width / 2.0, at.height / 2.0).distance(at.middle());
+    if disk.width > 0.0 { to_shape.min(to_disk) } else { to_shape }
+}
+
 /// Places as many of the servers' captions as fit.
 pub(crate) fn beside_servers(
     wanted: &[Option<CaptionText>],
@@ -84,7 +103,8 @@ pub(crate) fn beside_servers(
     let (sizes, area) = (&layout.sizes, layout.cards.area);
     let mut placed = buttons;
 
-    // Each form is shifted sideways to stay inside the area, and is taken if it touches nothing.
+    // Each form is shifted sideways to stay inside the area, and is taken if it touches nothing,
+    // and plainly belongs to its server.
     let mut place = |server: usize, text: &CaptionText| {
         text.forms.iter().find_map(|form| {
             let at = caption_box(layout.servers[server], tight_width(form, sizes.caption), sizes);
@@ -93,6 +113,7 @@ pub(crate) fn beside_servers(
             let mut others =
                 layout.servers.iter().enumerate().filter(|(other, _)| *other != server);
             let is_free = others.all(|(_, other)| is_clear_of(&at, *other, sizes))
+                && is_nearest_to(server, &at, layout)
                 && !placed.iter().any(|other| at.is_near(other, 2.0));
             placed.extend(is_free.then_some(at));
             is_free.then(|| Caption { words: form.clone(), tone: text.tone, aside })

@@ -14,7 +14,7 @@ use raftbank_text::{count, list};
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct ClientSide {
     pub servers: Vec<ServerId>,
-    /// Whether these servers stand on the tinted island.
+    /// Whether these servers stand on a tinted island.
     pub is_tinted: bool,
 }
 

@@ -51,21 +51,20 @@ fn line(class: &str, from: Point, to: Point) -> String {
 pub fn background(diagram: &ClusterDiagram, placements: &[Placement]) -> String {
     let (sizes, layout) = (&diagram.layout.sizes, &diagram.layout);
     let mut text = String::new();
-    // A backdrop that may lie on another one has a moat.
-    for (position, island) in diagram.backdrops().iter().enumerate() {
-        let outline = path(&outline(island, layout));
-        let strokes = [("backdrop moat", MOAT), ("backdrop", 0.0)];
-        for (class, extra) in strokes.into_iter().skip(usize::from(position == 0)) {
-            let wide = tenths(2.0 * sizes.backdrop_padding() + extra);
-            put!(text, "<path class=\"{class}\" stroke-width=\"{wide}\" d=\"{outline}Z\"/>");
-        }
-    }
 
-    // The smaller of two groups is tinted.
-    let split = diagram.split();
-    for outline in split.iter().flat_map(|split| &split.outlines) {
-        let (moat, outline) = (tenths(MOAT), path(outline));
-        put!(text, "<path class=\"tinted\" stroke-width=\"{moat}\" d=\"{outline}Z\"/>");
+    // The largest island's stroke rounds its corners. Each other island's stroke is its moat.
+    let (islands, split) = (diagram.islands(), diagram.split());
+    let mut backdrop = |class: &str, island: &[usize], stroke: f64, outline: &[Point]| {
+        let tint = if diagram.is_tinted(island[0]) { " tinted" } else { "" };
+        let (stroke, outline) = (tenths(stroke), path(outline));
+        put!(text, "<path class=\"{class}{tint}\" stroke-width=\"{stroke}\" d=\"{outline}Z\"/>");
+    };
+    if let Some((largest, smaller)) = islands.split_first() {
+        backdrop("backdrop", largest, 2.0 * sizes.backdrop_padding(), &outline(largest, layout));
+        for (island, outline) in smaller.iter().zip(split.iter().flat_map(|split| &split.outlines))
+        {
+            backdrop("backdrop moat", island, MOAT, outline);
+        }
     }
 
     // The lines between servers lie on the islands, and the cut lies on top.
@@ -89,7 +88,7 @@ pub fn background(diagram: &ClusterDiagram, placements: &[Placement]) -> String 
             diagram.client_scissors(mark, placements).map(|segment| scissors(segment, sizes)),
         );
     }
-    text.extend(split.map(|split| cut(&split, sizes)));
+    text.extend(split.filter(|_| diagram.has_cut()).map(|split| cut(&split, sizes)));
     text
 }
 
@@ -256,17 +255,11 @@ pub fn server(mark: &ServerMark, up: bool, dial: Dial, sizes: &Sizes) -> String 
         svg += &text("term", 0.0, second_line(sizes), term, note);
     }
 
-    // The disk, the caption and the badges go around the shape.
+    // The disk, the caption and the badge go around the shape.
     let spot = Spot { at: Point::default(), up };
     svg += &disk_with_blocks(&mark.blocks, &disk(spot, sizes), sizes);
     if let Some(caption) = &mark.caption {
         svg += &words(caption, caption_box(spot, 0.0, sizes).y + sizes.caption, sizes);
-    }
-    if let Some(letter) = mark.letter {
-        let at = Point::new(radius + 5.0, 0.35 * radius);
-        let (x, y) = (tenths(at.x), tenths(at.y));
-        put!(svg, "<circle class=\"letter\" cx=\"{x}\" cy=\"{y}\" r=\"10\"/>");
-        svg += &text("letter-name", at.x, at.y + 0.36 * term, term, &letter.to_string());
     }
     if mark.differs {
         let y = if up { -0.86 } else { 0.86 };

@@ -1,74 +1,64 @@
 //! The islands of a partition. The servers are drawn in a ring, and a *group* is a set of servers
-//! that can reach each other. Neighbours in the ring that are in one group share a backdrop, called
-//! an *island*. Servers are referred to by their position in the ring.
+//! that can reach each other. Its servers are neighbours ([`order`](super::order)), and share a
+//! backdrop, called an *island*. A group without a majority is tinted.
 //!
-//! Of two groups, the smaller is tinted and the larger has a single backdrop; [`split`](super::split)
-//! adds the cut between them. With more groups, each server wears its group's letter instead.
+//! The largest island is convex. The others lie on top, each with a gap around it, and
+//! [`split`](super::split) shapes them.
 
-use super::geometry::{Point, hull};
+use super::geometry::{Point, distance, encloses, hull};
 use super::sizes::LEADER;
 use super::{ClusterDiagram, Layout};
+use raftbank_text::list;
+use std::cmp::Reverse;
 
 impl ClusterDiagram {
     pub(crate) fn group_of(&self, server: usize) -> Option<usize> {
         self.groups.iter().position(|group| group.contains(&server))
     }
 
-    /// Returns the servers of each island, in the order of the ring.
+    /// Returns the islands in the order of drawing, the largest first. Each has its servers clockwise.
     pub(crate) fn islands(&self) -> Vec<Vec<usize>> {
-        let servers = (0..self.servers.len()).filter(|server| self.group_of(*server).is_some());
-        let servers: Vec<usize> = servers.collect();
-        let are_together =
-            |one: &usize, other: &usize| self.group_of(*one) == self.group_of(*other);
-        let mut islands: Vec<Vec<usize>> =
-            servers.chunk_by(are_together).map(<[_]>::to_vec).collect();
-        // The ring closes, so its last island may be part of its first.
-        if let [first, .., last] = islands.as_mut_slice()
-            && are_together(&first[0], &last[0])
-        {
-            last.append(first);
-            islands.remove(0);
-        }
+        let clockwise = |group: &Vec<usize>| {
+            // The ring closes, so an island may span its end. None spans a server of another group.
+            let foreign = self.ring.iter().position(|server| !group.contains(server));
+            let (before, after) = self.ring.split_at(foreign.unwrap_or_default());
+            after.iter().chain(before).copied().filter(|server| group.contains(server)).collect()
+        };
+        let mut islands: Vec<Vec<usize>> = self.groups.iter().map(clockwise).collect();
+        islands.sort_by_key(|island| Reverse(island.len()));
         islands
     }
 
-    /// Returns the servers of the smaller and of the larger group, if there are exactly two groups.
-    /// Of two equal groups, the second counts as smaller.
-    pub(super) fn smaller_and_larger(&self) -> Option<(&[usize], &[usize])> {
-        let [first, second] = &self.groups[..] else { return None };
-        let (first, second) = (first.as_slice(), second.as_slice());
-        Some(if first.len() < second.len() { (first, second) } else { (second, first) })
+    /// Returns a function that finds the group whose island is seen at a point.
+    pub(crate) fn island_finder(&self) -> impl Fn(Point) -> Option<usize> {
+        let islands = self.islands();
+        let largest = islands.first().map(|island| outline(island, &self.layout));
+        let smaller = self.split().map(|split| split.outlines).unwrap_or_default();
+        move |at| {
+            let padding = self.layout.sizes.backdrop_padding();
+            let island = match smaller.iter().rposition(|outline| encloses(outline, at)) {
+                Some(index) => &islands[1 + index],
+                None if distance(largest.as_ref()?, at) < padding => &islands[0],
+                None => return None,
+            };
+            self.group_of(island[0])
+        }
     }
 
-    /// Whether a server is in the smaller of two groups.
+    /// Whether a server's group lacks a majority.
     pub(crate) fn is_tinted(&self, server: usize) -> bool {
-        self.smaller_and_larger().is_some_and(|(smaller, _)| smaller.contains(&server))
+        self.tinted.contains(&server)
     }
 
-    pub(super) fn tinted_islands(&self) -> Vec<Vec<usize>> {
-        let mut islands = self.islands();
-        islands.retain(|island| self.is_tinted(island[0]));
-        islands
-    }
-
-    /// Returns the servers of each backdrop that is not tinted, in the order of drawing. In a tight
-    /// ring they can touch, so the smaller ones lie on top.
-    pub(super) fn backdrops(&self) -> Vec<Vec<usize>> {
-        if let Some((_, larger)) = self.smaller_and_larger() {
-            return vec![larger.to_vec()];
-        }
-        let mut islands = self.islands();
-        islands.sort_by_key(|island| usize::MAX - island.len());
-        islands
-    }
-
-    /// Gives each server its group's letter, if there are three or more groups.
-    pub(super) fn assign_letters(&mut self) {
-        let has_letters = self.groups.len() > 2;
-        for server in 0..self.servers.len() {
-            let group = if has_letters { self.group_of(server) } else { None };
-            self.servers[server].letter = group.and_then(|group| ('A'..='Z').nth(group));
-        }
+    /// Returns a server's caption and the rest of its group, for screen readers.
+    pub(crate) fn description(&self, server: usize) -> String {
+        let caption = self.servers[server].caption.iter().map(|caption| caption.words.clone());
+        let group = self.group_of(server).map(|group| &self.groups[group]);
+        let company = group.filter(|group| self.groups.len() > 1 && group.len() > 1).map(|group| {
+            let others = group.iter().filter(|other| **other != server);
+            format!("in a group with {}", list(others.map(|other| &self.servers[*other].label)))
+        });
+        caption.chain(company).collect::<Vec<_>>().join(", ")
     }
 }
 

@@ -119,7 +119,7 @@ impl Room {
         let placements = diagram.placements();
         let of_clients = diagram.client_links.iter();
         let of_clients = of_clients.filter_map(|link| diagram.client_scissors(link, &placements));
-        for (at, _) in of_clients.chain(diagram.split().and_then(|split| split.scissors)) {
+        for (at, _) in of_clients.chain(diagram.scissors()) {
             obstacles.push(Obstacle::Circle(at, layout.sizes.scissors_radius()));
         }
         let (width, height) = (layout.needs.pane.width, layout.needs.pane.height);

@@ -5,9 +5,9 @@
 //! picks the largest server size at which nothing overlaps, and smaller disks if even small servers
 //! do not fit.
 //!
-//! A server's place depends only on the pane and on the numbers of servers and clients. Room for
-//! its disk and a caption is always reserved, so nothing that happens in a run moves it, and the
-//! eye can stay on one server through elections, crashes and partitions. Its *disk* is the row of
+//! The ring's places depend only on the pane and on the numbers of servers and clients. Room for a
+//! server's disk and caption is always reserved, so the eye can stay on it through elections and
+//! crashes. Only a partition makes servers change places. A server's *disk* is the row of
 //! its newest blocks, which is drawn above or below it.
 
 use super::cards::{self, Cards};
@@ -77,6 +77,15 @@ impl Layout {
         let cards = cards::place(&input);
         let (sizes, servers, fits) = largest(&input, cards.area);
         Self { needs: input, sizes, servers, cards, fits }
+    }
+
+    /// Lays out a ring that has these servers in its places.
+    pub(super) fn in_order(input: LayoutInput, ring: &[usize]) -> Self {
+        let mut layout = Self::new(input);
+        for (server, place) in ring.iter().zip(layout.servers.clone()) {
+            layout.servers[*server] = place;
+        }
+        layout
     }
 
     /// Whether a box is clear of all servers, and of the room for their disks and captions.

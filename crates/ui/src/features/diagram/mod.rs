@@ -1,7 +1,7 @@
 //! The cluster diagram: servers, clients, and the messages between them.
 //!
 //! The diagram is three values that change at different rates. A [`Layout`] changes with the pane
-//! size only. A [`ClusterDiagram`] changes when something happens, such as a new role, vote, block
+//! size and the partition. A [`ClusterDiagram`] changes with each event, such as a new role, vote, block
 //! or cut link. A [`Motion`] changes with every frame. All three are plain values, built from a
 //! world and tested natively. [`draw`] and [`shapes`] turn them into SVG text. On the page, a
 //! painter patches the DOM with whatever changed; a [`figure`] is the whole diagram as one SVG
@@ -10,8 +10,8 @@
 //!
 //! A server's shape shows its role: a disc is a follower, a black hexagon is the leader, and a
 //! dashed amber hexagon is a candidate, whose outline fills in with each vote. Beside each server
-//! is its disk, with its own last blocks. Servers never move: in a partition, each group gets a
-//! backdrop of its own, called an island.
+//! is its disk, with its own last blocks. In a partition, each group gets one backdrop, called an
+//! island. Servers change places only to stand beside the rest of their group.
 //!
 //! On the page, client cards and Restart buttons are HTML, laid over the SVG at the layout's places.
 
@@ -37,6 +37,7 @@ mod layout;
 mod link_buttons;
 pub mod motion;
 mod obstacles;
+mod order;
 mod placement;
 mod regroup;
 mod roles;
@@ -75,6 +76,10 @@ pub struct ClusterDiagram {
     /// Groups of servers that can reach each other. There is one group unless the network is
     /// partitioned.
     pub groups: Vec<Vec<usize>>,
+    /// The server in each place of the ring, clockwise.
+    pub(crate) ring: Vec<usize>,
+    /// The servers whose group lacks a majority.
+    pub(crate) tinted: Vec<usize>,
     /// Faulty links within a group, and the selected link. A challenge adds the cut links between
     /// groups.
     pub links: Vec<LinkMark>,
@@ -123,7 +128,7 @@ pub struct ServerMark {
     /// The line below its name: its term, its vote or a fault.
     pub note: Option<String>,
     pub caption: Option<Caption>,
-    /// The letter of its group, if there are three or more groups.
+    /// Always `None`. The field remains so that code for earlier releases compiles.
     pub letter: Option<char>,
     /// The place of the button that brings it back, if it needs one and there is room.
     pub button: Option<Rect>,
@@ -144,13 +149,6 @@ impl ServerMark {
     pub fn name(&self) -> String {
         let Self { label, condition, term, commit, .. } = self;
         format!("Server {label}, {condition}, term {term}, commit {commit}")
-    }
-
-    /// Returns its caption and its group for screen readers.
-    pub(crate) fn description(&self) -> String {
-        let caption = self.caption.iter().map(|caption| caption.words.clone());
-        let group = self.letter.map(|letter| format!("group {letter}"));
-        caption.chain(group).collect::<Vec<_>>().join(", ")
     }
 }
 

@@ -8,7 +8,7 @@ use crate::model::queries::Condition;
 use raftbank_bank::base::ServerId;
 
 /// A server's position on the screen. It differs from the layout's while the server is dragged, and
-/// while it springs back.
+/// while it moves to its place.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Placement {
     pub spot: Spot,

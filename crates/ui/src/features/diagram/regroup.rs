@@ -5,7 +5,8 @@
 
 use super::geometry::{Point, distance};
 use super::islands::outline;
-use super::layout::reserved;
+use super::layout::{Spot, beyond, reserved};
+use super::sizes::CANDIDATE;
 use super::{ClusterDiagram, Placement};
 use crate::model::queries::isolation::restore_links;
 use raftbank_bank::base::{Endpoint, ServerId};
@@ -35,21 +36,30 @@ impl ClusterDiagram {
             let is_on_disk = *other != server && reserved(spot, sizes).distance(at) == 0.0;
             is_on_disk || spot.at.distance(at) < 1.5 * sizes.radius
         };
+        // Its own island counts only as far as the other servers of its group hold it up.
         let on_island = || {
-            let bottom_to_top = self.backdrops().into_iter().chain(self.tinted_islands());
-            bottom_to_top.rev().find_map(|mut island| {
-                island.retain(|member| *member != server);
-                let first = *island.first()?;
-                let to_outline = distance(&outline(&island, layout), at);
-                (to_outline < sizes.backdrop_padding()).then_some(first)
-            })
+            let group = self.island_finder()(at)?;
+            let mut others = self.groups[group].clone();
+            others.retain(|member| *member != server);
+            let is_held = self.group_of(server) != Some(group)
+                || distance(&outline(&others, layout), at) < sizes.backdrop_padding();
+            is_held.then_some(group)
         };
-        let target = (0..self.servers.len()).find(is_on).or_else(on_island);
-        target.and_then(|target| self.group_of(target)).map_or(Destination::Alone, Destination::To)
+        let on_server = (0..self.servers.len()).find(is_on).and_then(|other| self.group_of(other));
+        on_server.or_else(on_island).map_or(Destination::Alone, Destination::To)
     }
 
-    /// Returns a preview for a drag, with the server in the group that it would join if dropped
-    /// here.
+    /// Returns the place nearest to the pointer at which a dragged server is whole, with its disk.
+    pub(super) fn dragged_spot(&self, server: usize, at: Point) -> Spot {
+        let (sizes, spot) = (&self.layout.sizes, Spot { at, ..self.layout.servers[server] });
+        let whole =
+            beyond(spot, -sizes.radius * CANDIDATE, sizes.reach(), 2.0 * sizes.half_width());
+        let inside = whole.moved_into(&self.layout.cards.area);
+        Spot { at: Point::new(at.x + inside.x - whole.x, at.y + inside.y - whole.y), ..spot }
+    }
+
+    /// Returns a preview for a drag, with the server at the pointer, on the island that it would
+    /// join if dropped there. The others keep their places until then.
     pub(crate) fn drag_preview(&self, server: usize, at: Point, placements: &[Placement]) -> Self {
         let destination = self.drop_destination(server, at, placements);
         let mut diagram = self.clone();
@@ -63,7 +73,14 @@ impl ClusterDiagram {
         diagram.groups.retain(|group| !group.is_empty());
         diagram.groups.iter_mut().for_each(|group| group.sort());
         diagram.groups.sort();
-        diagram.assign_letters();
+        diagram.layout.servers[server] = self.dragged_spot(server, at);
+        diagram.servers[server].button = None;
+
+        // A diagram does not know who votes, so a preview counts every server.
+        if diagram.groups != self.groups {
+            let is_minority = |group: &&Vec<usize>| 2 * group.len() <= self.servers.len();
+            diagram.tinted = diagram.groups.iter().filter(is_minority).flatten().copied().collect();
+        }
         diagram
     }
 

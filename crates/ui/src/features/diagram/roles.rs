@@ -37,6 +37,12 @@ pub(super) fn role_caption(
     (!forms.is_empty()).then(|| CaptionText::new(tone, forms))
 }
 
+/// Whether a group lacks a majority of the members that one of its servers is shown with.
+pub(super) fn lacks_majority(view: &ClusterView, id: ServerId, group: &[ServerId]) -> bool {
+    let members = view.server(id).and_then(|server| members_for(view, server));
+    members.is_some_and(|members| !Tally::of(members, |other| group.contains(&other)).is_quorum())
+}
+
 /// Returns the caption of a server whose side of a partition lacks a majority.
 pub(super) fn minority(
     view: &ClusterView,
@@ -44,8 +50,7 @@ pub(super) fn minority(
     groups: &[Vec<ServerId>],
 ) -> Option<CaptionText> {
     let group = groups.iter().find(|group| group.contains(&id))?;
-    let members = members_for(view, view.server(id)?)?;
-    if groups.len() == 1 || Tally::of(members, |other| group.contains(&other)).is_quorum() {
+    if groups.len() == 1 || !lacks_majority(view, id, group) {
         return None;
     }
     let is_reached =

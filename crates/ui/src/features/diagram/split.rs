@@ -1,10 +1,9 @@
-//! Geometry of a partition into two groups: the smaller group's tinted islands, and the cut. An
-//! *island* is the backdrop behind neighbouring servers of one group. The *cut* is the dashed line
-//! between the groups, which carries a scissors symbol.
+//! Geometry of a partition: the islands that lie on top of the largest one, and the cut. An *island*
+//! is the backdrop behind the servers of one group. The *cut* is the dashed line between exactly two
+//! groups, which carries a scissors symbol.
 //!
-//! The larger group keeps one backdrop, and the tinted islands lie on top of it. The cut is a
-//! straight line if one fits between the groups. Otherwise it follows each island's outline, along
-//! the sides that face the larger group.
+//! The cut is a straight line if one fits between the groups. Otherwise it follows the smaller
+//! island's outline, along the sides that face the larger group.
 //!
 //! In a tight ring, a convex island would cover parts of other servers. Its outline is therefore
 //! dented wherever one comes close.
@@ -29,17 +28,17 @@ const CIRCLE_POINTS: u32 = 24;
 /// A line segment, given by its ends.
 pub(crate) type Segment = (Point, Point);
 
-/// The picture of two groups.
-#[derive(Clone, Debug, PartialEq)]
+/// The picture of a partition.
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Split {
-    /// The outline of each tinted island. It runs along the middle of the moat.
+    /// The outline of each island but the largest. It runs along the middle of the moat.
     pub outlines: Vec<Vec<Point>>,
     pub cut: Vec<Segment>,
     /// The segment of the cut at whose start the scissors are. A tiny pane may have no room for them.
     pub scissors: Option<Segment>,
 }
 
-/// A point of a tinted island's outline.
+/// A point of an island's outline.
 #[derive(Clone, Copy)]
 struct BorderPoint {
     at: Point,
@@ -59,34 +58,42 @@ impl Sizes {
 }
 
 impl ClusterDiagram {
-    /// Returns the tinted islands and the cut, if there are exactly two groups.
+    /// Returns the smaller islands and the cut, if there is a partition.
     pub(super) fn split(&self) -> Option<Split> {
-        let (_, larger) = self.smaller_and_larger()?;
-        let islands = self.tinted_islands();
-        let obstacles = self.obstacles(&|_| true);
-        let is_in_view = |at: Point| self.layout.cards.area.distance(at) == 0.0;
-
-        // Each island gets an outline. Without a straight line, the cut is the part of each outline
-        // that faces the larger group.
-        let (mut outlines, mut cut) = (Vec::new(), Vec::new());
-        for island in &islands {
+        let islands = self.islands();
+        let (largest, smaller) = islands.split_first().filter(|_| islands.len() > 1)?;
+        let mut split = Split::default();
+        for island in smaller {
             let convex = self.convex_border(island);
-            let border = self.dented_border(island, &convex, larger);
-            outlines.push(border.iter().map(|point| point.at).collect());
-            if islands.len() == 1
-                && let Some(line) = self.straight_cut(&convex, larger, &obstacles)
-            {
-                cut = line;
-                continue;
-            }
-            for (from, to) in border.iter().zip(border.iter().cycle().skip(1)) {
-                if (from.is_on_cut || to.is_on_cut) && is_in_view(from.at) && is_in_view(to.at) {
-                    cut.push((from.at, to.at));
-                }
+            let border = self.dented_border(island, &convex, largest);
+            split.outlines.push(border.iter().map(|point| point.at).collect());
+            if self.has_cut() {
+                let obstacles = self.obstacles(&|_| true);
+                let straight = self.straight_cut(&convex, largest, &obstacles);
+                split.cut = straight.unwrap_or_else(|| self.cut_along(&border));
+                split.scissors = self.place_scissors(&split.cut, &obstacles);
             }
         }
-        let scissors = self.place_scissors(&cut, &obstacles);
-        Some(Split { outlines, cut, scissors })
+        Some(split)
+    }
+
+    /// Whether a cut is drawn. Between more than two islands, the lines would be a tangle.
+    pub(super) fn has_cut(&self) -> bool {
+        self.groups.len() == 2
+    }
+
+    /// Returns the cut's scissors, without shaping any island if there is no cut.
+    pub(super) fn scissors(&self) -> Option<Segment> {
+        if self.has_cut() { self.split()?.scissors } else { None }
+    }
+
+    /// Returns the part of a border that is in view, and faces the larger group.
+    fn cut_along(&self, border: &[BorderPoint]) -> Vec<Segment> {
+        let is_in_view = |at: Point| self.layout.cards.area.distance(at) == 0.0;
+        let sides = border.iter().zip(border.iter().cycle().skip(1));
+        let facing = sides.filter(|(from, to)| from.is_on_cut || to.is_on_cut);
+        let segments = facing.map(|(from, to)| (from.at, to.at));
+        segments.filter(|(from, to)| is_in_view(*from) && is_in_view(*to)).collect()
     }
 
     /// Returns a convex polygon around an island's backdrop, and around its captions and buttons,

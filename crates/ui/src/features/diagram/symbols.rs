@@ -157,7 +157,7 @@ pub fn signs(world: &World, diagram: &ClusterDiagram, motion: &Motion) -> Vec<Si
         let of_clients = diagram.client_links.iter().flat_map(|link| link.ways);
         diagram.links.iter().flat_map(|link| link.ways).chain(of_clients)
     };
-    add(Sign::Partition, diagram.groups.len() > 1);
+    add(Sign::Partition, diagram.has_cut());
     add(Sign::Cut, ways().any(|way| way == LinkState::Cut));
     add(Sign::Slow, ways().any(|way| way == LinkState::Own));
     add(Sign::Lost, has(|kind| *kind == MarkKind::Lost));

@@ -10,7 +10,8 @@ use super::captions::{self, CaptionText};
 use super::draw::second_line;
 use super::geometry::Rect;
 use super::layout::MAX_BLOCKS;
-use super::roles::{joint_member, minority, role_caption, while_mining};
+use super::order::ring_order;
+use super::roles::{joint_member, lacks_majority, minority, role_caption, while_mining};
 use super::sizes::Sizes;
 use super::text_width::tight_width;
 use super::{
@@ -90,10 +91,16 @@ impl ClusterDiagram {
         let ids: Vec<ServerId> = view.servers.iter().map(|server| server.id).collect();
         let position = |id: &ServerId| ids.iter().position(|other| other == id).unwrap_or_default();
         let clients = bank.map(|bank| bank.clients(view_state, emphasis, page)).unwrap_or_default();
-        let groups = view.groups();
 
-        // Blocks must be wide enough for the longest index or term. Finding a layout is costly, so
-        // the earlier one is kept if its inputs are the same.
+        // The diagram refers to servers by their positions, not by their ids.
+        let sides = view.groups();
+        let groups: Vec<Vec<usize>> =
+            sides.iter().map(|side| side.iter().map(position).collect()).collect();
+        let minorities = sides.iter().filter(|side| {
+            sides.len() > 1 && side.iter().all(|id| lacks_majority(view, *id, side))
+        });
+
+        // Blocks must be wide enough for the longest index or term.
         let shows_terms = bank.is_none() || emphasis.is_about_raft;
         let top = view.last_index().max(view.commit_index()).0;
         let term = view.servers.iter().filter_map(|server| server.term).max().unwrap_or_default().0;
@@ -109,9 +116,13 @@ impl ClusterDiagram {
             },
             shows_terms,
         };
+
+        // Finding an order and a layout is costly, so the earlier ones are kept if they still apply.
+        let before = before.filter(|before| before.groups == groups);
+        let ring = before.map_or_else(|| ring_order(&groups), |before| before.ring.clone());
         let layout = match before {
             Some(before) if before.layout.needs == input => before.layout.clone(),
-            _ => Layout::new(input),
+            _ => Layout::in_order(input, &ring),
         };
 
         // Mark each server, and note the caption that it wants. Buttons are placed first, so that
@@ -135,7 +146,7 @@ impl ClusterDiagram {
                 .map(|fault| CaptionText::new(Tone::Open, [fault.to_owned()]))
                 .or_else(|| role_caption(view, &status, mark.goal, groups.len() > 1))
                 .or_else(|| joint_member(view, own))
-                .or_else(|| minority(view, own.id, &groups));
+                .or_else(|| minority(view, own.id, &sides));
             if let Some(bank) = bank {
                 bank.mark_blocks(&mut mark, view_state);
                 if bank.is_mining(own.id) && !shows_terms {
@@ -158,9 +169,6 @@ impl ClusterDiagram {
             servers.push(mark);
         }
 
-        // The diagram refers to servers by their positions, not by their ids.
-        let groups: Vec<Vec<usize>> =
-            groups.iter().map(|group| group.iter().map(position).collect()).collect();
         let candidates = view.up().filter(|server| server.role == Some(Role::Candidate));
         let votes = candidates.flat_map(|candidate| {
             candidate.votes.iter().map(|voter| (position(voter), position(&candidate.id)))
@@ -172,11 +180,12 @@ impl ClusterDiagram {
             link_buttons: Vec::new(),
             votes: votes.filter(|(voter, candidate)| voter != candidate).collect(),
             groups,
+            ring,
+            tinted: minorities.flatten().map(position).collect(),
             servers,
             layout,
             page,
         };
-        diagram.assign_letters();
         if let Some(bank) = bank {
             diagram.connect_clients(bank.world());
         }
@@ -211,7 +220,7 @@ fn digits(number: u64) -> usize {
     number.checked_ilog10().map_or(1, |log| log as usize + 1)
 }
 
-/// Builds a server's mark, without its blocks, caption, letter and button.
+/// Builds a server's mark, without its blocks, caption and button.
 fn server(
     view: &ClusterView,
     server: &ServerView,

@@ -196,11 +196,8 @@ fn disks(world: &World, record: &Record, page: &Page) -> Checked {
 /// Checks that the picture separates exactly those servers that no path of links joins.
 fn islands(world: &World, page: &Page) -> Checked {
     let diagram = &page.diagram;
-    // The diagram tells its groups of servers apart by a letter, or else by a tint.
-    let sign = |server: usize| match diagram.servers[server].letter {
-        Some(letter) => letter as usize,
-        None => usize::from(diagram.is_tinted(server)),
-    };
+    let island_at = diagram.island_finder();
+    let islands: Vec<_> = diagram.layout.servers.iter().map(|spot| island_at(spot.at)).collect();
     for (one, mark) in diagram.servers.iter().enumerate() {
         let mut joined = vec![mark.id];
         for _ in 0..diagram.servers.len() {
@@ -211,7 +208,7 @@ fn islands(world: &World, page: &Page) -> Checked {
         }
         for (other, far) in diagram.servers.iter().enumerate() {
             require!(
-                (sign(one) == sign(other)) == joined.contains(&far.id),
+                (islands[one] == islands[other]) == joined.contains(&far.id),
                 "islands: {:?}",
                 diagram.groups
             );

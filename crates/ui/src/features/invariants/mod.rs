@@ -88,8 +88,14 @@ fn pictures_and_sentences_agree_with_the_trace() {
             if let Err(fault) = checks::all(bank.shown(), record, page) {
                 panic!("{context}: {fault}");
             }
-            let now = &page.diagram.layout.servers;
-            assert_eq!(places.get_or_insert_with(|| now.clone()), now, "{context}: a server moved");
+            let diagram = &page.diagram;
+            let now: Vec<_> =
+                diagram.ring.iter().map(|server| diagram.layout.servers[*server]).collect();
+            assert_eq!(*places.get_or_insert_with(|| now.clone()), now, "{context}: a place moved");
+            assert!(
+                diagram.groups.len() > 1 || diagram.ring.is_sorted(),
+                "{context}: a server moved"
+            );
             moments += 1;
             forks += usize::from(page.strip.fork.is_some());
             detours +=

@@ -1,5 +1,5 @@
-//! The diagram's state between frames: the current diagram, and the server that is being dragged
-//! or springs back.
+//! The diagram's state between frames: the current diagram, and the servers that are being dragged
+//! or move to their places.
 
 use super::paint::Painter;
 use crate::features::diagram::controls::{Ask, Controls};
@@ -14,7 +14,7 @@ use raftbank_sim::sim::{Action, Simulation, World};
 use raftbank_sim::trace::MessageId;
 use std::rc::Rc;
 
-/// Time that a dropped server takes to spring back, in milliseconds.
+/// Time that a server takes to move to its place, in milliseconds.
 const ANIMATION_MS: f64 = 350.0;
 
 /// Hit radius around a link, in pixels.
@@ -35,7 +35,7 @@ pub struct LiveDiagram {
     selected: Option<MessageId>,
     /// The servers' current positions.
     placements: Vec<Placement>,
-    /// While a server springs back: the starting positions and the start time.
+    /// While servers move to their places: the starting positions and the start time.
     animation: Option<(Vec<Placement>, f64)>,
     /// The dragged server's position in the list, and the pointer's location.
     drag: Option<(usize, Point)>,
@@ -73,10 +73,17 @@ impl LiveDiagram {
         if self.diagram.as_deref() == Some(&diagram) {
             return;
         }
-        if before.is_none_or(|before| before.layout.servers != diagram.layout.servers) {
-            self.animation = None;
-            self.drag = None;
-            self.placements = diagram.placements();
+        match before.map(|before| &before.layout) {
+            Some(layout) if layout.servers == diagram.layout.servers => {}
+            // The ring is the same, so servers have changed places in it.
+            Some(layout) if layout.needs == diagram.layout.needs => {
+                self.animation = Some((self.placements.clone(), browser::clock_ms()));
+            }
+            _ => {
+                self.animation = None;
+                self.drag = None;
+                self.placements = diagram.placements();
+            }
         }
         self.diagram = Some(Rc::new(diagram));
         self.needs_repaint = true;
@@ -87,8 +94,7 @@ impl LiveDiagram {
         let Some(mut diagram) = self.diagram.clone() else { return false };
         let now = browser::clock_ms();
 
-        // Move the servers to their places in this frame: one may be springing back, or being
-        // dragged.
+        // Move the servers to their places in this frame: they may be under way, or being dragged.
         if let Some((from, since)) = &self.animation {
             let is_instant = browser::prefers_reduced_motion();
             let part =
@@ -104,8 +110,8 @@ impl LiveDiagram {
             self.needs_repaint = true;
         }
         if let Some((server, at)) = self.drag {
-            self.placements[server].spot.at = at;
             diagram = Rc::new(diagram.drag_preview(server, at, &self.placements));
+            self.placements[server].spot = diagram.layout.servers[server];
         }
 
         // The static part is painted only if it has changed, or its element was replaced.

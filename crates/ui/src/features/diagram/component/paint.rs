@@ -135,7 +135,7 @@ impl Painter {
             let Placement { spot, .. } = placements[position];
             let class = draw::server_class_in(diagram, position);
             cached.begin(document, &layers.servers, &mark.id.to_string(), position == 0);
-            cached.describe(mark.description());
+            cached.describe(diagram.description(position));
             let inside = draw::server(mark, spot.up, Dial::Still, sizes) + tooltip;
             cached.write(class, mark.name(), inside, spot.at);
         }

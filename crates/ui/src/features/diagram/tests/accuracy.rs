@@ -131,7 +131,7 @@ fn a_block_goes_from_uncommitted_to_committed() {
     simulation.act(Action::Crash { server }).expect("it is up");
     let diagram = diagram(&simulation);
     let mark = &diagram.servers[leader];
-    assert_eq!((mark.term, mark.description().as_str()), (1, "crashed"));
+    assert_eq!((mark.term, mark.caption.as_ref().unwrap().words.as_str()), (1, "crashed"));
     assert!(mark.blocks.iter().any(|block| block.height == 2 && block.state == BlockState::Final));
     let client = RequestId { client: ClientId::new(1).expect("it exists"), seq: 1 };
     let view_state =

@@ -1,10 +1,11 @@
-//! Tests that two groups look like two groups: every such partition of three to nine servers, in
-//! the panes of several devices.
+//! Tests that each group looks like one island: every partition of three to seven servers and a
+//! sample of eight and nine, in the panes of several devices.
 
-use super::super::geometry::{Point, Rect, cross_product, distance, sides};
+use super::super::captions::distance_to_server;
+use super::super::geometry::{Point, Rect, cross_product, direction, distance, encloses};
 use super::super::islands::outline;
-use super::super::layout::disk;
-use super::super::sizes::LEADER;
+use super::super::layout::{Spot, disk};
+use super::super::sizes::{DISK_PADDING, LEADER};
 use super::super::split::{Segment, Split};
 use super::super::{Destination, draw};
 use super::*;
@@ -12,6 +13,7 @@ use crate::model::queries::Condition;
 use crate::testing::{act, play};
 use raftbank_bank::base::Endpoint;
 use raftbank_bank::channel::Groups;
+use test_effort::effort;
 
 const LAPTOP: Pane = Pane::new(928, 424);
 
@@ -22,57 +24,74 @@ const FOLLOWER: f64 = 1.07;
 const GAP_MIN: f64 = 2.0;
 
 #[test]
-fn two_groups_on_a_phone() {
+fn islands_on_a_phone() {
     check_every_partition(Pane::new(390, 356));
 }
 
 #[test]
-fn two_groups_on_a_tablet() {
+fn islands_on_a_tablet() {
     check_every_partition(Pane::new(820, 620));
 }
 
 #[test]
-fn two_groups_on_a_laptop() {
+fn islands_on_a_laptop() {
     check_every_partition(LAPTOP);
 }
 
 #[test]
-fn two_groups_with_the_workspace_open() {
+fn islands_with_the_workspace_open() {
     check_every_partition(Pane::new(928, 296));
 }
 
 #[test]
-fn two_groups_on_a_projector() {
+fn islands_on_a_projector() {
     check_every_partition(Pane::new(1920, 800).for_projector());
 }
 
 #[test]
-fn the_cut_is_straight_where_a_line_fits_and_else_follows_each_island() {
-    for (groups, islands, is_line) in
-        [("S2-S3;S1-S4-S5", 1, true), ("S1;S2-S3-S4-S5", 1, false), ("S1-S3;S2-S4-S5", 2, false)]
-    {
-        let drawn = partitioned(groups);
-        let split = drawn.split().expect("there are two groups");
-        assert_eq!((split.outlines.len(), is_straight(&split)), (islands, is_line), "{groups}");
-        let svg = draw::background(&drawn, &drawn.placements());
-        let count = |class: &str| svg.matches(&format!("class=\"{class}")).count();
-        assert_eq!(["backdrop", "tinted", "gap", "snip-sign"].map(count), [1, islands, 1, 1]);
+fn two_groups_have_a_cut_that_is_straight_where_a_line_fits() {
+    for (groups, is_line) in [("S2-S3;S1-S4-S5", true), ("S1;S2-S3-S4-S5", false)] {
+        assert_eq!(is_straight(&partitioned(groups).split().unwrap()), is_line, "{groups}");
     }
 }
 
 #[test]
-fn three_groups_have_letters_and_no_cut() {
-    let drawn = partitioned("S1-S3;S2;S4-S5");
-    let letters: String = drawn.servers.iter().filter_map(|server| server.letter).collect();
-    assert_eq!((letters.as_str(), drawn.split()), ("ABACC", None));
+fn each_group_is_drawn_once() {
+    for (groups, expected) in [
+        ("S1-S3;S2-S4-S5", [2, 1, 1]),
+        ("S1-S3;S2-S4;S5", [3, 3, 0]),
+        ("S1-S3-S5;S2;S4", [3, 2, 0]),
+    ] {
+        let drawn = partitioned(groups);
+        let svg = draw::background(&drawn, &drawn.placements());
+        let counts = ["backdrop", "tinted", "cut-line"].map(|class| svg.matches(class).count());
+        assert_eq!(counts, expected, "{groups}");
+        assert!(drawn.description(0).contains("in a group with S3"), "{groups}");
+    }
 }
 
 #[test]
-fn a_server_that_is_dropped_on_the_larger_backdrop_joins_that_group() {
-    let drawn = partitioned("S1-S3;S2-S4-S5");
+fn a_server_that_is_dropped_on_an_island_joins_that_group() {
+    let drawn = partitioned("S1-S3;S2-S4;S5");
     let placements = drawn.placements();
-    let between_islands = placements[1].spot.at.towards(placements[3].spot.at, 0.5);
-    assert_eq!(drawn.drop_destination(0, between_islands, &placements), Destination::To(1));
+    for (position, group) in drawn.groups[..2].iter().enumerate() {
+        let between = placements[group[0]].spot.at.towards(placements[group[1]].spot.at, 0.5);
+        assert_eq!(drawn.drop_destination(4, between, &placements), Destination::To(position));
+    }
+}
+
+#[test]
+fn a_dragged_server_stays_whole() {
+    let drawn = partitioned("S1-S3;S2-S4-S5");
+    let (sizes, area) = (&drawn.layout.sizes, drawn.layout.cards.area.grown(0.01, 0.01));
+    let side = 2.0 * LEADER * sizes.radius;
+    for server in 0..5 {
+        for at in area.grown(50.0, 50.0).corners() {
+            let spot = drawn.drag_preview(server, at, &drawn.placements()).layout.servers[server];
+            assert!(Rect::around(spot.at, side, side).is_within(&area), "{at:?}");
+            assert!(disk(spot, sizes).is_within(&area), "{at:?}");
+        }
+    }
 }
 
 /// Draws five servers in these groups, on a laptop.
@@ -83,51 +102,113 @@ fn partitioned(groups: &str) -> ClusterDiagram {
     ClusterDiagram::of(&simulation, &view_state, &Emphasis::default(), None)
 }
 
-/// Checks each partition into two groups of a cluster that has a leader and a crashed server, so
-/// that there are captions and a button too.
-fn check_every_partition(pane: Pane) {
-    let view_state = ViewState { pane, ..ViewState::default() };
-    let mut checked = 0;
-    for servers in 3..=9_u8 {
-        let run = play(&format!("cluster servers={servers} leader=S1; crash S3"));
-        let mut simulation = run.shown().clone();
-        let mut before: Option<ClusterDiagram> = None;
-        // A bit is set for each server that is cut off from S1.
-        for bits in (2..1_u32 << servers).step_by(2) {
-            let group = |bit: u32| {
-                let ids = ServerId::first(servers);
-                let members = ids.filter(|id| ((bits >> (id.number() - 1)) & 1) == bit);
-                members.map(Endpoint::Server).collect::<Vec<_>>()
-            };
-            let groups = Groups::new([group(0), group(1)]).expect("nobody is in both");
-            let context = format!("{groups} in {pane:?}");
-            simulation.act(Action::Partition { groups }).expect("the groups fit");
-            let drawn =
-                ClusterDiagram::of(&simulation, &view_state, &Emphasis::default(), before.as_ref());
-            let split = drawn.split().expect("there are two groups");
-            assert!(drawn.servers.iter().all(|server| server.letter.is_none()), "{context}");
-            check_sides(&drawn, &split, &context);
-            check_gap(&drawn, &split, &context);
-            check_scissors(&drawn, &split, &context);
-            before = Some(drawn);
-            checked += 1;
-        }
-    }
-    assert_eq!(checked, 501);
+/// Returns every way to divide this many servers into groups.
+pub(super) fn partitions(servers: usize) -> Vec<Vec<Vec<usize>>> {
+    (0..servers).fold(vec![Vec::new()], |smaller, server| {
+        // The next server joins each group in turn, or founds one.
+        let extensions = |groups: Vec<Vec<usize>>| {
+            (0..=groups.len()).map(move |joined| {
+                let mut groups = groups.clone();
+                groups.resize(groups.len().max(joined + 1), Vec::new());
+                groups[joined].push(server);
+                groups
+            })
+        };
+        smaller.into_iter().flat_map(extensions).collect()
+    })
 }
 
-/// Checks that exactly the smaller group is tinted, and that the cut crosses every link between the
-/// groups.
-fn check_sides(drawn: &ClusterDiagram, split: &Split, context: &str) {
-    let (smaller, larger) = drawn.smaller_and_larger().expect("there are two groups");
-    assert!(smaller.len() <= larger.len(), "{context}");
-    let spots = &drawn.layout.servers;
-    for (position, spot) in spots.iter().enumerate() {
-        let is_tinted = split.outlines.iter().any(|outline| encloses(outline, spot.at));
-        assert_eq!(is_tinted, smaller.contains(&position), "{context}: server at {position}");
+/// Whether a walk around the ring leaves each group at most once.
+pub(super) fn is_one_row_each(ring: &[usize], groups: &[Vec<usize>]) -> bool {
+    groups.iter().all(|group| {
+        let steps = ring.iter().zip(ring.iter().cycle().skip(1));
+        steps.filter(|(from, to)| group.contains(from) && !group.contains(to)).count() <= 1
+    })
+}
+
+/// Checks the partitions of a cluster that has a leader and a crashed server, so that there are
+/// captions and a button too.
+fn check_every_partition(pane: Pane) {
+    let view_state = ViewState { pane, ..ViewState::default() };
+    let draw = |simulation: &Simulation, before: Option<&ClusterDiagram>| {
+        ClusterDiagram::of(simulation, &view_state, &Emphasis::default(), before)
+    };
+    let stride: usize = effort(251, 11);
+    for servers in 3..=9 {
+        let run = play(&format!("cluster servers={servers} leader=S1; crash S3"));
+        let mut simulation = run.shown().clone();
+        let mut drawn = draw(&simulation, None);
+        let places = drawn.layout.servers.clone();
+        for (number, groups) in partitions(servers).into_iter().enumerate().skip(1) {
+            if servers > 7 && groups.len() > 2 && !number.is_multiple_of(stride) {
+                continue;
+            }
+            let endpoint = |position: &usize| Endpoint::Server(drawn.servers[*position].id);
+            let named = groups.iter().map(|group| group.iter().map(endpoint).collect::<Vec<_>>());
+            let named = Groups::new(named).expect("nobody is in two");
+            let context = format!("{named} in {pane:?}");
+            simulation.act(Action::Partition { groups: named }).expect("the groups fit");
+            drawn = draw(&simulation, Some(&drawn));
+            assert!(is_one_row_each(&drawn.ring, &groups), "{context}");
+            assert!(drawn.ring.iter().map(|server| &drawn.layout.servers[*server]).eq(&places));
+            check_islands(&drawn, &context);
+            check_captions(&drawn, &context);
+            if groups.len() == 2 {
+                let split = drawn.split().expect("there are two groups");
+                check_sides(&drawn, &split, &context);
+                check_gap(&drawn, &split, &context);
+                check_scissors(&drawn, &split, &context);
+                assert_eq!(drawn, draw(&simulation, None), "{context}: the past matters");
+            }
+        }
+        act(&mut simulation, "heal");
+        assert_eq!(draw(&simulation, Some(&drawn)).layout.servers, places);
     }
-    for one in smaller {
-        for other in larger {
+}
+
+/// Checks that each server and its disk are seen on their own island, that no island is in pieces,
+/// and that exactly those without a majority are tinted.
+fn check_islands(drawn: &ClusterDiagram, context: &str) {
+    let (spots, sizes) = (&drawn.layout.servers, &drawn.layout.sizes);
+    let island_at = drawn.island_finder();
+    for island in drawn.islands() {
+        let mut points: Vec<Point> = Vec::new();
+        for server in &island {
+            assert_eq!(drawn.is_tinted(*server), 2 * island.len() <= spots.len(), "{context}");
+            let spot = spots[*server];
+            let rim =
+                [0.0, 0.25, 0.5, 0.75].map(|turn| spot.at.moved(direction(turn), sizes.radius));
+            points.extend(rim);
+            if sizes.blocks > 0 {
+                points.extend(disk(spot, sizes).grown(-DISK_PADDING, -DISK_PADDING).corners());
+            }
+        }
+        points.extend(
+            island.windows(2).map(|ends| spots[ends[0]].at.towards(spots[ends[1]].at, 0.5)),
+        );
+        for at in points {
+            assert_eq!(island_at(at), drawn.group_of(island[0]), "{context}: {island:?} at {at:?}");
+        }
+    }
+}
+
+/// Checks that each caption is clearly nearest to its own server.
+fn check_captions(drawn: &ClusterDiagram, context: &str) {
+    let (spots, sizes) = (&drawn.layout.servers, &drawn.layout.sizes);
+    for (mark, own) in drawn.servers.iter().zip(spots) {
+        let Some(caption) = &mark.caption else { continue };
+        let to = |spot: &Spot| distance_to_server(&caption.bounds(*own, sizes), *spot, sizes);
+        for other in spots.iter().filter(|other| *other != own) {
+            assert!(to(other) > to(own) + 2.0 * GAP_MIN, "{context}: {}", caption.words);
+        }
+    }
+}
+
+/// Checks that the cut crosses every link between the two groups.
+fn check_sides(drawn: &ClusterDiagram, split: &Split, context: &str) {
+    let spots = &drawn.layout.servers;
+    for one in &drawn.groups[0] {
+        for other in &drawn.groups[1] {
             let link = (spots[*one].at, spots[*other].at);
             let is_cut = split.cut.iter().any(|segment| meet(*segment, link));
             assert!(is_cut, "{context}: the link from position {one} to {other} is not cut");
@@ -150,8 +231,7 @@ fn check_gap(drawn: &ClusterDiagram, split: &Split, context: &str) {
     }
     // An outline has its moat. A straight line needs room between the two backdrops.
     if is_straight(split) {
-        let (_, larger) = drawn.smaller_and_larger().expect("there are two groups");
-        let backdrop = outline(larger, layout);
+        let backdrop = outline(&drawn.islands()[0], layout);
         for (at, _) in &split.cut {
             assert!(distance(&backdrop, *at) >= sizes.backdrop_padding() + GAP_MIN, "{context}");
             assert!(!encloses(&split.outlines[0], *at), "{context}");
@@ -180,16 +260,6 @@ fn check_scissors(drawn: &ClusterDiagram, split: &Split, context: &str) {
 /// Whether the cut is a line of its own, and not a part of an outline.
 fn is_straight(split: &Split) -> bool {
     !split.outlines.iter().any(|outline| outline.contains(&split.cut[0].0))
-}
-
-/// Whether a point is inside a polygon, which need not be convex: a ray from it then crosses an odd
-/// number of sides.
-fn encloses(polygon: &[Point], at: Point) -> bool {
-    let crosses_ray = |(from, to): &Segment| {
-        (from.y > at.y) != (to.y > at.y)
-            && at.x < from.x + (to.x - from.x) * (at.y - from.y) / (to.y - from.y)
-    };
-    !sides(polygon).filter(crosses_ray).count().is_multiple_of(2)
 }
 
 /// Whether the ends of each segment are on different sides of the other.

@@ -20,7 +20,7 @@ fn checked_labels(simulation: &Simulation, pane: Pane) -> Vec<String> {
         let (from, to) = endpoints(mark, &drawn, &placements).expect("both ends are drawn");
         mark.bounds(from.towards(to, mark.part), sizes)
     };
-    let scissors = drawn.split().and_then(|split| split.scissors);
+    let scissors = drawn.scissors();
     let mut texts = Vec::new();
     for is_still in [true, false] {
         let motion = Motion { is_still, ..Motion::of(simulation, &drawn) };
