@@ -185,6 +185,12 @@ impl Page {
         self.region("Cluster").named(&format!("Server {id},"))
     }
 
+    /// Opens a server's inspector through its menu.
+    pub async fn inspect(&self, id: &str) {
+        self.server(id).press(&char::from(Key::Enter).to_string()).await;
+        self.find("menuitem", "Inspect").click().await;
+    }
+
     async fn leaders(&self) -> Vec<String> {
         let servers = self.servers().await;
         let leaders = servers.iter().filter(|server| server["role"] == "leader");

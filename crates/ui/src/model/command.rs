@@ -7,11 +7,13 @@
 mod banks;
 mod compare;
 mod lesson;
+mod server_menu;
 mod settings;
 
 pub(crate) use banks::{BankId, BanksCommand};
 pub(crate) use compare::CompareCommand;
 pub use lesson::LessonCommand;
+pub(crate) use server_menu::ServerMenuCommand;
 pub use settings::{Field, SettingsCommand};
 
 use super::selection::{Pane, Panel, Selection};
@@ -103,6 +105,7 @@ pub enum Command {
     Dock(workspace::WorkspaceCommand),
     /// Handles a click or a drag in the diagram.
     Stage(DiagramCommand),
+    ServerMenu(ServerMenuCommand),
     /// Seeks to an event, and shows it in the event log.
     Jump(u64),
     /// Asks for an explanation, or closes it.

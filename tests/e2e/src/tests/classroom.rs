@@ -88,15 +88,14 @@ pub async fn a_solution_link_is_graded_again(page: &Page) {
     let (sidebar, inspector) = (page.sidebar(), page.region("Inspector"));
     sidebar.button("Give me a hint").appears().await;
     page.server("S1").click().await;
-    inspector.button("Cut off S1").click().await;
-    inspector.button("Close").click().await;
+    page.find("menuitem", "Cut off").click().await;
     let form = page.open_card("Alice").await;
     form.find("combobox", "Server to ask first").choose("via S1").await;
     page.assert_accessible("html", "Alice chooses her server").await;
     form.button("Pay Bob 10").click().await;
     page.run("return raftbank.run(2000)", vec![]).await;
     sidebar.shows("S1 drops it only once it hears from").await;
-    page.server("S1").click().await;
+    page.inspect("S1").await;
     inspector.button("Rejoin S1").click().await;
     page.run("return raftbank.run(2000)", vec![]).await;
     sidebar.shows("It took you three moves.").await;

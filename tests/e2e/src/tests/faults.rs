@@ -138,7 +138,7 @@ pub async fn signatures_expose_a_byzantine_leader(page: &Page) {
     sidebar.button("Close").click().await;
 
     let liar = page.leader().await;
-    page.server(&liar).click().await;
+    page.inspect(&liar).await;
     inspector.button("More actions").click().await;
     inspector.button(&format!("Let {liar} lie")).click().await;
     inspector.named("Show two chains").click().await;

@@ -86,6 +86,9 @@ pub async fn the_page_works_by_keyboard(page: &Page) {
     // The arrow keys move between the servers of the diagram.
     page.server("S1").press(&key(Key::Right)).await;
     page.server("S2").press(&enter).await;
+    page.find("menuitem", "Crash S2").appears().await;
+    page.assert_accessible("html", "a server's menu").await;
+    page.type_keys(&format!("{}{enter}", key(Key::Up))).await;
     page.region("Inspector").shows("S2").await;
 
     // In the palette's text field, keys are text and not shortcuts.

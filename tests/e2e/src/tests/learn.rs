@@ -129,7 +129,7 @@ pub async fn a_challenge_is_won(page: &Page) {
     sidebar.shows("What does a leader need from the others?").await;
 
     let inspector = page.region("Inspector");
-    page.server("S1").click().await;
+    page.inspect("S1").await;
     let cut = inspector.button("Cut off S1");
     cut.appears().await;
     assert!(!inspector.button("Crash S1").exists().await, "that is forbidden");
@@ -147,7 +147,7 @@ pub async fn a_challenge_is_won(page: &Page) {
     sidebar.button("Start again").click().await;
     sidebar.shows("Last attempt: S1 still leads.").await;
 
-    page.server("S1").click().await;
+    page.inspect("S1").await;
     cut.click().await;
     page.set_real_time_speed().await;
     sidebar.button("Continue").click().await;

@@ -129,6 +129,7 @@ pub async fn a_lesson_shows_the_papers_terms(page: &Page) {
     let (sidebar, inspector) = (page.sidebar(), page.region("Inspector"));
     sidebar.named("Step 1 of").appears().await;
     page.tap("[data-server=S1] .name").await;
+    page.tap(".server-menu button:last-child").await;
     page.tap(".facts-card summary").await;
     inspector.shows("currentTerm").await;
     page.assert_accessible("html", "a server's card in a lesson").await;

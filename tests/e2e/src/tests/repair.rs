@@ -1,7 +1,6 @@
 //! Tests of disk faults: repairing a damaged server from its peers, and slowing down a disk.
 
 use e2e::Page;
-use fantoccini::key::Key;
 use serde_json::json;
 
 const READ: &str = "return localStorage.getItem(arguments[0])";
@@ -56,7 +55,7 @@ pub async fn a_repair_can_be_undone(page: &Page) {
 pub async fn a_server_without_its_vote_comes_back_as_a_learner(page: &Page) {
     let (server, _) = damage(page, "state").await;
     page.button("Pause").click().await;
-    page.server(server).press(&char::from(Key::Enter).to_string()).await;
+    page.inspect(server).await;
     let inspector = page.region("Inspector");
     inspector.button("Repair from the others").click().await;
     inspector.shows("Its repair first removes it from the cluster").await;
@@ -76,7 +75,7 @@ pub async fn a_server_without_its_vote_comes_back_as_a_learner(page: &Page) {
 pub async fn a_repair_can_be_cancelled(page: &Page) {
     let (server, key) = damage(page, "state").await;
     page.button("Pause").click().await;
-    page.server(server).press(&char::from(Key::Enter).to_string()).await;
+    page.inspect(server).await;
     let inspector = page.region("Inspector");
     inspector.button("Repair from the others").click().await;
     inspector.button("Cancel the repair").click().await;
@@ -89,7 +88,7 @@ pub async fn a_repair_can_be_cancelled(page: &Page) {
 /// The inspector slows down one disk and restores its speed. Neither leaves a key in the storage.
 pub async fn one_disk_can_be_slow(page: &Page) {
     let leader = page.leader_in_real_time().await;
-    page.server(&leader).press(&char::from(Key::Enter).to_string()).await;
+    page.inspect(&leader).await;
     let inspector = page.region("Inspector");
     inspector.button("More actions").click().await;
     inspector.button("Slow down its disk").click().await;

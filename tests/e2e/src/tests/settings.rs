@@ -60,7 +60,7 @@ pub async fn saved_state_and_logs_are_two_presses_away(page: &Page) {
     page.run("raftbank.act('Alice: transfer Bob 7'); return raftbank.run(1000)", vec![]).await;
     page.pause().await;
     let (inspector, workspace) = (page.region("Inspector"), page.region("Workspace"));
-    page.server("S3").click().await;
+    page.inspect("S3").await;
     inspector.button("Saved state").click().await;
     inspector.group("Saved state").shows("\"amount\": 7").await;
     let file = page.download(&inspector.button("Download what is on the disk of S3")).await;

@@ -1,10 +1,11 @@
 //! View models for the HTML that lies over the diagram: client cards, buttons on servers and links,
-//! the hint to drag, and the open card.
+//! the hint to press a server, its menu, and the open card.
 
 pub use crate::model::command::DiagramCommand as Ask;
 
 use super::geometry::{Point, Rect, distance};
 use super::islands::outline;
+use super::menu::ServerMenu;
 use super::{ClientMark, ClusterDiagram, LinkButton};
 use crate::features::clients::{Account, Statement};
 use crate::model::queries::actions::{Remedy, is_cut, remedy};
@@ -13,7 +14,7 @@ use raftbank_bank::base::{AccountId, ServerId};
 use raftbank_sim::sim::{LoadRate, Simulation, World};
 use std::rc::Rc;
 
-/// Width and height of the hint to drag.
+/// Width and height of the hint to press a server.
 const HINT: (f64, f64) = (112.0, 34.0);
 
 /// The controls of a diagram.
@@ -28,8 +29,9 @@ pub struct Controls {
     pub form: Option<PayForm>,
     /// The statement of the client whose form is open.
     pub statement: Option<Rc<Statement>>,
-    /// A free corner for the hint to drag a server away, while all are together and may be dragged.
+    /// A free corner for the hint to press a server, while all are together and may be moved.
     pub drag_hint: Option<Rect>,
+    pub(crate) menu: Option<ServerMenu>,
 }
 
 /// The payment form of one client.
@@ -74,6 +76,7 @@ impl Controls {
             statement: account.and_then(|account| account.statement()).map(Rc::new),
             form,
             drag_hint: drag_hint(diagram).filter(|_| !diagram.page.forbids_drag),
+            menu: None,
         }
     }
 }

@@ -35,6 +35,7 @@ mod islands;
 pub(crate) mod labels;
 mod layout;
 mod link_buttons;
+pub(crate) mod menu;
 pub mod motion;
 mod obstacles;
 mod order;

@@ -1,4 +1,4 @@
-//! Turns dragging a server into network actions: it joins another partition group, or is isolated.
+//! Turns moving a server into network actions: it joins another partition group, or is isolated.
 //!
 //! A *group* is a set of servers that can reach each other, and an *island* is the backdrop that is
 //! drawn behind it. A server is referred to by its position in the diagram.
@@ -101,7 +101,7 @@ impl ClusterDiagram {
 }
 
 /// Returns the actions that move a server out of its group; none if it is at the destination.
-fn move_server(
+pub(super) fn move_server(
     world: &World,
     mut groups: Vec<Vec<ServerId>>,
     moved: ServerId,
@@ -132,7 +132,7 @@ fn move_server(
     // A single group is no partition at all, so `Unite` removes the one in effect.
     actions.push(match groups.len() {
         1 => Action::Unite,
-        _ => match Groups::new(with_clients(world, groups)) {
+        _ => match Groups::new(with_clients(world, &groups, moved)) {
             Ok(groups) => Action::Partition { groups },
             Err(_) => return Vec::new(),
         },
@@ -144,20 +144,22 @@ fn endpoints(servers: &[ServerId]) -> Vec<Endpoint> {
     servers.iter().copied().map(Endpoint::Server).collect()
 }
 
-/// Puts each client that the current partition names into the group with most of the servers that
-/// it could reach.
-fn with_clients(world: &World, groups: Vec<Vec<ServerId>>) -> Vec<Vec<Endpoint>> {
+/// Adds each client that the current partition names to the new groups. It stays with the servers
+/// that it could reach, and follows the `moved` one only if that was the only one.
+fn with_clients(world: &World, groups: &[Vec<ServerId>], moved: ServerId) -> Vec<Vec<Endpoint>> {
     let named = world.channel().groups();
     let mut all: Vec<Vec<Endpoint>> = groups.iter().map(|group| endpoints(group)).collect();
     for client in world.clients().map(|client| Endpoint::Client(client.id())) {
         let Some(named) = named.filter(|named| named.group_of(client).is_some()) else { continue };
-        let reached = |group: &[ServerId]| {
-            group.iter().filter(|id| named.connect(client, Endpoint::Server(**id))).count()
+        let reached = |position: &usize| {
+            groups[*position].iter().filter(|id| named.connect(client, Endpoint::Server(**id)))
         };
-        // `max_by_key` returns the last of equals, so reversing gives a tie to the first group.
-        let best = (0..groups.len()).rev().max_by_key(|position| reached(&groups[*position]));
-        if let Some(position) = best {
-            all[position].push(client);
+        // Cut links may divide its servers. It then stays with most of them.
+        let candidates = (0..groups.len()).filter(|position| reached(position).next().is_some());
+        let staying = |position: &usize| reached(position).filter(|id| **id != moved).count();
+        match candidates.max_by_key(staying) {
+            Some(position) => all[position].push(client),
+            None => all.push(vec![client]),
         }
     }
     all

@@ -56,6 +56,7 @@ impl Controller {
             self.screen.notice = None;
         }
         self.prepare_for(&command);
+        self.close_server_menu_for(&command);
         self.uncover_sheet(&command);
         self.uncover_cluster(&command);
 
@@ -80,6 +81,7 @@ impl Controller {
             // its own button does.
             Command::Select(None) if state.tampering.is_some() => self.tamper(TamperCommand::Close),
             Command::Select(selection) => self.select(selection),
+            Command::ServerMenu(command) => self.server_menu_command(command),
             Command::Pay(client) => state.look.paying = client,
             Command::Pane(pane) => state.look.pane = pane,
             Command::Blocks(index) => state.blocks_to = index,

@@ -39,6 +39,7 @@ mod reload;
 mod screen;
 mod script;
 mod search;
+mod server_menu;
 mod settings;
 mod shortcuts;
 mod strip;

@@ -3,6 +3,7 @@
 
 use super::{Controller, Effect};
 use crate::features::chain_strip::Strip;
+use crate::features::diagram::menu::ServerMenu;
 use crate::features::lesson::step_view::StepView;
 use crate::features::narrator::Narrator;
 use crate::features::settings::draft::Draft;
@@ -40,6 +41,8 @@ pub(crate) struct Screen {
     pub(super) compare_width: Option<u32>,
     /// The edits in Settings that are not applied yet.
     pub(super) settings: Draft,
+    /// The open menu of a server, as it was when it was opened.
+    pub(super) server_menu: Option<ServerMenu>,
     pub(crate) is_printing: bool,
     /// Whether the diagram must be painted in the next frame, once Yew has rendered the page.
     pub(crate) needs_paint: bool,
@@ -64,6 +67,7 @@ impl Screen {
         self.narrator = Narrator::default();
         self.narrator.rescue = rescue;
         self.follower = Follower::default();
+        self.server_menu = None;
         self.announced_up_to = EventId(0);
     }
 }

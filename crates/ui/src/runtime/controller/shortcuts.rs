@@ -2,7 +2,7 @@
 
 use super::Controller;
 use crate::features::workspace::{Tab, WorkspaceCommand};
-use crate::model::command::{Command, LessonCommand, SearchCommand, Travel};
+use crate::model::command::{Command, LessonCommand, SearchCommand, ServerMenuCommand, Travel};
 use crate::model::queries::isolation::is_cut_off;
 use crate::model::queries::{actions, leader_id};
 use crate::model::selection::{Panel, Selection};
@@ -40,18 +40,18 @@ impl Controller {
             }
             Shortcut::Power => {
                 let server = self.target_server()?;
-                Command::Act(match world.server(server) {
+                self.keeping_server_menu(Command::Act(match world.server(server) {
                     Some(_) => Action::Crash { server },
                     None => Action::Restart { server },
-                })
+                }))
             }
             Shortcut::Isolate => {
                 let server = self.target_server()?;
-                if is_cut_off(world, server) {
+                self.keeping_server_menu(if is_cut_off(world, server) {
                     Command::Rejoin(server)
                 } else {
                     Command::Act(Action::Isolate { server })
-                }
+                })
             }
             Shortcut::Why if self.can_explain() => Command::Explain(true),
             Shortcut::Why => Command::Why(Some(self.question())),
@@ -95,9 +95,9 @@ impl Controller {
         }
     }
 
-    /// Returns the selected server, or else the leader, or else a server that is down.
+    /// Returns the marked server, or else the leader, or else a server that is down.
     fn target_server(&self) -> Option<ServerId> {
-        if let Some(Selection::Server(server)) = self.screen.state.look.selection {
+        if let Some(Selection::Server(server)) = self.marked_selection() {
             return Some(server);
         }
         let world = self.simulation().world();
@@ -109,6 +109,9 @@ impl Controller {
     fn back_command(&self) -> Option<Command> {
         let view_state = &self.screen.state.look;
         Some(match () {
+            () if self.server_with_menu().is_some() => {
+                Command::ServerMenu(ServerMenuCommand::Close)
+            }
             () if view_state.paying.is_some() => Command::Pay(None),
             () if view_state.panel.is_some() => Command::Show(None),
             () if self.screen.state.why.is_some() => Command::Why(None),

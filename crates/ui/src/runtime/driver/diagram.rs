@@ -3,6 +3,7 @@
 use super::Driver;
 use crate::features::diagram::Emphasis;
 use crate::features::diagram::controls::{Ask, Controls};
+use crate::model::selection::ViewState;
 use std::slice;
 
 impl Driver {
@@ -11,7 +12,7 @@ impl Driver {
         if self.controller.is_diagram_replaced() {
             return;
         }
-        let view_state = &self.controller.diagram_view_state();
+        let view_state = &self.view_state();
         let screen = &self.controller.screen;
         // `other` is a second branch of the run, which the user has put beside the viewed one.
         let shown = self.controller.simulation();
@@ -37,7 +38,7 @@ impl Driver {
         if self.controller.is_diagram_replaced() {
             return;
         }
-        let view_state = &self.controller.diagram_view_state();
+        let view_state = &self.view_state();
         self.diagram.labelled = self.controller.labelled_messages(&self.diagram.labelled);
         self.diagram.is_still = !self.controller.is_playing();
         let screen = &mut self.controller.screen;
@@ -48,11 +49,19 @@ impl Driver {
         }
     }
 
-    /// Builds the client cards, and the buttons that a challenge does not forbid.
+    fn view_state(&self) -> ViewState {
+        ViewState {
+            selection: self.controller.marked_selection(),
+            ..self.controller.diagram_view_state()
+        }
+    }
+
+    /// Builds the client cards, a server's menu, and the buttons that a challenge does not forbid.
     pub(super) fn controls(&self) -> Controls {
         let controller = &self.controller;
         let mut controls = self.diagram.controls(controller.simulation());
         controls.remedies.retain(|(remedy, _)| controller.allows(slice::from_ref(&remedy.action)));
+        controls.menu = controller.shown_server_menu();
         let reader = controller.session.run.script.reader.as_ref();
         // A lesson has `progress` once it is a challenge. There it can matter which server a client
         // asks.

@@ -4,6 +4,7 @@
 mod cards;
 pub(crate) mod legend;
 mod live;
+mod menu;
 mod paint;
 mod pay;
 
@@ -12,7 +13,7 @@ pub(crate) use pay::PayCard;
 
 use super::controls::{Ask, Controls};
 use super::geometry::{Point, Rect};
-use crate::model::command::Command;
+use crate::model::command::{Command, ServerMenuCommand};
 use crate::model::selection::{Pane, Selection};
 use crate::model::tamper::TamperCommand;
 use crate::platform::browser;
@@ -20,6 +21,7 @@ use crate::text::decimal::hundredths;
 use crate::widgets::Icon;
 use crate::widgets::press::{on, press};
 use cards::ClientCard;
+use menu::MenuLayer;
 use raftbank_bank::base::{Index, ServerId};
 use std::rc::Rc;
 use std::str::FromStr;
@@ -36,7 +38,7 @@ pub const OTHER_DIAGRAM_ID: &str = "other-picture";
 const HIT_RADIUS: f64 = 14.0;
 const TOUCH_HIT_RADIUS: f64 = 24.0;
 
-/// Margin around a server's shape within which a touch is meant for the server, not for a block.
+/// Margin around a server's shape within which a touch is meant for the server, not for its disk.
 const TOUCH_MARGIN: f64 = 14.0;
 
 /// Distance that the pointer must move before a press becomes a drag.
@@ -56,6 +58,15 @@ struct Press {
     drags: bool,
 }
 
+/// The part of a server that a pointer has pressed.
+#[derive(Clone, Copy, Default)]
+enum Part {
+    #[default]
+    Shape,
+    Disk,
+    Block(Index),
+}
+
 /// The diagram's pane. It reports its size, and turns presses, drags and keys into commands.
 /// `Command::Stage` carries the input that the runtime resolves against the diagram's layout.
 #[component]
@@ -64,7 +75,7 @@ pub fn DiagramPane(props: &Props) -> Html {
     let pressed_server = use_mut_ref(|| None::<Press>);
     // The browser fires a click after each drag, which must be ignored.
     let dragged = use_mut_ref(|| false);
-    let pressed_block = use_mut_ref(|| None::<Index>);
+    let pressed_part = use_mut_ref(Part::default);
     use_effect_with(svg.clone(), {
         let send = props.send.clone();
         move |svg| {
@@ -83,21 +94,21 @@ pub fn DiagramPane(props: &Props) -> Html {
 
     // A press on a server becomes a drag once the pointer has moved far enough. The pointer is then
     // captured, so that the drag continues outside the element.
-    let handles = (pressed_server.clone(), pressed_block.clone(), dragged.clone(), svg.clone());
-    let onpointerdown =
-        on(handles, |(pressed_server, block, dragged, svg), event: PointerEvent| {
-            *dragged.borrow_mut() = false;
-            *block.borrow_mut() = block_at(&event);
-            let server = if event.button() == 0 { named(&event, "data-server") } else { None };
-            *pressed_server.borrow_mut() =
-                server.map(|server| Press { server, from: place(svg, &event), drags: false });
-        });
+    let handles = (pressed_server.clone(), pressed_part.clone(), dragged.clone(), svg.clone());
+    let onpointerdown = on(handles, |(pressed_server, part, dragged, svg), event: PointerEvent| {
+        *dragged.borrow_mut() = false;
+        *part.borrow_mut() = part_at(&event).unwrap_or_default();
+        let server = if event.button() == 0 { named(&event, "data-server") } else { None };
+        *pressed_server.borrow_mut() =
+            server.map(|server| Press { server, from: place(svg, &event), drags: false });
+    });
     let handles = (pressed_server.clone(), svg.clone(), props.send.clone());
     let onpointermove = on(handles, |(pressed_server, svg, send), event: PointerEvent| {
         let Some(pressed_server) = &mut *pressed_server.borrow_mut() else { return };
         let at = place(svg, &event);
         if !pressed_server.drags && pressed_server.from.distance(at) > DRAG_THRESHOLD {
             pressed_server.drags = true;
+            send.emit(Command::ServerMenu(ServerMenuCommand::Close));
             if let Some(svg) = svg.cast::<Element>() {
                 let _ = svg.set_pointer_capture(event.pointer_id());
             }
@@ -117,18 +128,18 @@ pub fn DiagramPane(props: &Props) -> Html {
         })
     };
 
-    // A click on a block starts tampering, and one on a server selects it. Anywhere else, the
-    // runtime looks for a message or a link nearby.
-    let handles = (pressed_block, dragged.clone(), svg.clone(), props.send.clone());
-    let onclick = on(handles, |(pressed_block, dragged, svg, send), event: MouseEvent| {
-        let block = pressed_block.take();
+    // Outside the servers, the runtime looks for a message or a link near the click.
+    let handles = (pressed_part, dragged.clone(), svg.clone(), props.send.clone());
+    let onclick = on(handles, |(pressed_part, dragged, svg, send), event: MouseEvent| {
+        let part = pressed_part.take();
         if std::mem::take(&mut *dragged.borrow_mut()) {
             return;
         }
         send.emit(if let Some(server) = named(&event, "data-server") {
-            match block {
-                Some(index) => Command::Tamper(TamperCommand::Begin(server, index)),
-                None => Command::Select(Some(Selection::Server(server))),
+            match part {
+                Part::Shape => Command::ServerMenu(ServerMenuCommand::Open(server)),
+                Part::Disk => Command::Select(Some(Selection::Server(server))),
+                Part::Block(index) => Command::Tamper(TamperCommand::Begin(server, index)),
             }
         } else {
             let pointer = event.dyn_ref::<PointerEvent>().map(PointerEvent::pointer_type);
@@ -167,8 +178,9 @@ pub fn DiagramPane(props: &Props) -> Html {
                 }
             }) }</>
             if let Some(corner) = &controls.drag_hint {
-                <p class="corner-hint" ~style={position(corner)}>{ "Drag a server away " }<br />{ "to cut it off." }</p>
+                <p class="corner-hint" ~style={position(corner)}>{ "Press a server to " }<br />{ "crash or move it." }</p>
             }
+            <MenuLayer menu={controls.menu.clone()} {send} />
         </>
     }
 }
@@ -193,15 +205,20 @@ fn named<T: FromStr>(event: &web_sys::Event, name: &str) -> Option<T> {
     element.get_attribute(name)?.parse().ok()
 }
 
-/// Returns the block under the pointer, unless a finger is close enough to mean its server.
-fn block_at(event: &PointerEvent) -> Option<Index> {
-    let index = Index(named(event, "data-block")?);
-    let server = event.target_dyn_into::<Element>()?.closest("[data-server]").ok()??;
-    let shape = server.query_selector(".disc, .hex").ok()??.get_bounding_client_rect();
-    let near_shape = shape.top() - TOUCH_MARGIN..shape.bottom() + TOUCH_MARGIN;
-    let is_for_server =
-        event.pointer_type() == "touch" && near_shape.contains(&f64::from(event.client_y()));
-    (!is_for_server).then_some(index)
+/// Returns the part of a server that is under the pointer. A finger close to the shape means that.
+fn part_at(event: &PointerEvent) -> Option<Part> {
+    let server = browser::closest(event, "[data-server]")?;
+    let is_level_with = |selector: &str, margin: f64| {
+        let bounds = server.query_selector(selector).ok()??.get_bounding_client_rect();
+        let rows = bounds.top().floor() - margin..bounds.bottom() + margin;
+        Some(rows.contains(&f64::from(event.client_y())))
+    };
+    let is_near_shape =
+        event.pointer_type() == "touch" && is_level_with(".disc, .hex", TOUCH_MARGIN)?;
+    if is_near_shape || !is_level_with(".tray", 0.0)? {
+        return Some(Part::Shape);
+    }
+    Some(named(event, "data-block").map_or(Part::Disk, |index| Part::Block(Index(index))))
 }
 
 /// Returns the event's position in diagram coordinates.
@@ -214,7 +231,7 @@ fn place(svg: &NodeRef, event: &MouseEvent) -> Point {
     Point::new(x / zoom, y / zoom)
 }
 
-/// Handles a key on a focused server. Enter and Space activate it, and arrows move the
+/// Handles a key on a focused server. Enter and Space open its menu, and arrows move the
 /// focus. Shift with Left or Right moves a server to the next group; with Up or Down it isolates
 /// the server.
 fn pressed(event: &KeyboardEvent) -> Option<Command> {
@@ -224,7 +241,7 @@ fn pressed(event: &KeyboardEvent) -> Option<Command> {
     let key = event.key();
     let server = named::<ServerId>(event, "data-server");
     if key == "Enter" || key == " " {
-        return server.map(|server| Command::Select(Some(Selection::Server(server))));
+        return server.map(|server| Command::ServerMenu(ServerMenuCommand::Open(server)));
     }
     // `is_level` is true of the horizontal arrows.
     let (forward, is_level) = match key.as_str() {

@@ -223,6 +223,7 @@ impl CachedElement {
         let Ok(element) = document.create_element_ns(Some(SVG), "g") else { return };
         set(&element, "data-server", id);
         set(&element, "role", "button");
+        set(&element, "aria-haspopup", "menu");
         set(&element, "tabindex", if stop { "0" } else { "-1" });
         let _ = layer.append_child(&element);
         self.element = Some(element);

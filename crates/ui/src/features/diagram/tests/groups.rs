@@ -25,27 +25,27 @@ const GAP_MIN: f64 = 2.0;
 
 #[test]
 fn islands_on_a_phone() {
-    check_every_partition(Pane::new(390, 356));
+    check_every_partition(Pane::new(390, 356), 7);
 }
 
 #[test]
 fn islands_on_a_tablet() {
-    check_every_partition(Pane::new(820, 620));
+    check_every_partition(Pane::new(820, 620), effort(6, 7));
 }
 
 #[test]
 fn islands_on_a_laptop() {
-    check_every_partition(LAPTOP);
+    check_every_partition(LAPTOP, 7);
 }
 
 #[test]
 fn islands_with_the_workspace_open() {
-    check_every_partition(Pane::new(928, 296));
+    check_every_partition(Pane::new(928, 296), effort(6, 7));
 }
 
 #[test]
 fn islands_on_a_projector() {
-    check_every_partition(Pane::new(1920, 800).for_projector());
+    check_every_partition(Pane::new(1920, 800).for_projector(), effort(6, 7));
 }
 
 #[test]
@@ -127,20 +127,20 @@ pub(super) fn is_one_row_each(ring: &[usize], groups: &[Vec<usize>]) -> bool {
 }
 
 /// Checks the partitions of a cluster that has a leader and a crashed server, so that there are
-/// captions and a button too.
-fn check_every_partition(pane: Pane) {
+/// captions and a button too. Beyond `all_up_to` servers, those into three or more groups are sampled.
+fn check_every_partition(pane: Pane, all_up_to: usize) {
     let view_state = ViewState { pane, ..ViewState::default() };
     let draw = |simulation: &Simulation, before: Option<&ClusterDiagram>| {
         ClusterDiagram::of(simulation, &view_state, &Emphasis::default(), before)
     };
-    let stride: usize = effort(251, 11);
+    let stride: usize = effort(499, 11);
     for servers in 3..=9 {
         let run = play(&format!("cluster servers={servers} leader=S1; crash S3"));
         let mut simulation = run.shown().clone();
         let mut drawn = draw(&simulation, None);
         let places = drawn.layout.servers.clone();
         for (number, groups) in partitions(servers).into_iter().enumerate().skip(1) {
-            if servers > 7 && groups.len() > 2 && !number.is_multiple_of(stride) {
+            if servers > all_up_to && groups.len() > 2 && !number.is_multiple_of(stride) {
                 continue;
             }
             let endpoint = |position: &usize| Endpoint::Server(drawn.servers[*position].id);

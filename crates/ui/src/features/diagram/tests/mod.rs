@@ -7,6 +7,7 @@ mod figure;
 mod groups;
 mod labels;
 mod lies;
+mod moves;
 mod order;
 mod overlap;
 mod press;

@@ -1,5 +1,7 @@
 //! Tests of the commands that change only what is selected, open or laid out.
 
+mod server_menu;
+
 use super::browser::{Browser, open};
 use crate::features::workspace::ViewModel;
 use crate::model::command::{Command, LessonCommand};

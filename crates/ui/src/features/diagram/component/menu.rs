@@ -1,0 +1,169 @@
+//! The Yew components of a server's menu: its place in the window, its focus and its keys.
+
+use super::DIAGRAM_ID;
+use crate::features::diagram::geometry::{Point, Rect};
+use crate::features::diagram::menu::{MenuEntry, ServerMenu, corner};
+use crate::model::command::{Command, ServerMenuCommand};
+use crate::platform::browser;
+use crate::text::decimal::tenths;
+use crate::widgets::press::on;
+use gloo_timers::callback::Timeout;
+use raftbank_bank::base::ServerId;
+use wasm_bindgen::prelude::*;
+use web_sys::Element;
+use yew::prelude::*;
+
+const MENU: &str = ".server-menu";
+const CLOSE: Command = Command::ServerMenu(ServerMenuCommand::Close);
+
+/// The longest time between the two halves of a double press, in milliseconds.
+const DOUBLE_PRESS_MS: u32 = 400;
+
+#[derive(Properties, PartialEq)]
+pub(super) struct LayerProps {
+    pub menu: Option<ServerMenu>,
+    pub send: Callback<Command>,
+}
+
+/// The open menu, if there is one. A pressed entry leaves an invisible shield behind for a moment,
+/// so that a double press does not hit what the menu has covered.
+#[component]
+pub(super) fn MenuLayer(LayerProps { menu, send }: &LayerProps) -> Html {
+    let shield = use_state_eq(|| None::<Point>);
+    use_effect_with(*shield, {
+        let shield = shield.setter();
+        move |at| {
+            let timeout = at.map(|_| Timeout::new(DOUBLE_PRESS_MS, move || shield.set(None)));
+            move || drop(timeout)
+        }
+    });
+    let pressed_at = on(shield.setter(), |shield, at: Point| shield.set(Some(at)));
+    html! {
+        if let Some(menu) = menu {
+            <Menu key={menu.server.number()} menu={menu.clone()} {send} {pressed_at} />
+        } else if let Some(at) = *shield {
+            <div class="press-shield" ~style={position(at)} />
+        }
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct Props {
+    menu: ServerMenu,
+    send: Callback<Command>,
+    /// Receives the point of the window at which a pointer has pressed an entry.
+    pressed_at: Callback<Point>,
+}
+
+#[component]
+fn Menu(props: &Props) -> Html {
+    let (server, entries) = (props.menu.server, &props.menu.entries);
+    use_effect_with(server, {
+        let send = props.send.clone();
+        move |server| {
+            // After a pointer, no entry has the focus, so the space bar cannot crash the server.
+            let by_key = browser::element_exists(&format!("{}:focus-visible", selector(*server)));
+            browser::focus_selector(&format!("{MENU}{}", if by_key { " button" } else { "" }));
+            close_on_press_outside(*server, send)
+        }
+    });
+
+    // The menu's size is known only once it is rendered.
+    let place = use_state_eq(|| None::<Point>);
+    use_effect_with(entries.len(), {
+        let place = place.setter();
+        move |_| place.set(measure(server))
+    });
+    let onkeydown = on(props.send.clone(), move |send, event| handle_key(&event, server, send));
+    let buttons = entries.iter().enumerate().map(|(index, entry)| {
+        let starts_section = index > 0 && entries[index - 1].section != entry.section;
+        button(entry, starts_section, props)
+    });
+    html! {
+        <div class="server-menu" role="menu" aria-label={format!("Actions for {server}")} tabindex="-1"
+            ~style={place.map_or_else(|| "opacity:0".to_owned(), position)} {onkeydown}>
+            { for buttons }
+        </div>
+    }
+}
+
+fn button(entry: &MenuEntry, starts_section: bool, props: &Props) -> Html {
+    let server = props.menu.server;
+    let handles = (entry.clone(), props.send.clone(), props.pressed_at.clone());
+    let onclick = on(handles, move |(entry, send, pressed_at), event: MouseEvent| {
+        // `detail` counts the clicks in a row, and is 0 for a key. A second click was meant for
+        // the server.
+        match event.detail() {
+            _ if !entry.is_enabled => return,
+            0 => browser::focus_selector(&selector(server)),
+            1 => pressed_at.emit(Point::new(event.client_x().into(), event.client_y().into())),
+            _ => return,
+        }
+        send.emit(entry.command.clone());
+    });
+    html! {
+        <button type="button" role="menuitem" tabindex="-1" class={starts_section.then_some("starts-section")}
+            aria-disabled={(!entry.is_enabled).then_some("true")} {onclick}>{ &entry.label }</button>
+    }
+}
+
+/// Moves the focus through the entries, or closes the menu and returns the focus to its server.
+fn handle_key(event: &KeyboardEvent, server: ServerId, send: &Callback<Command>) {
+    let Some(menu) = browser::closest(event, MENU) else { return };
+    let entry = browser::closest(event, "[role=menuitem]");
+    let (first, last) = (menu.first_element_child(), menu.last_element_child());
+    let next = match event.key().as_str() {
+        "ArrowDown" => entry.as_ref().and_then(Element::next_element_sibling).or(first),
+        "ArrowUp" => entry.as_ref().and_then(Element::previous_element_sibling).or(last),
+        "Home" => first,
+        "End" => last,
+        "Escape" | "Tab" | "ArrowLeft" | "ArrowRight" => {
+            browser::focus_selector(&selector(server));
+            send.emit(CLOSE);
+            None
+        }
+        // The key that opened the menu is still held.
+        "Enter" | " " if event.repeat() => None,
+        _ => return,
+    };
+    event.prevent_default();
+    next.iter().for_each(browser::focus_on);
+}
+
+/// Closes the menu at a press on anything but itself and its server. Returns the function that
+/// stops listening.
+fn close_on_press_outside(server: ServerId, send: Callback<Command>) -> impl FnOnce() {
+    const EVENT: &str = "pointerdown";
+    let own = format!("{MENU}, {}", selector(server));
+    let listener = Closure::<dyn Fn(Event)>::new(move |event: Event| {
+        if browser::closest(&event, &own).is_none() {
+            send.emit(CLOSE);
+        }
+    });
+    let window = browser::window();
+    let _ = window.add_event_listener_with_callback(EVENT, listener.as_ref().unchecked_ref());
+    move || {
+        let _ =
+            window.remove_event_listener_with_callback(EVENT, listener.as_ref().unchecked_ref());
+    }
+}
+
+/// Returns the place of the rendered menu in the window.
+fn measure(server: ServerId) -> Option<Point> {
+    let bounds = |selector: &str| {
+        browser::bounding_box(selector).map(|(x, y, width, height)| Rect::new(x, y, width, height))
+    };
+    let shape = bounds(&format!("{} :is(.disc, .hex)", selector(server)))?;
+    let root = browser::window().document()?.document_element()?;
+    let window = Rect::new(0.0, 0.0, root.client_width().into(), root.client_height().into());
+    Some(corner(bounds(MENU)?, shape, window))
+}
+
+/// Returns the CSS selector of a server in the diagram.
+fn selector(server: ServerId) -> String {
+    format!("#{DIAGRAM_ID} [data-server={server}]")
+}
+
+fn position(at: Point) -> String {
+    format!("left:{}px;top:{}px", tenths(at.x), tenths(at.y))
+}

@@ -1,0 +1,122 @@
+//! Tests of a server's menu: its entries, what they do, and when it opens and closes.
+
+use super::super::browser::{act, open};
+use crate::model::command::{Command, ServerMenuCommand};
+use crate::model::selection::Selection;
+use crate::model::shortcuts::Shortcut;
+use crate::runtime::controller::Controller;
+use crate::testing::play;
+use raftbank_bank::base::ServerId;
+use raftbank_engine::scenario::library::Chapter;
+use raftbank_sim::sim::Action;
+
+fn five_servers() -> Controller {
+    let mut controller = open();
+    controller.session.run.branches = play("cluster servers=5 leader=S1");
+    controller
+}
+
+fn id(server: &str) -> ServerId {
+    server.parse().unwrap()
+}
+
+fn press(controller: &mut Controller, server: &str) {
+    controller.send(Command::ServerMenu(ServerMenuCommand::Open(id(server))));
+}
+
+fn labels(controller: &Controller) -> Vec<String> {
+    controller.shown_server_menu().unwrap().entries.into_iter().map(|entry| entry.label).collect()
+}
+
+/// Presses a server and one of its entries. Returns the actions that this has taken.
+fn choose(controller: &mut Controller, server: &str, label: &str) -> Vec<String> {
+    let before = controller.simulation().world().actions().len();
+    press(controller, server);
+    let entries = controller.shown_server_menu().unwrap().entries;
+    controller.send(entries.into_iter().find(|entry| entry.label == label).expect(label).command);
+    assert_eq!(controller.shown_server_menu(), None);
+    assert_eq!(controller.screen.notice, None);
+    let actions = &controller.simulation().world().actions()[before..];
+    actions.iter().map(|stamped| stamped.action.to_string()).collect()
+}
+
+#[test]
+fn each_move_is_one_action_and_the_last_one_heals() {
+    let controller = &mut five_servers();
+    let moves = [("S2", "Cut off"), ("S4", "Join S2"), ("S5", "Cut off")];
+    for (server, label) in moves {
+        assert_eq!(choose(controller, server, label).len(), 1, "{label}");
+    }
+    press(controller, "S4");
+    assert_eq!(labels(controller), ["Crash S4", "Cut off", "Join S1 and S3", "Join S5", "Inspect"]);
+    assert_eq!(choose(controller, "S5", "Crash S5"), ["crash S5"]);
+    press(controller, "S5");
+    assert_eq!(labels(controller), ["Restart S5", "Join S1 and S3", "Join S2 and S4", "Inspect"]);
+
+    choose(controller, "S2", "Join S1 and S3");
+    choose(controller, "S4", "Join S1, S2 and S3");
+    assert_eq!(choose(controller, "S5", "Join S1, S2, S3 and S4"), ["heal"]);
+    assert_eq!(controller.screen.state.look.selection, None, "the result stays in view");
+}
+
+#[test]
+fn joining_leaves_the_cut_links_of_other_servers() {
+    let controller = &mut five_servers();
+    controller.send(act("isolate S5"));
+    controller.send(act("cut S1 -> S2"));
+    choose(controller, "S5", "Join S1, S2, S3 and S4");
+    assert_eq!(controller.simulation().world().channel().cuts().count(), 1);
+}
+
+#[test]
+fn an_entry_that_ceases_to_apply_keeps_its_place() {
+    let controller = &mut five_servers();
+    press(controller, "S2");
+    controller.act_for_script(Action::Crash { server: id("S2") }).unwrap();
+    assert_eq!(labels(controller), ["Crash S2", "Cut off", "Inspect"]);
+    let entries = controller.shown_server_menu().unwrap().entries;
+    let enabled: Vec<bool> = entries.iter().map(|entry| entry.is_enabled).collect();
+    assert_eq!(enabled, [false, true, true]);
+}
+
+#[test]
+fn an_open_inspector_follows_and_escape_closes_the_menu_first() {
+    let controller = &mut five_servers();
+    choose(controller, "S1", "Inspect");
+    press(controller, "S2");
+    press(controller, "S2");
+    assert_eq!(controller.server_with_menu(), Some(id("S2")));
+    controller.send(Command::Press(Shortcut::Back, None));
+    assert_eq!(controller.server_with_menu(), None);
+    assert_eq!(controller.screen.state.look.selection, Some(Selection::Server(id("S2"))));
+}
+
+#[test]
+fn keys_act_on_the_server_whose_menu_is_open() {
+    let controller = &mut five_servers();
+    press(controller, "S3");
+    for first in ["Restart S3", "Crash S3"] {
+        controller.send(Command::Press(Shortcut::Power, None));
+        assert_eq!(labels(controller)[0], first);
+    }
+}
+
+#[test]
+fn a_challenge_offers_what_it_allows_or_else_the_inspector() {
+    let mut without_menu = 0;
+    for lesson in Chapter::Challenges.lessons() {
+        let controller = &mut open();
+        controller.open_lesson(lesson.name, 0);
+        press(controller, "S1");
+        if controller.server_with_menu().is_none() {
+            assert_eq!(controller.screen.state.look.selection, Some(Selection::Server(id("S1"))));
+            without_menu += 1;
+        }
+        for entry in controller.server_menu(id("S1")).entries {
+            if let Command::Act(action) = entry.command {
+                assert!(controller.allows(&[action]), "{}: {}", lesson.name, entry.label);
+            }
+        }
+    }
+    assert!(without_menu > 0);
+}
