@@ -1,6 +1,7 @@
 //! The menu that opens beside a pressed server: crash or restart it, move it to another group of a
 //! partition, or inspect it.
 
+use super::PageContext;
 use super::geometry::{Point, Rect};
 use super::regroup::{Destination, move_server};
 use crate::model::command::Command;
@@ -42,7 +43,12 @@ pub(crate) enum Section {
 
 impl ServerMenu {
     /// Builds the menu from the actions that the world accepts, and that a challenge `allows`.
-    pub(crate) fn of(world: &World, server: ServerId, allows: &dyn Fn(&[Action]) -> bool) -> Self {
+    pub(crate) fn of(
+        world: &World,
+        server: ServerId,
+        page: PageContext,
+        allows: &dyn Fn(&[Action]) -> bool,
+    ) -> Self {
         let mut menu = Self { server, entries: Vec::new() };
 
         // An entry takes the first of its alternatives that is possible, and is left out if none is.
@@ -60,7 +66,9 @@ impl ServerMenu {
         offer(Section::Power, format!("Crash {server}"), vec![vec![Action::Crash { server }]]);
 
         // The moves are those of a drag.
-        let groups = world.view().groups();
+        let mut view = world.view();
+        page.leave_out_hidden(&mut view);
+        let groups = view.groups();
         let move_to = |destination| move_server(world, groups.clone(), server, destination);
         let partition = move_to(Destination::Alone);
         if !partition.is_empty() {

@@ -103,6 +103,8 @@ pub struct PageContext {
     pub(crate) offers_links: bool,
     /// Whether a challenge has switched off dragging servers.
     pub(crate) forbids_drag: bool,
+    /// Whether servers that have yet to join the cluster are left out, as in the tour.
+    pub(crate) hides_spares: bool,
 }
 
 /// The places at which the diagram shows the serial numbers of requests.

@@ -49,7 +49,7 @@ impl ClusterDiagram {
         before: Option<&Self>,
     ) -> Self {
         let bank = BankLayer::of(simulation);
-        let view = simulation.view_of_indexes(|view| {
+        let mut view = simulation.view_of_indexes(|view| {
             // The view needs only the blocks that are drawn, but the layout has not yet decided how
             // many those are. The block that is being tampered with stays in sight, so each count
             // may show other blocks, and all counts are covered.
@@ -59,6 +59,7 @@ impl ClusterDiagram {
             });
             windows.flatten().map(Index).collect()
         });
+        page.leave_out_hidden(&mut view);
         let message = view_state.selection.and_then(Selection::message);
         let flight = message.and_then(|id| simulation.world().flight(id));
         // A selected message highlights its sender and receiver, and dims the others.
@@ -212,6 +213,18 @@ impl ClusterDiagram {
                 server.note = fitting([fault.to_owned()], server.condition, &self.layout.sizes);
             }
             server.caption = caption;
+        }
+    }
+}
+
+impl PageContext {
+    /// Removes the servers that are not drawn from a view.
+    pub(super) fn leave_out_hidden(self, view: &mut ClusterView) {
+        if self.hides_spares
+            && let Some(members) = view.members().cloned()
+        {
+            let has_joined = |server: &ServerView| server.term.is_some_and(|term| term.0 > 0);
+            view.servers.retain(|server| members.contains(server.id) || has_joined(server));
         }
     }
 }

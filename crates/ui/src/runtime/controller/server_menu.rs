@@ -7,12 +7,14 @@ use crate::model::selection::Selection;
 use crate::model::strip::StripCommand;
 use crate::model::workspace::WorkspaceCommand;
 use raftbank_bank::base::ServerId;
+use raftbank_sim::sim::Action;
 
 impl Controller {
     /// Builds the menu that a press on a server would open now.
     pub(crate) fn server_menu(&self, server: ServerId) -> ServerMenu {
         let world = self.simulation().world();
-        ServerMenu::of(world, server, &|actions| !self.session.is_stale() && self.allows(actions))
+        let allows = |actions: &[Action]| !self.session.is_stale() && self.allows(actions);
+        ServerMenu::of(world, server, self.page_context(), &allows)
     }
 
     /// Returns the open menu, with the entries that it had when it was opened.

@@ -6,6 +6,7 @@ use crate::features::diagram::PageContext;
 use crate::features::inspector::Inspector;
 use crate::features::learn::Learn;
 use crate::features::lesson::step_view::{Gestures, serial_numbers};
+use crate::features::lesson::tour::is_tour;
 use crate::features::narrator::NarrationInput;
 use crate::features::share::print::Printout;
 use crate::features::sidebar::imported_run::Origin;
@@ -138,7 +139,8 @@ impl Controller {
     }
 
     pub(crate) fn diagram_view_state(&self) -> ViewState {
-        let mut view_state = self.screen.state.look;
+        let mut view_state =
+            ViewState { selection: self.marked_selection(), ..self.screen.state.look };
         if self.screen.display == Display::Lecture {
             view_state.pane = view_state.pane.for_projector();
         }
@@ -155,6 +157,7 @@ impl Controller {
             serial_numbers: lesson.map(serial_numbers).unwrap_or_default(),
             offers_links: gestures.is_some_and(|gestures| gestures.cuts || gestures.restores),
             forbids_drag: gestures.is_some_and(|gestures| !gestures.drags),
+            hides_spares: lesson.is_some_and(is_tour),
         }
     }
 

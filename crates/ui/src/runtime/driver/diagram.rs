@@ -3,7 +3,6 @@
 use super::Driver;
 use crate::features::diagram::Emphasis;
 use crate::features::diagram::controls::{Ask, Controls};
-use crate::model::selection::ViewState;
 use std::slice;
 
 impl Driver {
@@ -12,7 +11,7 @@ impl Driver {
         if self.controller.is_diagram_replaced() {
             return;
         }
-        let view_state = &self.view_state();
+        let view_state = &self.controller.diagram_view_state();
         let screen = &self.controller.screen;
         // `other` is a second branch of the run, which the user has put beside the viewed one.
         let shown = self.controller.simulation();
@@ -38,7 +37,7 @@ impl Driver {
         if self.controller.is_diagram_replaced() {
             return;
         }
-        let view_state = &self.view_state();
+        let view_state = &self.controller.diagram_view_state();
         self.diagram.labelled = self.controller.labelled_messages(&self.diagram.labelled);
         self.diagram.is_still = !self.controller.is_playing();
         let screen = &mut self.controller.screen;
@@ -46,13 +45,6 @@ impl Driver {
         screen.needs_paint |= self.diagram.paint(branches.shown(), view_state);
         if let Some(other) = branches.compared() {
             screen.needs_paint |= self.other_diagram.paint(other.shown(), view_state);
-        }
-    }
-
-    fn view_state(&self) -> ViewState {
-        ViewState {
-            selection: self.controller.marked_selection(),
-            ..self.controller.diagram_view_state()
         }
     }
 

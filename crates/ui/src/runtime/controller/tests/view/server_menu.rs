@@ -1,13 +1,14 @@
 //! Tests of a server's menu: its entries, what they do, and when it opens and closes.
 
 use super::super::browser::{act, open};
+use crate::features::diagram::ClusterDiagram;
 use crate::model::command::{Command, ServerMenuCommand};
 use crate::model::selection::Selection;
 use crate::model::shortcuts::Shortcut;
 use crate::runtime::controller::Controller;
 use crate::testing::play;
 use raftbank_bank::base::ServerId;
-use raftbank_engine::scenario::library::Chapter;
+use raftbank_engine::scenario::library::{Chapter, TOUR};
 use raftbank_sim::sim::Action;
 
 fn five_servers() -> Controller {
@@ -99,6 +100,19 @@ fn keys_act_on_the_server_whose_menu_is_open() {
         controller.send(Command::Press(Shortcut::Power, None));
         assert_eq!(labels(controller)[0], first);
     }
+}
+
+#[test]
+fn the_tour_begins_with_one_server_that_has_nobody_to_be_cut_off_from() {
+    let controller = &mut open();
+    controller.open_lesson(TOUR, 0);
+    let page = controller.page_context();
+    let state = &controller.screen.state;
+    let diagram =
+        ClusterDiagram::on_page(controller.simulation(), &state.look, &state.emphasis, page, None);
+    assert_eq!(diagram.servers.len(), 1);
+    press(controller, "S1");
+    assert_eq!(labels(controller), ["Crash S1", "Inspect"]);
 }
 
 #[test]
