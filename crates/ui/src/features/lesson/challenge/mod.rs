@@ -202,12 +202,12 @@ fn permitted_actions(progress: &ChallengeProgress, world: &World) -> Vec<Suggest
     // The message and the delay are placeholders: only the kind of action is in question.
     let holds = progress.allows(&Action::Delay { message: MessageId(0), by: Span::ms(1) });
     let (cut_hint, cut_key) = if drags && !is_cut(world) {
-        ("press a link, or drag a server away", Some("X"))
+        ("press a link or a server", Some("X"))
     } else {
         ("press a link", None)
     };
     let has_cut_link = world.channel().cuts().next().is_some();
-    let restore_hint = if has_cut_link { "press a dashed link" } else { "drag a server back" };
+    let restore_hint = if has_cut_link { "press a dashed link" } else { "press a server, then Join" };
     let all = [
         (is_cut(world) && restores, Icon::Heal, "Restore links", restore_hint, None),
         (restarts, Icon::Restart, "Restart servers", "press one that is down", None),
@@ -231,7 +231,7 @@ fn switched_off(progress: &ChallengeProgress) -> String {
         ("crash", "crashing"),
         ("pause", "pausing"),
         ("transfer leadership", "transferring leadership"),
-        ("partition", "dragging servers"),
+        ("partition", "moving servers"),
         ("heal", "healing all at once"),
     ];
     let used = || progress.attempt().into_iter().flat_map(|attempt| attempt.used());
