@@ -284,7 +284,12 @@ fn main_cards(main: &MainChain, view: &ClusterView, indexes: &IndexRange) -> Vec
     let card = |index: u64| match main.block(Index(index)) {
         Some(block) => {
             let holder = main.holder(&block, None);
-            Some(BlockCard { holder, ..BlockCard::in_cluster(&block, view) })
+            let mut card = BlockCard { holder, ..BlockCard::in_cluster(&block, view) };
+            // The view knows one committed block for each index, but a broken bank has two.
+            if card.state == CardState::Pending && main.logs.was_committed(&block) {
+                card.state = CardState::Committed;
+            }
+            Some(card)
         }
         None => mining_card(main.logs, main.mining()?.0).filter(|card| card.index == index),
     };

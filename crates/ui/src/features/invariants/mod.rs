@@ -5,6 +5,7 @@
 //! watch.
 
 mod attacks;
+mod broken;
 mod checks;
 mod lessons;
 mod network;
