@@ -169,6 +169,17 @@ impl Page {
         Locator::anywhere(self).named(start)
     }
 
+    /// Opens Learn, which a narrow screen has in its menu, and presses the card of a tool.
+    pub async fn open_from_learn(&self, tool: &str) {
+        self.button("More").appears().await;
+        if self.button("Learn").exists().await {
+            self.button("Learn").click().await;
+        } else {
+            self.open_from_menu("Learn").await;
+        }
+        self.region("Learn").named(tool).click().await;
+    }
+
     /// Locates the sidebar.
     pub fn sidebar(&self) -> Locator<'_> {
         self.find("complementary", "Sidebar")

@@ -8,8 +8,8 @@ use crate::model::selection::Panel;
 use crate::model::shortcuts::{FOCUS_KEYS, GROUPS, KeyBinding, label};
 use crate::platform::browser;
 use crate::text::typeset::typeset;
-use crate::widgets::close_button;
 use crate::widgets::press::press;
+use crate::widgets::{choices, close_button};
 use yew::prelude::*;
 
 /// The `localStorage` key that records whether shortcuts are switched off. It is outside the bank's
@@ -19,16 +19,26 @@ const KEY: &str = "raftbank-keys";
 /// The manual's address. Only the published site has one, and says so with a `link` in its head.
 const MANUAL: &str = "manual/index.html";
 
+const KINDS: [(Panel, &str); 4] = [
+    (Panel::Help, "Symbols"),
+    (Panel::Keys, "Keys"),
+    (Panel::Glossary, "Glossary"),
+    (Panel::About, "About"),
+];
+
 pub(crate) fn shortcuts_enabled() -> bool {
     browser::storage_get(KEY).as_deref() != Some("off")
 }
 
-/// Renders a panel's name with its Close button, and its headline.
-pub(super) fn head(name: &str, summary: &str, send: &Callback<Command>) -> Html {
+/// Renders one kind of help, below the choice of all kinds.
+pub(super) fn frame(panel: Panel, headline: &str, body: Html, send: &Callback<Command>) -> Html {
+    let show = send.reform(|panel| Command::Show(Some(panel)));
     html! {
         <>
-            <p class="overline"><b>{ name.to_owned() }</b>{ close_button(press(send, Command::Show(None))) }</p>
-            <h1 class="headline">{ summary.to_owned() }</h1>
+            <p class="overline"><b>{ "Help" }</b>{ close_button(press(send, Command::Show(None))) }</p>
+            <div class="help-kinds">{ choices("Kind of help", &KINDS, panel, &show) }</div>
+            <h1 class="headline">{ headline }</h1>
+            <>{ body }</>
         </>
     }
 }
@@ -53,9 +63,8 @@ pub(crate) fn shortcuts(send: &Callback<Command>) -> Html {
         }
     };
     let row = |row: &KeyBinding| line(row.about, row.keys);
-    html! {
+    let body = html! {
         <>
-            { head("Keyboard shortcuts", "These keys work everywhere, except while you type.", send) }
             <ul class="switches also">
                 <li><button role="switch" aria-checked={are_on.to_string()} onclick={switch}><span>{ "Use keyboard shortcuts" }</span><i></i></button></li>
             </ul>
@@ -68,7 +77,8 @@ pub(crate) fn shortcuts(send: &Callback<Command>) -> Html {
                 <dl>{ for FOCUS_KEYS.iter().map(|(keys, about)| line(about, keys)) }</dl>
             </section>
         </>
-    }
+    };
+    frame(Panel::Keys, "These keys work everywhere, except while you type.", body, send)
 }
 
 pub(crate) fn legend(status: &SaveStatus, send: &Callback<Command>) -> Html {
@@ -78,40 +88,35 @@ pub(crate) fn legend(status: &SaveStatus, send: &Callback<Command>) -> Html {
                  last instant can be lost."
             .to_owned(),
     };
-    let link = |panel, label: &'static str| {
-        html! { <p class="note"><button type="button" class="why" onclick={press(send, Command::Show(Some(panel)))}>{ label }</button></p> }
-    };
-    html! {
+    let body = html! {
         <>
-            { head("Help", "Select anything in the diagram, and this sidebar explains it.", send) }
             <p class="note">{ "A disc is a server, and the hexagon is the leader. The boxes beside a server are its newest blocks." }</p>
-            <p class="note"><b>{ "Drag a server" }</b>{ " away from the others to partition the network, and back to heal it. By keyboard, hold Shift and press the arrows." }</p>
-            <p class="note"><b>{ "In a partition," }</b>{ " the smaller group is tinted, and a dashed line with scissors separates it from the rest. With three or more groups, servers with the same letter are in one group." }</p>
+            <p class="note"><b>{ "Press a server" }</b>{ " to crash it, cut it off, join it to another group or inspect it. You can also drag it, or hold Shift and press the arrows." }</p>
+            <p class="note"><b>{ "In a partition," }</b>{ " each group is one island, which is amber if it has no majority." }</p>
             <p class="note"><b>{ "The blockchain" }</b>{ " runs along the bottom. Each block shows its payments, its hash and its parent’s hash." }</p>
             <p class="note"><b>{ "Press a block" }</b>{ " to tamper with it, and see which defences catch the change." }</p>
             { legend::all() }
             <p class="note">{ saving }</p>
-            { link(Panel::Glossary, "Glossary: our words and the Raft paper’s") }
             if browser::element_exists("link[rel=help]") {
                 <p class="note">{ external_link("The manual", MANUAL) }</p>
             }
-            { link(Panel::About, "About Raftbank") }
         </>
-    }
+    };
+    frame(Panel::Help, "Press anything in the diagram to inspect it.", body, send)
 }
 
 pub(crate) fn glossary(send: &Callback<Command>) -> Html {
     let row = |term: &Term| definition(term.paper, term.ours, term.meaning);
-    html! {
+    let body = html! {
         <>
-            { head("Glossary", "The Raft paper’s terms, and what this bank calls them.", send) }
             <>{ for SECTIONS.iter().map(|(title, terms)| html! {
                 <><h2>{ typeset(title) }</h2><dl class="glossary">{ for terms.iter().map(row) }</dl></>
             }) }</>
             <h2>{ KEYWORDS_TITLE }</h2>
             <dl class="glossary">{ for KEYWORDS.iter().map(|(word, meaning)| definition(word, "", meaning)) }</dl>
         </>
-    }
+    };
+    frame(Panel::Glossary, "The Raft paper’s terms, and what this bank calls them.", body, send)
 }
 
 fn definition(term: &'static str, ours: &str, meaning: &str) -> Html {

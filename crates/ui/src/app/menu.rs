@@ -14,61 +14,82 @@ const KEY: &str = "raftbank-theme";
 
 const THEMES: [(&str, &str); 3] = [("", "System"), ("light", "Light"), ("dark", "Dark")];
 
-/// A menu item: its name, description, shortcut key and command. No command means "open the
-/// palette".
-type Item = (&'static str, &'static str, Option<&'static str>, Option<Command>);
+struct Entry {
+    name: &'static str,
+    about: &'static str,
+    /// The keyboard shortcut.
+    key: Option<&'static str>,
+    /// The command to send. `None` opens the palette.
+    command: Option<Command>,
+    group: Group,
+    needs_desktop: bool,
+}
 
-fn all_items() -> [Item; 17] {
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Group {
+    /// The top bar's buttons, which a phone has in its menu.
+    Navigation,
+    Bank,
+    Page,
+}
+
+fn entries() -> [Entry; 12] {
+    use Group::{Bank, Navigation, Page};
+    let entry = |group, name, about, command| Entry {
+        name,
+        about,
+        key: None,
+        command,
+        group,
+        needs_desktop: false,
+    };
+    let on_desktop = |entry| Entry { needs_desktop: true, ..entry };
     let show = |panel| Some(Command::Show(Some(panel)));
-    let project = Command::Display(Display::Lecture);
+    let compare = Command::Compare(CompareCommand::Open);
+    let present = Command::Display(Display::Lecture);
     [
-        ("Compare", "with Bitcoin’s rule", None, Some(Command::Compare(CompareCommand::Open))),
-        ("Learn", "lessons and challenges", None, Some(Command::Learn)),
-        ("Change Raft", "edit a rule, break it", None, Some(Command::Change(None))),
-        ("Share", "link, file, picture", None, show(Panel::Share)),
-        ("Workspace", "every log and message", None, Some(Command::Work(true))),
-        ("Your banks", "open, rename, delete", None, show(Panel::Banks)),
-        ("Settings", "seed, load, rules", None, show(Panel::ThisRun)),
-        ("Search commands", "", Some("/"), None),
-        ("Channel log", "every message", None, Some(Command::SearchLog(Query::channel()))),
-        ("Log lab", "exam questions on logs", None, Some(Command::Lab(None))),
-        ("Log viewer", "logs of your own Raft", None, Some(Command::OwnRaft)),
-        ("Grade homework", "for teachers", None, Some(Command::Grade)),
-        ("Presentation mode", "larger text", None, Some(project)),
-        ("Print", "this lesson or moment", None, Some(Command::Print(true))),
-        ("Keyboard shortcuts", "", Some("?"), show(Panel::Keys)),
-        ("Help", "what the symbols mean", None, show(Panel::Help)),
-        ("About", "credits, version, licence", None, show(Panel::About)),
+        entry(Navigation, "Compare", "with Bitcoin’s rule", Some(compare)),
+        entry(Navigation, "Learn", "lessons, log tools, grading", Some(Command::Learn)),
+        entry(Navigation, "Change Raft", "edit a rule, break it", Some(Command::Change(None))),
+        entry(Navigation, "Share", "link, file, picture", show(Panel::Share)),
+        entry(Bank, "Settings", "servers, delay, difficulty", show(Panel::ThisRun)),
+        entry(Bank, "Your banks", "open, rename, delete", show(Panel::Banks)),
+        entry(Bank, "Workspace", "logs, charts, links", Some(Command::Work(true))),
+        entry(Bank, "Channel log", "every message", Some(Command::SearchLog(Query::channel()))),
+        Entry { key: Some("/"), ..entry(Page, "Search commands", "", None) },
+        on_desktop(entry(Page, "Presentation mode", "larger text", Some(present))),
+        on_desktop(entry(Page, "Print", "this lesson or moment", Some(Command::Print(true)))),
+        entry(Page, "Help", "symbols, keys, credits", show(Panel::Help)),
     ]
 }
 
 pub(crate) fn menu(choose: &Callback<Option<Command>>) -> Html {
-    // The first four items are left out, because the top bar has buttons for them. The next three
-    // form a group of their own.
+    let list = |group| {
+        let entries = entries().into_iter().filter(|entry| entry.group == group);
+        html! { <ul role="none">{ for entries.map(|entry| menu_item(&entry, choose)) }</ul> }
+    };
     html! {
         <div id="menu" class="menu" role="menu" aria-label="More">
-            <ul role="none">{ for all_items()[4..7].iter().map(|entry| menu_item(entry, choose)) }</ul>
-            <ul role="none">{ for all_items()[7..].iter().map(|entry| menu_item(entry, choose)) }</ul>
+            { list(Group::Bank) }
+            { list(Group::Page) }
             <ThemeChoice />
         </div>
     }
 }
 
-/// Renders the menu for a phone's sidebar, without the items that need a desktop.
+/// Renders the menu for a phone's sidebar.
 pub(crate) fn sheet(choose: &Callback<Option<Command>>) -> Html {
-    let items = all_items();
-    let items = items
-        .iter()
-        .filter(|entry| !["Presentation mode", "Print", "Keyboard shortcuts"].contains(&entry.0));
+    let entries = entries().into_iter().filter(|entry| !entry.needs_desktop);
     html! {
         <div class="more">
-            <ul>{ for items.map(|entry| menu_item(entry, choose)) }</ul>
+            <ul role="menu" aria-label="More">{ for entries.map(|entry| menu_item(&entry, choose)) }</ul>
             <ThemeChoice />
         </div>
     }
 }
 
-fn menu_item((name, about, key, command): &Item, choose: &Callback<Option<Command>>) -> Html {
+fn menu_item(entry: &Entry, choose: &Callback<Option<Command>>) -> Html {
+    let Entry { name, about, key, command, .. } = entry;
     let command = command.clone();
     html! {
         <li key={*name} role="none">

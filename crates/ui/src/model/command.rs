@@ -14,7 +14,8 @@ pub(crate) use banks::{BankId, BanksCommand};
 pub(crate) use compare::CompareCommand;
 pub use lesson::LessonCommand;
 pub(crate) use server_menu::ServerMenuCommand;
-pub use settings::{Field, SettingsCommand};
+pub use settings::Field;
+pub(crate) use settings::SettingsCommand;
 
 use super::selection::{Pane, Panel, Selection};
 use super::shortcuts::Shortcut;

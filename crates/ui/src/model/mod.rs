@@ -7,6 +7,7 @@ pub mod queries;
 pub(crate) mod render_schedule;
 pub(crate) mod script_state;
 pub mod selection;
+pub(crate) mod settings;
 pub(crate) mod share_options;
 pub(crate) mod shortcuts;
 pub(crate) mod strip;

@@ -61,12 +61,13 @@ impl Selection {
 /// A panel that replaces the narration in the sidebar.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Panel {
-    /// The Settings overview: seed, load, random faults, and links to the next four panels.
+    /// The Settings overview: servers, delay, difficulty, and links to the next four panels.
     ThisRun,
-    /// The numbers of servers and clients.
+    /// The clients, their balances, and spare servers.
     Members,
+    /// Automatic payments, random faults and the network.
     Network,
-    /// Mining and timers.
+    /// Timeouts, blocks and the seed.
     Timing,
     Rules,
     Share,

@@ -7,7 +7,7 @@ use fantoccini::key::Key;
 use serde_json::{Value, json};
 
 pub async fn open_settings(page: &Page) {
-    page.open_from_menu("Settings seed").await;
+    page.open_from_menu("Settings servers").await;
 }
 
 /// Starts again from the Settings panel, and waits until the new bank is shown.
@@ -112,10 +112,12 @@ pub async fn a_double_click_or_a_setting_costs_no_bank(page: &Page) {
     let sidebar = page.sidebar();
     pay(page, 30).await;
     open_settings(page).await;
-    let double_click = "const button = document.querySelector('.presets button');
+    sidebar.find("radio", "3").click().await;
+    let double_click = "const button = document.querySelector('.settings [type=submit]');
         button.click(); button.click(); setTimeout(() => button.click(), 80)";
     page.run(double_click, vec![]).await;
     sidebar.shows("Your old bank is kept").await;
+    sidebar.named("Timeouts").click().await;
     for seed in ["7", "8"] {
         sidebar.text_field("Seed").fill(&format!("{seed}{}", char::from(Key::Enter))).await;
         page.wait_until("the seed is used", async || {

@@ -96,6 +96,7 @@ async fn play_until_committed(page: &Page, payments: usize) {
 pub async fn load_and_chaos_survive_a_reload(page: &Page) {
     page.leader_in_real_time().await;
     page.open_from_menu("Settings").await;
+    page.named("Automatic payments").click().await;
     let rates = page.find("radiogroup", "Payments per second");
     rates.find("radio", "20").click().await;
     page.wait_until("clients pay by themselves", async || page.requests("Alice").await.len() > 3)

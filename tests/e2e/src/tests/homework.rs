@@ -41,8 +41,8 @@ pub async fn three_students_work_becomes_a_spreadsheet(page: &Page) {
     let export = format!("Student number,Link\n1003,{carol}\n");
     page.region("Cluster").appears().await;
     page.drop_file(&export).await;
-    sidebar.shows("Choose “Grade homework” in the menu").await;
-    page.open_from_menu("Grade homework").await;
+    sidebar.shows("Choose “Grade homework” in Learn").await;
+    page.open_from_learn("Grade homework").await;
     page.text_field("Links to grade").click().await;
     page.run(PASTE, vec![quoted_mail(&zoe).into(), "".into()]).await;
     page.run(PASTE, vec!["my work".into(), format!("<a href=\"{bob}\">my work</a>").into()]).await;
@@ -57,7 +57,7 @@ pub async fn three_students_work_becomes_a_spreadsheet(page: &Page) {
     sidebar.shows("This link gives the name “Zoë”.").await;
     page.find("list", "Lessons").shows("Wake the bank").await;
     sidebar.button("Close").click().await;
-    page.open_from_menu("Grade homework").await;
+    page.open_from_learn("Grade homework").await;
     class.button("Zoë").click().await;
     for (scheme, width) in [("dark", 390), ("light", 1280)] {
         page.set_color_scheme(scheme).await;

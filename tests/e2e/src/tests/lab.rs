@@ -189,7 +189,8 @@ pub async fn back_and_forward_stay_on_the_site(page: &Page) {
     sidebar.named("Step 1 of").appears().await;
     sidebar.button("Skip").click().await;
     sidebar.named("Step 2 of").appears().await;
-    page.open_from_menu("Log lab").await;
+    page.type_keys("/log lab").await;
+    page.find("dialog", "Search commands").named("Log lab").click().await;
     page.region("Logs").button("Figure 7").click().await;
 
     page.client().back().await.unwrap();

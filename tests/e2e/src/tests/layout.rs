@@ -135,7 +135,7 @@ pub async fn a_tablet_reaches_the_workspace(page: &Page) {
     page.region("Workspace").shows("Ledger").await;
 
     // The menu also opens on a screen that has no sidebar.
-    page.open_from_menu("Log viewer").await;
+    page.open_from_learn("Log viewer").await;
     page.region("Log").appears().await;
     page.button("More").click().await;
     page.named("Search commands").appears().await;

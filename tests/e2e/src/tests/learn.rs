@@ -165,7 +165,7 @@ pub async fn the_bank_is_restored_after_each_of_two_lessons(page: &Page) {
         page.type_keys(&format!("/unseat{}", Key::Enter)).await;
         sidebar.shows("Make S1 lose its leadership").await;
         page.open_from_menu("Settings").await;
-        sidebar.shows("Seed").await;
+        sidebar.shows("Network delay").await;
         assert!(!sidebar.button("Undo").exists().await, "nothing was done in this lesson");
         sidebar.button("Close").click().await;
         sidebar.button("Leave").click().await;

@@ -10,7 +10,7 @@ use std::{env, fs};
 /// The example log shows its first violation, its lines and its timeline, and survives a reload. A
 /// typed log with a custom keyword then shows two violations.
 pub async fn violations_in_a_log_are_shown(page: &Page) {
-    page.open_from_menu("Log viewer").await;
+    page.open_from_learn("Log viewer").await;
     page.named("Try the example").click().await;
     let sidebar = page.sidebar();
     sidebar.shows("The first violation").await;
@@ -218,7 +218,7 @@ pub async fn a_tests_failure_is_drawn(page: &Page) {
 }
 
 async fn open_log_viewer(page: &Page) {
-    page.open_from_menu("Log viewer").await;
+    page.open_from_learn("Log viewer").await;
     page.text_field("Your log").appears().await;
 }
 

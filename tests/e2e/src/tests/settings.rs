@@ -1,4 +1,4 @@
-//! Tests of what the menu and a server's panel lead to: presets, About, saved state and logs.
+//! Tests of what the menu and a server's panel lead to: Settings, About, saved state and logs.
 
 use e2e::Page;
 use serde_json::{Value, json};
@@ -20,14 +20,21 @@ pub async fn the_originals_set_up_is_one_press_and_can_be_undone(page: &Page) {
     page.region("Cluster").appears().await;
     let sidebar = page.sidebar();
     let before = set_up(page).await;
+    page.set_viewport(390, 664).await;
     choose_in_menu(page, "Settings").await;
-    sidebar.shows("Starts again with 3 servers").await;
-    sidebar.button("Three servers, slow network").click().await;
-    sidebar.button("The default set-up").appears().await;
+    sidebar.find("radio", "3").click().await;
+    sidebar.find("radio", "1–5 s").click().await;
+    let needs_no_scrolling = "const sheet = document.querySelector('aside');
+        const bottom = (element) => element.getBoundingClientRect().bottom;
+        return bottom(sheet.querySelector('[type=submit]')) + sheet.scrollTop <= bottom(sheet)";
+    assert_eq!(page.run(needs_no_scrolling, vec![]).await, true);
+    page.assert_accessible("html", "Settings").await;
+    sidebar.button("Start a new bank").click().await;
+    sidebar.shows("A new bank has started.").await;
     assert_eq!(set_up(page).await, json!([3, 5_000_000, 0]));
 
     sidebar.button("Undo").click().await;
-    sidebar.button("Three servers, slow network").appears().await;
+    sidebar.shows("The bank runs with these settings.").await;
     assert_eq!(set_up(page).await, before);
     sidebar.button("Start again").click().await;
     sidebar.button("Undo").appears().await;
@@ -75,7 +82,8 @@ pub async fn saved_state_and_logs_are_two_presses_away(page: &Page) {
 }
 
 pub async fn about_gives_the_credits(page: &Page) {
-    choose_in_menu(page, "About").await;
+    choose_in_menu(page, "Help").await;
+    page.find("radio", "About").click().await;
     for text in ["Zexi Huang", "Mert Kosan", "Ongaro", "MIT licence"] {
         page.sidebar().shows(text).await;
     }

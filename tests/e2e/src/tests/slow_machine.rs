@@ -98,20 +98,22 @@ pub async fn slow_settings_take_what_was_typed(page: &Page) {
     let sidebar = page.sidebar();
     let run = async || page.run("return raftbank.export()", vec![]).await;
     page.open_from_menu("Settings").await;
+    sidebar.named("Timeouts").click().await;
     let seed = sidebar.text_field("Seed");
     seed.appears().await;
     without_rendering(page, async || seed.fill(&format!("1234{}", Key::Enter)).await).await;
     assert_eq!(run().await["seed"], 1234);
 
-    sidebar.named("Servers and clients").click().await;
-    sidebar.text_field("Servers, 1 to 9").appears().await;
+    sidebar.button("Settings").click().await;
+    sidebar.named("Clients").click().await;
+    sidebar.text_field("Spare servers").appears().await;
     without_rendering(page, async || {
-        sidebar.text_field("Servers, 1 to 9").fill("3").await;
+        sidebar.text_field("Spare servers").fill("3").await;
         sidebar.text_field("Clients, 1 to 8").fill(&format!("2{}", Key::Enter)).await;
     })
     .await;
     let config = run().await["config"].take();
-    assert_eq!((&config["servers"], &config["clients"]), (&json!(3), &json!(2)));
+    assert_eq!((&config["spares"], &config["clients"]), (&json!(3), &json!(2)));
 }
 
 pub async fn a_slow_share_form_keeps_every_field(page: &Page) {

@@ -11,6 +11,7 @@ pub(crate) mod editor;
 pub mod progress;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
+pub(crate) mod tools;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod vocabulary_tests;
 
@@ -165,9 +166,4 @@ pub fn found(progress: &Progress, search: &str) -> Vec<Lesson> {
     let mut found: Vec<(usize, &Entry)> = ranked.collect();
     found.sort_by_key(|(rank, _)| *rank);
     lessons(found.into_iter().map(|(_, entry)| entry), progress)
-}
-
-/// Whether a search should also find the Log lab, the tool for exam questions on logs.
-pub(crate) fn matches_lab(search: &str) -> bool {
-    rank(["Log lab", "", glossary::LAB_KEYWORDS], &SearchTerms::new(search)).is_some()
 }

@@ -142,9 +142,10 @@ fn a_newcomers_words_find_their_part_of_the_page() {
         ("drag, drag server, move server", "Drag servers apart"),
         ("nonce", "nonce"),
         ("json, saved state, download state, disk s2", "Download S2’s saved state"),
-        ("delay, latency, packet loss, network settings", "Network"),
-        ("difficulty, proof of work, timeout", "Mining and timers"),
-        ("add server, more clients, number of servers", "Servers and clients"),
+        ("delay, latency, difficulty, proof of work, add server, number of servers", "Settings"),
+        ("packet loss, network settings", "Automatic payments and faults"),
+        ("timeout", "Timeouts, blocks and the seed"),
+        ("more clients", "Clients, balances and spares"),
         ("speed, auto", "Auto speed"),
         ("speed, faster, real time, 1x", "Speed 1×"),
         ("slow, slower, slow down, speed 1/50", "Speed 1/50"),
@@ -178,10 +179,10 @@ fn a_newcomers_words_find_their_part_of_the_page() {
     }
     assert!(missing.is_empty(), "{missing:?}");
     assert_eq!(chosen(&world, "about").command, Command::Show(Some(Panel::About)));
-    assert_eq!(chosen(&world, "delay").command, Command::Show(Some(Panel::Network)));
+    assert_eq!(chosen(&world, "delay").command, Command::Show(Some(Panel::ThisRun)));
     assert_eq!(chosen(&world, "statement").command, Command::Pay(ClientId::new(1)));
     assert_eq!(chosen(&world, "seed").name, "Start again");
-    assert_eq!(chosen(&world, "chaos").name, "Settings");
+    assert_eq!(chosen(&world, "chaos").command, Command::Show(Some(Panel::Network)));
     assert_eq!(chosen(&world, "ledger").name, "Ledger");
     assert_eq!(chosen(&world, "journal").command, Command::Show(Some(Panel::Glossary)));
     assert_eq!(chosen(&world, "tutorial").command, Command::Lesson(library::TOUR));
@@ -275,7 +276,7 @@ fn a_clusters_size_starts_a_new_bank_or_leads_to_the_form() {
     ] {
         let size = match chosen(&world, typed).command {
             Command::ResetWith(config) => Some((config.servers, config.clients)),
-            Command::Show(Some(Panel::Members)) => None,
+            Command::Show(Some(Panel::ThisRun | Panel::Members)) => None,
             other => panic!("{typed}: {other:?}"),
         };
         assert_eq!(size, expected, "{typed}");

@@ -137,16 +137,18 @@ fn cluster_size(world: &World, words: &[&str]) -> Option<Entry> {
         None => (parse_size(other).filter(|_| one.ends_with('s'))?, one),
     };
     let current = current_config(world);
-    let (config, noun, max) = match noun.trim_end_matches('s') {
+    let (config, noun, max, panel) = match noun.trim_end_matches('s') {
         "server" | "node" | "replica" => {
-            (Config { servers: size, spares: 0, ..current }, "server", MAX_SERVERS)
+            (Config { servers: size, spares: 0, ..current }, "server", MAX_SERVERS, Panel::ThisRun)
         }
-        "client" | "account" => (Config { clients: size, ..current }, "client", MAX_CLIENTS),
+        "client" | "account" => {
+            (Config { clients: size, ..current }, "client", MAX_CLIENTS, Panel::Members)
+        }
         _ => return None,
     };
     if !(1..=max).contains(&size) || !config.validate_new().is_empty() {
-        let (about, form) = (format!("1 to {max} {noun}s"), Command::Show(Some(Panel::Members)));
-        return Some(entry(Group::Do, Icon::Show, "Change the servers and clients", &about, form));
+        let (about, form) = (format!("1 to {max} {noun}s"), Command::Show(Some(panel)));
+        return Some(entry(Group::Do, Icon::Show, &format!("Change the {noun}s"), &about, form));
     }
     let name = format!("Start again with {}", count(size.into(), noun));
     let about = "a new bank; Settings can undo it";

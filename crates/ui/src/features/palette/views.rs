@@ -2,8 +2,9 @@
 
 use super::view_model::entry;
 use super::{Entry, Group};
+use crate::features::learn::tools::TOOLS;
+use crate::features::settings::section::Section;
 use crate::model::command::{Command, CompareCommand, Download};
-use crate::model::queries::glossary;
 use crate::model::selection::Panel;
 use crate::model::workspace::{Query, Tab, WorkspaceCommand};
 use crate::platform::address::Display;
@@ -12,12 +13,12 @@ use crate::widgets::Icon;
 /// Each panel with its name, its description and its keywords.
 #[rustfmt::skip]
 const PANELS: [(Panel, &str, &str, &str); 13] = [
-    (Panel::ThisRun, "Settings", "seed, load, rules", "this run options preferences configure random faults chaos"),
+    (Panel::ThisRun, "Settings", "servers, delay, difficulty", "this run options preferences configure latency lag add more number of nodes size mining nonce proof of work"),
     (Panel::Banks, "Your banks", "open, rename, download or delete one", "restore previous old saved recover list"),
     (Panel::Rules, "Rules", "switch one off and see what breaks", "pre-vote prevote check-quorum checkquorum extensions"),
-    (Panel::Network, "Network", "delay, loss and duplication", "settings latency lag packet channel"),
-    (Panel::Members, "Servers and clients", "how many, and their opening balances", "settings add more number of nodes accounts size"),
-    (Panel::Timing, "Mining and timers", "difficulty, timeouts, block size", "settings nonce hash rate proof of work heartbeat election"),
+    (Panel::Network, Section::FAULTS.name, "load, random faults, message loss", "settings network chaos duplication packet channel"),
+    (Panel::Members, Section::CLIENTS.name, "how many, and what they begin with", "settings add more number of accounts opening"),
+    (Panel::Timing, Section::TIMEOUTS.name, "heartbeat, hash rate, block size", "settings mining timers election"),
     (Panel::Glossary, "Glossary", "our words and the Raft paper’s", "terms help"),
     (Panel::Share, "Share", "a link, a file, a picture", "export save embed screenshot url"),
     (Panel::Help, "Help", "what the symbols mean", "legend how tamper"),
@@ -44,16 +45,10 @@ pub(crate) fn entries() -> Vec<Entry> {
     show("Workspace", "every log and message", "", Command::Work(true));
     show("Channel log", "every message", "network", Command::SearchLog(Query::channel()));
     show("Change Raft", "edit a rule of Figure 2", "script exam what if", Command::Change(None));
-    show("Log lab", "exam questions on your own logs", glossary::LAB_KEYWORDS, Command::Lab(None));
+    for tool in TOOLS {
+        show(tool.name, tool.about, tool.keywords, tool.command);
+    }
     show("Save the space-time diagram", "as it is now", "svg download picture", diagram);
-    let also = "paste foreign etcd 6.5840 debug";
-    show("Log viewer", "check the logs of your own Raft", also, Command::OwnRaft);
-    show(
-        "Grade homework",
-        "from links to a spreadsheet",
-        "teacher class csv marks",
-        Command::Grade,
-    );
     let also = "bitcoin nakamoto longest chain double spend confirmations reorganization";
     show("Compare", "Raft beside Bitcoin’s rule", also, Command::Compare(CompareCommand::Open));
     let also = "bitcoin 51% double spend";

@@ -1,16 +1,15 @@
-//! Renders the Settings panels in the sidebar: the overview and the rule switches.
+//! Renders the Settings panels in the sidebar: the overview, its sections and the rule switches.
 
-mod fields;
+mod form;
 
 use super::preset::Preset;
-use super::{SettingsSummary, SettingsView};
+use super::view::{Automatic, FormView, Link, SettingsView};
 use crate::features::sidebar::rules::missing;
 use crate::model::command::{Command, SearchCommand, SettingsCommand};
 use crate::model::queries::rules::{demo_lesson, label, risk};
 use crate::model::selection::Panel;
 use crate::platform::browser;
-use crate::text::input;
-use crate::widgets::press::{press, value_of};
+use crate::widgets::press::press;
 use crate::widgets::{Icon, choices, close_button};
 use raftbank_bank::base::{Rule, Rules};
 use raftbank_sim::sim::{Action, Chaos, LoadRate};
@@ -27,105 +26,96 @@ const FAULTS: [(Chaos, &str); 4] = [
     (Chaos::Hostile, "Hostile"),
 ];
 
-/// The DOM id of a sub-panel's header.
+/// The DOM id of a panel's header.
 const HEAD_ID: &str = "settings-head";
 
 /// Renders the open Settings panel.
 pub(crate) fn panel(view: &SettingsView, send: &Callback<Command>) -> Html {
-    match view {
-        SettingsView::Overview { run, presets, seed } => overview(run, presets, seed, send),
-        SettingsView::Rules(rules) => rules_view(*rules, send),
-        SettingsView::Form { panel, fields } => fields::view(*panel, fields, send),
-    }
+    let (name, body) = match view {
+        SettingsView::Overview { form, links } => ("Settings", overview(form, links, send)),
+        SettingsView::Section { name, automatic, form } => {
+            (*name, section(name, *automatic, form, send))
+        }
+        SettingsView::Rules { rules, other_raft } => {
+            ("Rules", rules_view(*rules, other_raft, send))
+        }
+    };
+    // The sidebar would stay scrolled down to the link that led here.
+    html! { <div key={name} class="settings-panel">{ body }<ScrollTo id={HEAD_ID} /></div> }
 }
 
-/// Scrolls to a panel's header. The sidebar would stay scrolled down to the link that led there.
+#[derive(Properties, PartialEq)]
+struct ScrollProps {
+    id: AttrValue,
+}
+
+/// Scrolls an element into view once, when it appears.
 #[component]
-fn ScrollToHead() -> Html {
-    use_effect_with((), |()| browser::scroll_into_view(HEAD_ID));
+fn ScrollTo(props: &ScrollProps) -> Html {
+    use_effect_with(props.id.clone(), |id| browser::scroll_into_view(id));
     Html::default()
 }
 
-/// Renders a sub-panel's header: a back button, its name and a close button.
-fn head(name: &'static str, send: &Callback<Command>) -> Html {
+fn overview(form: &FormView, links: &[Link], send: &Callback<Command>) -> Html {
     let show = |panel: Option<Panel>| press(send, Command::Show(panel));
-    html! {
-        <p class="overline" id={HEAD_ID}>
-            <button class="up" onclick={show(Some(Panel::ThisRun))}>{ Icon::Back.view() }{ "Settings" }</button>
-            <b>{ name }</b><ScrollToHead key={name} />
-            { close_button(show(None)) }
-        </p>
-    }
-}
-
-/// Renders the first Settings panel.
-fn overview(
-    run: &SettingsSummary,
-    presets: &[Preset],
-    text: &str,
-    send: &Callback<Command>,
-) -> Html {
-    let seed = input::seed(text);
-    let show = |panel: Option<Panel>| press(send, Command::Show(panel));
-    let edit = send.reform(Command::Settings);
-    let oninput = edit.reform(|event: InputEvent| SettingsCommand::EditSeed(value_of(&event)));
-    let start = edit.reform(|()| SettingsCommand::Apply);
-    let onsubmit = start.reform(|event: SubmitEvent| event.prevent_default());
-    let rate = RATES.iter().find(|(rate, _)| LoadRate::per_second(*rate) == run.load);
-    let set_rate =
-        send.reform(|rate| Command::Act(Action::Load { rate: LoadRate::per_second(rate) }));
-    let set_faults = send.reform(|strength| Command::Act(Action::Chaos { strength }));
-    let line = |panel: Panel, name: &'static str, value: String| {
+    let link = |Link { section, remark }: &Link| {
         html! {
-            <li><button onclick={show(Some(panel))}>{ name }<span>{ value }</span>{ Icon::Onward.view() }</button></li>
+            <li><button onclick={show(Some(section.panel))}>{ section.name }<span>{ remark }</span>{ Icon::Onward.view() }</button></li>
         }
     };
     html! {
         <>
-            <p class="overline"><b>{ "Settings" }</b>{ close_button(show(None)) }</p>
-            <h1 class="headline">{ run.undo.as_deref().unwrap_or("Settings") }</h1>
-            <div class="actions">
-                <button class="button" onclick={start.reform(|_: MouseEvent| ())}>{ "Start again" }</button>
-                <button class="button" onclick={show(Some(Panel::Banks))}>{ "Your banks" }</button>
-                if run.undo.is_some() {
-                    <button class="button go" onclick={press(send, Command::Undo)}>{ "Undo" }</button>
-                }
-            </div>
-            <div class="presets">{ for presets.iter().cloned().enumerate().map(|numbered| preset(numbered, send)) }</div>
-            <form class="set" {onsubmit}>
-                <h3>{ "Seed" }</h3>
-                <div>
-                    <input class="field" aria-label="Seed" inputmode="numeric" autocomplete="off" value={text.to_owned()}
-                        aria-invalid={seed.is_err().to_string()} aria-describedby="seed-says" {oninput} />
-                    <span id="seed-says" role={seed.is_err().then_some("alert")}>
-                        { seed.err().unwrap_or_else(|| "The seed sets the timers. Each bank gets its own keys.".to_owned()) }
-                    </span>
-                </div>
-            </form>
-            <div class="set"><h3>{ "Payments per second" }</h3>{ choices("Payments per second", &RATES, rate.map_or(u32::MAX, |(rate, _)| *rate), &set_rate) }</div>
-            <div class="set"><h3>{ "Random faults" }</h3>{ choices("Random faults", &FAULTS, run.chaos, &set_faults) }</div>
-            <ul class="entries">
-                { line(Panel::Members, "Servers and clients", run.members.clone()) }
-                { line(Panel::Network, "Network", run.network.clone()) }
-                { line(Panel::Timing, "Mining and timers", run.timing.to_owned()) }
-                { line(Panel::Rules, "Rules", run.rules_summary()) }
-            </ul>
+            <div class="overline" id={HEAD_ID}><h1 class="headline">{ "Settings" }</h1>{ close_button(show(None)) }</div>
+            { form::view(form, send) }
+            <ul class="entries">{ for links.iter().map(link) }</ul>
+            <button class="why" onclick={press(send, Command::Settings(SettingsCommand::StartAgain))}>{ "Start again" }</button>
         </>
     }
 }
 
-/// Renders a preset. It has no key, so the focus stays on its button when another takes its place.
-fn preset((position, preset): (usize, Preset), send: &Callback<Command>) -> Html {
-    let id = format!("preset-{position}-says");
+/// Renders a section's header: a back button, a close button and the headline.
+fn head(headline: &str, send: &Callback<Command>) -> Html {
+    let show = |panel: Option<Panel>| press(send, Command::Show(panel));
     html! {
-        <div>
-            <button class="button" aria-describedby={id.clone()} onclick={press(send, preset.command)}>{ preset.name }</button>
-            <p {id}>{ preset.about }</p>
-        </div>
+        <>
+            <p class="overline" id={HEAD_ID}>
+                <button class="up" onclick={show(Some(Panel::ThisRun))}>{ Icon::Back.view() }{ "Settings" }</button>
+                { close_button(show(None)) }
+            </p>
+            <h1 class="headline">{ headline }</h1>
+        </>
     }
 }
 
-fn rules_view(rules: Rules, send: &Callback<Command>) -> Html {
+fn section(
+    name: &str,
+    automatic: Option<Automatic>,
+    form: &FormView,
+    send: &Callback<Command>,
+) -> Html {
+    html! {
+        <>
+            { head(name, send) }
+            <>{ for automatic.map(|automatic| automatic_view(automatic, send)) }</>
+            { form::view(form, send) }
+            <button class="why" onclick={press(send, Command::Settings(SettingsCommand::UseDefaults))}>{ "Fill in the defaults" }</button>
+        </>
+    }
+}
+
+fn automatic_view(Automatic { load, chaos }: Automatic, send: &Callback<Command>) -> Html {
+    let rates = RATES.map(|(rate, label)| (LoadRate::per_second(rate), label));
+    let set_rate = send.reform(|rate| Command::Act(Action::Load { rate }));
+    let set_faults = send.reform(|strength| Command::Act(Action::Chaos { strength }));
+    html! {
+        <>
+            <div class="choice-row"><p><b>{ "Payments per second" }</b></p>{ choices("Payments per second", &rates, load, &set_rate) }</div>
+            <div class="choice-row"><p><b>{ "Random faults" }</b></p>{ choices("Random faults", &FAULTS, chaos, &set_faults) }</div>
+        </>
+    }
+}
+
+fn rules_view(rules: Rules, other_raft: &Preset, send: &Callback<Command>) -> Html {
     let off: Vec<Rule> = missing(rules).collect();
     let headline = match off.as_slice() {
         [] if rules.are_as_in_paper() => "This is Raft as in the paper.".to_owned(),
@@ -139,8 +129,11 @@ fn rules_view(rules: Rules, send: &Callback<Command>) -> Html {
     let switches = Rule::EXTENSIONS.into_iter().chain(others);
     html! {
         <>
-            { head("Rules", send) }
-            <h1 class="headline">{ headline }</h1>
+            { head(&headline, send) }
+            <div class="preset">
+                <button class="button" aria-describedby="preset-says" onclick={press(send, other_raft.command.clone())}>{ other_raft.name }</button>
+                <p id="preset-says">{ format!("Starts {}.", other_raft.summary) }</p>
+            </div>
             <ul class="switches all">{ for switches.map(|rule| switch(rule, rules, send)) }</ul>
         </>
     }

@@ -57,6 +57,11 @@ impl Field {
         Self::ALL[self as usize].3
     }
 
+    /// Returns the label without its unit or its range.
+    pub(super) fn name(self) -> &'static str {
+        self.label().split_once(',').map_or(self.label(), |(name, _)| name)
+    }
+
     pub fn id(self) -> String {
         format!("setting-{}", self as usize)
     }
@@ -224,32 +229,10 @@ impl Form {
         self.texts[field as usize] = text;
     }
 
-    /// Restores the defaults of these fields, and of no setting that another panel shows.
-    pub(crate) fn use_defaults(&mut self, fields: &[Field]) {
-        let defaults = Self::of(&Config::default());
-        for field in fields {
-            self.set(*field, defaults.text(*field).to_owned());
-        }
-        // Settings that are not in a panel's list follow the field that they belong with.
-        if fields.contains(&Field::ElectionMax) {
-            self.base.client_timeout = defaults.base.client_timeout;
-        }
-        if fields.contains(&Field::Opening) {
-            self.base.opening_exceptions.clear();
-            self.set(Field::History, String::new());
-        }
-    }
-
     /// Parses and validates all fields. Settings are compared with each other only once each is valid
     /// by itself.
     pub fn check(&self) -> Result<Config, Errors> {
-        let (mut config, mut errors) = (self.base.clone(), Errors::new());
-        config.history = self.text(Field::History).to_owned();
-        for (field, ..) in Field::ALL {
-            if let Err(error) = self.parse_into(field, &mut config) {
-                errors.push((field, sentence(&error.to_string())));
-            }
-        }
+        let (config, mut errors) = self.parse();
         if errors.is_empty() {
             // All that can still be wrong with the network is the order of its delays.
             for error in config.validate_new() {
@@ -257,6 +240,18 @@ impl Form {
             }
         }
         if errors.is_empty() { Ok(config) } else { Err(errors) }
+    }
+
+    /// Parses each field by itself. A setting whose text is no number keeps its value.
+    pub(super) fn parse(&self) -> (Config, Errors) {
+        let (mut config, mut errors) = (self.base.clone(), Errors::new());
+        config.history = self.text(Field::History).to_owned();
+        for (field, ..) in Field::ALL {
+            if let Err(error) = self.parse_into(field, &mut config) {
+                errors.push((field, sentence(&error.to_string())));
+            }
+        }
+        (config, errors)
     }
 
     fn parse_into(&self, field: Field, config: &mut Config) -> Result<(), FieldError> {
@@ -272,7 +267,6 @@ impl Form {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use raftbank_bank::base::{Rule, Rules};
 
     #[test]
     fn a_config_survives_a_round_trip_through_the_form() {
@@ -295,23 +289,6 @@ mod tests {
         let config = form.check().expect("both are in bounds");
         let timeouts = (config.election_timeout_min, config.election_timeout_max);
         assert_eq!(timeouts, (Span::ms(500), Span::secs(120)));
-    }
-
-    #[test]
-    fn the_defaults_of_one_panel_leave_the_others_alone() {
-        let rules = Rules::ALL_ON.with(Rule::Signatures);
-        let default = Config::default();
-        let mut custom = Config { rules, network: default.network, ..Config::original() };
-        custom.network.loss = 2500;
-        for (fields, expected) in [
-            (&Field::NETWORK[..], Config { network: default.network, ..custom.clone() }),
-            (&Field::MEMBERS, Config { servers: 5, ..custom.clone() }),
-            (&Field::TIMING, Config { servers: 3, network: custom.network, rules, ..default }),
-        ] {
-            let mut form = Form::of(&custom);
-            form.use_defaults(fields);
-            assert_eq!(form.check(), Ok(expected), "{fields:?}");
-        }
     }
 
     #[test]

@@ -1,22 +1,34 @@
-//! The Settings panel: the seed, the load of automatic payments, random faults, cluster settings
-//! and protocol rules.
+//! Settings: the servers, the delay and the difficulty, and four further panels (`section`).
 //!
-//! Network settings apply at once. Members, mining and timers start a new bank, as presets do.
+//! The controller holds one `draft` for all panels. Its `edits` lie over the settings of the bank
+//! that is shown, and the timeouts follow the delay unless somebody has set them (`timers`). Only the
+//! network can change in a running bank. Anything else starts a new one, as a `preset` does.
+//!
 //! Switching a rule replays the run from its start with the same actions, so the user immediately
 //! sees the effect on this very run.
 
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod component;
 pub(crate) mod draft;
+pub(crate) mod edits;
 pub(crate) mod form;
 pub(crate) mod preset;
+pub(crate) mod section;
+mod timers;
+pub(crate) mod view;
 
-pub(crate) use draft::SettingsView;
+pub(crate) use view::SettingsView;
 
+use crate::model::selection::Panel;
 use raftbank_bank::base::{Rule, Rules, ServerId};
 use raftbank_sim::sim::{Chaos, Config, LoadRate, World};
 
-/// The view model of the Settings overview.
+/// Whether a panel is a part of Settings.
+pub(crate) fn is_settings(panel: Panel) -> bool {
+    panel == Panel::ThisRun || section::Section::of(panel).is_some()
+}
+
+/// A summary of a run's settings.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SettingsSummary {
     pub seed: u64,

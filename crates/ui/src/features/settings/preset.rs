@@ -15,36 +15,23 @@ pub(crate) const TRY_PAPERS_RAFT: &str = "Start again with Raft as in the paper"
 pub(crate) struct Preset {
     pub name: &'static str,
     /// A description of what the press changes.
-    pub about: String,
-    /// A shorter description, for a list.
     pub summary: String,
     pub command: Command,
 }
 
 impl Preset {
-    /// Lists the presets that would change the `current` settings.
-    pub(crate) fn offered(current: &Config) -> Vec<Self> {
-        let presets = [Self::other_raft(current), Self::original(current), Self::standard(current)];
-        let unchanged = Command::ResetWith(Box::new(current.clone()));
-        presets.into_iter().filter(|preset| preset.command != unchanged).collect()
-    }
-
     /// Returns Raft as in the paper or, if the `current` settings are that, the way back. Both have
     /// every other rule on, and keep the signatures and all other settings as they are.
     pub(crate) fn other_raft(current: &Config) -> Self {
         let all_on = current.rules.off().fold(current.rules, Rules::with);
-        let (name, about, summary, rules) = if current.rules.are_as_in_paper() {
-            let about = "This bank runs Raft as in the paper. Starts again with pre-vote and \
-                         check-quorum.";
-            ("Raft with extensions", about, "a new bank with pre-vote and check-quorum", all_on)
+        let (name, summary, rules) = if current.rules.are_as_in_paper() {
+            ("Raft with extensions", "a new bank with pre-vote and check-quorum", all_on)
         } else {
-            let about = "Starts again without pre-vote and check-quorum, so terms rise while there \
-                         is no majority.";
             let summary = "a new bank without pre-vote and check-quorum";
-            ("Raft as in the paper", about, summary, all_on.without_extensions())
+            ("Raft as in the paper", summary, all_on.without_extensions())
         };
         let command = Command::ResetWith(Box::new(Config { rules, ..current.clone() }));
-        Self { name, about: about.to_owned(), summary: summary.to_owned(), command }
+        Self { name, summary: summary.to_owned(), command }
     }
 
     /// Returns the settings of the original program: three servers, and seconds of delay.
@@ -59,17 +46,11 @@ impl Preset {
 
     /// Builds a preset that keeps the current rules, because those have switches of their own.
     fn new(name: &'static str, config: Config, current: &Config) -> Self {
-        let with_rules = |config| Config { rules: current.rules, ..config };
-        let is_custom = ![Config::default(), Config::original()].map(with_rules).contains(current);
         let servers = count(config.servers.into(), "server");
         let delays = range(config.network.delay_min, config.network.delay_max);
-        let about = format!(
-            "Starts again with {servers}, delays of {delays} and timeouts of {}.{}",
-            range(config.election_timeout_min, config.election_timeout_max),
-            if is_custom { " It replaces your other settings too, except the rules." } else { "" }
-        );
         let summary = format!("a new bank: {servers}, {delays} a message");
-        Self { name, about, summary, command: Command::ResetWith(Box::new(with_rules(config))) }
+        let config = Config { rules: current.rules, ..config };
+        Self { name, summary, command: Command::ResetWith(Box::new(config)) }
     }
 }
 
@@ -102,34 +83,13 @@ pub(super) fn range(min: Span, max: Span) -> String {
 mod tests {
     use super::*;
 
-    fn names(current: &Config) -> Vec<&'static str> {
-        Preset::offered(current).iter().map(|preset| preset.name).collect()
-    }
-
     #[test]
     fn the_original_preset_says_what_it_changes_and_keeps_the_rules() {
         let rules = Rules::ALL_ON.with(Rule::Signatures).without(Rule::PreVote);
         let preset = Preset::original(&Config { rules, ..Config::default() });
-        assert_eq!(
-            preset.about.replace('\u{a0}', " "),
-            "Starts again with 3 servers, delays of 1–5 s and timeouts of 10–20 s."
-        );
+        assert_eq!(preset.summary.replace('\u{a0}', " "), "a new bank: 3 servers, 1–5 s a message");
         let expected = Config { rules, ..Config::original() };
         assert_eq!(preset.command, Command::ResetWith(Box::new(expected)));
-    }
-
-    #[test]
-    fn a_preset_warns_that_it_replaces_custom_settings() {
-        let preset = Preset::original(&Config { clients: 8, ..Config::default() });
-        assert!(preset.about.contains("replaces your other settings"), "{}", preset.about);
-    }
-
-    #[test]
-    fn only_presets_that_change_something_are_offered() {
-        let paper = "Raft as in the paper";
-        assert_eq!(names(&Config::default()), [paper, "Three servers, slow network"]);
-        assert_eq!(names(&Config::original()), [paper, "The default set-up"]);
-        assert_eq!(names(&Config { servers: 9, ..Config::default() }).len(), 3);
     }
 
     #[test]

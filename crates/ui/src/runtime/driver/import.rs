@@ -25,11 +25,11 @@ use wasm_bindgen_futures::spawn_local;
 
 /// The error for a file in none of Raftbank's formats, or for a link of an unknown kind.
 const FOREIGN_FILE: &str = "It is not a bank, a run, a lesson or a receipt. If it is the log of your own \
-    Raft, choose “Log viewer” in the menu and drop it there.";
+    Raft, choose “Log viewer” in Learn and drop it there.";
 
 /// The error for students' links, which the tools' module reads.
 const HOMEWORK_FILE: &str =
-    "It holds students’ links. Choose “Grade homework” in the menu, and drop it there.";
+    "It holds students’ links. Choose “Grade homework” in Learn, and drop it there.";
 
 impl Runtime {
     pub(crate) fn open_file(&self, bytes: &[u8]) {

@@ -144,7 +144,8 @@ impl Session {
         })
     }
 
-    fn start_bank(&mut self, config: Config, seed: u64) -> Result<(), SessionError> {
+    /// Starts a bank that follows the run that is shown.
+    pub(crate) fn start_bank(&mut self, config: Config, seed: u64) -> Result<(), SessionError> {
         let identity = Identity((self.environment.random)());
         let run = OpenRun::new(bank::create(config, seed, identity)?).starting();
         self.continue_with(OpenRun { speed: self.run.speed, ..run }, Change::Started);

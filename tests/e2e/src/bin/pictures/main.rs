@@ -104,7 +104,7 @@ async fn take_pictures_of_links(page: &Page) -> io::Result<()> {
     save_link(page, "race=30&confirmations=5", "Run 1,000 attacks", "race").await?;
     save_link(page, "lab=1.2.4-1.2-1.2-1-1.3", "restarted in term", "lab").await?;
 
-    page.open_from_menu("Log viewer").await;
+    page.open_from_learn("Log viewer").await;
     page.named("Try the example").click().await;
     page.sidebar().shows("The first violation").await;
     save("docs/images/log-viewer.png", page.screenshot().await)?;

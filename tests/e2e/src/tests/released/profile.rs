@@ -159,7 +159,7 @@ pub async fn a_released_hand_in_link_is_marked(page: &Page) {
 
     // The page's CSV has the cells of the command line's, after the first, which is the link's source.
     sidebar.button("Close").click().await;
-    page.open_from_menu("Grade homework").await;
+    page.open_from_learn("Grade homework").await;
     page.text_field("Links to grade").appears().await;
     page.drop_file(&homework).await;
     page.find("table", "Class").shows("1 of 2 right").await;

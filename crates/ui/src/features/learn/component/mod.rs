@@ -1,15 +1,13 @@
-//! Renders the Learn page: the suggested lesson, the search field, the core path and the chapters.
+//! Renders the Learn page: the suggested lesson, the search, the tools, the core path and the chapters.
 //!
-//! The *core path* is a short selection of the lessons, to be taken in order. The *Log lab* is a
-//! tool for exam questions on logs that the user sets up.
+//! The *core path* is a short selection of the lessons, to be taken in order.
 
 mod editor;
 mod icon;
 
 use super::progress::Progress;
-use super::{
-    CORE_PATH, CorePath, Learn, Lesson, Resume, State, chapters, found, matches_lab, resume,
-};
+use super::tools::{self, TOOLS};
+use super::{CORE_PATH, CorePath, Learn, Lesson, Resume, State, chapters, found, resume};
 use crate::model::command::Command;
 use crate::model::queries::glossary;
 use crate::model::selection::Panel;
@@ -20,8 +18,6 @@ use editor::Editor;
 use raftbank_engine::scenario::library::{LOSE_MONEY, TOUR};
 use std::rc::Rc;
 use yew::prelude::*;
-
-const LAB: (&str, &str) = ("Log lab", "Practise exam questions on your own logs.");
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -88,13 +84,13 @@ pub fn LearnPage(props: &Props) -> Html {
                     if learn.progress.has_homework() {
                         { card("Hand in your answers", "One link holds all that you have finished.", press(send, Command::Show(Some(Panel::HandIn)))) }
                     }
-                    { card(LAB.0, LAB.1, press(send, Command::Lab(None))) }
+                    <div class="learn-tools">{ for TOOLS.map(|tool| card(tool.name, tool.about, press(send, tool.command))) }</div>
                 }
             </header>
             <div>
                 if let Some(found) = &found {
                     { definitions(&search, send) }
-                    { results(found, matches_lab(&search), send) }
+                    { results(found, !tools::found(&search).is_empty(), send) }
                 } else {
                     <ol class="chapters">
                         { for rows.iter().enumerate().map(|(index, row)| section(row, index, index == opened, &toggle, send)) }
@@ -105,7 +101,6 @@ pub fn LearnPage(props: &Props) -> Html {
                     <button type="button" class="why" onclick={press(send, Command::Lesson(LOSE_MONEY))}>{ "Try to make the bank lose money" }</button>
                     <button type="button" class="why" onclick={write(true)}>{ "Write a lesson" }</button>
                     <button type="button" class="why" onclick={press(send, Command::ShowText)}>{ "Show this run as text" }</button>
-                    <button type="button" class="why" onclick={press(send, Command::Grade)}>{ "Grade homework" }</button>
                 </p>
             </div>
         </section>
@@ -184,19 +179,22 @@ fn section(
     }
 }
 
-/// Renders cards for the glossary terms that match a search, and for the Log lab if it matches.
+/// Renders cards for the glossary terms and the tools that match a search.
 fn definitions(search: &str, send: &Callback<Command>) -> Html {
     let terms = glossary::look_up(search).into_iter();
     let terms = terms.map(|term| (term.paper, term.meaning, Command::Show(Some(Panel::Glossary))));
-    let lab = matches_lab(search).then_some((LAB.0, LAB.1, Command::Lab(None)));
-    terms.chain(lab).map(|(name, about, command)| card(name, about, press(send, command))).collect()
+    let tools = tools::found(search).into_iter().map(|tool| (tool.name, tool.about, tool.command));
+    terms
+        .chain(tools)
+        .map(|(name, about, command)| card(name, about, press(send, command)))
+        .collect()
 }
 
 fn card(name: &str, about: &str, onclick: Callback<MouseEvent>) -> Html {
     html! { <button type="button" class="learn-card" {onclick}><b>{ name }</b><span>{ typeset(about) }</span></button> }
 }
 
-/// Renders the lessons that match a search. `has_other` says that the Log lab matches it.
+/// Renders the lessons that match a search. `has_other` says that a tool matches it.
 fn results(found: &[Lesson], has_other: bool, send: &Callback<Command>) -> Html {
     let status = match found.len() {
         0 if has_other => "No lessons".to_owned(),

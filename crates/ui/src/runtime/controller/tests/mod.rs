@@ -6,6 +6,7 @@ mod compare;
 mod homework;
 mod lessons;
 mod playback;
+mod settings;
 mod slides;
 mod time_travel;
 mod tour;
