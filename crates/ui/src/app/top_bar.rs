@@ -47,6 +47,7 @@ pub(crate) fn view(page: &PageModel, menu_is_open: bool, send: &Callback<Command
         if is_comparing { Command::Return } else { Command::Compare(CompareCommand::Open) };
     // The button that leaves a comparison is named for where it returns to.
     let is_over_lesson = compared.map_or(page.narration.is_lesson(), |view| view.is_from_lesson);
+    let suggests_tour = page.status != SaveStatus::Lesson;
     let is_sharing = view_state.panel == Some(Panel::Share);
     let nav_button = |name: &'static str, is_active: bool, command: Command| {
         html! { <button aria-pressed={is_active.to_string()} onclick={press(send, command)}>{ name }</button> }
@@ -59,7 +60,11 @@ pub(crate) fn view(page: &PageModel, menu_is_open: bool, send: &Callback<Command
             } else if is_changing {
                 <p class="what">{ "Change a rule, and the page searches for a run that goes wrong." }</p>
             } else if shows_bank && page.learn.is_none() {
-                <p class="what">{ introduction(page.servers) }<b>{ " Try to break it." }</b></p>
+                <p class="what invitation">
+                    <span class="in-full">{ introduction(page.servers) }</span>
+                    <span class="in-short">{ "A Raft blockchain bank." }</span>
+                    { " " }<b>{ "Try to break it." }</b>
+                </p>
             }
             if off > 0 {
                 <button class="off" onclick={press(send, Command::Show(Some(Panel::Rules)))}>
@@ -68,7 +73,7 @@ pub(crate) fn view(page: &PageModel, menu_is_open: bool, send: &Callback<Command
             }
             // A lesson says for itself which Raft it shows.
             if page.settings.rules.are_as_in_paper() && shows_bank && !is_learning && !is_comparing {
-                <button class="off paper" title="No pre-vote and no check-quorum. Settings has the way back." onclick={press(send, Command::Show(Some(Panel::ThisRun)))}>
+                <button class="off paper" title="No pre-vote and no check-quorum. Settings has the way back." onclick={press(send, Command::Show(Some(Panel::Rules)))}>
                     { "Raft as in the paper" }
                 </button>
             }
@@ -87,7 +92,7 @@ pub(crate) fn view(page: &PageModel, menu_is_open: bool, send: &Callback<Command
                 } else if is_changing {
                     <button onclick={press(send, change.clone())}>{ "Bank" }</button>
                 } else {
-                    <button class="tour" onclick={press(send, Command::Lesson(TOUR))}>{ "Take the tour" }</button>
+                    <button class={classes!("tour", suggests_tour.then_some("is-offered"))} onclick={press(send, Command::Lesson(TOUR))}>{ "Take the tour" }</button>
                 }
                 { nav_button("Learn", is_learning, Command::Learn) }
                 { nav_button("Compare", is_comparing, compare) }

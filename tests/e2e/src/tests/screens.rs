@@ -36,8 +36,7 @@ pub async fn every_screen_shows_the_fork_and_the_detour(page: &Page) {
     for (width, height) in [(820, 1180), (768, 1024), (390, 844), (360, 640), (640, 360)] {
         page.set_viewport(width, height).await;
         page.settle().await;
-        let mut wanted = vec![".fork-row .block-card", ".strip-row .is-twin", "li.is-detour"];
-        wanted.extend((height > 800).then_some(".what"));
+        let wanted = [".what b", ".fork-row .block-card", ".strip-row .is-twin", "li.is-detour"];
         let at = format!("{width} by {height}");
         assert_eq!(matching(page, OUT_OF_VIEW, &wanted).await, json!([]), "{at}");
         assert_eq!(text_faults(page).await, json!([]), "{at}");
