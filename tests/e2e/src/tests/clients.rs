@@ -7,6 +7,13 @@ use e2e::Page;
 pub async fn cards_answer_and_statements_survive_a_reload(page: &Page) {
     page.set_real_time_speed().await;
     page.wait_until("the first block is committed", async || page.commit_index().await > 0).await;
+    page.client_card("Carol").button("Check balance").click().await;
+    page.client_card("Carol").shows("balance 100 at block").await;
+    assert!(
+        page.client_card("Alice").button("Pay").exists().await,
+        "a balance check opens no card"
+    );
+
     page.pause().await;
     page.server("S1").click().await;
     page.submit_payment("Alice", "Bob", 10).await;

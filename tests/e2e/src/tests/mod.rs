@@ -214,6 +214,8 @@ pub const TESTS: &[Test] = tests![
     recovery::starting_again_and_leaving_a_lesson_can_be_undone,
     recovery::the_bank_survives_a_reload [Mission, Firefox, WebKit],
     recovery::an_unanswered_request_survives_a_reload,
+    recovery::the_journal_restores_what_local_storage_lost [Mission],
+    recovery::a_broken_bank_is_rebuilt,
     recovery::a_killed_browser_loses_nothing,
     recovery::an_engine_panic_loses_nothing,
     recovery::a_trap_is_reported,

@@ -93,6 +93,45 @@ pub async fn an_unanswered_request_survives_a_reload(page: &Page) {
     page.assert_no_violations().await;
 }
 
+/// A killed browser takes localStorage back in time. This does the same without a kill, to a moment
+/// after the journal's full copy, so that only a batch of changes has the payment.
+pub async fn the_journal_restores_what_local_storage_lost(page: &Page) {
+    page.leader_in_real_time().await;
+    let has_full_copy = "return raftbankJournal.read(0).then((batches) => batches.length > 0)";
+    page.wait_until("the journal has begun", async || {
+        page.run(has_full_copy, vec![]).await == true
+    })
+    .await;
+    let earlier = page.run("return { ...localStorage }", vec![]).await;
+    page.pay("Alice", "Bob", 10).await;
+    page.wait_for_journal().await;
+
+    page.add_init_script(&format!("localStorage.clear(); Object.assign(localStorage, {earlier});"))
+        .await;
+    page.reload().await;
+    page.client_card("Bob, 110").appears().await;
+    page.assert_no_violations().await;
+}
+
+/// A bank that a lie broke in release 0.5.0 names the liar, and can be left for a sound one.
+pub async fn a_broken_bank_is_rebuilt(page: &Page) {
+    let keys = include_str!("../../../released/3065275c/broken/three_servers.json");
+    let script = format!("localStorage.clear(); Object.assign(localStorage, {keys});");
+    let restore = page.add_init_script(&script).await;
+    page.reload().await;
+    page.remove_init_script(restore).await;
+    page.sidebar().shows("S2 lied").await;
+    page.client_card("Bob, 110").appears().await;
+
+    page.sidebar().named("Rebuild the bank").click().await;
+    page.sidebar().shows("Your old bank is kept").await;
+    page.reload().await;
+    page.leader_in_real_time().await;
+    page.pay("Alice", "Bob", 5).await;
+    page.client_card("Bob, 115").appears().await;
+    page.assert_no_violations().await;
+}
+
 /// A payment shown as committed survives killing the browser once the journal has it. At the first
 /// kill the browser has not flushed localStorage yet, and at the second it has flushed only older
 /// data.
