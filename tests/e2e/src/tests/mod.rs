@@ -290,7 +290,7 @@ pub const TESTS: &[Test] = tests![
     manual::help_has_no_link_without_a_manual,
     manual::the_manuals_script_gives_its_value,
     hosting::a_slow_start_with_site_data_blocked_is_no_failure,
-    settings::the_originals_set_up_is_one_press_and_can_be_undone,
+    settings::the_originals_set_up_is_five_presses_and_can_be_undone,
     settings::saved_state_and_logs_are_two_presses_away,
     settings::the_papers_raft_is_one_press,
     settings::about_gives_the_credits,

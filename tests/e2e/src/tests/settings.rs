@@ -16,7 +16,7 @@ async fn set_up(page: &Page) -> Value {
 }
 
 /// Undo restores the old bank with its own settings, which *Start again* then uses.
-pub async fn the_originals_set_up_is_one_press_and_can_be_undone(page: &Page) {
+pub async fn the_originals_set_up_is_five_presses_and_can_be_undone(page: &Page) {
     page.region("Cluster").appears().await;
     let sidebar = page.sidebar();
     let before = set_up(page).await;
