@@ -3,8 +3,8 @@
 //! Each caption has a long form and shorter ones, and the first that fits is used. If none fits,
 //! the caption is left out: the server's shape and colour carry the same information.
 
-use super::geometry::{Point, Rect};
-use super::layout::{Layout, Spot, beyond, disk, reserved};
+use super::geometry::{Point, Rect, between};
+use super::layout::{Layout, Spot, beyond, disk, footprint, reserved};
 use super::sizes::{CAPTION_ROOM, LEADER};
 use super::text_width::tight_width;
 use super::{Caption, Sizes, Tone};
@@ -14,6 +14,12 @@ const BUTTON: (f64, f64) = (56.0, 24.0);
 
 /// The distance by which a caption is nearer to its own server or disk than to any other.
 const OWNER_LEAD: f64 = 6.0;
+
+/// The distance between a disk and a caption beside it.
+const DISK_GAP: f64 = 5.0;
+
+/// The distance that a caption keeps from another island’s parts, so that the cut fits between.
+const CUT_ROOM: f64 = 16.0;
 
 /// The alternative texts of one caption, longest first.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -30,7 +36,7 @@ impl CaptionText {
 
 /// Returns the bounding box of a caption of this width: beyond the server's disk, or else on the
 /// server's other side. A server's *disk* is the row of blocks that is drawn above or below it.
-pub(crate) fn caption_box(spot: Spot, width: f64, sizes: &Sizes) -> Rect {
+fn caption_box(spot: Spot, width: f64, sizes: &Sizes) -> Rect {
     let height = 1.25 * sizes.caption;
     let near = sizes.reach() - CAPTION_ROOM + 3.0;
     if sizes.captions {
@@ -94,37 +100,76 @@ pub(super) fn distance_to_server(at: &Rect, server: Spot, sizes: &Sizes) -> f64 
     if disk.width > 0.0 { to_shape.min(to_disk) } else { to_shape }
 }
 
-/// Places as many of the servers' captions as fit.
+/// Places as many of the servers' captions as fit. Each island has its servers clockwise.
 pub(crate) fn beside_servers(
     wanted: &[Option<CaptionText>],
     buttons: Vec<Rect>,
+    islands: &[Vec<usize>],
     layout: &Layout,
 ) -> Vec<Option<Caption>> {
-    let (sizes, area) = (&layout.sizes, layout.cards.area);
+    let (sizes, spots) = (&layout.sizes, &layout.servers);
     let mut placed = buttons;
-
-    // Each form is shifted sideways to stay inside the area, and is taken if it touches nothing,
-    // and plainly belongs to its server.
     let mut place = |server: usize, text: &CaptionText| {
-        text.forms.iter().find_map(|form| {
-            let at = caption_box(layout.servers[server], tight_width(form, sizes.caption), sizes);
-            let aside = (area.x + 4.0 - at.x).max(0.0) + (area.right() - 4.0 - at.right()).min(0.0);
-            let at = Rect { x: at.x + aside, ..at };
-            let mut others =
-                layout.servers.iter().enumerate().filter(|(other, _)| *other != server);
-            let is_free = others.all(|(_, other)| is_clear_of(&at, *other, sizes))
+        // A caption must touch nothing, and plainly belong to its server.
+        let bounds = |caption: &Caption| caption.bounds(spots[server], sizes);
+        let is_free = |caption: &Caption| {
+            let at = bounds(caption);
+            let mut others = spots.iter().enumerate().filter(|(other, _)| *other != server);
+            others.all(|(_, other)| is_clear_of(&at, *other, sizes))
                 && is_nearest_to(server, &at, layout)
-                && !placed.iter().any(|other| at.is_near(other, 2.0));
-            placed.extend(is_free.then_some(at));
-            is_free.then(|| Caption { words: form.clone(), tone: text.tone, aside })
-        })
+                && !placed.iter().any(|other| at.is_near(other, 2.0))
+        };
+        let free = || candidates(text, spots[server], islands.len() > 1, layout).filter(is_free);
+
+        // Inside a tight ring, it should not reach in between two servers of another island.
+        let intrudes = |caption: &Caption| {
+            let foreign = islands.iter().filter(|island| !island.contains(&server));
+            foreign.flat_map(|island| island.windows(2)).any(|ends| {
+                let link = [spots[ends[0]].at, spots[ends[1]].at];
+                between(&bounds(caption).corners(), &link)
+                    .is_none_or(|(here, there)| here.distance(there) < CUT_ROOM)
+            })
+        };
+        let best = free().find(|caption| sizes.captions || !intrudes(caption));
+        let caption = best.or_else(|| free().next())?;
+        placed.push(bounds(&caption));
+        Some(caption)
     };
     wanted.iter().enumerate().map(|(server, text)| place(server, text.as_ref()?)).collect()
 }
 
+/// Returns each form of a caption at its usual place, shifted to stay inside the area. In a tight
+/// ring that is partitioned, each may also stand beside the disk, towards the ring's middle.
+fn candidates(
+    text: &CaptionText,
+    spot: Spot,
+    is_partitioned: bool,
+    layout: &Layout,
+) -> impl Iterator<Item = Caption> {
+    let (sizes, area) = (&layout.sizes, layout.cards.area);
+    let has_room = move |at: Rect| {
+        let mut others = layout.servers.iter().filter(|other| **other != spot);
+        at.is_within(&area) && others.all(|other| !at.is_near(&footprint(*other, sizes), CUT_ROOM))
+    };
+    text.forms.iter().flat_map(move |form| {
+        let caption = |aside: f64| Caption { words: form.clone(), tone: text.tone, aside };
+        let at = caption_box(spot, tight_width(form, sizes.caption), sizes);
+        let usual = (area.x + 4.0 - at.x).max(0.0) + (area.right() - 4.0 - at.right()).min(0.0);
+        let past_disk = (sizes.blocks_width() + at.width) / 2.0 + DISK_GAP;
+        let beside = (is_partitioned && !sizes.captions && sizes.blocks > 0)
+            .then(|| caption(past_disk.copysign(area.middle().x - spot.at.x)))
+            .filter(|beside| has_room(beside.bounds(spot, sizes)));
+        [caption(usual)].into_iter().chain(beside)
+    })
+}
+
 impl Caption {
+    /// Returns its box. A caption that is shifted past the end of its disk stands level with that.
     pub(super) fn bounds(&self, spot: Spot, sizes: &Sizes) -> Rect {
         let at = caption_box(spot, tight_width(&self.words, sizes.caption), sizes);
-        Rect { x: at.x + self.aside, ..at }
+        let disk = disk(spot, sizes);
+        let is_past_disk = self.aside.abs() > (disk.width + at.width) / 2.0;
+        let y = if is_past_disk { disk.middle().y - at.height / 2.0 } else { at.y };
+        Rect { x: at.x + self.aside, y, ..at }
     }
 }

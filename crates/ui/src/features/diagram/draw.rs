@@ -11,7 +11,6 @@
 pub(crate) use super::client_card::clients;
 pub use super::client_card::{client, client_class};
 
-use super::captions::caption_box;
 use super::geometry::{Point, Rect};
 use super::islands::outline;
 use super::layout::{Spot, disk};
@@ -259,7 +258,7 @@ pub fn server(mark: &ServerMark, up: bool, dial: Dial, sizes: &Sizes) -> String 
     let spot = Spot { at: Point::default(), up };
     svg += &disk_with_blocks(&mark.blocks, &disk(spot, sizes), sizes);
     if let Some(caption) = &mark.caption {
-        svg += &words(caption, caption_box(spot, 0.0, sizes).y + sizes.caption, sizes);
+        svg += &words(caption, caption.bounds(spot, sizes).y + sizes.caption, sizes);
     }
     if mark.differs {
         let y = if up { -0.86 } else { 0.86 };

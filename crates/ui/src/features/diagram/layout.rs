@@ -180,6 +180,11 @@ pub(crate) fn reserved(spot: Spot, sizes: &Sizes) -> Rect {
     beyond(spot, sizes.blocks_offset(CANDIDATE), sizes.reach(), 2.0 * sizes.half_width())
 }
 
+/// Returns the box around a server and the room that is reserved for it.
+pub(super) fn footprint(spot: Spot, sizes: &Sizes) -> Rect {
+    beyond(spot, -sizes.radius * CANDIDATE, sizes.reach(), 2.0 * sizes.half_width())
+}
+
 /// Returns the box of a server's disk, with the indexes above its blocks if there are any.
 pub(crate) fn disk(spot: Spot, sizes: &Sizes) -> Rect {
     let near = sizes.blocks_offset(CANDIDATE);

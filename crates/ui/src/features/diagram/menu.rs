@@ -11,7 +11,7 @@ use raftbank_bank::base::ServerId;
 use raftbank_sim::sim::{Action, ActionKind, World};
 use raftbank_text::list;
 
-/// The distance that a menu keeps from its server's shape, in pixels.
+/// The distance that a menu keeps from its server, in pixels.
 const SERVER_GAP: f64 = 12.0;
 
 /// The distance that a menu keeps from the window's edges, in pixels.
@@ -107,15 +107,19 @@ impl ServerMenu {
     }
 }
 
-/// Returns the top left corner of a menu: within the window, and beside its server's shape, on the
-/// side that faces the window's middle.
-pub(crate) fn corner(menu: Rect, shape: Rect, window: Rect) -> Point {
+/// Returns the top left corner of a menu: within the window, and beside its server, on the side
+/// that faces the window's middle. `whole` is the server's `shape` with its disk and caption.
+pub(crate) fn corner(menu: Rect, shape: Rect, whole: Rect, window: Rect) -> Point {
+    // An upright window has no room beside the disk, and has the balances above the servers.
+    let is_upright = window.height > window.width;
+    let server = if is_upright { shape } else { whole };
+    let y = if is_upright { shape.y } else { shape.middle().y - menu.height / 2.0 };
     let x = if shape.middle().x <= window.middle().x {
-        shape.right() + SERVER_GAP + menu.width / 2.0
+        server.right() + SERVER_GAP
     } else {
-        shape.x - SERVER_GAP - menu.width / 2.0
+        server.x - SERVER_GAP - menu.width
     };
-    let beside = Rect::around(Point::new(x, shape.middle().y), menu.width, menu.height);
+    let beside = Rect { x, y, ..menu };
     let place = beside.moved_into(&window.grown(-WINDOW_GAP, -WINDOW_GAP));
     Point::new(place.x, place.y)
 }

@@ -160,7 +160,7 @@ impl ServerMark {
 pub struct Caption {
     pub words: String,
     pub tone: Tone,
-    /// Horizontal offset that keeps the caption inside the pane.
+    /// Horizontal offset that keeps the caption inside the pane, or puts it beside the disk.
     pub aside: f64,
 }
 

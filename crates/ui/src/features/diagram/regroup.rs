@@ -5,8 +5,7 @@
 
 use super::geometry::{Point, distance};
 use super::islands::outline;
-use super::layout::{Spot, beyond, reserved};
-use super::sizes::CANDIDATE;
+use super::layout::{Spot, footprint, reserved};
 use super::{ClusterDiagram, Placement};
 use crate::model::queries::isolation::restore_links;
 use raftbank_bank::base::{Endpoint, ServerId};
@@ -52,8 +51,7 @@ impl ClusterDiagram {
     /// Returns the place nearest to the pointer at which a dragged server is whole, with its disk.
     pub(super) fn dragged_spot(&self, server: usize, at: Point) -> Spot {
         let (sizes, spot) = (&self.layout.sizes, Spot { at, ..self.layout.servers[server] });
-        let whole =
-            beyond(spot, -sizes.radius * CANDIDATE, sizes.reach(), 2.0 * sizes.half_width());
+        let whole = footprint(spot, sizes);
         let inside = whole.moved_into(&self.layout.cards.area);
         Spot { at: Point::new(at.x + inside.x - whole.x, at.y + inside.y - whole.y), ..spot }
     }

@@ -10,6 +10,7 @@
 
 use super::geometry::{Point, Rect, between, cross_product, direction, distance, hull, sides};
 use super::islands::outline;
+use super::layout::disk;
 use super::obstacles::{Obstacle, clearance};
 use super::{ClusterDiagram, Sizes};
 
@@ -123,7 +124,7 @@ impl ClusterDiagram {
         larger: &[usize],
     ) -> Vec<BorderPoint> {
         let centre = |server: &usize| self.layout.servers[*server].at;
-        let spine: Vec<Point> = island.iter().map(centre).collect();
+        let spine = self.spine(island);
         let own = self.obstacles(&|server| island.contains(&server));
         let mut foreign = self.obstacles(&|server| !island.contains(&server));
         let surroundings = Rect::enclosing(convex).grown(CLEARANCE, CLEARANCE);
@@ -144,6 +145,21 @@ impl ClusterDiagram {
             }
         }
         border
+    }
+
+    /// Returns a line through an island's servers. Between two whose disks are on the same side, it
+    /// bends towards those: in a flat ring, the opposite server's button may stand in the direct way.
+    fn spine(&self, island: &[usize]) -> Vec<Point> {
+        let (spots, sizes) = (&self.layout.servers, &self.layout.sizes);
+        let mut spine = vec![spots[island[0]].at];
+        for ends in island.windows(2) {
+            let (from, to) = (spots[ends[0]], spots[ends[1]]);
+            if from.up == to.up && !sizes.captions && sizes.blocks > 0 {
+                spine.push(disk(from, sizes).middle().towards(disk(to, sizes).middle(), 0.5));
+            }
+            spine.push(to.at);
+        }
+        spine
     }
 
     /// Returns a line through the middle of the gap between an island and the larger group, if there

@@ -205,7 +205,7 @@ impl ClusterDiagram {
         buttons: Vec<Rect>,
     ) {
         let (wanted, faults): (Vec<_>, Vec<_>) = wanted.into_iter().unzip();
-        let placed = captions::beside_servers(&wanted, buttons, &self.layout);
+        let placed = captions::beside_servers(&wanted, buttons, &self.islands(), &self.layout);
         for ((server, caption), fault) in self.servers.iter_mut().zip(placed).zip(faults) {
             // A fault that no caption names goes inside the shape.
             let is_named = caption.as_ref().map(|caption| caption.words.as_str()) == fault;

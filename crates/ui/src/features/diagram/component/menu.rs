@@ -156,7 +156,7 @@ fn measure(server: ServerId) -> Option<Point> {
     let shape = bounds(&format!("{} :is(.disc, .hex)", selector(server)))?;
     let root = browser::window().document()?.document_element()?;
     let window = Rect::new(0.0, 0.0, root.client_width().into(), root.client_height().into());
-    Some(corner(bounds(MENU)?, shape, window))
+    Some(corner(bounds(MENU)?, shape, bounds(&selector(server))?, window))
 }
 
 /// Returns the CSS selector of a server in the diagram.

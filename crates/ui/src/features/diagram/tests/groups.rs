@@ -49,6 +49,43 @@ fn islands_on_a_projector() {
 }
 
 #[test]
+fn islands_in_a_flat_ring() {
+    for down in 1..=5 {
+        let leader = down % 5 + 1;
+        let mut simulation =
+            play(&format!("cluster leader=S{leader}; crash S{down}")).shown().clone();
+        for groups in partitions(5) {
+            let named = partition(&mut simulation, &groups);
+            for pane in [Pane::new(390, 214), Pane::new(336, 232), Pane::new(928, 204)] {
+                let view_state = ViewState { pane, ..ViewState::default() };
+                let drawn =
+                    ClusterDiagram::of(&simulation, &view_state, &Emphasis::default(), None);
+                let context = format!("{named} without S{down} in {pane:?}");
+                check_islands(&drawn, &context);
+                check_captions(&drawn, &context);
+            }
+        }
+    }
+}
+
+#[test]
+fn no_caption_draws_the_cut_between_two_neighbours_of_one_group() {
+    let view_state = ViewState { pane: Pane::new(928, 204), ..ViewState::default() };
+    for leader in 1..=5 {
+        let mut simulation = play(&format!("cluster leader=S{leader}")).shown().clone();
+        for groups in partitions(5).iter().filter(|groups| groups.len() == 2) {
+            let named = partition(&mut simulation, groups);
+            let drawn = ClusterDiagram::of(&simulation, &view_state, &Emphasis::default(), None);
+            let (cut, spots) = (drawn.split().unwrap().cut, &drawn.layout.servers);
+            for ends in drawn.islands().iter().flat_map(|island| island.windows(2)) {
+                let link = (spots[ends[0]].at, spots[ends[1]].at);
+                assert!(!cut.iter().any(|part| meet(*part, link)), "{named}, S{leader}: {ends:?}");
+            }
+        }
+    }
+}
+
+#[test]
 fn two_groups_have_a_cut_that_is_straight_where_a_line_fits() {
     for (groups, is_line) in [("S2-S3;S1-S4-S5", true), ("S1;S2-S3-S4-S5", false)] {
         assert_eq!(is_straight(&partitioned(groups).split().unwrap()), is_line, "{groups}");
@@ -102,6 +139,15 @@ fn partitioned(groups: &str) -> ClusterDiagram {
     ClusterDiagram::of(&simulation, &view_state, &Emphasis::default(), None)
 }
 
+/// Partitions the network into the servers at these positions.
+fn partition(simulation: &mut Simulation, groups: &[Vec<usize>]) -> Groups {
+    let endpoint = |position: &usize| Endpoint::Server(server(*position as u8 + 1));
+    let groups = groups.iter().map(|group| group.iter().map(endpoint).collect::<Vec<_>>());
+    let groups = Groups::new(groups).expect("nobody is in two");
+    simulation.act(Action::Partition { groups: groups.clone() }).expect("the groups fit");
+    groups
+}
+
 /// Returns every way to divide this many servers into groups.
 pub(super) fn partitions(servers: usize) -> Vec<Vec<Vec<usize>>> {
     (0..servers).fold(vec![Vec::new()], |smaller, server| {
@@ -143,11 +189,7 @@ fn check_every_partition(pane: Pane, all_up_to: usize) {
             if servers > all_up_to && groups.len() > 2 && !number.is_multiple_of(stride) {
                 continue;
             }
-            let endpoint = |position: &usize| Endpoint::Server(drawn.servers[*position].id);
-            let named = groups.iter().map(|group| group.iter().map(endpoint).collect::<Vec<_>>());
-            let named = Groups::new(named).expect("nobody is in two");
-            let context = format!("{named} in {pane:?}");
-            simulation.act(Action::Partition { groups: named }).expect("the groups fit");
+            let context = format!("{} in {pane:?}", partition(&mut simulation, &groups));
             drawn = draw(&simulation, Some(&drawn));
             assert!(is_one_row_each(&drawn.ring, &groups), "{context}");
             assert!(drawn.ring.iter().map(|server| &drawn.layout.servers[*server]).eq(&places));
@@ -183,9 +225,13 @@ fn check_islands(drawn: &ClusterDiagram, context: &str) {
                 points.extend(disk(spot, sizes).grown(-DISK_PADDING, -DISK_PADDING).corners());
             }
         }
-        points.extend(
-            island.windows(2).map(|ends| spots[ends[0]].at.towards(spots[ends[1]].at, 0.5)),
-        );
+        for ends in island.windows(2) {
+            // Two neighbours are joined between their shapes, or else between their disks.
+            let (from, to) = (spots[ends[0]], spots[ends[1]]);
+            let ways = [(from.at, to.at), (disk(from, sizes).middle(), disk(to, sizes).middle())];
+            let seen = ways.map(|(from, to)| island_at(from.towards(to, 0.5)));
+            assert!(seen.contains(&drawn.group_of(ends[0])), "{context}: {island:?} is in pieces");
+        }
         for at in points {
             assert_eq!(island_at(at), drawn.group_of(island[0]), "{context}: {island:?} at {at:?}");
         }

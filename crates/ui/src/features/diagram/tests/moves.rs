@@ -43,7 +43,7 @@ fn a_menu_stays_in_a_phones_window_and_off_its_server() {
     for x in (30..=360).step_by(15) {
         for y in [30.0, 330.0, 630.0] {
             let shape = Rect::around(Point::new(f64::from(x), y), 42.0, 42.0);
-            let Point { x, y } = corner(menu, shape, window);
+            let Point { x, y } = corner(menu, shape, shape.grown(20.0, 30.0), window);
             let placed = Rect { x, y, ..menu };
             assert!(placed.is_within(&window) && !placed.is_near(&shape, 4.0), "{shape:?}");
         }

@@ -207,7 +207,8 @@ fn permitted_actions(progress: &ChallengeProgress, world: &World) -> Vec<Suggest
         ("press a link", None)
     };
     let has_cut_link = world.channel().cuts().next().is_some();
-    let restore_hint = if has_cut_link { "press a dashed link" } else { "press a server, then Join" };
+    let restore_hint =
+        if has_cut_link { "press a dashed link" } else { "press a server, then Join" };
     let all = [
         (is_cut(world) && restores, Icon::Heal, "Restore links", restore_hint, None),
         (restarts, Icon::Restart, "Restart servers", "press one that is down", None),
