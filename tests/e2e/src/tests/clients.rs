@@ -15,7 +15,7 @@ pub async fn cards_answer_and_statements_survive_a_reload(page: &Page) {
     );
 
     page.pause().await;
-    page.server("S1").click().await;
+    page.inspect("S1").await;
     page.submit_payment("Alice", "Bob", 10).await;
     page.client_card("Alice, 100, 10 to Bob: no reply yet").appears().await;
     page.button("Play").click().await;
