@@ -20,6 +20,7 @@ const MINED: &str = "Mined into a block";
 /// The same step while it is the current one and nobody mines, with a leader and without one.
 const AWAITS_MINING: &str = "Waiting to be mined";
 const AWAITS_LEADER: &str = "Waiting for a leader";
+const AWAITS_REPLY: &str = "Waiting for the reply";
 const REPLICATED: &str = "Replicated to a majority";
 const COMMITTED: &str = "Committed";
 /// The same step for a refused payment, of which only the block is committed.
@@ -186,7 +187,8 @@ impl Builder<'_> {
             }
             Operation::Transfer { .. } => self.steps_to_commit(),
         };
-        steps.push(row(RowState::Later, delivered(client)));
+        let reply = if steps.is_empty() { AWAITS_REPLY.to_owned() } else { delivered(client) };
+        steps.push(row(RowState::Later, reply));
         if let Some(next) = steps.iter_mut().find(|step| step.state == RowState::Later) {
             next.state = RowState::Current;
         }

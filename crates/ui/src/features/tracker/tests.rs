@@ -51,7 +51,7 @@ fn the_steps_of_a_payment_stay_and_fill_in() {
           Done: Mined into block 2  408 tries
           Done: Replicated to 3 of 5 servers
           Done: Committed
-          Current: Reply delivered to Alice
+          Current: Waiting for the reply
         Alice pays Bob 10: paid
           Done: Sent to S2
           Done: Mined into block 2  408 tries
@@ -134,7 +134,7 @@ fn detours_add_rows() {
           Retry: No reply. Sent again, to S5
           Done: Mined into block 3  3,425 tries
           Failed: Paid again  in block 3
-          Current: Reply delivered to Alice
+          Current: Waiting for the reply
     "#]]
     .assert_eq(&tracked(&cases));
 }
