@@ -1,5 +1,6 @@
 //! Window event listeners: keyboard shortcuts, dropped files, focus handling and waking.
 
+use super::double_press;
 use super::help::shortcuts_enabled;
 use crate::features::palette::component::Palette;
 use crate::model::command::Command;
@@ -114,22 +115,44 @@ fn focus_of(event: &KeyboardEvent) -> Focus {
     }
 }
 
+pub(crate) fn guard_double_presses() -> [Listener; 2] {
+    let guard = double_press::guard();
+    ["mousedown", "click"].map(|event| listen_in_phase(event, true, guard.clone()))
+}
+
 fn listen(event: &'static str, handle: impl Fn(web_sys::Event) + 'static) -> Listener {
+    listen_in_phase(event, false, handle)
+}
+
+fn listen_in_phase(
+    event: &'static str,
+    captures: bool,
+    handle: impl Fn(web_sys::Event) + 'static,
+) -> Listener {
     let listener = Closure::<dyn Fn(web_sys::Event)>::new(handle);
-    let _ = browser::window()
-        .add_event_listener_with_callback(event, listener.as_ref().unchecked_ref());
-    Listener { event, listener }
+    let _ = browser::window().add_event_listener_with_callback_and_bool(
+        event,
+        listener.as_ref().unchecked_ref(),
+        captures,
+    );
+    Listener { event, captures, listener }
 }
 
 /// A window event listener that is removed when it is dropped.
 pub(crate) struct Listener {
     event: &'static str,
+    /// Whether it runs before the listeners of the event's target.
+    captures: bool,
     listener: Closure<dyn Fn(web_sys::Event)>,
 }
 
 impl Drop for Listener {
     fn drop(&mut self) {
         let listener = self.listener.as_ref().unchecked_ref();
-        let _ = browser::window().remove_event_listener_with_callback(self.event, listener);
+        let _ = browser::window().remove_event_listener_with_callback_and_bool(
+            self.event,
+            listener,
+            self.captures,
+        );
     }
 }

@@ -9,6 +9,7 @@
 //! rule.
 
 mod about;
+mod double_press;
 mod events;
 mod help;
 mod menu;
@@ -90,7 +91,11 @@ pub fn App() -> Html {
             let newer = events::watch(browser::NEW_VERSION, Command::OfferNewVersion, &opened);
             let moved = events::watch("hashchange", Command::AddressChanged, &opened);
             let left = events::watch("pagehide", Command::Leave, &opened);
-            let pressed = (events::watch_keys(&opened, palette, find), events::blur_after_clicks());
+            let pressed = (
+                events::watch_keys(&opened, palette, find),
+                events::blur_after_clicks(),
+                events::guard_double_presses(),
+            );
             let dropped = events::watch_drops(&opened);
             let touched = events::wake_on_input(&opened);
             let print_events = [("beforeprint", true), ("afterprint", false)];
