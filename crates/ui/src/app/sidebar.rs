@@ -1,10 +1,4 @@
-//! Chooses the sidebar's content. In order of priority: a comparison or an open panel, a violated
-//! invariant, tampering, a lesson, the selection, and the live narration. Of all selections, only a
-//! message displaces a lesson.
-//!
-//! The *narration* is the text about the bank, a lesson or a violation. The *inspector* describes
-//! the selection. A narration that `comes_first`, as a lesson or a violation does, keeps the
-//! sidebar, and the inspector becomes a card over the diagram.
+//! Renders the sidebar: a comparison of branches, an open panel, or else its [`Content`].
 
 use super::{about, help, menu};
 use crate::features::attacks::component as attacks;
@@ -16,9 +10,10 @@ use crate::features::inspector::{InspectorView, in_lesson};
 use crate::features::search;
 use crate::features::settings::component as settings;
 use crate::features::share::component as share;
+use crate::features::sidebar::Footer;
 use crate::features::sidebar::component::{self, NarrationView};
-use crate::features::sidebar::{Footer, Tone};
-use crate::features::tamper::{self, TamperPanel};
+use crate::features::sidebar_content::Content;
+use crate::features::tamper;
 use crate::features::timeline::component::play_offer;
 use crate::features::tracker::component::TrackerView;
 use crate::model::command::Command;
@@ -52,12 +47,6 @@ pub(crate) fn panel(page: &PageModel) -> Option<Panel> {
     page.state.look.panel.filter(|panel| *panel != Panel::Menu || page.is_phone)
 }
 
-/// Returns the Tamper panel, unless a violation or the answer to a "Why?" takes its place.
-fn tamper_panel(page: &PageModel) -> Option<&TamperPanel> {
-    let is_displaced = page.narration.tone == Tone::Alarm || page.inspector.is_some();
-    if is_displaced { None } else { page.tamper.as_deref() }
-}
-
 fn content(page: &PageModel, send: &Callback<Command>, choose: &Callback<Option<Command>>) -> Html {
     if let Some(list) = &page.banks {
         let notice = page.notice.as_deref();
@@ -85,13 +74,27 @@ fn content(page: &PageModel, send: &Callback<Command>, choose: &Callback<Option<
             Some(view) => settings::panel(view, send),
             None => Html::default(),
         },
-        None => narration(page, send),
+        None => with_attacks(page, send),
     }
 }
 
-/// Renders the sidebar while no panel is open.
-fn narration(page: &PageModel, send: &Callback<Command>) -> Html {
-    if let Some(panel) = tamper_panel(page) {
+/// Renders the sidebar while no panel is open. *Your attacks* has one place below every content, so
+/// that *Next* keeps the focus.
+fn with_attacks(page: &PageModel, send: &Callback<Command>) -> Html {
+    let panel = page.attacks.as_ref().filter(|_| page.search.is_none());
+    let ending = panel.and(page.ending.as_deref());
+    html! {
+        <>
+            if let Some(title) = &page.sandbox { { attacks::sandbox(title, send) } }
+            if ending.is_none() { { main_content(page, send) } }
+            if let Some(panel) = panel { { attacks::region(panel, ending, send) } }
+        </>
+    }
+}
+
+fn main_content(page: &PageModel, send: &Callback<Command>) -> Html {
+    let content = Content::of(&page.narration, page.inspector.as_ref(), page.tamper.as_deref());
+    if let Content::Tamper(panel) = content {
         let foot = &page.narration.foot;
         return html! {
             <>
@@ -114,9 +117,7 @@ fn narration(page: &PageModel, send: &Callback<Command>) -> Html {
         && page.state.why.is_none();
 
     // The selection replaces the narration. A challenge keeps its goal and its score above it.
-    if !page.narration.comes_first
-        && let Some(inspector) = &page.inspector
-    {
+    if let Content::Inspector(inspector) = content {
         return html! {
             <>
                 if page.narration.acts_in_diagram() {
@@ -131,9 +132,7 @@ fn narration(page: &PageModel, send: &Callback<Command>) -> Html {
         };
     }
 
-    // A narration that comes first yields only to a selected network message, whose details do not
-    // fit into the card.
-    if let Some(inspector) = page.inspector.as_ref().filter(|inspector| inspector.needs_sidebar()) {
+    if let Content::InspectorInLesson(inspector) = content {
         return html! {
             <>
                 if !page.narration.is_lesson() {
@@ -156,9 +155,6 @@ fn narration(page: &PageModel, send: &Callback<Command>) -> Html {
             <NarrationView voice={page.narration.clone()} is_explaining={page.state.is_explaining} {send}>
                 if page.narration.has_tracker {
                     { tracker() }
-                }
-                if let Some(panel) = &page.attacks {
-                    { attacks::panel(panel, page.narration.has_tracker, send) }
                 }
             </NarrationView>
             if page.display == Display::Embed && page.narration.foot.steps.is_none() {

@@ -10,7 +10,7 @@ pub mod diagram;
 pub(crate) mod hand_in;
 pub(crate) mod inspector;
 #[cfg(all(test, not(target_arch = "wasm32")))]
-mod invariants;
+pub(crate) mod invariants;
 pub mod learn;
 pub mod lesson;
 pub(crate) mod narrator;
@@ -20,6 +20,7 @@ pub(crate) mod search;
 pub(crate) mod settings;
 pub(crate) mod share;
 pub(crate) mod sidebar;
+pub(crate) mod sidebar_content;
 pub(crate) mod tamper;
 pub mod timeline;
 pub(crate) mod tracker;

@@ -13,12 +13,13 @@ use crate::features::sidebar::actions::way_out;
 use crate::features::sidebar::banner::{self, Banner};
 use crate::features::sidebar::imported_run::{ImportedRun, Origin};
 use crate::features::sidebar::{
-    Actions, ButtonStyle, Footer, FooterButton, Headline, Narration, PlaybackSpeed, Tone, lie,
-    rules, violation,
+    Actions, ButtonStyle, Footer, FooterButton, Headline, Narration, PlaybackSpeed, Suggestion,
+    Tone, lie, rules, violation,
 };
 use crate::model::command::Command;
 use crate::model::queries::breaches::Breaches;
-use crate::model::queries::lies::is_accused;
+use crate::model::queries::lies::{is_accused, liars};
+use crate::widgets::Icon;
 use raftbank_bank::base::Set;
 use raftbank_sim::check::Accountability;
 use raftbank_sim::sim::Simulation;
@@ -63,6 +64,8 @@ pub struct Narrator {
     pub recovery: Option<String>,
     /// The violations and proved lies that the visitor has dismissed.
     dismissed: Set<EventId>,
+    /// The last event before the visitor's newest action. Alarms up to it have given way.
+    aside_up_to: Option<EventId>,
     /// The current step of the signature check for a proved lie.
     pub checked: Option<usize>,
     /// The result of checking a receipt, while it is shown.
@@ -71,6 +74,8 @@ pub struct Narrator {
     pub(crate) rescue: Option<Narration>,
     /// Whether this tab saves nothing, and so cannot keep an imported run.
     pub(crate) is_read_only: bool,
+    /// Whether the imported run is an attack's sandbox, which has its own title and way back.
+    pub(crate) is_in_sandbox: bool,
     /// The lies and edits that the bank had seen before this run began.
     pub(crate) earlier_breaches: Breaches,
     /// Whether the answer to "Why?" is shown. Only then is the trace searched for it.
@@ -84,6 +89,18 @@ impl Narrator {
     pub(crate) fn dismiss(&mut self, event: EventId) {
         self.dismissed.insert(event);
         self.checked = None;
+    }
+
+    /// Lets a receipt, and the alarms up to this event, give way to a new action.
+    pub(crate) fn put_aside(&mut self, last_event: EventId) {
+        self.aside_up_to = Some(last_event);
+        self.checked = None;
+        self.receipt = None;
+    }
+
+    pub(crate) fn bring_back(&mut self) {
+        self.aside_up_to = None;
+        self.dismissed = Set::default();
     }
 
     /// Builds the sidebar's contents for the moment that is shown.
@@ -145,16 +162,19 @@ impl Narrator {
         }
         // A proved lie goes before a violation. While the visitor steps through the check of its
         // signatures, that step takes the alarm's place.
+        let is_new = |event: EventId| Some(event) > self.aside_up_to;
         let lies = accountability.into_iter().flat_map(Accountability::convictions);
         let lies = lies.filter(|(event, found)| {
-            !self.dismissed.contains(event) && is_accused(world, found.lie.liar)
+            is_new(*event) && !self.dismissed.contains(event) && is_accused(world, found.lie.liar)
         });
         if let Some((event, found)) = lies.min_by_key(|(event, _)| *event) {
             let checked = self.checked.and_then(|step| lie::checked(world, found, step));
             return checked.or_else(|| Some(lie::narration(simulation, event, found)));
         }
-        let broken =
-            violation::first(simulation).filter(|found| !self.dismissed.contains(&found.event));
+        let later = simulation.checkers().violations().filter(|found| is_new(found.event));
+        let first = violation::first(simulation).filter(|found| is_new(found.event));
+        let broken = first.or_else(|| later.min_by_key(|found| found.event));
+        let broken = broken.filter(|found| !self.dismissed.contains(&found.event));
         broken.map(|found| match input.guest {
             Some(_) => violation::narration(simulation, found),
             None => violation::in_own_bank(simulation, found, &self.earlier_breaches),
@@ -196,8 +216,9 @@ impl Narrator {
         if self.is_explaining {
             name_extensions(&mut narration, input.simulation, &headline);
         }
+        link_to_alarm(&mut narration, input);
         let narration = match input.guest {
-            Some(imported) if !input.looks_back => {
+            Some(imported) if !input.looks_back && !self.is_in_sandbox => {
                 for_imported_run(narration, imported, input, self.is_read_only)
             }
             _ => narration,
@@ -235,6 +256,23 @@ fn name_extensions(narration: &mut Narration, simulation: &Simulation, headline:
         .map(|start| FooterButton::new(TRY_PAPERS_RAFT, ButtonStyle::Link, start));
     let named = reasons.into_iter().filter(|reason| reason.is_about_extension());
     narration.extensions = named.map(|reason| reason.text).collect();
+}
+
+/// Offers the alarm that is not shown any more, if the run has one.
+fn link_to_alarm(narration: &mut Narration, input: &NarrationInput) {
+    let simulation = input.simulation;
+    let has_proof = liars(simulation).into_iter().any(|liar| is_accused(simulation.world(), liar));
+    let name = if has_proof { "Show the proved lie" } else { "Show the violated invariant" };
+    let has_alarm = input.lesson.is_none() && (has_proof || violation::first(simulation).is_some());
+    match narration.way_out {
+        _ if !has_alarm => {}
+        None => {
+            narration.way_out = Some(Suggestion::new(Icon::Warning, name, "", Command::ShowAlarm))
+        }
+        Some(_) => {
+            narration.foot.ways.push(FooterButton::new(name, ButtonStyle::Link, Command::ShowAlarm))
+        }
+    }
 }
 
 fn loading(text: &str) -> Narration {

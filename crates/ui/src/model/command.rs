@@ -169,6 +169,8 @@ pub enum Command {
     Resized,
     /// Prepares and makes the attack that *Your attacks* offers next.
     NextAttack,
+    /// Shows the alarm again that was closed, or that gave way to a newer action.
+    ShowAlarm,
     Settings(SettingsCommand),
 }
 

@@ -3,8 +3,7 @@
 use e2e::Page;
 use serde_json::{Value, json};
 
-/// Follows the README's "Try this first" up to the power cut, by pointer, without changing the
-/// speed or skipping time.
+/// Makes the README's attacks by hand, without changing the speed or skipping time.
 pub async fn the_readmes_steps_work_at_the_default_speed(page: &Page) {
     assert_eq!(speed(page).await, "Auto");
     let first = page.leader().await;
@@ -34,31 +33,37 @@ pub async fn the_readmes_steps_work_at_the_default_speed(page: &Page) {
     attacks_show(page, "3 payments were recovered").await;
 }
 
-/// Follows *Next* from the power cut to the bank that loses money, also at the default speed.
-pub async fn next_leads_through_the_other_attacks(page: &Page) {
+/// Follows *Next*, which must keep the focus, from the first payment to the ending. The
+/// controller's tests do that at the default speed.
+pub async fn next_alone_leads_to_the_ending(page: &Page) {
     page.leader().await;
-    page.action("Crash the leader").click().await;
-    attacks_show(page, "1 survived").await;
-    page.action("Partition the network").click().await;
-    page.action("Pay Bob 10").click().await;
-    bob_is_paid(page, 1).await;
-
-    let attacks = page.region("Your attacks");
-    page.run("window.hasPower = true", vec![]).await;
-    attacks.button("Next Cut the power to the whole bank").click().await;
-    attacks_show(page, "1 payment was recovered").await;
-    assert_eq!(page.run("return window.hasPower", vec![]).await, Value::Null, "a real reload");
-    attacks.button("Next Forge a block").click().await;
-    attacks_show(page, "refused to start").await;
+    page.find("combobox", "Speed").choose("1/5 speed").await;
+    for (offer, sight) in [
+        ("Pay Bob 10", "Reply delivered to Alice"),
+        ("Crash the leader", "Bob was paid once"),
+        ("then partition the network", "The chain forked"),
+        ("then cut the power", "3 payments were recovered"),
+        ("Forge a block", "refuses to start"),
+        ("Let a server lie", "A lie is proved"),
+        ("Switch off a rule", "5 survived, 10 coins lost"),
+        ("Repeat that with the rule on", "asked again and paid once"),
+        ("See all results", "Only the sixth lost money"),
+    ] {
+        attacks_show(page, offer).await;
+        page.run(PRESS_FOCUSED, vec![json!(offer == "Pay Bob 10")]).await;
+        page.wait_patiently(sight, async || page.sidebar().text().await.contains(sight)).await;
+    }
+    assert_eq!(page.balance("Alice").await, Some(70));
     page.assert_no_violations().await;
-    attacks.button("Next Let a server lie").click().await;
-    attacks_show(page, "5 survived, no money lost").await;
-    page.sidebar().shows("A lie is proved").await;
-    attacks.button("Next Switch off a rule").click().await;
-    attacks_show(page, "5 survived, 10 coins lost").await;
-    attacks.button("Next Compare with Bitcoin’s rule").click().await;
+    page.assert_accessible("html", "the ending").await;
+    page.button("Compare with Bitcoin").click().await;
     page.region("Bitcoin’s rule").appears().await;
 }
+
+/// Script that presses the element with the focus, which only the first press puts on *Next*.
+const PRESS_FOCUSED: &str = "
+    if (arguments[0]) document.querySelector('.next-attack button').focus();
+    document.activeElement.click();";
 
 async fn attacks_show(page: &Page, text: &str) {
     let attacks = page.region("Your attacks");

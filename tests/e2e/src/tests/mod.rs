@@ -94,7 +94,7 @@ macro_rules! tests {
 pub const TESTS: &[Test] = tests![
     // The longest test of the mission starts first.
     first_minute::the_readmes_steps_work_at_the_default_speed [Mission],
-    first_minute::next_leads_through_the_other_attacks,
+    first_minute::next_alone_leads_to_the_ending,
     finder::finder_agrees_with_chromium,
     cleanup::a_stopped_driver_leaves_no_profile,
     layout::the_page_opens [Mission],

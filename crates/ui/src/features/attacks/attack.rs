@@ -1,65 +1,60 @@
-//! Describes one fault among a run's actions: its kind, its words, and the leader that it hit.
+//! Describes the attacks among a run's actions: their words, and the leader that each has hit.
 //!
 //! A *click* is the group of actions that one press made: forging a block, for example, crashes a
 //! server, edits its disk and restarts it. A *turn* is a position in a run, which counts steps and
 //! actions together. A *leader span* is the period for which one server led one term.
 
+use crate::model::queries::{faults, members};
 use crate::text::prose::{block, count_in_words, names};
+use raftbank_bank::bank::Transaction;
 use raftbank_bank::base::{Endpoint, ServerId, Set, Time};
+use raftbank_bank::chain::Block;
 use raftbank_bank::channel::Groups;
 use raftbank_bank::disk::layout::ServerKey;
+use raftbank_sim::check::Committed;
 use raftbank_sim::sim::history::{Branches, LeaderSpan};
-use raftbank_sim::sim::{ActionKind, Stamped, World};
-use serde::{Deserialize, Serialize};
+use raftbank_sim::sim::{ActionKind, Simulation, Stamped, World};
+use serde::Deserialize;
 use std::ops::Range;
 
-/// The sorts of attack that the page suggests. Stored sets depend on the order.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Kind {
-    Crash,
-    Partition,
-    PowerCut,
-    Forgery,
-    Lie,
-    RuleOff,
-    Other,
-}
-
-/// A set of [`Kind`]s.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(transparent)]
-pub(crate) struct Kinds(u8);
-
-impl Kinds {
-    pub(crate) fn insert(&mut self, kind: Kind) {
-        self.0 |= 1 << kind as u8;
-    }
-
-    pub(crate) fn contains(self, kind: Kind) -> bool {
-        self.0 & (1 << kind as u8) != 0
-    }
-
-    pub(crate) fn union(self, other: Self) -> Self {
-        Self(self.0 | other.0)
-    }
-}
-
-impl Kind {
-    /// Returns the kind of the fault that consists of these actions.
-    pub(crate) fn of(click: &[Stamped]) -> Self {
-        match main_action(click) {
-            ActionKind::Crash { .. } => Self::Crash,
-            ActionKind::Partition { .. } | ActionKind::Isolate { .. } => Self::Partition,
-            ActionKind::Edit { .. } => Self::Forgery,
-            ActionKind::Lie { .. } => Self::Lie,
-            _ => Self::Other,
+/// Returns the positions of each attack's actions. An attack is one of the run's faults, except that
+/// the crashes of a power cut are one, and so are the moves that build one partition.
+pub(super) fn list(simulation: &Simulation) -> Vec<Range<usize>> {
+    let (world, actions) = (simulation.world(), simulation.world().actions());
+    let faults = faults::list(actions, simulation.checkers().committed());
+    let crash_together = |one: &Range<usize>, next: &Range<usize>| {
+        let both = &actions[one.start..next.end];
+        both.iter().all(|stamped| {
+            stamped.at == both[0].at && matches!(stamped.action.kind(), ActionKind::Crash { .. })
+        })
+    };
+    let mut attacks: Vec<Range<usize>> = Vec::new();
+    for together in faults.chunk_by(crash_together) {
+        if together.len() > 1 && together.len() >= members(world).all().count() {
+            attacks.push(together[0].start..together[together.len() - 1].end);
+            continue;
+        }
+        for fault in together {
+            attacks.pop_if(|earlier| regroups(&actions[earlier.start..fault.end]));
+            attacks.push(fault.clone());
         }
     }
+    attacks
+}
+
+/// Whether the last of these actions changes the partition that the first has made.
+fn regroups(actions: &[Stamped]) -> bool {
+    use ActionKind::{Heal, Isolate, Partition, Unite};
+    let mut kinds = actions.iter().map(|stamped| stamped.action.kind());
+    matches!(kinds.next(), Some(Partition { .. } | Isolate { .. }))
+        && matches!(kinds.next_back(), Some(Partition { .. }))
+        && kinds.all(|kind| !matches!(kind, Heal | Unite))
 }
 
 /// A fault of the run that is shown.
 pub(crate) struct Attack<'a> {
     pub action: ActionKind<'a>,
+    pub is_power_cut: bool,
     pub at: Time,
     /// The turn of its last action.
     pub turn: u64,
@@ -92,19 +87,29 @@ impl<'a> Attack<'a> {
         // The attack hit the leader if that one's span lasted until the attack. A span that ends at
         // this very time counts after a crash, which ends it at once. After a cut it does not
         // count, because a cut ends no span at once, so something else had ended it.
-        let is_cut = Kind::of(click) == Kind::Partition;
+        let is_cut = matches!(action, ActionKind::Partition { .. } | ActionKind::Isolate { .. });
         let has_lasted = |until: Time| until > at || (until == at && !is_cut);
         let spans = branches.viewed().history().leader_spans().iter();
         let latest = spans.filter(|led| led.span.from <= at).max_by_key(|led| led.term);
         let leader = latest
             .filter(|led| victims.contains(&led.leader) && led.span.until.is_none_or(has_lasted))
             .copied();
-        Self { action, at, turn: click[0].after_steps + end as u64, end, victims, leader }
+        let is_power_cut = click.len() > 1 && matches!(action, ActionKind::Crash { .. });
+        Self {
+            action,
+            is_power_cut,
+            at,
+            turn: click[0].after_steps + end as u64,
+            end,
+            victims,
+            leader,
+        }
     }
 
     /// Says what `subject` did: `You crashed S2, the leader.`
-    pub(crate) fn description(&self, subject: &str) -> String {
+    pub(crate) fn description(&self, subject: &str, committed: &Committed) -> String {
         let predicate = match self.action {
+            _ if self.is_power_cut => "cut the power".to_owned(),
             ActionKind::Crash { .. } => format!("crashed {}", self.victim_names()),
             ActionKind::Stop { .. } => format!("shut down {}", self.victim_names()),
             ActionKind::Pause { .. } => format!("paused {}", self.victim_names()),
@@ -112,6 +117,11 @@ impl<'a> Attack<'a> {
             ActionKind::FillDisk { .. } => {
                 let comma = if self.leader.is_some() { "," } else { "" };
                 return format!("The disk of {}{comma} filled up.", self.victim_names());
+            }
+            ActionKind::Partition { groups }
+                if self.victims.is_empty() && groups.iter().count() > 2 =>
+            {
+                format!("split the network into {}", count_in_words(groups.iter().count(), "group"))
             }
             ActionKind::Partition { .. } if self.victims.is_empty() => {
                 "partitioned the network".to_owned()
@@ -121,8 +131,11 @@ impl<'a> Attack<'a> {
             }
             ActionKind::Cut { from, to } => format!("cut a link between {from} and {to}"),
             ActionKind::Edit { server, key, value } => match (key.parse::<ServerKey>(), value) {
-                (Ok(ServerKey::Block(index)), Some(_)) => {
-                    format!("forged {} on {server}’s disk", block(index))
+                (Ok(ServerKey::Block(index)), Some(text)) => {
+                    match committed.block(index).and_then(|real| changed_amount(real, text)) {
+                        Some(change) => format!("forged {server}’s {}: {change}", block(index)),
+                        None => format!("forged {} on {server}’s disk", block(index)),
+                    }
                 }
                 _ => format!("edited {server}’s disk"),
             },
@@ -147,6 +160,20 @@ impl<'a> Attack<'a> {
         };
         format!("{leader}, the leader{others}")
     }
+}
+
+/// Names the first amount in which the text of a forged block differs: `10 became 50`.
+fn changed_amount(real: &Block, forged: &str) -> Option<String> {
+    // A forged block fails the checks with which a `Block` is read.
+    #[derive(Deserialize)]
+    struct Unchecked {
+        transactions: Vec<Transaction>,
+    }
+    let forged: Unchecked = serde_json::from_str(forged).ok()?;
+    let mut pairs = real.body().transactions.iter().zip(&forged.transactions);
+    let (before, after) =
+        pairs.find(|(before, after)| before.id == after.id && before.amount != after.amount)?;
+    Some(format!("{} became {}", before.amount, after.amount))
 }
 
 /// Returns the action that a click was for. Forging a block crashes its server first.

@@ -1,246 +1,269 @@
-//! The attacks that *Next* offers, and the steps that prepare them.
+//! The steps of one part of the sequence, from the press on *Next* to its result.
 //!
 //! A plan is asked for its next step whenever the page is refreshed, however much virtual time lies
-//! in between. So it waits only for states that last, never for a moment.
-//!
-//! The forgery and the lie happen in the visitor's saved bank, and must leave it sound. The forgery
-//! therefore changes one of several copies. The liar is a follower that acknowledges a block
-//! without storing it, which is harmless because a leader later sends the block again. A lying
-//! leader that showed two chains would instead leave a follower on the wrong one.
+//! in between. So it waits only for states that last, never for a moment. A picture in which nothing
+//! moves, such as the dark servers, stays for some real time.
 
-use super::Setting;
-use super::attack::Kind;
-use super::power_cut::has_payments;
-use crate::features::sidebar::{Claim, Headline, rules};
-use crate::model::queries::actions::{is_cut, pay, remedy};
-use crate::model::queries::{leader, lies, members};
-use crate::model::tamper::Tampering;
-use raftbank_bank::base::{Index, ServerId, Time};
+use super::Kind;
+use super::result::has_payments;
+use crate::features::sidebar::{Claim, Headline};
+use crate::model::queries::actions::{can_afford, is_cut, minority_partition, pay, remedy};
+use crate::model::queries::{leader, members, running};
+use crate::model::tamper::{TamperCommand, Tampering};
+use raftbank_bank::base::{Index, ServerId, Span, Time};
 use raftbank_bank::server::Server;
 use raftbank_sim::sim::{Action, ActionKind, Simulation, Trick, World};
-
-/// The attacks in the order in which they are offered.
-pub(crate) const ORDER: [Kind; 6] =
-    [Kind::Crash, Kind::Partition, Kind::PowerCut, Kind::Forgery, Kind::Lie, Kind::RuleOff];
 
 /// The most steps of one plan. A server that keeps stopping would otherwise be restarted for ever.
 const STEPS_MAX: u32 = 10;
 
-/// The number of election and client timeouts for which a plan waits after a step.
+/// The number of election and client timeouts for which a plan waits after the last action.
 const TIMEOUTS_MAX: u64 = 20;
 
-/// Returns the words with which an attack of [`ORDER`] is offered.
-pub(crate) fn label(kind: Kind) -> &'static str {
-    match kind {
-        Kind::Crash => "Crash the leader, with the button below",
-        Kind::Partition => "Partition the network, with the button below",
-        Kind::PowerCut => "Cut the power to the whole bank",
-        Kind::Forgery => "Forge a block",
-        Kind::Lie => "Let a server lie",
-        Kind::RuleOff | Kind::Other => "Switch off a rule",
-    }
-}
-
-/// Whether an attack can be made without putting the visitor's bank at risk.
-pub(crate) fn is_possible(kind: Kind, world: &World, setting: Setting) -> bool {
-    let can_spare_a_server = || {
-        members(world).voters().len() >= 3
-            && rules::are_safe(world.config().rules)
-            && pay(world).is_some()
-    };
-    match kind {
-        Kind::Partition => world.nodes().count() > 1,
-        Kind::PowerCut => setting == Setting::Saved,
-        Kind::Forgery => can_spare_a_server(),
-        // A lie can be proved only if the servers have keys to sign with.
-        Kind::Lie => can_spare_a_server() && world.setup().keys.is_some(),
-        Kind::Crash | Kind::RuleOff | Kind::Other => true,
-    }
-}
+/// The number of blocks for whose mining it also waits.
+const BLOCKS_MAX: u64 = 10;
 
 /// Something that the page must do for a plan.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Step {
     Act(Vec<Action>),
-    Reload,
-    /// Tell the visitor that the bank did not get ready.
+    Tamper(Vec<TamperCommand>),
+    Finish,
+    /// Tell the visitor that the bank takes too long.
     GiveUp,
 }
 
-/// A power cut, a forgery or a lie that is being prepared.
 #[derive(Debug)]
 pub(crate) struct Plan {
     pub kind: Kind,
-    /// The words of the button meanwhile.
-    pub activity: &'static str,
-    pub is_over: bool,
     stage: Stage,
     steps: u32,
-    /// The time of the last step, and the number of the run's actions after it.
-    stepped_at: Time,
-    actions: usize,
+    begun_at: Time,
+    /// The real time of the last step, in milliseconds.
+    stepped_at_ms: f64,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 enum Stage {
-    Begun,
-    /// The plan has made the payment that the attack needs.
-    Paid,
+    /// The bank has to settle, with every member up and connected.
+    Preparing,
+    /// The power is off for these servers.
+    Dark(Vec<ServerId>),
+    /// The Tamper panel shows the real block, which is to get this amount.
+    RealBlock(&'static str),
+    ForgedBlock,
     /// This server has been told to lie about a payment's block.
     Lying(ServerId),
-    /// The liar has been asked to lead, so it will vote for its own, shorter chain.
-    Campaigning(ServerId),
+    /// Everything is done, and the result is awaited.
+    Watching,
 }
 
 impl Plan {
     pub(crate) fn new(kind: Kind, world: &World) -> Self {
-        Self {
-            kind,
-            activity: "Waiting for the servers…",
-            is_over: false,
-            stage: Stage::Begun,
-            steps: 0,
-            stepped_at: world.now(),
-            actions: world.actions().len(),
+        // The sandbox of a lost reply plays its actions by itself.
+        let is_scripted = matches!(kind, Kind::RuleOff | Kind::RuleOn);
+        let stage = if is_scripted { Stage::Watching } else { Stage::Preparing };
+        Self { kind, stage, steps: 0, begun_at: world.now(), stepped_at_ms: 0.0 }
+    }
+
+    /// Says what is going on, in the words of the button.
+    pub(super) fn activity(&self) -> &'static str {
+        match (&self.stage, self.kind) {
+            (Stage::Preparing, _) => "Waiting for the servers…",
+            (Stage::Dark(_), _) => "The power is off…",
+            (Stage::RealBlock(_), _) => "Changing the amount…",
+            (Stage::ForgedBlock, _) => "Writing it to the disk…",
+            (Stage::Lying(_), _) => "It pretends to store a block…",
+            (Stage::Watching, Kind::Lie) => "Asking the liar to lead…",
+            (Stage::Watching, Kind::PowerCut | Kind::Forgery) => "Starting from the disks…",
+            (Stage::Watching, _) => "Following the payment…",
         }
     }
 
-    /// Whether the visitor has since done something other than a request. The plan would undo that.
-    pub(crate) fn is_interrupted(&self, world: &World) -> bool {
-        let mut later = world.actions().iter().skip(self.actions);
-        later.any(|stamped| !matches!(stamped.action.kind(), ActionKind::Submit { .. }))
+    /// Whether the plan can go on after an action of the visitor. It would undo anything but a
+    /// request. The power comes back in any case.
+    pub(crate) fn tolerates(&self, action: &Action) -> bool {
+        matches!(action.kind(), ActionKind::Submit { .. }) || matches!(self.stage, Stage::Dark(_))
     }
 
-    /// Returns the step that is due. The caller must carry it out at once.
-    pub(crate) fn advance(&mut self, simulation: &Simulation) -> Option<Step> {
-        let (world, config) = (simulation.world(), simulation.world().config());
-        let patience = (config.election_timeout_max + config.client_timeout).times(TIMEOUTS_MAX);
+    /// Whether dropping the plan would leave a part of the attack undone.
+    pub(crate) fn has_steps_left(&self) -> bool {
+        self.stage != Stage::Watching
+    }
 
-        // The plan gives up after too many steps, or too long a wait for the next one.
-        let step = match self.due(simulation) {
-            Some(step) if self.steps < STEPS_MAX => step,
-            None if world.now().since(self.stepped_at) < patience => return None,
-            _ => self.finish(Step::GiveUp),
+    pub(crate) fn uses_tamper_panel(&self) -> bool {
+        matches!(self.stage, Stage::RealBlock(_) | Stage::ForgedBlock)
+    }
+
+    /// Returns the real time until which a still picture stays, in milliseconds.
+    pub(crate) fn still_until_ms(&self) -> Option<f64> {
+        let duration_ms = match self.stage {
+            Stage::RealBlock(_) => 2_000.0,
+            Stage::Dark(_) => 3_000.0,
+            Stage::ForgedBlock => 5_000.0,
+            Stage::Preparing | Stage::Lying(_) | Stage::Watching => return None,
         };
-        if let Step::Act(actions) = &step {
-            self.steps += 1;
-            self.stepped_at = world.now();
-            self.actions = world.actions().len() + actions.len();
+        Some(self.stepped_at_ms + duration_ms)
+    }
+
+    /// Returns the step that is due at the real time `now_ms`. The caller must carry it out at once.
+    pub(crate) fn advance(
+        &mut self,
+        simulation: &Simulation,
+        has_result: bool,
+        now_ms: f64,
+    ) -> Option<Step> {
+        if self.still_until_ms().is_some_and(|until_ms| now_ms < until_ms) {
+            return None;
         }
-        Some(step)
+        let world = simulation.world();
+        let Some(step) = self.due(simulation, has_result) else {
+            let acted_at = world.actions().last().map_or(Time::ZERO, |last| last.at);
+            let waited = world.now().since(acted_at.max(self.begun_at));
+            return (waited > patience(world)).then_some(Step::GiveUp);
+        };
+        self.steps += 1;
+        self.stepped_at_ms = now_ms;
+        let is_going_round = self.stage == Stage::Preparing && self.steps > STEPS_MAX;
+        Some(if is_going_round { Step::GiveUp } else { step })
     }
 
     /// Returns the plan's next step, or `None` while it waits for the bank.
-    fn due(&mut self, simulation: &Simulation) -> Option<Step> {
+    fn due(&mut self, simulation: &Simulation, has_result: bool) -> Option<Step> {
         let world = simulation.world();
-        match self.stage {
-            Stage::Lying(liar) => self.ask_to_lead(world, liar),
-            // That vote contradicts its acknowledgement. Once this is proved, it is made honest.
-            Stage::Campaigning(liar) if lies::liars(simulation).contains(&liar) => {
-                Some(self.finish(Step::Act(vec![Action::Lie { server: liar, trick: None }])))
+        let (stage, step) = match &self.stage {
+            Stage::Preparing => match remedies(world) {
+                none if none.is_empty() => strike(self.kind, simulation)?,
+                actions => (Stage::Preparing, Step::Act(actions)),
+            },
+            Stage::Dark(servers) => {
+                let down = servers.iter().copied().filter(|id| world.server(*id).is_none());
+                (
+                    Stage::Watching,
+                    Step::Act(down.map(|server| Action::Restart { server }).collect()),
+                )
             }
-            Stage::Campaigning(_) => None,
-            // Any moment will do for a power cut, once there is something to lose.
-            Stage::Begun if self.kind == Kind::PowerCut && has_payments(simulation) => {
-                Some(self.finish(Step::Reload))
+            Stage::RealBlock(amount) => {
+                (Stage::ForgedBlock, Step::Tamper(vec![TamperCommand::Amount(0, (*amount).into())]))
             }
-            Stage::Begun | Stage::Paid => self.end_faults(world).or_else(|| self.strike(world)),
-        }
-    }
-
-    /// Heals the network, and brings back every member that is down, paused or damaged.
-    fn end_faults(&mut self, world: &World) -> Option<Step> {
-        let members = members(world);
-        let remedies = members.all().filter_map(|id| remedy(world, id));
-        let heal = is_cut(world).then_some(Action::Heal);
-        let actions: Vec<Action> =
-            heal.into_iter().chain(remedies.map(|remedy| remedy.action)).collect();
-        if actions.is_empty() {
-            return None;
-        }
-        self.activity = "Bringing every server back…";
-        Some(Step::Act(actions))
-    }
-
-    /// Attacks a bank that has settled, or makes the payment that the attack needs.
-    fn strike(&mut self, world: &World) -> Option<Step> {
-        let leader = settled_leader(world, None)?;
-        let voters = leader.raft().membership().voters();
-        let follower = voters.iter().copied().find(|id| *id != leader.id());
-        // A plan makes at most one payment.
-        let payment = pay(world).map(|(_, action)| action).filter(|_| self.stage == Stage::Begun);
-
-        // A lie needs a new block to lie about, so it starts together with a payment.
-        if self.kind == Kind::Lie {
-            let (liar, payment) = follower.zip(payment)?;
-            self.stage = Stage::Lying(liar);
-            self.activity = "It pretends to store a block…";
-            let lie = Action::Lie { server: liar, trick: Some(Trick::ForgetBlocks) };
-            return Some(Step::Act(vec![lie, payment]));
-        }
-
-        // A forgery needs a payment in the chain, and so does a power cut that is to prove
-        // anything.
-        let attack = match self.kind {
-            Kind::Forgery => forgery(world, follower?).map(Step::Act),
-            _ => payment.is_none().then_some(Step::Reload),
+            Stage::ForgedBlock => {
+                (Stage::Watching, Step::Tamper(vec![TamperCommand::Write, TamperCommand::Restart]))
+            }
+            Stage::Lying(liar) => (Stage::Watching, Step::Act(vec![ask_to_lead(world, *liar)?])),
+            Stage::Watching => {
+                let is_over = match self.kind {
+                    Kind::Payment => is_answered(world),
+                    // The server has reacted at once, and the Tamper panel holds the clock.
+                    Kind::Forgery => true,
+                    Kind::Crash | Kind::Partition => has_result && is_answered(world),
+                    Kind::PowerCut | Kind::Lie | Kind::RuleOff | Kind::RuleOn => has_result,
+                };
+                return is_over.then_some(Step::Finish);
+            }
         };
-        if let Some(attack) = attack {
-            return Some(self.finish(attack));
+        self.stage = stage;
+        Some(step)
+    }
+}
+
+/// Returns the actions that heal the network, and bring back every member that is down or paused.
+/// A repair discards data, so it is left to the visitor.
+pub(super) fn remedies(world: &World) -> Vec<Action> {
+    let members = members(world);
+    let actions = members.all().filter_map(|id| remedy(world, id)).map(|remedy| remedy.action);
+    let heal = is_cut(world).then_some(Action::Heal);
+    heal.into_iter().chain(actions.filter(|action| action.repaired().is_none())).collect()
+}
+
+/// Attacks a bank that has settled, or makes the payment that the attack needs first.
+fn strike(kind: Kind, simulation: &Simulation) -> Option<(Stage, Step)> {
+    let world = simulation.world();
+    let (_, payment) = pay(world)?;
+    if kind == Kind::Payment {
+        return Some((Stage::Watching, Step::Act(vec![payment])));
+    }
+    let leader = settled_leader(world, None)?;
+    let voters = leader.raft().membership().voters();
+    let follower = voters.iter().copied().find(|id| *id != leader.id())?;
+
+    // A payment is at stake only if it goes to the leader that is attacked.
+    let mut at_stake = payment.clone();
+    if let Action::Submit { via, .. } = &mut at_stake {
+        *via = Some(leader.id());
+    }
+    let (stage, actions) = match kind {
+        Kind::Crash => (Stage::Watching, vec![Action::Crash { server: leader.id() }, at_stake]),
+        Kind::Partition => (
+            Stage::Watching,
+            vec![Action::Partition { groups: minority_partition(world)? }, at_stake],
+        ),
+        Kind::PowerCut if has_payments(simulation) || !can_pay(world, &payment) => {
+            let servers: Vec<ServerId> = running(world).map(Server::id).collect();
+            let crashes = servers.iter().map(|server| Action::Crash { server: *server }).collect();
+            (Stage::Dark(servers), crashes)
         }
-
-        // There is none yet. The attack follows once the bank has settled again.
-        self.stage = Stage::Paid;
-        self.activity = "Making a payment first…";
-        Some(Step::Act(vec![payment?]))
-    }
-
-    /// Hands the leadership to the liar, once the honest servers have the block that it lacks.
-    fn ask_to_lead(&mut self, world: &World, liar: ServerId) -> Option<Step> {
-        let leader = settled_leader(world, Some(liar))?.raft();
-        // The lie has worked if the leader counts the liar as having a block that it lacks.
-        let is_believed = leader.progress(liar)?.match_index() == leader.last_index();
-        let is_behind = world.server(liar)?.raft().last_index() < leader.last_index();
-        let transfer = Action::TransferLeadership { to: liar };
-        if !is_believed || !is_behind || world.check(&transfer).is_err() {
-            return None;
+        Kind::Forgery if let Some(edit) = block_to_forge(world, follower) => {
+            // Any amount will do, as long as it differs from the original.
+            let amount = if edit.amounts[0] == "50" { "5" } else { "50" };
+            let open = TamperCommand::Begin(follower, edit.height());
+            return Some((Stage::RealBlock(amount), Step::Tamper(vec![open])));
         }
-        self.stage = Stage::Campaigning(liar);
-        self.activity = "Asking it to lead…";
-        Some(Step::Act(vec![transfer]))
-    }
+        // A lie needs a new block to lie about, so it starts together with a payment.
+        Kind::Lie => {
+            let lie = Action::Lie { server: follower, trick: Some(Trick::ForgetBlocks) };
+            (Stage::Lying(follower), vec![lie, at_stake])
+        }
+        _ => (Stage::Preparing, vec![payment]),
+    };
+    Some((stage, Step::Act(actions)))
+}
 
-    fn finish(&mut self, step: Step) -> Step {
-        self.is_over = true;
-        step
-    }
+fn can_pay(world: &World, payment: &Action) -> bool {
+    matches!(payment, Action::Submit { client, .. } if can_afford(world, *client))
+}
+
+/// Hands the leadership to the liar, once the honest servers have the block that it lacks. It then
+/// votes for its own, shorter chain, which contradicts its acknowledgement.
+fn ask_to_lead(world: &World, liar: ServerId) -> Option<Action> {
+    let leader = settled_leader(world, Some(liar))?.raft();
+    let is_believed = leader.progress(liar)?.match_index() == leader.last_index();
+    let is_behind = world.server(liar)?.raft().last_index() < leader.last_index();
+    let transfer = Action::TransferLeadership { to: liar };
+    (is_believed && is_behind && world.check(&transfer).is_ok()).then_some(transfer)
 }
 
 /// Returns the leader, if every request is answered and every member but `except` has all its blocks.
 fn settled_leader(world: &World, except: Option<ServerId>) -> Option<&Server> {
     let (leader, headline) = (leader(world)?, Headline::of(world));
     let has_caught_up = |id: ServerId| {
-        let has_tip = world.server(id).is_some_and(|server| server.tip() == leader.tip());
+        let has_tip = world.server(id).is_some_and(|server| {
+            server.tip() == leader.tip() && server.raft().commit() == leader.raft().last_index()
+        });
         Some(id) == except || (has_tip && world.repair_stage(id).is_none())
     };
     let is_settled = headline.leadership == Claim::Leads(leader.id())
         && headline.absent.is_empty()
         && leader.tip().term() == leader.raft().term()
-        && leader.raft().commit() == leader.raft().last_index()
         && leader.raft().membership().all().all(has_caught_up)
-        && world.clients().all(|client| client.unanswered() == 0);
+        && is_answered(world);
     is_settled.then_some(leader)
 }
 
-/// Returns the actions that change the newest payment on a server's disk, and restart the server.
-fn forgery(world: &World, server: ServerId) -> Option<Vec<Action>> {
+fn is_answered(world: &World) -> bool {
+    world.clients().all(|client| client.unanswered() == 0)
+}
+
+/// Finds the newest payment that has a block after it, so that a forgery breaks a link.
+fn block_to_forge(world: &World, server: ServerId) -> Option<Tampering> {
     let victim = world.server(server)?;
-    let mut newest_first = (victim.base().0 + 1..=victim.raft().last_index().0).rev();
-    let mut edit = newest_first.find_map(|index| Tampering::begin(world, server, Index(index)))?;
-    // Any amount will do, as long as it differs from the original.
-    let amount = if edit.amounts[0] == "50" { "5" } else { "50" };
-    edit.set_amount(0, amount.to_owned());
-    let (writes, _) = edit.writes(world);
-    let crash = [Action::Crash { server }];
-    Some(crash.into_iter().chain(writes).chain([Action::Restart { server }]).collect())
+    let mut newest_first = (victim.base().0 + 1..victim.raft().last_index().0).rev();
+    newest_first.find_map(|index| Tampering::begin(world, server, Index(index)))
+}
+
+/// Returns the virtual time for which a plan waits.
+fn patience(world: &World) -> Span {
+    let config = world.config();
+    let attempts = BLOCKS_MAX << config.difficulty;
+    let mining = Span::secs(attempts / config.attempts_per_second.max(1));
+    (config.election_timeout_max + config.client_timeout).times(TIMEOUTS_MAX) + mining
 }

@@ -8,18 +8,21 @@
 //! A *turn* is a position in a run, which counts simulation steps and actions together.
 
 use super::attack::Attack;
-use super::score::Outcome;
+use super::{Kind, Outcome, Row};
 use crate::features::sidebar::{Absence, Claim, Headline};
 use crate::model::queries::actions::is_cut;
 use crate::model::queries::logs::Logs;
-use crate::model::queries::{faults, lies, members};
+use crate::model::queries::{faults, lies, members, running};
 use crate::text::prose::{NBSP, number};
+use raftbank_bank::bank::{self, Operation, Verdict};
 use raftbank_bank::base::{Index, Rule, ServerId, Time};
 use raftbank_bank::chain::Block;
+use raftbank_bank::client::Status;
+use raftbank_sim::check::Committed;
 use raftbank_sim::sim::history::{Branches, LeaderSpan, MarkKind};
-use raftbank_sim::sim::{ActionKind, Stamped, World};
-use raftbank_text::plural;
+use raftbank_sim::sim::{ActionKind, Simulation, Stamped, World};
 use raftbank_text::time::seconds;
+use raftbank_text::{count, plural, thousands};
 use raftbank_view::Tally;
 
 pub(crate) const NO_LOSS: &str = "No money was lost.";
@@ -35,40 +38,61 @@ fn awaited(reason: impl Into<String>) -> Option<Finding> {
     Some((Outcome::Open, reason.into()))
 }
 
-/// Returns an attack's result. `headline` is the present state of the cluster, on which only the
-/// result of the newest attack may rest.
-pub(crate) fn of(
+/// Builds an attack's row. `headline` is the present state of the cluster, on which only the result
+/// of the newest attack may rest.
+pub(super) fn row(
     attack: &Attack,
+    subject: &str,
     branches: &Branches,
     headline: &Headline,
     is_newest: bool,
-) -> Finding {
-    let standstill = standstill(branches.shown().world(), headline);
-    if is_newest && let Some(sentence) = standstill {
-        return (Outcome::Survived, sentence);
-    }
-
-    // A forgery, a lie and an attack on the leader each have evidence of their own.
-    let specific = match attack.action {
-        ActionKind::Edit { server, .. } => forgery(attack, server, branches, is_newest),
-        ActionKind::Lie { server, .. } => lie(server, branches, is_newest),
-        _ => attack.leader.and_then(|old| succession(attack, old, branches, headline, is_newest)),
+) -> Row {
+    // The attacks of the sequence each have evidence of their own.
+    let world = branches.shown().world();
+    let on_leader = || succession(attack, attack.leader?, branches, headline, is_newest);
+    let (kind, specific) = match attack.action {
+        _ if attack.is_power_cut => (Some(Kind::PowerCut), power_cut(attack, branches, is_newest)),
+        ActionKind::Edit { server, .. } => {
+            (Some(Kind::Forgery), forgery(attack, server, branches, is_newest))
+        }
+        ActionKind::Lie { server, .. } => (Some(Kind::Lie), lie(server, branches)),
+        ActionKind::Crash { .. } => (Some(Kind::Crash), on_leader()),
+        ActionKind::Partition { .. } | ActionKind::Isolate { .. } => {
+            (Some(Kind::Partition), on_leader())
+        }
+        _ => (None, on_leader()),
     };
+    let is_known = matches!(specific, Some((Outcome::Survived, _)));
+    let stays_open = !is_known
+        && (kind == Some(Kind::Lie) || (attack.is_power_cut && running(world).next().is_none()));
 
-    // Nothing is awaited from a bank that stands still.
-    let specific =
-        specific.filter(|(outcome, _)| *outcome != Outcome::Open || standstill.is_none());
-
-    // Any other attack is survived once the bank can commit again.
-    specific.unwrap_or_else(|| match headline.leadership {
-        Claim::Leads(leader) if is_newest => {
-            (Outcome::Survived, format!("No money was lost, and {leader} leads a majority."))
-        }
-        _ if is_newest && !has_committed_since(attack, branches) => {
-            (Outcome::Open, "No leader can commit yet.".to_owned())
-        }
-        _ => (Outcome::Survived, NO_LOSS.to_owned()),
-    })
+    // Nothing is awaited from a bank that stands still, except for a liar's next move and for the
+    // power. Any other attack is survived once the bank can commit again.
+    let (outcome, mut result) = match (specific, standstill(world, headline)) {
+        (Some(finding), _) if stays_open => finding,
+        (_, Some(sentence)) if is_newest => (Outcome::Survived, sentence),
+        (Some(finding), standstill) if is_known || standstill.is_none() => finding,
+        _ => match headline.leadership {
+            Claim::Leads(leader) if is_newest => {
+                (Outcome::Survived, format!("No money was lost, and {leader} leads a majority."))
+            }
+            _ if is_newest && !has_committed_since(attack, branches) => {
+                (Outcome::Open, "No leader can commit yet.".to_owned())
+            }
+            _ => (Outcome::Survived, NO_LOSS.to_owned()),
+        },
+    };
+    if kind == Some(Kind::Crash) && is_known && branches.shown().checkers().is_clean() {
+        result.extend(payment_at_stake(attack, world));
+    }
+    let description = attack.description(subject, branches.shown().checkers().committed());
+    Row {
+        id: Some(attack.turn),
+        completes: kind.filter(|_| is_known),
+        description,
+        result,
+        outcome,
+    }
 }
 
 /// Says what a bank is waiting for, if it can neither commit nor elect a leader.
@@ -130,9 +154,7 @@ fn succession(
     }
 
     if has_stranded_block(old, branches) {
-        let is_alone = attack.victims.len() == 1;
-        let whose = if is_alone { "Its".to_owned() } else { format!("{}’s", old.leader) };
-        return known(format!("{whose} block reached no majority, so it did not count."));
+        return known(format!("The chain forked. {}’s block reached no majority.", old.leader));
     }
     // A fork is ruled out once the old leader can mine no more, and the new one has committed.
     let committed = simulation.checkers().committed();
@@ -212,13 +234,13 @@ fn forgery(
 }
 
 /// Reports whether a lie is proved. Returns `None` if no proof is expected any more.
-fn lie(liar: ServerId, branches: &Branches, is_newest: bool) -> Option<Finding> {
+fn lie(liar: ServerId, branches: &Branches) -> Option<Finding> {
     let simulation = branches.shown();
     if lies::liars(simulation).contains(&liar) {
         return known(format!("{liar}’s own signatures prove that it lied."));
     }
     let is_lying = simulation.world().node(liar).is_some_and(|node| !node.tricks().is_empty());
-    if is_newest && is_lying { awaited("No lie is proved yet.") } else { None }
+    if is_lying { awaited("No lie is proved yet.") } else { None }
 }
 
 fn has_committed_since(attack: &Attack, branches: &Branches) -> bool {
@@ -226,4 +248,58 @@ fn has_committed_since(attack: &Attack, branches: &Branches) -> bool {
     let marks = branches.viewed().history().marks().iter().rev();
     let mut since = marks.take_while(|mark| mark.turn > attack.turn);
     since.any(|mark| mark.turn <= turn && matches!(mark.kind, MarkKind::Committed(_)))
+}
+
+/// Reports what the servers have recovered, once a leader has committed again.
+fn power_cut(attack: &Attack, branches: &Branches, is_newest: bool) -> Option<Finding> {
+    let (world, committed) = (branches.shown().world(), branches.shown().checkers().committed());
+    let mut spans = branches.viewed().history().leader_spans().iter();
+    let first_term = spans.find(|led| led.span.from > attack.at).map(|led| led.term);
+    let is_new = |index: &u64| {
+        committed
+            .block(Index(*index))
+            .zip(first_term)
+            .is_some_and(|(block, term)| block.term() >= term)
+    };
+    match (1..=committed.height().0).rev().take_while(is_new).last() {
+        Some(first_new) => known(recovered(committed, Index(first_new - 1))),
+        None if !is_newest => None,
+        None if running(world).next().is_none() => awaited("Only the disks are left."),
+        None => awaited("No leader can commit yet."),
+    }
+}
+
+/// Says how the payment ended that was made together with an attack, if its client had to ask again.
+fn payment_at_stake(attack: &Attack, world: &World) -> Option<String> {
+    let mut requests = world.clients().flat_map(|client| client.requests());
+    let state = requests.find(|state| state.submitted_at == attack.at && state.attempts > 1)?;
+    let Operation::Transfer { to, .. } = state.request.operation else { return None };
+    let is_paid = matches!(state.status, Status::Done { verdict: Verdict::Committed { .. }, .. });
+    is_paid.then(|| format!(" {to} was paid once."))
+}
+
+/// Whether a power cut has anything to lose, as far as the invariant checkers' copy of the
+/// committed chain shows. Payments may hide under a snapshot, so that counts as yes.
+pub(crate) fn has_payments(simulation: &Simulation) -> bool {
+    let committed = simulation.checkers().committed();
+    payments(committed, committed.height()) != Some(0)
+}
+
+/// Counts the payments that moved money up to a block. Returns `None` if a snapshot hides some.
+fn payments(committed: &Committed, height: Index) -> Option<usize> {
+    let applied = |index| {
+        let receipts = committed.block(Index(index))?.receipts();
+        Some(receipts.filter(|(_, outcome)| *outcome == bank::Outcome::Applied).count())
+    };
+    (0..=height.0).map(applied).sum()
+}
+
+/// Says what the chain up to a block has brought through a power cut.
+pub(super) fn recovered(committed: &Committed, height: Index) -> String {
+    let what = match payments(committed, height) {
+        Some(0) | None => "Every balance was".to_owned(),
+        Some(paid) => format!("{} {}", count(paid, "payment"), plural(paid, "was", "were")),
+    };
+    let total = committed.balances().iter().map(|(_, amount)| *amount).fold(0, u64::saturating_add);
+    format!("{what} recovered. The total is still {}.", thousands(total))
 }

@@ -1,8 +1,8 @@
-//! Tests that use *Your attacks* as a visitor does: with the three actions and *Next*.
+//! Tests of the results of attacks that are made by hand. The controller's tests follow *Next*.
 
-use super::{Campaign, Outcome, Panel, Setting, Step};
+use super::{Attacker, Campaign, Outcome, Panel};
 use crate::features::sidebar::Actions;
-use crate::model::command::{Command, CompareCommand};
+use crate::model::command::Command;
 use crate::model::queries::leader_id;
 use crate::model::tamper::Tampering;
 use crate::testing::{at, new_simulation};
@@ -10,9 +10,8 @@ use raftbank_bank::base::{Identity, Index, Rule, Rules, ServerId, Span};
 use raftbank_bank::disk::MemoryDisk;
 use raftbank_engine::scenario::parse_action;
 use raftbank_sim::sim::history::{Branches, History, Moment};
-use raftbank_sim::sim::{Action, Config, Disks, Mirror, Simulation, World};
+use raftbank_sim::sim::{Action, Config, Disks, Mirror, Simulation, Trick, World};
 use raftbank_sim::trace::EventId;
-use test_effort::effort;
 
 /// The positions of the three actions.
 const PAY: usize = 0;
@@ -24,7 +23,7 @@ struct Visit {
     branches: Branches,
     mirror: Mirror<MemoryDisk>,
     campaign: Campaign,
-    setting: Setting,
+    attacker: Attacker,
     /// The virtual time between two refreshes of the page.
     refresh_ms: u64,
     heard: Vec<String>,
@@ -41,7 +40,7 @@ impl Visit {
             branches: Branches::new(History::new(simulation)),
             mirror: Mirror::new(MemoryDisk::new()),
             campaign: Campaign::default(),
-            setting: Setting::Saved,
+            attacker: Attacker::Visitor,
             refresh_ms: 20,
             heard: Vec::new(),
             last_seen: EventId(0),
@@ -72,14 +71,12 @@ impl Visit {
     }
 
     fn refresh(&mut self) {
-        match self.campaign.advance(&self.branches) {
-            Some(Step::Act(actions)) => actions.into_iter().for_each(|action| self.apply(action)),
-            Some(Step::Reload) => self.reload_with(self.world().disks()),
-            Some(Step::GiveUp) => self.heard.push("given up".to_owned()),
-            None => {}
-        }
-        self.campaign.update(&self.branches, self.setting);
-        self.heard.extend(self.campaign.announcement(&self.branches, self.setting, self.last_seen));
+        self.campaign.update(&self.branches, self.attacker);
+        self.heard.extend(self.campaign.announcement(
+            &self.branches,
+            self.attacker,
+            self.last_seen,
+        ));
         self.last_seen = self.branches.shown().trace().last_id();
     }
 
@@ -110,23 +107,12 @@ impl Visit {
         self.refresh();
     }
 
-    /// Presses *Next*, which must have this label.
-    #[track_caller]
-    fn press_next(&mut self, label: &str) {
-        assert_eq!(self.offer(), Some(label));
-        if let Some((history, campaign)) = self.campaign.press_next(&self.branches, self.setting) {
-            self.show(history, campaign);
-            self.setting = Setting::Imported;
-        }
-        self.refresh();
-    }
-
     /// Runs until the attack that was begun has its result, and returns that.
     #[track_caller]
     fn result(&mut self) -> String {
         for _ in 0..2_000 {
             let (outcome, text) = self.newest();
-            if !self.campaign.is_preparing() && outcome != Outcome::Open {
+            if outcome != Outcome::Open {
                 return text;
             }
             self.run(self.refresh_ms);
@@ -135,12 +121,7 @@ impl Visit {
     }
 
     fn panel(&self) -> Panel {
-        self.campaign.panel(&self.branches, self.setting).expect("the region is shown")
-    }
-
-    /// Returns the label of *Next*, if that is a button.
-    fn offer(&self) -> Option<&'static str> {
-        self.panel().next.filter(|next| next.command.is_some()).map(|next| next.label)
+        self.campaign.panel(self.attacker).expect("the region is shown")
     }
 
     fn summary(&self) -> String {
@@ -163,68 +144,9 @@ impl Visit {
 }
 
 #[test]
-fn the_button_leads_through_every_attack_however_long_the_visitor_waits() {
-    let timings = [(0, 20), (200, 5), (2_000, 50), (40, 700)];
-    for (seed, (wait_ms, refresh_ms)) in (40..effort(44, 56)).zip(timings.into_iter().cycle()) {
-        println!("seed {seed}");
-        let mut visit = Visit { refresh_ms, ..Visit::new(5, seed) };
-        assert_eq!(visit.summary(), "none yet");
-        for slot in [CRASH, PARTITION] {
-            assert_eq!(visit.offer(), None, "the first two attacks have their own buttons");
-            visit.press(slot);
-            assert_eq!(visit.newest().0, Outcome::Open);
-            visit.run(wait_ms);
-            visit.press(PAY);
-            assert!(visit.result().contains(", the leader"));
-            while visit.world().clients().any(|client| client.unanswered() > 0) {
-                visit.run(100);
-            }
-        }
-        assert_eq!(visit.summary(), "2 survived, no money lost");
-
-        for (label, ending) in [
-            (
-                "Cut the power to the whole bank",
-                "2 payments were recovered. The total is still 300.",
-            ),
-            ("Forge a block", "checked its disk, and refused to start."),
-            ("Let a server lie", "own signatures prove that it lied."),
-        ] {
-            visit.press_next(label);
-            let result = visit.result();
-            assert!(result.ends_with(ending), "{result}");
-            visit.run(wait_ms);
-        }
-        assert_eq!(visit.summary(), "5 survived, no money lost");
-        assert!(visit.campaign.has_power_cut());
-        let saved = visit.world().clone();
-
-        visit.press_next("Switch off a rule");
-        assert_eq!((visit.newest().0, visit.offer()), (Outcome::Open, None));
-        visit.run(3_000);
-        assert_eq!(visit.summary(), "5 survived, 10 coins lost");
-        assert!(visit.result().contains("dropped a reply. Alice was charged twice"));
-        let next = visit.panel().next.and_then(|next| next.command);
-        assert_eq!(next, Some(Command::Compare(CompareCommand::Steps)));
-        for description in
-            ["crashed S", "cut off", "cut the power", "forged", "let S", "switched off"]
-        {
-            assert_eq!(visit.times_heard(&format!("You {description}")), 1, "{:?}", visit.heard);
-        }
-
-        // The visitor's own bank has taken no lasting harm.
-        let mut reopened = Simulation::new(saved.config().clone(), seed, saved.disks()).unwrap();
-        reopened.run_until(at(3_000));
-        let tip = |id| reopened.world().server(id).expect("it starts").tip().hash();
-        assert!(ServerId::first(5).all(|id| tip(id) == tip(ServerId::new(1).unwrap())));
-        assert!(reopened.checkers().is_clean());
-    }
-}
-
-#[test]
 fn a_partition_says_whether_the_chain_forked() {
     for (wait_ms, ending) in [
-        (0, "block reached no majority, so it did not count."),
+        (0, "block reached no majority."),
         (2_000, "stopped leading before it could fork the chain."),
     ] {
         let mut visit = Visit::new(5, 42);
@@ -256,44 +178,39 @@ fn a_bank_without_a_majority_says_what_it_needs() {
         assert!(visit.result().ends_with(ending), "{:?}", visit.newest());
     }
     assert_eq!(visit.summary(), "4 survived, no money lost");
-
-    // The attack that follows brings the servers back, and pays so that there is something to lose.
-    visit.press(PARTITION);
-    visit.press_next("Cut the power to the whole bank");
-    assert!(visit.result().contains("1 payment was recovered"));
 }
 
 #[test]
-fn attacks_that_would_endanger_a_bank_are_not_offered() {
-    let mut visit = Visit::new(1, 42);
-    visit.press(CRASH);
-    assert!(visit.result().ends_with("until one more server is up."));
-    visit.press_next("Cut the power to the whole bank");
-    visit.result();
-    assert_eq!(visit.offer(), Some("Switch off a rule"));
-
-    let mut unsaved = Visit { setting: Setting::Unsaved, ..Visit::new(3, 42) };
-    unsaved.press(CRASH);
-    unsaved.press(PARTITION);
-    unsaved.press_next("Forge a block");
-    assert!(unsaved.result().ends_with("refused to start."));
+fn the_moves_that_build_one_partition_are_one_attack() {
+    let mut visit = Visit::new(5, 42);
+    for groups in ["S1 | S2 S3 S4 S5", "S1 S3 | S2 S4 S5", "S1 S3 | S2 S4 | S5"] {
+        visit.act(&format!("partition {groups}"));
+        visit.run(200);
+    }
+    assert!(visit.result().starts_with("You split the network into three groups. Nothing can"));
+    assert_eq!(visit.summary(), "1 survived, no money lost");
+    visit.act("heal");
+    visit.act("partition S1 | S2 S3 S4 S5");
+    assert_eq!(visit.panel().score.rows.len(), 2);
 }
 
 #[test]
-fn a_plan_ends_if_the_visitor_interferes_or_the_bank_does_not_settle() {
-    let mut visit = Visit { setting: Setting::Unsaved, ..Visit::new(5, 42) };
-    visit.press(CRASH);
-    visit.press(PARTITION);
-    visit.press_next("Forge a block");
-    visit.act("isolate S1");
-    assert_eq!(visit.offer(), Some("Forge a block"));
+fn a_lie_stays_open_and_is_blamed_for_the_loss_that_crashes_complete() {
+    let mut visit = Visit::new(3, 42);
+    let leader = leader_id(visit.world()).unwrap();
+    let [liar, honest] = visit.followers()[..] else { panic!("there are two followers") };
+    visit.apply(Action::Lie { server: liar, trick: Some(Trick::ForgetBlocks) });
+    visit.act(&format!("crash {honest}"));
+    visit.act(&format!("Alice: transfer Bob 10 via {leader}"));
+    visit.run(1_000);
+    assert_eq!(visit.panel().score.rows[0].outcome, Outcome::Open);
 
-    // With such disks no leader is elected in time, and a plan does not change them.
-    (1..=5).for_each(|number| visit.act(&format!("disk S{number} 10s")));
-    visit.refresh_ms = 1_000;
-    visit.press_next("Forge a block");
-    visit.run(50_000);
-    assert_eq!((visit.times_heard("given up"), visit.offer()), (1, Some("Let a server lie")));
+    visit.act(&format!("crash {leader}"));
+    visit.act(&format!("restart {honest}"));
+    visit.run(3_000);
+    let lie = &visit.panel().score.rows[0];
+    assert_eq!(lie.outcome, Outcome::Lost);
+    assert!(lie.result.ends_with("Raft does not tolerate liars."), "{lie:?}");
 }
 
 #[test]
@@ -318,7 +235,7 @@ fn only_a_note_about_this_bank_is_continued() {
         [(&note[..], &visit, true), (&note[..], &other, false), ("{", &visit, false)]
     {
         let mut campaign = Campaign::after_reload(text, bank.world());
-        campaign.update(&bank.branches, Setting::Saved);
+        campaign.update(&bank.branches, Attacker::Visitor);
         assert_eq!(campaign.has_power_cut(), is_continued, "{text}");
     }
 }
@@ -366,7 +283,7 @@ fn the_list_follows_time_travel_and_branches() {
     visit.branches.look_at(branch, seek.into_simulation());
     visit.refresh();
     let past = visit.panel();
-    assert_eq!((past.score.rows.len(), visit.newest().0, past.next), (1, Outcome::Open, None));
+    assert_eq!((past.score.rows.len(), visit.newest().0), (1, Outcome::Open));
     assert_eq!(visit.result(), elected);
     assert_eq!(visit.times_heard("You crashed"), 1);
 
@@ -378,7 +295,6 @@ fn the_list_follows_time_travel_and_branches() {
     visit.branches.view(branch).expect("the branch exists");
     visit.refresh();
     assert!(visit.newest().1.starts_with("You cut off"));
-    assert!(visit.panel().next.is_some_and(|next| next.warning.is_some()));
 }
 
 #[test]
@@ -386,13 +302,13 @@ fn random_faults_and_imported_runs_are_not_the_visitors() {
     let mut visit = Visit::new(5, 42);
     visit.act("chaos hostile");
     visit.run(3_000);
-    assert_eq!((visit.summary(), visit.panel().next), ("none yet".to_owned(), None));
+    assert_eq!(visit.summary(), "none yet");
 
     let mut imported = Visit::new(3, 42);
-    imported.setting = Setting::Imported;
-    assert_eq!(imported.campaign.panel(&imported.branches, Setting::Imported), None);
+    imported.attacker = Attacker::Unknown;
+    assert_eq!(imported.campaign.panel(Attacker::Unknown), None);
     imported.press(CRASH);
     assert!(imported.result().starts_with("Somebody crashed"));
-    assert_eq!((imported.panel().title, imported.panel().next), ("Attacks in this run", None));
+    assert_eq!(imported.panel().title, "Attacks in this run");
     assert_eq!(imported.times_heard("Somebody"), 0);
 }

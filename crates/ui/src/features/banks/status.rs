@@ -15,6 +15,8 @@ pub(crate) enum SaveStatus {
     /// The scripted double spend of Compare, the view of Raft beside Bitcoin's rule. The user
     /// cannot act in it.
     Example,
+    /// The unsaved bank in which *Next* shows an attack.
+    Sandbox,
     /// A run from a link, a file, Compare or a search, or a bank that runs in memory.
     Imported,
     /// The browser's storage does not hold the user's own bank, for this reason.
@@ -39,6 +41,7 @@ impl SaveStatus {
             Self::Branch(_) => "This is a branch. Continue from it to save it.",
             Self::Lesson => "This is a lesson. Leave it to return to your bank.",
             Self::Example => "This is an example.",
+            Self::Sandbox => "Your own bank is unchanged.",
             Self::Imported => "This run is only in memory. Keep it to save it.",
             Self::Embed => "This page is embedded. Open it in Raftbank.",
             Self::Storage(reason) => match reason {
@@ -68,7 +71,7 @@ impl SaveStatus {
             Self::Imported => {
                 Some("Keeping this run adds a bank. Your own bank is unchanged.".to_owned())
             }
-            Self::Saved | Self::Lesson | Self::Example | Self::Embed => None,
+            Self::Saved | Self::Lesson | Self::Sandbox | Self::Example | Self::Embed => None,
         }
     }
 
@@ -80,6 +83,7 @@ impl SaveStatus {
             }
             Self::Branch(id) => ("Continue from this branch", Command::Travel(Travel::GoOn(*id))),
             Self::Lesson => ("Leave the lesson", Command::Return),
+            Self::Sandbox => ("Back to your bank", Command::Return),
             Self::Imported => ("Keep this run", Command::Adopt),
             Self::Storage(Banner::Emptied | Banner::NoRoom) => {
                 ("Save this bank", Command::KeepAgain)

@@ -5,7 +5,7 @@
 
 use super::record::{Record, Reign};
 use super::visit;
-use crate::features::attacks::{Campaign, Outcome, Row, Score, Setting};
+use crate::features::attacks::{Attacker, Campaign, Outcome, Row, Score};
 use crate::model::queries::actions::is_cut;
 use crate::model::queries::{faults, members, votes_needed};
 use crate::text::prose::number;
@@ -15,8 +15,8 @@ use raftbank_sim::sim::{Simulation, World};
 
 pub(crate) fn score(bank: &Branches) -> Score {
     let mut campaign = Campaign::default();
-    campaign.update(bank, Setting::Saved);
-    campaign.panel(bank, Setting::Saved).expect("an own bank has the region").score
+    campaign.update(bank, Attacker::Visitor);
+    campaign.panel(Attacker::Visitor).expect("an own bank has the region").score
 }
 
 pub(crate) fn check(simulation: &Simulation, record: &Record, score: &Score) -> Result<(), String> {
@@ -49,15 +49,26 @@ fn is_true(simulation: &Simulation, record: &Record, row: &Row) -> Option<bool> 
     };
     Some(match result.split(' ').collect::<Vec<_>>()[..] {
         _ if row.outcome == Outcome::Lost => true,
-        [name, "was", "elected", seconds, "s", "later."] => {
+        [name, "was", "elected", seconds, "s", "later.", ref payment @ ..] => {
             let micros = (seconds.parse::<f64>().ok()? * 1e6).round() as u64;
+            let mut requests = world.clients().flat_map(|client| client.requests());
+            let is_paid = requests.any(|state| {
+                state.submitted_at == at && record.committed.contains(&state.request.id)
+            });
             is_elected(name, &|delay| (micros..micros + 100_000).contains(&delay))
+                && (payment.is_empty() || is_paid)
+        }
+        ["Only", "the", "disks", ..] => record.running.is_empty(),
+        [payments, _, "was" | "were", "recovered.", ..] => {
+            record.reigns.iter().any(|reign| reign.from > at)
+                && (payments == "Every"
+                    || payments.parse::<usize>().ok()? <= record.committed.len())
         }
         ["There", "is", "no", "new", "leader", "yet."] => {
             let term = old?.term;
             !record.reigns.iter().any(|reign| reign.term > term && reign.from >= at)
         }
-        [_, "block", "reached", "no", "majority,", ..] => {
+        ["The", "chain", "forked.", ..] => {
             let term = old?.term;
             blocks_of(record, term).any(|(index, hash)| {
                 !record.applied.contains(&hash) && rivals(record, term, index).next().is_some()

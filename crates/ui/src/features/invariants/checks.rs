@@ -132,7 +132,9 @@ fn tracker(world: &World, record: &Record, page: &Page) -> Checked {
     let tracker = &page.tracker;
     let Some(id) = tracker.request else { return Ok(()) };
     let requests = world.client(id.client).unwrap().requests();
-    let is_answered = record.replies[&id].is_some();
+    // After a reload, only the disks know of an earlier payment.
+    require!(record.replies.contains_key(&id) || record.holders.contains_key(&id), "tracker: {id}");
+    let is_answered = record.replies.get(&id).is_some_and(Option::is_some);
     let is_pending =
         requests.iter().any(|state| state.request.id == id && state.status == Status::Pending);
     let current = tracker.rows.iter().filter(|row| row.state == RowState::Current).count();
@@ -141,7 +143,8 @@ fn tracker(world: &World, record: &Record, page: &Page) -> Checked {
     for row in &tracker.rows {
         let is_done = row.state == RowState::Done;
         let is_true = match row.text.split(' ').collect::<Vec<_>>()[..] {
-            ["Reply", "delivered", ..] => is_done == is_answered,
+            ["Reply", "delivered", ..] => is_done == is_answered && row.state != RowState::Current,
+            ["Waiting", "for", "the", "reply"] => !is_answered,
             ["Committed", ..] => is_done == record.committed.contains(&id),
             ["Mined", "into", "block", index] if row.state != RowState::Current => {
                 record.mined.contains(&(id, Index(index.parse().unwrap())))
@@ -156,7 +159,8 @@ fn tracker(world: &World, record: &Record, page: &Page) -> Checked {
                     None => is_done && needed <= holders,
                 }
             }
-            ["Not", "stored", ..] | ["Paid", "again"] => false,
+            ["Paid", "again"] => record.commits.iter().filter(|(paid, _)| *paid == id).count() > 1,
+            ["Not", "stored", ..] => world.nodes().any(|(_, node)| !node.tricks().is_empty()),
             _ => true,
         };
         require!(is_true, "tracker’s row {row:?}: {tracker:?}");

@@ -25,7 +25,7 @@ use crate::model::workspace::heights::BlocksPane;
 use crate::platform::address::Display;
 use raftbank_bank::base::Rules;
 use raftbank_sim::sim::history::{Branches, History};
-use raftbank_sim::sim::swarm;
+use raftbank_sim::sim::{World, swarm};
 use record::Record;
 use std::rc::Rc;
 use test_effort::effort;
@@ -64,6 +64,27 @@ impl Page {
             track: TimelineBar::of(bank, None).film,
         }
     }
+}
+
+/// Checks the moment that is shown. The run must be short enough for its trace to be complete.
+pub(crate) fn check(bank: &Branches) -> Result<(), String> {
+    // A client may have brought an unanswered request through a reload.
+    let (world, disks) = (bank.shown().world(), bank.shown().initial_disks());
+    let mut record = Record::default();
+    if !disks.is_empty() {
+        let start = World::new(world.config().clone(), world.seed(), disks.clone()).unwrap();
+        for state in start.clients().flat_map(|client| client.requests()) {
+            record.replies.insert(state.request.id, None);
+        }
+    }
+    record.catch_up(bank.shown().trace());
+
+    // In the past, the timeline also has the cuts that are yet to come.
+    let mut page = Page::of(bank);
+    if bank.viewed().looks_back() && page.diagram.groups.len() == 1 {
+        page.track.cuts.clear();
+    }
+    checks::all(bank.shown(), &record, &page)
 }
 
 /// Calls `inspect` at moments of a random run, until it returns false.

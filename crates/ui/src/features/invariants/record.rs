@@ -4,6 +4,7 @@
 
 use raftbank_bank::bank::{RequestId, Verdict};
 use raftbank_bank::base::{Hash, Index, Map, ServerId, Set, Term, Time};
+use raftbank_bank::chain::Block;
 use raftbank_bank::client;
 use raftbank_bank::server::Fact;
 use raftbank_sim::trace::{EventId, EventKind, StopReason, Trace};
@@ -16,6 +17,8 @@ pub(crate) struct Record {
     /// The requests in blocks that some server has applied, and those blocks.
     pub committed: Set<RequestId>,
     pub applied: Set<Hash>,
+    /// The indexes at which each request was applied. Only a missing rule gives one several.
+    pub commits: Set<(RequestId, Index)>,
     pub applied_indexes: Set<u64>,
     /// The highest commit index of any server. It may not have applied that block yet.
     pub commit_index: Index,
@@ -78,7 +81,17 @@ impl Record {
         }
     }
 
+    fn note_copy(&mut self, server: ServerId, block: &Block) {
+        self.logged.insert((block.term(), block.height(), block.hash()));
+        for payment in &block.body().transactions {
+            self.holders.entry(payment.id).or_default().insert(server);
+        }
+    }
+
     fn note(&mut self, server: ServerId, fact: &Fact, at: Time) {
+        if let Fact::Recovered { blocks, .. } = fact {
+            blocks.iter().for_each(|block| self.note_copy(server, block));
+        }
         match fact {
             Fact::Recovered { .. } | Fact::BecameFollower(..) | Fact::BecameCandidate(_) => {
                 self.running.insert(server, None);
@@ -95,14 +108,12 @@ impl Record {
                     block.body().transactions.iter().map(|payment| (payment.id, block.height())),
                 );
             }
-            Fact::Appended(block) => {
-                self.logged.insert((block.term(), block.height(), block.hash()));
-                for payment in &block.body().transactions {
-                    self.holders.entry(payment.id).or_default().insert(server);
-                }
-            }
+            Fact::Appended(block) => self.note_copy(server, block),
             Fact::Applied { block, .. } => {
                 self.committed.extend(block.body().transactions.iter().map(|payment| payment.id));
+                self.commits.extend(
+                    block.body().transactions.iter().map(|payment| (payment.id, block.height())),
+                );
                 self.applied.insert(block.hash());
                 self.applied_indexes.insert(block.height().0);
             }

@@ -14,11 +14,12 @@ mod steps;
 mod tests;
 mod view;
 
-pub(crate) use retry::Retry;
+pub(crate) use retry::retry;
 pub(crate) use steps::Step;
 pub(crate) use view::{Meter, View};
 
 use crate::model::command::SearchTab;
+use crate::model::rerun::Rerun;
 use raftbank_bank::base::Time;
 use raftbank_sim::sim::history::History;
 use raftbank_sim::sim::run::{InitialView, VERSION};
@@ -152,7 +153,7 @@ impl Search {
         seed: u64,
         actions_before: usize,
         found: History,
-        retry: Option<Retry>,
+        retry: Option<Rerun>,
     ) {
         let retried = retry.map(|retry| {
             let view = Rc::new(self.view_of_retry(&retry));

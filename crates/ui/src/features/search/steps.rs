@@ -5,10 +5,11 @@
 
 use crate::model::queries::action_text::describe;
 use crate::model::queries::messages;
+use crate::model::rerun::Skipped;
 use crate::text::prose::block;
 use raftbank_bank::base::Time;
 use raftbank_sim::sim::history::{History, MarkKind};
-use raftbank_sim::sim::{ActError, ActionKind, Stamped};
+use raftbank_sim::sim::{ActionKind, Stamped};
 use raftbank_sim::trace::MessageId;
 use raftbank_text::capitalize;
 
@@ -26,7 +27,7 @@ pub(crate) struct Step {
 pub(crate) fn steps(
     history: &History,
     actions: &[Stamped],
-    results: &[Result<(), ActError>],
+    results: &[Result<(), Skipped>],
 ) -> Vec<Step> {
     let step = |(index, stamped): (usize, &Stamped)| {
         let about = match results.get(index) {

@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::features::timeline::Track;
+use crate::model::rerun::Rerun;
 use crate::testing::{act, new_simulation, run_ms};
 use raftbank_bank::base::{Rule, Rules, Span};
 use raftbank_sim::sim::{Action, Simulation, Trick};
@@ -13,8 +14,8 @@ fn without(rules: &[Rule]) -> Config {
 
 /// Replays `run` and records it as the search's failure, as the runtime does.
 fn finish(search: &mut Search, seed: u64, actions_before: usize, run: Run) {
-    let mut retry = Retry::of(&run);
-    while !retry.as_mut().is_none_or(Retry::advance) {}
+    let mut retry = retry(&run);
+    while !retry.as_mut().is_none_or(Rerun::advance) {}
     let mut found = History::replay(run).unwrap();
     while !found.advance(u64::MAX).unwrap() {}
     search.finish(seed, actions_before, found.into_history(), retry);
@@ -73,7 +74,7 @@ fn steps_describe_consequences_and_skipped_actions() {
     let mut again = run.actions[0].clone();
     again.at = run.until;
     run.actions.push(again);
-    let mut retry = Retry::of(&run).unwrap();
+    let mut retry = retry(&run).unwrap();
     while !retry.advance() {}
 
     let view = Search::new(config, 0).view_of_retry(&retry);

@@ -4,10 +4,11 @@
 //! removing the actions that it does not need.
 
 use super::steps::{Step, steps};
-use super::{RUNS, Retry, Search, Status};
+use super::{RUNS, Search, Status};
 use crate::features::sidebar::{ButtonStyle, Footer, FooterButton, violation};
 use crate::model::command::{Command, SearchCommand, SearchTab};
 use crate::model::queries::invariants;
+use crate::model::rerun::Rerun;
 use crate::text::prose::{NBSP, number, short_time};
 use raftbank_bank::base::Rule;
 use raftbank_sim::check::{RuleEffect, Violation};
@@ -179,7 +180,7 @@ impl Search {
     }
 
     /// Builds the view of the same actions with all rules on, which may fail too.
-    pub(super) fn view_of_retry(&self, retry: &Retry) -> View {
+    pub(super) fn view_of_retry(&self, retry: &Rerun) -> View {
         let end = retry.history.tip();
         let violation = violation::first(end);
         let rules = if self.has_several_off() { "rules" } else { "rule" };

@@ -49,7 +49,10 @@ impl Controller {
         let was_in_script = self.is_in_script();
         self.platform.record_attempt(self.simulation(), &action);
         let name = branch_name(&action, self.simulation().world().now());
-        let result = self.session.act(action).map(|acted| {
+        let result = self.session.act(action.clone()).map(|acted| {
+            if self.branches().is_live_now() {
+                self.interrupt_plan(&action);
+            }
             self.show_error(acted.settings_saved);
             match acted.branch {
                 Some(branch) => self.begin_branch(branch, &name),

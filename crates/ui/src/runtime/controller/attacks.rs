@@ -1,60 +1,174 @@
 //! Keeps *Your attacks* in step with the run, and carries out what its *Next* button has started.
 //!
-//! *Your attacks* is the sidebar's list of the faults that the user has caused, each with its
-//! result. *Next* brings the bank into the state that a suggested attack needs, and then makes the
-//! attack.
+//! [`attacks`](crate::features::attacks) explains the sequence, its plans and its sandboxes.
 
+use super::Controller;
 use super::switch::named;
-use super::{Controller, Effect};
-use crate::features::attacks::{Panel, Setting, Step};
+use crate::features::attacks::{
+    Attacker, Campaign, Ending, Extent, Kind, Offer, Panel, Plan, Sandbox, Step,
+};
 use crate::features::lesson::tour;
-use crate::features::sidebar::imported_run::{ImportedRun, Origin};
+use crate::features::sidebar::imported_run::Origin;
 use crate::features::sidebar::{Narration, Tone, announce};
+use crate::features::sidebar_content::Content;
+use crate::model::tamper::TamperCommand;
 use crate::platform::address::Display;
+use crate::runtime::session::Script;
+use raftbank_sim::sim::Action;
 use std::rc::Rc;
 
+const INTERRUPTED: &str = "you have interrupted the attack. Next begins it again";
+const GIVEN_UP: &str = "this bank takes too long, so Next goes on in an example";
+
 impl Controller {
-    /// Starts the attack that is on offer. The last one takes place in a bank of its own.
+    /// Starts the part of the sequence that is on offer, or shows its ending.
     pub(super) fn begin_next_attack(&mut self) {
         self.finish_seek();
-        self.play(true);
-        let Some(setting) = self.attack_setting() else { return };
-        let run = &mut self.session.run;
-        let Some((history, campaign)) = run.attacks.press_next(&run.branches, setting) else {
+        let is_busy = self.session.run.attacks.is_preparing() || !self.may_attack();
+        if is_busy || self.attacker() != Some(Attacker::Visitor) {
             return;
+        }
+
+        // Each part starts from the visitor's own bank, so no sandbox is used twice.
+        if self.sandbox().is_some() {
+            self.close_imported();
+            self.session.undo = None;
+        }
+        self.clear_sidebar();
+        let own = &self.session.run;
+        let history = own.branches.live().history();
+        let Some(kind) = own.attacks.sequence.next(history.tip()) else {
+            self.screen.shows_ending = true;
+            let headline = self.ending().map(|ending| ending.headline.join(" "));
+            self.screen.announcement = headline.unwrap_or_default().into();
+            return self.skip_announcements();
         };
-        let caption = Some("This bank forgets which requests it has paid.".into());
-        let imported = ImportedRun { caption, ..named(Origin::Memory, "One rule off") };
-        self.session.expect_import();
-        self.show_imported(history, imported);
-        self.session.run.attacks = campaign;
-        self.skip_announcements();
+        if let Some(sandbox) = Sandbox::needed(kind, history.tip(), &own.attacks.sequence) {
+            self.enter(sandbox);
+        }
+        self.session.run.attacks.plan = Some(Plan::new(kind, self.simulation().world()));
         self.play(true);
     }
 
-    /// Takes the step of a prepared attack that is due, and updates the score.
+    fn enter(&mut self, sandbox: Sandbox) {
+        let own = &self.session.run;
+        let campaign = own.attacks.in_sandbox(sandbox);
+        let (history, actions) = sandbox.open(own.branches.live().history());
+        self.session.expect_import();
+        self.show_imported(history, named(Origin::Memory, "An attack"));
+        let run = &mut self.session.run;
+        run.script = Script { branch: Some(run.branches.viewed().id()), ..Script::of(actions) };
+        run.attacks = campaign;
+        self.screen.announcement = sandbox.title(self.simulation().world()).into();
+        self.skip_announcements();
+    }
+
+    /// Updates the score, and takes the steps of the plan that are due.
     pub(super) fn follow_attacks(&mut self) {
-        let Some(setting) = self.attack_setting() else { return };
-        // An action would finish a seek, and land in the past.
-        let may_act = self.session.run.seeking.is_none() && !self.session.is_switching();
-        let run = &mut self.session.run;
-        let step = if may_act { run.attacks.advance(&run.branches) } else { None };
-        match step {
-            Some(Step::Act(actions)) => actions.into_iter().for_each(|action| self.act(action)),
-            Some(Step::Reload) => self.effects.push_back(Effect::Reload),
-            Some(Step::GiveUp) => {
-                self.show_notice("the bank did not get ready for that attack, so it is left out");
-            }
-            None => {}
+        let Some(attacker) = self.attacker() else { return };
+        if self.screen.state.tampering.is_none() {
+            self.session.run.attacks.plan.take_if(|plan| plan.uses_tamper_panel());
         }
+        self.update_score(attacker);
+        while self.advance_plan() {
+            self.update_score(attacker);
+            self.screen.schedule.request_full_refresh();
+        }
+    }
+
+    /// Derives the score, and reports its results to the sequence of the visitor's own bank.
+    fn update_score(&mut self, attacker: Attacker) {
         let run = &mut self.session.run;
-        run.attacks.update(&run.branches, setting);
+        run.attacks.update(&run.branches, attacker);
+        if attacker == Attacker::Unknown {
+            return;
+        }
+        let results = run.attacks.results();
+        let is_in_sandbox = run.attacks.sandbox.is_some();
+        let own = self.session.own_bank();
+        let left_at = is_in_sandbox.then(|| own.branches.live().history().tip().world().turn());
+        for (kind, row) in results {
+            if own.attacks.sequence.record(kind, row, left_at) && is_in_sandbox {
+                own.attacks.update(&own.branches, attacker);
+            }
+        }
+    }
+
+    /// Takes one step of the plan, and returns whether another may be due.
+    fn advance_plan(&mut self) -> bool {
+        if !self.may_plan_advance() {
+            return false;
+        }
+        // The plan is set aside meanwhile, so that its own actions do not interrupt it.
+        let run = &mut self.session.run;
+        let Some(mut plan) = run.attacks.plan.take() else { return false };
+        let has_result = run.attacks.results().iter().any(|(kind, _)| *kind == plan.kind);
+        let step = plan.advance(run.branches.shown(), has_result, self.platform.clock_ms());
+        let has_stepped = step.is_some();
+        match step {
+            None => {}
+            Some(Step::Act(actions)) => actions.into_iter().for_each(|action| self.act(action)),
+            Some(Step::Tamper(commands)) => {
+                commands.into_iter().for_each(|command| self.tamper(command))
+            }
+            Some(Step::Finish) => return false,
+            Some(Step::GiveUp) => {
+                self.session.own_bank().attacks.sequence.has_stalled = true;
+                self.show_notice(GIVEN_UP);
+                return false;
+            }
+        }
+        self.session.run.attacks.plan = Some(plan);
+        has_stepped
+    }
+
+    /// Whether an action would land at the end of the live branch, and in the bank that is shown.
+    fn may_attack(&self) -> bool {
+        let run = &self.session.run;
+        run.branches.is_live_now() && run.seeking.is_none() && !self.session.is_switching()
+    }
+
+    /// Whether the plan may take a step. It waits while nobody would see that, and a pause keeps a
+    /// still picture.
+    fn may_plan_advance(&self) -> bool {
+        let run = &self.session.run;
+        let Some(plan) = &run.attacks.plan else { return false };
+        let is_covered = self.navigation.tool.is_some()
+            || self.is_learning()
+            || (plan.kind == Kind::Forgery && self.screen.state.look.panel.is_some());
+        let is_held = self.waits_for_play() && plan.still_until_ms().is_some();
+        self.attacker().is_some() && self.may_attack() && !is_covered && !is_held
+    }
+
+    /// Returns the real time at which the plan's still picture ends.
+    pub(super) fn plan_deadline_ms(&self) -> Option<f64> {
+        self.session.run.attacks.plan.as_ref()?.still_until_ms().filter(|_| self.may_plan_advance())
+    }
+
+    /// Ends a plan that cannot go on after the visitor's action at the end of the live branch.
+    pub(super) fn interrupt_plan(&mut self, action: &Action) {
+        // Any action ends a script, so the sandbox will not lose its reply.
+        let run = &mut self.session.run;
+        let ends_script = run.attacks.sandbox.is_some() && !run.script.steps.is_empty();
+        if ends_script {
+            run.attacks.sandbox = Some(Sandbox::WITHOUT_ATTACK);
+        }
+        let dropped = run.attacks.plan.take_if(|plan| ends_script || !plan.tolerates(action));
+        if dropped.is_some_and(|plan| ends_script || plan.has_steps_left()) {
+            self.show_notice(INTERRUPTED);
+        }
+    }
+
+    /// Executes the visitor's own command in the Tamper panel, which takes over from any plan.
+    pub(super) fn tamper_by_hand(&mut self, command: TamperCommand) {
+        self.session.run.attacks.plan.take_if(|plan| plan.uses_tamper_panel());
+        self.tamper(command);
     }
 
     /// Returns the text for screen readers about what has happened since the last one.
     pub(super) fn news(&mut self) -> Option<String> {
         let last_seen = self.screen.announced_up_to;
-        let Some(setting) = self.attack_setting() else {
+        let Some(attacker) = self.attacker() else {
             // The tour words a step's result itself, and it must not be heard twice.
             let reader = self.session.run.script.reader.as_ref();
             return match reader.filter(|reader| tour::is_tour(reader) && reader.is_hands_on()) {
@@ -63,31 +177,63 @@ impl Controller {
             };
         };
         let run = &mut self.session.run;
-        run.attacks.announcement(&run.branches, setting, last_seen)
+        run.attacks.announcement(&run.branches, attacker, last_seen)
     }
 
-    /// Builds *Your attacks*, if the sidebar shows an alarm or the state of the bank. The latter is
-    /// the narration that has a "Why?".
-    pub(crate) fn attacks_panel(&self, narration: &Narration) -> Option<Rc<Panel>> {
-        if narration.why.is_none() && narration.tone != Tone::Alarm {
-            return None;
-        }
-        self.session.run.attacks.panel(self.branches(), self.attack_setting()?).map(Rc::new)
+    /// Builds as much of *Your attacks* as goes with the sidebar's content.
+    pub(crate) fn attacks_panel(
+        &self,
+        narration: &Narration,
+        content: Content,
+    ) -> Option<Rc<Panel>> {
+        let extent = match content {
+            Content::Narration if narration.has_tracker => Extent::List,
+            Content::Narration if narration.tone == Tone::Alarm => Extent::CountOnly,
+            Content::Tamper(_) if self.sandbox().is_some() => Extent::CountOnly,
+            Content::Inspector(_) if self.screen.has_attacked_selection => Extent::NewestRow,
+            _ => return None,
+        };
+        let attacker = self.attacker()?;
+        let panel = self.session.run.attacks.panel(attacker)?;
+        let has_next = attacker == Attacker::Visitor && extent != Extent::NewestRow;
+        Some(Rc::new(Panel { extent, next: has_next.then(|| self.offer()), ..panel }))
     }
 
-    /// Returns the kind of run that is attacked. Returns `None` in a lesson and in Compare, which
+    fn offer(&self) -> Offer {
+        let (run, own) = (&self.session.run, self.session.own_run());
+        Offer::to_return(&run.branches).unwrap_or_else(|| match &run.attacks.plan {
+            Some(plan) => Offer::during(plan, self.waits_for_play()),
+            None => Offer::of(&own.attacks.sequence, own.branches.live().history().tip()),
+        })
+    }
+
+    /// Builds the ending, while it takes the place of the bank's state in the sidebar.
+    pub(crate) fn ending(&self) -> Option<Ending> {
+        let is_shown = self.screen.shows_ending && self.branches().is_live_now();
+        is_shown.then(|| {
+            Ending::of(&self.session.run.attacks.sequence, self.session.status().is_saved())
+        })
+    }
+
+    pub(super) fn sandbox(&self) -> Option<Sandbox> {
+        self.session.run.attacks.sandbox
+    }
+
+    pub(crate) fn sandbox_title(&self) -> Option<String> {
+        Some(self.sandbox()?.title(self.simulation().world()))
+    }
+
+    /// Returns the person whose attacks are listed. Returns `None` in a lesson and in Compare, which
     /// report on their faults themselves, and in an embed, which has no room.
-    fn attack_setting(&self) -> Option<Setting> {
+    fn attacker(&self) -> Option<Attacker> {
         let run = &self.session.run;
         let is_embed = self.screen.display == Display::Embed;
         if run.script.reader.is_some() || run.compare.is_some() || is_embed {
             None
-        } else if run.imported.is_some() {
-            Some(Setting::Imported)
-        } else if self.session.saves_live_branch() {
-            Some(Setting::Saved)
+        } else if run.imported.is_some() && run.attacks.sandbox.is_none() {
+            Some(Attacker::Unknown)
         } else {
-            Some(Setting::Unsaved)
+            Some(Attacker::Visitor)
         }
     }
 }

@@ -121,9 +121,7 @@ impl Controller {
         let (run, world) = (&self.session.run, self.simulation().world());
         let is_lessons_turn =
             self.is_in_script() && (run.script.is_waiting || run.script.fast_forward_to.is_some());
-        let is_scripts_turn =
-            self.lessons.scripted_runs > 0 || self.clock.scripted_turn == Some(world.turn());
-        if self.is_in_past() || is_lessons_turn || is_scripts_turn {
+        if self.is_in_past() || is_lessons_turn || self.is_scripts_turn() {
             return None;
         }
         if run.playing && self.clock.holds.is_held_by(Owner::ReducedMotion) {
@@ -132,6 +130,16 @@ impl Controller {
         // A panel's hold ends by itself, so only a request is worth pointing out meanwhile.
         let awaited = Awaited::of(world).filter(|awaited| !run.playing || awaited.is_request());
         awaited.map(ClockNote::Waits)
+    }
+
+    /// Whether the run is paused, and the JavaScript API does not move its time either.
+    pub(super) fn waits_for_play(&self) -> bool {
+        !self.session.run.playing && !self.is_scripts_turn()
+    }
+
+    fn is_scripts_turn(&self) -> bool {
+        let turn = self.simulation().world().turn();
+        self.lessons.scripted_runs > 0 || self.clock.scripted_turn == Some(turn)
     }
 
     /// Whether the viewed branch shows its past, or a seek is on the way there.

@@ -97,6 +97,7 @@ impl Controller {
             Command::Dock(command) => self.workspace_command(command),
             Command::Strip(command) => self.strip_command(command),
             Command::HearPromise(event) => self.screen.narrator.dismiss(event),
+            Command::ShowAlarm => self.screen.narrator.bring_back(),
             Command::CheckLie(step) => self.screen.narrator.checked = step,
             Command::CloseReceipt => self.screen.narrator.receipt = None,
             Command::Dismiss(index) => self.dismiss_banner(index),
@@ -116,12 +117,12 @@ impl Controller {
             Command::Jump(event) => self.jump_to_event(event),
 
             // These change the run, or replace it.
-            Command::Act(action) => self.act(action),
+            Command::Act(action) => self.press_action(action),
             Command::NextAttack => self.begin_next_attack(),
             Command::Configure(config) => self.configure(*config),
             Command::Settings(command) => self.settings_command(command),
             Command::Rejoin(server) => self.rejoin(server),
-            Command::Tamper(command) => self.tamper(command),
+            Command::Tamper(command) => self.tamper_by_hand(command),
             Command::PlayLogs(start) => self.play_logs(*start),
             Command::Abandon => self.cancel_loading(),
             Command::Return => self.leave(was_racing),

@@ -59,7 +59,9 @@ impl Controller {
         let settings = self.session.run.compare.unwrap_or_default().settings;
         match command {
             CompareCommand::Open if self.session.run.compare.is_some() => self.show_panel(None),
-            CompareCommand::Open if self.session.run.imported.is_some() => {
+            CompareCommand::Open
+                if self.session.run.imported.is_some() && self.sandbox().is_none() =>
+            {
                 self.compare_shown_run(settings)
             }
             CompareCommand::Open | CompareCommand::Steps => {

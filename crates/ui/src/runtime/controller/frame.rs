@@ -30,6 +30,13 @@ impl Controller {
             || self.is_comparison_behind()
             || screen.needs_paint
             || screen.schedule.is_due()
+            || self.deadlines_ms().next().is_some()
+    }
+
+    /// Lists the real times at which the page changes, even if virtual time stands still.
+    fn deadlines_ms(&self) -> impl Iterator<Item = f64> {
+        let button = self.screen.spent_button.as_ref().map(|spent| spent.until_ms);
+        button.into_iter().chain(self.plan_deadline_ms())
     }
 
     /// Does the work of the frame at real time `at`, in milliseconds. Returns whether the engine is
@@ -66,6 +73,9 @@ impl Controller {
         // later frame would show that.
         let has_rushed = was_rushing && self.session.run.script.fast_forward_to.is_none();
         if (was_advancing || has_rushed) && !self.is_advancing() {
+            self.screen.schedule.request_full_refresh();
+        }
+        if self.deadlines_ms().any(|due_ms| due_ms <= self.platform.clock_ms()) {
             self.screen.schedule.request_full_refresh();
         }
         is_at_top_speed && self.is_advancing()
@@ -109,6 +119,7 @@ impl Controller {
 
     /// Brings the state that follows from the run up to date. Called before the page is built.
     pub(crate) fn process_events(&mut self) {
+        self.screen.spent_button.take_if(|spent| spent.until_ms <= self.platform.clock_ms());
         self.sync_reader_branch();
         self.follow_attacks();
         self.sync_tampering();

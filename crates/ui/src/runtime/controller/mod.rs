@@ -35,6 +35,7 @@ mod lesson_loader;
 mod navigation;
 mod platform;
 mod playback;
+mod press;
 mod reload;
 mod screen;
 mod script;
@@ -135,6 +136,8 @@ impl Controller {
         run.playing = false;
         run.seeking = None;
         run.forgery = None;
+        run.attacks.plan = None;
+        self.screen.spent_button = None;
         run.compare = None;
         run.script.fast_forward_to = None;
         self.search = None;

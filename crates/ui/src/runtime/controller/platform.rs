@@ -49,7 +49,6 @@ pub(crate) enum Effect {
     ShowDisplay,
     /// Remove the run or the lesson from the address, so that a reload does not open it again.
     ClearLink,
-    Reload,
     /// Ask the browser not to evict the saved bank when it runs short of space.
     RequestPersistence,
     /// Replay a run in slices, and show it at its end.

@@ -17,6 +17,8 @@ pub(crate) enum SavedScreen {
     Lesson(String, usize),
     /// The tour's text, the current step, and the visitor's run in it as JSON.
     Tour(String, usize, String),
+    /// The unsaved bank of an attack, which a reload throws away.
+    Sandbox,
 }
 
 impl Controller {
@@ -33,6 +35,7 @@ impl Controller {
                     None => SavedScreen::Lesson(text, step),
                 }
             }
+            (None, Some(_)) if self.sandbox().is_some() => SavedScreen::Sandbox,
             (None, Some(imported)) if imported.origin == Origin::Lab => {
                 SavedScreen::LabRun(self.run_for_export().to_json())
             }
@@ -51,6 +54,10 @@ impl Controller {
     pub(crate) fn attacks_note(&self) -> Option<String> {
         let own = self.session.own_run();
         own.attacks.note(own.branches.live().history().tip()).filter(|_| self.session.can_save())
+    }
+
+    pub(crate) fn report_lost_sandbox(&mut self) {
+        self.show_notice("the unsaved bank is gone, and you are back at your own bank");
     }
 
     /// Continues the list of attacks from before the reload. The own bank must be shown.

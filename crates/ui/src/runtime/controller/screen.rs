@@ -1,6 +1,7 @@
 //! The state of the page that is not part of the session (the open runs and their storage), and the
 //! commands that change it: the selection, notices, banners and the display mode.
 
+use super::press::SpentButton;
 use super::{Controller, Effect};
 use crate::features::chain_strip::Strip;
 use crate::features::diagram::menu::ServerMenu;
@@ -43,6 +44,11 @@ pub(crate) struct Screen {
     pub(super) settings: Draft,
     /// The open menu of a server, as it was when it was opened.
     pub(super) server_menu: Option<ServerMenu>,
+    /// Whether the sidebar has the ending of *Your attacks*.
+    pub(super) shows_ending: bool,
+    /// Whether the selected server has been attacked since it was selected.
+    pub(super) has_attacked_selection: bool,
+    pub(super) spent_button: Option<SpentButton>,
     pub(crate) is_printing: bool,
     /// Whether the diagram must be painted in the next frame, once Yew has rendered the page.
     pub(crate) needs_paint: bool,
@@ -66,6 +72,8 @@ impl Screen {
         let rescue = self.narrator.rescue.take();
         self.narrator = Narrator::default();
         self.narrator.rescue = rescue;
+        self.shows_ending = false;
+        self.spent_button = None;
         self.follower = Follower::default();
         self.server_menu = None;
         self.announced_up_to = EventId(0);
@@ -76,6 +84,8 @@ impl Controller {
     /// Sets the page-wide selection, and closes whatever would hide the inspector.
     pub(super) fn select(&mut self, selection: Option<Selection>) {
         self.end_tampering();
+        self.screen.shows_ending = false;
+        self.screen.has_attacked_selection = false;
 
         // Bring a block into view wherever blocks are shown.
         if let Some(Selection::Block(_, index)) = selection {

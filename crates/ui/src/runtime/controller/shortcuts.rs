@@ -115,7 +115,9 @@ impl Controller {
             () if view_state.paying.is_some() => Command::Pay(None),
             () if view_state.panel.is_some() => Command::Show(None),
             () if self.screen.state.why.is_some() => Command::Why(None),
-            () if view_state.selection.is_some() => Command::Select(None),
+            () if view_state.selection.is_some() || self.screen.shows_ending => {
+                Command::Select(None)
+            }
             () if self.screen.state.is_explaining => Command::Explain(false),
             () if self.screen.display == Display::Lecture => Command::Display(Display::Page),
             () if view_state.workspace => Command::Work(false),

@@ -51,8 +51,10 @@ impl Controller {
         };
         self.screen.narrator.is_read_only = !self.session.can_save();
         self.screen.narrator.earlier_breaches.clone_from(&self.session.run.earlier_breaches);
+        self.screen.narrator.is_in_sandbox = self.sandbox().is_some();
         self.screen.narrator.is_explaining = self.screen.state.is_explaining;
         let mut narration = self.screen.narrator.narration(&input);
+        self.keep_spent_button(&mut narration);
         // The diagram keeps its layout while an alarm, a banner or loading replaces a lesson's text.
         narration.is_about_raft = input.lesson.is_some_and(|lesson| lesson.is_about_raft())
             || input.guest.is_some_and(|imported| imported.origin == Origin::Lab);

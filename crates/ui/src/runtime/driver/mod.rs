@@ -222,7 +222,6 @@ impl Driver {
                 Effect::ScrollToCluster => browser::scroll_into_view("cluster"),
                 Effect::ShowDisplay => self.show_display(),
                 Effect::ClearLink => self.clear_link(),
-                Effect::Reload => browser::reload(),
                 Effect::RequestPersistence => storage::request_persistence(),
                 Effect::Replay(load) => {
                     let runtime = runtime.clone();

@@ -79,7 +79,7 @@ impl Driver {
     }
 
     /// Writes the address of the user's own bank.
-    fn reset_address(&self) {
+    pub(super) fn reset_address(&self) {
         let display = self.controller.screen.display;
         browser::set_address(&address::write(&browser::address(), None, display));
     }

@@ -113,6 +113,13 @@ pub(crate) fn restore(runtime: &Runtime) {
             let settings = options.map(|options| options.settings);
             open_run::open_compared(runtime, &run, Origin::File, settings);
         }
+        SavedScreen::Sandbox => {
+            runtime.with(|driver| {
+                driver.reset_address();
+                driver.controller.report_lost_sandbox();
+                driver.refresh();
+            });
+        }
         SavedScreen::LabRun(run) => {
             open_run::open_run(runtime, &run, OpenMode::Import(Origin::Lab), |_| {});
         }

@@ -19,6 +19,7 @@ use crate::features::settings::{SettingsSummary, SettingsView};
 use crate::features::share::print::Printout;
 use crate::features::share::{self, Share, window_title};
 use crate::features::sidebar::Narration;
+use crate::features::sidebar_content::Content;
 use crate::features::tamper::TamperPanel;
 use crate::features::timeline::TimelineBar;
 use crate::features::timeline::awaited::ClockNote;
@@ -81,6 +82,9 @@ pub(crate) struct PageModel {
     pub tracker: Rc<Tracker>,
     /// *Your attacks*, while the sidebar shows it.
     pub(crate) attacks: Option<Rc<attacks::Panel>>,
+    pub(crate) ending: Option<Rc<attacks::Ending>>,
+    /// The title of the unsaved bank in which an attack is shown.
+    pub(crate) sandbox: Option<Rc<str>>,
     /// A search for a failure, while the sidebar shows it.
     pub search: Option<Rc<search::View>>,
     /// The moment that is shown.
@@ -219,12 +223,15 @@ impl Driver {
         let print = || Rc::new(controller.printout(&narration, inspector.as_deref(), has_answers));
         let printout = controller.screen.is_printing.then(print);
         let undo_message = controller.session.undo_message();
+        let tamper = controller.tamper_panel().map(Rc::new);
+        let content = Content::of(&narration, inspector.as_ref(), tamper.as_deref());
+        let attacks = controller.attacks_panel(&narration, content);
         PageModel {
             inspector,
             views,
             controls,
             strip: controller.screen.drawn.strip.clone(),
-            tamper: controller.tamper_panel().map(Rc::new),
+            tamper,
             timeline: Rc::new(controller.timeline()),
             comparison: Comparison::of(controller.branches()).map(Rc::new),
             compare: controller.compare_view().map(Rc::new),
@@ -243,7 +250,9 @@ impl Driver {
             printout,
             servers: controller.simulation().world().nodes().count(),
             tracker: controller.screen.follower.tracker(&controller.session.run.branches),
-            attacks: controller.attacks_panel(&narration),
+            attacks,
+            ending: controller.ending().filter(|_| narration.has_tracker).map(Rc::new),
+            sandbox: controller.sandbox_title().map(Into::into),
             narration,
             search: controller.search_view(),
             time: controller.simulation().world().now(),

@@ -3,8 +3,9 @@
 
 use super::open_run::in_slices;
 use super::{Driver, Runtime};
-use crate::features::search::{Message, Retry, Status};
+use crate::features::search::{Message, Status, retry};
 use crate::model::command::SearchTab;
+use crate::model::rerun::Rerun;
 use crate::platform::browser;
 use crate::platform::worker::Worker;
 use crate::runtime::session::SessionError;
@@ -79,18 +80,18 @@ impl Driver {
 }
 
 /// The run that failed, and its retry with all rules on.
-type Replays = Result<(History, Option<Retry>), SessionError>;
+type Replays = Result<(History, Option<Rerun>), SessionError>;
 
 /// Replays the run that was found, and then its retry. It advances by one turn (a step or an
 /// action) at a time, since a turn that signs messages may take a millisecond.
 async fn replay(run: &str, is_wanted: &dyn Fn() -> bool) -> Replays {
     let run = Run::from_json(run)?;
-    let mut retry = Retry::of(&run);
+    let mut retry = retry(&run);
     let mut found = History::replay(run)?;
     let mut is_found = false;
     let advance = || {
         is_found = is_found || found.advance(1)?;
-        let has_ended = is_found && retry.as_mut().is_none_or(Retry::advance);
+        let has_ended = is_found && retry.as_mut().is_none_or(Rerun::advance);
         Ok((!has_ended).then_some(0.0))
     };
     in_slices(advance, |_| is_wanted()).await?;

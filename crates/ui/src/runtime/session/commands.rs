@@ -8,6 +8,7 @@ use super::switch::{Change, Target};
 use super::{Load, LoadTicket, OpenMode, OpenRun, Session, SessionError, Undo, bank, bank_file};
 use crate::features::compare::CompareOptions;
 use crate::features::sidebar::banner::Banner;
+use crate::features::sidebar::imported_run::ImportedRun;
 use crate::model::command::{BankId, BanksCommand, Command, Travel};
 use crate::model::queries::running;
 use crate::model::selection::Panel;
@@ -41,7 +42,8 @@ impl Session {
             }
             Command::Rules(rules) => return self.switch_rules(*rules),
             Command::Undo => self.undo()?,
-            // An imported run can become one of the user's banks, but a lesson cannot.
+            // An imported run can become one of the user's banks, but a lesson or a sandbox cannot.
+            Command::Adopt if self.run.attacks.sandbox.is_some() => {}
             Command::Adopt if !self.can_save() => return Err(SessionError::NoAccess),
             Command::Adopt if self.own.is_some() && self.run.script.reader.is_none() => {
                 self.begin_switch(Target::Imported, Change::Kept);
@@ -138,7 +140,7 @@ impl Session {
             }
             OpenMode::Successor => self.continue_with(run, Change::Loaded),
             OpenMode::WithOtherRules => {
-                run.playing = self.run.playing;
+                run.playing = self.run.playing || !run.script.steps.is_empty();
                 self.continue_with(run, Change::Replayed)
             }
         })
@@ -158,7 +160,17 @@ impl Session {
         if self.own.is_none() {
             return Some(self.begin_switch(Target::Run(Box::new(run)), change));
         }
-        run.imported = self.run.imported.clone();
+        // The caption, the warning and the cover were about the old run.
+        let imported = self.run.imported.clone();
+        run.imported = imported.map(|old| ImportedRun {
+            caption: None,
+            warning: None,
+            cover_until: None,
+            ..old
+        });
+        let count = |run: &OpenRun| run.live_world().actions().len() + run.script.steps.len();
+        let has_same_actions = change == Change::Replayed && count(&run) == count(&self.run);
+        run.attacks = self.run.attacks.for_successor(run.live_world(), has_same_actions);
         run.compare = self.run.compare.map(|options| CompareOptions::new(options.settings, None));
         self.undo = Some(Undo::Replaced(self.show_successor(run)));
         None
@@ -180,7 +192,8 @@ impl Session {
             self.outputs.push(Output::Refused);
             return Ok(None);
         }
-        Ok(Some(self.load(Run { config, ..run }, OpenMode::WithOtherRules)?))
+        let ticket = self.begin_load();
+        Ok(Some(Load::with_rules(self.run.branches.viewed().history().tip(), rules, ticket)?))
     }
 
     /// Shows a branch alone, and makes it the live one. A branch of the user's own bank becomes a

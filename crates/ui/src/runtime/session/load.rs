@@ -7,10 +7,14 @@
 use super::{Arrival, LoadTicket, OpenRun, Script};
 use crate::features::sidebar::imported_run::{ImportedRun, Origin, warning};
 use crate::features::timeline::Speed;
+use crate::model::queries::faults;
+use crate::model::rerun::Rerun;
 use raftbank_bank::base::verdict::Verdict;
+use raftbank_bank::base::{Rules, Time};
 use raftbank_sim::sim::history::{History, HistoryReplay};
-use raftbank_sim::sim::run::Finding;
-use raftbank_sim::sim::{Replay, Run, RunError, Stamped};
+use raftbank_sim::sim::run::{Finding, Stamp};
+use raftbank_sim::sim::{ActionKind, Replay, Run, RunError, Simulation, Stamped};
+use raftbank_text::count;
 
 /// The number of turns (simulation steps and actions) in one call of [`Load::advance`].
 const TURNS_PER_SLICE: u64 = 500;
@@ -22,8 +26,7 @@ pub(crate) enum OpenMode {
     Successor,
     /// The run is shown from memory, while the user's own bank is suspended.
     Import(Origin),
-    /// The run is the one that is shown, under other rules. Its actions are applied at the same
-    /// times, where they are still possible.
+    /// The run is the one that is shown, under other rules. A [`Rerun`] repeats its actions.
     WithOtherRules,
 }
 
@@ -42,6 +45,8 @@ pub(crate) struct Load {
 }
 
 enum Phase {
+    /// Repeating the run under other rules. It is to be watched from the action at this position.
+    Repeating { rerun: Box<Rerun>, watched_from: Option<usize> },
     /// Replaying the whole run, to compare it with its seal.
     Checking { replay: Box<Replay>, is_exact: bool },
     /// Replaying up to the moment at which the run opens. `rest` has the actions after it.
@@ -52,11 +57,32 @@ enum Phase {
 
 impl Load {
     pub(super) fn new(run: Run, mode: OpenMode, ticket: LoadTicket) -> Result<Self, RunError> {
-        let is_exact = mode != OpenMode::WithOtherRules;
-        let replay = if is_exact { run.clone().open()? } else { run.clone().replay()?.by_times() };
-        let phase = Phase::Checking { replay: Box::new(replay), is_exact };
-        let pending_actions = Vec::new();
-        Ok(Self { ticket, mode, run, phase, pending_actions, warning: None, note: None })
+        let phase = Phase::Checking { replay: Box::new(run.clone().open()?), is_exact: true };
+        Ok(Self::in_phase(phase, run, mode, ticket))
+    }
+
+    /// Starts to repeat a run under other rules. If they add a rule to a run that has failed, it
+    /// opens before the cause, so that the visitor sees the rule at work.
+    pub(super) fn with_rules(
+        end: &Simulation,
+        rules: Rules,
+        ticket: LoadTicket,
+    ) -> Result<Self, RunError> {
+        let run = end.to_run();
+        let adds_rule = run.config.rules.off().any(|rule| rules.is_on(rule));
+        let failed_at = end.checkers().violations().map(|found| found.at).min();
+        let watched_from = failed_at.filter(|_| adds_rule).and_then(|at| lead_up(end, at));
+        let rerun = Box::new(Rerun::new(&run, rules, run.until)?);
+        Ok(Self::in_phase(
+            Phase::Repeating { rerun, watched_from },
+            run,
+            OpenMode::WithOtherRules,
+            ticket,
+        ))
+    }
+
+    fn in_phase(phase: Phase, run: Run, mode: OpenMode, ticket: LoadTicket) -> Self {
+        Self { ticket, mode, run, phase, pending_actions: Vec::new(), warning: None, note: None }
     }
 
     pub(crate) fn ticket(&self) -> LoadTicket {
@@ -66,6 +92,12 @@ impl Load {
     /// Replays one slice. Returns the fraction that is done, or `None` once the run can be shown.
     pub(crate) fn advance(&mut self) -> Result<Option<f64>, RunError> {
         match &mut self.phase {
+            Phase::Repeating { rerun, .. } => {
+                if !rerun.advance() {
+                    return Ok(Some(rerun.progress()));
+                }
+                self.end_repetition()?;
+            }
             Phase::Checking { replay, is_exact } => match replay.advance(TURNS_PER_SLICE) {
                 Ok(false) => return Ok(Some(replay.progress())),
                 Ok(true) => self.end_check()?,
@@ -96,15 +128,27 @@ impl Load {
         Ok(Some(1.0))
     }
 
+    /// Notes what could not be repeated, and starts the next phase.
+    fn end_repetition(&mut self) -> Result<(), RunError> {
+        let Phase::Repeating { rerun, watched_from } = &self.phase else { return Ok(()) };
+        self.warning = (rerun.skipped() > 0).then(|| {
+            format!(
+                "This is not the same run: {} could not be repeated under these rules.",
+                count(rerun.skipped(), "action")
+            )
+        });
+        let whole = rerun.history.tip().to_run();
+        let repeated_before = |position| rerun.results.iter().take(position).flatten().count();
+        let first = watched_from.and_then(|position| whole.actions.get(repeated_before(position)));
+        let opens_at = first.map(|first| Stamp { at: first.at, after_steps: first.after_steps });
+        self.phase = Phase::opening(whole, opens_at)?;
+        Ok(())
+    }
+
     /// Notes how the finished replay compares with the original, and starts the next phase.
     fn end_check(&mut self) -> Result<(), RunError> {
         let Phase::Checking { replay, .. } = &self.phase else { return Ok(()) };
         let whole = replay.simulation().to_run();
-        // A run under other rules is meant to differ.
-        if self.mode == OpenMode::WithOtherRules {
-            self.phase = Phase::recording(whole)?;
-            return Ok(());
-        }
         // A broken seal gets a warning. A run of an older engine gets a note if it still replays
         // the same, and a warning if it does not.
         let finding = replay.finding();
@@ -117,14 +161,7 @@ impl Load {
 
         // The moment at which the run opens means something only in the original run.
         let opens_at = if matches_original { self.run.look.from } else { None };
-        self.phase = match opens_at {
-            Some(from) => {
-                let (before, rest) = whole.clone().split_at(from);
-                let replay = Box::new(before.replay()?);
-                Phase::Rewinding { replay, rest, whole: Box::new(whole) }
-            }
-            None => Phase::recording(whole)?,
-        };
+        self.phase = Phase::opening(whole, opens_at)?;
         Ok(())
     }
 
@@ -136,9 +173,6 @@ impl Load {
         let turn = history.tip().world().turn();
         let mut run = OpenRun { speed, ..OpenRun::new(history) };
         run.entry.is_used = !self.run.actions.is_empty() || !self.run.disks.is_empty();
-        if self.mode == OpenMode::WithOtherRules {
-            return Some(run);
-        }
 
         // The actions after the opening moment are applied during playback.
         let view = self.run.look;
@@ -163,7 +197,8 @@ impl Load {
                     cover_until: is_shared.then_some(turn),
                 });
             }
-            _ => {
+            OpenMode::WithOtherRules => run.arrival.notice = self.warning,
+            OpenMode::Successor => {
                 run.entry.name = self.run.name.unwrap_or_default();
                 run.arrival.notice = self.warning.or(run.arrival.notice);
             }
@@ -172,7 +207,26 @@ impl Load {
     }
 }
 
+/// Returns the position of the action from which a failure can be followed: the last request before
+/// the last fault that precedes it, or else the first action.
+fn lead_up(end: &Simulation, failed_at: Time) -> Option<usize> {
+    let actions = end.world().actions();
+    let before = &actions[..actions.partition_point(|stamped| stamped.at <= failed_at)];
+    let faults = faults::list(before, end.checkers().committed());
+    let mut earlier = before[..faults.last().map_or(before.len(), |fault| fault.start)].iter();
+    let request =
+        earlier.rposition(|stamped| matches!(stamped.action.kind(), ActionKind::Submit { .. }));
+    (!before.is_empty()).then_some(request.unwrap_or(0))
+}
+
 impl Phase {
+    /// Returns the phase that opens a run at a moment, or else at its end.
+    fn opening(whole: Run, opens_at: Option<Stamp>) -> Result<Self, RunError> {
+        let Some(from) = opens_at else { return Self::recording(whole) };
+        let (before, rest) = whole.clone().split_at(from);
+        Ok(Self::Rewinding { replay: Box::new(before.replay()?), rest, whole: Box::new(whole) })
+    }
+
     fn recording(run: Run) -> Result<Self, RunError> {
         Ok(Self::Recording(Box::new(History::replay(run)?)))
     }

@@ -204,6 +204,7 @@ impl Session {
                 SaveStatus::Storage(reason.clone())
             }
             (_, None) if !self.saver.is_saved() => SaveStatus::Embed,
+            (Some(_), _) if self.run.attacks.sandbox.is_some() => SaveStatus::Sandbox,
             (Some(_), _) => SaveStatus::Imported,
             _ if branches.viewed().id() != branches.live().id() => {
                 SaveStatus::Branch(branches.viewed().id())
@@ -316,7 +317,7 @@ impl Session {
         self.own.as_deref().unwrap_or(&self.run)
     }
 
-    fn own_bank(&mut self) -> &mut OpenRun {
+    pub(super) fn own_bank(&mut self) -> &mut OpenRun {
         self.own.as_deref_mut().unwrap_or(&mut self.run)
     }
 

@@ -53,8 +53,8 @@ impl Session {
                 let is_listed = self.left_id(left).is_some_and(|id| self.archive.get(id).is_some());
                 let what = match change {
                     Change::Started => "A new bank has started.",
-                    Change::Replayed => "A new bank has replayed the run under these rules.",
                     Change::Rebuilt => "Every server has restarted with the same chain.",
+                    Change::Replayed => "A new bank repeats the run under these rules.",
                     Change::Loaded => "The run is open as a new bank.",
                     Change::Opened | Change::Returned => "Another bank is open.",
                     Change::Kept if self.can_save() => "This is your bank now.",

@@ -5,6 +5,7 @@ use crate::features::chain_strip::hash::ShortHash;
 use crate::model::command::Command;
 use crate::model::queries::term_tint;
 use crate::model::tamper::TamperCommand;
+use crate::platform::browser;
 use crate::widgets::Glyph;
 use crate::widgets::press::{on, value_of};
 use raftbank_text::{count, thousands};
@@ -142,12 +143,15 @@ struct FieldProps {
     send: Callback<Command>,
 }
 
-/// The field for an amount. It takes the focus, so that typing replaces the amount at once.
+/// The field for an amount. It takes the focus, so that typing replaces the amount at once,
+/// unless *Next* is about to type it.
 #[component]
 fn AmountField(props: &FieldProps) -> Html {
     let field = use_node_ref();
     use_effect_with(field.clone(), |field| {
-        if let Some(field) = field.cast::<HtmlInputElement>() {
+        if let Some(field) = field.cast::<HtmlInputElement>()
+            && !browser::element_exists(".next-attack [aria-disabled]")
+        {
             let _ = field.focus();
             field.select();
         }

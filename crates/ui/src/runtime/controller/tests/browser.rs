@@ -26,7 +26,7 @@ pub(crate) struct Browser {
     pub size: ScreenSize,
     /// The real time that passes with each look at the clock. At 0, no work budget ever runs out.
     pub tick_ms: f64,
-    pub now_ms: Cell<f64>,
+    pub now_ms: Rc<Cell<f64>>,
 }
 
 impl Browser {
@@ -65,7 +65,7 @@ impl Controller {
     }
 
     /// Does the part of drawing the page that changes the controller.
-    fn refresh(&mut self) {
+    pub(super) fn refresh(&mut self) {
         self.screen.schedule.record_full_refresh();
         self.process_events();
     }

@@ -1,5 +1,6 @@
 //! Tests of the controller, through the commands that the page sends, on a fake browser.
 
+mod attacks;
 mod browser;
 mod challenges;
 mod compare;
@@ -8,6 +9,7 @@ mod lessons;
 mod playback;
 mod settings;
 mod slides;
+mod tab;
 mod time_travel;
 mod tour;
 mod view;

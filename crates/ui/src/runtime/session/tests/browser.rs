@@ -63,6 +63,10 @@ impl Site {
         Self::new(bank::image(small_bank(1).tip().world()))
     }
 
+    pub(crate) fn with_bank_of(config: Config, seed: u64) -> Self {
+        Self::new(bank::image(bank::create(config, seed, Identity(seed)).unwrap().tip().world()))
+    }
+
     /// Loads the page, and answers its first requests.
     pub(crate) fn open(&self) -> Session {
         let mut session = self.open_with(Access::Write(Storage::new(self.clone())));

@@ -1,18 +1,17 @@
-//! The power cut, which is a reload of the page.
+//! A reload of the page, which counts as a power cut.
 //!
 //! The bank restarts from its disks as a new run, which has neither the old actions nor the clients'
 //! answers. So a note carries the score across, with the balances that the bank must recover.
 
-use super::result::standstill;
+use super::Sequence;
+use super::result::{recovered, standstill};
 use super::score::{Outcome, Row, Score};
 use crate::features::sidebar::Headline;
 use crate::text::prose::block;
-use raftbank_bank::bank;
 use raftbank_bank::base::{Identity, Index};
-use raftbank_sim::check::{Balances, Committed};
+use raftbank_sim::check::Balances;
 use raftbank_sim::sim::history::Branches;
 use raftbank_sim::sim::{Simulation, World};
-use raftbank_text::{count, plural, thousands};
 use serde::{Deserialize, Serialize};
 
 /// The id of the power cut's row: other rows have the turn of their attack (its position among the
@@ -26,6 +25,8 @@ pub(crate) struct Note {
     bank: Option<Identity>,
     pub score: Score,
     pub before: Before,
+    #[serde(default)]
+    pub sequence: Sequence,
 }
 
 /// The last committed block before the power cut, and the balances after it.
@@ -36,16 +37,21 @@ pub(crate) struct Before {
 }
 
 impl Note {
-    pub(crate) fn write(score: Score, simulation: &Simulation) -> String {
+    pub(crate) fn write(score: Score, sequence: Sequence, simulation: &Simulation) -> String {
         let committed = simulation.checkers().committed();
         let before = Before { height: committed.height(), balances: amounts(committed.balances()) };
         let bank = simulation.world().config().rules.identity;
-        serde_json::to_string(&Self { bank, score, before }).unwrap_or_default()
+        serde_json::to_string(&Self { bank, score, before, sequence }).unwrap_or_default()
     }
 
     /// Returns `None` unless the text is a note about this bank.
     pub(crate) fn read(text: &str, world: &World) -> Option<Self> {
-        let note: Self = serde_json::from_str(text).ok()?;
+        let mut note: Self = serde_json::from_str(text).ok()?;
+        // Release 0.5.0 kept its progress in the score.
+        let fields: serde_json::Value = serde_json::from_str(text).ok()?;
+        if let Some(tried) = fields["score"]["tried"].as_u64() {
+            note.sequence = Sequence::from_release(tried, &note.score.rows);
+        }
         (note.bank == world.config().rules.identity).then_some(note)
     }
 }
@@ -67,7 +73,7 @@ impl Before {
         // The balances at that height are unknown until the restarted bank has committed that far.
         let (outcome, result) = match committed.balances_at(height).map(amounts) {
             Some(balances) if balances == self.balances => {
-                (Outcome::Survived, recovered(committed, height, &balances))
+                (Outcome::Survived, recovered(committed, height))
             }
             Some(_) => {
                 let last = block(self.height);
@@ -78,34 +84,9 @@ impl Before {
                 (Outcome::Open, standstill(world, &Headline::of(world)).unwrap_or_else(waiting))
             }
         };
-        let description = "You cut the power to the whole bank.".to_owned();
-        Row { id: Some(ROW_ID), description, result, outcome }
+        let description = "You cut the power with a reload.".to_owned();
+        Row { id: Some(ROW_ID), completes: None, description, result, outcome }
     }
-}
-
-/// Whether a power cut has anything to lose, as far as the invariant checkers' copy of the
-/// committed chain shows. Payments may hide under a snapshot, so that counts as yes.
-pub(crate) fn has_payments(simulation: &Simulation) -> bool {
-    let committed = simulation.checkers().committed();
-    payments(committed, committed.height()) != Some(0)
-}
-
-/// Counts the payments that moved money up to a block. Returns `None` if a snapshot hides some.
-fn payments(committed: &Committed, height: Index) -> Option<usize> {
-    let applied = |index| {
-        let receipts = committed.block(Index(index))?.receipts();
-        Some(receipts.filter(|(_, outcome)| *outcome == bank::Outcome::Applied).count())
-    };
-    (0..=height.0).map(applied).sum()
-}
-
-fn recovered(committed: &Committed, height: Index, balances: &[u64]) -> String {
-    let what = match payments(committed, height) {
-        Some(0) | None => "Every balance was".to_owned(),
-        Some(paid) => format!("{} {}", count(paid, "payment"), plural(paid, "was", "were")),
-    };
-    let total = balances.iter().copied().fold(0, u64::saturating_add);
-    format!("{what} recovered. The total is still {}.", thousands(total))
 }
 
 fn amounts(balances: &Balances) -> Vec<u64> {

@@ -1,0 +1,123 @@
+//! Chooses the bank in which an attack of the sequence takes place.
+
+use super::{Kind, Sequence, lost_reply};
+use crate::features::sidebar::rules;
+use crate::model::queries::actions::pay;
+use crate::model::queries::repair::needs_repair;
+use crate::model::queries::{lies, members};
+use raftbank_bank::base::{Rule, Rules, Span, Time};
+use raftbank_sim::sim::history::History;
+use raftbank_sim::sim::{Chaos, Config, Disks, Simulation, Stamped, World};
+
+const EXAMPLE_SEED: u64 = 42;
+
+/// An unsaved bank for one attack: a copy of the visitor's bank, or an example.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Sandbox {
+    /// The attack that it was opened for.
+    kind: Option<Kind>,
+    source: Source,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Source {
+    /// The visitor's bank, which had so many actions.
+    Copy {
+        actions: usize,
+    },
+    Example,
+    /// An example that stands in for the visitor's bank, for this reason.
+    Substitute(&'static str),
+}
+
+impl Sandbox {
+    /// A sandbox that the visitor has led away from its attack.
+    pub(crate) const WITHOUT_ATTACK: Self = Self { kind: None, source: Source::Example };
+
+    /// Returns the sandbox that a part of the sequence needs, or `None` if the visitor's `own` bank
+    /// can take it without risk.
+    pub(crate) fn needed(kind: Kind, own: &Simulation, sequence: &Sequence) -> Option<Self> {
+        let source = match (kind, obstacle(kind, own, sequence)) {
+            (Kind::Payment, _) | (Kind::Crash | Kind::Partition | Kind::PowerCut, None) => {
+                return None;
+            }
+            (Kind::RuleOff | Kind::RuleOn, _) => Source::Example,
+            (_, Some(reason)) => Source::Substitute(reason),
+            (Kind::Forgery | Kind::Lie, None) => {
+                Source::Copy { actions: own.world().actions().len() }
+            }
+        };
+        Some(Self { kind: Some(kind), source })
+    }
+
+    /// Builds the bank, and returns it with the actions that it plays by itself.
+    pub(crate) fn open(self, own: &History) -> (History, Vec<Stamped>) {
+        let history = match (self.source, self.kind) {
+            (Source::Copy { .. }, _) => own.clone(),
+            (_, Some(Kind::RuleOff)) => example(Rules::ALL_ON.without(Rule::ExactlyOnce)),
+            (_, Some(Kind::RuleOn)) => example(Rules::ALL_ON),
+            _ => example(Rules::ALL_ON.with(Rule::Signatures)),
+        };
+        let script =
+            if self.loses_reply() { lost_reply::script(history.tip()) } else { Vec::new() };
+        (history, script)
+    }
+
+    /// Says which bank this is. The rules are read from the world, because the visitor can switch
+    /// them.
+    pub(crate) fn title(self, world: &World) -> String {
+        let remembers = world.config().rules.is_on(Rule::ExactlyOnce);
+        match self.source {
+            _ if !remembers => "An unsaved bank that forgets which requests it has paid".to_owned(),
+            _ if self.loses_reply() => {
+                "An unsaved bank that remembers which requests it has paid".to_owned()
+            }
+            Source::Copy { .. } => "An unsaved copy of your bank".to_owned(),
+            Source::Example => "An unsaved bank".to_owned(),
+            Source::Substitute(reason) => format!("An unsaved example, because your bank {reason}"),
+        }
+    }
+
+    /// Whether its first fault is the loss of a reply.
+    pub(super) fn loses_reply(self) -> bool {
+        matches!(self.kind, Some(Kind::RuleOff | Kind::RuleOn))
+    }
+
+    pub(super) fn is_for(self, kind: Kind) -> bool {
+        self.kind == Some(kind) || matches!(kind, Kind::RuleOff | Kind::RuleOn)
+    }
+
+    /// Returns the number of actions that it has taken over from the visitor's bank.
+    pub(super) fn inherited_actions(self) -> usize {
+        if let Source::Copy { actions } = self.source { actions } else { 0 }
+    }
+}
+
+/// Says why the visitor's bank cannot show an attack, or would be at risk in it.
+fn obstacle(kind: Kind, own: &Simulation, sequence: &Sequence) -> Option<&'static str> {
+    let world = own.world();
+    let has_liar =
+        world.nodes().any(|(_, node)| !node.tricks().is_empty()) || !lies::liars(own).is_empty();
+    let obstacles = [
+        (members(world).voters().len() < 3, "has fewer than three voters"),
+        (pay(world).is_none(), "has only one client"),
+        (!rules::are_safe(world.config().rules), "lacks a rule"),
+        (has_liar, "has a liar"),
+        (!own.checkers().is_clean(), "has violated an invariant"),
+        (world.nodes().any(|(id, _)| needs_repair(world, id)), "has a damaged disk"),
+        (world.load().is_on(), "has automatic payments"),
+        (world.chaos() != Chaos::Off, "has random faults"),
+        (kind == Kind::Lie && world.setup().keys.is_none(), "signs nothing"),
+        (sequence.has_stalled, "took too long"),
+    ];
+    obstacles.into_iter().find_map(|(applies, reason)| applies.then_some(reason))
+}
+
+/// Starts a bank with the default settings, and gives it a second to elect a leader.
+fn example(rules: Rules) -> History {
+    let simulation =
+        Simulation::new(Config { rules, ..Config::default() }, EXAMPLE_SEED, Disks::default());
+    let mut history = History::new(simulation.expect("the default settings are valid"));
+    history.run_until(Time::ZERO + Span::secs(1));
+    history
+}

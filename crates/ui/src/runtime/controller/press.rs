@@ -1,0 +1,71 @@
+//! The page's response to a pressed action: its result gets the sidebar, and a second press does not
+//! undo it.
+
+use super::Controller;
+use crate::features::sidebar::{Actions, Narration, Slot};
+use crate::model::command::Command;
+use crate::model::selection::{Panel, Selection};
+use raftbank_sim::sim::{Action, ActionKind};
+
+/// The real time within which two presses count as one double press, in milliseconds.
+const DOUBLE_PRESS_MS: f64 = 500.0;
+
+/// The button that has just partitioned or healed. It stays, disabled, before its opposite appears.
+pub(super) struct SpentButton {
+    slot: Slot,
+    pub until_ms: f64,
+}
+
+impl Controller {
+    /// Applies an action that the visitor has pressed, and brings its result into view.
+    pub(super) fn press_action(&mut self, action: Action) {
+        self.finish_seek();
+        let [.., slot] = Actions::of(self.simulation().world(), self.simulation().trace()).slots;
+        let is_in_slot = slot.command == Some(Command::Act(action.clone()));
+        if self.lesson_reader().is_none() && self.simulation().world().check(&action).is_ok() {
+            self.make_room_for(action.kind());
+        }
+        self.act(action);
+        if is_in_slot {
+            let until_ms = self.platform.clock_ms() + DOUBLE_PRESS_MS;
+            self.screen.spent_button =
+                Some(SpentButton { slot: Slot { command: None, ..slot }, until_ms });
+        }
+    }
+
+    /// Closes what would hide an action's result. An inspector of the action's own subject shows
+    /// that result, and stays. So does everything for the actions that only it or a panel offers.
+    fn make_room_for(&mut self, action: ActionKind) {
+        use ActionKind::{Crash, Heal, Isolate, Partition, Restart, Submit};
+        let selection = self.screen.state.look.selection;
+        let is_inspected = match action {
+            Crash { server } | Restart { server } | Isolate { server } => {
+                selection == Some(Selection::Server(server))
+            }
+            Submit { client, .. } => selection == Some(Selection::Client(client)),
+            Partition { .. } | Heal => false,
+            _ => return,
+        };
+        self.clear_sidebar();
+        if is_inspected {
+            self.screen.state.look.selection = selection;
+            self.screen.has_attacked_selection = matches!(action, Crash { .. } | Isolate { .. });
+        }
+    }
+
+    /// Gives the sidebar back to the state of the bank. The list of keys stays while they are tried.
+    pub(super) fn clear_sidebar(&mut self) {
+        let keys = self.screen.state.look.panel.filter(|panel| *panel == Panel::Keys);
+        self.select(None);
+        self.screen.state.look.panel = keys;
+        self.screen.narrator.put_aside(self.session.run.branches.shown().trace().last_id());
+    }
+
+    pub(super) fn keep_spent_button(&self, narration: &mut Narration) {
+        if let Some(spent) = &self.screen.spent_button
+            && let Some(Actions { slots: [.., slot] }) = &mut narration.actions
+        {
+            slot.clone_from(&spent.slot);
+        }
+    }
+}

@@ -1,0 +1,165 @@
+//! Tests of the sequence that *Next* leads through, and of who has the sidebar.
+
+use super::browser::act;
+use super::tab::{Tab, signed};
+use crate::model::command::Command;
+use crate::model::queries::running;
+use crate::model::selection::Selection;
+use raftbank_bank::base::{Rule, Rules, ServerId};
+use raftbank_bank::server::PacketKind;
+use raftbank_sim::sim::{Action, Config};
+use test_effort::effort;
+
+/// The presses from a new bank to the ending.
+const PRESSES: u32 = 9;
+
+const VERDICT: [&str; 2] = ["The bank survived five attacks.", "Only the sixth lost money."];
+
+fn first_visit(seed: u64) -> Tab {
+    Tab::open(Config { rules: signed(5).rules, ..Config::default() }, seed)
+}
+
+fn alices_balance(tab: &Tab) -> u64 {
+    tab.controller.simulation().checkers().committed().balances()[0].1
+}
+
+#[test]
+fn next_alone_shows_everything_in_four_minutes_at_auto_speed() {
+    let sights: [&[&str]; 8] = [
+        &["status: \"paid\""],
+        &["Sent again", "Bob was paid once."],
+        &["The chain forked."],
+        &["Only the disks are left.", "3 payments were recovered."],
+        &["An unsaved copy", "changed 10 to 50", "lost its zeros", "refuses to start"],
+        &["An unsaved copy", "A lie is proved"],
+        &["Waiting for the reply", "charged twice"],
+        &["Waiting for the reply", "asked again and paid once"],
+    ];
+    let mut tab = first_visit(42);
+    for expected in sights {
+        tab.press("Next");
+        let mut seen = String::new();
+        while tab.controller.session.run.attacks.is_preparing() {
+            (0..5).for_each(|_| tab.frame(100.0));
+            seen += &tab.view().sidebar;
+            let controller = &mut tab.controller;
+            seen += &format!(
+                "{:?}",
+                controller.screen.follower.tracker(&controller.session.run.branches)
+            );
+            assert!(tab.browser.now_ms.get() < 240_000.0);
+        }
+        println!("{} s: {expected:?}", tab.browser.now_ms.get() / 1000.0);
+        for words in expected {
+            assert!(seen.contains(words), "“{words}” was not seen: {:#?}", tab.view());
+        }
+    }
+    tab.press("Next");
+    let ending = tab.controller.ending().unwrap();
+    assert_eq!(ending.headline, VERDICT);
+    assert!(ending.rows[3].description.ends_with("10 became 50."), "{ending:#?}");
+    assert_eq!(ending.note.unwrap(), "The last three did not touch your saved bank.");
+    assert!(tab.controller.session.status().is_saved());
+    assert_eq!((alices_balance(&tab), running(tab.world()).count()), (70, 5));
+
+    tab.reload();
+    tab.follow(1);
+    assert_eq!(tab.controller.ending().unwrap().rows, ending.rows);
+}
+
+#[test]
+fn the_partition_forks_the_chain_whatever_the_miners_luck() {
+    let forks = |seed: &u64| {
+        let mut tab = first_visit(*seed);
+        tab.follow(3);
+        tab.view().sidebar.contains("The chain forked.")
+    };
+    assert_eq!((0..effort(3, 60)).filter(|seed| !forks(seed)).collect::<Vec<_>>(), [0; 0]);
+}
+
+#[test]
+fn an_example_stands_in_for_a_bank_that_cannot_take_an_attack() {
+    let without_rule = Config { rules: Rules::ALL_ON.without(Rule::ExactlyOnce), ..signed(3) };
+    for config in [signed(1), without_rule] {
+        let mut tab = Tab::open(config, 7);
+        tab.follow(2);
+        assert!(tab.view().sidebar.contains("An unsaved example, because your bank"));
+        tab.follow(PRESSES - 2);
+        assert_eq!(tab.controller.ending().unwrap().headline, VERDICT);
+        assert_eq!(tab.world().actions().len(), 1, "the own bank has only the first payment");
+    }
+}
+
+#[test]
+fn a_bank_that_does_not_settle_is_left_for_an_example() {
+    let mut tab = Tab::open(signed(3), 7);
+    tab.follow(1);
+    (1..=3).for_each(|number| tab.send(act(&format!("disk S{number} 10s"))));
+    tab.press("Next");
+    tab.wait(400);
+    assert!(tab.view().sidebar.contains("takes too long"));
+    tab.follow(1);
+    assert!(tab.view().sidebar.contains("because your bank took too long"));
+}
+
+#[test]
+fn the_progress_of_release_0_5_0_is_continued() {
+    let stored = include_str!("../../../../../../tests/released/3065275c/sessionStorage.json");
+    let stored: serde_json::Value = serde_json::from_str(stored).unwrap();
+    let mut tab = Tab::open(signed(3), 0xfa8a_ae4b_5034_afc7);
+    tab.controller.restore_attacks(stored["raftbank-attacks"].as_str().unwrap());
+    tab.follow(3);
+    let ending = tab.controller.ending().unwrap();
+    assert_eq!(ending.headline, VERDICT);
+    assert_eq!(ending.rows[1].description, "You cut off S4, the leader.");
+}
+
+/// Lets Alice pay, and drops the first message of a kind.
+fn pay_and_drop(tab: &mut Tab, kind: PacketKind) {
+    tab.press("Pay Bob");
+    loop {
+        let found = tab.world().in_flight().find(|(_, flight)| flight.packet.kind() == kind);
+        if let Some((message, _)) = found {
+            return tab.send(Command::Act(Action::Drop { message }));
+        }
+        tab.controller.skip_ms(1);
+    }
+}
+
+#[test]
+fn with_the_rule_on_the_same_reply_is_lost_while_the_visitor_watches() {
+    for seed in 0..effort(3, 20) {
+        let rules = Rules::ALL_ON.without(Rule::ExactlyOnce);
+        let mut tab = Tab::open(Config { rules, ..Config::default() }, seed);
+        tab.wait(10);
+        pay_and_drop(&mut tab, PacketKind::Reply);
+        tab.settle();
+        assert_eq!(alices_balance(&tab), 80);
+
+        tab.press("Run it again with the rule on");
+        assert_eq!((alices_balance(&tab), tab.controller.is_playing()), (100, true));
+        tab.settle();
+        let attempts = tab.world().clients().next().unwrap().requests()[0].attempts;
+        assert_eq!((alices_balance(&tab), attempts), (90, 2), "seed {seed}");
+        assert_eq!(tab.controller.screen.notice, None);
+    }
+}
+
+#[test]
+fn a_fault_that_other_rules_leave_no_place_for_is_reported() {
+    let mut tab = Tab::open(signed(3), 7);
+    pay_and_drop(&mut tab, PacketKind::PreVoteRequest);
+    tab.send(Command::Rules(tab.world().config().rules.without(Rule::PreVote)));
+    assert!(tab.view().sidebar.contains("1 action could not be repeated"));
+}
+
+#[test]
+fn a_proof_and_an_inspector_give_way_to_a_payment() {
+    let mut tab = Tab::open(signed(5), 7);
+    tab.follow(6);
+    tab.send(Command::Select(ServerId::new(2).map(Selection::Server)));
+    tab.press("Pay Bob");
+    assert!(tab.view().has_tracker);
+    tab.press("Show the proved lie");
+    assert!(tab.view().sidebar.contains("A lie is proved"));
+}

@@ -1,0 +1,274 @@
+//! A whole tab without a browser: the controller, its storage, the driver's work, and what a
+//! visitor sees and can press.
+
+use super::browser::Browser;
+use crate::features::sidebar::imported_run::Origin;
+use crate::features::sidebar::{AnswerState, Narration};
+use crate::features::sidebar_content::Content;
+use crate::model::command::{Command, LessonCommand};
+use crate::platform::address::Display;
+use crate::runtime::controller::{Controller, Effect, SavedScreen};
+use crate::runtime::session::tests::browser::{Site, small_config};
+use crate::runtime::session::{Load, OpenMode, Output};
+use raftbank_bank::base::{Rule, Rules, Span};
+use raftbank_sim::sim::{Config, Run, World};
+
+/// The real and the virtual time of one tick. That is about the ratio of Auto speed.
+const TICK_REAL_MS: f64 = 1_000.0;
+const TICK: Span = Span::ms(100);
+
+/// The number of ticks after which a test stops waiting for the page.
+const TICKS_MAX: u32 = 1_000;
+
+pub(super) struct Tab {
+    pub site: Site,
+    pub browser: Browser,
+    pub controller: Controller,
+    pub has_opened_lesson: bool,
+}
+
+/// A button in the sidebar, or one of the three main actions.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Button {
+    pub label: String,
+    /// `None` while it is disabled.
+    pub command: Option<Command>,
+}
+
+/// The visible part of the page.
+#[derive(Debug, Default, PartialEq)]
+pub(super) struct View {
+    /// The debug form of the view models in the sidebar, which holds all their text.
+    pub sidebar: String,
+    pub buttons: Vec<Button>,
+    pub actions: Vec<Button>,
+    pub has_tracker: bool,
+    /// The state of the diagram, the timeline and the top bar.
+    surroundings: String,
+}
+
+/// Returns the settings of a bank that signs, as the page's first does, and is quick to simulate.
+pub(super) fn signed(servers: u8) -> Config {
+    Config { servers, rules: Rules::ALL_ON.with(Rule::Signatures), ..small_config() }
+}
+
+impl Tab {
+    /// Opens a new saved bank, whose servers have just started.
+    pub(super) fn open(config: Config, seed: u64) -> Self {
+        let (site, browser) = (Site::with_bank_of(config, seed), Browser::default());
+        let controller = Controller::new(site.open(), Display::Page, Box::new(browser.clone()));
+        let mut tab = Self { site, browser, controller, has_opened_lesson: false };
+        tab.controller.skip_to_first_election();
+        tab.drive();
+        tab
+    }
+
+    pub(super) fn world(&self) -> &World {
+        self.controller.simulation().world()
+    }
+
+    pub(super) fn send(&mut self, command: Command) {
+        self.controller.send(command);
+        self.drive();
+    }
+
+    /// Presses the enabled button whose label begins with these words.
+    #[track_caller]
+    pub(super) fn press(&mut self, words: &str) {
+        let view = self.view();
+        let command = view.button(words).and_then(|button| button.command.clone());
+        self.send(command.unwrap_or_else(|| panic!("“{words}” can’t be pressed: {view:#?}")));
+    }
+
+    /// Runs one animation frame at the speed that the page chooses.
+    pub(super) fn frame(&mut self, real_ms: f64) {
+        self.browser.now_ms.set(self.browser.now_ms.get() + real_ms);
+        self.controller.frame(real_ms);
+        self.drive();
+    }
+
+    /// Lets time pass in long steps, which cost much less than frames.
+    pub(super) fn wait(&mut self, ticks: u32) {
+        for _ in 0..ticks {
+            self.browser.now_ms.set(self.browser.now_ms.get() + TICK_REAL_MS);
+            if self.controller.is_playing() {
+                self.controller.run_until(self.controller.now() + TICK, f64::INFINITY);
+            }
+            self.frame(0.0);
+        }
+    }
+
+    /// Waits until the page has done what it has begun, or needs the visitor.
+    pub(super) fn settle(&mut self) {
+        for _ in 0..TICKS_MAX {
+            self.wait(1);
+            let (run, world) = (&self.controller.session.run, self.world());
+            let can_commit = !world.view().connected_voters().is_empty();
+            let is_awaited =
+                world.leader().is_none() || world.clients().any(|client| client.unanswered() > 0);
+            let plays_step =
+                run.script.reader.as_ref().is_some_and(|reader| reader.stop().is_some());
+            let is_busy = run.attacks.is_preparing() || plays_step || (can_commit && is_awaited);
+            if !is_busy || !self.controller.needs_frame() {
+                return;
+            }
+        }
+        panic!("the page does not settle: {:#?}", self.view());
+    }
+
+    /// Presses *Next* so many times, and waits for each result.
+    pub(super) fn follow(&mut self, presses: u32) {
+        for _ in 0..presses {
+            self.press("Next");
+            self.settle();
+        }
+    }
+
+    pub(super) fn reload(&mut self) {
+        let note = self.controller.attacks_note().unwrap_or_default();
+        let saved = self.controller.saved_screen();
+        let lesson = self.controller.saved_lesson_name().unwrap_or_default();
+        self.controller =
+            Controller::new(self.site.open(), Display::Page, Box::new(self.browser.clone()));
+        self.controller.restore_attacks(&note);
+        self.controller.skip_to_first_election();
+        match saved {
+            Some(SavedScreen::Run(run) | SavedScreen::LabRun(run)) => {
+                let run = Run::from_json(&run).unwrap();
+                let load = self.controller.session.load(run, OpenMode::Import(Origin::File));
+                self.replay(load.unwrap());
+            }
+            Some(SavedScreen::Tour(text, step, run)) => {
+                self.controller.resume_tour(&text, step, &run)
+            }
+            Some(SavedScreen::Lesson(text, step)) => {
+                self.controller.reopen_lesson(lesson, &text, step)
+            }
+            Some(SavedScreen::Sandbox) => self.controller.report_lost_sandbox(),
+            None => {}
+        }
+        self.drive();
+    }
+
+    /// Carries out the controller's effects and the session's requests, as the driver does.
+    fn drive(&mut self) {
+        self.controller.session.update_entry();
+        while let Some(effect) = self.controller.effects.pop_front() {
+            match effect {
+                Effect::Replay(load) => self.replay(*load),
+                Effect::FetchLesson { name, step, .. } => {
+                    self.has_opened_lesson = true;
+                    self.controller.open_lesson(name, step);
+                }
+                _ => {}
+            }
+        }
+        for output in self.controller.switch(|session| self.site.settle(session)) {
+            match output {
+                Output::Failed(error) => self.controller.show_notice(&error.to_string()),
+                Output::Refused => self.controller.uncover_banners(),
+                _ => {}
+            }
+        }
+        self.site.take_snapshots();
+        self.controller.refresh();
+        // The tour follows the run while its narration is built.
+        if self.controller.is_in_tour() {
+            self.controller.narration();
+        }
+    }
+
+    fn replay(&mut self, mut load: Load) {
+        while load.advance().unwrap().is_some() {}
+        self.controller.switch(|session| session.show_loaded(load)).unwrap();
+    }
+
+    pub(super) fn view(&mut self) -> View {
+        let narration = self.controller.narration();
+        let controller = &self.controller;
+        let surroundings = (
+            self.world().turn(),
+            controller.is_playing(),
+            controller.session.status(),
+            controller.screen.state.look,
+            controller.session.listing().open,
+        );
+        let mut view = View { surroundings: format!("{surroundings:?}"), ..View::default() };
+        for slot in narration.actions.iter().flat_map(|actions| &actions.slots) {
+            view.actions.push(Button { label: slot.name.clone(), command: slot.command.clone() });
+        }
+        view.show(&controller.screen.notice);
+        if controller.screen.state.look.panel.is_some() {
+            view.show(&controller.settings_view());
+            view.offer("Close", Some(Command::Show(None)));
+            return view;
+        }
+
+        let (inspector, tamper) = (controller.inspector(), controller.tamper_panel());
+        if let Some(ending) = controller.ending() {
+            view.show(&ending);
+            view.offer("Keep playing", Some(Command::Select(None)));
+            return view;
+        }
+        if let Some(title) = controller.sandbox_title() {
+            view.show(&title);
+            view.offer("Back to your bank", Some(Command::Return));
+        }
+        let content = Content::of(&narration, inspector.as_ref(), tamper.as_ref());
+        match content {
+            Content::Tamper(panel) => {
+                view.show(panel);
+                for (label, command) in &panel.buttons {
+                    view.offer(label, command.clone().map(Command::Tamper));
+                }
+                view.offer("Close", Some(Command::Select(None)));
+            }
+            Content::Inspector(inspector) | Content::InspectorInLesson(inspector) => {
+                view.show(&inspector.say);
+                view.offer("Close", Some(Command::Select(None)));
+            }
+            Content::Narration => view.narrate(&narration),
+        }
+        if let Some(panel) = controller.attacks_panel(&narration, content) {
+            view.show(&panel);
+            if let Some(next) = &panel.next {
+                view.offer(&format!("Next {}", next.label), next.command.clone());
+            }
+        }
+        view
+    }
+}
+
+impl View {
+    pub(super) fn button(&self, words: &str) -> Option<&Button> {
+        self.actions.iter().chain(&self.buttons).find(|button| button.label.starts_with(words))
+    }
+
+    fn show(&mut self, view_model: &dyn std::fmt::Debug) {
+        self.sidebar += &format!("{view_model:?}\n").replace("\\u{a0}", " ");
+    }
+
+    fn offer(&mut self, label: &str, command: Option<Command>) {
+        self.buttons.push(Button { label: label.to_owned(), command });
+    }
+
+    fn narrate(&mut self, narration: &Narration) {
+        self.show(&Narration { actions: None, ..narration.clone() });
+        self.has_tracker = narration.has_tracker;
+        for button in narration.prompt.iter().chain(&narration.foot.ways) {
+            self.offer(&button.name, Some(button.command.clone()));
+        }
+        for suggestion in narration.deeds.iter().chain(&narration.way_out) {
+            self.offer(&suggestion.name, suggestion.command.clone());
+        }
+        for (position, option) in narration.ask.iter().flat_map(|(_, options)| options).enumerate()
+        {
+            let answer = Command::Story(LessonCommand::Answer(position));
+            let is_open = option.state == AnswerState::Open;
+            self.offer(&format!("Answer {position}"), is_open.then_some(answer));
+        }
+        if let Some((label, command)) = &narration.leave {
+            self.offer(label, Some(command.clone()));
+        }
+    }
+}
