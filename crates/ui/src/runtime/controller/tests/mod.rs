@@ -5,6 +5,7 @@ mod browser;
 mod challenges;
 mod compare;
 mod homework;
+mod interruption;
 mod lessons;
 mod playback;
 mod settings;

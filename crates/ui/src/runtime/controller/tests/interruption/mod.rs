@@ -1,0 +1,117 @@
+//! The interruption test: every interruption, after every step of every flow.
+//!
+//! A *flow* is something that takes several steps, such as an attack or the tour. An *interruption*
+//! is anything else that a visitor may do meanwhile. Both are `tables` of [`Move`]s. A case plays a
+//! flow up to a step, interrupts it, lets the page settle, and plays as much of the rest as is still
+//! on offer. The `checks` run after each move, and know nothing of a particular flow.
+//!
+//! The default tier takes a fixed sample of the cases, and `--all` takes every one.
+
+mod checks;
+mod tables;
+mod visitor;
+
+use super::tab::{Tab, signed};
+use std::panic::catch_unwind;
+use tables::{FLOWS, Flow, INTERRUPTIONS};
+use test_effort::effort;
+use visitor::{Move, Visitor};
+
+/// The distance between two cases of the sample. It is a prime above the number of interruptions,
+/// so that the sample has them all.
+const SAMPLE_STRIDE: usize = 23;
+
+#[test]
+fn every_flow_reaches_its_end_undisturbed() {
+    let mut faults = Vec::new();
+    for flow in FLOWS {
+        let mut visitor = Visitor::before(flow);
+        for step in flow.steps {
+            assert!(
+                visitor.make(*step),
+                "{}: {step} is not on offer: {:#?}",
+                flow.name,
+                visitor.tab.view()
+            );
+        }
+        faults.extend(visitor.leave().into_iter().map(|fault| format!("{}: {fault}", flow.name)));
+    }
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+}
+
+// The cases are in two tests, so that two cores share them.
+#[test]
+fn the_even_cases_survive_their_interruption() {
+    try_cases(0);
+}
+
+#[test]
+fn the_odd_cases_survive_their_interruption() {
+    try_cases(1);
+}
+
+fn try_cases(parity: usize) {
+    let moments =
+        FLOWS.iter().flat_map(|flow| (1..=flow.steps.len()).map(move |done| (flow, done)));
+    let cases = moments
+        .flat_map(|(flow, done)| INTERRUPTIONS.iter().map(move |other| (flow, done, *other)));
+    let mut faults = Vec::new();
+    let mut played = 0;
+    for (flow, done, other) in cases.step_by(effort(SAMPLE_STRIDE, 1)).skip(parity).step_by(2) {
+        let found = catch_unwind(|| interrupt(flow, done, other));
+        let Some(found) = found.unwrap_or_else(|_| Some(vec!["a panic".to_owned()])) else {
+            continue;
+        };
+        played += 1;
+        let case = format!("{}, after step {done}, {other}", flow.name);
+        faults.extend(found.first().map(|fault| format!("{case}: {fault}")));
+    }
+    println!("{played} cases");
+    assert!(played > FLOWS.len(), "most interruptions are not on offer");
+    assert!(faults.is_empty(), "{} of {played} cases:\n{}", faults.len(), faults.join("\n"));
+}
+
+/// Plays one case, and returns its faults. Returns `None` if the interruption is not on offer.
+fn interrupt(flow: &Flow, done: usize, interruption: Move) -> Option<Vec<String>> {
+    let (before, after) = flow.steps.split_at(done);
+    let mut visitor = Visitor::before(flow);
+    visitor.rehearse(before);
+    if !visitor.make(interruption) {
+        return None;
+    }
+    for step in [Move::Settle].iter().chain(after) {
+        visitor.make(*step);
+    }
+    Some(visitor.leave())
+}
+
+#[test]
+fn next_reaches_the_ending_whatever_is_pressed_in_between() {
+    for seed in 0..effort(2, 20) {
+        let mut visitor = Visitor::new(Tab::open(signed(3 + 2 * (seed % 2) as u8), seed as u64));
+        let mut others = INTERRUPTIONS.iter().cycle().skip(seed).step_by(SAMPLE_STRIDE + seed);
+        for round in 0..40 {
+            if visitor.tab.controller.ending().is_some() {
+                break;
+            }
+            // A panel, a lesson or Compare has to be left first.
+            let ways_on = ["Next ", "Close", "Leave"];
+            assert!(
+                ways_on.into_iter().any(|way| visitor.make(Move::Press(way))),
+                "{seed}: {:#?}",
+                visitor.tab.view()
+            );
+            if round < 24 && round % 2 == seed % 2 {
+                visitor.make(Move::Wait(round as u32 % 5));
+                visitor.make(*others.next().unwrap());
+            }
+            visitor.make(Move::Settle);
+        }
+        assert_eq!(
+            visitor.tab.controller.ending().map(|ending| ending.rows.len()),
+            Some(6),
+            "{seed}"
+        );
+        assert_eq!(visitor.leave(), [""; 0], "{seed}");
+    }
+}

@@ -1,0 +1,137 @@
+//! The flows, and the interruptions.
+
+use super::super::browser::act;
+use super::super::tab::Tab;
+use super::visitor::Move::{self, *};
+use crate::features::settings::form::Field;
+use crate::model::command::{
+    BanksCommand, Command, CompareCommand, LessonCommand, SettingsCommand, Travel,
+};
+use crate::model::queries::actions::remedy;
+use crate::model::queries::leader_id;
+use crate::model::selection::Panel;
+use crate::model::tamper::{TamperCommand, Tampering};
+use raftbank_bank::base::{Index, ServerId, Time};
+use raftbank_engine::scenario::library::TOUR;
+
+pub(super) struct Flow {
+    pub name: &'static str,
+    /// The moves that lead to its start. They are not interrupted.
+    pub start: &'static [Move],
+    pub steps: &'static [Move],
+}
+
+const fn flow(name: &'static str, start: &'static [Move], steps: &'static [Move]) -> Flow {
+    Flow { name, start, steps }
+}
+
+#[rustfmt::skip]
+pub(super) const FLOWS: &[Flow] = &[
+    flow("the payment", &[], &[NEXT, Wait(1), Settle]),
+    flow("the crash", PAID, &[NEXT, Wait(3), Settle]),
+    flow("the partition", &[Follow(2)], &[NEXT, Wait(3), Wait(3), Settle]),
+    flow("the power cut", &[Follow(3)], &[NEXT, Wait(3), Wait(3), Settle]),
+    flow("the forgery", &[Follow(4)], &[NEXT, Wait(4), Settle]),
+    flow("the lie", &[Follow(5)], &[NEXT, Wait(2), Wait(2), Settle]),
+    flow("the rule off", &[Follow(6)], &[NEXT, Wait(3), Settle, Press("Run it again"), Settle]),
+    flow("the rule on", &[Follow(7)], &[NEXT, Wait(3), Settle, NEXT]),
+    flow("a partition by hand", PAID, &[Press("Partition"), PAY, Settle, Press("Heal")]),
+    flow("the tour", &[], &[Do("open the tour", |_| Some(Command::Lesson(TOUR))), ONWARD, ONWARD, ONWARD, ONWARD, ONWARD, ONWARD, ONWARD]),
+    flow("a question", &[], &[QUESTION, Press("Answer 1"), Settle, ONWARD]),
+    flow("a challenge", &[], &[Do("open a challenge", |_| Some(Command::Lesson("two_leaders"))), Do("pause S1", |_| Some(act("pause S1"))), PLAY, Wait(10)]),
+    flow("tampering", PAID, &[TAMPER, FORGE, Press("Mine again"), Wait(1), Press("Write to disk"), Press("Restart"), Press("Undo")]),
+    flow("a repair", &[Settle, PAY, Settle, Wait(1), TAMPER, FORGE, Press("Write to disk"), Press("Restart")], &[Press("Repair"), Wait(2), Wait(10), Press("Done")]),
+    flow("a longer delay", PAID, &[SETTINGS, Do("type a delay", |tab| edit(tab, Field::DelayMax, "5000")), Do("type a delay", |tab| edit(tab, Field::DelayMin, "1000")), APPLY]),
+    flow("a shorter delay", PAID, &[SETTINGS, Do("type a delay", |tab| edit(tab, Field::DelayMax, "20")), APPLY]),
+    flow("switching banks", PAID, &[START_AGAIN, PAY, Settle, Do("open the other bank", other_bank)]),
+];
+
+pub(super) const INTERRUPTIONS: &[Move] = &[
+    Again,
+    PAY,
+    Press("Crash the leader"),
+    Press("Partition"),
+    Press("Heal"),
+    Do("crash a follower", |tab| from_menu(tab, "Crash")),
+    Do("restart a server", |tab| from_menu(tab, "Restart")),
+    Do("cut off a follower", |tab| from_menu(tab, "Cut off")),
+    Do("join a group", |tab| from_menu(tab, "Join")),
+    Do("inspect a follower", |tab| from_menu(tab, "Inspect")),
+    PLAY,
+    Do("seek", seek),
+    Press("Undo"),
+    Press("Close"),
+    Press("Back"),
+    SETTINGS,
+    QUESTION,
+    Do("open Compare", |_| Some(Command::Compare(CompareCommand::Open))),
+    START_AGAIN,
+    Reload,
+];
+
+const NEXT: Move = Press("Next");
+const PAY: Move = Press("Pay Bob");
+const PAID: &[Move] = &[Settle, PAY, Settle, Wait(1)];
+const PLAY: Move = Do("play or pause", |tab| Some(Command::Play(!tab.controller.is_playing())));
+const START_AGAIN: Move = Do("start again", |_| Some(Command::Reset { seed: 3 }));
+const TAMPER: Move = Do("press a block", press_block);
+
+const ONWARD: Move = Do("go on in the lesson", |tab| {
+    tab.controller.lesson_reader()?.shown_step()?;
+    unless_covered(tab, Command::Story(LessonCommand::Next))
+});
+
+const QUESTION: Move = Do("open a lesson", |tab| {
+    let lesson = "who_may_lead";
+    (tab.controller.saved_lesson_name() != Some(lesson)).then_some(Command::Lesson(lesson))
+});
+
+const FORGE: Move = Do("type an amount", |tab| {
+    tab.controller.tamper_panel()?;
+    unless_covered(tab, Command::Tamper(TamperCommand::Amount(0, "50".to_owned())))
+});
+
+const SETTINGS: Move = Do("open Settings", |tab| {
+    tab.controller.settings_view().is_none().then_some(Command::Show(Some(Panel::Network)))
+});
+
+const APPLY: Move = Do("apply", |tab| {
+    tab.controller.settings_view().map(|_| Command::Settings(SettingsCommand::Apply))
+});
+
+fn unless_covered(tab: &Tab, command: Command) -> Option<Command> {
+    tab.controller.screen.state.look.panel.is_none().then_some(command)
+}
+
+fn edit(tab: &Tab, field: Field, text: &str) -> Option<Command> {
+    tab.controller.settings_view()?;
+    Some(Command::Settings(SettingsCommand::Edit(field, text.to_owned())))
+}
+
+fn from_menu(tab: &Tab, words: &str) -> Option<Command> {
+    let mut entries = tab.controller.server_menu(follower(tab)?).entries.into_iter();
+    entries.find(|entry| entry.label.starts_with(words)).map(|entry| entry.command)
+}
+
+fn seek(tab: &Tab) -> Option<Command> {
+    let halfway = Time(tab.world().now().0 / 2);
+    (tab.world().steps() > 0).then_some(Command::Travel(Travel::To(halfway)))
+}
+
+fn other_bank(tab: &Tab) -> Option<Command> {
+    let listing = tab.controller.session.listing();
+    let other = listing.entries.into_iter().find(|entry| entry.id != listing.open)?;
+    Some(Command::Banks(BanksCommand::Open(other.id)))
+}
+
+fn press_block(tab: &Tab) -> Option<Command> {
+    let edit = Tampering::begin(tab.world(), follower(tab)?, Index(2))?;
+    Some(Command::Tamper(TamperCommand::Begin(edit.server, edit.height())))
+}
+
+/// Returns a server that does not lead, and preferably one that is down.
+fn follower(tab: &Tab) -> Option<ServerId> {
+    let world = tab.world();
+    let others = world.nodes().map(|(id, _)| id).filter(|id| Some(*id) != leader_id(world));
+    others.max_by_key(|id| remedy(world, *id).is_some())
+}

@@ -1,0 +1,143 @@
+//! A visitor who makes moves in a tab, and remembers what the checks need.
+
+use super::super::tab::{Tab, signed};
+use super::checks::{self, Memory};
+use super::tables::Flow;
+use crate::model::command::Command;
+use std::fmt;
+
+/// One thing that a visitor does.
+#[derive(Clone, Copy)]
+pub(super) enum Move {
+    /// Presses the button whose label begins with these words.
+    Press(&'static str),
+    /// Uses a control elsewhere on the page. The function returns `None` if it is not there.
+    Do(&'static str, fn(&Tab) -> Option<Command>),
+    /// Repeats the last press at once, in the same place.
+    Again,
+    /// Presses *Next* so many times, and waits for each result.
+    Follow(u32),
+    /// Waits for so many ticks.
+    Wait(u32),
+    Settle,
+    Reload,
+}
+
+impl fmt::Display for Move {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Press(label) => write!(f, "press “{label}”"),
+            Self::Do(name, _) => f.write_str(name),
+            Self::Follow(_) => f.write_str("follow Next"),
+            Self::Again => f.write_str("press again"),
+            Self::Wait(_) | Self::Settle => f.write_str("wait"),
+            Self::Reload => f.write_str("reload"),
+        }
+    }
+}
+
+pub(super) struct Visitor {
+    pub tab: Tab,
+    memory: Memory,
+    /// The last move's command, and its place if it was one of the three main actions.
+    last_press: Option<(Command, Option<usize>)>,
+    is_rehearsing: bool,
+    faults: Vec<String>,
+}
+
+impl Visitor {
+    pub(super) fn new(tab: Tab) -> Self {
+        Self {
+            tab,
+            memory: Memory::default(),
+            last_press: None,
+            is_rehearsing: false,
+            faults: Vec::new(),
+        }
+    }
+
+    /// Opens a bank of three servers, in which one fault matters most, and goes to a flow's start.
+    pub(super) fn before(flow: &Flow) -> Self {
+        let mut visitor = Self::new(Tab::open(signed(3), 7));
+        visitor.rehearse(flow.start);
+        visitor
+    }
+
+    /// Makes moves without the checks, which the test of the undisturbed flows has made.
+    pub(super) fn rehearse(&mut self, moves: &[Move]) {
+        self.is_rehearsing = true;
+        for step in moves {
+            assert!(self.make(*step), "{step} is not on offer: {:#?}", self.tab.view());
+        }
+        self.is_rehearsing = false;
+    }
+
+    /// Makes a move, and checks the page. Returns false if the page does not offer the move.
+    pub(super) fn make(&mut self, step: Move) -> bool {
+        if self.try_move(step).is_none() {
+            return false;
+        }
+        self.memory.note_payments(&self.tab);
+        if !self.is_rehearsing {
+            let view = self.tab.view();
+            self.faults.extend(checks::sentences(&self.tab, &view).err());
+            if matches!(step, Move::Settle) {
+                self.faults.extend(checks::settled(&self.tab, &view, &self.memory).err());
+            }
+        }
+        true
+    }
+
+    /// Ends the visit, checks what is stored, and returns all faults.
+    pub(super) fn leave(mut self) -> Vec<String> {
+        self.make(Move::Settle);
+        self.faults.extend(checks::stored(&self.tab, &self.memory).err());
+        self.faults
+    }
+
+    fn try_move(&mut self, step: Move) -> Option<()> {
+        let last_press = self.last_press.take();
+        match step {
+            Move::Press(words) => {
+                let command = self.tab.view().button(words)?.command.clone()?;
+                self.press(command);
+            }
+            Move::Do(_, command) => self.press(command(&self.tab)?),
+            Move::Again => self.press_again(last_press?),
+            Move::Follow(presses) => self.tab.follow(presses),
+            Move::Wait(ticks) => self.tab.wait(ticks),
+            Move::Settle => self.tab.settle(),
+            Move::Reload => self.tab.reload(),
+        }
+        Some(())
+    }
+
+    fn press(&mut self, command: Command) {
+        let before = self.tab.view();
+        let place =
+            before.actions.iter().position(|action| action.command.as_ref() == Some(&command));
+        self.memory.note_press(&self.tab, &command);
+        self.tab.send(command.clone());
+        if !self.is_rehearsing {
+            let after = self.tab.view();
+            self.faults.extend(checks::response(&self.tab, &command, &before, &after).err());
+        }
+        self.last_press = Some((command, place));
+    }
+
+    /// Sends a command again, as a page does that has not been drawn since. A main action keeps its
+    /// place, so there the second press meets whatever has taken it.
+    fn press_again(&mut self, (first, place): (Command, Option<usize>)) {
+        let second = match place {
+            Some(place) => {
+                self.tab.view().actions.get(place).and_then(|action| action.command.clone())
+            }
+            None => Some(first.clone()),
+        };
+        let Some(second) = second else { return };
+        if second != first {
+            self.faults.push(format!("a double press sends {second:?} too"));
+        }
+        self.tab.send(second);
+    }
+}
