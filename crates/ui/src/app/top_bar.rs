@@ -28,7 +28,9 @@ pub(crate) fn view(page: &PageModel, menu_is_open: bool, send: &Callback<Command
     let view_state = page.state.look;
     let liars = &page.settings.liars;
     let shows_bank = page.tool.is_none();
-    let off = if shows_bank { page.narration.rules_off } else { 0 };
+    // On a phone a warning would displace the invitation, and a sandbox says what is amiss in it.
+    let shows_warnings = shows_bank && !(page.is_phone && page.sandbox.is_some());
+    let off = if shows_warnings { page.narration.rules_off } else { 0 };
 
     // A button of the navigation is pressed while its part is shown.
     let is_learning = match &page.tool {
@@ -77,7 +79,7 @@ pub(crate) fn view(page: &PageModel, menu_is_open: bool, send: &Callback<Command
                     { "Raft as in the paper" }
                 </button>
             }
-            if let Some(liar) = liars.first().filter(|_| shows_bank) {
+            if let Some(liar) = liars.first().filter(|_| shows_warnings) {
                 <button class="off" onclick={press(send, Command::Select(Some(Selection::Server(*liar))))}>
                     { format!("{} {} told to lie", list(liars), plural(liars.len(), "was", "were")) }
                 </button>

@@ -8,13 +8,12 @@ mod banks;
 mod compare;
 mod lesson;
 mod server_menu;
-mod settings;
+pub(crate) mod settings;
 
 pub(crate) use banks::{BankId, BanksCommand};
 pub(crate) use compare::CompareCommand;
 pub use lesson::LessonCommand;
 pub(crate) use server_menu::ServerMenuCommand;
-pub use settings::Field;
 pub(crate) use settings::SettingsCommand;
 
 use super::selection::{Pane, Panel, Selection};

@@ -121,6 +121,7 @@ pub const TESTS: &[Test] = tests![
     readable::servers_keep_their_places,
     readable::the_tour_waits_for_each_move,
     sidebar::the_actions_keep_their_places,
+    sidebar::a_double_click_does_not_undo_itself,
     sidebar::a_reload_says_what_was_recovered,
     faults::the_inspector_explains_a_server,
     faults::a_stuck_payment_is_explained_and_unblocked,

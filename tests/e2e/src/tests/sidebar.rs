@@ -69,3 +69,25 @@ pub async fn a_reload_says_what_was_recovered(page: &Page) {
     page.wait_until("the press replaces it", async || !sidebar.text().await.contains("restarted"))
         .await;
 }
+
+/// Script for one click on an element, with its number within a double click.
+const CLICK: &str = "
+    const [selector, detail] = arguments;
+    document.querySelector(selector).dispatchEvent(new MouseEvent('click', { detail, bubbles: true }));";
+
+/// The second half of a double click counts only on a button that still says the same.
+pub async fn a_double_click_does_not_undo_itself(page: &Page) {
+    page.pause().await;
+    let click = async |place: u8, number: u8| {
+        page.run(CLICK, vec![format!(".three > :nth-of-type({place})").into(), number.into()]).await
+    };
+    click(1, 1).await;
+    click(1, 2).await;
+    page.run("return raftbank.run(3000).then(() => null)", vec![]).await;
+    assert_eq!(page.balance("Bob").await, Some(120));
+
+    click(3, 1).await;
+    page.action("Heal the network").appears().await;
+    click(3, 2).await;
+    assert_ne!(page.state().await["channel"]["groups"], Value::Null);
+}

@@ -1,6 +1,6 @@
 //! The model of the settings form: the text of each field, parsed and validated into a [`Config`].
 
-pub use crate::model::command::Field;
+pub use crate::model::command::settings::Field;
 pub use crate::text::decimal::{decimal, parse_decimal};
 
 use raftbank_bank::base::random::{Ppm, percent};

@@ -105,7 +105,7 @@ impl Controller {
     pub(crate) fn regroup(&mut self, actions: Vec<Action>) {
         self.screen.notice = None;
         for action in actions {
-            self.act(action);
+            self.press_action(action);
         }
     }
 }

@@ -4,9 +4,7 @@
 
 use super::Controller;
 use super::switch::named;
-use crate::features::attacks::{
-    Attacker, Campaign, Ending, Extent, Kind, Offer, Panel, Plan, Sandbox, Step,
-};
+use crate::features::attacks::{Attacker, Ending, Extent, Kind, Offer, Panel, Plan, Sandbox, Step};
 use crate::features::lesson::tour;
 use crate::features::sidebar::imported_run::Origin;
 use crate::features::sidebar::{Narration, Tone, announce};
@@ -202,7 +200,10 @@ impl Controller {
     fn offer(&self) -> Offer {
         let (run, own) = (&self.session.run, self.session.own_run());
         Offer::to_return(&run.branches).unwrap_or_else(|| match &run.attacks.plan {
-            Some(plan) => Offer::during(plan, self.waits_for_play()),
+            Some(plan) => {
+                let is_held = self.clock.holds.is_held() && !plan.uses_tamper_panel();
+                Offer::during(plan, is_held || self.waits_for_play())
+            }
             None => Offer::of(&own.attacks.sequence, own.branches.live().history().tip()),
         })
     }

@@ -8,7 +8,7 @@ use super::switch::{Change, Target};
 use super::{Load, LoadTicket, OpenMode, OpenRun, Session, SessionError, Undo, bank, bank_file};
 use crate::features::compare::CompareOptions;
 use crate::features::sidebar::banner::Banner;
-use crate::features::sidebar::imported_run::ImportedRun;
+use crate::features::sidebar::imported_run::{ImportedRun, Origin};
 use crate::model::command::{BankId, BanksCommand, Command, Travel};
 use crate::model::queries::running;
 use crate::model::selection::Panel;
@@ -160,14 +160,15 @@ impl Session {
         if self.own.is_none() {
             return Some(self.begin_switch(Target::Run(Box::new(run)), change));
         }
-        // The caption, the warning and the cover were about the old run.
-        let imported = self.run.imported.clone();
-        run.imported = imported.map(|old| ImportedRun {
-            caption: None,
-            warning: None,
-            cover_until: None,
-            ..old
-        });
+        // The caption, the warning and the cover were about the old run. A new bank does not go
+        // by its name either.
+        let keeps_name = change != Change::Started || self.run.compare.is_some();
+        let (origin, name) = match &self.run.imported {
+            Some(old) if keeps_name => (old.origin, old.name.clone()),
+            _ => (Origin::Memory, None),
+        };
+        run.imported =
+            Some(ImportedRun { origin, name, caption: None, warning: None, cover_until: None });
         let count = |run: &OpenRun| run.live_world().actions().len() + run.script.steps.len();
         let has_same_actions = change == Change::Replayed && count(&run) == count(&self.run);
         run.attacks = self.run.attacks.for_successor(run.live_world(), has_same_actions);

@@ -78,6 +78,24 @@ fn the_partition_forks_the_chain_whatever_the_miners_luck() {
 }
 
 #[test]
+fn other_banks_take_the_attacks_themselves() {
+    let rules = signed(3).rules;
+    let banks = [
+        Config { rules: rules.without_extensions(), ..signed(4) },
+        Config { rules, ..Config::original() },
+        Config { difficulty: 0, clients: 2, ..signed(9) },
+        Config { difficulty: 16, ..signed(3) },
+        Config { opening_balance: 15, ..signed(3) },
+    ];
+    for config in banks.into_iter().take(effort(1, 5)) {
+        let mut tab = Tab::open(config.clone(), 7);
+        tab.follow(PRESSES);
+        let note = tab.controller.ending().and_then(|ending| ending.note);
+        assert!(note.is_some_and(|note| note.starts_with("The last three")), "{config:?}");
+    }
+}
+
+#[test]
 fn an_example_stands_in_for_a_bank_that_cannot_take_an_attack() {
     let without_rule = Config { rules: Rules::ALL_ON.without(Rule::ExactlyOnce), ..signed(3) };
     for config in [signed(1), without_rule] {

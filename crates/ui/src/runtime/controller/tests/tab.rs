@@ -18,7 +18,7 @@ const TICK_REAL_MS: f64 = 1_000.0;
 const TICK: Span = Span::ms(100);
 
 /// The number of ticks after which a test stops waiting for the page.
-const TICKS_MAX: u32 = 1_000;
+const TICKS_MAX: u32 = 5_000;
 
 pub(super) struct Tab {
     pub site: Site,

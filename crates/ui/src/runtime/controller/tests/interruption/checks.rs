@@ -70,7 +70,7 @@ type Claim = (&'static str, fn(&Tab) -> bool);
 const CLAIMS: [Claim; 7] = [
     ("rule off", |tab| !tab.world().config().rules.all_on()),
     ("forgets which requests", |tab| !tab.world().config().rules.is_on(Rule::ExactlyOnce)),
-    ("All the rules are on.\"", |tab| !has_untolerated_fault(tab.world().actions())),
+    ("All the rules are on", |tab| !has_untolerated_fault(tab.world().actions())),
     ("has_lost: false", |tab| losses::losses(tab.world()).is_empty()),
     ("An unsaved", |tab| !tab.controller.session.status().is_saved()),
     ("back at your own bank", |tab| tab.controller.session.run.imported.is_none()),

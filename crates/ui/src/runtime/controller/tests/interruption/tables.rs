@@ -36,7 +36,9 @@ pub(super) const FLOWS: &[Flow] = &[
     flow("the rule off", &[Follow(6)], &[NEXT, Wait(3), Settle, Press("Run it again"), Settle]),
     flow("the rule on", &[Follow(7)], &[NEXT, Wait(3), Settle, NEXT]),
     flow("a partition by hand", PAID, &[Press("Partition"), PAY, Settle, Press("Heal")]),
-    flow("the tour", &[], &[Do("open the tour", |_| Some(Command::Lesson(TOUR))), ONWARD, ONWARD, ONWARD, ONWARD, ONWARD, ONWARD, ONWARD]),
+    flow("the tour", &[], &[OPEN_TOUR, ONWARD, ONWARD, ONWARD, ONWARD, ONWARD, ONWARD, ONWARD]),
+    flow("the tour’s mining", &[OPEN_TOUR], &[PAY, Wait(3), ONWARD, Settle]),
+    flow("the tour’s election", &[OPEN_TOUR, ONWARD, ONWARD, ONWARD, ONWARD], &[Press("Crash"), Wait(9), ONWARD, Wait(2), ONWARD, Wait(2)]),
     flow("a question", &[], &[QUESTION, Press("Answer 1"), Settle, ONWARD]),
     flow("a challenge", &[], &[Do("open a challenge", |_| Some(Command::Lesson("two_leaders"))), Do("pause S1", |_| Some(act("pause S1"))), PLAY, Wait(10)]),
     flow("tampering", PAID, &[TAMPER, FORGE, Press("Mine again"), Wait(1), Press("Write to disk"), Press("Restart"), Press("Undo")]),
@@ -74,6 +76,7 @@ const PAY: Move = Press("Pay Bob");
 const PAID: &[Move] = &[Settle, PAY, Settle, Wait(1)];
 const PLAY: Move = Do("play or pause", |tab| Some(Command::Play(!tab.controller.is_playing())));
 const START_AGAIN: Move = Do("start again", |_| Some(Command::Reset { seed: 3 }));
+const OPEN_TOUR: Move = Do("open the tour", |_| Some(Command::Lesson(TOUR)));
 const TAMPER: Move = Do("press a block", press_block);
 
 const ONWARD: Move = Do("go on in the lesson", |tab| {
