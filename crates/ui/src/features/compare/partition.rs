@@ -144,7 +144,7 @@ pub(super) fn picture(moment: &Moment, groups: &[Vec<ServerId>]) -> Vec<Group> {
             _ => String::new(),
         },
         servers: marks.clone().filter(|server| group.contains(&server.id)).collect(),
-        is_tinted: 2 * group.len() < marks.clone().count(),
+        is_tinted: 2 * group.len() <= marks.clone().count(),
     };
     if groups.len() == 1 && stopped == 0 {
         Vec::new()
