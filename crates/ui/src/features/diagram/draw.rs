@@ -258,7 +258,14 @@ pub fn server(mark: &ServerMark, up: bool, dial: Dial, sizes: &Sizes) -> String 
     let spot = Spot { at: Point::default(), up };
     svg += &disk_with_blocks(&mark.blocks, &disk(spot, sizes), sizes);
     if let Some(caption) = &mark.caption {
-        svg += &words(caption, caption.bounds(spot, sizes).y + sizes.caption, sizes);
+        let bounds = caption.bounds(spot, sizes);
+        svg += &words(caption, bounds.y + sizes.caption, sizes);
+        // Assistive tools press the middle of an element. An unpainted mirror image of a shifted
+        // caption keeps that on the shape.
+        if caption.aside != 0.0 {
+            let (x, width) = (tenths(-bounds.right()), tenths(bounds.width));
+            put!(svg, "<rect x=\"{x}\" width=\"{width}\" height=\"1\" fill=\"none\"/>");
+        }
     }
     if mark.differs {
         let y = if up { -0.86 } else { 0.86 };

@@ -108,11 +108,11 @@ impl ServerMenu {
 }
 
 /// Returns the top left corner of a menu: within the window, and beside its server, on the side
-/// that faces the window's middle. `whole` is the server's `shape` with its disk and caption.
-pub(crate) fn corner(menu: Rect, shape: Rect, whole: Rect, window: Rect) -> Point {
+/// that faces the window's middle.
+pub(crate) fn corner(menu: Rect, shape: Rect, disk: Rect, window: Rect) -> Point {
     // An upright window has no room beside the disk, and has the balances above the servers.
     let is_upright = window.height > window.width;
-    let server = if is_upright { shape } else { whole };
+    let server = if is_upright { shape } else { disk };
     let y = if is_upright { shape.y } else { shape.middle().y - menu.height / 2.0 };
     let x = if shape.middle().x <= window.middle().x {
         server.right() + SERVER_GAP

@@ -154,9 +154,10 @@ fn measure(server: ServerId) -> Option<Point> {
         browser::bounding_box(selector).map(|(x, y, width, height)| Rect::new(x, y, width, height))
     };
     let shape = bounds(&format!("{} :is(.disc, .hex)", selector(server)))?;
+    let disk = bounds(&format!("{} .tray", selector(server))).unwrap_or(shape);
     let root = browser::window().document()?.document_element()?;
     let window = Rect::new(0.0, 0.0, root.client_width().into(), root.client_height().into());
-    Some(corner(bounds(MENU)?, shape, bounds(&selector(server))?, window))
+    Some(corner(bounds(MENU)?, shape, disk, window))
 }
 
 /// Returns the CSS selector of a server in the diagram.
