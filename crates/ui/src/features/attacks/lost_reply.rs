@@ -57,5 +57,12 @@ pub(super) fn row(world: &World, is_lost: bool) -> Row {
         _ => (Outcome::Survived, NO_LOSS, is_lost && kind == Kind::RuleOff),
     };
     let completes = is_complete.then_some(kind);
-    Row { id: None, completes, description: description.into(), result: result.into(), outcome }
+    Row {
+        id: None,
+        completes,
+        is_lie: false,
+        description: description.into(),
+        result: result.into(),
+        outcome,
+    }
 }

@@ -85,7 +85,7 @@ impl Before {
             }
         };
         let description = "You cut the power with a reload.".to_owned();
-        Row { id: Some(ROW_ID), completes: None, description, result, outcome }
+        Row { id: Some(ROW_ID), completes: None, is_lie: false, description, result, outcome }
     }
 }
 

@@ -63,8 +63,9 @@ pub(super) fn row(
         _ => (None, on_leader()),
     };
     let is_known = matches!(specific, Some((Outcome::Survived, _)));
-    let stays_open = !is_known
-        && (kind == Some(Kind::Lie) || (attack.is_power_cut && running(world).next().is_none()));
+    let is_lie = kind == Some(Kind::Lie);
+    let stays_open =
+        !is_known && (is_lie || (attack.is_power_cut && running(world).next().is_none()));
 
     // Nothing is awaited from a bank that stands still, except for a liar's next move and for the
     // power. Any other attack is survived once the bank can commit again.
@@ -89,6 +90,7 @@ pub(super) fn row(
     Row {
         id: Some(attack.turn),
         completes: kind.filter(|_| is_known),
+        is_lie,
         description,
         result,
         outcome,

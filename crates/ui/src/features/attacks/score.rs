@@ -38,6 +38,9 @@ pub(crate) struct Row {
     /// The part of the sequence that this attack has shown to its end.
     #[serde(skip)]
     pub completes: Option<Kind>,
+    /// Whether it is a lie, whose harm may show only after its run has ended.
+    #[serde(default)]
+    pub is_lie: bool,
     pub description: String,
     /// The result, or what it waits for.
     pub result: String,
@@ -149,7 +152,9 @@ impl Score {
         for row in &mut self.rows {
             row.id = None;
             row.completes = None;
-            if row.outcome == Outcome::Open {
+            if row.outcome == Outcome::Open && row.is_lie {
+                row.result = "The page cannot tell what harm that did.".to_owned();
+            } else if row.outcome == Outcome::Open {
                 row.outcome = Outcome::Survived;
                 row.result = result::NO_LOSS.to_owned();
                 self.survived = self.survived.saturating_add(1);

@@ -204,6 +204,7 @@ fn a_lie_stays_open_and_is_blamed_for_the_loss_that_crashes_complete() {
     visit.act(&format!("Alice: transfer Bob 10 via {leader}"));
     visit.run(1_000);
     assert_eq!(visit.panel().score.rows[0].outcome, Outcome::Open);
+    assert_eq!(visit.panel().score.closed().rows[0].outcome, Outcome::Open, "also after a reload");
 
     visit.act(&format!("crash {leader}"));
     visit.act(&format!("restart {honest}"));

@@ -187,7 +187,9 @@ impl Controller {
         let extent = match content {
             Content::Narration if narration.has_tracker => Extent::List,
             Content::Narration if narration.tone == Tone::Alarm => Extent::CountOnly,
-            Content::Tamper(_) if self.sandbox().is_some() => Extent::CountOnly,
+            Content::Tamper(_) | Content::Inspector(_) if self.sandbox().is_some() => {
+                Extent::CountOnly
+            }
             Content::Inspector(_) if self.screen.has_attacked_selection => Extent::NewestRow,
             _ => return None,
         };

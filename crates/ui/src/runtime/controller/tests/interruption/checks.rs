@@ -92,6 +92,9 @@ pub(super) fn settled(tab: &Tab, view: &View, memory: &Memory) -> Checked {
     if !memory.has_tampered && has_untolerated_fault(saved.actions()) {
         return Err("the saved bank has a fault that Raft does not tolerate".to_owned());
     }
+    if view.button("Back to your bank").is_some() && view.button("Next").is_none() {
+        return Err("a sandbox has no Next".to_owned());
+    }
     if view.buttons.iter().all(|button| button.command.is_none()) {
         return Err("there is no way on".to_owned());
     }
