@@ -118,7 +118,7 @@ pub const TESTS: &[Test] = tests![
     accessibility::the_projector_is_legible_and_follows_a_clicker,
     readable::no_text_overlaps_or_is_clipped,
     readable::overlapping_and_clipped_texts_are_noticed,
-    readable::servers_keep_their_places,
+    readable::the_ring_keeps_its_places,
     readable::the_tour_waits_for_each_move,
     sidebar::the_actions_keep_their_places,
     sidebar::a_double_click_does_not_undo_itself,

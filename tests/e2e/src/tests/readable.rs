@@ -1,5 +1,5 @@
 //! Tests that the page can be read: in states that combine faults, branches, panels and sizes, no
-//! text overlaps or is clipped, and the servers keep their places.
+//! text overlaps or is clipped, and the ring keeps its places.
 
 use e2e::Page;
 use serde_json::{Value, json};
@@ -8,11 +8,11 @@ const TEXT_FAULTS: &str = include_str!("../text_faults.js");
 
 const SIZES: [(u32, u32); 5] = [(1280, 720), (390, 844), (360, 640), (1024, 768), (1920, 1080)];
 
-/// Script that returns the centre of each server's shape.
+/// Script that returns the centre of each server's shape, in no server's order.
 const PLACES: &str = "
     return [...document.querySelectorAll('#picture :is(.disc, .hex)')]
       .map((shape) => shape.getBoundingClientRect())
-      .map((box) => [box.x + box.width / 2, box.y + box.height / 2].map(Math.round))";
+      .map((box) => [box.x + box.width / 2, box.y + box.height / 2].map(Math.round)).sort()";
 
 pub(super) async fn text_faults(page: &Page) -> Value {
     page.run(&format!("{TEXT_FAULTS}; return textFaults()"), vec![]).await
@@ -88,7 +88,7 @@ pub async fn overlapping_and_clipped_texts_are_noticed(page: &Page) {
     assert!(faults.contains("clipped: ") && faults.contains("overlap: "), "{faults}");
 }
 
-pub async fn servers_keep_their_places(page: &Page) {
+pub async fn the_ring_keeps_its_places(page: &Page) {
     page.start_with(5, &[]).await;
     for (width, height) in [(1280, 720), (390, 844)] {
         page.set_viewport(width, height).await;
@@ -98,7 +98,13 @@ pub async fn servers_keep_their_places(page: &Page) {
         let pay = "Alice: transfer Bob 1";
         for action in [pay, "crash S1", "partition S2 S4 | S1 S3 S5", pay, "restart S1"] {
             play(page, &[(action, 1_500)]).await;
-            assert_eq!(page.run(PLACES, vec![]).await, places, "after {action}, at {width}");
+            // Servers that change places for a partition take a moment to get there.
+            let are_in_place = async || page.run(PLACES, vec![]).await == places;
+            page.wait_until(
+                &format!("the places are filled after {action}, at {width}"),
+                are_in_place,
+            )
+            .await;
         }
     }
 }

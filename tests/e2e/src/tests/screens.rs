@@ -36,6 +36,11 @@ pub async fn every_screen_shows_the_fork_and_the_detour(page: &Page) {
     for (width, height) in [(820, 1180), (768, 1024), (390, 844), (360, 640), (640, 360)] {
         page.set_viewport(width, height).await;
         page.settle().await;
+        // At that zoom the ring keeps its shape, and the blockchain is a scroll away.
+        if height == 360 {
+            page.run("document.querySelector('.with-strip').scrollBy(0, innerHeight)", vec![])
+                .await;
+        }
         let wanted = [".what b", ".fork-row .block-card", ".strip-row .is-twin", "li.is-detour"];
         let at = format!("{width} by {height}");
         assert_eq!(matching(page, OUT_OF_VIEW, &wanted).await, json!([]), "{at}");

@@ -210,7 +210,9 @@ pub async fn a_one_way_link_cut_shows_in_three_views(page: &Page) {
 
     let enter = char::from(Key::Enter).to_string();
     page.open_tab("Links").await;
-    // The link is still selected, so one press restores it.
+    // The payment has taken the sidebar, so the first press selects the link again.
+    workspace.button(&format!("{outgoing}: cut")).press(&enter).await;
+    direction.shows("cut").await;
     workspace.button(&format!("{outgoing}: cut")).press(&enter).await;
     workspace.button(&format!("{outgoing}: 10–30 ms")).appears().await;
     page.assert_no_violations().await;
