@@ -40,7 +40,7 @@ const CRAWL: &str = "return (async () => {
 async fn open_help(page: &Page) {
     page.state().await;
     page.open_from_menu("Help").await;
-    page.sidebar().button("About Raftbank").appears().await;
+    page.sidebar().find("radio", "About").appears().await;
 }
 
 /// Presses a link in the sidebar, and goes to the tab that it opens.
@@ -55,7 +55,7 @@ async fn follow_link(page: &Page, name: &str) {
 
 pub async fn about_leads_to_the_licence_notices(page: &Page) {
     open_help(page).await;
-    page.sidebar().button("About Raftbank").click().await;
+    page.sidebar().find("radio", "About").click().await;
     follow_link(page, "licence notices").await;
     for text in ["The Raftbank authors", "ed25519-dalek", "Mozilla Public License"] {
         page.main().shows(text).await;

@@ -96,7 +96,7 @@ pub async fn the_ring_keeps_its_places(page: &Page) {
         let places = page.run(PLACES, vec![]).await;
         assert_eq!(places.as_array().map(Vec::len), Some(5));
         let pay = "Alice: transfer Bob 1";
-        for action in [pay, "crash S1", "partition S2 S4 | S1 S3 S5", pay, "restart S1"] {
+        for action in [pay, "crash S1", "partition S2 S4 | S1 S3 S5", pay, "restart S1", "heal"] {
             play(page, &[(action, 1_500)]).await;
             // Servers that change places for a partition take a moment to get there.
             let are_in_place = async || page.run(PLACES, vec![]).await == places;
