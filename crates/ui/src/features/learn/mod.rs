@@ -11,7 +11,6 @@ pub(crate) mod editor;
 pub mod progress;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
-pub(crate) mod tools;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod vocabulary_tests;
 

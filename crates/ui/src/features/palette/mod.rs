@@ -9,6 +9,7 @@ pub(crate) mod component;
 mod controls;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
+pub(crate) mod tools;
 mod typed;
 mod view_model;
 mod views;

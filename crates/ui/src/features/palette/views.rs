@@ -1,8 +1,8 @@
 //! Lists the palette's entries that open a part of the page, with the words that lead to each.
 
+use super::tools::TOOLS;
 use super::view_model::entry;
 use super::{Entry, Group};
-use crate::features::learn::tools::TOOLS;
 use crate::features::settings::section::Section;
 use crate::model::command::{Command, CompareCommand, Download};
 use crate::model::selection::Panel;

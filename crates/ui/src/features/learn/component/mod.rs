@@ -6,8 +6,8 @@ mod editor;
 mod icon;
 
 use super::progress::Progress;
-use super::tools::{self, TOOLS};
 use super::{CORE_PATH, CorePath, Learn, Lesson, Resume, State, chapters, found, resume};
+use crate::features::palette::tools::{self, TOOLS};
 use crate::model::command::Command;
 use crate::model::queries::glossary;
 use crate::model::selection::Panel;

@@ -1,6 +1,6 @@
-//! The tools that Learn offers beside its lessons.
+//! The tools that Learn offers beside its lessons, and that the palette finds too.
 
-use crate::features::palette::rank;
+use super::rank;
 use crate::model::command::Command;
 use crate::model::queries::glossary::LAB_KEYWORDS;
 use crate::text::word_search::SearchTerms;
