@@ -17,9 +17,9 @@ use tables::{FLOWS, Flow, INTERRUPTIONS};
 use test_effort::effort;
 use visitor::{Move, Visitor};
 
-/// The distance between two cases of the sample. It is a prime above the number of interruptions,
-/// so that the sample has them all.
-const SAMPLE_STRIDE: usize = 23;
+/// The distance between two cases of the sample. It shares no factor with the number of
+/// interruptions, so that the sample has them all.
+const SAMPLE_STRIDE: usize = 13;
 
 #[test]
 fn every_flow_reaches_its_end_undisturbed() {
@@ -89,7 +89,7 @@ fn interrupt(flow: &Flow, done: usize, interruption: Move) -> Option<Vec<String>
 fn next_reaches_the_ending_whatever_is_pressed_in_between() {
     for seed in 0..effort(2, 20) {
         let mut visitor = Visitor::new(Tab::open(signed(3 + 2 * (seed % 2) as u8), seed as u64));
-        let mut others = INTERRUPTIONS.iter().cycle().skip(seed).step_by(SAMPLE_STRIDE + seed);
+        let mut others = INTERRUPTIONS.iter().cycle().skip(seed).step_by(3 + seed);
         for round in 0..40 {
             if visitor.tab.controller.ending().is_some() {
                 break;
