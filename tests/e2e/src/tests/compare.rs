@@ -50,6 +50,12 @@ pub async fn the_double_spend_is_told_in_five_steps(page: &Page) {
     bitcoin.shows("Minority: ").await;
     page.pause().await;
     assert_readable(page, "a partition of the visitor's own run").await;
+
+    // On a phone, the caveat of a reloaded bank and a partition take room, but not from the balances.
+    sidebar.shows("This bank was reloaded").await;
+    page.set_viewport(390, 844).await;
+    page.settle().await;
+    assert_eq!(page.run(ARE_ACCOUNTS_IN_VIEW, vec![]).await, json!(true));
 }
 
 /// A payment, a crash and a partition reach both sides, and none of them reaches the saved bank.
@@ -84,12 +90,6 @@ pub async fn compare_acts_on_both_sides_and_leaves_the_bank_unchanged(page: &Pag
     page.button("Compare").click().await;
     page.find("radio", "Your own run").click().await;
     page.sidebar().shows("This bank was reloaded, so the comparison starts there").await;
-
-    // On a phone, that caveat and a partition take room, but not from the balances.
-    page.set_viewport(390, 844).await;
-    page.action("Partition the network").click().await;
-    sides[1].shows("Minority: ").await;
-    assert_eq!(page.run(ARE_ACCOUNTS_IN_VIEW, vec![]).await, json!(true));
 }
 
 /// A shared link has the settings, and shows the same chains.
