@@ -127,6 +127,12 @@ impl Node {
         self.waiting.is_some()
     }
 
+    /// Whether the server was asked to stop, and is still up.
+    #[doc(hidden)]
+    pub fn is_stopping(&self) -> bool {
+        self.is_stopping
+    }
+
     pub fn clock(&self) -> Clock {
         self.clock
     }

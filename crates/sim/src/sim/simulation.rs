@@ -70,6 +70,13 @@ impl Simulation {
         Self { world, trace, checkers, metrics, event_turn, initial_disks }
     }
 
+    /// Returns a copy whose trace is empty, which is far cheaper than a clone.
+    pub(super) fn without_past_events(&self) -> Self {
+        let Self { world, trace, checkers, metrics, event_turn, .. } = self;
+        let trace = Trace::starting_after(TRACE_CAPACITY, trace.last_id());
+        self.resume(world.clone(), checkers.clone(), metrics.clone(), trace, *event_turn)
+    }
+
     /// Executes an action.
     pub fn act(&mut self, action: Action) -> Result<(), ActError> {
         let result = self.world.act(action);

@@ -16,6 +16,29 @@ use crate::sign::{Answer, CommitCertificate};
 use std::sync::Arc;
 
 impl Server {
+    /// Returns whether the certificate in this server's excerpt proves its commit index, or none is
+    /// needed. The signatures are not checked again.
+    #[doc(hidden)]
+    pub fn proves_commit(&self) -> bool {
+        let Some(signing) = &self.signing else { return true };
+        let commit = self.raft.commit();
+        match &signing.certificate {
+            _ if commit == Index::ZERO => true,
+            Some(certificate) => self.proved_from(commit, certificate).is_some(),
+            // A snapshot has its own certificate.
+            None => commit == self.base(),
+        }
+    }
+
+    /// Returns the highest index of the log, from `lowest` on, that a certificate proves committed.
+    fn proved_from(&self, lowest: Index, certificate: &CommitCertificate) -> Option<Index> {
+        let downwards = (lowest.0..=self.raft.last_index().0).rev().map(|height| {
+            let height = Index(height);
+            (self.block(height).id(), self.raft.membership_at(height).1)
+        });
+        certificate.commits(downwards).map(|block| block.height)
+    }
+
     /// Builds a certificate from the followers' acknowledgements if this leader's commit index has
     /// advanced.
     ///
@@ -104,12 +127,7 @@ impl Server {
     /// Returns the commit index that a certificate allows, if that is above the present one. The
     /// caller checks the signatures.
     fn commit_by(&self, certificate: &CommitCertificate) -> Option<Index> {
-        let above = self.raft.commit().0 + 1..=self.raft.last_index().0;
-        let downwards = above.rev().map(|height| {
-            let height = Index(height);
-            (self.block(height).id(), self.raft.membership_at(height).1)
-        });
-        let proved = certificate.commits(downwards)?.height;
+        let proved = self.proved_from(self.raft.commit().next(), certificate)?;
 
         // Go no further than the leader, for the reason at the top of this file. Runs saved by
         // earlier releases committed all that was proved, and must replay that way.

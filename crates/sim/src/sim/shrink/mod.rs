@@ -23,9 +23,9 @@
 //!
 //! If the failure was an assertion of the engine, a candidate may fail any assertion.
 //!
-//! If it was a liveness failure, the actions that healed the world must stay, or every candidate
-//! would be stuck. So only the actions before the healing are shrunk, and then the world is healed
-//! as the swarm heals it.
+//! If it was a liveness failure after healing, the actions that healed the world must stay, or
+//! every candidate would be stuck. So only the actions before the healing are shrunk, and then the
+//! world is healed as it was in the original run.
 //!
 //! # Caveats
 //!
@@ -34,14 +34,15 @@
 //!   fail that way, it is returned unchanged.
 
 mod ddmin;
+mod settings;
 
 pub use ddmin::ddmin;
 
-use super::swarm::{Failure, FailureReason, SwarmRun, guarded};
+use super::swarm::{Breach, Failure, FailureKind, FailureReason, SwarmRun, guarded};
 use super::{Action, ActionKind, Config, Disks, Run, Simulation};
-use raftbank_bank::base::{Span, Time};
-use raftbank_bank::channel::Settings;
+use raftbank_bank::base::{Set, Span, Time};
 use raftbank_bank::server::Setup;
+use settings::{SIMPLER, Simplify};
 use std::mem::discriminant;
 
 /// The default maximum number of candidates to run.
@@ -76,10 +77,26 @@ pub struct Shrunk {
 
 /// Shrinks a failing run as far as `executions` candidates allow.
 pub fn shrink(failure: &Failure, executions: u32) -> Shrunk {
+    shrink_with_ending(failure, executions, &Set::new(), &SwarmRun::heal_and_check_liveness)
+}
+
+/// Like [`shrink`], for a run that tolerated some breaches, and was healed by `heal` if at all.
+pub(super) fn shrink_with_ending(
+    failure: &Failure,
+    executions: u32,
+    tolerated: &Set<Breach>,
+    heal: Check,
+) -> Shrunk {
     let limits = Limits { executions, steps: u64::MAX, steps_per_run: u64::MAX };
-    let heal =
-        failure.wrong.kind.is_liveness().then_some(SwarmRun::heal_and_check_liveness as Check);
-    shrink_with(failure, limits, &SIMPLER, |driver| driver.audit(), heal, &mut |_, _| {})
+    let needs_audit = failure.wrong.kind == FailureKind::Unjust;
+    let needs_healing = failure.wrong.kind.is_liveness() && failure.peace_at.is_some();
+    let audit: Check = &|driver| driver.audit();
+    let checks = Checks {
+        tolerated: tolerated.clone(),
+        audit: needs_audit.then_some(audit),
+        heal: needs_healing.then_some(heal),
+    };
+    shrink_with(failure, limits, &SIMPLER, checks, &mut |_, _| {})
 }
 
 /// Shrinks an unsigned run that violates a safety invariant, and keeps its settings. After each
@@ -89,7 +106,7 @@ pub(super) fn shrink_actions(
     limits: Limits,
     progress: &mut dyn FnMut(usize, u64),
 ) -> Shrunk {
-    shrink_with(failure, limits, &[], |_| Ok(()), None, progress)
+    shrink_with(failure, limits, &[], Checks::default(), progress)
 }
 
 /// Limits on the work that shrinking may take.
@@ -102,25 +119,32 @@ pub(super) struct Limits {
     pub steps_per_run: u64,
 }
 
-/// A check at the end of a candidate: the audit of signed evidence, or healing followed by the
-/// liveness checks. They are parameters so that the page, which needs neither, is built without
-/// them.
-type Check = fn(&mut SwarmRun) -> Result<(), FailureReason>;
+/// A check at the end of a candidate.
+type Check<'a> = &'a dyn Fn(&mut SwarmRun) -> Result<(), FailureReason>;
 
-/// Turns a failure into the first candidate, and shrinks that. `heal` is given for a liveness
-/// failure.
+/// The way in which candidates are checked. The functions are passed in so that the page, which
+/// needs neither, is built without them.
+#[derive(Default)]
+struct Checks<'a> {
+    tolerated: Set<Breach>,
+    /// The audit of signed evidence.
+    audit: Option<Check<'a>>,
+    /// Healing, followed by the liveness checks.
+    heal: Option<Check<'a>>,
+}
+
+/// Turns a failure into the first candidate, and shrinks that.
 fn shrink_with(
     failure: &Failure,
     limits: Limits,
     simpler: &[Simplify],
-    audit: Check,
-    heal: Option<Check>,
+    checks: Checks,
     progress: &mut dyn FnMut(usize, u64),
 ) -> Shrunk {
     // Every candidate of a liveness failure is healed anew, so the original healing, which began at
     // `peace_at`, is left out.
     let run = &failure.run;
-    let healed = heal.is_some();
+    let healed = checks.heal.is_some();
     let end = failure.peace_at.filter(|_| healed).unwrap_or(run.until);
     let actions = run.actions.iter().filter(|action| action.at <= end);
     let mut actions: Vec<_> = actions.map(|stamped| (stamped.at, stamped.action.clone())).collect();
@@ -144,8 +168,8 @@ fn shrink_with(
         failure,
         limits,
         simpler,
-        audit,
-        heal,
+        checks,
+        breach: None,
         progress,
         end,
         best: unshrunk,
@@ -164,8 +188,9 @@ struct Shrinker<'a> {
     limits: Limits,
     /// The simplifications of the settings to try.
     simpler: &'a [Simplify],
-    audit: Check,
-    heal: Option<Check>,
+    checks: Checks<'a>,
+    /// The invariant of progress that the first candidate, which is the original run, violated.
+    breach: Option<Breach>,
     progress: &'a mut dyn FnMut(usize, u64),
     /// The time at which the original run failed, which bounds candidates with another seed.
     end: Time,
@@ -354,11 +379,13 @@ impl Shrinker<'_> {
         let simulation = Simulation::new(config, seed, disks.clone()).ok()?;
         let mut driver = SwarmRun::new(simulation, false, *sought).with_witness(witness);
         driver.steps_max = self.limits.steps_per_run;
+        driver.progress.tolerated = self.checks.tolerated.clone();
         let outcome = guarded(|| {
-            execute(&mut driver, &actions, until).and_then(|()| (self.audit)(&mut driver))
+            execute(&mut driver, &actions, until)?;
+            self.checks.audit.map_or(Ok(()), |audit| audit(&mut driver))
         });
         let before_healing = driver.simulation.world().actions().len();
-        let outcome = match (outcome, self.heal) {
+        let outcome = match (outcome, self.checks.heal) {
             (Ok(()), Some(heal)) => guarded(|| heal(&mut driver)),
             (outcome, _) => outcome,
         };
@@ -368,10 +395,14 @@ impl Shrinker<'_> {
         // Only the same kind of failure counts. The candidate then keeps the actions that were
         // possible, without those of the healing.
         let wrong = outcome.err().filter(|wrong| wrong.kind == self.failure.wrong.kind)?;
+        if self.executions > 1 && driver.breach() != self.breach {
+            return None;
+        }
+        self.breach = driver.breach();
         let run = driver.simulation.to_run();
         let done = run.actions.iter().take(before_healing);
         let done = done.map(|stamped| (stamped.at, stamped.action.clone()));
-        let until = if self.heal.is_some() { until } else { run.until };
+        let until = if self.checks.heal.is_some() { until } else { run.until };
         let config = run.config.clone();
         let found = Case { config, seed, disks, actions: done.collect(), until };
         self.best = Shrunk { run, wrong, events: driver.events(), executions: 0 };
@@ -399,47 +430,6 @@ fn execute(
         driver.verdict()?;
     }
     driver.run_until(until)
-}
-
-/// One simplification of a configuration.
-type Simplify = fn(&Config) -> Config;
-
-/// All simplifications, the most effective first.
-const SIMPLER: [Simplify; 19] = [
-    |config| Config { spares: 0, servers: config.servers - config.spares, ..config.clone() },
-    |config| Config { servers: 3.min(config.servers), ..config.clone() },
-    |config| Config { servers: config.servers.saturating_sub(1).max(1), ..config.clone() },
-    |config| Config { spares: config.spares.saturating_sub(1), ..config.clone() },
-    |config| Config { compact_after: Config::default().compact_after, ..config.clone() },
-    |config| Config { clients: 1, ..config.clone() },
-    |config| Config { clients: config.clients.saturating_sub(1).max(1), ..config.clone() },
-    |config| Config { network: Settings::default(), ..config.clone() },
-    |config| with_network(config, |network| network.loss = 0),
-    |config| with_network(config, |network| network.duplication = 0),
-    |config| with_network(config, |network| network.corruption = 0),
-    |config| Config { difficulty: 0, ..config.clone() },
-    |config| {
-        let Config { election_timeout_min, election_timeout_max, .. } = Config::default();
-        Config { election_timeout_min, election_timeout_max, ..config.clone() }
-    },
-    |config| Config { heartbeat_interval: Config::default().heartbeat_interval, ..config.clone() },
-    |config| Config { client_timeout: Config::default().client_timeout, ..config.clone() },
-    |config| Config { disk_sync: Config::default().disk_sync, ..config.clone() },
-    |config| {
-        let Config { block_capacity, mempool_capacity, .. } = Config::default();
-        Config { block_capacity, mempool_capacity, ..config.clone() }
-    },
-    |config| Config {
-        attempts_per_second: Config::default().attempts_per_second,
-        ..config.clone()
-    },
-    |config| Config { opening_balance: 100, ..config.clone() },
-];
-
-fn with_network(config: &Config, change: fn(&mut Settings)) -> Config {
-    let mut config = config.clone();
-    change(&mut config.network);
-    config
 }
 
 #[cfg(test)]

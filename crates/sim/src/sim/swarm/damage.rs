@@ -39,6 +39,11 @@ impl Damage {
         Self { rng, at_once, unnoticed: Set::new() }
     }
 
+    /// Returns a copy that draws from another seed.
+    pub fn with_seed(&self, seed: u64) -> Self {
+        Self { rng: stream(seed, "damage"), ..self.clone() }
+    }
+
     pub fn is_on(&self) -> bool {
         self.at_once > 0
     }
@@ -189,7 +194,7 @@ impl Swarm {
     }
 
     /// Damages a random disk or, if it is damaged already, usually requests or cancels its repair.
-    fn damage_any(&mut self) {
+    pub(super) fn damage_any(&mut self) {
         let damaged = self.damaged_now();
         let is_full = damaged.len() >= self.damage.at_once;
         let servers = self.plan.config.server_ids().filter(|id| !is_full || damaged.contains(id));

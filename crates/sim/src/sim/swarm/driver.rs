@@ -7,6 +7,7 @@
 
 use super::super::{Action, Simulation, World};
 use super::closure::{Closure, is_damage};
+use super::progress::{Breach, ProgressChecks};
 use super::situation::{Observer, Situation};
 use crate::check::{Accountability, Checkers, Property, RuleEffect};
 use crate::trace::{EventId, RunDigest};
@@ -33,7 +34,7 @@ pub enum FailureKind {
     Broken(Property),
     /// Accountability failed: an honest server was convicted, or a conflict convicted nobody.
     Unjust,
-    /// After healing, the cluster did not recover.
+    /// After healing, the cluster did not recover; or an invariant of progress was violated.
     Stuck,
     /// After recovery, an operation took longer than the settings allow.
     Late,
@@ -45,8 +46,7 @@ pub enum FailureKind {
 }
 
 impl FailureKind {
-    /// Whether only the liveness phase, which follows the healing of all faults, can detect this
-    /// kind of failure.
+    /// Whether this kind of failure concerns progress, and not safety.
     pub fn is_liveness(self) -> bool {
         matches!(self, Self::Stuck | Self::Late | Self::LeftOver)
     }
@@ -111,6 +111,7 @@ pub struct SwarmRun {
     pub(super) closure: Closure,
     /// The observer of rare situations, if they were requested.
     pub(super) observer: Option<Box<Observer>>,
+    pub(in crate::sim) progress: ProgressChecks,
 }
 
 impl SwarmRun {
@@ -130,6 +131,19 @@ impl SwarmRun {
             healed_at: None,
             steps_max: u64::MAX,
             observer: None,
+            progress: ProgressChecks::default(),
+        }
+    }
+
+    /// Returns a copy that continues the run, without its past events, digest and situations.
+    pub(super) fn fork(&self) -> Self {
+        Self {
+            simulation: self.simulation.without_past_events(),
+            digest: None,
+            witness: self.witness.clone(),
+            observer: None,
+            progress: self.progress.clone(),
+            ..*self
         }
     }
 
@@ -240,19 +254,29 @@ impl SwarmRun {
             let kind = FailureKind::Broken(violation.property);
             return Err(FailureReason { kind, why: violation.to_string() });
         }
+        if !self.checks_everything() {
+            return Ok(());
+        }
         // With every safety rule on, each reply must also fit the order of the commits. Clients
         // cannot notice most stale reads, so this finds such bugs far sooner than Linearizability
         // does.
-        match all().find_map(Checkers::commit_order_objection) {
-            Some(why) if self.promises_commit_order() => {
-                Err(FailureReason { kind: FailureKind::Assertion, why: why.to_owned() })
-            }
-            _ => Ok(()),
+        if let Some(why) = all().find_map(Checkers::commit_order_objection) {
+            return Err(FailureReason { kind: FailureKind::Assertion, why: why.to_owned() });
+        }
+        match self.progress.first_breach() {
+            Some((_, why)) => Err(FailureReason { kind: FailureKind::Stuck, why: why.clone() }),
+            None => Ok(()),
         }
     }
 
+    /// Returns the invariant of progress that makes the run fail, if one does.
+    pub(in crate::sim) fn breach(&self) -> Option<Breach> {
+        let (breach, _) = self.progress.first_breach()?;
+        (self.verdict().err()?.kind == FailureKind::Stuck).then_some(*breach)
+    }
+
     /// Whether every safety rule is on, and every kind of failure counts.
-    fn promises_commit_order(&self) -> bool {
+    fn checks_everything(&self) -> bool {
         let mut off = self.simulation.world().config().rules.off();
         self.sought.is_none()
             && !off.any(|rule| matches!(RuleEffect::of(rule), RuleEffect::Safety(_)))
@@ -270,9 +294,10 @@ impl SwarmRun {
         done
     }
 
-    /// Passes the new events to the digest, the witness and the observer, where those exist.
+    /// Passes the new events to the checks of progress, and to the digest, the witness and the
+    /// observer, where those exist.
     pub(super) fn observe_events(&mut self) {
-        let Self { simulation, digest, witness, observer, seen, .. } = self;
+        let Self { simulation, digest, witness, observer, progress, seen, .. } = self;
         for event in simulation.trace().after(*seen) {
             if let Some(digest) = digest {
                 digest.add(event);
@@ -284,6 +309,12 @@ impl SwarmRun {
                 observer.observe(event);
             }
         }
+        let checkers = witness.as_deref().unwrap_or(simulation.checkers());
+        let is_trusted = |id| {
+            let liars = checkers.accountability().map(Accountability::liars);
+            !checkers.has_heard_lie() && liars.is_none_or(|liars| !liars.contains(&id))
+        };
+        progress.observe(simulation.world(), simulation.trace().after(*seen), is_trusted);
         *seen = simulation.trace().last_id();
     }
 

@@ -42,6 +42,10 @@ impl Liars {
         Self { rng, servers, tricks: if is_harmless { HARMLESS } else { &Trick::ALL } }
     }
 
+    pub fn none(seed: u64) -> Self {
+        Self { rng: stream(seed, "liars"), servers: Vec::new(), tricks: &[] }
+    }
+
     pub fn has_any(&self) -> bool {
         !self.servers.is_empty()
     }

@@ -87,7 +87,6 @@ impl SwarmRun {
         let servers: Vec<ServerId> = self.config().server_ids().collect();
         for server in servers {
             let node = self.simulation.world().node(server).expect("the server is in the cluster");
-            let (down, paused) = (node.server().is_none(), node.is_paused());
             let rate = node.clock().rate();
             if rate != TRUE_RATE {
                 self.act(Action::Clock { server, rate: TRUE_RATE });
@@ -96,12 +95,14 @@ impl SwarmRun {
             if self.simulation.world().disk_sync(server) != usual {
                 self.act(Action::disk_sync(server, usual));
             }
-            if paused {
-                self.act(Action::Resume { server });
-            }
-            if down {
-                self.act(Action::Restart { server });
-            }
+            self.revive(server);
+        }
+    }
+
+    /// Resumes a server that is paused, or restarts one that is down.
+    pub(super) fn revive(&mut self, server: ServerId) {
+        if !self.act(Action::Resume { server }) {
+            self.act(Action::Restart { server });
         }
     }
 
@@ -230,8 +231,18 @@ impl SwarmRun {
         self.verdict()
     }
 
-    /// Runs until `done` holds, and fails as [`FailureKind::Stuck`] after [`RECOVERY_TIMEOUT`].
     fn wait(&mut self, description: &str, done: fn(&Self) -> bool) -> Result<(), FailureReason> {
+        self.wait_with(description, done, Self::restart_stopped)
+    }
+
+    /// Runs until `done` holds, and fails as [`FailureKind::Stuck`] after [`RECOVERY_TIMEOUT`].
+    /// Calls `heal` at short intervals meanwhile.
+    pub(super) fn wait_with(
+        &mut self,
+        description: &str,
+        done: impl Fn(&Self) -> bool,
+        heal: impl Fn(&mut Self),
+    ) -> Result<(), FailureReason> {
         let deadline = self.now() + RECOVERY_TIMEOUT;
         while !done(self) {
             if self.now() >= deadline {
@@ -240,7 +251,7 @@ impl SwarmRun {
                 return Err(FailureReason { kind: FailureKind::Stuck, why });
             }
             self.run_until(self.now() + POLL_INTERVAL)?;
-            self.restart_stopped();
+            heal(self);
         }
         Ok(())
     }

@@ -121,6 +121,12 @@ impl Swarm {
         self.act(Action::FillDisk { server });
     }
 
+    /// Crashes a server, and restarts it at once.
+    pub(super) fn reboot(&mut self, server: ServerId) {
+        self.act(Action::Crash { server });
+        self.act(Action::Restart { server });
+    }
+
     pub(super) fn restart(&mut self) {
         self.one_of(|node| node.server().is_none(), |server| Action::Restart { server });
     }

@@ -14,6 +14,9 @@
 //!    answered, all members hold the same committed log, and each later request completes as
 //!    quickly as the settings allow. Only damage to too many disks excuses it ([`closure`]).
 //!
+//! The invariants of [`progress`] are checked in both phases. The [`deep`] search uses the same
+//! faults and checks, but continues from saved states.
+//!
 //! The faults are grouped by file: [`load`], [`reads`], [`network`], [`messages`], [`machines`],
 //! [`members`], [`leaders`]. There is one for every action that a user can take. Some runs have
 //! damaged ([`damage`]) or slow ([`slow_disks`]) disks, and some have Byzantine servers
@@ -29,6 +32,7 @@ mod audit;
 mod bounds;
 mod closure;
 mod damage;
+pub mod deep;
 mod driver;
 mod joint_race;
 mod leaders;
@@ -40,6 +44,7 @@ mod members;
 mod messages;
 mod network;
 mod plan;
+mod progress;
 mod races;
 mod reads;
 mod reelection_race;
@@ -57,6 +62,7 @@ mod votes;
 pub(super) use driver::guarded;
 pub use driver::{FailureKind, FailureReason, SwarmRun};
 pub use plan::Plan;
+pub(super) use progress::Breach;
 pub use situation::Situation;
 
 pub use crate::legacy::sim::swarm::*;
@@ -174,6 +180,8 @@ struct Swarm {
     slow_disks: Option<Rng>,
     /// The checkers at the time of the reload, if there was one.
     before: Option<Box<Checkers>>,
+    /// The server that the next fault gets in place of a random one.
+    target: Option<ServerId>,
 }
 
 impl Swarm {
@@ -198,7 +206,17 @@ impl Swarm {
         let liars = Liars::draw(seed, &plan.config);
         let damage = Damage::draw(seed, &plan.config);
         let slow_disks = slow_disks::draw(seed, &plan.config);
-        Self { driver, rng, plan, requests: 0, liars, damage, slow_disks, before: None }
+        Self {
+            driver,
+            rng,
+            plan,
+            requests: 0,
+            liars,
+            damage,
+            slow_disks,
+            before: None,
+            target: None,
+        }
     }
 
     /// Runs all phases, until the first failure.
@@ -217,15 +235,19 @@ impl Swarm {
             Ok(()) => Ok(self.report()),
             // Whoever seeks one invariant is not interested in a cluster that is merely stuck.
             Err(wrong) if wrong.kind.is_liveness() && options.sought.is_some() => Ok(self.report()),
-            Err(wrong) => Err(Failure {
-                seed: self.driver.world().seed(),
-                wrong,
-                run: Box::new(self.driver.simulation.to_run()),
-                peace_at: self.driver.healed_at,
-                events: self.driver.events(),
-                sought: options.sought,
-                before: self.before.take(),
-            }),
+            Err(wrong) => Err(self.failure(wrong, options.sought)),
+        }
+    }
+
+    fn failure(&self, wrong: FailureReason, sought: Option<Property>) -> Failure {
+        Failure {
+            seed: self.driver.world().seed(),
+            wrong,
+            run: Box::new(self.driver.simulation.to_run()),
+            peace_at: self.driver.healed_at,
+            events: self.driver.events(),
+            sought,
+            before: self.before.clone(),
         }
     }
 
@@ -264,14 +286,14 @@ impl Swarm {
             let pause = span_between(&mut self.rng, Span::us(1), self.plan.pause_max);
             self.driver.run_until(self.driver.now() + pause)?;
             before_each(self)?;
-            self.inject_fault()?;
+            let kind = self.plan.draw_fault(&mut self.rng);
+            self.inject_fault(kind)?;
         }
         Ok(())
     }
 
-    /// Draws one fault by the plan's weights, and injects it.
-    fn inject_fault(&mut self) -> Result<(), FailureReason> {
-        match self.plan.draw_fault(&mut self.rng) {
+    fn inject_fault(&mut self, kind: FaultKind) -> Result<(), FailureReason> {
+        match kind {
             FaultKind::Submit => self.submit_random(),
             FaultKind::Crash => self.crash(),
             FaultKind::Bounce => return self.bounce(),
@@ -319,6 +341,9 @@ impl Swarm {
     }
 
     fn any_server(&mut self) -> ServerId {
+        if let Some(target) = self.target.take() {
+            return target;
+        }
         let number = self.rng.random_range(1..=self.plan.config.servers);
         ServerId::new(number).expect("a plan draws 1 to 9 servers")
     }

@@ -122,8 +122,7 @@ impl Swarm {
         let is_removing = staged.any(|write| matches!(write, Write::Remove { .. }));
         drop(staged);
         if is_removing && happens(&mut self.rng, CERTAIN / 2) {
-            self.act(Action::Crash { server });
-            self.act(Action::Restart { server });
+            self.reboot(server);
         }
         Ok(())
     }

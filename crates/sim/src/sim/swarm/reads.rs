@@ -71,8 +71,7 @@ impl Swarm {
 
     /// Crashes a server, restarts it, and waits until it knows a leader.
     fn restart_and_rejoin(&mut self, server: ServerId) {
-        self.act(Action::Crash { server });
-        self.act(Action::Restart { server });
+        self.reboot(server);
         self.wait_on(server, |server| server.raft().leader().is_some());
     }
 }

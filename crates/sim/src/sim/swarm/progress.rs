@@ -1,0 +1,243 @@
+//! The invariants of progress, which the swarm checks after every step and action.
+//!
+//! A stall may need several more faults to show, and healing often hides it. So these checks look
+//! for its causes ([`Breach`]). Unlike the checkers of safety, they read the servers' state as well
+//! as the trace.
+
+use super::super::{ActionKind, World};
+use crate::trace::{Event, EventKind};
+use raftbank_bank::base::{Index, Map, ServerId, Set, Time};
+use raftbank_bank::server::{Fact, Limits, Server};
+use raftbank_raft::Role;
+
+/// The longest election timeouts that a stop may take: two to find a successor, one for the
+/// transfer, and one to notice that these have passed.
+const STOP_TIMEOUTS: u64 = 4;
+
+/// The syncs that it may take after that: the one in progress, that of the waiting writes, and that
+/// of the commit record. A fast clock counts each of them twice.
+const STOP_SYNCS: u64 = 6;
+
+/// The number of blocks by which a snapshot may be late.
+const LATE_BLOCKS_MAX: u64 = 32;
+
+/// A violation of an invariant of progress.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(in crate::sim) enum Breach {
+    /// A server's certificate does not prove its commit index.
+    UnprovedCommit(Disruption),
+    /// A server refused a block or a snapshot of an honest leader. If that leader's commit index is
+    /// unproved, this has the cause.
+    HonestLeaderRefused(Option<Disruption>),
+    RemovedServerLeads,
+    EndlessStop,
+    UnboundedLog,
+}
+
+/// The last thing that happened to a server's log, apart from growing.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(in crate::sim) enum Disruption {
+    #[default]
+    None,
+    Restart,
+    /// A restart with no known commit beyond the snapshot.
+    RestartFromSnapshot,
+    Truncation,
+    Installation,
+    Compaction,
+}
+
+/// The checks' memory of one server.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Watched {
+    pub disruption: Disruption,
+    /// The disruption since which its commit index is unproved, if it is.
+    pub unproved_since: Option<Disruption>,
+    /// Its commit index when its next snapshot became due.
+    commit_when_due: Option<Index>,
+}
+
+#[derive(Clone, Debug, Default)]
+pub(in crate::sim) struct ProgressChecks {
+    /// The breaches that do not fail the run, so that a search can look for their consequences.
+    pub tolerated: Set<Breach>,
+    /// The first other breach, with its description.
+    first: Option<(Breach, String)>,
+    servers: Map<ServerId, Watched>,
+    /// The stops in progress, each with the time on its server's clock since which no action has
+    /// delayed it.
+    stops: Map<ServerId, Time>,
+}
+
+impl ProgressChecks {
+    pub fn first_breach(&self) -> Option<&(Breach, String)> {
+        self.first.as_ref()
+    }
+
+    pub(super) fn watched(&self, id: ServerId) -> Watched {
+        self.servers.get(&id).copied().unwrap_or_default()
+    }
+
+    /// Checks the events of one step or action, and the world after it. `is_trusted` says whether
+    /// no lie can have affected what a server sends.
+    pub(super) fn observe<'a>(
+        &mut self,
+        world: &World,
+        events: impl Iterator<Item = &'a Event>,
+        is_trusted: impl Fn(ServerId) -> bool,
+    ) {
+        let mut is_tampered = false;
+        let mut changed = Set::new();
+        for event in events {
+            match &event.what {
+                EventKind::Tampered(_) => is_tampered = true,
+                EventKind::Acted(action) => self.observe_action(world, action.kind()),
+                EventKind::Server(
+                    id,
+                    Fact::BlockRefused { from, why, .. } | Fact::SnapshotRefused { from, why, .. },
+                ) if !is_tampered && is_trusted(*from) => self.report_refusal(*id, *from, why),
+                EventKind::Server(id, fact) => {
+                    self.observe_fact(world, *id, fact);
+                    changed.insert(*id);
+                }
+                _ => {}
+            }
+        }
+
+        // A server reports every change of its role, log and commit index as a fact.
+        for server in changed.iter().filter_map(|id| world.server(*id)) {
+            self.check_certificate(server);
+            self.check_leadership(server);
+            self.check_log_length(server);
+        }
+        self.check_stops(world);
+    }
+
+    fn observe_action(&mut self, world: &World, action: ActionKind) {
+        let mut restart_timer = |id| _ = self.stops.insert(id, world.local_time(id));
+        match action {
+            ActionKind::Stop { server }
+            | ActionKind::Resume { server }
+            | ActionKind::DiskSync { server, .. } => restart_timer(server),
+            ActionKind::TransferLeadership { .. } => {
+                world.leaders().map(Server::id).for_each(restart_timer);
+            }
+            _ => {}
+        }
+    }
+
+    fn observe_fact(&mut self, world: &World, id: ServerId, fact: &Fact) {
+        let is_at_snapshot = |server: &Server| server.raft().commit() == server.base();
+        let disruption = match fact {
+            Fact::Recovered { term, .. } if term.0 == 0 => Disruption::None,
+            Fact::Recovered { snapshot: Some(_), .. }
+                if world.server(id).is_some_and(is_at_snapshot) =>
+            {
+                Disruption::RestartFromSnapshot
+            }
+            Fact::Recovered { .. } => Disruption::Restart,
+            Fact::Truncated(_) => Disruption::Truncation,
+            Fact::SnapshotInstalled { .. } => Disruption::Installation,
+            Fact::SnapshotTaken(_) => Disruption::Compaction,
+            _ => return,
+        };
+        let watched = self.servers.entry(id).or_default();
+        watched.disruption = disruption;
+        if disruption != Disruption::Truncation {
+            watched.commit_when_due = None;
+        }
+    }
+
+    fn report_refusal(&mut self, id: ServerId, leader: ServerId, why: &str) {
+        let cause = self.watched(leader).unproved_since;
+        self.report(Breach::HonestLeaderRefused(cause), || {
+            let unproved = cause.map_or(String::new(), |cause| {
+                format!(", whose commit index is unproved {}", cause.when())
+            });
+            format!("{id} refuses the honest leader {leader}{unproved}: {why}")
+        });
+    }
+
+    fn check_certificate(&mut self, server: &Server) {
+        let watched = self.servers.entry(server.id()).or_default();
+        if server.proves_commit() {
+            watched.unproved_since = None;
+            return;
+        }
+        let cause = *watched.unproved_since.get_or_insert(watched.disruption);
+        self.report(Breach::UnprovedCommit(cause), || {
+            format!(
+                "the certificate of {} does not prove its commit index {} {}",
+                server.id(),
+                server.raft().commit(),
+                cause.when()
+            )
+        });
+    }
+
+    fn check_leadership(&mut self, server: &Server) {
+        let raft = server.raft();
+        let is_removed =
+            !raft.membership().is_voter(server.id()) && raft.membership_index() <= raft.commit();
+        if raft.role() == Role::Leader && is_removed {
+            self.report(Breach::RemovedServerLeads, || {
+                format!("{} leads, although it knows that its removal is committed", server.id())
+            });
+        }
+    }
+
+    /// Checks that a snapshot which is due gets taken. The limit counts from the commit index,
+    /// because a signing server that catches up has no certificate for the blocks below it.
+    fn check_log_length(&mut self, server: &Server) {
+        let Limits { compact_after, keep_behind, .. } = server.setup().limits;
+        let applied_blocks = server.applied().0 - server.base().0;
+        if applied_blocks < compact_after {
+            return;
+        }
+        let watched = self.servers.entry(server.id()).or_default();
+        let due = *watched.commit_when_due.get_or_insert(server.raft().commit());
+        if server.applied().0 > due.0 + compact_after + keep_behind + LATE_BLOCKS_MAX {
+            self.report(Breach::UnboundedLog, || {
+                format!(
+                    "{} has applied {applied_blocks} blocks without a snapshot, and should take \
+                     one every {compact_after}",
+                    server.id()
+                )
+            });
+        }
+    }
+
+    fn check_stops(&mut self, world: &World) {
+        self.stops.retain(|id, _| world.nodes[id].is_stopping() && !world.nodes[id].is_paused());
+        let handover = world.config().election_timeout_max.times(STOP_TIMEOUTS);
+        let overdue = self.stops.iter().find_map(|(id, since)| {
+            let limit = handover + world.disk_sync(*id).times(STOP_SYNCS);
+            (world.local_time(*id).since(*since) > limit).then_some((*id, limit))
+        });
+        if let Some((id, limit)) = overdue {
+            self.report(Breach::EndlessStop, || {
+                format!("{id} is still up {limit} after it was asked to stop")
+            });
+        }
+    }
+
+    fn report(&mut self, breach: Breach, describe: impl FnOnce() -> String) {
+        if !self.tolerated.contains(&breach) {
+            self.first.get_or_insert_with(|| (breach, describe()));
+        }
+    }
+}
+
+impl Disruption {
+    /// Completes a sentence about the server.
+    fn when(self) -> &'static str {
+        match self {
+            Self::None => "without any fault",
+            Self::Restart => "after a restart",
+            Self::RestartFromSnapshot => "after a restart from its snapshot",
+            Self::Truncation => "after a block was overwritten",
+            Self::Installation => "after it installed a snapshot",
+            Self::Compaction => "after it took a snapshot",
+        }
+    }
+}
