@@ -10,6 +10,7 @@ use raftbank::base::{Revision, Rule};
 use raftbank::scenario::to_text;
 use raftbank::sim::run::OPEN_END;
 use raftbank::sim::shrink::{Shrunk, shrink};
+use raftbank::sim::swarm::deep::Finding;
 use raftbank::sim::swarm::{Failure, FailureKind, Report, Situation};
 use serde_json::json;
 use std::collections::BTreeMap;
@@ -115,58 +116,78 @@ impl SituationCounts {
     }
 }
 
-/// Prints the result of one seed. A failing run is also shrunk and saved. Shrinking replays it at
-/// most `executions` times, and the files go into the folder `out`.
-pub fn print(outcome: &Outcome, as_json: bool, out: &Path, executions: u32, interrupt: &Interrupt) {
-    let failure = match outcome {
-        Outcome::Passed(report) if as_json => return outln!("{}", passed(report)),
-        Outcome::Passed(_) => return,
-        Outcome::Failed(failure) => failure,
-    };
+/// A failing run, and the kind of search that found it.
+#[derive(Clone)]
+pub enum Found {
+    Swarm(Failure),
+    Deep(Finding),
+}
 
-    // Shrinking can take minutes, so a reader learns of the failure before it.
-    if !as_json {
-        outln!("seed {} failed: {}", failure.seed, failure.wrong);
-    }
-    let shrunk = shrink_unless_interrupted(failure, executions, interrupt);
-    let file = with_seed(failure.seed, || save(out, failure, shrunk.as_ref()));
-    if as_json {
-        return outln!("{}", failed(failure, shrunk.as_ref(), file.as_deref()));
-    }
-    let from = failure.run.actions.len();
-    match shrunk {
-        Some(Shrunk { run, events, .. }) => {
-            outln!("  shrunk from {from} actions to {}, {events} events", run.actions.len());
+impl Found {
+    fn failure(&self) -> &Failure {
+        match self {
+            Self::Swarm(failure) => failure,
+            Self::Deep(finding) => &finding.failure,
         }
-        None => outln!("  not shrunk: {from} actions, {} events", failure.events),
     }
-    file.iter().for_each(|file| outln!("  the run: {}", file.display()));
-    print_reproduction(failure);
+
+    /// Returns the steps that a deep search needed.
+    fn deep_steps(&self) -> Option<u64> {
+        match self {
+            Self::Swarm(_) => None,
+            Self::Deep(finding) => Some(finding.steps),
+        }
+    }
+
+    /// Shrinks the run with at most `executions` replays. Returns nothing after Ctrl-C.
+    pub fn shrink(&self, executions: u32, interrupt: &Interrupt) -> Option<Shrunk> {
+        let found = self.clone();
+        unless_interrupted(self.failure().seed, interrupt, move || match found {
+            Self::Swarm(failure) => shrink(&failure, executions),
+            Self::Deep(finding) => finding.shrink(executions),
+        })
+    }
+
+    /// Prints the failure, and shrinks and saves its run. The files go into the folder `out`.
+    pub fn print(&self, as_json: bool, out: &Path, executions: u32, interrupt: &Interrupt) {
+        // Shrinking can take minutes, so a reader learns of the failure before it.
+        let failure = self.failure();
+        if !as_json {
+            outln!("seed {} failed: {}", failure.seed, failure.wrong);
+        }
+        let shrunk = self.shrink(executions, interrupt);
+        let file = with_seed(failure.seed, || save(out, self, shrunk.as_ref()));
+        if as_json {
+            return outln!("{}", failed(self, shrunk.as_ref(), file.as_deref()));
+        }
+        let from = failure.run.actions.len();
+        match shrunk {
+            Some(Shrunk { run, events, .. }) => {
+                outln!("  shrunk from {from} actions to {}, {events} events", run.actions.len());
+            }
+            None => outln!("  not shrunk: {from} actions, {} events", failure.events),
+        }
+        file.iter().for_each(|file| outln!("  the run: {}", file.display()));
+        self.print_reproduction();
+    }
+
+    /// Prints the command that reproduces the failure.
+    fn print_reproduction(&self) {
+        let seed = self.failure().seed;
+        let rules = self.failure().run.config.rules;
+        let deep = self.deep_steps().map_or(String::new(), |steps| format!(" --deep {steps}"));
+        let signs = if rules.is_on(Rule::Signatures) { " --signatures" } else { "" };
+        let off: String = rules.off().map(|rule| format!(" --rule-off {rule}")).collect();
+        let is_current = rules.revision == Revision::CURRENT;
+        let older =
+            if is_current { String::new() } else { format!(" --revision {}", rules.revision) };
+        let end = seed.saturating_add(1);
+        outln!("  again: raftbank swarm --seeds {seed}..{end}{deep}{signs}{off}{older}");
+    }
 }
 
-/// Shrinks a failing run with at most `executions` replays. Returns nothing after Ctrl-C.
-pub fn shrink_unless_interrupted(
-    failure: &Failure,
-    executions: u32,
-    interrupt: &Interrupt,
-) -> Option<Shrunk> {
-    let failure = failure.clone();
-    unless_interrupted(failure.seed, interrupt, move || shrink(&failure, executions))
-}
-
-/// Prints the command that reproduces a failure.
-fn print_reproduction(failure: &Failure) {
-    let seed = failure.seed;
-    let rules = failure.run.config.rules;
-    let signs = if rules.is_on(Rule::Signatures) { " --signatures" } else { "" };
-    let off: String = rules.off().map(|rule| format!(" --rule-off {rule}")).collect();
-    let is_current = rules.revision == Revision::CURRENT;
-    let older = if is_current { String::new() } else { format!(" --revision {}", rules.revision) };
-    let end = seed.saturating_add(1);
-    outln!("  again: raftbank swarm --seeds {seed}..{end}{signs}{off}{older}");
-}
-
-fn passed(report: &Report) -> serde_json::Value {
+/// Returns the JSON line of a seed that passed.
+pub fn passed(report: &Report) -> serde_json::Value {
     let mut line = json!({
         "seed": report.seed, "passed": true, "servers": report.servers,
         "events": report.events, "virtual_us": report.time.0,
@@ -178,7 +199,8 @@ fn passed(report: &Report) -> serde_json::Value {
     line
 }
 
-fn failed(failure: &Failure, shrunk: Option<&Shrunk>, file: Option<&Path>) -> serde_json::Value {
+fn failed(found: &Found, shrunk: Option<&Shrunk>, file: Option<&Path>) -> serde_json::Value {
+    let failure = found.failure();
     let actions = failure.run.actions.len();
     let mut line = json!({
         "seed": failure.seed, "passed": false, "property": failure.wrong.kind.name(),
@@ -188,6 +210,9 @@ fn failed(failure: &Failure, shrunk: Option<&Shrunk>, file: Option<&Path>) -> se
         "shrunk_events": shrunk.map_or(failure.events, |shrunk| shrunk.events),
         "run": file,
     });
+    if let Some(steps) = found.deep_steps() {
+        line["steps"] = steps.into();
+    }
     if shrunk.is_none() {
         line["interrupted"] = true.into();
     }
@@ -196,8 +221,11 @@ fn failed(failure: &Failure, shrunk: Option<&Shrunk>, file: Option<&Path>) -> se
 
 /// Saves a failing run and, if it was shrunk, that form as a run and as scenario text. Returns the
 /// path of the shorter run, which the page and `raftbank run` open.
-fn save(folder: &Path, failure: &Failure, shrunk: Option<&Shrunk>) -> Option<PathBuf> {
-    let name = |ending: &str| folder.join(format!("seed-{}{ending}", failure.seed));
+fn save(folder: &Path, found: &Found, shrunk: Option<&Shrunk>) -> Option<PathBuf> {
+    // One deep search can have several findings.
+    let failure = found.failure();
+    let deep = found.deep_steps().map_or(String::new(), |steps| format!("-deep-{steps}"));
+    let name = |ending: &str| folder.join(format!("seed-{}{deep}{ending}", failure.seed));
     let file = name(if shrunk.is_some() { ".min.json" } else { ".json" });
     let written = fs::create_dir_all(folder).and_then(|()| {
         fs::write(name(".json"), failure.run.to_json())?;

@@ -1,29 +1,30 @@
 //! `raftbank swarm`: runs many random simulations with faults, on all processors.
 //!
 //! Each seed determines one run of the bank: its cluster, its requests and its faults. The module
-//! [`swarm`] makes and checks that run. This one spreads the seeds over threads, and [`findings`]
-//! reports their outcomes. A *situation* is a rare state that the swarm aims to reach, and a
+//! [`swarm`] makes and checks that run. [`workers`] spreads the seeds over threads, and
+//! [`findings`] reports their outcomes. A *situation* is a rare state that the swarm aims to reach, and a
 //! *revision* is a version of the simulator's behaviour.
 
 #![expect(clippy::disallowed_types, reason = "time limits and progress use real time")]
 
+mod deep;
 mod prove;
+mod workers;
 
-use crate::support::findings::{self, Outcome, SituationCounts};
+use crate::support::findings::{self, Found, Outcome, SituationCounts};
 use crate::support::interrupt::{Interrupt, PARTIAL};
 use crate::support::names;
-use crate::support::seed_thread::{report_panics, with_seed};
+use crate::support::seed_thread::report_panics;
 use crate::support::terminal::{errln, outln};
 use clap::Args;
 use raftbank::base::{Revision, Rule, Rules, Span};
 use raftbank::sim::shrink;
-use raftbank::sim::swarm::{self, Failure, Options, Report, Situation};
+use raftbank::sim::swarm::{self, Options, Situation};
+use std::num::NonZeroU64;
 use std::path::PathBuf;
 use std::process::ExitCode;
-use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
-use std::sync::mpsc::{Sender, channel};
-use std::thread;
 use std::time::{Duration, Instant};
+use workers::Workers;
 
 /// Time between progress lines.
 const PROGRESS_EVERY: Duration = Duration::from_secs(10);
@@ -36,6 +37,10 @@ pub struct Arguments {
     /// Starts no further seed after this many minutes, or after a duration such as 30s.
     #[arg(long, value_parser = |text: &str| Span::parse_in(text, Span::secs(60)))]
     minutes: Option<Span>,
+    /// Makes a deep search of this many steps from each seed, such as 1000000. It continues from
+    /// rare states, and reports each kind of failure once.
+    #[arg(long, value_name = "STEPS", conflicts_with_all = ["digest", "situations", "prove"])]
+    deep: Option<NonZeroU64>,
     /// The number of parallel runs [default: one for each processor].
     #[arg(long)]
     jobs: Option<u16>,
@@ -70,6 +75,21 @@ pub struct Arguments {
     /// violation.
     #[arg(long, conflicts_with_all = ["rule_off", "json", "first"])]
     prove: bool,
+}
+
+impl Arguments {
+    fn rules(&self) -> Rules {
+        let mut rules = Rules::ALL_ON;
+        rules.revision = self.revision.unwrap_or_default();
+        if self.signatures {
+            rules = rules.with(Rule::Signatures);
+        }
+        self.rule_off.iter().fold(rules, |rules, rule| rules.without(*rule))
+    }
+
+    fn print(&self, found: &Found, interrupt: &Interrupt) {
+        found.print(self.json, &self.out, self.shrink, interrupt);
+    }
 }
 
 /// A half-open range of seeds.
@@ -113,6 +133,8 @@ pub fn main(arguments: &Arguments) -> ExitCode {
     let interrupt = Interrupt::catch();
     let passed = if arguments.prove {
         prove::prove(arguments, &interrupt)
+    } else if let Some(steps) = arguments.deep {
+        deep::search(arguments, steps.get(), &interrupt)
     } else {
         run_seeds(arguments, &interrupt)
     };
@@ -122,19 +144,17 @@ pub fn main(arguments: &Arguments) -> ExitCode {
 
 /// Runs the seeds under the chosen rules, and prints the results. Returns true if all passed.
 fn run_seeds(arguments: &Arguments, interrupt: &Interrupt) -> bool {
-    let mut rules = Rules::ALL_ON;
-    rules.revision = arguments.revision.unwrap_or_default();
-    if arguments.signatures {
-        rules = rules.with(Rule::Signatures);
-    }
-    let rules = arguments.rule_off.iter().fold(rules, |rules, rule| rules.without(*rule));
     let mut totals = findings::Totals::default();
-    let options = Options { rules, digest: arguments.digest, sought: None };
+    let options = Options { rules: arguments.rules(), digest: arguments.digest, sought: None };
     let mut situations = SituationCounts::default();
     search(arguments, &options, arguments.first, interrupt, |outcome, reached| {
         totals.add(outcome);
         situations.add(reached);
-        findings::print(outcome, arguments.json, &arguments.out, arguments.shrink, interrupt);
+        match outcome {
+            Outcome::Passed(report) if arguments.json => outln!("{}", findings::passed(report)),
+            Outcome::Passed(_) => {}
+            Outcome::Failed(failure) => arguments.print(&Found::Swarm(failure.clone()), interrupt),
+        }
     });
     if arguments.situations {
         situations.print(arguments.json);
@@ -161,43 +181,30 @@ fn search(
     interrupt: &Interrupt,
     mut each: impl FnMut(&Outcome, &[Situation]),
 ) {
-    let jobs = arguments.jobs.map_or_else(processors, usize::from).max(1);
     let Seeds { first, end } = arguments.seeds;
-    let next = AtomicU64::new(first);
-    let stop = AtomicBool::new(false);
-    let (sender, outcomes) = channel();
+    let workers = Workers::new(arguments, interrupt);
     let began = Instant::now();
-    let limit = arguments.minutes.map(|limit| Duration::from_micros(limit.0));
     let mut progress_at = began;
-    let mut events = 0_u64;
-    let run = |seed| {
-        if arguments.situations {
+    let mut done = 0;
+    let mut events = 0;
+    let run_seed = |seed, report: &dyn Fn(_)| {
+        let (result, situations) = if arguments.situations {
             swarm::run_with_situations(seed, options)
         } else {
             (swarm::run_with(seed, options), Vec::new())
-        }
+        };
+        report((result.map_or_else(Outcome::Failed, Outcome::Passed), situations));
     };
-    thread::scope(|scope| {
-        for _ in 0..jobs {
-            let sender = sender.clone();
-            let next = &next;
-            let must_stop = || stop.load(Ordering::Relaxed) || interrupt.has_come();
-            scope.spawn(move || work(next, end, must_stop, run, &sender));
+    workers.run(run_seed, |(outcome, situations)| {
+        done += 1;
+        events += outcome.events();
+        if until_failure && outcome.failed() {
+            workers.stop();
         }
-
-        // The loop below ends when the last sender is gone, so only the workers may hold one.
-        drop(sender);
-        for (done, (outcome, situations)) in (1..).zip(outcomes) {
-            events += outcome.events();
-            let late = limit.is_some_and(|limit| began.elapsed() >= limit);
-            if late || (until_failure && outcome.failed()) {
-                stop.store(true, Ordering::Relaxed);
-            }
-            each(&outcome, &situations);
-            if progress_at.elapsed() >= PROGRESS_EVERY {
-                progress_at = Instant::now();
-                progress(done, end - first, events, began.elapsed());
-            }
+        each(&outcome, &situations);
+        if progress_at.elapsed() >= PROGRESS_EVERY {
+            progress_at = Instant::now();
+            progress(done, end - first, events, began.elapsed());
         }
     });
 }
@@ -207,30 +214,4 @@ fn progress(done: u64, of: u64, events: u64, elapsed: Duration) {
     let seeds = done as f64 / seconds;
     let events = events as f64 / seconds;
     errln!("{done} of {of} seeds in {seconds:.0} s: {seeds:.1} seeds/s, {events:.0} events/s");
-}
-
-fn processors() -> usize {
-    thread::available_parallelism().map_or(1, usize::from)
-}
-
-/// Worker thread: takes seeds until there are none left.
-fn work(
-    next: &AtomicU64,
-    end: u64,
-    must_stop: impl Fn() -> bool,
-    run: impl Fn(u64) -> (Result<Report, Failure>, Vec<Situation>) + Sync,
-    outcomes: &Sender<(Outcome, Vec<Situation>)>,
-) {
-    while !must_stop() {
-        // The counter stops at the end, which may be the largest number.
-        let advance = |seed: u64| (seed < end).then(|| seed + 1);
-        let Ok(seed) = next.try_update(Ordering::Relaxed, Ordering::Relaxed, advance) else {
-            return;
-        };
-        let (result, situations) = with_seed(seed, || run(seed));
-        let outcome = result.map_or_else(Outcome::Failed, Outcome::Passed);
-        if outcomes.send((outcome, situations)).is_err() {
-            return;
-        }
-    }
 }

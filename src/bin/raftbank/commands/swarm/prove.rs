@@ -2,7 +2,7 @@
 
 use super::{Arguments, search};
 use crate::support::columns;
-use crate::support::findings::{self, Outcome};
+use crate::support::findings::{Found, Outcome};
 use crate::support::interrupt::{Interrupt, PARTIAL};
 use crate::support::terminal::outln;
 use raftbank::base::{Rule, Rules};
@@ -85,7 +85,7 @@ fn first_failure(
 fn failure_cells(arguments: &Arguments, failure: &Failure, interrupt: &Interrupt) -> Vec<String> {
     let seeds = failure.seed - arguments.seeds.first + 1;
     let mut cells = vec![seeds.to_string(), failure.wrong.kind.name().to_owned()];
-    match findings::shrink_unless_interrupted(failure, arguments.shrink, interrupt) {
+    match Found::Swarm(failure.clone()).shrink(arguments.shrink, interrupt) {
         Some(shrunk) => cells.extend([
             shrunk.run.actions.len().to_string(),
             shrunk.events.to_string(),
