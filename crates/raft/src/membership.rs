@@ -153,6 +153,18 @@ impl<E: Entry> Raft<E> {
         !self.is_abstaining() && possibly_in_effect.any(|members| members.is_voter(self.config.id))
     }
 
+    /// Ends the campaign of a server that has learned that its removal is committed. As a leader it
+    /// would never step down, because it does that when it commits its removal.
+    pub(super) fn withdraw_if_removed(&mut self) {
+        if let State::PreCandidate(campaign) | State::Candidate(campaign) = &self.state
+            && self.switches.removal_ends_campaign
+            && !self.may_campaign()
+        {
+            // The start of the campaign stands in for the present time.
+            self.become_follower(None, campaign.election_timer.armed);
+        }
+    }
+
     /// Makes a leader start replicating to new members, and send a final message to removed ones.
     pub(super) fn update_peers(&mut self) {
         let last_index = self.last_index();

@@ -22,7 +22,7 @@ use super::log::Log;
 use super::message::Round;
 use super::snapshot::Snapshot;
 use super::switches::Switches;
-use crate::base::{Index, Term, Time};
+use crate::base::{Index, Set, Term, Time};
 use std::collections::VecDeque;
 
 /// An unacknowledged append counts as lost once the follower replies to a message this many rounds
@@ -41,6 +41,9 @@ pub struct Progress {
     match_index: Index,
     /// The paper's `nextIndex`. While replicating, it is ahead by the appends in flight.
     next_index: Index,
+    /// The uncommitted indexes that the follower's acknowledgements have named. They are kept only
+    /// with the switch `commit_by_same_entry`.
+    pub(super) named: Set<Index>,
     flow: Flow,
     /// The unacknowledged chunks of the snapshot being sent, oldest first.
     chunks: VecDeque<SentChunk>,
@@ -117,6 +120,7 @@ impl Progress {
         Self {
             match_index: Index::ZERO,
             next_index: last_index.next(),
+            named: Set::new(),
             flow: Flow::Probe { sent_in: None },
             chunks: VecDeque::new(),
             acknowledged_round: Round(0),

@@ -193,6 +193,10 @@ impl<E: Entry> Raft<E> {
             // The follower has the leader's entries up to `match_index` on its disk.
             AppendOutcome::Accepted { match_index } if match_index <= last_index => {
                 progress.record_match(match_index, leader.round);
+                if self.switches.commit_by_same_entry {
+                    progress.named.insert(match_index);
+                    progress.named.retain(|index| *index > self.commit);
+                }
             }
             // The logs differ at `prev_index`. The leader narrows the follower's hint with its own
             // log, and will try again from there (paper §5.3).
@@ -238,7 +242,7 @@ impl<E: Entry> Raft<E> {
             None if server == self.config.id => durable,
             None => Index::ZERO,
         };
-        let replicated = self.reached(matched).min(durable);
+        let replicated = self.provable_up_to(self.reached(matched).min(durable), leader);
 
         // An entry of an earlier term is not safe even on a quorum: a server whose log ends in a
         // later term could still be elected and overwrite it (paper, figure 8). It is committed
@@ -273,7 +277,7 @@ impl<E: Entry> Raft<E> {
     }
 
     /// Raises the commit index of a server that is not the leader, for a caller that has outside
-    /// proof that `index` is committed.
+    /// proof that `index` is committed. If that commits its own removal, it stops campaigning.
     ///
     /// # Panics
     /// If `index` is beyond the end of the log.
@@ -281,6 +285,7 @@ impl<E: Entry> Raft<E> {
         assert!(index <= self.last_index(), "the commit index is within the log");
         if self.role() != Role::Leader {
             self.commit = self.commit.max(index);
+            self.withdraw_if_removed();
         }
     }
 
@@ -332,6 +337,24 @@ impl<E: Entry> Raft<E> {
     /// Without `commit_current_term`, it always does.
     fn commits_by_count(&self, index: Index) -> bool {
         self.log.term_at(index) == Some(self.term()) || !self.switches.commit_current_term
+    }
+
+    /// Returns `replicated`, or with `commit_by_same_entry` the highest index up to it that a quorum
+    /// has named. Followers may name different entries for a while, but each names the last one
+    /// in the end.
+    fn provable_up_to(&self, replicated: Index, leader: &Leader<E>) -> Index {
+        if !self.switches.commit_by_same_entry {
+            return replicated;
+        }
+        let is_provable = |index: &Index| {
+            let has_named = |server| match leader.progress.get(&server) {
+                Some(progress) => progress.named.contains(index),
+                None => server == self.config.id,
+            };
+            reached_by_quorum(self.memberships.at(*index).1, has_named)
+        };
+        let uncommitted = (self.commit.0 + 1..=replicated.0).map(Index);
+        uncommitted.rev().find(is_provable).unwrap_or(self.commit)
     }
 
     /// Whether ending the log at `position` would violate `monotonic_log_end`: if servers sign

@@ -31,8 +31,8 @@ pub(crate) struct Switches {
     pub read_confirmation: bool,
     /// Change voters through a joint membership (paper §6).
     pub joint_consensus: bool,
-    /// Assert the invariants that depend on the rules. Off if any rule is, so that an outside checker
-    /// sees the violation instead of a panic.
+    /// Assert the invariants that depend on the rules. Off if any rule but an extension is, so that
+    /// an outside checker sees the violation instead of a panic.
     pub assert_invariants: bool,
 
     // Extensions for liveness.
@@ -48,6 +48,9 @@ pub(crate) struct Switches {
     /// Commit an entry only when the membership in effect at its own index has a quorum too, so that
     /// the commit can be verified later from the log alone.
     pub commit_by_entry_membership: bool,
+    /// Commit only at an entry that a quorum has acknowledged by its own index. An acknowledgement
+    /// of a later entry stops being evidence when that entry is overwritten.
+    pub commit_by_same_entry: bool,
     /// Take a leader's snapshot as evidence that its last entry is committed, if the log has that
     /// entry. Otherwise the commit index waits for an append.
     pub commit_from_snapshot: bool,
@@ -56,7 +59,7 @@ pub(crate) struct Switches {
     /// voted before it lost its own disk.
     pub pre_vote_raises_term: bool,
 
-    // Optimizations. Only `legacy` switches them off.
+    // Optimizations and corrections. Only `legacy` switches them off.
     /// Store the commit index in the hard state.
     pub persist_commit: bool,
     /// Remember a follower's match index across appends, so that the leader can send its whole
@@ -66,6 +69,8 @@ pub(crate) struct Switches {
     pub last_match_hint: bool,
     /// Send snapshot chunks without waiting for each reply.
     pub pipeline_snapshots: bool,
+    /// Give up a campaign on learning that the own removal is committed.
+    pub removal_ends_campaign: bool,
 }
 
 impl Switches {
@@ -80,17 +85,19 @@ impl Switches {
             term_increase: rules.is_on(Rule::TermIncrease),
             read_confirmation: rules.is_on(Rule::ReadConfirmation),
             joint_consensus: rules.is_on(Rule::JointConsensus),
-            assert_invariants: rules.all_on(),
+            assert_invariants: rules.off().all(|rule| Rule::EXTENSIONS.contains(&rule)),
             pre_vote: rules.is_on(Rule::PreVote),
             check_quorum: rules.is_on(Rule::CheckQuorum),
             monotonic_log_end: accountable,
             commit_by_entry_membership: accountable,
+            commit_by_same_entry: accountable,
             commit_from_snapshot: !accountable,
             pre_vote_raises_term: accountable,
             persist_commit: true,
             cumulative_match: true,
             last_match_hint: true,
             pipeline_snapshots: true,
+            removal_ends_campaign: true,
         };
         legacy::restrict_to_revision(current, rules)
     }
@@ -127,5 +134,17 @@ impl Switches {
         } else {
             Conflict::from_hint(hint).retry_after(log, rejected)
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn raft_as_in_the_paper_keeps_its_assertions() {
+        let paper = Rules::ALL_ON.without_extensions();
+        assert!(Switches::new(paper).assert_invariants);
+        assert!(!Switches::new(paper.without(Rule::StepDown)).assert_invariants);
     }
 }

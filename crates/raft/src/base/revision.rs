@@ -28,7 +28,7 @@ impl Revision {
     pub const UNSTATED: Self = Self(1);
 
     /// The revision of new runs.
-    pub const CURRENT: Self = Self(5);
+    pub const CURRENT: Self = Self(6);
 
     /// Fails if the revision is newer than this engine.
     pub fn check(self) -> Result<Self, NewerRevision> {
@@ -94,6 +94,16 @@ pub enum Change {
     SkipUsedNumbers,
     /// A client that knows no leader asks the server that answered its last balance check.
     RememberReadServer,
+    /// All acknowledgements in a commit certificate are for one block, and a signing server always
+    /// has the certificate of its commit index.
+    SingleBlockCertificates,
+    /// A candidate that learns that its removal is committed gives up its campaign.
+    RemovalEndsCampaign,
+    /// A stop does not wait for the blocks that arrive after it.
+    BoundedStop,
+    /// A client accepts an outcome for a request from its record only if the disks show that no
+    /// other transfer has its number. It skips the numbers that damaged blocks may hide.
+    CompareRecordedRequests,
 }
 
 impl Change {
@@ -122,6 +132,10 @@ impl Change {
             Self::CommitBehindLeader | Self::SkipUsedNumbers | Self::RememberReadServer => {
                 Revision(5)
             }
+            Self::SingleBlockCertificates
+            | Self::RemovalEndsCampaign
+            | Self::BoundedStop
+            | Self::CompareRecordedRequests => Revision(6),
         }
     }
 }

@@ -19,6 +19,8 @@ pub(crate) fn restrict_to_revision(mut switches: Switches, rules: Rules) -> Swit
     switches.last_match_hint &= rules.has(Change::LastMatchHint);
     switches.pipeline_snapshots &= rules.has(Change::SnapshotWindow);
     switches.pre_vote_raises_term &= rules.has(Change::PreVoteRaisesTerm);
+    switches.commit_by_same_entry &= rules.has(Change::SingleBlockCertificates);
+    switches.removal_ends_campaign &= rules.has(Change::RemovalEndsCampaign);
     switches
 }
 
@@ -50,6 +52,8 @@ mod tests {
                 last_match_hint: since_1,
                 pipeline_snapshots: since_2,
                 pre_vote_raises_term: since_2,
+                commit_by_same_entry: false,
+                removal_ends_campaign: false,
                 ..Switches::new(rules)
             };
             rules.revision = Revision(revision);
