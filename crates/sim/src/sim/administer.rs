@@ -17,7 +17,7 @@
 //! - The pending request is not stored on any disk. If the whole cluster loses power, it must be
 //!   made again.
 
-use super::node::Down;
+use super::node::{Node, Shutdown};
 use super::{ActError, Action, World};
 use crate::trace::{EventId, EventKind, StopReason};
 use raftbank_bank::base::{Change, Membership, ServerId, reached_by_quorum};
@@ -70,7 +70,7 @@ impl World {
         self.requested_members.is_some()
             || !self.repairs.is_empty()
             || self.leaders().any(Server::is_changing_membership)
-            || self.nodes.values().any(|node| node.is_stopping)
+            || self.nodes.values().any(Node::is_stopping)
     }
 
     /// Checks that no other change is pending, and that the leader would accept this one.
@@ -184,7 +184,7 @@ impl World {
     /// Starts a graceful shutdown: a leader transfers its leadership first, and pending writes
     /// reach the disk.
     pub(super) fn shut_down(&mut self, id: ServerId, cause: EventId) {
-        self.nodes.get_mut(&id).expect("the server was checked").is_stopping = true;
+        self.machine(id).shutdown.get_or_insert(Shutdown::HandingOver);
         let now = self.local(id);
         if self.config().rules.has(Change::LiveSuccessor) {
             self.running_server_mut(id).hand_over(now);
@@ -206,16 +206,28 @@ impl World {
             .map(|(_, voter)| voter)
     }
 
-    /// Completes a planned stop once the server has handed over and its disk is idle.
+    /// Completes a planned stop once the server has handed over, and what it had written by then is
+    /// durable. That includes its vote for its successor.
     pub(super) fn finish_shutdown(&mut self, id: ServerId, cause: Option<EventId>) {
-        let node = &self.nodes[&id];
-        if node.is_stopping
-            && node.server().is_some_and(|server| !server.raft().is_handing_over())
-            && node.batches.is_empty()
-        {
-            self.machine(id).go_down(Down::Stopped(StopReason::Planned));
-            self.release_waiting(id);
-            self.record(cause, EventKind::Stopped(id, StopReason::Planned));
+        let is_bounded = self.config().rules.has(Change::BoundedStop);
+        let node = self.machine(id);
+        let Some(stage) = node.shutdown else { return };
+        if node.server().is_some_and(|server| server.raft().is_handing_over()) {
+            node.shutdown = Some(Shutdown::HandingOver);
+            return;
+        }
+        let last_awaited = match stage {
+            Shutdown::HandingOver => node.batches.back().map_or(0, |batch| batch.ticket),
+            Shutdown::Syncing(ticket) => ticket,
+        };
+        node.shutdown = Some(Shutdown::Syncing(last_awaited));
+
+        // Under load the disk is never idle. The later blocks are given up, which is safe because
+        // they are not acknowledged yet. A mere record of the commit index is still waited for.
+        let has_only_later_work = node.batches.iter().all(|batch| batch.ticket > last_awaited)
+            && node.batches.iter().any(|batch| batch.must_sync);
+        if node.batches.is_empty() || (is_bounded && has_only_later_work) {
+            self.stop(id, StopReason::Planned, cause);
         }
     }
 

@@ -218,7 +218,7 @@ impl World {
         self.after_server(id, Some(cause));
     }
 
-    /// Stops a server that cannot continue. Its writes that are not durable are lost.
+    /// Stops a server without a crash. Its writes that are not durable are lost.
     pub(super) fn stop(&mut self, id: ServerId, why: StopReason, cause: Option<EventId>) {
         let node = self.nodes.get_mut(&id).expect("only servers of the cluster stop");
         // Unlike in a crash, none of the staged writes survives.

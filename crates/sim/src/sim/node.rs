@@ -32,8 +32,8 @@ pub struct Node {
     pub(super) clock: Clock,
     /// The entries that fell due while the process is paused, in order. `None` if it is not paused.
     pub(super) waiting: Option<Vec<Entry>>,
-    /// Whether a graceful shutdown is in progress.
-    pub(super) is_stopping: bool,
+    /// The graceful shutdown in progress.
+    pub(super) shutdown: Option<Shutdown>,
     /// The wrapper that can make the server Byzantine.
     pub(super) liar: Liar,
     /// The server's next timer, if one is scheduled.
@@ -56,6 +56,14 @@ pub(super) struct Sync {
     pub(super) number: SyncNumber,
     /// The number of batches that it covers, from the oldest on.
     pub(super) batches: usize,
+}
+
+/// The stage of a graceful shutdown.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Shutdown {
+    HandingOver,
+    /// The server waits until the batches up to this ticket are durable.
+    Syncing(Ticket),
 }
 
 /// Whether a server is up.
@@ -97,7 +105,7 @@ impl Node {
             incarnation: Incarnation::default(),
             clock: Clock::default(),
             waiting: None,
-            is_stopping: false,
+            shutdown: None,
             liar: Liar::default(),
             wake: None,
             batches: VecDeque::new(),
@@ -130,7 +138,7 @@ impl Node {
     /// Whether the server was asked to stop, and is still up.
     #[doc(hidden)]
     pub fn is_stopping(&self) -> bool {
-        self.is_stopping
+        self.shutdown.is_some()
     }
 
     pub fn clock(&self) -> Clock {
@@ -195,7 +203,7 @@ impl Node {
         self.is_unused &= self.server().is_none() || self.disk.image().is_empty();
         self.state = State::Down(why);
         self.incarnation = self.incarnation.next();
-        self.is_stopping = false;
+        self.shutdown = None;
         self.liar.go_down();
         self.wake = None;
         self.batches.clear();
