@@ -120,8 +120,8 @@ pub enum Verdict {
     },
     /// The request can never be valid.
     Invalid { reason: Invalid },
-    /// The sequence number was already acknowledged, or was used for another request. This means
-    /// that the client's saved state is out of date.
+    /// The outcome is unknown: the bank has forgotten it, or the sequence number may belong to
+    /// another request. The transfer may have been paid, which the client's statement shows.
     Stale {
         /// The lowest sequence number above all that the session has seen.
         lowest_accepted: u64,

@@ -33,7 +33,8 @@
 //! - The bank replies `Stale` to a reused number if the client has acknowledged that number, or if
 //!   the two transfers differ. In any other case it takes the request for a retry, and replies with
 //!   the earlier request's outcome. So whoever starts a client whose saved state may be lost or
-//!   outdated must raise [`Saved::next_seq`] above every number in use. The simulator reads those
+//!   outdated must raise [`Saved::next_seq`] above every number in use, and must not trust an
+//!   outcome for a saved request whose number another transfer may have. The simulator reads both
 //!   from the servers' disks.
 
 mod retry;
@@ -103,6 +104,8 @@ struct Pending {
     /// Whether the next retry keeps trusting the last server. It is set only in runs of revision 0,
     /// where a client that got `Busy` asked the same leader again.
     keeps_target: bool,
+    /// Whether an outcome for its number may be that of another transfer.
+    is_in_doubt: bool,
 }
 
 impl Client {
@@ -147,6 +150,7 @@ impl Client {
             resend_at: now + span_between(&mut rng, Span::ZERO, config.first_timeout),
             tried: Set::new(),
             keeps_target: false,
+            is_in_doubt: false,
         };
         let pending = saved.unanswered.iter().map(|request| (request.id.seq, recover(request)));
         let pending = pending.collect();
@@ -167,6 +171,15 @@ impl Client {
         })
     }
 
+    /// Marks the unanswered requests whose numbers another transfer may have. They are still sent,
+    /// but a reply names only the number, so their outcomes end them as [`Verdict::Stale`].
+    #[doc(hidden)]
+    pub fn doubt_requests(&mut self, may_be_taken: impl Fn(&Request) -> bool) {
+        for pending in self.pending.values_mut() {
+            pending.is_in_doubt = may_be_taken(&pending.state.request);
+        }
+    }
+
     /// Sends a new request to `via` if given, or else to the presumed leader.
     pub fn submit(
         &mut self,
@@ -182,7 +195,13 @@ impl Client {
         let request =
             Request { id, lowest_unanswered: self.lowest_unanswered(), operation, signature: None };
         let state = RequestState::new(request, via, now);
-        let pending = Pending { state, resend_at: now, tried: Set::new(), keeps_target: false };
+        let pending = Pending {
+            state,
+            resend_at: now,
+            tried: Set::new(),
+            keeps_target: false,
+            is_in_doubt: false,
+        };
 
         // The caller saves the new state before it sends, so a reload cannot reuse the number.
         self.next_seq += 1;
@@ -324,6 +343,12 @@ impl Client {
     /// Completes a request with its final verdict.
     fn finish(&mut self, id: RequestId, from: ServerId, verdict: Verdict, now: Time) {
         let pending = self.pending.remove(&id.seq).expect("only expected replies finish requests");
+        let verdict = match verdict {
+            Verdict::Committed { .. } | Verdict::Refused { .. } if pending.is_in_doubt => {
+                Verdict::Stale { lowest_accepted: self.next_seq }
+            }
+            _ => verdict,
+        };
         let mut state = pending.state;
         assert_eq!(state.status, Status::Pending, "a request ends once");
         state.status = Status::Done { verdict, at: now };

@@ -3,7 +3,7 @@
 //! Most modules here forward released names to their current ones. The public module of the same
 //! name re-exports them, and the rest of the bank does not use them. [`server`] keeps those
 //! releases' wording of disk errors, because the replay checksums (*seals*) of their saved runs
-//! cover that text.
+//! cover that text. [`used_numbers`] keeps a behaviour that their runs replay.
 
 mod audit;
 pub(crate) mod chain;
@@ -12,3 +12,4 @@ pub(crate) mod disk;
 mod fields;
 pub(crate) mod server;
 pub mod sort;
+pub(crate) mod used_numbers;

@@ -74,6 +74,7 @@ impl Server {
             return; // Raft rejected it, because its sender is no longer the leader.
         }
         self.ledgers.restore(checkpoint.height(), checkpoint.ledger.clone());
+        self.adopt_certificate_of(&checkpoint);
         self.applied_membership = checkpoint.membership.clone();
         self.pending_snapshot = None;
         self.checkpoint = Some(checkpoint.clone());

@@ -93,6 +93,8 @@ pub use mining::Mining;
 pub use packet::{Packet, PacketKind};
 pub use recovery::Unreadable;
 pub use setup::{Limits, Setup, Timing, Work};
+#[doc(hidden)]
+pub use signing::mend_stalled_change;
 pub use signing::{CheckpointProof, Keys, MessageProof, excerpt_of_disk};
 #[doc(hidden)]
 pub use storage::image as disk_image;

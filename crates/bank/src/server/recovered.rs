@@ -13,7 +13,7 @@ use super::log_end::{LogEnd, Loss, StateWrites};
 use super::recovery::unreadable;
 use super::storage::{self, Committed, Replacement, State, Stored};
 use super::{Checkpoint, Setup, Unreadable, repair};
-use crate::base::{Change, Index, Map, Term};
+use crate::base::{Change, Index, Map, Membership, Term};
 use crate::chain::Block;
 use crate::disk::layout::ServerKey;
 use crate::disk::{Disk, Image, Write, record};
@@ -34,7 +34,7 @@ pub(super) struct Recovered {
     pub unfinished: Vec<Write>,
     /// The last block of the candidate that it voted for, if signatures are enabled.
     pub voted_for: Option<BlockId>,
-    /// The latest commit certificate.
+    /// The certificate of the commit index.
     pub certificate: Option<CommitCertificate>,
     /// The recorded end of the log.
     pub end: Option<LogEnd>,
@@ -105,6 +105,7 @@ impl Recovered {
             let missing = state.committed.filter(|committed| committed.height > commit);
             recovered.detect_loss(setup, missing, was_cut);
         }
+        recovered.keep_proved_commit(setup);
         Ok(recovered)
     }
 
@@ -177,8 +178,20 @@ impl Recovered {
     }
 
     /// Returns the block that the log follows: the snapshot's, or genesis.
-    fn base<'a>(&'a self, setup: &'a Setup) -> &'a Block {
+    pub fn base<'a>(&'a self, setup: &'a Setup) -> &'a Block {
         self.checkpoint.as_ref().map_or(&setup.genesis, |checkpoint| &checkpoint.block)
+    }
+
+    /// Returns the base and the blocks of the log, each with the membership after it.
+    pub fn chain<'a>(&'a self, setup: &'a Setup) -> Vec<(&'a Block, &'a Membership)> {
+        let mut members =
+            self.checkpoint.as_ref().map_or(&setup.membership, |base| &base.membership);
+        let mut chain = vec![(self.base(setup), members)];
+        for block in &self.blocks {
+            members = block.body().membership.as_ref().unwrap_or(members);
+            chain.push((block, members));
+        }
+        chain
     }
 
     /// Checks that no block has a later term than the stored one, because a term is always written

@@ -109,7 +109,7 @@ pub fn term_on(disk: &Image) -> Option<Term> {
     state_on(disk).map(|state| state.term)
 }
 
-fn state_on(disk: &Image) -> Option<State> {
+pub(super) fn state_on(disk: &Image) -> Option<State> {
     record::read(disk.get(state_key().as_str())?).ok()
 }
 

@@ -117,10 +117,12 @@ impl Server {
     /// Turns the `state` records and Raft's changes to the log into one batch for the disk.
     fn persist(&mut self, state: StateWrites, writes: &Writes<Block>, must_sync: bool) {
         let newest_state = state.last.or(state.first);
-        let committed = newest_state.and_then(|(hard_state, _)| self.block_at(hard_state.commit));
+        let commit = newest_state.map_or(Index::ZERO, |(hard_state, _)| hard_state.commit);
+        let (commit, certificate) = self.commit_to_store(commit);
         let changes = storage::Changes {
             state,
-            committed: committed.and_then(Committed::of),
+            committed: self.block_at(commit).and_then(Committed::of),
+            certificate: certificate.as_deref(),
             signing: self.signing.as_ref(),
             truncate_from: writes.truncate_from,
             // Raft has the snapshot as bytes. The disk stores the checkpoint that they encode.

@@ -43,7 +43,7 @@ pub(super) struct State {
     /// The last block after genesis that it knows to be committed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub committed: Option<Committed>,
-    /// A certificate for that block or a later one, if signatures are enabled.
+    /// That block's certificate, if signatures are enabled. Earlier releases stored their newest.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub certificate: Option<CommitCertificate>,
     /// The end of the log. Absent on disks of early releases (before engine revision 2).
@@ -71,8 +71,10 @@ impl Committed {
 pub(super) struct Changes<'a> {
     /// The new hard state, and the log's end.
     pub state: StateWrites,
-    /// The block at the hard state's commit index.
+    /// The block to record as committed.
     pub committed: Option<Committed>,
+    /// The certificate of that block, if signatures are enabled.
+    pub certificate: Option<&'a CommitCertificate>,
     /// The signing state, part of which goes into the `state` record if signatures are enabled.
     pub signing: Option<&'a Signing>,
     /// The first index to truncate.
@@ -96,7 +98,9 @@ pub(super) struct Stored {
 pub(super) fn writes(changes: &Changes, rules: Rules, stored: &mut Stored) -> Vec<Write> {
     let write_state = |(HardState { term, vote, .. }, end)| {
         let vote = stored_vote(vote, rules);
-        let mut state = State { term, vote, committed: changes.committed, end, ..State::default() };
+        let committed = changes.committed;
+        let certificate = changes.certificate.cloned();
+        let mut state = State { term, vote, voted_for: None, committed, certificate, end };
         if let Some(signing) = changes.signing {
             signing.add_to(&mut state);
         }

@@ -11,113 +11,185 @@
 //! A real client cannot read the disks. It would register a new session through the log
 //! (dissertation §6.3), but here a session belongs to its account.
 //!
-//! Nothing is verified, because a damaged disk may be restored, and skipping a number is harmless.
+//! # Damaged disks
+//!
+//! Only values with a valid hash or checksum are believed. A damaged block may be restored later,
+//! so if no disk has a copy of it, clients skip [`HIDDEN_MAX`] further numbers.
 
-use crate::bank::{HIGHEST_SEQ, RequestId, Session};
-use crate::base::{ClientId, Map};
-use crate::disk::Image;
+use super::Checkpoint;
+use super::log_end::LogEnd;
+use super::repair::state_on;
+use super::storage::Replacement;
+use crate::bank::{HIGHEST_SEQ, Request, RequestId, Seen, Transaction};
+use crate::base::{Change, ClientId, Hash, Index, Map, Rules};
+use crate::chain::Block;
 use crate::disk::layout::ServerKey;
-use serde::Deserialize;
+use crate::disk::{Image, record};
+use crate::legacy::used_numbers::UnverifiedNumbers;
 
-/// The highest request number of each client on a set of disks.
+/// The numbers of one client that are taken to be in blocks which cannot be read.
+const HIDDEN_MAX: u64 = 1_000;
+
+/// The highest number that is believed. No client counts that far, so a higher one is forged, and
+/// could leave its client no number to use.
+const BELIEVED_MAX: u64 = HIGHEST_SEQ / 2;
+
+/// The request numbers on a set of disks, committed or not.
 #[derive(Clone, Debug, Default)]
 pub struct UsedNumbers {
     highest: Map<ClientId, u64>,
+    blocks: Map<Hash, Block>,
+    snapshots: Vec<Checkpoint>,
+    /// Whether a block that may be committed is on no disk in a readable form.
+    has_hidden_block: bool,
 }
 
 impl UsedNumbers {
-    /// Reads every block and snapshot on these disks, committed or not.
-    pub fn on<'a>(disks: impl IntoIterator<Item = &'a Image>) -> Self {
+    /// Reads every block and snapshot on these disks, as far as the revision in `rules` did.
+    pub fn on<'a>(disks: impl IntoIterator<Item = &'a Image>, rules: Rules) -> Self {
         let mut used = Self::default();
-        for (key, text) in disks.into_iter().flatten() {
-            // A value that cannot be parsed names no number.
-            let _ = match key.parse() {
-                Ok(ServerKey::Block(_)) => {
-                    serde_json::from_str(text).map(|block| used.add_block(block))
-                }
-                Ok(ServerKey::Snapshot) => {
-                    serde_json::from_str(text).map(|Record { value }| used.add_snapshot(value))
-                }
-                Ok(ServerKey::Change) => {
-                    serde_json::from_str(text).map(|Record { value }| used.add_replacement(value))
-                }
-                Ok(ServerKey::State) | Err(_) => Ok(()),
-            };
+        if rules.has(Change::CompareRecordedRequests) {
+            let mentioned: Vec<_> = disks.into_iter().flat_map(|disk| used.read(disk)).collect();
+            used.has_hidden_block = mentioned.iter().any(|block| !used.covers(block));
+        } else if rules.has(Change::SkipUsedNumbers) {
+            used.highest = UnverifiedNumbers::on(disks).highest;
         }
         used
     }
 
-    /// Returns the lowest number above all that this client has on the disks.
+    /// Returns the lowest number above all that this client may have on the disks.
     pub fn first_unused(&self, client: ClientId) -> u64 {
-        self.highest.get(&client).map_or(1, |highest| highest + 1)
+        let hidden = if self.has_hidden_block { HIDDEN_MAX } else { 0 };
+        self.highest.get(&client).unwrap_or(&0) + hidden + 1
     }
 
-    fn add_block(&mut self, block: StoredBlock) {
-        for StoredTransaction { id } in block.transactions {
-            self.add(id);
+    /// Whether another transfer has this request's number, or the disks cannot rule that out.
+    pub fn may_be_taken(&self, request: &Request) -> bool {
+        let asked = Transaction::from_request(request);
+        let stored = self.blocks.values().flat_map(|block| {
+            let transactions = block.body().transactions.iter();
+            let same_number = transactions.filter(|transaction| transaction.id == request.id);
+            same_number.map(|transaction| (block.height(), *transaction))
+        });
+        let stored: Vec<_> = stored.collect();
+
+        // A snapshot has the outcome of a number, but not the transfer that it belongs to.
+        let is_compacted = |snapshot: &Checkpoint| match snapshot.ledger.seen(request.id) {
+            Seen::Recorded { height, .. } => stored.iter().all(|(index, _)| *index != height),
+            Seen::Fresh | Seen::Forgotten { .. } => false,
+        };
+        self.has_hidden_block
+            || stored.iter().any(|(_, transaction)| Some(*transaction) != asked)
+            || self.snapshots.iter().any(is_compacted)
+    }
+
+    /// Adds the valid values of a disk, and returns the other blocks that it shows to have existed.
+    fn read(&mut self, disk: &Image) -> Vec<MentionedBlock> {
+        let Values { blocks, snapshots, damaged } = Values::of(disk);
+        let mut mentioned: Vec<_> = blocks.iter().filter_map(MentionedBlock::parent_of).collect();
+
+        // The recorded end counts unless the log has gone beyond it.
+        let valid = blocks.iter().chain(snapshots.iter().map(|snapshot| &snapshot.block));
+        let recorded = state_on(disk).and_then(|state| state.end).filter(|end| end.hash.is_some());
+        let end = valid.map(LogEnd::of).chain(recorded).max_by_key(|end| end.position());
+        mentioned.extend(end.map(|LogEnd { height, hash, .. }| MentionedBlock { height, hash }));
+
+        // The hashes lead from that end to every earlier block. Nothing identifies a later one.
+        let unidentified = damaged.into_iter().filter_map(|key| match (key, end) {
+            (ServerKey::Block(height), Some(end)) if height <= end.height => None,
+            (ServerKey::Block(height), _) => Some(height),
+            (ServerKey::Snapshot, Some(_)) => None,
+            _ => Some(Index(u64::MAX)),
+        });
+        mentioned.extend(unidentified.map(|height| MentionedBlock { height, hash: None }));
+
+        blocks.into_iter().for_each(|block| self.add_block(block));
+        snapshots.into_iter().for_each(|snapshot| self.add_snapshot(snapshot));
+        mentioned
+    }
+
+    /// Whether the numbers of a block are known, or a snapshot has settled its index.
+    fn covers(&self, block: &MentionedBlock) -> bool {
+        let compacted = self.snapshots.iter().map(Checkpoint::height).max().unwrap_or(Index::ZERO);
+        block.height <= compacted || block.hash.is_some_and(|hash| self.blocks.contains_key(&hash))
+    }
+
+    fn add_block(&mut self, block: Block) {
+        block.body().transactions.iter().for_each(|transaction| self.add(transaction.id));
+        self.blocks.insert(block.hash(), block);
+    }
+
+    fn add_snapshot(&mut self, snapshot: Checkpoint) {
+        for client in ClientId::first(u8::MAX) {
+            let Some(session) = snapshot.ledger.session(client) else { continue };
+            self.add(RequestId { client, seq: session.first_unseen() - 1 });
         }
-    }
-
-    fn add_snapshot(&mut self, snapshot: StoredSnapshot) {
-        for (client, session) in &snapshot.ledger.sessions {
-            self.add(RequestId { client: *client, seq: session.first_unseen().saturating_sub(1) });
-        }
-    }
-
-    fn add_replacement(&mut self, replacement: StoredReplacement) {
-        replacement.snapshot.into_iter().for_each(|snapshot| self.add_snapshot(snapshot));
-        replacement.blocks.into_iter().for_each(|block| self.add_block(block));
+        self.snapshots.push(snapshot);
     }
 
     fn add(&mut self, RequestId { client, seq }: RequestId) {
-        // A higher number comes from an edit, and would leave the client no number to use.
-        if seq <= HIGHEST_SEQ {
+        if seq <= BELIEVED_MAX {
             let highest = self.highest.entry(client).or_default();
             *highest = seq.max(*highest);
         }
     }
 }
 
-// The parts of the stored values that hold request numbers.
-
-#[derive(Deserialize)]
-struct Record<T> {
-    value: T,
+/// A block that some value on a disk refers to.
+struct MentionedBlock {
+    height: Index,
+    /// `None` if nothing says which block it is.
+    hash: Option<Hash>,
 }
 
-#[derive(Deserialize)]
-struct StoredBlock {
-    transactions: Vec<StoredTransaction>,
+impl MentionedBlock {
+    fn parent_of(block: &Block) -> Option<Self> {
+        Some(Self { height: block.height().previous()?, hash: Some(block.header().parent) })
+    }
 }
 
-#[derive(Deserialize)]
-struct StoredTransaction {
-    id: RequestId,
+/// The values of one disk that hold request numbers, each checked by itself.
+#[derive(Default)]
+struct Values {
+    blocks: Vec<Block>,
+    snapshots: Vec<Checkpoint>,
+    damaged: Vec<ServerKey>,
 }
 
-#[derive(Deserialize)]
-struct StoredSnapshot {
-    ledger: StoredLedger,
-}
+impl Values {
+    fn of(disk: &Image) -> Self {
+        let mut values = Self::default();
+        for (key, text) in disk {
+            if let Ok(key) = key.parse()
+                && values.add(key, text).is_none()
+            {
+                values.damaged.push(key);
+            }
+        }
+        values
+    }
 
-#[derive(Deserialize)]
-struct StoredLedger {
-    sessions: Map<ClientId, Session>,
-}
-
-#[derive(Deserialize)]
-struct StoredReplacement {
-    snapshot: Option<StoredSnapshot>,
-    blocks: Vec<StoredBlock>,
+    /// Adds a value. Returns `None` if it is damaged.
+    fn add(&mut self, key: ServerKey, text: &str) -> Option<()> {
+        match key {
+            ServerKey::Block(_) => self.blocks.push(serde_json::from_str(text).ok()?),
+            ServerKey::Snapshot => self.snapshots.push(record::read(text).ok()?),
+            ServerKey::Change => {
+                let Replacement { snapshot, blocks, .. } = record::read(text).ok()?;
+                self.snapshots.extend(snapshot);
+                self.blocks.extend(blocks);
+            }
+            ServerKey::State => {}
+        }
+        Some(())
+    }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::super::storage::Replacement;
     use super::super::testing::TestServer;
     use super::*;
-    use crate::base::{Index, Rules, Span};
-    use crate::disk::record;
+    use crate::base::{Revision, Span};
 
     /// Returns a server that has committed Alice's transfers 1 and 7, in blocks 2 and 3.
     fn paid_twice() -> TestServer {
@@ -131,19 +203,15 @@ mod tests {
 
     /// Returns the first unused numbers of Alice and Bob.
     fn first_unused(disks: &[&Image]) -> [u64; 2] {
-        let used = UsedNumbers::on(disks.iter().copied());
+        let used = UsedNumbers::on(disks.iter().copied(), Rules::ALL_ON);
         [1, 2].map(|number| used.first_unused(ClientId::new(number).unwrap()))
-    }
-
-    fn disk_with(key: &str, text: &str) -> Image {
-        [(key.into(), text.into())].into()
     }
 
     #[test]
     fn the_disk_that_is_furthest_ahead_decides() {
         let ahead = paid_twice().disk.image().clone();
         let mut behind = ahead.clone();
-        behind.remove("block/3");
+        behind.retain(|key, _| !["block/3", "state"].contains(&&**key));
         assert_eq!(first_unused(&[]), [1, 1]);
         assert_eq!(first_unused(&[&behind]), [2, 1]);
         assert_eq!(first_unused(&[&behind, &ahead, &behind]), [8, 1]);
@@ -161,21 +229,35 @@ mod tests {
         let snapshot = server.server.checkpoint().map(|checkpoint| (**checkpoint).clone());
         for (snapshot, blocks) in [(snapshot, Vec::new()), (None, blocks)] {
             let change = record::write(&Replacement { snapshot, after: Index(2), blocks });
-            assert_eq!(first_unused(&[&disk_with("change", &change)]), [8, 1]);
+            let mut disk = paid_twice().disk.image().clone();
+            disk.remove("block/3");
+            disk.insert("change".into(), change.into());
+            assert_eq!(first_unused(&[&disk]), [8, 1]);
         }
     }
 
     #[test]
-    fn an_edited_block_counts_unless_no_client_can_have_its_number() {
-        let block = paid_twice().server.tip().text();
-        for (old, new, expected) in [
-            (r#""amount":10"#, r#""amount":50"#, 8),
-            (r#""seq":7"#, r#""seq":18446744073709551615"#, 1),
-            ("{", "", 1),
-        ] {
-            assert!(block.contains(old));
-            let disk = disk_with("block/3", &block.replace(old, new));
-            assert_eq!(first_unused(&[&disk]), [expected, 1], "{new}");
+    fn a_damaged_block_hides_numbers_unless_another_disk_has_it() {
+        let intact = paid_twice().disk.image().clone();
+        let edited = intact["block/3"].replace(r#""seq":7"#, &format!(r#""seq":{HIGHEST_SEQ}"#));
+        for value in [Some(&*edited), Some("garbage"), None] {
+            let mut damaged = intact.clone();
+            damaged.remove("block/3");
+            damaged.extend(value.map(|value| ("block/3".into(), value.into())));
+            assert_eq!(first_unused(&[&damaged]), [1_002, 1_001], "{value:?}");
+            assert_eq!(first_unused(&[&damaged, &intact]), [8, 1], "{value:?}");
         }
+    }
+
+    #[test]
+    fn a_valid_block_cannot_use_up_the_numbers_except_in_revision_5() {
+        let mut server = paid_twice();
+        server.request_transfer(HIGHEST_SEQ, 10);
+        assert_eq!(first_unused(&[server.disk.image()]), [8, 1]);
+
+        let mut rules = Rules::ALL_ON;
+        rules.revision = Revision(5);
+        let used = UsedNumbers::on([server.disk.image()], rules);
+        assert_eq!(used.first_unused(ClientId::new(1).unwrap()), HIGHEST_SEQ + 1);
     }
 }

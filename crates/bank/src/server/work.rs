@@ -80,7 +80,7 @@ impl Server {
             !self.mempool.is_empty() && self.blocks_ahead() < self.setup.limits.uncommitted_blocks;
 
         // The block that leaves joint consensus comes before any new change, and has no transfers.
-        let after_joint = self.raft.due_membership();
+        let after_joint = self.raft.due_membership().filter(|_| self.may_certify_change());
         let leaves_joint = after_joint.is_some();
         let membership = after_joint.or_else(|| self.planned_membership());
         let is_needed_if_empty = opens_term || membership.is_some();

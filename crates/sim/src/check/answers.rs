@@ -28,9 +28,22 @@ pub(super) struct Answers {
     /// The unanswered requests that have the id of an earlier one, and are in no block of their
     /// own.
     reused: Set<RequestId>,
+    /// The unanswered requests that come from the clients' records.
+    pub recorded: Map<RequestId, RecordedRequest>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct RecordedRequest {
+    pub operation: Operation,
+    /// Whether these checkers saw a reply for its number before the reload.
+    pub was_answered: bool,
 }
 
 impl Answers {
+    pub fn is_repeated(&self, id: RequestId) -> bool {
+        self.recorded.get(&id).is_some_and(|request| request.was_answered)
+    }
+
     /// Records that a new request has the id of an earlier one.
     pub fn number_reused(&mut self, id: RequestId) {
         self.reused.insert(id);
@@ -53,7 +66,8 @@ impl Answers {
     ) {
         // The reply must be about this request, and not about another one with the same id.
         let is_reused = self.reused.remove(&id);
-        if let Some(asked) = asked {
+        let recorded = self.recorded.remove(&id).map(|request| request.operation);
+        if let Some(asked) = recorded.or(asked) {
             let mismatch = mismatch(committed, id, asked, is_reused, verdict);
             violations.check_request(AcknowledgedStays, id, mismatch.is_none(), || {
                 format!("{id} asked {}, but {}", describe(asked), mismatch.unwrap_or_default())
@@ -72,6 +86,8 @@ impl Answers {
                 check_balance(violations, committed, id, balance, height);
             }
             Verdict::Stale { .. } => {
+                // A client with only its record may be unable to tell whose outcome its number has.
+                let asked = asked.filter(|_| recorded.is_none());
                 violations.check(AcknowledgedStays, is_used(committed, id, asked), || {
                     format!(
                         "{id} was rejected as stale, but its sequence number was neither \

@@ -97,7 +97,7 @@ pub use crate::legacy::check::*;
 
 use crate::action::ActionKind;
 use crate::trace::{DiskRecord, Event, EventId, EventKind};
-use answers::Answers;
+use answers::{Answers, RecordedRequest};
 use commits::CommitReport;
 use disks::Disks;
 use elections::Elections;
@@ -107,7 +107,7 @@ use lies::Tricks;
 use matching::LogEntries;
 use members::MemberRequests;
 use phantom_reads::PhantomReads;
-use raftbank_bank::bank::Ledger;
+use raftbank_bank::bank::{Ledger, Request};
 use raftbank_bank::base::{Hash, Index, Map, Membership, ServerId, Term};
 use raftbank_bank::chain::Block;
 use raftbank_bank::client;
@@ -189,6 +189,15 @@ impl Checkers {
     /// Returns the accountability check, if signatures are enabled.
     pub fn accountability(&self) -> Option<&Accountability> {
         self.accountability.as_ref()
+    }
+
+    /// Tells the checkers of the unanswered requests in the clients' records, at the start of a run.
+    /// No event shows what they ask for, and a reply may come before they are sent again.
+    pub(crate) fn take_up(&mut self, requests: impl Iterator<Item = Request>) {
+        let recorded = requests.map(|Request { id, operation, .. }| {
+            (id, RecordedRequest { operation, was_answered: self.live.has_answered(id) })
+        });
+        self.answers.recorded = recorded.collect();
     }
 
     /// Checks the next event.
@@ -369,11 +378,16 @@ impl Checkers {
                 }
                 self.live.invoked(request);
             }
+            // A request that an old record brings back has had its place in the history.
+            client::Event::Resent { id, .. } if self.answers.is_repeated(*id) => {}
             client::Event::Resent { id, .. } => self.live.resent(*id),
             client::Event::Answered { id, verdict, .. } => {
+                let is_repeated = self.answers.is_repeated(*id);
                 let asked = (*id, self.live.asked(*id));
                 self.answers.answered(&mut self.violations, &self.committed, asked, *verdict);
-                self.live.answered(&mut self.violations, *id, *verdict);
+                if !is_repeated {
+                    self.live.answered(&mut self.violations, *id, *verdict);
+                }
             }
             client::Event::Busy { .. } | client::Event::Ignored { .. } => {}
         }

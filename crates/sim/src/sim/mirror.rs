@@ -43,6 +43,8 @@ impl<D: Disk> Mirror<D> {
             return false;
         }
 
+        self.copy_mended(simulation);
+
         // If the next step ends a sync, the storage gets its writes first.
         if let Some((server, writes)) = simulation.world_mut().next_sync() {
             let written = Partial::new(&mut self.storage, server_prefix(server)).apply(&writes);
@@ -69,6 +71,7 @@ impl<D: Disk> Mirror<D> {
     /// Like [`Simulation::act`], and updates the storage. A server that restarts reads what the
     /// storage holds now, which the user may have edited.
     pub fn act(&mut self, simulation: &mut Simulation, action: Action) -> Result<(), ActError> {
+        self.copy_mended(simulation);
         match action.kind() {
             ActionKind::Restart { server }
             | ActionKind::Repair { server }
@@ -166,6 +169,13 @@ impl<D: Disk> Mirror<D> {
                 }
                 _ => {}
             }
+        }
+    }
+
+    /// Copies the disks that the world mended at its start, before anything else is written.
+    fn copy_mended(&mut self, simulation: &mut Simulation) {
+        while let Some(server) = simulation.world_mut().outbox.mended.pop_first() {
+            self.copy_server(simulation, server);
         }
     }
 

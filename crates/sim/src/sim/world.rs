@@ -22,14 +22,14 @@ use super::stamped::Stamped;
 use super::{Config, Disks};
 use crate::trace::{Event, EventId, MessageId, StopReason};
 use raftbank_bank::audit::Excerpt;
-use raftbank_bank::bank::RequestId;
+use raftbank_bank::bank::{Request, RequestId};
 use raftbank_bank::base::random::{Rng, stream};
 use raftbank_bank::base::{Change, ClientId, Endpoint, Map, Membership, ServerId, Set, Time};
 use raftbank_bank::channel::Channel;
-use raftbank_bank::client::{Client, MAX_FINISHED, Saved};
+use raftbank_bank::client::{Client, MAX_FINISHED, MAX_SEQ, Saved};
 use raftbank_bank::disk::layout::Key;
 use raftbank_bank::disk::{MemoryDisk, record};
-use raftbank_bank::server::{Server, Setup, Unreadable, UsedNumbers};
+use raftbank_bank::server::{Server, Setup, Unreadable, UsedNumbers, mend_stalled_change};
 use raftbank_bank::sign::Signer;
 use std::fmt;
 use std::sync::Arc;
@@ -69,12 +69,14 @@ pub(super) struct Origin {
     pub(super) seed: u64,
 }
 
-/// Events and changed client records that the caller has not drained.
+/// Events and changes of stored data that the caller has not drained.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Outbox {
     pub(super) events: Vec<Event>,
     /// Clients whose record has changed.
     pub(super) unsaved: Set<ClientId>,
+    /// Servers whose disks were mended before they started.
+    pub(super) mended: Set<ServerId>,
 }
 
 /// A client, with the record of its session that survives a reload.
@@ -173,20 +175,22 @@ impl World {
         let is_unused = servers.values().all(|disk| disk.is_empty())
             && world.config().rules.has(Change::RepairUnusedDisk);
         // A client may have lost its record, so it starts above every request number on the disks.
-        // Runs from before `SkipUsedNumbers` trust the record alone.
-        let skips_used = world.config().rules.has(Change::SkipUsedNumbers);
-        let used_numbers =
-            if skips_used { UsedNumbers::on(servers.values()) } else { UsedNumbers::default() };
+        let used_numbers = UsedNumbers::on(servers.values(), world.config().rules);
+        let mending = mend_stalled_change(world.setup(), &servers);
 
         // A first start is a recovery from an empty disk, so there is only one way to start.
         for id in world.origin.config.server_ids() {
             let mut disk = MemoryDisk::from_image(servers.remove(&id).unwrap_or_default());
+            for (_, write) in mending.iter().filter(|(server, _)| *server == id) {
+                disk.apply_one(write).expect("the disk has no quota yet");
+                world.outbox.mended.insert(id);
+            }
             disk.set_quota(world.origin.config.disk_quota);
             world.nodes.insert(id, Node { is_unused, ..Node::new(disk) });
             world.boot(id, None);
         }
         for id in world.origin.config.client_ids() {
-            world.add_client(id, clients.get(&id).cloned(), used_numbers.first_unused(id))?;
+            world.add_client(id, clients.get(&id).cloned(), &used_numbers)?;
         }
         world.restore_receipts();
         Ok(world)
@@ -222,20 +226,25 @@ impl World {
         self.sync_repair_state(id, cause);
     }
 
-    /// Starts a client from its record, if it has one. It uses no number below `first_unused`.
+    /// Starts a client from its record, if it has one.
     fn add_client(
         &mut self,
         id: ClientId,
         mut stored: Option<Arc<str>>,
-        first_unused: u64,
+        used_numbers: &UsedNumbers,
     ) -> Result<(), WorldError> {
         let unreadable = |why| WorldError::Unreadable { key: Key::Requests(id).to_string(), why };
         let mut saved = match &stored {
             Some(text) => session(text, id).map_err(|error| unreadable(error.to_string()))?,
             None => Saved { client: Some(id), ..Saved::default() },
         };
-        // The record was lost, or is an old copy. A reused number would be taken for a retry.
-        if saved.next_seq < first_unused {
+        // The record may be lost, or an old copy, and a reused number would be taken for a retry.
+        // A record without any number left comes from an edited block that revision 5 believed.
+        let after_unanswered = saved.unanswered.last().map_or(1, |request| request.id.seq + 1);
+        let first_unused = used_numbers.first_unused(id).max(after_unanswered);
+        let is_used_up =
+            saved.next_seq > MAX_SEQ && self.config().rules.has(Change::CompareRecordedRequests);
+        if saved.next_seq < first_unused || is_used_up {
             saved = Saved { client: Some(id), next_seq: first_unused, ..saved };
             stored = None;
             self.outbox.unsaved.insert(id);
@@ -249,6 +258,7 @@ impl World {
         let mut client = Client::recover(id, servers, timing, rng, saved, self.schedule.now)
             .map_err(unreadable)?;
         client.rules = self.origin.config.rules;
+        client.doubt_requests(|request| used_numbers.may_be_taken(request));
         let node = ClientNode { client, record, signer: None, wake: None, receipts: Map::new() };
         self.clients.insert(id, node);
         self.after_client(id, None);
@@ -312,6 +322,11 @@ impl World {
 
     pub fn client(&self, id: ClientId) -> Option<&Client> {
         self.clients.get(&id).map(|node| &node.client)
+    }
+
+    /// Returns the requests that the clients have no reply to.
+    pub(super) fn unanswered_requests(&self) -> impl Iterator<Item = Request> {
+        self.clients().flat_map(|client| client.saved().unanswered)
     }
 
     /// Returns a client's saved session record.

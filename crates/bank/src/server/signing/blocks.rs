@@ -27,9 +27,15 @@ impl Server {
             leader: self.id,
             signature: signing.signer.sign(&Text::Block(block.id())),
             election: if opens_term { self.election().map(Arc::new) } else { None },
-            change: if changes_members { signing.certificate.clone() } else { None },
+            change: if changes_members { signing.certificates.newest().cloned() } else { None },
             transfers: block.body().transactions.iter().filter_map(signature_of).collect(),
         })
+    }
+
+    /// Returns whether this leader may put its certificate into a change of members. It waits for
+    /// one of its own term, so that none from an earlier release's disk enters the chain.
+    pub(in crate::server) fn may_certify_change(&self) -> bool {
+        !self.setup.certifies_single_blocks() || self.has_term(self.raft.commit(), self.raft.term())
     }
 
     /// Builds the certificate of this leader's election.

@@ -2,18 +2,55 @@
 //! their commit index only by them. An [`Answer`] is one such acknowledgement, and a certificate is
 //! a quorum of them.
 //!
-//! A certificate can prove more than its leader has committed. While the members change, the leader
-//! needs a majority of the new voters too, but an earlier block is proved by the old voters alone.
-//! That block cannot be lost any more, but a follower must not apply it yet: a balance check at the
-//! follower would show a payment that a later balance check at the leader misses. So a follower
-//! commits only up to the certificate's lowest acknowledgement, which is always at the leader's
-//! commit index.
+//! # Invariant
+//!
+//! **A signing server's newest certificate proves its commit index** ([`Server::proves_commit`]).
+//! Without it, the server's chain fails an audit, and it cannot prove a change of members.
+//!
+//! All acknowledgements in a certificate are for the committed block itself, which is never
+//! overwritten. So the invariant can break only where the commit index is set, and this file has
+//! all four places:
+//!
+//! | a server | its certificate |
+//! |---|---|
+//! | commits as leader | [`Server::certify`] builds it |
+//! | commits as follower | [`Server::learn_commit`] has received it |
+//! | installs a snapshot | [`Server::adopt_certificate_of`] takes the snapshot's |
+//! | restarts | [`Recovered::keep_proved_commit`] finds the best on its disk, and commits no more |
+//!
+//! Earlier revisions had [certificates for several blocks](super::mixed_certificates).
 
-use super::MessageProof;
-use crate::base::{Change, Index, Map, ServerId};
-use crate::server::Server;
-use crate::sign::{Answer, CommitCertificate};
+use super::{MessageProof, Signing};
+use crate::base::{Change, Index, Map, ServerId, reached_by_quorum};
+use crate::server::recovered::Recovered;
+use crate::server::{Checkpoint, Server, Setup};
+use crate::sign::{Answer, BlockId, CommitCertificate};
 use std::sync::Arc;
+
+/// A server's verified certificates, each under the commit index that it proves. The disk and the
+/// ledger may lag behind the commit index, and need the older ones.
+#[derive(Clone, Debug)]
+pub(super) struct Certificates(Map<Index, Arc<CommitCertificate>>);
+
+impl Certificates {
+    pub fn recover(disk: &Recovered) -> Self {
+        let stored = disk.certificate.iter().cloned().map(Arc::new);
+        Self(stored.map(|certificate| (disk.hard_state.commit, certificate)).collect())
+    }
+
+    pub fn newest(&self) -> Option<&Arc<CommitCertificate>> {
+        self.0.values().next_back()
+    }
+
+    /// Returns the certificate that can be checked with this block alone, if there is one.
+    pub fn of_block(&self, block: BlockId) -> Option<&Arc<CommitCertificate>> {
+        self.0.values().find(|certificate| is_for_block(certificate, block))
+    }
+
+    fn up_to(&self, index: Index) -> Option<(&Index, &Arc<CommitCertificate>)> {
+        self.0.range(..=index).next_back()
+    }
+}
 
 impl Server {
     /// Returns whether the certificate in this server's excerpt proves its commit index, or none is
@@ -22,7 +59,7 @@ impl Server {
     pub fn proves_commit(&self) -> bool {
         let Some(signing) = &self.signing else { return true };
         let commit = self.raft.commit();
-        match &signing.certificate {
+        match signing.certificates.newest() {
             _ if commit == Index::ZERO => true,
             Some(certificate) => self.proved_from(commit, certificate).is_some(),
             // A snapshot has its own certificate.
@@ -30,20 +67,8 @@ impl Server {
         }
     }
 
-    /// Returns the highest index of the log, from `lowest` on, that a certificate proves committed.
-    fn proved_from(&self, lowest: Index, certificate: &CommitCertificate) -> Option<Index> {
-        let downwards = (lowest.0..=self.raft.last_index().0).rev().map(|height| {
-            let height = Index(height);
-            (self.block(height).id(), self.raft.membership_at(height).1)
-        });
-        certificate.commits(downwards).map(|block| block.height)
-    }
-
     /// Builds a certificate from the followers' acknowledgements if this leader's commit index has
     /// advanced.
-    ///
-    /// It uses the lowest acknowledgements that suffice, so that followers have the blocks that
-    /// they name. The leader's own is for the commit index, and none is lower.
     pub(in crate::server) fn certify(&mut self) {
         let Some(signing) = &self.signing else { return };
         let commit = self.raft.commit();
@@ -51,45 +76,37 @@ impl Server {
         let block = self.block(commit);
         let is_own =
             block.term() == term && block.proof().is_some_and(|proof| proof.leader == self.id);
-        if !is_own || signing.certified == Some(block.id()) {
+        let block = block.id();
+        if !is_own || signing.certified == Some(block) {
             return;
         }
 
-        // Take each server's lowest acknowledgement that covers the commit index.
-        let lowest = signing.answers.iter().filter_map(|(follower, answers)| {
-            answers.range(commit..).next().map(|(_, answer)| (*follower, *answer))
-        });
-        let mut answers: Vec<(ServerId, Answer)> = lowest.collect();
-        answers.push((self.id, signing.answer(block.id())));
-        answers.sort_by_key(|(_, answer)| answer.height);
-
-        // Add them from the lowest upwards, until they form a quorum.
-        let mut chosen: Map<ServerId, Answer> = Map::new();
-        let is_quorum = |chosen: &Map<ServerId, Answer>| {
-            let height = |server| chosen.get(&server).map_or(Index::ZERO, |answer| answer.height);
-            self.raft.reached(height) >= commit
+        // There is no quorum after a restart, or if a rule that is switched off allowed the commit.
+        let answers = if self.setup.certifies_single_blocks() {
+            self.quorum_for(block, signing)
+        } else {
+            self.lowest_quorum_from(block, signing)
         };
-        for (server, answer) in answers {
-            chosen.insert(server, answer);
-            if is_quorum(&chosen) {
-                break;
-            }
-        }
-        // With a rule switched off, Raft may commit a block that no quorum acknowledged.
-        if !is_quorum(&chosen) {
-            return;
-        }
+        let Some(answers) = answers else { return };
+        self.keep_certificate(commit, Arc::new(CommitCertificate { term, answers }));
 
-        // Keep the certificate. No later one can use an acknowledgement below the commit index.
-        let certified = Some(block.id());
+        // No later certificate can use an acknowledgement below the commit index.
         let signing = self.signing.as_mut().expect("signing was checked above");
-        signing.certified = certified;
-        signing.certificate = Some(Arc::new(CommitCertificate { term, answers: chosen }));
-        signing.answers.values_mut().for_each(|answers| *answers = answers.split_off(&commit));
+        signing.certified = Some(block);
+        signing.answers.values_mut().for_each(|answers| answers.forget_below(&commit));
+    }
+
+    /// Returns the acknowledgements of this block, with the leader's own, if they are a quorum.
+    fn quorum_for(&self, block: BlockId, signing: &Signing) -> Option<Map<ServerId, Answer>> {
+        let received = (signing.answers.iter())
+            .filter_map(|(follower, answers)| Some((*follower, *answers.get(&block.height)?)));
+        let answers: Map<_, _> = received.chain([(self.id, signing.answer(block))]).collect();
+        let (_, members) = self.raft.membership_at(block.height);
+        reached_by_quorum(members, |server| answers.contains_key(&server)).then_some(answers)
     }
 
     /// Advances the commit index by the certificate in `proof`, and retries one that arrived before
-    /// its blocks.
+    /// its block.
     pub(super) fn learn_commit(&mut self, proof: &MessageProof) {
         let Some(signing) = &mut self.signing else { return };
         let received = match proof {
@@ -102,25 +119,20 @@ impl Server {
         }
     }
 
-    /// Commits what a certificate proves, and keeps it for later if it names blocks beyond the log.
+    /// Commits what a certificate proves, or keeps it for later if its block is beyond the log.
     fn apply_certificate(&mut self, certificate: Arc<CommitCertificate>) {
-        let Some(signing) = &self.signing else { return };
+        let commit = self.commit_by(&certificate);
         let last = self.raft.last_index();
-        let is_early = certificate.answers.values().any(|answer| answer.height > last);
+        let Some(signing) = &mut self.signing else { return };
+        if certificate.answers.values().any(|answer| answer.height > last) {
+            signing.early = Some(certificate.clone());
+        }
 
         // Signatures are costly, so they are verified only if the certificate brings news.
-        let commit = match self.commit_by(&certificate) {
-            Some(commit) if certificate.verify(&signing.verifier).is_ok() => Some(commit),
-            _ => None,
-        };
-
-        let signing = self.signing.as_mut().expect("signing was checked above");
-        if let Some(commit) = commit {
+        let Some(commit) = commit else { return };
+        if certificate.verify(&signing.verifier).is_ok() {
             self.raft.learn_commit(commit);
-            signing.certificate = Some(certificate.clone());
-        }
-        if is_early {
-            signing.early = Some(certificate);
+            self.keep_certificate(commit, certificate);
         }
     }
 
@@ -128,13 +140,93 @@ impl Server {
     /// caller checks the signatures.
     fn commit_by(&self, certificate: &CommitCertificate) -> Option<Index> {
         let proved = self.proved_from(self.raft.commit().next(), certificate)?;
-
-        // Go no further than the leader, for the reason at the top of this file. Runs saved by
-        // earlier releases committed all that was proved, and must replay that way.
-        if !self.setup.rules.has(Change::CommitBehindLeader) {
-            return Some(proved);
+        if !self.setup.certifies_single_blocks() {
+            return self.commit_by_mixed(certificate, proved);
         }
-        let leader_commit = certificate.answers.values().map(|answer| answer.height).min()?;
-        Some(proved.min(leader_commit)).filter(|commit| *commit > self.raft.commit())
+        // A leader commits only by its own count.
+        let counts = !self.is_leader() && is_for_block(certificate, self.block(proved).id());
+        counts.then_some(proved)
     }
+
+    /// Returns the highest index of the log, from `lowest` on, that a certificate proves committed.
+    fn proved_from(&self, lowest: Index, certificate: &CommitCertificate) -> Option<Index> {
+        let downwards = (lowest.0..=self.raft.last_index().0).rev().map(|height| {
+            let height = Index(height);
+            (self.block(height).id(), self.raft.membership_at(height).1)
+        });
+        certificate.commits(downwards).map(|block| block.height)
+    }
+
+    /// Takes the certificate of a snapshot that was just installed.
+    pub(in crate::server) fn adopt_certificate_of(&mut self, checkpoint: &Checkpoint) {
+        if let Some(proof) = &checkpoint.proof
+            && self.setup.certifies_single_blocks()
+        {
+            self.keep_certificate(checkpoint.height(), proof.commit.clone());
+        }
+    }
+
+    /// Adds the certificate of a new commit index, and drops those that nothing needs any more.
+    fn keep_certificate(&mut self, commit: Index, certificate: Arc<CommitCertificate>) {
+        let lowest_in_use = self.applied().min(self.recorded.hard_state.commit);
+        let Some(Signing { certificates, .. }) = &mut self.signing else { return };
+        if !self.setup.certifies_single_blocks() {
+            certificates.0.clear();
+        } else if let Some((&needed, _)) = certificates.up_to(lowest_in_use) {
+            certificates.0.forget_below(&needed);
+        }
+        certificates.0.insert(commit, certificate);
+    }
+
+    /// Returns the commit index to store, and its certificate, given the last block that is both
+    /// committed and durable. A later certificate would name a block that a crash can still lose.
+    pub(in crate::server) fn commit_to_store(
+        &self,
+        durable_commit: Index,
+    ) -> (Index, Option<Arc<CommitCertificate>>) {
+        let Some(Signing { certificates, .. }) = &self.signing else {
+            return (durable_commit, None);
+        };
+        if !self.setup.certifies_single_blocks() {
+            return (durable_commit, certificates.newest().cloned());
+        }
+        match certificates.up_to(durable_commit) {
+            Some((commit, certificate)) => (*commit, Some(certificate.clone())),
+            None => (Index::ZERO, None),
+        }
+    }
+}
+
+impl Recovered {
+    /// Lowers the commit index to what the stored certificate proves. If that is nothing in the log,
+    /// as after a crash between writing a snapshot and `state`, takes the snapshot's certificate.
+    pub(in crate::server) fn keep_proved_commit(&mut self, setup: &Setup) {
+        if !setup.certifies_single_blocks() {
+            return;
+        }
+        let base = self.base(setup).height();
+        let chain = self.chain(setup);
+        let downwards = chain.iter().rev().map(|(block, members)| (block.id(), *members));
+        let proved = self.certificate.as_ref().and_then(|stored| stored.commits(downwards));
+        let proved = proved.map_or(base, |block| block.height);
+        self.hard_state.commit = self.hard_state.commit.min(proved);
+        if self.hard_state.commit == base {
+            self.certificate = self.snapshot_certificate().map(|proof| (**proof).clone());
+        }
+    }
+
+    pub(super) fn snapshot_certificate(&self) -> Option<&Arc<CommitCertificate>> {
+        Some(&self.checkpoint.as_ref()?.proof.as_ref()?.commit)
+    }
+}
+
+impl Setup {
+    /// Returns whether the servers sign, in a revision that keeps this file's invariant.
+    pub(in crate::server) fn certifies_single_blocks(&self) -> bool {
+        self.signs() && self.rules.has(Change::SingleBlockCertificates)
+    }
+}
+
+fn is_for_block(certificate: &CommitCertificate, block: BlockId) -> bool {
+    certificate.answers.values().all(|answer| certificate.block(answer) == block)
 }

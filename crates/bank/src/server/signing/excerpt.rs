@@ -16,7 +16,7 @@ use std::sync::Arc;
 impl Server {
     /// Returns the server's chain with all its signatures, or `None` if signatures are disabled.
     pub fn excerpt(&self) -> Option<Excerpt> {
-        let certificate = self.signing.as_ref()?.certificate.clone();
+        let certificate = self.signing.as_ref()?.certificates.newest().cloned();
         let above = self.base().0 + 1..=self.raft.last_index().0;
         let blocks = above.map(|height| self.block(Index(height)).clone());
         excerpt(&self.setup, self.checkpoint.as_deref(), blocks, certificate)

@@ -55,8 +55,8 @@ impl Server {
         }
     }
 
-    /// Checks that an acknowledgement is signed if it advances the follower's match index to a
-    /// block of this leader's term, and saves it for a commit certificate.
+    /// Checks that an acknowledgement is signed if it can help to commit a block, and saves it for
+    /// a commit certificate.
     fn collect_acknowledgement(
         &mut self,
         from: ServerId,
@@ -65,18 +65,28 @@ impl Server {
     ) -> bool {
         // Raft commits only by blocks of the leader's own term (paper §5.4.2).
         let term = self.raft.term();
-        let progress = self.raft.progress(from);
-        let advances = progress.is_some_and(|progress| progress.match_index() < matched);
-        if !advances || !self.has_term(matched, term) {
+        let Some(progress) = self.raft.progress(from) else { return true };
+        if !self.has_term(matched, term) {
             return true;
         }
 
-        // The follower must have signed a block of this log, at or above the index that it claims.
+        // An acknowledgement that a later one has overtaken can still complete its block's quorum.
+        let saved = self.signing.as_ref().and_then(|signing| signing.answers.get(&from));
+        let joins_quorum = self.setup.certifies_single_blocks()
+            && matched > self.raft.commit()
+            && saved.is_none_or(|saved| !saved.contains_key(&matched));
+        if !joins_quorum && matched <= progress.match_index() {
+            return true;
+        }
+
+        // The follower must have signed the block that it claims. If it has compacted that block,
+        // which is then committed, it signs a later one.
         let MessageProof::Answer(answer) = proof else { return false };
         let block = BlockId { term, height: answer.height, hash: answer.hash };
         let is_in_log = self.block_at(answer.height).map(Block::id) == Some(block);
         let Some(signing) = &mut self.signing else { return true };
-        let is_valid = answer.height >= matched
+        let is_claimed = answer.height == matched || (answer.height > matched && !joins_quorum);
+        let is_valid = is_claimed
             && is_in_log
             && signing.verifier.verify(
                 Endpoint::Server(from),
@@ -167,7 +177,8 @@ impl Server {
             }
             Some(Text::Answer(block)) => MessageProof::Answer(signing.answer(block)),
             _ if matches!(message, Message::AppendEntries(_)) => {
-                signing.certificate.clone().map_or(MessageProof::None, MessageProof::Commit)
+                let newest = signing.certificates.newest().cloned();
+                newest.map_or(MessageProof::None, MessageProof::Commit)
             }
             _ => MessageProof::None,
         }

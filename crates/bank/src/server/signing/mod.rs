@@ -13,12 +13,13 @@
 //! | [`snapshots`] | the certificates that outlive compacted blocks |
 //! | [`persistence`] | the part of all this that must survive a crash |
 //! | [`excerpt`] | receipts and exported chains |
+//! | [`mixed_certificates`], [`stalled_change`] | the certificates in runs and banks of earlier releases |
 //!
 //! # Three rules beyond Raft
 //!
-//! With signatures, a log's end never moves back, a commit needs a majority's signatures, and a
-//! disk's log changes in one step. Raft is safe without these rules. They ensure that no honest
-//! server can be proved to lie, and [`audit`](crate::audit) has the argument.
+//! With signatures, a log's end never moves back, a commit needs a majority's signatures of one
+//! block, and a disk's log changes in one step. Raft is safe without these rules. They ensure that
+//! no honest server can be proved to lie, and [`audit`](crate::audit) has the argument.
 
 mod blocks;
 mod certificate;
@@ -26,18 +27,22 @@ mod certificate;
 mod certificate_tests;
 mod excerpt;
 mod messages;
+mod mixed_certificates;
 mod persistence;
 mod snapshots;
+mod stalled_change;
 #[cfg(test)]
 mod tests;
 
 pub use excerpt::excerpt_of_disk;
 pub(crate) use persistence::Replacement;
 pub use snapshots::CheckpointProof;
+pub use stalled_change::mend_stalled_change;
 
 use super::Setup;
 use crate::base::{Endpoint, Hash, Index, Map, ServerId, Term};
 use crate::sign::{Answer, BlockId, CommitCertificate, Keyring, Signature, Signer, Text, Verifier};
+use certificate::Certificates;
 use std::sync::Arc;
 
 /// The key material for signing and verifying.
@@ -92,9 +97,8 @@ pub(super) struct Signing {
     answers: Map<ServerId, Map<Index, Answer>>,
     /// The last block for which it built a commit certificate as leader.
     certified: Option<BlockId>,
-    /// The newest verified commit certificate.
-    certificate: Option<Arc<CommitCertificate>>,
-    /// A newer certificate that refers to blocks which have not arrived yet.
+    certificates: Certificates,
+    /// A newer certificate whose block has not arrived yet.
     early: Option<Arc<CommitCertificate>>,
 }
 

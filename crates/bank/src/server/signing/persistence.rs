@@ -1,8 +1,8 @@
 //! The state that a signing server stores and recovers beyond Raft's own state.
 //!
 //! Its `state` record, which holds the term and vote, also names the last block of the log that it
-//! voted for, so that it cannot sign a second vote after a crash, and holds its newest commit
-//! certificate (a majority's signed acknowledgements).
+//! voted for, so that it cannot sign a second vote after a crash, and holds the certificate (a
+//! majority's signed acknowledgements) of the stored commit index.
 //!
 //! In the usual [order of writes](crate::server::storage), the log's end briefly moves backwards.
 //! A server that crashed there could vote for a log that ends before a block that it has signed
@@ -10,7 +10,7 @@
 //! a single key, as a [`Replacement`]. That write is the atomic switch: after it, recovery
 //! completes the remaining steps. The key is removed at the end.
 
-use super::Signing;
+use super::{Certificates, Signing};
 use crate::base::{Endpoint, Index, Map, Rule, Rules, ServerId};
 use crate::chain::Block;
 use crate::disk::layout::ServerKey;
@@ -36,15 +36,14 @@ impl Signing {
             votes: Map::new(),
             answers: Map::new(),
             certified: None,
-            certificate: disk.certificate.clone().map(Arc::new),
+            certificates: Certificates::recover(disk),
             early: None,
         })
     }
 
-    /// Adds the log that the stored vote is for, and the newest certificate, to a `state` record.
+    /// Adds the log that the stored vote is for to a `state` record.
     pub(in crate::server) fn add_to(&self, state: &mut State) {
         state.voted_for = state.vote.and(self.voted_for).map(|(_, last)| last);
-        state.certificate = self.certificate.as_deref().cloned();
     }
 }
 

@@ -52,12 +52,8 @@ impl Server {
         Some(Arc::new(CheckpointProof { commit, elections, changes }))
     }
 
-    /// Returns the current certificate if all its acknowledgements are for exactly this block, so
-    /// that it can be checked without any other block.
     fn certificate_of(&self, block: &Block) -> Option<&Arc<CommitCertificate>> {
-        let certificate = self.signing.as_ref()?.certificate.as_ref()?;
-        let mut answers = certificate.answers.values();
-        answers.all(|answer| certificate.block(answer) == block.id()).then_some(certificate)
+        self.signing.as_ref()?.certificates.of_block(block.id())
     }
 }
 

@@ -171,6 +171,12 @@ impl Live {
         self.open.contains_key(&id) || self.inherited.contains_key(&id)
     }
 
+    /// Returns whether a request was sent and answered under these checkers.
+    pub fn has_answered(&self, id: RequestId) -> bool {
+        let was_sent = self.last_sent.get(&id.client).is_some_and(|last| id.seq <= *last);
+        was_sent && !self.open.contains_key(&id)
+    }
+
     /// Returns the operation of an unanswered request, if known.
     pub fn asked(&self, id: RequestId) -> Option<Operation> {
         self.open.get(&id)?.asked.map(|request| request.operation)
@@ -228,8 +234,8 @@ impl Live {
         let is_inherited = inherited.is_some();
         let asked = self.open.get(&id);
         if asked.is_none() && !is_inherited {
-            let was_sent = self.last_sent.get(&id.client).is_some_and(|last| id.seq <= *last);
-            return Err(if was_sent { IllegalWrite::Answered } else { IllegalWrite::NotRequested });
+            let is_late = self.has_answered(id);
+            return Err(if is_late { IllegalWrite::Answered } else { IllegalWrite::NotRequested });
         }
 
         // It must be what the client asked for, and must not have a position already.

@@ -158,10 +158,18 @@ impl SwarmRun {
     }
 
     /// Adds the checkers of a previous world, which then check this one too.
-    pub fn with_witness(self, witness: Option<Box<Checkers>>) -> Self {
-        let mut driver = Self { witness, ..self };
-        driver.observe_events();
-        driver
+    pub fn with_witness(mut self, witness: Option<Box<Checkers>>) -> Self {
+        self.start_with(witness);
+        self
+    }
+
+    /// Shows the start of a new world to the checkers of the previous one, if any.
+    fn start_with(&mut self, witness: Option<Box<Checkers>>) {
+        self.witness = witness;
+        if let Some(witness) = &mut self.witness {
+            witness.take_up(self.simulation.world().unanswered_requests());
+        }
+        self.observe_events();
     }
 
     /// Continues in a new world that was started from this one's disks.
@@ -171,10 +179,10 @@ impl SwarmRun {
             self.closure = Closure::of(simulation.world());
         }
         self.former = self.totals();
-        self.witness = Some(Box::new(self.simulation.checkers().clone()));
+        let witness = Box::new(self.simulation.checkers().clone());
         self.simulation = simulation;
         self.seen = EventId(0);
-        self.observe_events();
+        self.start_with(Some(witness));
     }
 
     /// Whether a violation of this invariant fails the run.

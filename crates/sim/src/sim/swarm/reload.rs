@@ -7,14 +7,15 @@
 //!
 //! Some clients lose their record (their next request number and unanswered requests) in the
 //! reload, or get an old copy of it. Such a client may then ask for what it asked for before, which
-//! the bank could take for a retry.
+//! the bank could take for a retry. An old copy may also hold a request that has been answered
+//! since, or whose number another payment has taken.
 
 use super::super::{Action, Disks, Simulation};
 use super::{FailureKind, FailureReason, Swarm};
-use raftbank_bank::bank::Operation;
+use raftbank_bank::bank::{Operation, RequestId, Verdict};
 use raftbank_bank::base::ClientId;
-use raftbank_bank::base::random::{CERTAIN, happens, stream};
-use raftbank_bank::client::Saved;
+use raftbank_bank::base::random::{CERTAIN, Rng, happens, stream};
+use raftbank_bank::client::{RequestState, Saved, Status};
 use raftbank_bank::disk::record;
 use rand::seq::IndexedRandom;
 
@@ -62,13 +63,12 @@ impl Swarm {
             if !happens(&mut rng, CERTAIN / 4) {
                 continue;
             }
-            // The record is gone, or is an old copy from just before a recent request.
+            // The record is gone, or is an old copy from the time of a recent request.
             let forgotten = if happens(&mut rng, CERTAIN / 2) {
                 disks.clients.remove(&id);
                 requests[0].request
             } else {
-                let next_seq = recent.request.id.seq;
-                let old_copy = Saved { client: Some(id), next_seq, unanswered: Vec::new() };
+                let old_copy = old_record(recent, &mut rng);
                 disks.clients.insert(id, record::write(&old_copy).into());
                 recent.request
             };
@@ -81,6 +81,23 @@ impl Swarm {
         }
         repeated
     }
+}
+
+/// Draws a client's record from just before this request, or from while its number was unanswered.
+fn old_record(state: &RequestState, rng: &mut Rng) -> Saved {
+    let mut request = state.request;
+    let RequestId { client, seq } = request.id;
+    if happens(rng, CERTAIN / 3) {
+        return Saved { client: Some(client), next_seq: seq, unanswered: Vec::new() };
+    }
+    // The number may first have been that of another payment, which was lost with the record.
+    if let Status::Done { verdict: Verdict::Committed { .. }, .. } = state.status
+        && let Operation::Transfer { amount, .. } = &mut request.operation
+        && happens(rng, CERTAIN / 2)
+    {
+        *amount = if *amount > 1 { *amount - 1 } else { 2 };
+    }
+    Saved { client: Some(client), next_seq: seq + 1, unanswered: vec![request] }
 }
 
 #[cfg(test)]
