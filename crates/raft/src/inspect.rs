@@ -76,7 +76,7 @@ impl<E: Entry> Raft<E> {
         self.durability.is_waiting()
     }
 
-    /// Returns the number that this run of the server puts into its read-index requests.
+    /// Returns the number that this server currently puts into its read-index requests.
     #[doc(hidden)]
     pub fn incarnation(&self) -> Incarnation {
         self.incarnation

@@ -52,8 +52,8 @@
 //! the server restarts from what is durable.
 //!
 //! # The caller's obligations
-//! The README has a minimal cluster. `examples/three_servers.rs` adds crashes, snapshots and a
-//! membership change.
+//! The README has a minimal cluster. `examples/three_servers.rs` adds crashes, snapshots, a read
+//! and a membership change.
 //! - A new leader must propose an entry of its own term at once, even an empty one. Earlier entries
 //!   are only committed with it (paper §8).
 //! - When [`Raft::due_membership`] returns a membership, the leader must propose an entry that
@@ -197,8 +197,10 @@ pub struct Raft<E> {
     max_uncommitted_entries: u64,
     /// The source of the random election timeouts.
     rng: Rng,
-    /// Tells replies to this run of the server from replies to a run before a crash.
+    /// Tells the reply to a forwarded read from replies to earlier reads with the same id.
     incarnation: Incarnation,
+    /// The id of the newest forwarded read, which is the highest of this incarnation.
+    last_forwarded_read: Option<ReadId>,
     /// The paper's `currentTerm` and `votedFor`. Like the log, they change in memory first.
     hard_state: HardState,
     /// The snapshot that replaces the entries up to the log's base.
@@ -399,6 +401,7 @@ impl<E: Entry> Raft<E> {
             max_uncommitted_entries: DEFAULT_MAX_UNCOMMITTED_ENTRIES,
             rng,
             incarnation,
+            last_forwarded_read: None,
             hard_state,
             snapshot,
             commit,

@@ -173,7 +173,7 @@ pub struct TimeoutNow {
 pub struct ReadIndex {
     pub term: Term,
     pub id: ReadId,
-    /// The follower's incarnation, so that it ignores replies to reads from before a restart.
+    /// The follower's incarnation, so that it ignores replies to earlier reads with this id.
     pub incarnation: Incarnation,
 }
 

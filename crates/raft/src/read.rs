@@ -12,6 +12,9 @@
 //! A follower forwards its reads to the leader, and answers them itself once it has applied the
 //! index that the leader returns. It retries after four rounds without a reply. Fewer rounds do not
 //! indicate a loss, because under load every read starts a round.
+//!
+//! A reply may arrive late or twice, and its index would be stale for a later read. So no two
+//! forwarded reads share both their id and their [`Incarnation`], which the reply echoes.
 
 use super::message::{Message, ReadIndex, ReadIndexReply, Round};
 use super::{Entry, NotLeader, Raft, State};
@@ -24,7 +27,9 @@ use std::collections::VecDeque;
 #[serde(transparent)]
 pub struct ReadId(pub u64);
 
-/// A random number that identifies one run of a server, from a start to the next crash.
+/// A number that tells apart a server's forwarded reads with the same id.
+///
+/// It is drawn at random at each start, and changes whenever an id is not above the previous one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct Incarnation(pub u64);
@@ -168,8 +173,17 @@ impl Reads {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct ForwardedRead {
     pub id: ReadId,
+    /// The server's incarnation when the read began. Retries repeat it.
+    incarnation: Incarnation,
     /// The leader's latest known round when the read was sent.
     pub sent_in: Round,
+}
+
+impl ForwardedRead {
+    /// Whether `reply` belongs to another read, which may have had the same id.
+    fn differs_from(&self, reply: &ReadIndexReply) -> bool {
+        reply.id != self.id || reply.incarnation != self.incarnation
+    }
 }
 
 impl<E: Entry> Raft<E> {
@@ -179,7 +193,8 @@ impl<E: Entry> Raft<E> {
     /// The id later appears in [`Outbox::reads`](super::Outbox::reads) or
     /// [`Outbox::aborted_reads`](super::Outbox::aborted_reads), unless this server was removed or
     /// cannot reach its leader. The caller must limit how many reads wait, and for how long (see
-    /// [`Raft::forget_read`]). Pending reads must have distinct ids.
+    /// [`Raft::forget_read`]). Pending reads must have distinct ids. An id may be used again once
+    /// its read has appeared in an `Outbox`, or was forgotten.
     ///
     /// # Errors
     /// If this server knows of no leader.
@@ -189,11 +204,20 @@ impl<E: Entry> Raft<E> {
             State::Leader(leader) => leader.reads.push(id),
             State::Follower(follower) => {
                 let to = follower.leader.ok_or(refused)?;
-                follower.reads.push(ForwardedRead { id, sent_in: follower.round });
-                self.forward_read(to, id);
+                // Ids rise within an incarnation, so none repeats there.
+                if self.last_forwarded_read.is_some_and(|last| id <= last) {
+                    self.incarnation = Incarnation(self.incarnation.0.wrapping_add(1));
+                }
+                self.last_forwarded_read = Some(id);
+                let read =
+                    ForwardedRead { id, incarnation: self.incarnation, sent_in: follower.round };
+                follower.reads.push(read);
+                self.forward_read(to, read);
             }
             State::PreCandidate(_) | State::Candidate(_) => return Err(refused),
         }
+        // The abort of a forgotten read with this id may not be released yet.
+        self.aborted_reads.retain(|aborted| *aborted != id);
         Ok(())
     }
 
@@ -216,8 +240,8 @@ impl<E: Entry> Raft<E> {
         Some((follower.round.0.saturating_sub(read.sent_in.0), ROUNDS_UNTIL_LOST))
     }
 
-    fn forward_read(&mut self, to: ServerId, id: ReadId) {
-        let request = ReadIndex { term: self.term(), id, incarnation: self.incarnation };
+    fn forward_read(&mut self, to: ServerId, read: ForwardedRead) {
+        let request = ReadIndex { term: self.term(), id: read.id, incarnation: read.incarnation };
         self.messages.push((to, Message::ReadIndex(request)));
     }
 
@@ -232,9 +256,9 @@ impl<E: Entry> Raft<E> {
         let mut lost = Vec::new();
         for read in follower.reads.iter_mut().filter(|read| is_lost(read)) {
             read.sent_in = newest;
-            lost.push(read.id);
+            lost.push(*read);
         }
-        lost.into_iter().for_each(|id| self.forward_read(leader, id));
+        lost.into_iter().for_each(|read| self.forward_read(leader, read));
     }
 
     /// Handles a read that a follower forwarded in the current term.
@@ -246,13 +270,11 @@ impl<E: Entry> Raft<E> {
     /// Handles the leader's confirmation of a forwarded read in the current term.
     pub(super) fn handle_read_index_reply(&mut self, from: ServerId, reply: ReadIndexReply) {
         let State::Follower(follower) = &mut self.state else { return };
-        // Ids may repeat after a restart, and an index that was confirmed for an earlier read could
-        // be stale for this one.
-        if follower.leader != Some(from) || reply.incarnation != self.incarnation {
+        if follower.leader != Some(from) {
             return;
         }
         // A duplicate reply finds no read. The first leaves it waiting for its index to be applied.
-        if let Some(position) = follower.reads.iter().position(|read| read.id == reply.id) {
+        if let Some(position) = follower.reads.iter().position(|read| !read.differs_from(&reply)) {
             follower.reads.remove(position);
             self.confirmed_reads.push((reply.id, reply.index));
         }

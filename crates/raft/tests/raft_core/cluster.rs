@@ -234,6 +234,12 @@ impl Cluster {
         taken
     }
 
+    /// Cancels a pending read.
+    pub fn forget_read(&mut self, id: ServerId, read: ReadId) {
+        self.checker.read_aborted(read);
+        self.input(id, |raft, _| raft.forget_read(read));
+    }
+
     /// Compacts a server's applied entries, except for the last `keep`.
     pub fn compact(&mut self, id: ServerId, keep: u64, retain: bool) {
         let Some(raft) = self.raft(id) else { return };

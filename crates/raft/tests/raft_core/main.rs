@@ -7,6 +7,7 @@
 //!   in `run`, and the forgeries in `forgeries`.
 //! - `serialization` round-trips messages and stored state.
 //! - `known_bugs` has one test for each bug that other implementations have had.
+//! - `reused_read_ids` gives a read the id of an earlier one.
 //! - `validation` gives bad input to the checked API.
 //!
 //! `checker` verifies the invariants of the paper's figure 3 after every step of a cluster.
@@ -18,6 +19,7 @@ mod forgeries;
 mod golden;
 mod known_bugs;
 mod properties;
+mod reused_read_ids;
 mod run;
 mod runner;
 mod script;
