@@ -1,12 +1,13 @@
 //! Three Raft servers in one process, with a queue for a network.
 //!
 //! `cargo run -p raftbank-raft --example three_servers` elects a leader, replicates and takes
-//! snapshots. The leader crashes and restarts from its disk. Then a new server joins and catches up
-//! from a snapshot. The output is a log that `raftbank check` reads.
+//! snapshots. The leader crashes and restarts from its disk. A lagging follower serves a
+//! read. Then a new server joins as a learner, catches up from a snapshot, and replaces a voter.
+//! The output is a log that `raftbank check` reads.
 
 use raftbank_raft::{
-    Config, Entry, Membership, Message, Raft, Rng, Role, ServerId, Snapshot, Span, Stored, Term,
-    Time,
+    Config, Entry, Membership, Message, Raft, ReadId, Rng, Role, ServerId, Snapshot, Span, Stored,
+    Term, Time,
 };
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, VecDeque};
@@ -45,7 +46,13 @@ struct Server {
     /// The number of journal records that survive a crash.
     synced: usize,
     state: Vec<String>,
+    /// The reads that have ended, until their client collects them.
+    answers: BTreeMap<ReadId, Result<Vec<String>, Aborted>>,
 }
+
+/// The end of a read whose leader changed. Its client should try again.
+#[derive(Debug)]
+struct Aborted;
 
 /// A message in flight: arrival time, sender, receiver and bytes.
 type Envelope = (Time, ServerId, ServerId, Vec<u8>);
@@ -113,7 +120,9 @@ impl Cluster {
     /// Gives a server an input, and processes its output: persist, then send, then apply.
     fn input(&mut self, id: ServerId, act: impl FnOnce(&mut Raft<Command>, Time)) {
         let Self { servers, queue, now, .. } = self;
-        let Some(Server { raft: Some(raft), journal, synced, state }) = servers.get_mut(&id) else {
+        let Some(Server { raft: Some(raft), journal, synced, state, answers }) =
+            servers.get_mut(&id)
+        else {
             return;
         };
         let was_leader = raft.role() == Role::Leader;
@@ -158,6 +167,10 @@ impl Cluster {
                 state.push(command.text);
             }
 
+            // Answer reads last, because they must see those entries.
+            answers.extend(outbox.reads.into_iter().map(|(read, _)| (read, Ok(state.clone()))));
+            answers.extend(outbox.aborted_reads.into_iter().map(|read| (read, Err(Aborted))));
+
             // The caller decides when to compact, because only it can serialize its state.
             if raft.applied().0 >= raft.log().base().index.0 + SNAPSHOT_INTERVAL {
                 let data = postcard::to_stdvec(state).expect("the value serializes");
@@ -167,14 +180,32 @@ impl Cluster {
     }
 
     /// Proposes a command to the leader.
-    fn propose(&mut self, text: &str, membership: Option<Membership>) {
+    fn propose(&mut self, text: &str) {
         let leader = self.leader().expect("there is a leader");
         self.input(leader, |raft, _| {
-            let membership = membership
-                .map(|target| raft.plan_change(&target).expect("no change is in progress"));
+            let command = Command { term: raft.term(), text: text.to_owned(), membership: None };
+            raft.try_propose(command).expect("the leader accepts it");
+        });
+    }
+
+    /// Proposes the first step towards `target`. If the voters change, `required_entry` supplies
+    /// the second.
+    fn change_members(&mut self, text: &str, target: &Membership) {
+        let leader = self.leader().expect("there is a leader");
+        self.input(leader, |raft, _| {
+            let membership = Some(raft.plan_change(target).expect("no change is in progress"));
             let command = Command { term: raft.term(), text: text.to_owned(), membership };
             raft.try_propose(command).expect("the leader accepts it");
         });
+    }
+
+    /// Reads a server's state, with every write that was committed before the call. A real client
+    /// needs a timeout too, after which the server calls `forget_read`.
+    fn read(&mut self, id: ServerId, read: ReadId) -> Result<Vec<String>, Aborted> {
+        self.input(id, |raft, _| raft.read(read).expect("the server knows a leader"));
+        self.run_until(|cluster| cluster.servers[&id].answers.contains_key(&read));
+        let server = self.servers.get_mut(&id).expect("the server exists");
+        server.answers.remove(&read).expect("the read has ended")
     }
 
     /// Returns the leader with the highest term.
@@ -223,19 +254,33 @@ fn main() {
     [one, two, three, newcomer].into_iter().for_each(|id| cluster.start(id));
 
     cluster.run_until(|cluster| cluster.leader().is_some());
-    cluster.propose("first", None);
+    cluster.propose("first");
     cluster
         .run_until(|cluster| [one, two, three].iter().all(|id| cluster.has_applied(*id, "first")));
 
     let old_leader = cluster.leader().expect("there is a leader");
     cluster.crash(old_leader);
     cluster.run_until(|cluster| cluster.leader().is_some());
-    cluster.propose("second", None);
+    cluster.propose("second");
+    let new_leader = cluster.leader().expect("there is a leader");
+    cluster.run_until(|cluster| cluster.has_applied(new_leader, "second"));
     cluster.start(old_leader);
     assert!(cluster.has_applied(old_leader, "first"), "its snapshot has the entry");
+
+    // The third server has not heard of that commit yet, but a read there must include it.
+    let follower = [one, two, three].into_iter().find(|id| ![old_leader, new_leader].contains(id));
+    let follower = follower.expect("one server has not led");
+    assert!(!cluster.has_applied(follower, "second"));
+    let state = cluster.read(follower, ReadId(1)).expect("the leader stays");
+    assert_eq!(state.last().map(String::as_str), Some("second"));
     cluster.run_until(|cluster| cluster.has_applied(old_leader, "second"));
 
-    cluster.propose("replace", Some(Membership::of([one, two, newcomer])));
+    // The newcomer catches up as a learner, so that no quorum has to wait for it.
+    let with_learner = Membership::new([one, two, three].into(), [newcomer].into())
+        .expect("the members are valid");
+    cluster.change_members("learner", &with_learner);
+    cluster.run_until(|cluster| cluster.has_applied(newcomer, "learner"));
+    cluster.change_members("replace", &Membership::of([one, two, newcomer]));
     cluster
         .run_until(|cluster| [one, newcomer].iter().all(|id| cluster.has_applied(*id, "settled")));
     assert_eq!(cluster.servers[&newcomer].state, cluster.servers[&one].state);
