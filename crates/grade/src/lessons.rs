@@ -1,13 +1,14 @@
-//! The work that all links share: each lesson is played once, and each distinct solution is
-//! replayed once. A job that is under way is continued by whichever link needs it next.
+//! The work that all links share: on each engine revision that is needed, a lesson is played once,
+//! and each distinct solution is replayed once. A job that is under way is continued by whichever
+//! link needs it next.
 
 use crate::task::{Finished, Playing, Solving, Task};
-use crate::work::Lesson;
+use crate::work::{Lesson, Work};
 use crate::{Entry, GradeError, Verdict, cost, legacy};
-use raftbank_bank::base::Hash;
+use raftbank_bank::base::{Hash, Revision};
 use raftbank_engine::scenario::library::LIBRARY;
-use raftbank_engine::scenario::{Scenario, Submission};
-use std::collections::BTreeMap;
+use raftbank_engine::scenario::{Difference, Scenario, Submission, SubmissionError};
+use std::collections::{BTreeMap, btree_map};
 use std::rc::Rc;
 
 /// The reason why a result is not there yet.
@@ -25,18 +26,25 @@ pub struct Lessons {
     wanted: Vec<&'static Entry>,
     /// The supplied texts of the course's lessons, by name.
     texts: BTreeMap<&'static str, Result<Scenario, GradeError>>,
-    course: BTreeMap<&'static str, Playing>,
+    course: BTreeMap<(&'static str, Revision), Playing>,
     /// The lessons that links have brought, by their text.
     brought: BTreeMap<Rc<str>, Brought>,
-    /// The solutions, by their lesson's name and their digest.
-    solutions: BTreeMap<(String, Hash), Solving>,
+    /// The solutions, by their lesson's name, their digest and the revision that is tried.
+    solutions: BTreeMap<(String, Hash, Revision), Solving>,
 }
 
 /// The identity of a lesson whose text came in a link.
 enum Brought {
     Course(&'static Entry),
-    Foreign(Box<Playing>),
+    Foreign(Foreign),
     Invalid(GradeError),
+}
+
+/// A lesson from outside the course.
+struct Foreign {
+    scenario: Scenario,
+    difference: Option<Difference>,
+    playing: BTreeMap<Revision, Box<Playing>>,
 }
 
 impl Default for Lessons {
@@ -70,55 +78,107 @@ impl Lessons {
         self.texts.entry(entry.name).or_insert_with(|| Ok(Scenario::parse(text?)?));
     }
 
-    /// Plays a lesson. One of the course is played for the whole class, and so costs a link nothing.
+    /// Plays a lesson for marking answers of this revision. Those of the course are right on every
+    /// revision, and its texts are written for the current one.
     pub fn play(
         &mut self,
         lesson: &Lesson,
+        revision: Revision,
         steps: &mut u64,
     ) -> Result<Finished<Rc<Task>>, Pending> {
-        let text = match lesson {
-            Lesson::Course(entry) => return self.play_course(entry, steps),
-            Lesson::Text(text) => text,
+        let is_course = match lesson {
+            Lesson::Course(_) => true,
+            Lesson::Text(text) => matches!(self.brought(text, steps)?, Brought::Course(_)),
         };
+        self.play_on(lesson, if is_course { Revision::CURRENT } else { revision }, steps)
+    }
+
+    /// Replays the solution of `work`, whose JSON has this digest. The verdict is that of
+    /// [`Regrading`](raftbank_engine::scenario::Regrading), but the jobs are shared and limited.
+    pub fn solve(
+        &mut self,
+        work: &Work,
+        solution: &Submission,
+        digest: Hash,
+        steps: &mut u64,
+    ) -> Result<Finished<Verdict>, Pending> {
+        let mut first_result = None;
+        let mut cost = 0;
+        for revision in solution.revisions() {
+            // All revisions share one limit, so that a costly solution is not given up four times.
+            if cost > self.cost_max {
+                break;
+            }
+
+            // The caller has paid for playing the lesson on the revision of its answers.
+            let played = self.play_on(&work.lesson, revision, steps)?;
+            if revision != work.revision {
+                cost += played.cost;
+            }
+            let result = match played.result {
+                Ok(task) => {
+                    let solving = self.solutions.entry((task.name(), digest, revision));
+                    let solving = solving.or_insert_with(|| Solving::new(&task, solution, steps));
+                    let solved = solving.advance(self.cost_max, steps).ok_or(Pending::Steps)?;
+                    cost += solved.cost;
+                    solved.result
+                }
+                // Nobody has solved a challenge on a revision that cannot play it.
+                Err(GradeError::Lesson(_)) => continue,
+                Err(why) => Err(why),
+            };
+            if matches!(result, Ok(Verdict::Solved(_))) {
+                return Ok(Finished { result, cost });
+            }
+            first_result.get_or_insert(result);
+        }
+        Ok(Finished { result: first_result.unwrap_or(Err(SubmissionError::Stamps.into())), cost })
+    }
+
+    fn play_on(
+        &mut self,
+        lesson: &Lesson,
+        revision: Revision,
+        steps: &mut u64,
+    ) -> Result<Finished<Rc<Task>>, Pending> {
+        let cost_max = self.cost_max;
+        match lesson {
+            Lesson::Course(entry) => self.play_course(entry, revision, steps),
+            Lesson::Text(text) => match self.brought(text, steps)? {
+                &mut Brought::Course(entry) => self.play_course(entry, revision, steps),
+                Brought::Foreign(foreign) => foreign.play(revision, cost_max, steps),
+                Brought::Invalid(why) => Ok(Finished { result: Err(why.clone()), cost: 0 }),
+            },
+        }
+    }
+
+    /// Plays a lesson of the course. That is done for the whole class, and so costs a link nothing.
+    fn play_course(
+        &mut self,
+        entry: &'static Entry,
+        revision: Revision,
+        steps: &mut u64,
+    ) -> Result<Finished<Rc<Task>>, Pending> {
+        let key = (entry.name, revision);
+        if !self.course.contains_key(&key) {
+            let scenario = self.scenario(entry)?.as_ref().map_err(GradeError::clone);
+            let playing = match scenario.and_then(|scenario| Ok(scenario.for_work_of(revision)?)) {
+                Ok(scenario) => Playing::course(entry, scenario),
+                Err(why) => return Ok(Finished { result: Err(why), cost: 0 }),
+            };
+            self.course.insert(key, playing);
+        }
+        let playing = self.course.get_mut(&key).expect("it has been started");
+        Ok(Finished { cost: 0, ..playing.advance(steps).ok_or(Pending::Steps)? })
+    }
+
+    fn brought(&mut self, text: &Rc<str>, steps: &mut u64) -> Result<&mut Brought, Pending> {
         if !self.brought.contains_key(text) {
             *steps = steps.saturating_sub(text.len() as u64 / cost::BYTES_PER_STEP);
             let brought = self.identify(text)?;
             self.brought.insert(text.clone(), brought);
         }
-        match self.brought.get_mut(text).expect("it has been identified") {
-            &mut Brought::Course(entry) => self.play_course(entry, steps),
-            Brought::Foreign(playing) => playing.advance(steps).ok_or(Pending::Steps),
-            Brought::Invalid(why) => Ok(Finished { result: Err(why.clone()), cost: 0 }),
-        }
-    }
-
-    /// Replays a solution, whose JSON has this digest.
-    pub fn solve(
-        &mut self,
-        task: &Task,
-        solution: &Submission,
-        digest: Hash,
-        steps: &mut u64,
-    ) -> Result<Finished<Verdict>, Pending> {
-        let solving = self.solutions.entry((task.name(), digest));
-        let solving = solving.or_insert_with(|| Solving::new(task, solution, steps));
-        solving.advance(self.cost_max, steps).ok_or(Pending::Steps)
-    }
-
-    fn play_course(
-        &mut self,
-        entry: &'static Entry,
-        steps: &mut u64,
-    ) -> Result<Finished<Rc<Task>>, Pending> {
-        if !self.course.contains_key(entry.name) {
-            let playing = match self.scenario(entry)? {
-                Ok(scenario) => Playing::course(entry, scenario.clone()),
-                Err(why) => return Ok(Finished { result: Err(why.clone()), cost: 0 }),
-            };
-            self.course.insert(entry.name, playing);
-        }
-        let playing = self.course.get_mut(entry.name).expect("it has been started");
-        Ok(Finished { cost: 0, ..playing.advance(steps).ok_or(Pending::Steps)? })
+        Ok(self.brought.get_mut(text).expect("it has been identified"))
     }
 
     fn scenario(
@@ -157,6 +217,26 @@ impl Lessons {
                 return Ok(Brought::Course(entry));
             }
         }
-        Ok(Brought::Foreign(Box::new(Playing::foreign(scenario, difference, self.cost_max))))
+        Ok(Brought::Foreign(Foreign { scenario, difference, playing: BTreeMap::new() }))
+    }
+}
+
+impl Foreign {
+    fn play(
+        &mut self,
+        revision: Revision,
+        cost_max: u64,
+        steps: &mut u64,
+    ) -> Result<Finished<Rc<Task>>, Pending> {
+        let playing = match self.playing.entry(revision) {
+            btree_map::Entry::Occupied(started) => started.into_mut(),
+            btree_map::Entry::Vacant(place) => match self.scenario.for_work_of(revision) {
+                Ok(scenario) => {
+                    place.insert(Box::new(Playing::foreign(scenario, self.difference, cost_max)))
+                }
+                Err(why) => return Ok(Finished { result: Err(why.into()), cost: 0 }),
+            },
+        };
+        playing.advance(steps).ok_or(Pending::Steps)
     }
 }

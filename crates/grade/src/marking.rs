@@ -77,7 +77,7 @@ impl Marking {
             Lesson::Text(_) if may_spend => None,
             Lesson::Text(_) => return Ok((unreadable_entry(None, &GradeError::CostlyLink), 0)),
         };
-        let played = lessons.play(&work.lesson, steps)?;
+        let played = lessons.play(&work.lesson, work.revision, steps)?;
         let task = match &played.result {
             Ok(task) => task,
             Err(why) => return Ok((unreadable_entry(entry, why), played.cost)),
@@ -99,7 +99,7 @@ impl Marking {
             (Some(_), Some(objection)) => Ok(Verdict::NotSolved(objection)),
             (Some(_), None) if !may_spend => Err(GradeError::CostlyLink),
             (Some(solution), None) => {
-                let solved = lessons.solve(task, solution, digest, steps)?;
+                let solved = lessons.solve(work, solution, digest, steps)?;
                 cost += solved.cost;
                 solved.result
             }

@@ -3,7 +3,7 @@
 use crate::GradeError;
 use crate::lessons::Lessons;
 use crate::work::Lesson;
-use raftbank_engine::scenario::{Grade, Submission};
+use raftbank_engine::scenario::{Grade, Regrading, Scenario, Submission};
 
 /// A replayed solution.
 #[derive(Clone, Debug)]
@@ -20,9 +20,10 @@ pub fn review(text: &str, solution: &Submission) -> Result<Review, GradeError> {
     let mut lessons = Lessons::default();
     lessons.cost_max = u64::MAX;
     let lesson = Lesson::Text(text.into());
+    let newest = solution.revisions().next().unwrap_or_default();
     let task = loop {
         let mut steps = u64::MAX;
-        if let Ok(played) = lessons.play(&lesson, &mut steps) {
+        if let Ok(played) = lessons.play(&lesson, newest, &mut steps) {
             break played.result?;
         }
         while let Some(&entry) = lessons.wanted().first() {
@@ -30,7 +31,8 @@ pub fn review(text: &str, solution: &Submission) -> Result<Review, GradeError> {
         }
     };
 
-    let mut grading = task.grading(solution)?;
+    let scenario = Scenario::parse(task.entry.map_or(text, |entry| entry.text()))?;
+    let mut grading = Regrading::new(scenario, solution.clone());
     let mut grade = loop {
         if let Some(grade) = grading.advance(u64::MAX)? {
             break grade;

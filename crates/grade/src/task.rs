@@ -72,7 +72,7 @@ impl Task {
     }
 
     /// Starts replaying a solution.
-    pub fn grading(&self, solution: &Submission) -> Result<Grading, SubmissionError> {
+    fn grading(&self, solution: &Submission) -> Result<Grading, SubmissionError> {
         self.challenge.as_ref().ok_or(SubmissionError::NoChallenge)?.branch(solution)
     }
 

@@ -4,7 +4,7 @@
 //! `work=` and its solution in `solution=`.
 
 use crate::{Entry, GradeError, code};
-use raftbank_bank::base::quote;
+use raftbank_bank::base::{Revision, quote};
 use raftbank_engine::scenario::{
     HandIn, HomeworkParts, LessonSource, LessonWork, MalformedWork, Submission, library,
 };
@@ -34,6 +34,8 @@ pub struct Contents {
 /// A student's work on one lesson.
 pub struct Work {
     pub lesson: Lesson,
+    /// The engine revision of the answers, or else the newest that the solution may have.
+    pub revision: Revision,
     /// The fingerprint of the questions, and the answers. A shared solution has neither.
     pub answers: Option<(String, Vec<Option<usize>>)>,
     pub solution: Option<Submission>,
@@ -96,7 +98,10 @@ impl Link {
         let solution = self.solution.as_deref().map(&mut read).transpose()?;
         let solution = solution.map(|json| Submission::from_json(&json)).transpose()?;
         let name = hand_in.as_ref().map_or("", HandIn::name).to_owned();
-        let work = Work { lesson, answers: hand_in.map(HandIn::into_answers), solution };
+        let revision = hand_in.as_ref().map(HandIn::revision);
+        let revision =
+            revision.or_else(|| solution.as_ref()?.revisions().next()).unwrap_or_default();
+        let work = Work { lesson, revision, answers: hand_in.map(HandIn::into_answers), solution };
         Ok(Contents { name, works: vec![Ok(work)], bytes })
     }
 }
@@ -105,9 +110,11 @@ fn open_homework(code: &str) -> Result<Contents, GradeError> {
     let json = code::read(code)?;
     let HomeworkParts { name, lessons } = HomeworkParts::from_json(&json)?;
     let works = lessons.into_iter().map(|work| match work {
-        Ok(LessonWork { lesson, questions, answers, solution, .. }) => {
+        Ok(work) => {
+            let revision = work.revision();
+            let LessonWork { lesson, questions, answers, solution, .. } = work;
             let lesson = Lesson::of(lesson).map_err(|why| Rejected { entry: None, why })?;
-            Ok(Work { lesson, answers: Some((questions, answers)), solution })
+            Ok(Work { lesson, revision, answers: Some((questions, answers)), solution })
         }
         Err(MalformedWork { lesson: Some(LessonSource::Course(name)), error }) => {
             Err(Rejected { entry: library::find(&name), why: error.into() })

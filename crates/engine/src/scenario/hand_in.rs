@@ -5,8 +5,9 @@
 //! Whoever makes the link chooses its contents. It proves neither the name nor that an answer came
 //! first.
 
+use super::revisions::OF_HAND_INS;
 use super::{PreparedLesson, Question, SubmissionError};
-use raftbank_bank::base::{Hash, json};
+use raftbank_bank::base::{Hash, Revision, json};
 use raftbank_input as input;
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -22,6 +23,8 @@ const FINGERPRINT_DIGITS: usize = 8;
 #[serde(deny_unknown_fields)]
 pub struct HandIn {
     version: u32,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    revision: Option<Revision>,
     name: String,
     /// The fingerprint of the questions that were answered.
     questions: String,
@@ -81,7 +84,14 @@ impl HandIn {
     /// Records one answer, or none, for each of a lesson's questions. A longer name is shortened.
     pub fn new(name: &str, lesson: &PreparedLesson, answers: Vec<Option<usize>>) -> Self {
         let name = name.trim().chars().take(Self::NAME_MAX).collect();
-        Self { version: VERSION, name, questions: lesson.questions_fingerprint(), answers }
+        let revision = Some(lesson.revision());
+        Self {
+            version: VERSION,
+            revision,
+            name,
+            questions: lesson.questions_fingerprint(),
+            answers,
+        }
     }
 
     pub fn from_json(text: &str) -> Result<Self, HandInError> {
@@ -103,6 +113,11 @@ impl HandIn {
 
     pub fn name(&self) -> &str {
         &self.name
+    }
+
+    /// Returns the engine revision whose run decides the right answers.
+    pub fn revision(&self) -> Revision {
+        self.revision.unwrap_or(OF_HAND_INS)
     }
 
     /// Returns the fingerprint of the questions, and the answers.
@@ -195,7 +210,8 @@ mod tests {
 
         #[test]
         fn any_name_is_read_back_and_a_cut_text_is_refused(name in ".{0,80}", cut in 1..40_usize) {
-            let work = HandIn { version: VERSION, name, questions: "0".into(), answers: vec![None] };
+            let questions = "0".to_owned();
+            let work = HandIn { version: VERSION, revision: None, name, questions, answers: vec![None] };
             let json = work.to_json();
             prop_assert_eq!(HandIn::from_json(&json), Ok(work));
             let kept: String = json.chars().take(json.chars().count() - cut).collect();

@@ -4,8 +4,9 @@
 //! The link is `#homework=CODE`, and its code packs the JSON of a [`Homework`]. It holds no grade.
 //! Whoever grades it plays the lessons and replays the solutions.
 
+use super::revisions::LAST_UNNAMED;
 use super::{HandIn, HandInError, PreparedLesson, Submission};
-use raftbank_bank::base::json;
+use raftbank_bank::base::{Revision, json};
 use raftbank_input as input;
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
@@ -30,6 +31,10 @@ pub struct Homework {
 #[non_exhaustive]
 pub struct LessonWork {
     pub lesson: LessonSource,
+    /// The engine revision on which a teacher's lesson was answered. The course needs none, because
+    /// no revision may change its right answers.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    revision: Option<Revision>,
     /// The fingerprint of the questions that were answered.
     pub questions: String,
     /// For each question, the position of the first answer, or none if it was skipped.
@@ -124,6 +129,9 @@ fn malformed(error: serde_json::Error) -> HandInError {
 }
 
 impl LessonWork {
+    /// The engine revision of homework that names none. No earlier one had homework.
+    pub const UNNAMED_REVISION: Revision = LAST_UNNAMED;
+
     /// Records one answer, or none, for each question of `prepared`, which is `lesson` as played.
     pub fn new(
         lesson: LessonSource,
@@ -131,17 +139,30 @@ impl LessonWork {
         answers: Vec<Option<usize>>,
         solution: Option<Submission>,
     ) -> Self {
-        Self { lesson, questions: prepared.questions_fingerprint(), answers, solution }
+        Self::from_parts(lesson, prepared.questions_fingerprint(), answers, solution)
+            .with_revision(prepared.revision())
     }
 
-    /// Like [`Self::new`], for a caller that has kept the fingerprint of the questions.
+    /// Like [`Self::new`], for a caller that has kept the fingerprint of the questions. The
+    /// answers are those of the current engine revision.
     pub fn from_parts(
         lesson: LessonSource,
         questions: String,
         answers: Vec<Option<usize>>,
         solution: Option<Submission>,
     ) -> Self {
-        Self { lesson, questions, answers, solution }
+        Self { lesson, revision: None, questions, answers, solution }
+            .with_revision(Revision::CURRENT)
+    }
+
+    /// Names the engine revision on which the questions were answered. The solution keeps its own.
+    pub fn with_revision(self, revision: Revision) -> Self {
+        Self { revision: matches!(self.lesson, LessonSource::Text(_)).then_some(revision), ..self }
+    }
+
+    /// Returns the engine revision whose run decides the right answers of a teacher's lesson.
+    pub fn revision(&self) -> Revision {
+        self.revision.unwrap_or(Self::UNNAMED_REVISION)
     }
 
     fn from_json(text: &str) -> Result<Self, MalformedWork> {

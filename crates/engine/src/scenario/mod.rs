@@ -7,7 +7,8 @@
 //!   transcript.
 //! - [`prepare_lesson`] divides a lesson into the runs and steps that the page shows.
 //! - An [`Attempt`] tracks a reader's progress on a challenge, and says which actions are allowed.
-//! - A [`Grading`] replays a reader's [`Submission`] and grades it again.
+//! - A [`Grading`] replays a reader's [`Submission`] and grades it again. A [`Regrading`] does so
+//!   on the engine revision that the reader had.
 //! - [`to_text`] writes any run as a scenario.
 //!
 //! Every failure is a [`ScenarioError`] with a line and column. Nothing here reads a file.
@@ -58,8 +59,10 @@ mod playback;
 mod preparation;
 mod prepared;
 pub mod prose;
+mod regrading;
 #[cfg(test)]
 mod repair_tests;
+mod revisions;
 mod runner;
 mod script;
 mod seek;
@@ -84,6 +87,7 @@ pub use playback::{prepare, prepare_exactly, prepare_within};
 pub use preparation::Preparation;
 pub use prepared::{LessonStep, PreparedLesson, prepare_lesson};
 pub use raftbank_sim::action::{TextError as ScenarioError, parse_action};
+pub use regrading::Regrading;
 pub use runner::{Player, play, play_exactly};
 pub use script::{Block, Scenario};
 pub use seek::Seek;

@@ -1,16 +1,17 @@
 //! A reader's solution to a challenge, as shared in a link, and its grading.
 //!
 //! A *challenge* is a scenario that sets the reader a goal. A [`Submission`] holds only the
-//! reader's actions and their times. The cluster, the goal and the verdict come from the challenge,
-//! so a link cannot forge them.
+//! reader's actions, their times and the engine's revision. The cluster, the goal and the verdict
+//! come from the challenge, so a link cannot forge them.
 //!
 //! # Caveats
 //!
 //! - A grade does not prove who found the solution: anybody can forward a link.
 //! - The actions fit one exact run. If the challenge's set-up changes, they no longer replay.
 
+use super::revisions::{self, FIRST_GRADED, LAST_UNNAMED};
 use super::{Attempt, Moment, Outcome, Past, Playback};
-use raftbank_bank::base::{Span, Time, json, quote};
+use raftbank_bank::base::{Revision, Span, Time, json, quote};
 use raftbank_input as input;
 use raftbank_sim::sim::{Replay, Run, RunError, Simulation, Stamped};
 use serde::{Deserialize, Serialize};
@@ -22,13 +23,16 @@ const VERSION: u32 = 1;
 const MAX_ACTIONS: usize = 5_000;
 
 /// The step limit for grading, which amounts to a few seconds of work.
-const MAX_STEPS: u64 = 2_000_000;
+pub(super) const MAX_STEPS: u64 = 2_000_000;
 
 /// The actions that a reader took in a challenge.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Submission {
     version: u32,
+    /// The engine revision of the run. An old solution names none, and never gets one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    revision: Option<Revision>,
     actions: Vec<Stamped>,
 }
 
@@ -53,18 +57,42 @@ pub enum SubmissionError {
 }
 
 impl Submission {
-    /// Creates a submission from the actions taken since the challenge started.
+    /// Creates a submission from the actions taken since the challenge started, on the current
+    /// engine revision.
     pub fn new(actions: Vec<Stamped>) -> Self {
-        Self { version: VERSION, actions }
+        Self { version: VERSION, revision: Some(Revision::CURRENT), actions }
+    }
+
+    /// Names the engine revision on which the actions were taken.
+    pub fn with_revision(self, revision: Revision) -> Self {
+        Self { revision: Some(revision), ..self }
+    }
+
+    /// Iterates over the engine revisions that the solution may come from, newest first.
+    pub fn revisions(&self) -> impl DoubleEndedIterator<Item = Revision> + use<> {
+        let oldest = self.revision.unwrap_or(FIRST_GRADED);
+        let newest = self.revision.unwrap_or(LAST_UNNAMED);
+        (oldest.0..=newest.0).rev().map(Revision)
     }
 
     pub fn from_json(text: &str) -> Result<Self, SubmissionError> {
+        #[derive(Deserialize)]
+        struct Outline {
+            revision: Revision,
+        }
         let malformed = |error: serde_json::Error| SubmissionError::Malformed(error.to_string());
         let version: u32 = input::format_version(text).map_err(malformed)?;
         if version != VERSION {
             return Err(SubmissionError::Version(version));
         }
-        let submission: Self = json::parse(text).map_err(malformed)?;
+
+        // A solution of a newer revision is read, so that it can be passed on. If it has an action
+        // that this engine lacks, its revision is the better error.
+        let submission: Self = json::parse(text).map_err(|error| {
+            let outline = serde_json::from_str::<Outline>(text).ok();
+            let newer = outline.and_then(|outline| revisions::check(outline.revision).err());
+            newer.unwrap_or_else(|| malformed(error))
+        })?;
         submission.check()?;
         Ok(submission)
     }
@@ -116,7 +144,8 @@ pub struct Grading {
 }
 
 impl Grading {
-    /// Starts grading. `playback` is the run that ends with the challenge.
+    /// Starts grading. `playback` is the run that ends with the challenge, on the submission's
+    /// engine revision. [`Regrading`](super::Regrading) finds that run.
     pub fn new(playback: &Playback, submission: &Submission) -> Result<Self, SubmissionError> {
         Self::begin(Arc::new(playback.clone()), submission, None)
     }
@@ -152,6 +181,7 @@ impl Grading {
         set_up: Option<&Self>,
     ) -> Result<Self, SubmissionError> {
         let challenge = playback.challenge.as_ref().ok_or(SubmissionError::NoChallenge)?;
+        submission.revision.map(revisions::check).transpose()?;
         let (from, actions) = (challenge.from, submission.actions());
         let is_early = |first: &Stamped| first.at < from.at || first.after_steps < from.steps;
         if actions.first().is_some_and(is_early) {

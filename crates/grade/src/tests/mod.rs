@@ -5,6 +5,7 @@ mod forms;
 mod homework;
 mod mail;
 mod released;
+mod revisions;
 
 use crate::{Class, Row};
 use raftbank_engine::scenario::{

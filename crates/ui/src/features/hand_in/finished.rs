@@ -1,12 +1,14 @@
 //! The record of a finished lesson or challenge, and its text format in localStorage.
 //!
 //! A record is one line, with tabs between its fields. Lines are only ever added, and a later one
-//! takes the place of an earlier one for the same lesson, unless it would lose a solution.
+//! takes the place of an earlier one for the same lesson, unless it would lose a solution. The
+//! revision stays that of the first line, because the first answers count.
 
 use crate::features::lesson::first_answers::FirstAnswers;
 use crate::features::lesson::player::{LessonPlayer, Source};
+use raftbank_bank::base::Revision;
 use raftbank_engine::scenario::library::{self, Entry, LIBRARY};
-use raftbank_engine::scenario::{LessonSource, PreparedLesson, Submission};
+use raftbank_engine::scenario::{LessonSource, LessonWork, PreparedLesson, Submission};
 use raftbank_sim::sim::World;
 
 const UNSOLVED: &str = "unsolved";
@@ -21,6 +23,8 @@ pub(crate) struct FinishedLesson {
     /// The fingerprint of the questions, and the steps that ask them.
     pub(super) questions: String,
     asking_steps: Vec<usize>,
+    /// The engine revision of the answers. It matters, and is stored, only outside the course.
+    pub(super) revision: Revision,
     pub(super) challenge: Challenge,
 }
 
@@ -75,6 +79,7 @@ impl FinishedLesson {
             source,
             questions: lesson.questions_fingerprint(),
             asking_steps: asking.map(|(step, _)| step).collect(),
+            revision: lesson.revision(),
             challenge: lesson.challenge().map_or(Challenge::None, |_| Challenge::Unsolved),
         }
     }
@@ -88,7 +93,10 @@ impl FinishedLesson {
     pub(crate) fn is_news(&self, records: &[Self]) -> bool {
         let is_solved = |record: &Self| matches!(record.challenge, Challenge::Solved(_));
         let earlier = records.iter().find(|record| record.id == self.id);
-        earlier.is_none_or(|earlier| earlier != self && (is_solved(self) || !is_solved(earlier)))
+        earlier.is_none_or(|earlier| {
+            let successor = Self { revision: earlier.revision, ..self.clone() };
+            *earlier != successor && (is_solved(self) || !is_solved(earlier))
+        })
     }
 
     pub(crate) fn to_line(&self) -> String {
@@ -101,7 +109,7 @@ impl FinishedLesson {
         let mut line = format!("{}\t{}\t{}\t{challenge}", self.id, self.questions, steps.join(" "));
         if let LessonSource::Text(text) = &self.source {
             let text = serde_json::to_string(text).expect("a string can be written as JSON");
-            line += &format!("\t{}\t{text}", self.title);
+            line += &format!("\t{}\t{text}\t{}", self.title, self.revision);
         }
         line + "\n"
     }
@@ -123,7 +131,12 @@ impl FinishedLesson {
             Some(title) => (title, LessonSource::Text(serde_json::from_str(fields.next()?).ok()?)),
             None => (library::find(&id)?.title, LessonSource::Course(id.clone())),
         };
-        Some(Self { id, title: title.to_owned(), source, questions, asking_steps, challenge })
+        let revision = match fields.next() {
+            Some(number) => Revision(number.parse().ok()?),
+            None => LessonWork::UNNAMED_REVISION,
+        };
+        let title = title.to_owned();
+        Some(Self { id, title, source, questions, asking_steps, revision, challenge })
     }
 
     /// Reads one record for each lesson, and skips malformed lines. The course's lessons come first,
@@ -133,9 +146,11 @@ impl FinishedLesson {
             LIBRARY.iter().position(|entry| entry.name == record.id).unwrap_or(LIBRARY.len())
         };
         let mut records: Vec<Self> = Vec::new();
-        for record in text.lines().filter_map(Self::from_line) {
+        for mut record in text.lines().filter_map(Self::from_line) {
             if record.is_news(&records) {
-                records.retain(|earlier| earlier.id != record.id);
+                if let Some(earlier) = records.iter().position(|earlier| earlier.id == record.id) {
+                    record.revision = records.remove(earlier).revision;
+                }
                 let before = records.iter().filter(|other| place(other) <= place(&record)).count();
                 records.insert(before, record);
             }
@@ -165,6 +180,7 @@ mod tests {
                 source: LessonSource::Text(text),
                 questions: "5b5f991b".to_owned(),
                 asking_steps,
+                revision: Revision(12),
                 challenge: Challenge::Solved(Submission::new(Vec::new())),
             };
             let line = record.to_line();

@@ -43,7 +43,8 @@ impl HandInForm {
             self.rows.push((typeset(&lesson.title), status(&chosen, &lesson.challenge)));
             let solution = lesson.challenge.into_solution();
             solved += usize::from(solution.is_some());
-            lessons.push(LessonWork::from_parts(lesson.source, lesson.questions, chosen, solution));
+            let work = LessonWork::from_parts(lesson.source, lesson.questions, chosen, solution);
+            lessons.push(work.with_revision(lesson.revision));
         }
 
         let holds = match (lessons.len() - solved, solved) {

@@ -192,7 +192,7 @@ impl LessonPlayer {
 
     /// Returns the solution under review, or the visitor's own once the challenge is won.
     pub(crate) fn submission(&self) -> Option<Submission> {
-        let own = || self.progress.is_won().then(|| Submission::new(self.progress.actions.clone()));
+        let own = || self.progress.is_won().then(|| self.submit(&self.progress.actions));
         self.review.as_deref().map(|(submission, _)| submission.clone()).or_else(own)
     }
 
@@ -204,9 +204,13 @@ impl LessonPlayer {
         }
         let Some((round, _)) = self.round() else { return self.submission() };
         // Any loss wins a round, at any time. A grader knows only a goal, which the last round has.
-        let solution = Submission::new(world.actions().get(round.from.actions..)?.to_vec());
+        let solution = self.submit(world.actions().get(round.from.actions..)?);
         let grade = Grading::new(round.playback, &solution).ok()?.advance(u64::MAX).ok()??;
         grade.result.is_ok().then_some(solution)
+    }
+
+    fn submit(&self, actions: &[Stamped]) -> Submission {
+        Submission::new(actions.to_vec()).with_revision(self.prepared.revision())
     }
 
     /// Whether this is a lesson to hand in: not the tour, a plain run, or the work in a link.

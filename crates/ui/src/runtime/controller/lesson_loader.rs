@@ -15,7 +15,7 @@ use crate::features::lesson::tour;
 use crate::features::sidebar::start::step_index;
 use crate::platform::address::Display;
 use raftbank_engine::scenario::{
-    Grading, HandIn, Moment, Preparation, Scenario, ScenarioError, Submission, SubmissionError,
+    HandIn, Moment, Preparation, Regrading, Scenario, ScenarioError, Submission, SubmissionError,
 };
 use raftbank_sim::sim::Run;
 use raftbank_sim::sim::history::{History, HistoryReplay};
@@ -46,12 +46,23 @@ pub(crate) enum Start {
     Answers(HandIn),
 }
 
+impl Start {
+    /// Returns the student's answers that have come with the link.
+    fn hand_in(&self) -> Option<&HandIn> {
+        match self {
+            Self::Solution(_, work) => work.as_ref(),
+            Self::Answers(work) => Some(work),
+            Self::At(_) | Self::InBank(..) | Self::Linked(_) => None,
+        }
+    }
+}
+
 /// The current phase of loading a lesson.
 pub(super) enum Loading {
     /// Playing the scenario off screen. `text` is kept for error messages.
     Preparing { preparation: Box<Preparation>, text: Rc<str>, source: Source, start: Start },
     /// Grading a solution of the scenario's challenge.
-    Grading { grading: Box<Grading>, reader: Box<LessonPlayer>, submission: Submission },
+    Grading { grading: Box<Regrading>, reader: Box<LessonPlayer>, submission: Submission },
     /// Replaying the run up to the moment `to`. Progress is shown from `shown_from_ms` on.
     Replaying {
         replay: Box<HistoryReplay>,
@@ -73,8 +84,15 @@ impl Controller {
         self.cancel_loading();
         self.lessons.opened_from = None;
         match Scenario::parse(text) {
-            Ok(scenario) => {
+            Ok(mut scenario) => {
                 let source = source.unwrap_or_else(|| Source::Text(scenario.fingerprint()));
+                // Outside the course, the right answers may depend on the student's revision.
+                if let Some(work) = start.hand_in().filter(|_| source.course().is_none()) {
+                    scenario = match scenario.for_work_of(work.revision()) {
+                        Ok(as_answered) => as_answered,
+                        Err(error) => return self.report_grading_error(&error),
+                    };
+                }
                 let preparation = Box::new(Preparation::new(scenario, STEPS_MAX));
                 let loading = Loading::Preparing { preparation, text: text.into(), source, start };
                 self.lessons.loading = Some(loading);
@@ -210,13 +228,12 @@ impl Controller {
             Start::Answers(work) => reader.handed_in = Some(work),
             Start::Solution(submission, work) => {
                 reader.handed_in = work;
-                return match Grading::new(lesson.last_run(), &submission).map(Box::new) {
-                    Ok(grading) => {
-                        let loading = Loading::Grading { grading, reader, submission };
-                        self.lessons.loading = Some(loading);
-                    }
-                    Err(error) => self.report_grading_error(&error),
-                };
+                let scenario =
+                    Scenario::parse(&reader.text).expect("the text has just been played");
+                let grading =
+                    Box::new(Regrading::new(scenario, submission.clone()).reusing(&lesson));
+                self.lessons.loading = Some(Loading::Grading { grading, reader, submission });
+                return;
             }
         }
         let from = reader.from();

@@ -75,10 +75,11 @@ impl LessonPlayer {
             // While a solution from a link is under review, Back plays it again. `solve` restarts
             // the step, which would forget the review, so that is set aside meanwhile.
             let handed_in = self.handed_in.take();
-            let request = self.solve(simulation);
+            self.solve(simulation);
             self.review = Some(review);
             self.handed_in = handed_in;
-            return request;
+            // On the solution's engine revision, the challenge may start at another moment.
+            return PlaybackRequest::From(self.from());
         }
         let has_started =
             self.phase != Phase::Reading || self.tour().is_some_and(TourProgress::has_stopped);

@@ -1,5 +1,7 @@
 //! Tests of what a student's link holds, across reloads, tabs, releases and a failing storage.
 
+mod revisions;
+
 use super::browser::{Browser, act, open};
 use crate::features::hand_in::{LAST_ROUND_ONLY, NOT_KEPT};
 use crate::features::lesson::player::Source;

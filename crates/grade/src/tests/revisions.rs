@@ -1,0 +1,157 @@
+//! Tests that work gets the marks of the engine revision that it was done on.
+
+use super::*;
+use crate::{Mark, Verdict, review};
+use raftbank_bank::base::{Revision, Span};
+use raftbank_engine::scenario::library::{Chapter, LOSE_MONEY};
+use raftbank_engine::scenario::{Grading, parse_action};
+use test_effort::effort;
+
+/// A solution of `two_leaders` from revision 4, which does not fit revision 5.
+const OF_REVISION_4: &str = include_str!("../../../../tests/data/grade/revision_4.solution.json");
+
+/// A teacher's lesson whose right answer and whose challenge's start changed with revision 5.
+const CHANGED: &str = include_str!("../../../../tests/data/grade/changed_by_revision_5.txt");
+
+fn pinned(text: &str, revision: u32) -> String {
+    text.replace("\ncluster ", &format!("\ncluster revision={revision} "))
+}
+
+fn without_revision(json: &str, revision: u32) -> String {
+    let field = format!("\"revision\":{revision},");
+    assert!(json.contains(&field), "{json}");
+    json.replace(&field, "")
+}
+
+fn solution_link(text: &str, json: &str) -> String {
+    format!("{BASE}#run={}&solution={}", write_text(text), write_text(json))
+}
+
+/// Grades a solution in a class and alone, which must agree.
+fn verdict(text: &str, json: &str) -> Verdict {
+    let mut class = Class::default();
+    class.add("f", &solution_link(text, json));
+    finish(&mut class, 500);
+    let alone = review(text, &Submission::from_json(json).unwrap()).unwrap().grade.result;
+    let alone = alone.map_or_else(Verdict::NotSolved, Verdict::Solved);
+    assert_eq!(class.rows()[0].lessons()[0].verdict, alone, "{json}");
+    alone
+}
+
+/// Records a challenge's own solution after some requests, if its moves are still possible then.
+fn generated(lesson: &PreparedLesson, requests: &[&str], pause: Span) -> Option<Submission> {
+    let from = lesson.challenge()?.from;
+    let run = &lesson.last_run().run;
+    let mut replay = from.part_of(run).replay().unwrap();
+    while !replay.advance(u64::MAX).unwrap() {}
+    let mut simulation = replay.into_simulation();
+    let mut delay = Span::ZERO;
+    for request in requests {
+        simulation.act(parse_action(request).unwrap()).ok()?;
+        delay = delay + pause;
+        simulation.run_until(from.at + delay);
+    }
+    for stamped in &run.actions[from.actions..] {
+        simulation.run_until(stamped.at + delay);
+        simulation.act(stamped.action.clone()).ok()?;
+    }
+    let actions = simulation.world().actions()[from.actions..].to_vec();
+    Some(Submission::new(actions).with_revision(lesson.revision()))
+}
+
+fn verdict_in(lesson: &PreparedLesson, solution: &Submission) -> Verdict {
+    let grade = Grading::new(lesson.last_run(), solution).unwrap().advance(u64::MAX).unwrap();
+    grade.unwrap().result.map_or_else(Verdict::NotSolved, Verdict::Solved)
+}
+
+#[test]
+fn generated_solutions_of_every_revision_keep_their_verdicts() {
+    let requests = ["Alice: balance", "Alice: transfer Bob 10"];
+    let pauses_ms: &[u64] = effort(&[300], &[0, 40, 300, 700]);
+    let mut rescued = 0;
+    for entry in Chapter::Challenges.lessons() {
+        let today = played(entry.text());
+        let first_revision = if entry.name == LOSE_MONEY { 3 } else { 2 };
+        for revision in first_revision..=Revision::CURRENT.0 {
+            let then = played(&pinned(entry.text(), revision));
+            let varied = pauses_ms.iter().map(|ms| generated(&then, &requests, Span::ms(*ms)));
+            for solution in varied.flatten().chain(effort(None, generated(&then, &[], Span::ZERO)))
+            {
+                let json = solution.to_json();
+                let expected = verdict_in(&then, &solution);
+                assert_eq!(verdict(entry.text(), &json), expected, "{} {json}", entry.name);
+
+                // The releases up to revision 5 named none, and shared only solutions that had won.
+                if revision <= 5 && matches!(expected, Verdict::Solved(_)) {
+                    let unnamed = verdict(entry.text(), &without_revision(&json, revision));
+                    assert!(matches!(unnamed, Verdict::Solved(_)), "{} {json}", entry.name);
+                    rescued += usize::from(verdict_in(&today, &solution) != expected);
+                }
+            }
+        }
+    }
+    assert!(rescued > 0, "some solution depends on its revision");
+}
+
+#[test]
+fn no_other_revision_is_tried_if_the_solution_or_the_challenge_names_one() {
+    let course = text_of("two_leaders");
+    let own = format!("# Mine.{}", &course[course.find("\ncluster").unwrap()..]);
+    let unnamed = Submission::from_json(OF_REVISION_4).unwrap();
+    let named = |revision| unnamed.clone().with_revision(Revision(revision));
+    for (text, solution, is_solved) in [
+        (course, unnamed.clone(), true),
+        (course, named(4), true),
+        (course, named(5), false),
+        (&own, unnamed.clone(), true),
+        (&pinned(&own, 5), unnamed.clone(), false),
+        (&pinned(&own, 5), named(4), false),
+    ] {
+        let verdict = verdict(text, &solution.to_json());
+        assert_eq!(matches!(verdict, Verdict::Solved(_)), is_solved, "{text}{solution:?}");
+    }
+
+    let from_before_grading = review(course, &named(0)).unwrap().grade.playback.run;
+    assert_eq!(from_before_grading.config.rules.revision, Revision(2));
+}
+
+#[test]
+fn a_teachers_lesson_is_marked_on_the_revision_of_each_student() {
+    let work = |revision| {
+        let mut work = perfect(LessonSource::Text(CHANGED.to_owned()), &pinned(CHANGED, revision));
+        work.solution = work.solution.map(|solution| solution.with_revision(Revision(revision)));
+        work
+    };
+    assert_ne!(work(4).answers, work(5).answers);
+    let homework = |revision| Homework::new("Ada", vec![work(revision)]).to_json();
+    let mut links: Vec<_> =
+        (2..=Revision::CURRENT.0).map(|revision| link_of_json(&homework(revision))).collect();
+
+    // The links of 0.5.0 and of 0.4.0 name no revision.
+    links.push(link_of_json(&without_revision(&homework(5), 5)));
+    let hand_in = HandIn::new("Ada", &played(&pinned(CHANGED, 4)), work(4).answers).to_json();
+    let solved = solution_link(CHANGED, &without_revision(&work(4).solution.unwrap().to_json(), 4));
+    links.push(format!("{solved}&work={}", write_text(&without_revision(&hand_in, 4))));
+
+    let rows = graded(&links.join("\n")).rows();
+    assert_eq!(rows.len(), links.len());
+    for row in rows {
+        let lesson = &row.lessons()[0];
+        assert_eq!(lesson.marks, [Mark::Right], "{row:?}");
+        assert!(matches!(lesson.verdict, Verdict::Solved(_)), "{row:?}");
+    }
+}
+
+#[test]
+fn work_of_a_newer_revision_says_so_and_spoils_no_other() {
+    let newer = |work| {
+        let json = Homework::new("Ada", vec![of_course("terms"), work]).to_json();
+        json.replacen(&format!("\"revision\":{}", Revision::CURRENT), "\"revision\":999", 1)
+    };
+    let solution = newer(of_course("wake_the_bank"));
+    for json in [solution.replace("restart", "teleport"), solution, newer(of_text(CHANGED))] {
+        let summary = summaries(&graded(&link_of_json(&json))).remove(0);
+        assert!(summary.starts_with("1 of 1 right; "), "{summary}");
+        assert!(summary.contains("read: it needs engine revision 999"), "{summary}");
+    }
+}

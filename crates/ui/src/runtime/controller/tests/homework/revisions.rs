@@ -1,0 +1,82 @@
+//! Tests that work keeps its engine revision when the page opens it, stores it and hands it in.
+
+use super::*;
+use crate::runtime::controller::homework::FINISHED;
+use raftbank_bank::base::Revision;
+use raftbank_engine::scenario::{Mark, Submission};
+
+/// A solution of `CHALLENGE` that names no revision, and does not fit revision 5.
+const OF_REVISION_4: &str =
+    include_str!("../../../../../../../tests/data/grade/revision_4.solution.json");
+
+/// A teacher's lesson whose right answer and whose challenge's start changed with revision 5.
+const CHANGED: &str =
+    include_str!("../../../../../../../tests/data/grade/changed_by_revision_5.txt");
+
+fn on_revision_4(text: &str) -> String {
+    text.replace("\ncluster ", "\ncluster revision=4 ")
+}
+
+fn opened(text: &str, start: Start) -> Controller {
+    let mut controller = Browser::default().open(Display::Page);
+    controller.open_scenario(text, None, start);
+    controller.continue_loading(f64::INFINITY);
+    controller
+}
+
+#[test]
+fn an_old_solution_is_solved_and_shared_unchanged_and_a_new_attempt_is_current() {
+    let old = Submission::from_json(OF_REVISION_4).unwrap();
+    let mut controller = opened(text(CHALLENGE), Start::Solution(old, None));
+    assert!(controller.reader().grade().unwrap().result.is_ok());
+    assert_eq!(controller.tip().world().config().rules.revision, Revision(4));
+    assert_eq!(controller.reader().submission().unwrap().to_json(), OF_REVISION_4.trim());
+
+    controller.press(LessonCommand::Again);
+    controller.win_by("pause S1");
+    assert_eq!(controller.tip().world().config().rules.revision, Revision::CURRENT);
+    assert!(controller.reader().submission().unwrap().revisions().eq([Revision::CURRENT]));
+}
+
+#[test]
+fn old_work_on_a_teachers_lesson_has_its_own_answers_and_its_own_start() {
+    let then = prepared(&on_revision_4(CHANGED));
+    let answers = then.questions().map(|question| Some(question.right)).collect();
+    let work = HandIn::new("Ada", &then, answers);
+    let controller = opened(CHANGED, Start::Answers(work.clone()));
+    assert_eq!(work.marks(controller.reader().prepared()), Ok(vec![Mark::Right]));
+
+    let from = then.challenge().unwrap().from;
+    assert_ne!(from, prepared(CHANGED).challenge().unwrap().from);
+    let solution = Submission::new(then.last_run().run.actions[from.actions..].to_vec());
+    let mut controller =
+        opened(CHANGED, Start::Solution(solution.with_revision(Revision(4)), None));
+    assert!(controller.reader().grade().unwrap().result.is_ok());
+    controller.press(LessonCommand::Back);
+    assert_eq!(controller.simulation().world().steps(), from.steps);
+}
+
+#[test]
+fn a_stored_solution_is_handed_in_with_the_revision_that_it_has() {
+    let unnamed = Submission::from_json(OF_REVISION_4).unwrap();
+    for solution in [unnamed.clone().with_revision(Revision(999)), unnamed] {
+        let mut controller = Browser::default().open(Display::Page);
+        let line = format!("{CHALLENGE}\te3b0c442\t\t{}\n", solution.to_json());
+        controller.platform.storage_set(FINISHED, &line);
+        assert_eq!(controller.handed_in()[0].solution, Some(solution));
+    }
+}
+
+#[test]
+fn first_answers_keep_their_revision_when_the_challenge_is_solved_on_another() {
+    for (field, expected) in [("\t4\n", 4), ("\t3\n", 3), ("\n", 5)] {
+        let mut controller = opened(&on_revision_4(OWN), Start::At(0));
+        controller.take_steps(1);
+        let stored = controller.platform.storage_get(FINISHED).unwrap();
+        controller.platform.storage_set(FINISHED, &stored.replace("\t4\n", field));
+        controller.win_by("crash S1");
+        let work = controller.handed_in().remove(0);
+        assert_eq!(work.revision(), Revision(expected));
+        assert!(work.solution.unwrap().revisions().eq([Revision(4)]));
+    }
+}
