@@ -10,19 +10,15 @@ use raftbank_bank::base::{Change, Revision, Rules};
 use raftbank_sim::action::ActionKind;
 use raftbank_sim::sim::Simulation;
 
+/// The revision of release 0.5.0, which introduced `intended`.
+const FIRST_WITH_INTENDED: Revision = Revision(5);
+
 impl Scenario {
     /// Returns the same scenario on the previous engine revision, if it may have been written for
     /// that one: it names no revision, and uses only statements that existed then. `failure` is its
     /// error on the present revision, if it ended with one.
     pub(super) fn for_older_engine(&self, failure: Option<&ScenarioError>) -> Option<Self> {
-        let mut lines = self.blocks.iter().flat_map(|block| &block.source);
-        if lines.any(|line| line.trim_start().starts_with("cluster") && line.contains("revision="))
-        {
-            return None;
-        }
-
-        // An intended answer is about the current engine, and must not pass on another.
-        if !self.marks().is_empty() {
+        if self.revision_pins().any(|is_pinned| is_pinned) {
             return None;
         }
 
@@ -34,6 +30,11 @@ impl Scenario {
         let clusters = self.statements().filter(|(_, statement)| is_cluster(statement)).count();
         let has_views = self.views().iter().any(Option::is_some);
         if (clusters > 1 && is_oldest) || (has_views && revision <= Revision::UNSTATED) {
+            return None;
+        }
+
+        // An intended answer must not pass on an engine that its author cannot have had.
+        if revision < FIRST_WITH_INTENDED && !self.marks().is_empty() {
             return None;
         }
 

@@ -39,6 +39,7 @@ mod error;
 mod evaluate;
 mod export;
 mod fallback;
+mod fallback_guard;
 mod goal;
 mod hand_in;
 mod homework;

@@ -12,7 +12,7 @@ use super::annotations::Annotations;
 use super::intention::Inquiry;
 use super::runner::{Player, at};
 use super::statement::Statement;
-use super::{Playback, PreparedLesson, Scenario, ScenarioError};
+use super::{Playback, PreparedLesson, Scenario, ScenarioError, fallback_guard};
 use raftbank_bank::base::Span;
 use raftbank_sim::sim::Simulation;
 use std::collections::VecDeque;
@@ -52,6 +52,8 @@ struct Failure {
     error: ScenarioError,
     finished: Vec<Player>,
     player: Option<Player>,
+    /// The search for the cause, if an intended answer was wrong.
+    inquiry: Option<Inquiry>,
 }
 
 impl Preparation {
@@ -92,16 +94,14 @@ impl Preparation {
         // An attempt on an older revision also fails if it ends with an unexpected violation.
         let failure = match self.advance_attempt(steps) {
             Ok(true) if self.first_failure.is_some() && !self.is_accepted() => None,
-            Ok(is_done) => return Ok(is_done),
+            Ok(is_done) => {
+                if is_done && let Some(first) = &self.first_failure {
+                    fallback_guard::check(&first.error);
+                }
+                return Ok(is_done);
+            }
             Err(error) => Some(error),
         };
-
-        // If an intended answer is wrong, further runs look for the cause.
-        let missed_mark = self.player.as_ref().and_then(|player| player.lesson.missed_mark);
-        if let (Some(line), Some(error), true) = (missed_mark, &failure, self.may_inquire) {
-            self.inquiry = Some(Inquiry::new(&self.scenario, line, error.clone(), self.max_steps));
-            return Ok(false);
-        }
 
         // The scenario is not retried after it has used up the step limit.
         let is_too_long = self.player.as_ref().is_some_and(|player| player.steps_left == 0);
@@ -112,13 +112,18 @@ impl Preparation {
         // Keep the first attempt, whose error and transcript the user sees if every attempt fails.
         let first = self.first_failure.take().unwrap_or_else(|| {
             let error = failure.expect("the first attempt is retried only if it fails");
+            let missed_mark = self.player.as_ref().and_then(|player| player.lesson.missed_mark);
+            let inquire = |line| Inquiry::new(&self.scenario, line, error.clone(), self.max_steps);
+            let inquiry = missed_mark.filter(|_| self.may_inquire).map(inquire);
             let finished = std::mem::take(&mut self.finished);
-            Box::new(Failure { error, finished, player: self.player.take() })
+            Box::new(Failure { error, finished, player: self.player.take(), inquiry })
         });
         let Some(older) = older else {
             self.finished = first.finished;
             self.player = first.player;
-            return Err(first.error);
+            // If an intended answer is wrong, further runs look for the cause.
+            self.inquiry = first.inquiry;
+            return if self.inquiry.is_some() { Ok(false) } else { Err(first.error) };
         };
         *self =
             Self { first_failure: Some(first), min_progress, ..Self::new(older, self.max_steps) };
