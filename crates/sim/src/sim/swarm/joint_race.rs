@@ -9,8 +9,7 @@
 
 use super::super::{Action, RATE_SLOWEST, World};
 use super::{FailureReason, Swarm};
-use raftbank_bank::bank::Operation;
-use raftbank_bank::base::{AccountId, Endpoint, Index, Membership, ServerId};
+use raftbank_bank::base::{Endpoint, Index, Membership, ServerId};
 use rand::seq::SliceRandom;
 
 impl Swarm {
@@ -61,10 +60,7 @@ impl Swarm {
     /// Has a client pay the next one, and returns the end of the leader's log once it has grown.
     pub(super) fn mine_payment(&mut self, leader: ServerId) -> Index {
         let before = last_index(self.driver.world(), leader);
-        let client = self.any_client();
-        let to = AccountId::new(client.number() % self.plan.config.clients + 1);
-        let to = to.expect("there are as many accounts as clients");
-        self.submit(client, Operation::Transfer { to, amount: 1 }, Some(leader));
+        self.pay_next_client(leader);
         let timeout = self.plan.config.election_timeout_min;
         self.wait_for(timeout, |world| last_index(world, leader) > before);
         last_index(self.driver.world(), leader)

@@ -40,6 +40,14 @@ impl Swarm {
         self.submit(client, Operation::Transfer { to, amount }, via);
     }
 
+    /// Has a random client pay the next one through this server.
+    pub(super) fn pay_next_client(&mut self, via: ServerId) {
+        let client = self.any_client();
+        let to = AccountId::new(client.number() % self.plan.config.clients + 1);
+        let to = to.expect("there are as many accounts as clients");
+        self.submit(client, Operation::Transfer { to, amount: 1 }, Some(via));
+    }
+
     pub(super) fn submit(&mut self, client: ClientId, operation: Operation, via: Option<ServerId>) {
         self.requests += 1;
         self.act(Action::Submit { client, operation, via });

@@ -7,8 +7,10 @@ use super::pick;
 use crate::sim::{Action, World};
 use crate::trace::{EventId, EventKind};
 use raftbank_bank::base::random::{CERTAIN, Ppm, happens, span_between};
-use raftbank_bank::base::{Endpoint, Map, ServerId, Span};
+use raftbank_bank::base::{Endpoint, Map, ServerId, Span, reached_by_quorum};
+use raftbank_bank::channel::Groups;
 use raftbank_bank::disk::order::Seat;
+use raftbank_bank::server::Server;
 use rand::RngExt;
 use std::iter::repeat_n;
 
@@ -22,13 +24,17 @@ const DRAWS_MAX: u32 = 5;
 #[derive(Clone, Copy, Debug)]
 enum Fault {
     Swarm(FaultKind),
+    /// Sends the leader a valid payment.
+    Payment,
     Crash,
     /// Crashes a server, and restarts it.
     Reboot,
     RebootOthers,
     /// Heals the network and reboots the others, so that they forget their leader. The server then
-    /// campaigns first.
+    /// campaigns first, and may meanwhile get late messages of the former leader.
     Takeover,
+    /// Partitions the leader and one other server from the rest, and gives them a payment.
+    PairWithLeader,
     /// Restarts or resumes every server.
     ReviveAll,
     /// Adds the server to the voters, or removes it.
@@ -40,11 +46,13 @@ enum Fault {
 }
 
 /// The faults of every run.
-const ALWAYS: [Fault; 4] = [
+const ALWAYS: [Fault; 6] = [
+    Fault::Takeover,
+    Fault::PairWithLeader,
     Fault::ReviveAll,
     Fault::ToggleVoter,
     Fault::Swarm(FaultKind::Heal),
-    Fault::Swarm(FaultKind::Submit),
+    Fault::Payment,
 ];
 
 /// The faults for which each run draws a weight. As in the swarm, half of them are absent.
@@ -87,16 +95,25 @@ impl Swarm {
         // The shrinker can repeat an action only after all steps of its instant.
         self.driver.run_until(self.driver.now())?;
         for _ in 0..bursts {
-            let at_milestone = self.target;
-            for _ in 0..self.rng.random_range(1..=3u32) {
-                self.target = self.draw_target(at_milestone);
-                self.inject_one_of(&faults)?;
-            }
-            self.target = at_milestone;
+            self.inject_burst(&faults)?;
             self.run_to_milestone(&mut chances, corpus)?;
         }
         // The last burst may need more than one milestone to have an effect.
         self.run_to_milestone(&mut chances, corpus)
+    }
+
+    fn inject_burst(&mut self, faults: &[Fault]) -> Result<(), FailureReason> {
+        // A block can seldom be overwritten, so that is tried first.
+        if happens(&mut self.rng, CERTAIN / 4) && self.overwrite_last_block() {
+            return self.driver.verdict();
+        }
+        let at_milestone = self.target;
+        for _ in 0..self.rng.random_range(1..=3u32) {
+            self.target = self.draw_target(at_milestone);
+            self.inject_one_of(faults)?;
+        }
+        self.target = at_milestone;
+        Ok(())
     }
 
     /// Draws the faults of one run. Each occurs in the list as often as its weight says.
@@ -111,12 +128,20 @@ impl Swarm {
         faults
     }
 
-    /// Draws the server at the milestone, the leader, the one that is furthest behind, or none.
+    /// Draws the server at the milestone, the leader, the one that is furthest behind, one that is
+    /// about to gain or lose its vote, or none.
     fn draw_target(&mut self, at_milestone: Option<ServerId>) -> Option<ServerId> {
         let world = self.driver.world();
         let commit = |id: &ServerId| world.server(*id).map(|server| server.raft().commit());
         let laggard = world.config().server_ids().min_by_key(commit);
-        pick(&mut self.rng, &[at_milestone, at_milestone, world.leader(), laggard, None])
+        let is_changing = |server: &&Server| {
+            let raft = server.raft();
+            let (_, committed) = raft.membership_at(raft.commit());
+            committed.is_voter(server.id()) != raft.membership().is_voter(server.id())
+        };
+        let mut running = world.nodes().filter_map(|(_, node)| node.server());
+        let changing = running.find(is_changing).map(Server::id).or(at_milestone);
+        pick(&mut self.rng, &[at_milestone, changing, changing, world.leader(), laggard, None])
     }
 
     fn inject_one_of(&mut self, faults: &[Fault]) -> Result<(), FailureReason> {
@@ -142,15 +167,20 @@ impl Swarm {
                 self.target = Some(server);
                 return self.inject_fault(kind);
             }
+            Fault::Payment => self.pay_next_client(self.driver.world().leader().unwrap_or(server)),
             Fault::Crash => _ = self.act(Action::Crash { server }),
             Fault::Reboot => self.reboot(server),
             Fault::RebootOthers => others.for_each(|other| self.reboot(other)),
             Fault::Takeover => {
                 self.act(Action::Heal);
                 self.driver.revive(server);
+                if happens(&mut self.rng, CERTAIN / 2) {
+                    self.hold_messages(server);
+                }
                 others.for_each(|other| self.reboot(other));
                 self.act(Action::Nudge { server });
             }
+            Fault::PairWithLeader => self.pair_with_leader(),
             Fault::ReviveAll => all.for_each(|server| self.driver.revive(server)),
             Fault::ToggleVoter => {
                 if let Some(change) = toggle_voter(self.driver.world(), server) {
@@ -164,8 +194,44 @@ impl Swarm {
         Ok(())
     }
 
+    /// Has the servers that lack the leader's last block elect one of themselves. Returns false if
+    /// they are too few.
+    fn overwrite_last_block(&mut self) -> bool {
+        let world = self.driver.world();
+        let Some(leader) = world.leader() else { return false };
+        let end = |id: &ServerId| world.server(*id).map(|server| server.raft().log().last());
+        let (behind, ahead): (Vec<_>, Vec<_>) =
+            world.config().server_ids().partition(|id| end(id) < end(&leader));
+        let Some(rival) = behind.iter().copied().max_by_key(end) else { return false };
+        let members = world.server(rival).map(|server| server.raft().membership());
+        if !members.is_some_and(|members| reached_by_quorum(members, |id| behind.contains(&id))) {
+            return false;
+        }
+
+        // The block's holders keep running, and can hear the new leader.
+        self.act(Action::Heal);
+        for server in behind {
+            ahead.iter().for_each(|holder| self.cut_link(*holder, server));
+            self.reboot(server);
+        }
+        self.act(Action::Nudge { server: rival });
+        true
+    }
+
+    fn pair_with_leader(&mut self) {
+        let Some(leader) = self.driver.world().leader() else { return };
+        let Some(partner) = self.other_voter(leader) else { return };
+        let pair = [leader, partner].map(Endpoint::Server).to_vec();
+        let servers = self.plan.config.server_ids().map(Endpoint::Server);
+        let rest = servers.filter(|server| !pair.contains(server)).collect();
+        if let Ok(groups) = Groups::new([pair, rest]) {
+            self.act(Action::Partition { groups });
+            self.pay_next_client(leader);
+        }
+    }
+
     fn hold_messages(&mut self, server: ServerId) {
-        let by = Span::ms(pick(&mut self.rng, &[15, 40, 100, 400]));
+        let by = self.plan.config.network.delay_max.times(pick(&mut self.rng, &[1, 2, 3, 10]));
         let in_flight = self.driver.world().in_flight();
         let incoming = in_flight.filter(|(_, flight)| flight.to == Endpoint::Server(server));
         let held: Vec<_> = incoming.map(|(message, _)| message).take(4).collect();

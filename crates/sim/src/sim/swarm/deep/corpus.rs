@@ -7,8 +7,8 @@ use super::super::Swarm;
 use super::super::progress::Disruption;
 use super::pick;
 use crate::sim::World;
-use raftbank_bank::base::ServerId;
 use raftbank_bank::base::random::{CERTAIN, Rng, happens, stream};
+use raftbank_bank::base::{ServerId, reached_by_quorum};
 use raftbank_bank::server::{Fact, Server};
 use raftbank_raft::Role;
 use rand::RngExt;
@@ -71,7 +71,7 @@ struct Class {
     is_joint: bool,
     is_voter: bool,
     has_committed_membership: bool,
-    has_committed_log: bool,
+    last_block: Copies,
     has_block_of_term: bool,
     has_compacted_to_commit: bool,
     is_behind: bool,
@@ -86,16 +86,47 @@ impl Class {
         Self {
             milestone,
             role: raft.role(),
-            disruption: watched.disruption,
+            // `has_compacted_to_commit` says enough about the server's own snapshots.
+            disruption: match watched.disruption {
+                Disruption::Compaction => Disruption::None,
+                Disruption::RestartFromSnapshot => Disruption::Restart,
+                other => other,
+            },
             unproved_since: watched.unproved_since,
             is_abstaining: raft.is_abstaining(),
             is_joint: raft.membership().is_joint(),
             is_voter: raft.membership().is_voter(id),
             has_committed_membership: raft.commit() >= raft.membership_index(),
-            has_committed_log: raft.commit() == raft.last_index(),
+            last_block: Copies::of_last_block(world, world.running_server(id)),
             has_block_of_term: raft.last_term() == raft.term(),
             has_compacted_to_commit: raft.log().base().index == raft.commit(),
             is_behind: servers.any(|other| other.raft().commit() > raft.commit()),
+        }
+    }
+}
+
+/// The extent to which a block is replicated.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Copies {
+    Only,
+    Minority,
+    Quorum,
+    Committed,
+}
+
+impl Copies {
+    fn of_last_block(world: &World, server: &Server) -> Self {
+        let block = server.tip();
+        let has_block =
+            |id| world.server(id).and_then(|other| other.block_at(block.height())) == Some(block);
+        if server.raft().commit() == block.height() {
+            Self::Committed
+        } else if reached_by_quorum(server.raft().membership(), has_block) {
+            Self::Quorum
+        } else if world.config().server_ids().any(|id| id != server.id() && has_block(id)) {
+            Self::Minority
+        } else {
+            Self::Only
         }
     }
 }

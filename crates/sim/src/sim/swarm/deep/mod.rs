@@ -159,6 +159,7 @@ fn new_swarm(seed: u64, rules: Rules) -> Swarm {
             spares: pick(rng, &[0, 0, 1]),
             difficulty: pick(rng, &[0, 0, 3]),
             attempts_per_second: pick(rng, &[1_000, 100_000]),
+            block_capacity: pick(rng, &[1, 3]),
             compact_after: pick(rng, &[2, 4, 64]),
             network: Settings { delay_min, delay_max, ..Settings::default() },
             ..Config::default()
