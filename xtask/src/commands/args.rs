@@ -170,11 +170,14 @@ pub struct PlantedOptions {
     /// The number of seeds to try for each bug, starting at 0.
     #[arg(long, default_value_t = 2000, value_parser = value_parser!(u64).range(1..))]
     pub seeds: u64,
+    /// The number of steps that the deep search may make for each bug.
+    #[arg(long, default_value_t = 3_000_000, value_parser = value_parser!(u64).range(1..))]
+    pub steps: u64,
     /// Tries only this bug. Can be given several times.
     #[arg(long, value_name = "BUG", value_parser = PossibleValuesParser::new(planted::names()))]
     pub only: Vec<String>,
-    /// Runs only the directed tests, and not the swarm.
-    #[arg(long, conflicts_with = "seeds")]
+    /// Runs only the directed tests, and no search.
+    #[arg(long, conflicts_with_all = ["seeds", "steps"])]
     pub directed: bool,
     /// Another checkout, whose swarm is measured instead.
     #[arg(long, value_name = "FOLDER")]

@@ -245,11 +245,11 @@ pub const BUGS: &[Bug] = &[
     },
     // The bank's server and client, where signatures, membership, snapshots and reads meet.
     Bug {
-        name: "certificate-commits-beyond-leader",
+        name: "commit-by-different-blocks",
         mode: Mode::Signed,
-        file: "bank/src/server/signing/certificate.rs",
-        old: "proved.min(leader_commit)",
-        new: "if BUG { proved } else { OLD }",
+        file: "raft/src/replication.rs",
+        old: "!self.switches.commit_by_same_entry",
+        new: "BUG || OLD",
     },
     Bug {
         name: "acknowledgements-survive-election",
@@ -304,7 +304,7 @@ pub const BUGS: &[Bug] = &[
         name: "used-numbers-ignore-snapshots",
         mode: Mode::Plain,
         file: "bank/src/server/used_numbers.rs",
-        old: "in &snapshot.ledger.sessions {",
+        old: "for client in ClientId::first(u8::MAX) {",
         new: "OLD if BUG { break; }",
     },
     Bug {

@@ -3,8 +3,8 @@
 //! Each bug replaces one text in a source file by a version with a switch, so the clone's own files
 //! stay as they are. An environment variable turns one switch on at run time.
 
-use super::bugs::{BUGS, Bug};
-use super::{PlantedError, SWITCH, io_error};
+use super::bugs::Bug;
+use super::{PlantedError, SWITCH, all_bugs, io_error};
 use crate::files::copy_folder;
 use std::fs;
 use std::path::Path;
@@ -62,8 +62,8 @@ pub fn plant(sources: &Path, folder: &Path) -> Result<(), PlantedError> {
     let shared = workspace_tables(&read(&sources.join("Cargo.toml"))?);
     write(&folder.join("Cargo.toml"), &format!("{MANIFEST}{shared}"))?;
     write(&folder.join("Cargo.lock"), &read(&sources.join("Cargo.lock"))?)?;
-    write(&crates.join("engine/src/bin/driver.rs"), DRIVER)?;
-    BUGS.iter().try_for_each(|bug| {
+    write(&crates.join("sim/src/bin/driver.rs"), DRIVER)?;
+    all_bugs().try_for_each(|bug| {
         let path = crates.join(bug.file);
         write(&path, &with_bug(&read(&path)?, bug)?)
     })
@@ -116,7 +116,7 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         plant(&BuildEnv::open().unwrap().root, folder.path())
             .unwrap_or_else(|error| panic!("{error}"));
-        for Bug { name, file, .. } in BUGS {
+        for Bug { name, file, .. } in all_bugs() {
             let planted = read(&folder.path().join("crates").join(file)).unwrap();
             assert!(planted.contains(&format!("bug == {name:?}")), "{name} has no switch");
         }
@@ -124,7 +124,7 @@ mod tests {
 
     #[test]
     fn a_text_that_is_missing_or_ambiguous_is_an_error() {
-        let bug = &BUGS[0];
+        let bug = all_bugs().next().unwrap();
         for times in [0, 2] {
             let planted = with_bug(&bug.old.repeat(times), bug);
             assert!(matches!(planted, Err(PlantedError::Stale { count, .. }) if count == times));

@@ -1,21 +1,39 @@
-//! Runs swarm seeds until one fails: `driver plain|signed FIRST END`. This file is not a module of
-//! xtask. It is compiled inside the copy of the engine.
+//! Searches until a run fails: `driver plain|signed seeds|steps BUDGET`. It prints each seed of the
+//! swarm, or the steps of a deep search so far, before each run, and at last the failure.
+//!
+//! This file is not a module of xtask. It is compiled inside the copy of the engine.
 
-use raftbank_engine::base::{Rule, Rules};
-use raftbank_engine::sim::swarm::{Options, run_with};
+use raftbank_bank::base::{Rule, Rules};
+use raftbank_sim::sim::swarm::deep::DeepSearch;
+use raftbank_sim::sim::swarm::{Failure, Options, run_with};
 
 fn main() {
     let arguments: Vec<String> = std::env::args().collect();
-    let [first, end] = [2, 3].map(|place| arguments[place].parse::<u64>().expect("a seed"));
+    let budget = arguments[3].parse().expect("a number");
     let rules = match arguments[1].as_str() {
         "signed" => Rules::ALL_ON.with(Rule::Signatures),
         _ => Rules::ALL_ON,
     };
-    for seed in first..end {
+    let search = if arguments[2] == "steps" { deep_search } else { swarm };
+    if let Some(failure) = search(rules, budget) {
+        println!("{}", failure.wrong);
+    }
+}
+
+fn swarm(rules: Rules, seeds: u64) -> Option<Failure> {
+    (0..seeds).find_map(|seed| {
         println!("{seed}");
-        if let Err(failure) = run_with(seed, &Options { rules, digest: false, sought: None }) {
-            println!("{}", failure.wrong);
-            return;
+        run_with(seed, &Options { rules, digest: false, sought: None }).err()
+    })
+}
+
+fn deep_search(rules: Rules, steps: u64) -> Option<Failure> {
+    let mut search = DeepSearch::new(0, rules);
+    while search.work().steps < steps {
+        println!("{}", search.work().steps);
+        if let Some(finding) = search.run_once() {
+            return Some(finding.failure);
         }
     }
+    None
 }

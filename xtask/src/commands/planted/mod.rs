@@ -1,24 +1,27 @@
-//! `cargo xtask planted`: measures the swarm by the bugs that it finds.
+//! `cargo xtask planted`: measures the swarm and the deep search by the bugs that they find.
 //!
 //! The engine is copied to `target/planted`, with all [`BUGS`] in it, each behind a switch that an
 //! environment variable sets. So one build serves them all. For each bug, a small driver then runs
 //! seeds until one fails. Control runs without a bug come first: they must pass.
 //!
 //! A bug that the swarm misses has one of the [`DIRECTED_TESTS`], which is run in the same copy.
+//! The deep search is given those bugs, and the [`PROGRESS_BUGS`].
 //! The longest-chain protocol's bugs are found by its crate's random test, which also runs there.
 
 mod bugs;
 mod copy;
 mod directed;
 mod longest_chain;
+mod progress_bugs;
 mod single_test;
 
 use crate::build_env::BuildEnv;
 use crate::child::run_with_progress;
 use crate::commands::args::PlantedOptions;
 use crate::error::TaskError;
-use bugs::{BUGS, Mode};
+use bugs::{BUGS, Bug, Mode};
 use directed::DIRECTED_TESTS;
+use progress_bugs::PROGRESS_BUGS;
 use std::io::{self, BufRead, BufReader};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -43,7 +46,7 @@ pub enum PlantedError {
     Stale { bug: &'static str, file: &'static str, count: usize },
     #[error(transparent)]
     Build(TaskError),
-    #[error("the swarm fails without a bug")]
+    #[error("the search fails without a bug")]
     Control,
     #[error("the test {test} is missing, or fails without a bug")]
     BrokenTest { test: &'static str },
@@ -51,26 +54,65 @@ pub enum PlantedError {
     NotCaught { bug: &'static str, test: &'static str },
 }
 
-/// The result of searching for one bug.
+/// A search, with the work that it may spend on each bug.
+#[derive(Clone, Copy)]
+enum Search {
+    Swarm { seeds: u64 },
+    Deep { steps: u64 },
+}
+
+impl Search {
+    fn is_given(self, bug: &Bug) -> bool {
+        match self {
+            Self::Swarm { .. } => !matches!(bug.mode, Mode::LongestChain { .. }),
+            Self::Deep { .. } => {
+                DIRECTED_TESTS.iter().any(|test| test.bug == bug.name)
+                    || PROGRESS_BUGS.iter().any(|other| other.name == bug.name)
+            }
+        }
+    }
+
+    fn heading(self) -> String {
+        match self {
+            Self::Swarm { seeds } => format!("first seed of {seeds}"),
+            Self::Deep { steps } => format!("steps of the deep search, of {steps}"),
+        }
+    }
+
+    /// Returns the driver's last arguments.
+    fn arguments(self) -> [String; 2] {
+        match self {
+            Self::Swarm { seeds } => ["seeds".to_owned(), seeds.to_string()],
+            Self::Deep { steps } => ["steps".to_owned(), steps.to_string()],
+        }
+    }
+}
+
+/// The result of searching for one bug. `at` is the seed of the swarm, or the deep search's steps.
 #[derive(Debug)]
 enum Outcome {
     Missed,
-    Found { seed: String, failure: String },
-    Crashed { seed: String },
-    Hung { seed: String },
+    Found { at: String, failure: String },
+    Crashed { at: String },
+    Hung { at: String },
 }
 
 /// The values of `--only`.
 pub fn names() -> impl Iterator<Item = &'static str> {
-    std::iter::once(CONTROL).chain(BUGS.iter().map(|bug| bug.name))
+    std::iter::once(CONTROL).chain(all_bugs().map(|bug| bug.name))
 }
 
-/// Prints a table of the swarm's results, and one of the directed tests.
+fn all_bugs() -> impl Iterator<Item = &'static Bug> {
+    BUGS.iter().chain(PROGRESS_BUGS)
+}
+
+/// Prints a table of each search's results, and one of the directed tests.
 pub fn planted(build_env: &BuildEnv, options: &PlantedOptions) -> Result<(), PlantedError> {
     let folder = build_env.target.join("planted");
     copy::plant(options.sources.as_ref().unwrap_or(&build_env.root), &folder)?;
     if !options.directed {
-        measure_swarm(build_env, &folder, options)?;
+        measure(Search::Swarm { seeds: options.seeds }, build_env, &folder, options)?;
+        measure(Search::Deep { steps: options.steps }, build_env, &folder, options)?;
         longest_chain::measure(build_env, &folder, options)?;
     }
     let tests = DIRECTED_TESTS.iter().filter(|test| is_chosen(options, test.bug));
@@ -88,27 +130,35 @@ fn is_chosen(options: &PlantedOptions, bug: &str) -> bool {
     options.only.is_empty() || options.only.iter().any(|chosen| chosen == bug)
 }
 
-/// Prints a row for each bug. A bug that the swarm misses is a measurement, and no error.
-fn measure_swarm(
+/// Prints a row for each bug. A bug that the search misses is a measurement, and no error.
+fn measure(
+    search: Search,
     build_env: &BuildEnv,
     folder: &Path,
     options: &PlantedOptions,
 ) -> Result<(), PlantedError> {
     let controls = [(CONTROL, Mode::Plain), (CONTROL, Mode::Signed)];
-    let all = controls.into_iter().chain(BUGS.iter().map(|bug| (bug.name, bug.mode)));
-    let raft = all.filter(|(_, mode)| !matches!(mode, Mode::LongestChain { .. }));
-    let chosen: Vec<_> = raft.filter(|(name, _)| is_chosen(options, name)).collect();
+    let bugs = all_bugs().filter(|bug| search.is_given(bug)).map(|bug| (bug.name, bug.mode));
+    let all = controls.into_iter().chain(bugs);
+    let chosen: Vec<_> = all.filter(|(name, _)| is_chosen(options, name)).collect();
     if chosen.is_empty() {
         return Ok(());
     }
     let mut build = build_env.cargo();
-    build.current_dir(folder).args(["build", "--release", "--target-dir", "target"]);
+    build.current_dir(folder).args([
+        "build",
+        "--release",
+        "--bin",
+        "driver",
+        "--target-dir",
+        "target",
+    ]);
     run_with_progress(&mut build, "the engine with its bugs").map_err(PlantedError::Build)?;
     let driver = folder.join(format!("target/release/driver{}", env::consts::EXE_SUFFIX));
 
-    println!("| bug | mode | first seed of {} | failure |\n|---|---|---|---|", options.seeds);
+    println!("\n| bug | mode | {} | failure |\n|---|---|---|---|", search.heading());
     for (name, mode) in chosen {
-        let outcome = search(&driver, name, mode, options.seeds).map_err(io_error(&driver))?;
+        let outcome = run_driver(&driver, name, mode, search).map_err(io_error(&driver))?;
         println!("| {name} | {} | {outcome} |", mode.name());
         if name == CONTROL && !matches!(outcome, Outcome::Missed) {
             return Err(PlantedError::Control);
@@ -117,10 +167,10 @@ fn measure_swarm(
     Ok(())
 }
 
-/// Runs the driver, which prints each seed before it runs it, and then the failure if there is one.
-fn search(driver: &Path, bug: &str, mode: Mode, seeds: u64) -> io::Result<Outcome> {
+/// Runs the driver, which prints a number before each run, and then the failure if there is one.
+fn run_driver(driver: &Path, bug: &str, mode: Mode, search: Search) -> io::Result<Outcome> {
     let mut command = Command::new(driver);
-    command.args([mode.name(), "0", &seeds.to_string()]).env(SWITCH, bug);
+    command.arg(mode.name()).args(search.arguments()).env(SWITCH, bug);
     let mut child = command.stdout(Stdio::piped()).stderr(Stdio::null()).spawn()?;
     let output = BufReader::new(child.stdout.take().expect("its output is piped"));
 
@@ -128,24 +178,24 @@ fn search(driver: &Path, bug: &str, mode: Mode, seeds: u64) -> io::Result<Outcom
     let (sender, lines) = channel();
     let mut printed = output.lines().map_while(Result::ok);
     thread::spawn(move || printed.try_for_each(|line| sender.send(line)));
-    let mut seed = String::new();
+    let mut at = String::new();
     let mut failure = None;
     loop {
         match lines.recv_timeout(SEED_TIMEOUT) {
-            Ok(line) if line.parse::<u64>().is_ok() => seed = line,
+            Ok(line) if line.parse::<u64>().is_ok() => at = line,
             Ok(line) => _ = failure.get_or_insert(line),
             Err(RecvTimeoutError::Disconnected) => break,
             Err(RecvTimeoutError::Timeout) => {
                 child.kill()?;
                 child.wait()?;
-                return Ok(Outcome::Hung { seed });
+                return Ok(Outcome::Hung { at });
             }
         }
     }
     Ok(match (child.wait()?.success(), failure) {
-        (_, Some(failure)) => Outcome::Found { seed, failure },
+        (_, Some(failure)) => Outcome::Found { at, failure },
         (true, None) => Outcome::Missed,
-        (false, None) => Outcome::Crashed { seed },
+        (false, None) => Outcome::Crashed { at },
     })
 }
 
@@ -158,9 +208,9 @@ impl fmt::Display for Outcome {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Missed => write!(f, "none |"),
-            Self::Found { seed, failure } => write!(f, "{seed} | {failure}"),
-            Self::Crashed { seed } => write!(f, "{seed} | unreported: the process crashed"),
-            Self::Hung { seed } => write!(f, "{seed} | unreported: the process hung"),
+            Self::Found { at, failure } => write!(f, "{at} | {failure}"),
+            Self::Crashed { at } => write!(f, "{at} | unreported: the process crashed"),
+            Self::Hung { at } => write!(f, "{at} | unreported: the process hung"),
         }
     }
 }

@@ -106,9 +106,25 @@ pub fn new_seeds(context: &mut Context) -> Result<()> {
 /// Runs the swarm. Its runs are not added to the test counts.
 fn run_swarm(context: &Context, default_seeds: &str) -> Result<()> {
     let seeds = env::var("RAFTBANK_SEEDS").unwrap_or_else(|_| default_seeds.to_owned());
-    let mut raftbank = programs::command(&context.build_env, "--bin", "raftbank")?;
     println!("To repeat these runs: RAFTBANK_SEEDS={seeds} cargo xtask test --only swarm");
-    run(raftbank.args(["swarm", "--seeds", &seeds]))
+    run_plain_and_signed(context, &["swarm", "--seeds", &seeds])
+}
+
+pub fn deep(context: &mut Context) -> Result<()> {
+    run_plain_and_signed(context, &["swarm", "--deep", "400000", "--seeds", "0..2"])
+}
+
+pub fn new_deep(context: &mut Context) -> Result<()> {
+    let first = new_seed();
+    let seeds = format!("{first}..{}", first + 2);
+    run_plain_and_signed(context, &["swarm", "--deep", "15000000", "--seeds", &seeds])
+}
+
+/// Runs the program twice, because the terminal does not sign by default, and the page does.
+fn run_plain_and_signed(context: &Context, arguments: &[&str]) -> Result<()> {
+    let raftbank = || programs::command(&context.build_env, "--bin", "raftbank");
+    run(raftbank()?.args(arguments))?;
+    run(raftbank()?.args(arguments).arg("--signatures"))
 }
 
 /// Returns a seed that earlier runs are unlikely to have used.

@@ -89,6 +89,7 @@ pub const STEPS: &[Step] = &[
     Step::new(Default, "browser", "the wasm-bindgen tests, inside a browser", browsers::wasm_tests)
         .with(&[Target(WASM), AnyBrowser, Need::TestRunner]),
 
+    Step::new(All, "deep", "a short deep search, from fixed seeds", native::deep),
     Step::new(All, "doctests", "the examples in the documentation", native::doctests),
     #[cfg(unix)]
     Step::new(All, "reference", "`raftbank test` does not accuse the reference node", native::reference),
@@ -130,11 +131,12 @@ pub const STEPS: &[Step] = &[
     Step::new(Release, "semver", "the libraries keep the last release's API", |context| semver::check(&mut context.build_env, &[])),
 
     Step::new(Explore, "new-seeds", "random runs with faults, from new seeds", native::new_seeds),
+    Step::new(Explore, "new-deep", "a long deep search, from new seeds", native::new_deep),
     Step::new(Explore, "new-cases", "the property tests, from a new seed", native::new_cases),
     #[cfg(target_os = "linux")]
     Step::new(Explore, "clusters", "the log reader is right about incidents on live etcd clusters", native::clusters)
         .with(&[Need::Etcd]),
     Step::new(Explore, "long", "the tests that take minutes, or 2 GB of memory", native::long_tests).with(&[Node]),
     Step::new(Explore, "install", "the README's `cargo install` works with only Rust and an empty tool cache", newcomer::install),
-    Step::new(Explore, "planted", "the swarm or a directed test finds each planted bug", native::planted),
+    Step::new(Explore, "planted", "the searches and the directed tests are tried on planted bugs", native::planted),
 ];
