@@ -127,6 +127,7 @@ mod ready;
 mod refill;
 mod replication;
 mod retention;
+mod same_entry;
 mod snapshot;
 mod stored;
 mod switches;

@@ -89,6 +89,9 @@ impl<E: Entry> Raft<E> {
                 self.messages.push((*peer, builder.heartbeat(progress.match_index())));
             }
         }
+        if round_begins && self.switches.commit_by_same_entry {
+            self.ask_to_name_entry();
+        }
 
         // A sole voter is its own quorum, and gets no reply that would confirm its reads.
         self.confirm_reads();
@@ -103,6 +106,7 @@ impl<E: Entry> Raft<E> {
     ) {
         // Even an append that will be rejected shows that the leader is alive.
         let AppendEntries { prev_log, round, .. } = append;
+        let is_empty = append.entries.is_empty();
         if !self.accept_leader(from, round, now) {
             return;
         }
@@ -119,6 +123,9 @@ impl<E: Entry> Raft<E> {
         // The reply is only queued here. It is released once the entries are durable.
         let reply = AppendEntriesReply { term: self.term(), outcome, round };
         self.messages.push((from, Message::AppendEntriesReply(reply)));
+        if is_empty && self.switches.commit_by_same_entry {
+            self.name_entry(from, prev_log, round);
+        }
     }
 
     /// Appends entries that passed the consistency check, and returns the index up to which the log
@@ -228,21 +235,10 @@ impl<E: Entry> Raft<E> {
     /// and §5.4.2).
     pub(super) fn advance_commit(&mut self, now: Time) {
         let State::Leader(leader) = &self.state else { return };
-
-        // The leader never commits beyond its own disk, even if a quorum of other servers would
-        // allow it.
-        let durable = self.durability.last_index();
-        if durable <= self.commit {
+        if self.durable() <= self.commit {
             return;
         }
-
-        // Find the highest index that a quorum holds. The leader's own copy counts like any other.
-        let matched = |server| match leader.progress.get(&server) {
-            Some(progress) => progress.match_index(),
-            None if server == self.config.id => durable,
-            None => Index::ZERO,
-        };
-        let replicated = self.provable_up_to(self.reached(matched).min(durable), leader);
+        let replicated = self.provable_up_to(self.replicated(leader), leader);
 
         // An entry of an earlier term is not safe even on a quorum: a server whose log ends in a
         // later term could still be elected and overwrite it (paper, figure 8). It is committed
@@ -258,6 +254,18 @@ impl<E: Entry> Raft<E> {
             self.update_peers();
             self.leave_if_removed(now);
         }
+    }
+
+    /// Returns the highest index that is known to be durable on a quorum. The leader's own copy
+    /// counts like any other, but it never commits beyond its own disk.
+    pub(super) fn replicated(&self, leader: &Leader<E>) -> Index {
+        let durable = self.durable();
+        let matched = |server| match leader.progress.get(&server) {
+            Some(progress) => progress.match_index(),
+            None if server == self.config.id => durable,
+            None => Index::ZERO,
+        };
+        self.reached(matched).min(durable)
     }
 
     /// Returns the highest index that a quorum holds, given each server's match index.
@@ -337,24 +345,6 @@ impl<E: Entry> Raft<E> {
     /// Without `commit_current_term`, it always does.
     fn commits_by_count(&self, index: Index) -> bool {
         self.log.term_at(index) == Some(self.term()) || !self.switches.commit_current_term
-    }
-
-    /// Returns `replicated`, or with `commit_by_same_entry` the highest index up to it that a quorum
-    /// has named. Followers may name different entries for a while, but each names the last one
-    /// in the end.
-    fn provable_up_to(&self, replicated: Index, leader: &Leader<E>) -> Index {
-        if !self.switches.commit_by_same_entry {
-            return replicated;
-        }
-        let is_provable = |index: &Index| {
-            let has_named = |server| match leader.progress.get(&server) {
-                Some(progress) => progress.named.contains(index),
-                None => server == self.config.id,
-            };
-            reached_by_quorum(self.memberships.at(*index).1, has_named)
-        };
-        let uncommitted = (self.commit.0 + 1..=replicated.0).map(Index);
-        uncommitted.rev().find(is_provable).unwrap_or(self.commit)
     }
 
     /// Whether ending the log at `position` would violate `monotonic_log_end`: if servers sign

@@ -48,8 +48,7 @@ pub(crate) struct Switches {
     /// Commit an entry only when the membership in effect at its own index has a quorum too, so that
     /// the commit can be verified later from the log alone.
     pub commit_by_entry_membership: bool,
-    /// Commit only at an entry that a quorum has acknowledged by its own index. An acknowledgement
-    /// of a later entry stops being evidence when that entry is overwritten.
+    /// Commit only at an entry that a quorum has acknowledged by its own index.
     pub commit_by_same_entry: bool,
     /// Take a leader's snapshot as evidence that its last entry is committed, if the log has that
     /// entry. Otherwise the commit index waits for an append.

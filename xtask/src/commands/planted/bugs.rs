@@ -247,7 +247,7 @@ pub const BUGS: &[Bug] = &[
     Bug {
         name: "commit-by-different-blocks",
         mode: Mode::Signed,
-        file: "raft/src/replication.rs",
+        file: "raft/src/same_entry.rs",
         old: "!self.switches.commit_by_same_entry",
         new: "BUG || OLD",
     },
