@@ -17,7 +17,8 @@ pub fn of_verdict(verdict: Verdict) -> Option<&'static str> {
     match verdict {
         Verdict::Committed { .. } | Verdict::Balance { .. } | Verdict::Busy => None,
         Verdict::Refused { refusal, .. } => of_outcome(Outcome::Refused(refusal)),
-        Verdict::Stale { .. } => Some("request number in use"),
+        // The outcome is unknown. Calling that a refusal would invite a second payment.
+        Verdict::Stale { .. } => None,
         Verdict::Invalid { reason } => Some(match reason {
             Invalid::AboveSupply => INSUFFICIENT_FUNDS,
             Invalid::UnknownSender | Invalid::UnknownReceiver => "no such account",

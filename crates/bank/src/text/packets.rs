@@ -108,10 +108,7 @@ impl fmt::Display for Verdict {
                 write!(f, "balance {committed} at height {height}, {pending} pending")
             }
             Self::Invalid { reason } => write!(f, "refused: {reason}"),
-            Self::Stale { lowest_accepted } => write!(
-                f,
-                "refused: this number was answered before; the next free one is {lowest_accepted}"
-            ),
+            Self::Stale { .. } => f.write_str("the outcome is unknown; check the statement"),
             Self::Busy => f.write_str("busy, try again later"),
         }
     }

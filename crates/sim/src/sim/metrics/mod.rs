@@ -162,11 +162,10 @@ impl Metrics {
         let since = place.and_then(|place| self.waiting.swap_remove(place).1);
         match verdict {
             Verdict::Committed { .. } => self.current.committed += 1,
-            Verdict::Refused { .. } | Verdict::Invalid { .. } | Verdict::Stale { .. } => {
-                self.current.refused += 1;
-            }
+            Verdict::Refused { .. } | Verdict::Invalid { .. } => self.current.refused += 1,
             Verdict::Balance { .. } => self.current.read += 1,
-            Verdict::Busy => {}
+            // An unknown outcome is neither a payment nor a refusal.
+            Verdict::Stale { .. } | Verdict::Busy => {}
         }
 
         // The latency is that of a commit, so only a transfer that got into the chain counts.
