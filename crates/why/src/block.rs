@@ -11,7 +11,7 @@ use super::facts::BlockFact;
 use super::leader::{self, lacks_quorum, remedies};
 use super::replication::missing;
 use super::words::{leader_of, took};
-use super::{Answer, Claim, Reason, committed, extension, missing_block};
+use super::{Answer, Claim, Reason, committed, extension, missing_block, signed_commit};
 use raftbank_bank::base::{Index, Membership, Rule, ServerId, Set, Term};
 use raftbank_bank::chain::Block;
 use raftbank_bank::disk::layout::ServerKey;
@@ -237,9 +237,11 @@ fn in_leaders_log(context: &ExplainContext<'_>, leader: &Server, block: &Block) 
     }
 
     // The headline tells apart a block of an earlier term, a majority that the leader does not know
-    // of yet, a commit that is imminent, and too few copies.
+    // of yet, missing signatures, a commit that is imminent, and too few copies.
     let is_counted = is_quorum(members, &counted);
     let is_of_earlier_term = block.term() < term && context.is_on(Rule::CommitCurrentTerm);
+    let awaits_signatures = !is_of_earlier_term
+        && signed_commit::awaits_signatures(context.world.config().rules, leader, height);
     let status = commit_status(context, block);
     let headline = if is_of_earlier_term && (is_counted || is_quorum(members, &have)) {
         format!(
@@ -250,6 +252,11 @@ fn in_leaders_log(context: &ExplainContext<'_>, leader: &Server, block: &Block) 
         )
     } else if !is_counted && is_quorum(members, &have) {
         format!("Block {height} {status} yet: a majority has it, but {id} does not know it yet.")
+    } else if awaits_signatures {
+        format!(
+            "Block {height} {status} yet: a majority has acknowledged it, but {id} waits until a \
+             majority has signed the same block."
+        )
     } else if is_counted && block.term() == term {
         format!(
             "Block {height} is about to be committed: it is from {id}'s own term, and a majority \
@@ -273,6 +280,7 @@ fn in_leaders_log(context: &ExplainContext<'_>, leader: &Server, block: &Block) 
     if is_of_earlier_term {
         reasons.push(waits_for_own_term(context, leader, block, is_counted));
     }
+    reasons.extend(awaits_signatures.then(|| signed_commit::awaited(context, leader)));
     reasons.extend(extension::opening_block(context, height, block.term(), block.body()));
     let later = context.latest_term();
     if later > term {

@@ -8,7 +8,7 @@ use super::context::{ExplainContext, has_block};
 use super::facts::{BlockFact, CommitBasis, Decider};
 use super::past::PastState;
 use super::reply::raft_message;
-use super::{Answer, Claim, Reason, extension};
+use super::{Answer, Claim, Reason, extension, signed_commit};
 use raftbank_bank::base::{Hash, Index, Rule, ServerId};
 use raftbank_bank::chain::Block;
 use raftbank_bank::server::{Fact, Server};
@@ -158,7 +158,9 @@ fn history(context: &ExplainContext<'_>, block: &Block, commit: &Commit<'_>) -> 
     let saved =
         (!disks.is_empty()).then_some(BlockFact::SavedBy { block, by: commit_event, disks });
     let decided = BlockFact::Decided { block, leader, commit_event, commit: index, decider };
-    [mined, saved, Some(decided)].into_iter().flatten().map(|fact| context.describe(fact)).collect()
+    let facts = [mined, saved, Some(decided)].into_iter().flatten();
+    let signed = signed_commit::by_later_block(context.world.config().rules, block.height(), index);
+    facts.map(|fact| context.describe(fact)).chain(signed).collect()
 }
 
 /// Returns the event in which a block was mined, its miner and the number of nonces tried.

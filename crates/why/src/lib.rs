@@ -79,7 +79,9 @@ mod reply;
 mod request;
 mod request_history;
 mod request_location;
+mod reused_number;
 mod server;
+mod signed_commit;
 mod slow_disk;
 mod tracked_message;
 mod vote;
@@ -96,7 +98,11 @@ pub use progress::{BlockFate, Milestone, MinedBlock, RequestProgress, progress};
 pub use question::Question;
 pub use reply::Response;
 pub use request_history::{holds, is_about};
+#[doc(hidden)]
+pub use reused_number::{holds_request, other_payment};
 pub use server::state as server_state;
+#[doc(hidden)]
+pub use signed_commit::{awaits_signatures, commits_by_signed_block};
 pub use words::took;
 
 use context::ExplainContext;

@@ -9,6 +9,7 @@ use super::facts::ServerFact;
 use super::{Answer, Reason};
 use raftbank_bank::base::{Index, ServerId};
 use raftbank_bank::server::{Fact, Server};
+use raftbank_raft::Role;
 use raftbank_sim::sim::Fitness;
 use raftbank_sim::trace::{Event, EventKind};
 
@@ -78,15 +79,22 @@ fn removing_block<'a>(context: &ExplainContext<'a>, id: ServerId) -> Option<&'a 
 pub fn explain(context: &ExplainContext<'_>, server: &Server, answer: Answer) -> Answer {
     let id = server.id();
     let Some(removal) = removal(context, id) else { return answer };
-    // A server can still be elected while it does not know that its removal is committed.
-    if server.raft().membership().contains(id) || is_leader(server) {
+    let raft = server.raft();
+    let is_listed = raft.membership().contains(id);
+    let knows = !is_listed && raft.membership_index() <= raft.commit();
+
+    // A server can still be elected while it does not know that its removal is committed. Before
+    // revision 6, it also went on if it learned that during its campaign.
+    if is_listed || is_leader(server) || (knows && raft.role() != Role::Follower) {
+        let awareness =
+            if knows { "knows it, but has not stepped down" } else { "does not know it" };
         let headline =
-            format!("{id} was removed from the cluster, and does not know it. {}", answer.headline);
+            format!("{id} was removed from the cluster, and {awareness}. {}", answer.headline);
         let reasons = [removal].into_iter().chain(answer.reasons).collect();
         return Answer { headline, reasons, ..answer };
     }
     // A server that knows that its removal is committed cannot campaign, so it has no timer.
-    let is_silent = server.raft().next_wake().is_none();
+    let is_silent = knows || raft.next_wake().is_none();
     let headline = if is_silent {
         format!("{id} was removed from the cluster: it has no vote, and waits to be added again.")
     } else {

@@ -9,7 +9,7 @@ use super::facts::RequestFact;
 use super::request_history::RequestHistory;
 use super::request_location::{self, Location};
 use super::words::took;
-use super::{Answer, Claim, Reason, Stage, committed, handover, leader, read};
+use super::{Answer, Claim, Reason, Stage, committed, handover, leader, read, reused_number};
 use raftbank_bank::bank::{Operation, Refusal, RequestId, Verdict};
 use raftbank_bank::base::{Index, Rule, ServerId, Set};
 use raftbank_bank::client::{self, RequestState, Status};
@@ -41,6 +41,7 @@ pub fn answer(context: &ExplainContext<'_>, id: RequestId) -> Answer {
             waits(&history, state, location)
         }
     };
+    answer.reasons.extend(reused_number::describe(context, id));
     answer.path = history.legs(&state.request.operation);
     if history.submitted().is_none() {
         return answer.note_missing("The start of its path", context.trace);
@@ -176,8 +177,8 @@ fn answered(
             Some(Reason::new("It could never be valid, so the first server refused it at once."))
         }
         Verdict::Stale { .. } => Some(Reason::new(
-            "The client's saved state is out of date: this serial number was already answered, or \
-             was used for another request.",
+            "The bank has forgotten the outcome for this serial number, or the number may belong to \
+             another payment. The statement shows whether the money moved.",
         )),
         Verdict::Busy => None,
     };

@@ -6,7 +6,7 @@
 
 use super::context::{ExplainContext, has_block, reported};
 use super::tracked_message::TrackedMessage;
-use super::{Leg, read};
+use super::{Leg, holds_request, read};
 use raftbank_bank::bank::{Operation, Outcome, Request, RequestId};
 use raftbank_bank::base::{Endpoint, Index, ServerId, Time};
 use raftbank_bank::chain::Block;
@@ -44,7 +44,13 @@ impl<'a> RequestHistory<'a> {
 
     /// Like [`Self::of`], but skips the events before a time.
     pub fn since(context: &ExplainContext<'a>, id: RequestId, time: Time) -> Self {
-        let events = context.trace.since(time).filter(|event| is_about(event, id)).collect();
+        let is_own = |event: &&Event| match &event.what {
+            EventKind::Server(_, Fact::Mined { block, .. } | Fact::Applied { block, .. }) => {
+                holds_request(context.world, block, id)
+            }
+            _ => is_about(event, id),
+        };
+        let events = context.trace.since(time).filter(is_own).collect();
         Self { context: *context, id, events }
     }
 
@@ -384,7 +390,7 @@ pub fn outcome_in(block: &Block, id: RequestId) -> Option<Outcome> {
     block.receipts().find(|(transaction, _)| transaction.id == id).map(|(_, outcome)| outcome)
 }
 
-/// True if a block contains a request.
+/// True if a block contains a payment with this id.
 pub fn holds(block: &Block, id: RequestId) -> bool {
     block.body().transactions.iter().any(|transaction| transaction.id == id)
 }

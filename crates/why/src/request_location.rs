@@ -9,7 +9,8 @@ use super::block::{self, being_mined};
 use super::context::{ExplainContext, is_leader};
 use super::facts::{Execution, RequestFact};
 use super::request::{committed_at, refused_at};
-use super::request_history::{RequestHistory, carries, holds, mining_height, outcome_in, takes};
+use super::request_history::{RequestHistory, carries, mining_height, outcome_in, takes};
+use super::reused_number::{self, holds_request};
 use super::tracked_message::{MessageOutcome, TrackedMessage};
 use super::{Answer, Claim, Reason, Remedy, Stage, handover, leader, lost_request, read, refusal};
 use raftbank_bank::bank::{Outcome, Seen, Verdict};
@@ -57,6 +58,9 @@ impl Location {
 /// Locates a pending transfer at the furthest stage that it has reached.
 pub fn transfer(history: &RequestHistory<'_>) -> Location {
     let context = &history.context;
+    if let Some(location) = reused_number::location(history) {
+        return location;
+    }
 
     // Once its block is committed, only the reply is missing.
     if let Some(execution) = executed(history) {
@@ -130,7 +134,8 @@ fn in_a_log<'a>(history: &RequestHistory<'a>) -> Option<(ServerId, &'a Block)> {
     let likely = context.leader().into_iter().chain(miner);
     likely.chain(context.up()).find_map(|server| {
         let log = server.raft().log().between(server.applied(), server.raft().last_index());
-        let block = log.iter().rev().find(|block| holds(block, history.id))?;
+        let block =
+            log.iter().rev().find(|block| holds_request(context.world, block, history.id))?;
         Some((server.id(), block))
     })
 }

@@ -5,6 +5,7 @@
 
 pub(crate) mod election;
 mod status;
+mod stopping;
 mod wording;
 
 /// The typed state of one server, and its wording as a caption or a sentence.
@@ -55,9 +56,10 @@ pub fn answer(context: &ExplainContext<'_>, id: ServerId) -> Answer {
         },
     };
 
-    // Whatever the role, a removal, a damaged or slow disk and a pause add to the answer. A
-    // *foreign chain* means that the disk holds other blocks than the server saved.
+    // Whatever the role, a removal, a stop, a damaged or slow disk and a pause add to the answer.
+    // A *foreign chain* means that the disk holds other blocks than the server saved.
     let answer = removal::explain(context, server, answer);
+    let answer = stopping::explain(context, server, answer);
     let needs_repair = server.has_foreign_chain() || lacks_its_seat(context, server);
     let repair = if needs_repair { damage::remedy(context, id) } else { None };
     let answer = answer

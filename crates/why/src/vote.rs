@@ -6,7 +6,7 @@
 use super::context::ExplainContext;
 use super::denial::{self, Denial};
 use super::facts::{BallotState, ElectionFact, ExtensionFact, NoReply};
-use super::past::PastState;
+use super::past::{self, PastState};
 use super::reply::{self, Response, raft_message};
 use super::tracked_message::{MessageOutcome, TrackedMessage, between};
 use super::{Answer, Claim, Reason, removal};
@@ -32,7 +32,10 @@ pub fn answer(context: &ExplainContext<'_>, voter: ServerId, candidate: ServerId
     }
     if voter == candidate {
         let headline = format!("Every candidate votes for itself, and so does {voter}.");
-        return Answer::nothing(headline);
+        let has_no_vote =
+            context.server(voter).is_some_and(|server| !server.raft().membership().is_voter(voter));
+        let caveat = format!("{voter} is no voter now, so its own vote does not count.");
+        return Answer::nothing(headline).because(has_no_vote.then(|| Reason::new(caveat)));
     }
     let no_vote = Claim::NoVote { voter, candidate };
     let removals = [voter, candidate].into_iter().filter_map(|id| removal::removal(context, id));
@@ -314,7 +317,7 @@ pub fn won(context: &ExplainContext<'_>, leader: ServerId, term: Term) -> Option
 
     // Some voters may have voted in time, although their replies came too late to count.
     let uncounted = votes.as_deref().map_or(Vec::new(), |counted| {
-        // The oldest counted vote is the leader's own, which began the campaign.
+        // The oldest vote is the leader's own, which began the campaign.
         let candidacy = counted.iter().map(|(_, event)| event.id).min();
         let campaign = context.before(won.id).take_while(|event| Some(event.id) > candidacy);
         let cast = campaign.filter_map(|event| match &event.what {
@@ -325,6 +328,12 @@ pub fn won(context: &ExplainContext<'_>, leader: ServerId, term: Term) -> Option
             cast.filter(|(voter, _)| counted.iter().all(|(id, _)| id != voter)).collect();
         late.sort_by_key(|(voter, _)| *voter);
         late
+    });
+
+    // Only the voters of that time count. A leader that is being removed is not among them.
+    let votes = votes.zip(past::members(context, leader, won.id)).map(|(mut votes, members)| {
+        votes.retain(|(voter, _)| members.is_voter(*voter));
+        votes
     });
     Some(context.describe(ElectionFact::Won { leader, term, won, votes, uncounted }))
 }

@@ -17,7 +17,7 @@ use raftbank_view::Tally;
 
 #[derive(Debug)]
 pub enum ElectionFact<'a> {
-    /// A server won an election. `votes` are those it had received, if the trace has them all.
+    /// A server won an election. `votes` are those that counted, if the trace has them all.
     Won {
         leader: ServerId,
         term: Term,

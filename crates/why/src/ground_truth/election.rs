@@ -50,12 +50,20 @@ impl GroundTruth<'_> {
         let recording = self.recording;
         match *fact {
             ElectionFact::Won { leader, term, won, ref votes, ref uncounted } => {
-                // The winner counts the votes that it had, the one that has just come, and its own.
+                // The winner counts the votes that it had, the one that has just come, and its own,
+                // as far as they are from voters.
                 let before = recording.before(leader, won);
                 let earlier = before.votes.iter().filter(|(_, yes)| **yes && before.term == term);
                 let last = recording.cause(won).and_then(arrived).map(|(from, ..)| from);
-                let counted: Set<ServerId> =
-                    earlier.map(|(id, _)| *id).chain(last).chain([leader]).collect();
+                let members =
+                    before.members.as_ref().or(recording.after(leader, won).members.as_ref());
+                let is_voter = |id: &ServerId| members.is_some_and(|members| members.is_voter(*id));
+                let counted: Set<ServerId> = earlier
+                    .map(|(id, _)| *id)
+                    .chain(last)
+                    .chain([leader])
+                    .filter(is_voter)
+                    .collect();
                 let are_counted =
                     votes.as_ref().is_none_or(|votes| votes.iter().map(|(id, _)| id).eq(&counted));
                 let are_late = uncounted.iter().all(|(id, voted)| {

@@ -12,6 +12,7 @@ mod extension;
 mod network;
 mod read;
 mod recording;
+mod removed_leader;
 mod replication;
 mod request;
 mod server;

@@ -132,13 +132,23 @@ impl GroundTruth<'_> {
 
     /// True if a server has a request in its queue, its reads, its miner or its unapplied blocks.
     fn has(&self, server: ServerId, id: RequestId) -> bool {
+        // Another payment may have the same number.
+        let requests =
+            self.world.client(id.client).into_iter().flat_map(|client| client.requests());
+        let asked: Vec<_> =
+            requests.map(|state| (state.request.id, state.request.operation)).collect();
+        let is_asked = |block: &Block| {
+            block.receipts().any(|(payment, _)| {
+                payment.id == id && asked.contains(&(id, payment.to_request().operation))
+            })
+        };
         self.world.server(server).is_some_and(|server| {
             let mined = server.mining().map(|mining| &mining.candidate().body().transactions);
             let mut log = server.raft().log().iter();
             server.mempool().iter().any(|request| request.id == id)
                 || server.waiting_reads().any(|(_, request)| request == id)
                 || mined.is_some_and(|all| all.iter().any(|payment| payment.id == id))
-                || log.any(|(at, block)| at > server.applied() && contains(block, id))
+                || log.any(|(at, block)| at > server.applied() && is_asked(block))
         })
     }
 
@@ -261,8 +271,4 @@ fn verdict(event: &Event, id: RequestId) -> Option<Verdict> {
 
 fn is_decisive_reply(event: &Event, id: RequestId) -> bool {
     verdict(event, id).is_some_and(|verdict| verdict != Verdict::Busy)
-}
-
-fn contains(block: &Block, id: RequestId) -> bool {
-    block.body().transactions.iter().any(|transaction| transaction.id == id)
 }

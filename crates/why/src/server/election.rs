@@ -2,9 +2,10 @@
 
 use crate::context::{ExplainContext, reported};
 use crate::facts::Trigger;
+use crate::past;
 use crate::reply::raft_message;
 use crate::vote::received_votes;
-use raftbank_bank::base::{Endpoint, ServerId, Set, Term};
+use raftbank_bank::base::{Endpoint, Membership, ServerId, Set, Term};
 use raftbank_bank::server::Fact;
 use raftbank_raft::Message;
 use raftbank_sim::sim::ActionKind;
@@ -20,6 +21,8 @@ pub struct ElectionWin {
     pub voters: Set<ServerId>,
     /// Whether its membership is unchanged since then.
     pub has_same_members: bool,
+    /// Its membership at that time, if that is known.
+    pub(crate) members: Option<Membership>,
 }
 
 /// The reason why a server started an election or a pre-vote.
@@ -44,7 +47,17 @@ impl ElectionWin {
         })?;
         let voters = received_votes(trace, leader, term, won)?.into_iter().map(|(voter, _)| voter);
         let voters = voters.filter(|voter| *voter != leader).collect();
-        Some(Self { event: won.id, voters, has_same_members })
+        Some(Self { event: won.id, voters, has_same_members, members: None })
+    }
+
+    /// Like [`find`](Self::find), and adds the membership in which the votes were counted.
+    pub(crate) fn in_context(
+        context: &ExplainContext<'_>,
+        leader: ServerId,
+        term: Term,
+    ) -> Option<Self> {
+        let win = Self::find(context.trace, leader, term)?;
+        Some(Self { members: past::members(context, leader, win.event), ..win })
     }
 }
 

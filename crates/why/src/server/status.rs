@@ -222,7 +222,7 @@ impl ServerStatus {
     pub(super) fn in_context(context: &ExplainContext<'_>, id: ServerId) -> Option<Self> {
         let mut status = Self::in_world(context.world, context.view, id)?;
         match &mut status.activity {
-            Activity::Leader { term, win } => *win = ElectionWin::find(context.trace, id, *term),
+            Activity::Leader { term, win } => *win = ElectionWin::in_context(context, id, *term),
             Activity::Candidate { cause, .. } | Activity::PreCandidate { cause } => {
                 *cause = election_cause(context, id);
             }

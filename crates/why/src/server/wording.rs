@@ -209,16 +209,24 @@ pub fn reach_phrase(id: ServerId, reach: &Tally) -> String {
     }
 }
 
-/// Words a leader's election. The number of voters is named only if the membership is unchanged.
+/// Words a leader's election. The votes are counted only if the membership of that time is known,
+/// and the number of voters is named only if it is unchanged.
 fn elected(id: ServerId, win: &ElectionWin, supporters: Option<&Tally>) -> String {
-    let votes = win.voters.len() + 1;
-    let shares = supporters.filter(|_| win.has_same_members).map(Tally::shares);
-    let result = match shares.as_deref() {
-        Some([share]) => format!("made {} of {}", in_words(votes), in_words(share.voters)),
+    let cause = format!("{id} leads because {} voted for it.", list(&win.voters));
+    let unchanged = supporters.filter(|_| win.has_same_members).map(|tally| &tally.members);
+    let Some(members) = win.members.as_ref().or(unchanged) else { return cause };
+    let votes = Tally::of(members, |voter| voter == id || win.voters.contains(&voter));
+    let result = match votes.shares()[..] {
+        [share] if win.has_same_members => {
+            format!("made {} of {}", in_words(share.counted), in_words(share.voters))
+        }
         _ => "was a majority".to_owned(),
     };
-    let voters = list(&win.voters);
-    format!("{id} leads because {voters} voted for it. With its own vote, that {result}.")
+    if members.is_voter(id) {
+        format!("{cause} With its own vote, that {result}.")
+    } else {
+        format!("{cause} That {result}; its own vote did not count.")
+    }
 }
 
 fn candidate(id: ServerId, votes: Option<&Tally>, cause: Option<ElectionCause>) -> String {

@@ -1,0 +1,51 @@
+//! Explains the stricter commit rule of a leader that collects signatures.
+//!
+//! A follower signs only the last block that it acknowledges, and all signatures in a commit
+//! certificate are for one block. So a majority can have acknowledged a block that is not committed.
+
+use super::Reason;
+use super::context::ExplainContext;
+use super::replication::missing;
+use raftbank_bank::base::{Change, Index, Rule, Rules};
+use raftbank_bank::server::Server;
+use raftbank_view::Tally;
+
+/// Whether a leader commits only at a block that a quorum has signed by itself.
+pub fn commits_by_signed_block(rules: Rules) -> bool {
+    rules.is_on(Rule::Signatures) && rules.has(Change::SingleBlockCertificates)
+}
+
+/// Whether a leader has counted a quorum for its block at `index`, and lacks only the signatures.
+pub fn awaits_signatures(rules: Rules, leader: &Server, index: Index) -> bool {
+    let raft = leader.raft();
+    let has_acknowledged = |voter| {
+        voter == leader.id()
+            || raft.progress(voter).is_some_and(|progress| progress.match_index() >= index)
+    };
+    commits_by_signed_block(rules)
+        && raft.commit() < index
+        && index <= raft.durable()
+        && Tally::of(raft.membership(), has_acknowledged).is_quorum()
+}
+
+/// States the rule, and what keeps each voter from signing the leader's last block.
+pub fn awaited(context: &ExplainContext<'_>, leader: &Server) -> Reason {
+    let last = leader.tip();
+    let members = leader.raft().membership();
+    let voters = members.all().filter(|voter| members.is_voter(*voter));
+    Reason::new(format!(
+        "A follower signs only the last block that it acknowledges. A majority's signatures on \
+         block {}, the leader's last, commit all blocks up to it.",
+        last.height()
+    ))
+    .because(voters.filter_map(|voter| missing(context, leader, voter, last)))
+}
+
+/// Says that the block at `index` was committed by the signatures on a later one, if it was.
+pub fn by_later_block(rules: Rules, index: Index, commit: Index) -> Option<Reason> {
+    (commits_by_signed_block(rules) && commit > index).then(|| {
+        Reason::new(format!(
+            "That majority signed block {commit}, which covers the blocks before it."
+        ))
+    })
+}
