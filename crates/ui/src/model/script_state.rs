@@ -77,6 +77,7 @@ fn client(client: &Client) -> Value {
                 Verdict::Committed { height } => ("committed", Some(height.0)),
                 Verdict::Refused { height, .. } => ("refused", Some(height.0)),
                 Verdict::Balance { height, .. } => ("answered", Some(height.0)),
+                Verdict::Stale { .. } => ("unknown", None),
                 _ => ("refused", None),
             },
         };

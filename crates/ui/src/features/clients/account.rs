@@ -58,13 +58,23 @@ pub(crate) enum Activity {
         request: Request,
         reason: &'static str,
     },
+    /// A request whose reply does not tell its outcome.
+    Unknown(Request),
+}
+
+impl Payment {
+    /// Whether this is the payment that a request asks for, and not just one with its number.
+    pub(crate) fn is_for(&self, request: &Request) -> bool {
+        let operation = Operation::Transfer { to: self.to, amount: self.amount };
+        self.id == request.id && operation == request.operation
+    }
 }
 
 impl Activity {
     pub(crate) fn id(&self) -> RequestId {
         match self {
             Self::Payment(Payment { id, .. }) | Self::Balance { id, .. } => *id,
-            Self::Rejected { request, .. } => request.id,
+            Self::Rejected { request, .. } | Self::Unknown(request) => request.id,
         }
     }
 
@@ -77,6 +87,7 @@ impl Activity {
             Verdict::Balance { committed, height, .. } => {
                 Self::Balance { id: request.id, balance: committed, index: height }
             }
+            Verdict::Stale { .. } => Self::Unknown(request),
             _ => Self::Rejected { request, reason: refusals::of_verdict(verdict)? },
         };
         Some((at, activity))
@@ -167,9 +178,7 @@ impl<'a> Account<'a> {
         let own = self.payments().filter(|payment| payment.id.client == self.id);
         let is_recent = |payment: &Payment| payment.id.seq.saturating_add(MAX_OUTSTANDING) > oldest;
         for payment in own.take_while(is_recent) {
-            let operation = Operation::Transfer { to: payment.to, amount: payment.amount };
-            let paid = (payment.id, operation);
-            pending.retain(|state| (state.request.id, state.request.operation) != paid);
+            pending.retain(|state| !payment.is_for(&state.request));
         }
         pending
     }
@@ -185,7 +194,7 @@ impl<'a> Account<'a> {
         let mut payments = self.payments().peekable();
         let next = || {
             let is_newer = |payment: &Payment| {
-                answers.last().is_none_or(|(at, _)| self.is_answered_after(payment.id, *at))
+                answers.last().is_none_or(|(at, _)| self.is_answered_after(payment, *at))
             };
             let payment = payments.next_if(is_newer).map(Activity::Payment);
             payment.or_else(|| answers.pop().map(|(_, answer)| answer))
@@ -193,11 +202,21 @@ impl<'a> Account<'a> {
         std::iter::from_fn(next).take(count).collect()
     }
 
-    /// Whether a request was answered after a time, or is still pending. A request that its client
+    /// Whether a payment was answered after a time, or is still pending. A request that its client
     /// has forgotten counts as answered earlier, since clients forget their oldest requests first.
-    fn is_answered_after(&self, id: RequestId, time: Time) -> bool {
-        let requests = self.simulation.world().client(id.client).map(Client::requests);
-        let state = requests.into_iter().flatten().find(|state| state.request.id == id);
+    fn is_answered_after(&self, payment: &Payment, time: Time) -> bool {
+        let state = self.request(payment.id).filter(|state| payment.is_for(&state.request));
         state.is_some_and(|state| !matches!(state.status, Status::Done { at, .. } if at <= time))
+    }
+
+    /// Whether the payer remembers a different request by this payment's number.
+    pub(crate) fn is_number_reused(&self, payment: &Payment) -> bool {
+        self.request(payment.id).is_some_and(|state| !payment.is_for(&state.request))
+    }
+
+    /// Returns a request of any client, if that client remembers it.
+    fn request(&self, id: RequestId) -> Option<&'a RequestState> {
+        let requests = self.simulation.world().client(id.client)?.requests();
+        requests.into_iter().find(|state| state.request.id == id)
     }
 }

@@ -40,7 +40,7 @@ pub(crate) fn StatementTable(Props { statement, send }: &Props) -> Html {
 }
 
 fn committed(statement: &Statement, row: &Row, send: &Callback<Command>) -> Html {
-    let Row { payment, balance } = *row;
+    let Row { payment, balance, has_link } = *row;
     let (index, amount) = (payment.index, payment.amount);
     let is_own = payment.id.client == statement.client;
     let label = match (is_own, payment.refusal) {
@@ -48,6 +48,7 @@ fn committed(statement: &Statement, row: &Row, send: &Callback<Command>) -> Html
         (true, None) => format!("−{amount} to {}", payment.to),
         (false, _) => format!("+{amount} from {}", payment.id.client),
     };
+    let label = if has_link { request_button(label, payment.id, send) } else { Html::from(label) };
     let select = Command::Select(Some(Selection::Block(statement.server, index)));
     html! {
         <tr>
@@ -56,7 +57,7 @@ fn committed(statement: &Statement, row: &Row, send: &Callback<Command>) -> Html
                     aria-label={format!("{index}, select the block")} onclick={press(send, select)}>{ index.0 }</button>
             </td>
             <td class={classes!((!is_own).then_some("is-received"))}>
-                { request_button(label, payment.id, send) }
+                { label }
                 if let Some(reason) = payment.refusal {
                     <small class="is-refused">{ format!("refused: {reason}") }</small>
                 }

@@ -3,6 +3,7 @@
 use super::Account;
 use crate::model::queries::refusals;
 use crate::model::tamper::TamperedCopy;
+use crate::model::workspace::requests::{CHECK_STATEMENT, OUTCOME_UNKNOWN};
 use crate::widgets::Glyph;
 use raftbank_bank::bank::{Operation, Verdict};
 use raftbank_bank::base::{Index, ServerId};
@@ -23,6 +24,8 @@ pub enum Line {
     Pending(usize, Operation),
     Paid(Operation),
     Refused(Operation, &'static str),
+    /// A reply that does not tell whether the payment was made.
+    Unknown(Operation),
     /// The answer to a balance check, and the index at which it was read.
     Balance(u64, Index),
 }
@@ -56,11 +59,13 @@ impl Account<'_> {
 }
 
 impl Line {
-    /// Returns the lines that an open card has room for above its statement. A refusal takes two
-    /// rows, so one refusal hides the one before it.
+    /// Returns the lines that an open card has room for above its statement. A refusal or an
+    /// unknown outcome takes two rows, so one such line hides the one before it.
     pub(crate) fn on_open_card(lines: &[Self]) -> &[Self] {
         match lines {
-            [Self::Refused(..), Self::Refused(..), ..] => &lines[..1],
+            [Self::Refused(..) | Self::Unknown(_), Self::Refused(..) | Self::Unknown(_), ..] => {
+                &lines[..1]
+            }
             _ => &lines[..lines.len().min(REPLIES)],
         }
     }
@@ -73,6 +78,7 @@ impl Line {
             Status::Done { verdict: Verdict::Balance { committed, height, .. }, .. } => {
                 Self::Balance(committed, height)
             }
+            Status::Done { verdict: Verdict::Stale { .. }, .. } => Self::Unknown(operation),
             Status::Done { verdict, .. } => {
                 Self::Refused(operation, refusals::of_verdict(verdict).unwrap_or("no reason given"))
             }
@@ -82,7 +88,7 @@ impl Line {
     pub(crate) fn glyph(self) -> Glyph {
         match self {
             Self::Tampered(..) | Self::Was(_) => Glyph::Alert,
-            Self::Pending(..) => Glyph::Pending,
+            Self::Pending(..) | Self::Unknown(_) => Glyph::Pending,
             Self::Paid(..) => Glyph::Paid,
             Self::Refused(..) => Glyph::Refused,
             Self::Balance(..) => Glyph::Balance,
@@ -93,7 +99,7 @@ impl Line {
     pub(crate) fn class(self) -> &'static str {
         match self {
             Self::Tampered(..) | Self::Was(_) | Self::Refused(..) => "is-refused",
-            Self::Pending(..) => "is-pending",
+            Self::Pending(..) | Self::Unknown(_) => "is-pending",
             Self::Paid(..) | Self::Balance(..) => "is-done",
         }
     }
@@ -110,6 +116,7 @@ impl Line {
             Self::Refused(_, reason) => {
                 &[format!("refused: {reason}"), reason.into(), "refused".into()]
             }
+            Self::Unknown(_) => &[OUTCOME_UNKNOWN.into(), "unknown".into()],
             Self::Balance(balance, _) => &[format!("balance {balance}"), "answered".into()],
         };
         [&[self.to_string()], shorter].concat()
@@ -127,6 +134,9 @@ impl fmt::Display for Line {
             Self::Paid(operation) => write!(f, "{}: paid", request(operation)),
             Self::Refused(operation, reason) => {
                 write!(f, "{}: refused, {reason}", request(operation))
+            }
+            Self::Unknown(operation) => {
+                write!(f, "{}: unknown, {CHECK_STATEMENT}", request(operation))
             }
             Self::Balance(balance, index) => write!(f, "balance {balance} at block {index}"),
         }

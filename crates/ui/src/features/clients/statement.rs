@@ -39,6 +39,8 @@ pub(crate) enum Opening {
 pub(crate) struct Row {
     pub payment: Payment,
     pub balance: u64,
+    /// Whether its id leads to this payment, and not to another request with its number.
+    pub has_link: bool,
 }
 
 impl Opening {
@@ -65,7 +67,7 @@ impl Account<'_> {
         let mut payments = self.payments().take_while(|payment| payment.index > snapshot);
         let (mut rows, mut balance) = (Vec::new(), self.balance?);
         for payment in payments.by_ref().take(ROWS_MAX) {
-            rows.push(Row { payment, balance });
+            rows.push(Row { payment, balance, has_link: !self.is_number_reused(&payment) });
             balance = match payment.refusal {
                 Some(_) => balance,
                 None if payment.id.client == self.id => balance.saturating_add(payment.amount),

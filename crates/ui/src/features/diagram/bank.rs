@@ -96,7 +96,7 @@ impl<'a> BankLayer<'a> {
         for mark in &mut server.blocks {
             if let Some(block) = log.at(Index(mark.height), &world.setup().genesis, None).block() {
                 if let Some(Selection::Request(id)) = view_state.selection {
-                    mark.is_selected |= raftbank_why::holds(&block, id);
+                    mark.is_selected |= raftbank_why::holds_request(world, &block, id);
                 }
                 mark.is_broken |= self.disputed.contains(&&block);
             }

@@ -228,7 +228,7 @@ pub struct Item {
     pub what: String,
     /// The request's status: `committed in block 8`.
     pub stands: String,
-    /// The status as a CSS class: `pending`, `done` or `refused`.
+    /// The status as a CSS class: `pending`, `done`, `refused` or `unknown`.
     pub state: &'static str,
 }
 

@@ -132,6 +132,9 @@ fn contradicts_itself(inspector: &Inspector) -> Option<String> {
     let votes = won.next()?.1.split('.').next()?.matches('S').count();
     let is_true = match why.split_once(" voted for it. With its own vote") {
         Some((others, _)) => others.matches('S').count() + 1 == votes,
+        None if why.contains("its own vote did not count") => {
+            why.split(" voted").next()?.matches('S').count() == votes
+        }
         None => why.starts_with("a majority") || why.contains(&number(votes)),
     };
     (!is_true).then(|| format!("{votes} votes"))

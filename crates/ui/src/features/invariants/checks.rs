@@ -106,17 +106,10 @@ fn cards(simulation: &Simulation, record: &Record, page: &Page) -> Checked {
                 matches!(latest, Some((_, Some(Verdict::Balance { committed, .. }))) if committed == shown)
             }
             (Some(Line::Refused(..)), latest) => {
-                matches!(
-                    latest,
-                    Some((
-                        _,
-                        Some(
-                            Verdict::Refused { .. }
-                                | Verdict::Invalid { .. }
-                                | Verdict::Stale { .. }
-                        )
-                    ))
-                )
+                matches!(latest, Some((_, Some(Verdict::Refused { .. } | Verdict::Invalid { .. }))))
+            }
+            (Some(Line::Unknown(_)), latest) => {
+                matches!(latest, Some((_, Some(Verdict::Stale { .. }))))
             }
             (Some(Line::Was(_) | Line::Tampered(..)), _) => !simulation.checkers().is_clean(),
         };

@@ -9,6 +9,8 @@ mod broken;
 mod checks;
 mod lessons;
 mod network;
+mod old_records;
+mod rare_states;
 mod record;
 mod subjects;
 

@@ -13,6 +13,7 @@ mod tests;
 
 use crate::features::clients::Account;
 use crate::model::queries::running;
+use crate::model::workspace::requests::OUTCOME_UNKNOWN;
 use raftbank_bank::bank::{Operation, RequestId, Verdict};
 use raftbank_bank::base::{Index, Rule};
 use raftbank_bank::client::Status;
@@ -211,6 +212,7 @@ fn status(progress: &RequestProgress) -> (&'static str, RowState) {
         (Some(Verdict::Committed { .. }), 1) if was_repeated => ("paid once", RowState::Done),
         (Some(Verdict::Committed { .. }), _) => ("paid", RowState::Done),
         (Some(Verdict::Balance { .. }), _) => ("answered", RowState::Done),
+        (Some(Verdict::Stale { .. }), _) => (OUTCOME_UNKNOWN, RowState::Current),
         (Some(_), _) => ("refused", RowState::Failed),
     }
 }

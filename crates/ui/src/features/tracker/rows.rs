@@ -6,6 +6,7 @@
 
 use super::{Row, RowState};
 use crate::model::queries::refusals;
+use crate::model::workspace::requests::CHECK_STATEMENT;
 use crate::text::prose::holders;
 use raftbank_bank::bank::{Operation, Outcome, Verdict};
 use raftbank_bank::base::{ClientId, Index, ServerId};
@@ -175,7 +176,11 @@ impl Builder<'_> {
                 Verdict::Balance { committed, .. } => format!("balance {committed}"),
                 _ => String::new(),
             };
-            return self.rows.push(noted(RowState::Done, delivered(client), balance));
+            self.rows.push(noted(RowState::Done, delivered(client), balance));
+            if matches!(verdict, Verdict::Stale { .. }) {
+                self.rows.push(noted(RowState::Done, "Outcome unknown", CHECK_STATEMENT));
+            }
+            return;
         }
 
         // Without a reply, the remaining steps follow, and the first of them is the current one.

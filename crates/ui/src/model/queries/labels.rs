@@ -92,7 +92,8 @@ pub(crate) fn text(flight: &Flight) -> String {
             Verdict::Balance { committed, .. } => return format!("Balance {committed}"),
             Verdict::Committed { .. } => "Paid",
             Verdict::Busy => "Too busy",
-            Verdict::Refused { .. } | Verdict::Invalid { .. } | Verdict::Stale { .. } => "Refused",
+            Verdict::Refused { .. } | Verdict::Invalid { .. } => "Refused",
+            Verdict::Stale { .. } => "Outcome unknown",
         },
         Packet::Raft(Message::AppendEntries(append), _) => match &append.entries[..] {
             [] => "Heartbeat",

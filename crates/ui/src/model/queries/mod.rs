@@ -32,7 +32,7 @@ use raftbank_bank::server::Server;
 use raftbank_sim::sim::view::with_logs;
 use raftbank_sim::sim::{Simulation, World};
 use raftbank_view::Tally;
-use raftbank_why::holds;
+use raftbank_why::holds_request;
 
 /// Returns the server that leads the cluster, as `ClusterView::leader` defines it.
 pub fn leader(world: &World) -> Option<&Server> {
@@ -115,7 +115,9 @@ fn is_in_a_block(world: &World, id: RequestId) -> bool {
     running(world).any(|server| {
         let raft = server.raft();
         let indexes = (raft.commit().0 + 1..=raft.last_index().0).map(Index);
-        indexes.filter_map(|index| server.block_at(index)).any(|block| holds(block, id))
+        indexes
+            .filter_map(|index| server.block_at(index))
+            .any(|block| holds_request(world, block, id))
     })
 }
 

@@ -8,6 +8,10 @@ use raftbank_bank::base::Time;
 use raftbank_bank::client::{RequestState, Status};
 use raftbank_sim::sim::World;
 
+/// The words for [`Verdict::Stale`], and the advice that goes with them.
+pub(crate) const OUTCOME_UNKNOWN: &str = "outcome unknown";
+pub(crate) const CHECK_STATEMENT: &str = "check the statement";
+
 /// The state of a request, as far as its client knows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum RequestStatus {
@@ -17,6 +21,8 @@ pub(crate) enum RequestStatus {
     Read,
     /// A refusal and its reason, whether or not a block records it.
     Refused(&'static str),
+    /// A reply that does not tell whether the payment was made.
+    Unknown,
 }
 
 impl RequestStatus {
@@ -25,6 +31,7 @@ impl RequestStatus {
         match (refusals::of_verdict(verdict), verdict) {
             (Some(reason), _) => Self::Refused(reason),
             (None, Verdict::Balance { .. }) => Self::Read,
+            (None, Verdict::Stale { .. }) => Self::Unknown,
             (None, _) => Self::Paid,
         }
     }
@@ -35,7 +42,7 @@ impl RequestStatus {
 
     pub(crate) fn glyph(self) -> Glyph {
         match self {
-            Self::Pending => Glyph::Pending,
+            Self::Pending | Self::Unknown => Glyph::Pending,
             Self::Paid => Glyph::Paid,
             Self::Read => Glyph::Balance,
             Self::Refused(_) => Glyph::Refused,
@@ -49,6 +56,7 @@ impl RequestStatus {
             Self::Paid => "paid",
             Self::Read => "answered",
             Self::Refused(_) => "refused",
+            Self::Unknown => "unknown",
         }
     }
 
@@ -56,6 +64,7 @@ impl RequestStatus {
     pub(crate) fn label(self) -> String {
         match self {
             Self::Refused(reason) => refused(reason),
+            Self::Unknown => OUTCOME_UNKNOWN.to_owned(),
             status => status.word().to_owned(),
         }
     }
@@ -108,5 +117,5 @@ pub(crate) fn refused_requests(world: &World) -> Vec<(Time, &RequestState)> {
 /// Whether a server refused the request without putting it into a block.
 pub(crate) fn is_refused_at_once(request: &RequestState) -> bool {
     let Status::Done { verdict, .. } = request.status else { return false };
-    matches!(verdict, Verdict::Invalid { .. } | Verdict::Stale { .. })
+    matches!(verdict, Verdict::Invalid { .. })
 }

@@ -36,6 +36,9 @@ fn a_smaller_card_has_shorter_words() {
     assert_eq!(rows(&[pending], 108.0, 92.0), ["no reply yet"]);
     assert_eq!(rows(&[refused], 204.0, 92.0), ["refused: insufficient funds"]);
     assert_eq!(rows(&[refused], 118.0, 92.0), ["insufficient funds"]);
+    let unknown = Line::Unknown(transfer);
+    assert_eq!(rows(&[unknown], 204.0, 92.0), ["outcome unknown"]);
+    assert_eq!(rows(&[unknown], 118.0, 92.0), ["outcome unknown"]);
     assert_eq!(rows(&[], 118.0, 92.0), ["opening balance"]);
 }
 

@@ -30,7 +30,11 @@ pub(crate) fn of(simulation: &Simulation, question: &Question) -> Inspector {
             let led = leader(world).map(|leader| server::sentence(simulation, leader.id()));
             ("the leader".to_owned(), led.unwrap_or_else(|| nobody_leads(world)))
         }
-        Question::Server(id) => (id.to_string(), server::sentence(simulation, *id)),
+        Question::Server(id) => {
+            let is_stopping = world.node(*id).is_some_and(|node| node.is_stopping());
+            let stopping = if is_stopping { " It is stopping." } else { "" };
+            (id.to_string(), server::sentence(simulation, *id) + stopping)
+        }
         Question::Block { server, height: index } => {
             let explanation = block::explain(simulation, *server, *index, &answer.claim);
             (format!("{server}’s copy of block {index}"), explanation)

@@ -12,7 +12,7 @@ use crate::model::selection::UiState;
 use crate::model::tamper::TamperCommand;
 use crate::model::workspace::{Tab, WorkspaceCommand};
 use crate::text::prose::more_copies;
-use raftbank_bank::bank::RequestId;
+use raftbank_bank::bank::Transaction;
 use raftbank_bank::base::{Index, Rule, ServerId};
 use raftbank_bank::chain::Block;
 use raftbank_bank::server::{Fact as ServerFact, Server};
@@ -174,6 +174,9 @@ fn why_not_committed(simulation: &Simulation, id: ServerId, index: Index) -> Str
         0 if !world.view().can_commit(leader.id()) => {
             format!("Block {index} has enough copies, but {} cannot commit it.", leader.id())
         }
+        0 if raftbank_why::awaits_signatures(world.config().rules, leader, index) => {
+            format!("Block {index} has enough copies, but a majority must sign the same block.")
+        }
         0 => format!("Block {index} has enough copies. {} will soon know.", leader.id()),
         more => format!("Block {index} is not committed, because it needs {}.", more_copies(more)),
     }
@@ -196,7 +199,7 @@ fn next(world: &World, id: ServerId, block: &Block, leader: &Server) -> String {
     // The dropped block's payments are in the leader's log already, or their clients retry them.
     let payments = block.body().transactions.iter();
     let found: Option<Vec<Index>> =
-        payments.map(|payment| index_of(leader, index, payment.id)).collect();
+        payments.map(|payment| index_of(leader, index, payment)).collect();
     let payer = block.body().transactions.first().map(|payment| payment.from());
     match (found.as_deref(), payer) {
         (_, None) => format!("{copies} It holds no payment, so nothing is lost."),
@@ -208,12 +211,11 @@ fn next(world: &World, id: ServerId, block: &Block, leader: &Server) -> String {
     }
 }
 
-/// Returns the index at which the leader's log holds a request, searching from `from`.
-fn index_of(leader: &Server, from: Index, id: RequestId) -> Option<Index> {
+/// Returns the index at which the leader's log holds a payment, searching from `from`.
+fn index_of(leader: &Server, from: Index, payment: &Transaction) -> Option<Index> {
     let indexes = (from.0..=leader.raft().last_index().0).map(Index);
     let mut blocks = indexes.filter_map(|index| leader.block_at(index));
-    let block =
-        blocks.find(|block| block.body().transactions.iter().any(|payment| payment.id == id))?;
+    let block = blocks.find(|block| block.body().transactions.contains(payment))?;
     Some(block.height())
 }
 

@@ -7,6 +7,7 @@ use crate::features::clients::{Account, Activity};
 use crate::features::inspector::{ActionButton, Inspector, Item};
 use crate::model::command::Command;
 use crate::model::queries::pending_balance;
+use crate::model::workspace::requests::OUTCOME_UNKNOWN;
 use crate::text::prose::number;
 use raftbank_bank::bank::{Operation, RequestId};
 use raftbank_bank::base::ClientId;
@@ -36,14 +37,19 @@ pub(crate) fn of(simulation: &Simulation, id: ClientId) -> Inspector {
     buttons.retain(|button| is_possible(world, button));
     let (pending, requests) = (account.pending(), client.requests());
     let explanation = explain(id, balance, soon, pending.len());
-    let pending = pending.iter().rev().map(|state| pending_item(state));
-    let completed =
-        account.activity(REQUESTS_MAX).into_iter().map(|activity| completed_item(id, activity));
+    let pending = pending.iter().rev().map(|state| with_retries(pending_item(state), &requests));
+    let completed = account.activity(REQUESTS_MAX).into_iter().map(|activity| {
+        let row = completed_item(id, activity);
+        match activity {
+            Activity::Payment(payment) if account.is_number_reused(&payment) => row,
+            _ => with_retries(row, &requests),
+        }
+    });
     let items = pending.chain(completed).take(REQUESTS_MAX);
     Inspector {
         facts,
         deeds: buttons,
-        requests: items.map(|row| with_retries(row, &requests)).collect(),
+        requests: items.collect(),
         ..Inspector::only("Client", id.to_string(), explanation)
     }
 }
@@ -110,6 +116,9 @@ fn completed_item(client: ClientId, activity: Activity) -> Item {
         }
         Activity::Balance { balance, index, .. } => {
             done(label(Operation::Balance), format!("{balance} at block {index}"))
+        }
+        Activity::Unknown(request) => {
+            Item { state: "unknown", ..done(label(request.operation), OUTCOME_UNKNOWN.to_owned()) }
         }
         Activity::Rejected { request, reason } => refused(label(request.operation), reason),
     }

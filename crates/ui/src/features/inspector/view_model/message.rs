@@ -79,6 +79,13 @@ fn in_flight(world: &World, id: MessageId, flight: &Flight, sent: Option<&Event>
 fn refused_request(world: &World, packet: &Packet) -> Option<RequestSummary> {
     let Packet::Reply(reply, _) = packet else { return None };
     let status = RequestStatus::Refused(refusal(packet)?);
+    // A reply names only a number, so it may be about another payment.
+    if let Verdict::Refused { height, .. } = reply.verdict {
+        let mut blocks = world.nodes().filter_map(|(_, node)| node.server()?.block_at(height));
+        if blocks.any(|block| raftbank_why::other_payment(world, block, reply.id).is_some()) {
+            return None;
+        }
+    }
     let requests = world.client(reply.id.client)?.requests();
     let state = requests.into_iter().find(|state| state.request.id == reply.id)?;
     Some(RequestSummary { operation: state.request.operation, status })
@@ -129,7 +136,7 @@ fn describe(from: Endpoint, to: Endpoint, packet: &Packet) -> String {
             Verdict::Balance { committed, .. } => {
                 format!("tells {to} that the balance is {committed}")
             }
-            Verdict::Stale { .. } => format!("tells {to} that this was answered before"),
+            Verdict::Stale { .. } => format!("tells {to} that the outcome is unknown"),
             Verdict::Busy => format!("is too busy, and asks {to} to try again later"),
         },
     };

@@ -55,7 +55,7 @@ pub(crate) fn of(simulation: &Simulation, id: RequestId) -> Inspector {
         request: Some(RequestSummary::of(state)),
         copies: block.map(|block| copies_of(simulation, block)),
         causes,
-        next: next(world, state, stuck_at, is_refused),
+        next: next(world, state, &progress, stuck_at, is_refused),
         deeds: remedies(&answer).chain([follow(id)]).chain(receipt(world, id)).collect(),
         way: answer.path,
         ..Inspector::only(kind, name, explanation)
@@ -71,7 +71,9 @@ fn follow(id: RequestId) -> ActionButton {
 
 /// Returns a button that downloads a payment's signed receipt, if its client has one.
 pub(crate) fn receipt(world: &World, id: RequestId) -> Option<ActionButton> {
-    let is_held = world.receipts(id.client).any(|(request, _)| request == id);
+    let is_held = world.receipts(id.client).any(|(request, receipt)| {
+        request == id && receipt.blocks.iter().any(|block| why::holds_request(world, block, id))
+    });
     let words = format!("Save {}’s receipt", id.client);
     is_held.then(|| ActionButton::show(&words, vec![Command::Download(Download::Receipt(id))]))
 }
@@ -136,7 +138,9 @@ fn done(what: &str, state: &RequestState, verdict: &Verdict) -> String {
             "{what} is more than the bank holds. It was refused before mining, so it is not in any block."
         ),
         (Verdict::Invalid { reason }, _) => format!("{what} was refused because {reason}."),
-        (Verdict::Stale { .. }, _) => format!("{what} was answered before, so nothing happened."),
+        (Verdict::Stale { .. }, _) => {
+            format!("The outcome of {what} is unknown. Check the statement before paying again.")
+        }
         _ => format!("{what} was answered."),
     }
 }
@@ -185,6 +189,11 @@ fn replicating(simulation: &Simulation, what: &str, server: &Server, index: Inde
         0 if block.term() < server.raft().term() => {
             format!("{what} is in block {index}, which waits for a block of {leader}'s own term.")
         }
+        0 if why::awaits_signatures(simulation.world().config().rules, server, index) => {
+            format!(
+                "{what} is in block {index}. {leader} waits until a majority has signed the same block."
+            )
+        }
         0 => format!(
             "{what} is in block {index}. Enough servers have it, and {leader} will soon know."
         ),
@@ -196,6 +205,7 @@ fn replicating(simulation: &Simulation, what: &str, server: &Server, index: Inde
 fn next(
     world: &World,
     state: &RequestState,
+    progress: &why::RequestProgress,
     stuck_at: Option<ServerId>,
     is_refused: bool,
 ) -> Option<String> {
@@ -212,9 +222,14 @@ fn next(
         }
         _ => format!("If no answer comes, {} asks again in {left}.", id.client),
     };
+    // A request from an old record is never paid if another payment has its number.
+    let may_be_from_record = !matches!(progress.milestones.first(), Some((_, Milestone::Sent(_))));
     Some(match state.request.operation {
         Operation::Transfer { .. } if is_refused => {
             format!("{again} Its block records it as refused, so it moves no money there.")
+        }
+        Operation::Transfer { to, .. } if may_be_from_record => {
+            format!("{again} {to} gets the money at most once, however often {} asks.", id.client)
         }
         Operation::Transfer { to, .. } => {
             format!("{again} {to} gets the money once, however often {} asks.", id.client)

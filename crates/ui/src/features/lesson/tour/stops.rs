@@ -158,7 +158,9 @@ fn votes(sent: &Envelope, previous: Option<StopKind>, simulation: &Simulation) -
     let Packet::Raft(Message::RequestVoteReply(_), _) = &*sent.packet else { return None };
     let (world, supporters) = (simulation.world(), supporters(term, simulation));
     let needed = votes_needed(world);
-    let has_enough = supporters.values().any(|others| others.len() + 1 >= needed);
+    let has_enough = supporters.iter().any(|(candidate, others)| {
+        others.len() + usize::from(members(world).is_voter(*candidate)) >= needed
+    });
     let has_voted = |id: ServerId| {
         supporters.iter().any(|(candidate, others)| *candidate == id || others.contains(&id))
     };
@@ -208,13 +210,15 @@ fn majority(winner: ServerId, term: Term, simulation: &Simulation) -> Option<Sto
     });
     let received = arrived.filter(|vote| vote.term == term && vote.candidate == winner);
     let others: Set<ServerId> = received.map(|vote| vote.voter).collect();
-    let (world, votes) = (simulation.world(), others.len() + 1);
+    let world = simulation.world();
+    let own = members(world).is_voter(winner).then(|| "its own".to_owned());
+    let votes = others.len() + usize::from(own.is_some());
     let owners = others.iter().map(|voter| format!("{voter}’s"));
     let report = format!(
         "{winner} was elected for term {term} with {} of {} votes: {}.",
         number(votes),
         number(members(world).voters().len()),
-        list(std::iter::once("its own".to_owned()).chain(owners))
+        list(own.into_iter().chain(owners))
     );
     (votes >= votes_needed(world)).then_some(Stop { kind: StopKind::Majority, report })
 }

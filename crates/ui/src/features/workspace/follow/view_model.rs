@@ -5,7 +5,7 @@
 use super::{Bar, Follow, FollowState, RequestItem, Row, Waterfall};
 use crate::features::workspace::axis::{Window, round_step};
 use crate::model::queries::{members, refusals};
-use crate::model::workspace::requests::{RequestSummary, is_refused_at_once};
+use crate::model::workspace::requests::{RequestStatus, RequestSummary, is_refused_at_once};
 use crate::text::prose::{number, out_of};
 use raftbank_bank::bank::{Operation, RequestId};
 use raftbank_bank::base::{Map, ServerId, Span, Time};
@@ -45,7 +45,9 @@ pub fn view(simulation: &Simulation, state: FollowState) -> Follow {
             id: request.request.id,
             summary,
             what: match request.request.operation {
-                _ if summary.status.is_refused() => summary.text(),
+                _ if summary.status.is_refused() || summary.status == RequestStatus::Unknown => {
+                    summary.text()
+                }
                 Operation::Transfer { to, amount } => format!("pays {to} {amount}"),
                 Operation::Balance => "checks the balance".to_owned(),
             },

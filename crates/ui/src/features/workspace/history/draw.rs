@@ -132,6 +132,9 @@ fn draw_operation(
     let is_refused = operation.found.is_refused();
     let answered = if is_refused { Colour::BROKEN_SOFT } else { Colour::MONEY_SOFT };
     let (style, ink) = match operation.kind {
+        Kind::Paid | Kind::Refused if operation.found.is_unknown() => {
+            (Style::fill(Colour::GROUND), Colour::OPEN)
+        }
         Kind::Paid | Kind::Refused => (Style::fill(answered), Colour::SOFT),
         Kind::Read => (Style::fill(Colour::GROUND), Colour::SOFT),
         Kind::Unanswered => {

@@ -4,7 +4,7 @@
 
 use crate::features::workspace::axis::Window;
 use crate::model::queries::refusals;
-use crate::model::workspace::requests::refused;
+use crate::model::workspace::requests::{OUTCOME_UNKNOWN, refused};
 use raftbank_bank::bank::{Operation, RequestId, Verdict};
 use raftbank_bank::base::{Index, Time};
 use raftbank_bank::chain::Block;
@@ -49,6 +49,7 @@ impl TracedOperation {
         match (self.answered, self.refusal) {
             (None, _) => text + ", pending",
             (Some(_), Some(reason)) => format!("{text}, {}", refused(reason)),
+            (Some(_), None) if self.is_unknown() => format!("{text}, {OUTCOME_UNKNOWN}"),
             (Some(_), None) => text,
         }
     }
@@ -56,6 +57,11 @@ impl TracedOperation {
     /// Whether the client was told that the request is refused.
     pub(crate) fn is_refused(&self) -> bool {
         self.answered.is_some() && self.refusal.is_some()
+    }
+
+    /// Whether the client was told that the outcome is unknown.
+    pub(crate) fn is_unknown(&self) -> bool {
+        matches!(self.answered, Some((_, Verdict::Stale { .. })))
     }
 
     /// Returns the texts for a refusal's label, from the longest to the shortest.
@@ -173,8 +179,9 @@ impl Search {
             let (own, position) = self.locate(transaction.id);
             let Ok(position) = position else { continue };
             let traced = &mut own[position];
+            let is_own = traced.operation == Some(transaction.to_request().operation);
             // If the operation is already answered, this is an old block being applied again.
-            if traced.answered.is_none() && traced.effect.is_none() {
+            if is_own && traced.answered.is_none() && traced.effect.is_none() {
                 traced.effect = Some(at);
                 traced.refusal = refusals::of_outcome(outcome);
             }

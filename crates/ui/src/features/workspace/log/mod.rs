@@ -115,7 +115,8 @@ pub fn log(simulation: &Simulation, state: &UiState) -> Log {
                 who,
                 what,
                 is_open: is_open(&event.what),
-                is_selected: selection.is_some_and(|selection| is_about(event, selection, hash)),
+                is_selected: selection
+                    .is_some_and(|selection| is_about(simulation, event, selection, hash)),
                 is_here: is_here(event),
             });
         }
@@ -143,7 +144,12 @@ fn refused_amount(what: &EventKind, text: &str, refused: &Set<RequestId>) -> Opt
 }
 
 /// Whether an event involves the selection. `selected` is the selected block's hash, if any.
-fn is_about(event: &Event, selection: Selection, selected: Option<Hash>) -> bool {
+fn is_about(
+    simulation: &Simulation,
+    event: &Event,
+    selection: Selection,
+    selected: Option<Hash>,
+) -> bool {
     let what = &event.what;
     let block = match what {
         EventKind::Server(
@@ -157,9 +163,10 @@ fn is_about(event: &Event, selection: Selection, selected: Option<Hash>) -> bool
         Selection::Client(id) => concerns(what, Endpoint::Client(id)),
         Selection::Link(one, other) => concerns(what, one) && concerns(what, other),
         Selection::Message(id) => what.envelope().is_some_and(|envelope| envelope.message == id),
-        Selection::Request(id) => {
-            why::is_about(event, id) || block.is_some_and(|block| why::holds(block, id))
-        }
+        Selection::Request(id) => match block {
+            Some(block) => why::holds_request(simulation.world(), block, id),
+            None => why::is_about(event, id),
+        },
         Selection::Block(..) => block.is_some_and(|block| Some(block.hash()) == selected),
         Selection::Promise(_) | Selection::Moment(_) => false,
     }

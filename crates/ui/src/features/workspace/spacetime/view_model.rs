@@ -301,7 +301,9 @@ impl Search<'_> {
             Some(Selection::Block(_, index)) => blocks.iter().any(|block| block.height() == index),
             Some(Selection::Request(id)) => {
                 payload_selection(envelope) == Selection::Request(id)
-                    || blocks.iter().any(|block| raftbank_why::holds(block, id))
+                    || blocks.iter().any(|block| {
+                        raftbank_why::holds_request(self.simulation.world(), block, id)
+                    })
             }
             _ => false,
         }

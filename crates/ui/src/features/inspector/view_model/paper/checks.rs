@@ -11,7 +11,7 @@ use raftbank_bank::chain::Block;
 use raftbank_bank::server::{Fact, Packet};
 use raftbank_raft::{AppendEntries, AppendOutcome, InstallSnapshot, Message, RequestVote};
 use raftbank_sim::trace::Envelope;
-use raftbank_why::{Decision, Handling, Response};
+use raftbank_why::{Decision, Handling, Response, commits_by_signed_block};
 
 /// Returns the checks for a message; none if they are unknown or the paper has none for it.
 pub(crate) fn of(rules: Rules, envelope: &Envelope, handling: &Handling) -> Vec<Check> {
@@ -341,11 +341,12 @@ impl CheckList<'_> {
 
     /// Adds the leader's last step after any reply: the commit rule (§5.4.2).
     fn commit_more(&mut self) {
+        let has = if commits_by_signed_block(self.rules) { "has signed" } else { "has" };
         let text = if self.rules.is_on(Rule::CommitCurrentTerm) {
-            "Commit up to the last block of my term that a majority has."
+            format!("Commit up to the last block of my term that a majority {has}.")
         } else {
-            "Commit what a majority has. The rule about terms is switched off."
+            format!("Commit what a majority {has}. The rule about terms is switched off.")
         };
-        self.commit_step(text);
+        self.commit_step(&text);
     }
 }
