@@ -18,8 +18,9 @@
 //!
 //! A run's actions are stamped with a time and a step count. Removing one changes the later step
 //! counts, so candidates are run by time alone: an action comes after everything that was due by
-//! its time, and one that is no longer possible is skipped. The actions that were executed are
-//! stamped anew, so the resulting [`Run`] is an ordinary one, which replays exactly.
+//! its time, unless it directly followed another action. One that is no longer possible is skipped.
+//! The actions that were executed are stamped anew, so the resulting [`Run`] is an ordinary one,
+//! which replays exactly.
 //!
 //! If the failure was an assertion of the engine, a candidate may fail any assertion.
 //!
@@ -35,6 +36,7 @@
 
 mod ddmin;
 mod settings;
+mod timed;
 
 pub use ddmin::ddmin;
 
@@ -44,6 +46,7 @@ use raftbank_bank::base::{Set, Span, Time};
 use raftbank_bank::server::Setup;
 use settings::{SIMPLER, Simplify};
 use std::mem::discriminant;
+use timed::{TimedAction, actions_of, execute};
 
 /// The default maximum number of candidates to run.
 pub const EXECUTIONS: u32 = 50_000;
@@ -60,7 +63,7 @@ struct Case {
     config: Config,
     seed: u64,
     disks: Disks,
-    actions: Vec<(Time, Action)>,
+    actions: Vec<TimedAction>,
     until: Time,
 }
 
@@ -146,11 +149,10 @@ fn shrink_with(
     let run = &failure.run;
     let healed = checks.heal.is_some();
     let end = failure.peace_at.filter(|_| healed).unwrap_or(run.until);
-    let actions = run.actions.iter().filter(|action| action.at <= end);
-    let mut actions: Vec<_> = actions.map(|stamped| (stamped.at, stamped.action.clone())).collect();
+    let mut actions: Vec<_> = actions_of(run).filter(|timed| timed.at <= end).collect();
     if healed
         && let Some(healing) =
-            actions.iter().rposition(|(at, action)| *at == end && *action == Action::Heal)
+            actions.iter().rposition(|timed| timed.at == end && timed.action == Action::Heal)
     {
         actions.truncate(healing);
     }
@@ -252,8 +254,8 @@ impl Shrinker<'_> {
             matches!(action.kind(), ActionKind::Load { .. } | ActionKind::Chaos { .. })
         };
         for first in [true, false] {
-            let some = case.actions.iter().filter(|(_, action)| is_automatic(action) == first);
-            for (_, action) in some {
+            let some = case.actions.iter().filter(|timed| is_automatic(&timed.action) == first);
+            for TimedAction { action, .. } in some {
                 if !kinds.iter().any(|kind| is_alike(kind, action)) {
                     kinds.push(action.clone());
                 }
@@ -261,7 +263,7 @@ impl Shrinker<'_> {
         }
         for kind in kinds {
             let mut candidate = case.clone();
-            candidate.actions.retain(|(_, action)| !is_alike(action, &kind));
+            candidate.actions.retain(|timed| !is_alike(&timed.action, &kind));
             if candidate.actions.len() < case.actions.len() {
                 case = self.try_case(candidate).unwrap_or(case);
             }
@@ -318,12 +320,12 @@ impl Shrinker<'_> {
     /// watch, and to run as candidates.
     fn shorter_pauses(&mut self, mut case: Case) -> Case {
         let mut position = 0;
-        while let Some((at, _)) = case.actions.get(position) {
+        while let Some(TimedAction { at, .. }) = case.actions.get(position) {
             let before =
-                position.checked_sub(1).map_or(Time::ZERO, |previous| case.actions[previous].0);
+                position.checked_sub(1).map_or(Time::ZERO, |previous| case.actions[previous].at);
             let cut = at.since(before).0 / 2;
             let mut candidate = Case { until: Time(case.until.0 - cut), ..case.clone() };
-            candidate.actions[position..].iter_mut().for_each(|(at, _)| at.0 -= cut);
+            candidate.actions[position..].iter_mut().for_each(|timed| timed.at.0 -= cut);
             // A pause is long if it is at least the shortest election timeout.
             let is_long = cut >= case.config.election_timeout_min.0 / 2;
             if is_long && let Some(found) = self.run_candidate(candidate) {
@@ -341,9 +343,11 @@ impl Shrinker<'_> {
         for unit in [Span::ms(100), Span::ms(10), Span::ms(1)] {
             for position in 0..case.actions.len() {
                 let mut candidate = case.clone();
-                let Some((at, _)) = candidate.actions.get_mut(position) else { break };
+                let Some(TimedAction { at, .. }) = candidate.actions.get_mut(position) else {
+                    break;
+                };
                 *at = Time(at.0 / unit.0 * unit.0);
-                let ordered = candidate.actions.is_sorted_by_key(|(at, _)| *at);
+                let ordered = candidate.actions.is_sorted_by_key(|timed| timed.at);
                 if ordered && candidate.actions != case.actions {
                     case = self.try_case(candidate).unwrap_or(case);
                 }
@@ -400,8 +404,7 @@ impl Shrinker<'_> {
         }
         self.breach = driver.breach();
         let run = driver.simulation.to_run();
-        let done = run.actions.iter().take(before_healing);
-        let done = done.map(|stamped| (stamped.at, stamped.action.clone()));
+        let done = actions_of(&run).take(before_healing);
         let until = if self.checks.heal.is_some() { until } else { run.until };
         let config = run.config.clone();
         let found = Case { config, seed, disks, actions: done.collect(), until };
@@ -416,20 +419,6 @@ fn is_same_bank(one: (&Config, u64), other: (&Config, u64)) -> bool {
     let of =
         |setup: &Setup| (setup.genesis.hash(), setup.membership.clone(), setup.work.difficulty);
     of(&one) == of(&other)
-}
-
-/// Executes actions by their times, up to the first failure.
-fn execute(
-    driver: &mut SwarmRun,
-    actions: &[(Time, Action)],
-    until: Time,
-) -> Result<(), FailureReason> {
-    for (at, action) in actions {
-        driver.run_until(*at)?;
-        driver.act(action.clone());
-        driver.verdict()?;
-    }
-    driver.run_until(until)
 }
 
 #[cfg(test)]

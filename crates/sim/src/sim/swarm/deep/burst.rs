@@ -92,7 +92,7 @@ impl Swarm {
     ) -> Result<(), FailureReason> {
         let faults = self.draw_faults();
         let mut chances = Map::new();
-        // The shrinker can repeat an action only after all steps of its instant.
+        // The shrinker can repeat a burst only after all steps of its instant.
         self.driver.run_until(self.driver.now())?;
         for _ in 0..bursts {
             self.inject_burst(&faults)?;

@@ -22,7 +22,7 @@ const LOAD_TIME: Span = Span::secs(1);
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Ending {
     /// Whether to end as the swarm does, which also checks for slowness and leaks.
-    heals_all: bool,
+    pub heals_all: bool,
     one_way: Option<OneWay>,
     last_request: AdminRequest,
     /// The server that the last request is about.
