@@ -108,6 +108,12 @@ struct Pending {
     is_in_doubt: bool,
 }
 
+impl Pending {
+    fn new(state: RequestState, resend_at: Time) -> Self {
+        Self { state, resend_at, tried: Set::new(), keeps_target: false, is_in_doubt: false }
+    }
+}
+
 impl Client {
     /// Creates a client with a fresh session.
     ///
@@ -145,12 +151,9 @@ impl Client {
 
         // The bank may or may not have executed an unanswered request, so each is sent again under
         // its old number.
-        let mut recover = |request: &Request| Pending {
-            state: RequestState::new(*request, None, now),
-            resend_at: now + span_between(&mut rng, Span::ZERO, config.first_timeout),
-            tried: Set::new(),
-            keeps_target: false,
-            is_in_doubt: false,
+        let mut recover = |request: &Request| {
+            let resend_at = now + span_between(&mut rng, Span::ZERO, config.first_timeout);
+            Pending::new(RequestState::new(*request, None, now), resend_at)
         };
         let pending = saved.unanswered.iter().map(|request| (request.id.seq, recover(request)));
         let pending = pending.collect();
@@ -194,14 +197,7 @@ impl Client {
         let id = RequestId { client: self.id, seq };
         let request =
             Request { id, lowest_unanswered: self.lowest_unanswered(), operation, signature: None };
-        let state = RequestState::new(request, via, now);
-        let pending = Pending {
-            state,
-            resend_at: now,
-            tried: Set::new(),
-            keeps_target: false,
-            is_in_doubt: false,
-        };
+        let pending = Pending::new(RequestState::new(request, via, now), now);
 
         // The caller saves the new state before it sends, so a reload cannot reuse the number.
         self.next_seq += 1;

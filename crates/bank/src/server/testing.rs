@@ -1,7 +1,7 @@
 //! A harness that drives a single server, shared by this module's tests.
 
 use super::*;
-use crate::bank::{Operation, Request, RequestId, Verdict};
+use crate::bank::{MAX_OUTSTANDING, Operation, Request, RequestId, Verdict};
 use crate::base::random::stream;
 use crate::base::{AccountId, ClientId, Rule, Rules, Span};
 use crate::chain;
@@ -99,7 +99,8 @@ impl TestServer {
         let client = ClientId::new(1).expect("Alice");
         let operation = Operation::Transfer { to: AccountId::new(2).expect("Bob"), amount };
         let id = RequestId { client, seq };
-        let request = Request { id, lowest_unanswered: 1, operation, signature: None };
+        let lowest_unanswered = seq.saturating_sub(MAX_OUTSTANDING) + 1;
+        let request = Request { id, lowest_unanswered, operation, signature: None };
         self.server.receive(Endpoint::Client(client), &Packet::Request(request), self.now);
         self.run(Span::ms(100));
     }

@@ -124,6 +124,7 @@ impl UsedNumbers {
             let Some(session) = snapshot.ledger.session(client) else { continue };
             self.add(RequestId { client, seq: session.first_unseen() - 1 });
         }
+        self.add_block(snapshot.block.clone());
         self.snapshots.push(snapshot);
     }
 

@@ -105,4 +105,6 @@ mod load_and_chaos_tests;
 #[cfg(test)]
 mod message_tests;
 #[cfg(test)]
+mod old_record_tests;
+#[cfg(test)]
 mod reload_tests;

@@ -85,7 +85,7 @@ fn a_flawed_commit_certificate_commits_nothing_even_if_it_arrives_early() {
 
 /// S2 and S3 have block 2, which proves it. But the leader also needed S4, which has only block 1.
 #[test]
-fn a_follower_commits_no_more_than_its_leader() {
+fn a_certificate_for_several_blocks_commits_nothing() {
     let (mut follower, setup) = follower();
     let blocks = chain(&setup, &[None, None]);
     let of_both = commit(&setup, MAJORITY, blocks[1].id());
@@ -94,7 +94,7 @@ fn a_follower_commits_no_more_than_its_leader() {
     of_first.answers.insert(id(4), lagging.answers[&id(4)]);
 
     send(&mut follower, &blocks, MessageProof::Commit(Arc::new(of_first)));
-    assert_eq!(follower.server.raft().commit(), Index(1));
+    assert_eq!(follower.server.raft().commit(), Index::ZERO);
     send(&mut follower, &blocks, MessageProof::Commit(of_both));
     assert_eq!(follower.server.raft().commit(), Index(2));
 }

@@ -38,9 +38,12 @@ fn each_situation_occurs_in_one_seed_in_500() {
     const SEEDS: u64 = 1_500;
     let options = Options { rules: Rules::ALL_ON, digest: false, sought: None };
     let mut counts: Map<Situation, u64> = Situation::ALL.iter().map(|all| (*all, 0)).collect();
+    // A certificate for a single block cannot be ahead.
+    counts.remove(&CertificateAheadOfLeader);
     for seed in 0..SEEDS {
         let (outcome, reached) = run_with_situations(seed, &options);
         assert_eq!(outcome.err().map(|failure| failure.wrong), None, "seed {seed}");
+        assert!(!reached.contains(&CertificateAheadOfLeader), "seed {seed}");
         reached.into_iter().for_each(|situation| *counts.entry(situation).or_default() += 1);
         if counts.values().all(|count| *count >= SEEDS / 500) {
             return;

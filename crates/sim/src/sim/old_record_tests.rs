@@ -1,0 +1,129 @@
+//! Tests that a reply is about the request that was asked, whatever a client's record holds.
+
+use super::{Action, Config, Disks, Simulation};
+use crate::action::parse_action;
+use crate::check::Property;
+use raftbank_bank::bank::{Operation, Request, RequestId, Verdict};
+use raftbank_bank::base::{AccountId, ClientId, Index, Revision, Rule, ServerId, Span};
+use raftbank_bank::client::{MAX_SEQ, Saved, Status};
+use raftbank_bank::disk::record;
+
+fn alice() -> ClientId {
+    ClientId::new(1).unwrap()
+}
+
+fn open(disks: Disks, revision: Revision) -> Simulation {
+    let mut config = Config { servers: 3, difficulty: 0, ..Config::default() };
+    config.rules = config.rules.with(Rule::Signatures);
+    config.rules.revision = revision;
+    Simulation::new(config, 1, disks).unwrap()
+}
+
+/// Executes these actions at once, and lets the bank settle.
+fn act(bank: &mut Simulation, lines: &[&str]) {
+    lines.iter().for_each(|line| bank.act(parse_action(line).unwrap()).unwrap());
+    bank.run_until(bank.world().now() + Span::secs(3));
+}
+
+fn verdicts(bank: &Simulation) -> Vec<Verdict> {
+    let requests = bank.world().client(alice()).unwrap().requests();
+    let verdict = |status| match status {
+        Status::Done { verdict, .. } => verdict,
+        Status::Pending => panic!("a request is not answered"),
+    };
+    requests.iter().map(|state| verdict(state.status)).collect()
+}
+
+/// The place of Alice's first payment, 10 to Bob.
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Paid {
+    InBlock,
+    InSnapshot,
+    OnlyOnLeader,
+}
+
+fn disks_with(paid: Paid) -> Disks {
+    let mut bank = open(Disks::default(), Revision::CURRENT);
+    act(&mut bank, &["nudge S1"]);
+    let crashes: &[&str] = if paid == Paid::OnlyOnLeader { &["crash S2", "crash S3"] } else { &[] };
+    act(&mut bank, &[crashes, &["Alice: transfer Bob 10 via S1"]].concat());
+    if paid == Paid::InSnapshot {
+        act(&mut bank, &["Bob: transfer Carol 1"]);
+        act(&mut bank, &["snapshot S1", "snapshot S2", "snapshot S3"]);
+    }
+    bank.world().disks()
+}
+
+/// Gives Alice a record in which her first request, to pay Bob this amount, is unanswered.
+fn with_unanswered(mut disks: Disks, amount: u64) -> Disks {
+    let operation = Operation::Transfer { to: AccountId::new(2).unwrap(), amount };
+    let id = RequestId { client: alice(), seq: 1 };
+    let unanswered = vec![Request { id, lowest_unanswered: 1, operation, signature: None }];
+    let saved = Saved { client: Some(alice()), next_seq: 2, unanswered };
+    disks.clients.insert(alice(), record::write(&saved).into());
+    disks
+}
+
+/// Has Alice pay 1 while S1 crashes, and checks that she then has `expected`.
+fn assert_goes_on(bank: &mut Simulation, expected: u64) {
+    act(bank, &["Alice: transfer Carol 1", "crash S1", "restart S1"]);
+    act(bank, &["Alice: balance"]);
+    let verdicts = verdicts(bank);
+    let [.., Verdict::Committed { .. }, Verdict::Balance { committed, .. }] = verdicts[..] else {
+        panic!("{verdicts:?}")
+    };
+    assert_eq!(committed, expected);
+    assert_eq!(bank.checkers().violations().next(), None);
+}
+
+/// The checkers accept an unknown outcome for such a request. So a payment, a crash and a balance
+/// check follow, which show that it was paid at most once.
+#[test]
+fn a_recorded_request_gets_an_outcome_only_if_a_block_shows_that_it_is_its_own() {
+    for (paid, amount, is_known) in [
+        (Paid::InBlock, 10, true),
+        (Paid::InBlock, 50, false),
+        (Paid::OnlyOnLeader, 10, true),
+        (Paid::OnlyOnLeader, 50, false),
+        (Paid::InSnapshot, 10, false),
+        (Paid::InSnapshot, 50, false),
+    ] {
+        let mut bank = open(with_unanswered(disks_with(paid), amount), Revision::CURRENT);
+        act(&mut bank, &["nudge S1", "Alice: transfer Carol 1", "crash S3", "restart S3"]);
+        match verdicts(&bank)[0] {
+            Verdict::Committed { height: Index(2) } if is_known => {}
+            Verdict::Stale { .. } if !is_known => {}
+            other => panic!("{paid:?}, {amount}: {other}"),
+        }
+        assert_goes_on(&mut bank, 88);
+    }
+}
+
+#[test]
+fn the_checkers_catch_the_outcome_of_another_request_in_revision_5() {
+    let mut bank = open(with_unanswered(disks_with(Paid::OnlyOnLeader), 50), Revision(5));
+    act(&mut bank, &["nudge S1"]);
+    let violation = bank.checkers().violations().next().unwrap();
+    assert_eq!(violation.property, Property::AcknowledgedStays);
+    assert!(violation.what.contains("asked to pay Bob 50"), "{violation}");
+}
+
+#[test]
+fn a_block_that_is_restored_after_the_start_answers_no_new_request() {
+    let server = ServerId::new(1).unwrap();
+    let mut disks = disks_with(Paid::OnlyOnLeader);
+    disks.clients.clear();
+    let block = disks.servers.get_mut(&server).unwrap().insert("block/2".into(), "{".into());
+    let mut bank = open(disks, Revision::CURRENT);
+    bank.act(Action::edit(server, "block/2", block.map(|text| text.to_string()))).unwrap();
+    act(&mut bank, &["restart S1", "nudge S1", "Alice: transfer Bob 10 via S1"]);
+    assert_goes_on(&mut bank, 79);
+}
+
+#[test]
+fn a_record_whose_numbers_an_edited_block_has_used_up_starts_again() {
+    let mut disks = disks_with(Paid::InBlock);
+    let used_up = Saved { client: Some(alice()), next_seq: MAX_SEQ + 1, unanswered: Vec::new() };
+    disks.clients.insert(alice(), record::write(&used_up).into());
+    assert_goes_on(&mut open(disks, Revision::CURRENT), 89);
+}
