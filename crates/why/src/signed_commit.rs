@@ -1,6 +1,6 @@
 //! Explains the stricter commit rule of a leader that collects signatures.
 //!
-//! A follower signs only the last block that it acknowledges, and all signatures in a commit
+//! An acknowledgement has a signature only for its last block, and all signatures in a commit
 //! certificate are for one block. So a majority can have acknowledged a block that is not committed.
 
 use super::Reason;
@@ -34,7 +34,7 @@ pub fn awaited(context: &ExplainContext<'_>, leader: &Server) -> Reason {
     let members = leader.raft().membership();
     let voters = members.all().filter(|voter| members.is_voter(*voter));
     Reason::new(format!(
-        "A follower signs only the last block that it acknowledges. A majority's signatures on \
+        "An acknowledgement has a signature only for its last block. A majority's signatures on \
          block {}, the leader's last, commit all blocks up to it.",
         last.height()
     ))

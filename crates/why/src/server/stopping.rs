@@ -21,7 +21,7 @@ pub fn explain(context: &ExplainContext<'_>, server: &Server, answer: Answer) ->
     } else {
         "its disk is idle, which new blocks can prevent"
     };
-    let reason = Reason::new(format!("{id} was asked to stop, and waits until {awaited}."));
+    let reason = Reason::new(format!("{id} stays up until {awaited}."));
     let headline = format!("{} It is stopping.", answer.headline);
     let reasons = [reason].into_iter().chain(answer.reasons).collect();
     Answer { headline, reasons, ..answer }
