@@ -10,7 +10,7 @@ mod native {
     use raftbank::base::Span;
     use raftbank::scenario::{
         Homework, LessonSource, LessonWork, PreparedLesson, Scenario, Submission, library,
-        prepare_lesson,
+        prepare_lesson_exactly,
     };
     use raftbank::sim::run::link;
     use raftbank_grade::Class;
@@ -51,7 +51,9 @@ mod native {
 
     fn links(students: usize) -> String {
         let challenges = CHALLENGES.map(|name| library::find(name).expect("a challenge"));
-        let play = |text| prepare_lesson(&Scenario::parse(text).expect("valid")).expect("it plays");
+        let play = |text| {
+            prepare_lesson_exactly(&Scenario::parse(text).expect("valid")).expect("it plays")
+        };
         let entries = library::core_path().chain(challenges);
         let lessons: Vec<_> = entries.map(|entry| (entry.name, play(entry.text()))).collect();
         let links = (1..=students).map(|student| {

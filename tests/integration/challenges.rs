@@ -19,7 +19,7 @@ use raftbank::raft::Role;
 use raftbank::scenario::library::{Chapter, Entry, find};
 use raftbank::scenario::{
     Attempt, Outcome, Past, Playback, Player, Scenario, Statement, parse_action, prepare_exactly,
-    prepare_lesson,
+    prepare_lesson_exactly,
 };
 use raftbank::sim::{Action, Simulation, World};
 use test_effort::effort;
@@ -38,7 +38,7 @@ const FINAL_WAIT: Span = Span::secs(6);
 
 /// Returns the run that ends with the goal.
 fn last_run(entry: &Entry) -> Result<Playback, String> {
-    let lesson = prepare_lesson(&scenario(entry)).map_err(|error| error.to_string())?;
+    let lesson = prepare_lesson_exactly(&scenario(entry)).map_err(|error| error.to_string())?;
     Ok(lesson.last_run().clone())
 }
 

@@ -6,7 +6,9 @@ mod questions;
 
 use raftbank::base::Revision;
 use raftbank::scenario::library::{Chapter, Entry, LIBRARY, find};
-use raftbank::scenario::{PreparedLesson, Scenario, Statement, play, prepare_lesson};
+use raftbank::scenario::{
+    PreparedLesson, Scenario, Statement, play_exactly, prepare_lesson_exactly,
+};
 use raftbank::sim::run::link;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -41,7 +43,7 @@ fn check_each(check: impl Fn(&'static Entry, &Scenario) -> Result<(), String>) {
 }
 
 fn prepared(scenario: &Scenario) -> Result<PreparedLesson, String> {
-    prepare_lesson(scenario).map_err(|error| error.to_string())
+    prepare_lesson_exactly(scenario).map_err(|error| error.to_string())
 }
 
 /// Each sentence's claim follows it as an `expect`, which playing the lesson checks. Playing also
@@ -53,7 +55,7 @@ fn every_lesson_is_true_and_complete() {
         let lesson = prepared(scenario)?;
         if lesson.runs().iter().any(|played| played.run.config.rules.revision != Revision::CURRENT)
         {
-            return Err("it plays only on an older engine".to_owned());
+            return Err("it names an older engine revision".to_owned());
         }
         let is_challenge = entry.chapter == Chapter::Challenges;
         if is_challenge != lesson.challenge().is_some() || is_challenge == lesson.know().is_some() {
@@ -127,7 +129,7 @@ fn every_lesson_run_can_be_exported_and_replayed() {
             let text = raftbank::scenario::to_text(&playback.run, entry.summary);
             let text = text.map_err(|error| error.to_string())?;
             let again = Scenario::parse(&text).map_err(|error| error.to_string())?;
-            let (_, simulation) = play(&again).map_err(|error| error.to_string())?;
+            let (_, simulation) = play_exactly(&again).map_err(|error| error.to_string())?;
             let is_same = simulation.to_run() == playback.run;
             is_same.then_some(()).ok_or_else(|| "the exported run differs".to_owned())
         })

@@ -22,5 +22,6 @@ mod repair;
 mod rules;
 mod same_everywhere;
 mod scenarios;
+mod stalls;
 mod stylesheets;
 mod why;

@@ -5,6 +5,8 @@
 //! checksum of its events, so a replay that matches it shows that the engine still behaves as it
 //! did.
 
+#![expect(clippy::disallowed_methods, reason = "a released scenario may need its own revision")]
+
 #[path = "../released/3065275c/api/mod.rs"]
 mod api_3065275c;
 #[path = "../released/46b5c647/api/mod.rs"]

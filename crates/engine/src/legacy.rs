@@ -19,7 +19,7 @@ pub use crate::scenario::ServerState as Standing;
 #[doc(hidden)]
 #[deprecated(since = "0.3.0", note = "renamed to `prepare`")]
 pub fn tell(scenario: &Scenario) -> Result<Playback, ScenarioError> {
-    crate::scenario::prepare(scenario)
+    crate::scenario::prepare_within(scenario, u64::MAX)
 }
 
 #[doc(hidden)]

@@ -141,7 +141,8 @@ pub(super) fn folder_with(files: &[(&str, &str)]) -> TempDir {
 /// Runs the program in a folder, without a shell. Returns the exit code and the output.
 pub(super) fn result_in(folder: &TempDir, arguments: &[&str]) -> (Option<i32>, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_raftbank"));
-    let output = command.current_dir(folder).args(arguments).output().unwrap();
+    let output =
+        super::without_fallback(command.current_dir(folder).args(arguments).output().unwrap());
     (output.status.code(), text(&output.stdout) + &text(&output.stderr))
 }
 

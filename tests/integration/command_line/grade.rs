@@ -2,7 +2,7 @@
 
 use super::{raftbank, text};
 use expect_test::expect;
-use raftbank::scenario::{HandIn, Homework, Scenario, Submission, library, prepare_lesson};
+use raftbank::scenario::{HandIn, Homework, Scenario, Submission, library, prepare_lesson_exactly};
 use raftbank::sim::run::link;
 use std::fs;
 use tempfile::NamedTempFile;
@@ -10,7 +10,7 @@ use tempfile::NamedTempFile;
 /// Returns the link of a course's lesson with these answers, or of its challenge with the solution.
 fn handed_in(lesson: &str, name: &str, answers: &[Option<usize>]) -> String {
     let scenario = Scenario::parse(library::find(lesson).unwrap().text()).unwrap();
-    let prepared = prepare_lesson(&scenario).unwrap();
+    let prepared = prepare_lesson_exactly(&scenario).unwrap();
     let work = link::write_text(&HandIn::new(name, &prepared, answers.to_vec()).to_json());
     let solution = prepared.challenge().map(|challenge| {
         let actions = prepared.last_run().run.actions[challenge.from.actions..].to_vec();
@@ -76,7 +76,8 @@ fn a_file_of_links_becomes_csv_without_formulas() {
 fn a_lesson_in_the_link_cannot_pass_for_the_courses() {
     let easier = library::find("terms").unwrap().text().replace("Who steps down?", "Choose A.");
     let scenario = Scenario::parse(&easier).unwrap();
-    let work = HandIn::new("Alice", &prepare_lesson(&scenario).unwrap(), vec![Some(0)]).to_json();
+    let work =
+        HandIn::new("Alice", &prepare_lesson_exactly(&scenario).unwrap(), vec![Some(0)]).to_json();
     let address = format!("#run={}&work={}", link::write_text(&easier), link::write_text(&work));
     let printed = text(&raftbank(&["grade", &address]).stdout);
     let row = format!("Alice  [{}] Terms  1 of 1 right", scenario.fingerprint());

@@ -34,7 +34,15 @@ use std::path::Path;
 use std::process::{Command, Output, Stdio};
 
 fn raftbank(arguments: &[&str]) -> Output {
-    program(arguments).output().expect("the program was built with this test")
+    without_fallback(program(arguments).output().expect("the program was built with this test"))
+}
+
+/// Fails if a scenario has passed only on an older engine revision, which would hide a regression.
+fn without_fallback(output: Output) -> Output {
+    for printed in [&output.stdout, &output.stderr].map(|bytes| String::from_utf8_lossy(bytes)) {
+        assert!(!printed.contains("This scenario plays on an older engine"), "{printed}");
+    }
+    output
 }
 
 fn program(arguments: &[&str]) -> Command {
@@ -49,7 +57,7 @@ pub fn in_shell(shell: &str, script: &str, folder: &Path) -> Output {
     let script = format!("raftbank() {{ \"$PROGRAM\" \"$@\"; }}\n{script}");
     let mut command = Command::new(shell);
     command.env("PROGRAM", env!("CARGO_BIN_EXE_raftbank")).current_dir(folder);
-    command.args(["-c", &script]).output().expect("the shell is installed")
+    without_fallback(command.args(["-c", &script]).output().expect("the shell is installed"))
 }
 
 fn text(output: &[u8]) -> String {
@@ -127,6 +135,22 @@ fn swarm_prints_a_json_line_per_seed_and_a_summary() {
     let expected = serde_json::json!({ "summary": true, "passed": 2, "failed": 0,
                                        "events": events, "virtual_us": virtual_us });
     assert_eq!(lines[2], expected);
+}
+
+#[test]
+fn a_deep_search_saves_its_finding_and_repeats_it_within_the_steps_that_it_names() {
+    let out = concat!(env!("CARGO_TARGET_TMPDIR"), "/deep");
+    let finding = |steps: &str| {
+        let options = "swarm --seeds 101..102 --signatures --revision 5 --first --json --shrink 20";
+        let words: Vec<_> = options.split(' ').chain(["--out", out, "--deep", steps]).collect();
+        let output = raftbank(&words);
+        assert_eq!(output.status.code(), Some(1), "{}", text(&output.stderr));
+        lines(&output).remove(0)
+    };
+    let first = finding("1000000");
+    assert!(first["shrunk_actions"].as_u64() < first["actions"].as_u64(), "{first}");
+    assert!(Path::new(first["run"].as_str().unwrap()).is_file(), "{first}");
+    assert_eq!(finding(&first["steps"].to_string()), first);
 }
 
 #[test]

@@ -26,8 +26,6 @@ pub(super) fn folder(path: &str) -> PathBuf {
 #[track_caller]
 pub(super) fn run_in(folder: &Path, arguments: &[&str], code: i32) -> String {
     let mut command = Command::new(env!("CARGO_BIN_EXE_raftbank"));
-    // A released scenario may need the engine revision of its release.
-    command.env_remove("RAFTBANK_FALLBACK_GUARD");
     let output = command.current_dir(folder).args(arguments).output().unwrap();
     let [stdout, stderr] =
         [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).unwrap());

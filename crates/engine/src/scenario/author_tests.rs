@@ -27,7 +27,7 @@ fn failure(text: &str) -> String {
             Err(error) => break error.to_string(),
         }
     };
-    let at_once = play(&scenario).map(drop).unwrap_err().to_string();
+    let at_once = play_exactly(&scenario).map(drop).unwrap_err().to_string();
     assert_eq!(at_once.lines().next(), Some(&*in_slices));
     in_slices
 }
@@ -70,7 +70,7 @@ fn the_advised_setting_makes_the_intended_answer_right() {
         let setting = format!("off={off} ");
         assert!(error.contains(&format!("The cause is {cause},")), "{error}");
         assert!(error.contains(&setting), "{error}");
-        prepare(&Scenario::parse(&lesson(&setting, set_up, intended)).unwrap()).unwrap();
+        prepare_exactly(&Scenario::parse(&lesson(&setting, set_up, intended)).unwrap()).unwrap();
     }
 }
 
@@ -92,7 +92,7 @@ fn the_inquiry_changes_only_the_run_of_the_question() {
 fn a_mark_changes_nothing_in_a_lesson_that_agrees_with_it() {
     let marked = TERMS_RISE.replace("leader=S1", "leader=S1 off=pre-vote,check-quorum");
     let [marked, plain] = [marked.clone(), marked.replace(" intended", "")]
-        .map(|text| prepare_lesson(&Scenario::parse(&text).unwrap()).unwrap());
+        .map(|text| prepare_lesson_exactly(&Scenario::parse(&text).unwrap()).unwrap());
     assert_eq!(marked.questions_fingerprint(), plain.questions_fingerprint());
     assert_eq!(marked.runs()[0].steps, plain.runs()[0].steps);
 }
@@ -130,7 +130,7 @@ fn an_action_on_several_servers_is_one_action_on_each() {
 fn every_number_can_be_compared() {
     let set_up =
         "Alice: transfer Bob 10\nrun until quiet\nAlice: balance\nrun until quiet\ncrash S3";
-    let (_, simulation) = play(&parsed(set_up).unwrap()).unwrap();
+    let (_, simulation) = play_exactly(&parsed(set_up).unwrap()).unwrap();
     let holds = |text: &str| {
         let scenario = parsed(&format!("expect {text}")).unwrap();
         let Some((_, Statement::Expect(condition))) = scenario.statements().last() else {

@@ -2,7 +2,7 @@
 
 use super::strip;
 use crate::scenario::library::LIBRARY;
-use crate::scenario::{Scenario, prepare_lesson, to_text};
+use crate::scenario::{Scenario, prepare_lesson_exactly, to_text};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use raftbank_input::Kind;
@@ -55,7 +55,7 @@ fn a_scenario_without_a_first_comment_has_a_title_and_a_sentence() {
         (question, "Untitled lesson"),
     ] {
         let scenario = Scenario::parse(text).unwrap();
-        let lesson = prepare_lesson(&scenario).unwrap();
+        let lesson = prepare_lesson_exactly(&scenario).unwrap();
         assert!(scenario.namesake().is_none());
         assert_eq!((lesson.title(), lesson.conclusion()), (title, None));
         assert!(lesson.steps().all(|shown| !shown.step.sentence.is_empty()));

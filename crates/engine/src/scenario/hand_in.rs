@@ -178,7 +178,7 @@ impl PreparedLesson {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scenario::{Scenario, prepare_lesson};
+    use crate::scenario::{Scenario, prepare_lesson_exactly};
     use proptest::prelude::*;
     use proptest::test_runner::RngSeed;
 
@@ -188,7 +188,7 @@ mod tests {
              answer \"Yes\" if a leader\nrun 1s\n"
         );
         let text = format!("# A.\ncluster servers=1\n{}", step.repeat(3));
-        prepare_lesson(&Scenario::parse(&text).unwrap()).unwrap()
+        prepare_lesson_exactly(&Scenario::parse(&text).unwrap()).unwrap()
     }
 
     #[test]

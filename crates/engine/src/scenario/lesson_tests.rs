@@ -337,7 +337,7 @@ fn a_block_that_was_dropped_is_remembered() {
 #[test]
 fn the_steps_of_a_scenario_can_be_limited() {
     let long = parsed(&format!("{CLUSTER}\nrun 10s\nrun 10s")).unwrap();
-    let steps = prepare(&long).unwrap().run.steps;
+    let steps = prepare_exactly(&long).unwrap().run.steps;
     assert!(prepare_within(&long, steps + 1).is_ok());
     let error = prepare_within(&long, steps / 2).unwrap_err().to_string();
     assert!(error.contains("more steps"), "{error}");
@@ -363,7 +363,7 @@ fn prepared_in(slice: u64, scenario: &Scenario, limit: u64) -> Result<Playback, 
 fn the_slice_size_does_not_change_a_playback() {
     for (entry, slice) in LIBRARY.iter().zip([1, 2, 50, 997].into_iter().cycle()) {
         let scenario = Scenario::parse(entry.text()).unwrap();
-        let (whole, parts) = (prepare(&scenario), prepared_in(slice, &scenario, u64::MAX));
+        let (whole, parts) = (prepare_exactly(&scenario), prepared_in(slice, &scenario, u64::MAX));
         assert!(parts.is_ok(), "{}: {parts:?}", entry.name);
         assert_eq!(format!("{whole:?}"), format!("{parts:?}"), "{}", entry.name);
     }

@@ -12,7 +12,7 @@ use super::annotations::Annotations;
 use super::intention::Inquiry;
 use super::runner::{Player, at};
 use super::statement::Statement;
-use super::{Playback, PreparedLesson, Scenario, ScenarioError, fallback_guard};
+use super::{Playback, PreparedLesson, Scenario, ScenarioError};
 use raftbank_bank::base::Span;
 use raftbank_sim::sim::Simulation;
 use std::collections::VecDeque;
@@ -94,12 +94,7 @@ impl Preparation {
         // An attempt on an older revision also fails if it ends with an unexpected violation.
         let failure = match self.advance_attempt(steps) {
             Ok(true) if self.first_failure.is_some() && !self.is_accepted() => None,
-            Ok(is_done) => {
-                if is_done && let Some(first) = &self.first_failure {
-                    fallback_guard::check(&first.error);
-                }
-                return Ok(is_done);
-            }
+            Ok(is_done) => return Ok(is_done),
             Err(error) => Some(error),
         };
 

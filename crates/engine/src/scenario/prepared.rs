@@ -36,6 +36,13 @@ pub fn prepare_lesson(scenario: &Scenario) -> Result<PreparedLesson, ScenarioErr
     Ok(preparation.into_lesson())
 }
 
+/// Like [`prepare_lesson`], but does not retry a failing scenario on older engine revisions.
+pub fn prepare_lesson_exactly(scenario: &Scenario) -> Result<PreparedLesson, ScenarioError> {
+    let mut preparation = Preparation::new(scenario.clone(), u64::MAX).exactly();
+    while !preparation.advance(u64::MAX)? {}
+    Ok(preparation.into_lesson())
+}
+
 impl PreparedLesson {
     pub(super) fn new(runs: Vec<Playback>, views: Vec<Option<Show>>) -> Self {
         assert!(!runs.is_empty(), "a parsed scenario sets up a cluster");

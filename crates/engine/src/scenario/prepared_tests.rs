@@ -1,7 +1,7 @@
 //! Tests for lessons that show a view or have several runs.
 
 use super::*;
-use crate::scenario::{Player, play, prepare, prepare_within};
+use crate::scenario::{Player, play_exactly, prepare_exactly, prepare_within};
 use raftbank_bank::base::Rule;
 
 const TWO_RUNS: &str = "\
@@ -33,7 +33,7 @@ fn parsed(lines: &str) -> Result<Scenario, ScenarioError> {
 
 #[test]
 fn steps_are_numbered_across_runs_and_evaluated_in_their_own_run() {
-    let lesson = prepare_lesson(&parsed(TWO_RUNS).unwrap()).unwrap();
+    let lesson = prepare_lesson_exactly(&parsed(TWO_RUNS).unwrap()).unwrap();
     let right = |shown: LessonStep<'_>| shown.step.question.as_ref().map(|question| question.right);
     let steps: Vec<_> = lesson.steps().map(|shown| (shown.run, shown.view, right(shown))).collect();
     let expected =
@@ -49,9 +49,9 @@ fn steps_are_numbered_across_runs_and_evaluated_in_their_own_run() {
 #[test]
 fn prepare_returns_the_first_run_and_play_ends_in_the_last() {
     let scenario = parsed(TWO_RUNS).unwrap();
-    let lesson = prepare_lesson(&scenario).unwrap();
-    assert_eq!(prepare(&scenario).unwrap().run, lesson.runs()[0].run);
-    let (outputs, simulation) = play(&scenario).unwrap();
+    let lesson = prepare_lesson_exactly(&scenario).unwrap();
+    assert_eq!(prepare_exactly(&scenario).unwrap().run, lesson.runs()[0].run);
+    let (outputs, simulation) = play_exactly(&scenario).unwrap();
     assert_eq!(simulation.to_run(), lesson.last_run().run);
 
     let mut preparation = Preparation::new(scenario, u64::MAX);
@@ -66,7 +66,8 @@ fn prepare_returns_the_first_run_and_play_ends_in_the_last() {
 
 #[test]
 fn a_lesson_with_questions_does_not_use_its_claim_as_title() {
-    let title = |lines: &str| prepare_lesson(&parsed(lines).unwrap()).unwrap().title().to_owned();
+    let title =
+        |lines: &str| prepare_lesson_exactly(&parsed(lines).unwrap()).unwrap().title().to_owned();
     assert_eq!(title(TWO_RUNS), "Untitled lesson");
     assert_eq!(title(&format!("title \"Twice\"\n{TWO_RUNS}")), "Twice");
     assert_eq!(title("cluster servers=3\nrun 1ms"), "A claim.");
@@ -78,8 +79,8 @@ fn every_run_is_checked() {
     let untrue = TWO_RUNS.replace("expect not S1 leads", "expect S1 leads");
     for (lines, line) in [(unanswerable, 6), (untrue, 21)] {
         let scenario = parsed(&lines).unwrap();
-        assert_eq!(prepare(&scenario).unwrap_err().line, line);
-        assert_eq!(play(&scenario).unwrap_err().line, line);
+        assert_eq!(prepare_exactly(&scenario).unwrap_err().line, line);
+        assert_eq!(play_exactly(&scenario).unwrap_err().line, line);
     }
 }
 
@@ -87,7 +88,7 @@ fn every_run_is_checked() {
 fn the_step_limit_covers_all_runs_together() {
     let run = "cluster servers=3\nstep \"Wait.\"\nrun 5s\n";
     let (one, two) = (parsed(run).unwrap(), parsed(&run.repeat(2)).unwrap());
-    let limit = prepare(&one).unwrap().run.steps + 10;
+    let limit = prepare_exactly(&one).unwrap().run.steps + 10;
     assert!(prepare_within(&one, limit).is_ok());
     assert!(prepare_within(&two, limit).unwrap_err().message.contains("more steps"));
 }
@@ -125,7 +126,7 @@ fn a_step_that_shows_compare_has_its_conditions_on_bitcoins_side() {
             "cluster servers=3\ncrash S1\ncrash S2\nAlice: transfer Bob 10 via S3\nrun 20s\n\
              step \"A.\"\n{show}\nexpect {condition}\n"
         );
-        prepare(&parsed(&text).unwrap()).map(|_| ()).map_err(|error| error.message)
+        prepare_exactly(&parsed(&text).unwrap()).map(|_| ()).map_err(|error| error.message)
     };
     assert_eq!(lesson("show compare", "Alice #1 committed and Bob 110"), Ok(()));
     assert_eq!(lesson("show chain", "Alice #1 pending and Bob 100"), Ok(()));

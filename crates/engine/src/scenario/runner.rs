@@ -16,7 +16,7 @@ use super::opening::Opening;
 use super::pending::PendingStep;
 use super::statement::Statement;
 use super::transcript::Transcript;
-use super::{Past, Playback, Scenario, ScenarioError, fallback_guard};
+use super::{Past, Playback, Scenario, ScenarioError};
 use raftbank_bank::base::{Endpoint, ServerId, Time};
 use raftbank_bank::disk::Disk;
 use raftbank_sim::check::Accountability;
@@ -49,9 +49,7 @@ pub struct Player {
 /// A failing scenario that may have been written for an older *revision* (version of the engine's
 /// behaviour) is retried on it. That result counts only if the scenario passes there.
 pub fn play(scenario: &Scenario) -> Result<(Vec<Vec<String>>, Simulation), ScenarioError> {
-    play_exactly(scenario).or_else(|error| {
-        play_older(scenario, Some(&error)).inspect(|_| fallback_guard::check(&error)).ok_or(error)
-    })
+    play_exactly(scenario).or_else(|error| play_older(scenario, Some(&error)).ok_or(error))
 }
 
 /// Goes back one engine revision at a time, until the scenario passes or cannot be that old.

@@ -10,14 +10,14 @@ mod revisions;
 use crate::{Class, Row};
 use raftbank_engine::scenario::{
     HandIn, Homework, LessonSource, LessonWork, PreparedLesson, Scenario, Submission, library,
-    prepare_lesson,
+    prepare_lesson_exactly,
 };
 use raftbank_sim::sim::run::link::write_text;
 
 const BASE: &str = "https://cs.example.org/~course/raftbank/";
 
 fn played(text: &str) -> PreparedLesson {
-    prepare_lesson(&Scenario::parse(text).unwrap()).unwrap()
+    prepare_lesson_exactly(&Scenario::parse(text).unwrap()).unwrap()
 }
 
 fn text_of(lesson: &str) -> &'static str {

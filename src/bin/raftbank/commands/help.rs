@@ -160,6 +160,8 @@ const NOTES: &[Notes] = &[
         examples: &[
             "# Check ten random runs.",
             "raftbank swarm --seeds 0..10",
+            "# Make a short deep search.",
+            "raftbank swarm --deep 10000 --seeds 0..1 --signatures",
             "# Switch a rule off, and briefly shrink the first run that fails.",
             "raftbank swarm --rule-off verification --first --shrink 20",
         ],

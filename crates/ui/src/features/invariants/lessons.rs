@@ -17,7 +17,9 @@ use crate::model::workspace::heights::BlocksPane;
 use raftbank_bank::bank::Operation;
 use raftbank_bank::base::{Endpoint, Set};
 use raftbank_engine::scenario::library::{Chapter, Entry, LIBRARY, find};
-use raftbank_engine::scenario::{LessonStep, Moment, Scenario, View, prepare_lesson, prose};
+use raftbank_engine::scenario::{
+    LessonStep, Moment, Scenario, View, prepare_lesson_exactly, prose,
+};
 use raftbank_nakamoto::{Comparison, Settings};
 use raftbank_sim::action::ActionKind;
 use raftbank_sim::sim::history::History;
@@ -236,7 +238,7 @@ fn named(text: &str) -> Vec<Endpoint> {
 
 /// Lists what is wrong in the steps of a lesson with this text.
 fn faults(entry: &'static Entry, text: &str) -> Vec<String> {
-    let lesson = Rc::new(prepare_lesson(&Scenario::parse(text).unwrap()).unwrap());
+    let lesson = Rc::new(prepare_lesson_exactly(&Scenario::parse(text).unwrap()).unwrap());
     let is_about_raft = LessonPlayer::new(lesson.clone(), Source::Course(entry), 0).is_about_raft();
     let derived =
         DERIVED.iter().find(|(name, _)| *name == entry.name).map_or(&[][..], |lesson| lesson.1);

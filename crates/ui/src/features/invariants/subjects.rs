@@ -12,7 +12,7 @@ use crate::features::workspace::testing::Bank;
 use crate::model::queries::Condition;
 use crate::model::workspace::heights::BlocksPane;
 use raftbank_engine::scenario::library::{Chapter, Entry, LIBRARY, find};
-use raftbank_engine::scenario::{Scenario, View, prepare_lesson, prose};
+use raftbank_engine::scenario::{Scenario, View, prepare_lesson_exactly, prose};
 use std::rc::Rc;
 
 /// One step, at the moment at which it is read.
@@ -25,7 +25,7 @@ struct Reading {
 
 /// Returns the steps of a lesson with this text, apart from those without a diagram.
 fn readings(entry: &'static Entry, text: &str) -> Vec<Reading> {
-    let lesson = Rc::new(prepare_lesson(&Scenario::parse(text).unwrap()).unwrap());
+    let lesson = Rc::new(prepare_lesson_exactly(&Scenario::parse(text).unwrap()).unwrap());
     let steps = lesson.steps().enumerate();
     let steps = steps.filter(|(_, shown)| !matches!(shown.view, Some(View::Compare | View::Race)));
     let readings = steps.map(|(index, shown)| {

@@ -4,7 +4,7 @@ use super::progress::Progress;
 use super::*;
 use crate::features::lesson::player::{LessonPlayer, Source};
 use raftbank_engine::scenario::library::{LIBRARY, TOUR, find};
-use raftbank_engine::scenario::{Scenario, prepare_lesson};
+use raftbank_engine::scenario::{Scenario, prepare_lesson_exactly};
 
 fn entry(name: &str) -> &'static Entry {
     find(name).expect("the lesson is in the library")
@@ -82,7 +82,7 @@ fn progress_round_trips_and_skips_bad_lines() {
 fn a_stored_step_beyond_the_lessons_end_still_opens() {
     for lesson in LIBRARY.iter().filter(|lesson| lesson.chapter == Chapter::Idea) {
         let scenario = Scenario::parse(lesson.text()).unwrap();
-        let prepared = Rc::new(prepare_lesson(&scenario).unwrap());
+        let prepared = Rc::new(prepare_lesson_exactly(&scenario).unwrap());
         for (stored, opens) in [(1, 1), (40, prepared.step_count())] {
             let progress = Progress::parse(&format!("{} {stored} 41 done\n", lesson.name));
             let record = progress.of(lesson).expect("the progress is stored");

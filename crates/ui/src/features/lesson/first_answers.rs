@@ -55,13 +55,14 @@ impl FirstAnswers {
 mod tests {
     use super::*;
     use crate::features::lesson::player::Source;
-    use raftbank_engine::scenario::{Scenario, library, prepare_lesson};
+    use raftbank_engine::scenario::{Scenario, library, prepare_lesson_exactly};
     use std::rc::Rc;
 
     #[test]
     fn only_the_first_answer_counts() {
         let entry = library::find("who_may_lead").unwrap();
-        let lesson = Rc::new(prepare_lesson(&Scenario::parse(entry.text()).unwrap()).unwrap());
+        let lesson =
+            Rc::new(prepare_lesson_exactly(&Scenario::parse(entry.text()).unwrap()).unwrap());
         let mut stored = "nonsense\n1 x 2\n".to_owned();
         let mut take = |step, chosen: Option<usize>| {
             let answers = FirstAnswers::parse(&stored);

@@ -6,7 +6,8 @@ use crate::features::sidebar::{AnswerState, Narration, Tone};
 use crate::model::workspace::Tab;
 use raftbank_bank::base::{Rule, Span};
 use raftbank_engine::scenario::{
-    Difference, Grading, Moment, Scenario, Submission, library, parse_action, prepare_lesson,
+    Difference, Grading, Moment, Scenario, Submission, library, parse_action,
+    prepare_lesson_exactly,
 };
 use raftbank_sim::sim::{Simulation, Stamped};
 use std::rc::Rc;
@@ -26,7 +27,7 @@ const CHALLENGE: &str = "# A claim.\ncluster servers=3 seed=1 leader=S1 Alice=10
 
 fn reader(text: &str) -> LessonPlayer {
     let scenario = Scenario::parse(text).expect("the scenario parses");
-    let lesson = Rc::new(prepare_lesson(&scenario).expect("the scenario plays"));
+    let lesson = Rc::new(prepare_lesson_exactly(&scenario).expect("the scenario plays"));
     LessonPlayer::new(lesson, Source::Text(scenario.fingerprint()), 0)
 }
 

@@ -6,7 +6,7 @@ use crate::features::workspace::testing::{Bank, act, advance, from_history};
 use crate::model::selection::{Pane, ViewState};
 use crate::platform::address::EmbedParts;
 use raftbank_bank::base::Rule;
-use raftbank_engine::scenario::{Scenario, library, prepare_lesson};
+use raftbank_engine::scenario::{Scenario, library, prepare_lesson_exactly};
 use raftbank_sim::sim::history::History;
 use raftbank_sim::sim::run::{Stamp, link};
 use raftbank_sim::sim::{Config, Disks, Simulation};
@@ -130,7 +130,7 @@ fn a_printed_moment_lists_the_events_before_it() {
 
 #[test]
 fn a_worksheet_gives_no_answer_away() {
-    let lesson = |text: &str| prepare_lesson(&Scenario::parse(text).unwrap()).unwrap();
+    let lesson = |text: &str| prepare_lesson_exactly(&Scenario::parse(text).unwrap()).unwrap();
     let two_runs = lesson(
         "# Others take over.\ntitle \"A crash\"\ncluster servers=3 leader=S1\nstep \"S1 leads.\"\n\
          step \"It will crash.\"\npredict \"Who leads?\"\nanswer \"S1\" if S1 leads\n\

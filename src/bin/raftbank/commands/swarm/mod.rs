@@ -34,7 +34,8 @@ pub struct Arguments {
     /// The seeds to run, the second one not included, as in 0..200.
     #[arg(long, value_parser = parse_seeds, default_value = "0..1000")]
     seeds: Seeds,
-    /// Starts no further seed after this many minutes, or after a duration such as 30s.
+    /// Starts no further seed after this many minutes, or after a duration such as 30s. A
+    /// deep search ends then.
     #[arg(long, value_parser = |text: &str| Span::parse_in(text, Span::secs(60)))]
     minutes: Option<Span>,
     /// Makes a deep search of this many steps from each seed, such as 1000000. It continues from

@@ -10,7 +10,7 @@ use crate::model::queries::losses::{self, LossKind, losses};
 use crate::model::queries::rules;
 use crate::testing::{act, new_simulation, run_ms, sample_random_run};
 use raftbank_bank::base::{Index, Rule, Rules, Span};
-use raftbank_engine::scenario::{Scenario, library, parse_action, prepare_lesson};
+use raftbank_engine::scenario::{Scenario, library, parse_action, prepare_lesson_exactly};
 use raftbank_sim::sim::{Config, Simulation};
 use std::rc::Rc;
 use test_effort::effort;
@@ -24,7 +24,7 @@ struct Visit {
 impl Visit {
     fn of_round(index: usize) -> Self {
         let entry = library::find(library::LOSE_MONEY).unwrap();
-        let lesson = prepare_lesson(&Scenario::parse(entry.text()).unwrap()).unwrap();
+        let lesson = prepare_lesson_exactly(&Scenario::parse(entry.text()).unwrap()).unwrap();
         let mut player = LessonPlayer::new(Rc::new(lesson), Source::Course(entry), index);
         let mut replay = player.from().part_of(&player.playback().run).replay().unwrap();
         while !replay.advance(1_000).unwrap() {}

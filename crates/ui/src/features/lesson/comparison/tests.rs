@@ -8,7 +8,7 @@ use crate::features::sidebar::{ButtonStyle, Narration};
 use crate::model::command::{Command, CompareCommand};
 use raftbank_bank::base::{ServerId, Time};
 use raftbank_engine::scenario::library::find;
-use raftbank_engine::scenario::{Scenario, prepare_lesson};
+use raftbank_engine::scenario::{Scenario, prepare_lesson_exactly};
 use raftbank_nakamoto::{BlockNumber, Comparison, RaceSettings, Record};
 use raftbank_sim::sim::{Action, Simulation};
 use std::rc::Rc;
@@ -18,7 +18,8 @@ const CONFIRMATIONS: &str = "confirmations_and_the_double_spend";
 /// Returns a lesson's last page, and the run that is shown beside it.
 fn last_page(name: &str, source: Source) -> (Narration, Simulation) {
     let scenario = Scenario::parse(find(name).unwrap().text()).unwrap();
-    let player = LessonPlayer::new(Rc::new(prepare_lesson(&scenario).unwrap()), source, usize::MAX);
+    let player =
+        LessonPlayer::new(Rc::new(prepare_lesson_exactly(&scenario).unwrap()), source, usize::MAX);
     let mut replay = player.from().part_of(&player.playback().run).replay().unwrap();
     while !replay.advance(10_000).unwrap() {}
     let run = replay.into_simulation();

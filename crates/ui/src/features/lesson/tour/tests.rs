@@ -9,7 +9,7 @@ use crate::model::queries::most_advanced;
 use raftbank_bank::bank::Transaction;
 use raftbank_bank::base::{Index, Span};
 use raftbank_bank::disk::MemoryDisk;
-use raftbank_engine::scenario::{Scenario, library, parse_action, prepare_lesson};
+use raftbank_engine::scenario::{Scenario, library, parse_action, prepare_lesson_exactly};
 use raftbank_sim::sim::history::{History, Moment};
 use test_effort::effort;
 
@@ -19,7 +19,7 @@ fn tour_text() -> &'static str {
 
 fn open(text: &str, step: usize) -> LessonPlayer {
     let scenario = Scenario::parse(text).expect("the text parses");
-    let prepared = prepare_lesson(&scenario).expect("the text plays");
+    let prepared = prepare_lesson_exactly(&scenario).expect("the text plays");
     LessonPlayer::new(Rc::new(prepared), Source::Text(scenario.fingerprint()), step)
 }
 

@@ -13,7 +13,8 @@ use crate::runtime::controller::{Controller, Effect, Start};
 use raftbank_bank::base::Span;
 use raftbank_engine::scenario::library::{self, LOSE_MONEY, TOUR};
 use raftbank_engine::scenario::{
-    Grading, HandIn, Homework, LessonSource, LessonWork, PreparedLesson, Scenario, prepare_lesson,
+    Grading, HandIn, Homework, LessonSource, LessonWork, PreparedLesson, Scenario,
+    prepare_lesson_exactly,
 };
 
 /// A lesson with one question, at `QUESTION`.
@@ -31,7 +32,7 @@ fn text(name: &str) -> &'static str {
 }
 
 fn prepared(text: &str) -> PreparedLesson {
-    prepare_lesson(&Scenario::parse(text).unwrap()).unwrap()
+    prepare_lesson_exactly(&Scenario::parse(text).unwrap()).unwrap()
 }
 
 fn course(name: &str) -> LessonSource {

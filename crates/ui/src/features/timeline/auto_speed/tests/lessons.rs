@@ -5,7 +5,7 @@ use crate::features::lesson::player::{LessonPlayer, Source};
 use crate::features::timeline::{SPEED_DEFAULT, SPEEDS};
 use crate::runtime::session::Script;
 use raftbank_engine::scenario::library::{LIBRARY, LOSE_MONEY};
-use raftbank_engine::scenario::{Moment, Scenario, prepare_lesson};
+use raftbank_engine::scenario::{Moment, Scenario, prepare_lesson_exactly};
 use raftbank_sim::sim::Stamped;
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -73,7 +73,7 @@ fn no_lesson_or_challenge_drags_at_auto_speed() {
     // Its rounds are free play, without an end to wait for.
     for entry in LIBRARY.iter().filter(|entry| entry.name != LOSE_MONEY) {
         let scenario = Scenario::parse(entry.text()).expect("the lesson parses");
-        let lesson = Rc::new(prepare_lesson(&scenario).expect("the lesson plays"));
+        let lesson = Rc::new(prepare_lesson_exactly(&scenario).expect("the lesson plays"));
         let reader = |step| LessonPlayer::new(lesson.clone(), Source::Course(entry), step);
         let (mut auto, mut fixed) = (0.0, 0.0);
         for reader in (0..lesson.step_count()).map(reader) {
