@@ -267,7 +267,7 @@ impl<E: Entry> Raft<E> {
 impl<E: Entry> Raft<E> {
     /// Whether the candidate's log is at least as up to date as this server's: it ends in a later
     /// term, or in the same term and no earlier. Without `election_restriction`, any log will do.
-    fn is_up_to_date(&self, request: RequestVote) -> bool {
+    pub(super) fn is_up_to_date(&self, request: RequestVote) -> bool {
         request.last_log >= self.log.last() || !self.switches.election_restriction
     }
 

@@ -110,10 +110,15 @@ impl<E: Entry> Raft<E> {
 
     /// Whether a later term in this message is adopted. A pre-vote request must change nothing on
     /// the voter, so its term is not. The switch `pre_vote_raises_term`, which is on only if
-    /// servers sign their votes, removes that exception.
+    /// servers sign their votes, removes that exception for a requester that could win.
     fn adopts_term_of(&self, message: &Message<E>) -> bool {
-        !matches!(message, Message::RequestVote(request) if request.pre_vote)
-            || self.switches.pre_vote_raises_term
+        match message {
+            Message::RequestVote(request) if request.pre_vote => {
+                self.switches.pre_vote_raises_term
+                    && (self.is_up_to_date(*request) || !self.switches.ignore_lagging_pre_vote)
+            }
+            _ => true,
+        }
     }
 
     /// Tells the sender of a request from an earlier term about the current term.

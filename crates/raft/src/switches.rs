@@ -70,6 +70,9 @@ pub(crate) struct Switches {
     pub pipeline_snapshots: bool,
     /// Give up a campaign on learning that the own removal is committed.
     pub removal_ends_campaign: bool,
+    /// Adopt no term from a pre-vote request whose log is behind. A removed server sends those for
+    /// ever, and would spoil the next election.
+    pub ignore_lagging_pre_vote: bool,
 }
 
 impl Switches {
@@ -97,6 +100,7 @@ impl Switches {
             last_match_hint: true,
             pipeline_snapshots: true,
             removal_ends_campaign: true,
+            ignore_lagging_pre_vote: true,
         };
         legacy::restrict_to_revision(current, rules)
     }

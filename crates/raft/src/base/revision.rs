@@ -104,6 +104,8 @@ pub enum Change {
     /// A client accepts an outcome for a request from its record only if the disks show that no
     /// other transfer has its number. It skips the numbers that damaged blocks may hide.
     CompareRecordedRequests,
+    /// A signing server adopts no term from a pre-vote request whose log is behind its own.
+    IgnoreLaggingPreVote,
 }
 
 impl Change {
@@ -135,7 +137,8 @@ impl Change {
             Self::SingleBlockCertificates
             | Self::RemovalEndsCampaign
             | Self::BoundedStop
-            | Self::CompareRecordedRequests => Revision(6),
+            | Self::CompareRecordedRequests
+            | Self::IgnoreLaggingPreVote => Revision(6),
         }
     }
 }

@@ -21,6 +21,7 @@ pub(crate) fn restrict_to_revision(mut switches: Switches, rules: Rules) -> Swit
     switches.pre_vote_raises_term &= rules.has(Change::PreVoteRaisesTerm);
     switches.commit_by_same_entry &= rules.has(Change::SingleBlockCertificates);
     switches.removal_ends_campaign &= rules.has(Change::RemovalEndsCampaign);
+    switches.ignore_lagging_pre_vote &= rules.has(Change::IgnoreLaggingPreVote);
     switches
 }
 
@@ -54,6 +55,7 @@ mod tests {
                 pre_vote_raises_term: since_2,
                 commit_by_same_entry: false,
                 removal_ends_campaign: false,
+                ignore_lagging_pre_vote: false,
                 ..Switches::new(rules)
             };
             rules.revision = Revision(revision);

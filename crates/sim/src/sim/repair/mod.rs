@@ -48,7 +48,7 @@
 //! for a block of that term or a later one.
 //!
 //! **With signatures on**, the server always starts one term above, so that its new signatures and
-//! its old ones never prove a lie. A voter enters the term of whoever asks for a pre-vote, so a
+//! its old ones never prove a lie. A voter enters the term of whoever gets its pre-vote, so a
 //! server campaigns at most one term above what a quorum has on disk. Everything that it signed is
 //! thus of its new term or an earlier one. From now on it acknowledges no block of an earlier term,
 //! and votes only in later ones, for logs that end in its new term or later. This bound needs the
