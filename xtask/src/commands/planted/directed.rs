@@ -48,6 +48,16 @@ pub const DIRECTED_TESTS: &[DirectedTest] = &[
         target: RAFT_CORE,
         name: "known_bugs::members_change_only_after_an_entry_of_the_own_term_is_committed",
     },
+    DirectedTest {
+        bug: "commit-counts-learners",
+        target: BANK,
+        name: "sign::tests::a_commit_covers_what_a_majority_has_on_the_chain",
+    },
+    DirectedTest {
+        bug: "snapshot-offset-never-goes-back",
+        target: RAFT_CORE,
+        name: "golden::snapshot_restarts_after_the_follower_crashes",
+    },
 ];
 
 impl DirectedTest {
@@ -80,12 +90,12 @@ impl DirectedTest {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::commands::planted::bugs::BUGS;
+    use crate::commands::planted::all_bugs;
 
     #[test]
     fn every_directed_test_names_a_planted_bug() {
         for test in DIRECTED_TESTS {
-            assert!(BUGS.iter().any(|bug| bug.name == test.bug), "{}", test.bug);
+            assert!(all_bugs().any(|bug| bug.name == test.bug), "{}", test.bug);
         }
     }
 }
