@@ -104,6 +104,7 @@ scripts! {
     signed_commit_needs_the_membership_at_its_index,
     signed_log_changes_in_one_step,
     signed_log_never_goes_back,
+    signed_prevote_of_a_lagging_log_raises_no_term,
     single_server,
     snapshot_below_the_commit_index_is_ignored,
     snapshot_chunk_is_resent_after_a_lost_reply,

@@ -11,7 +11,7 @@ use super::pick;
 use crate::sim::{Action, ActionKind, Stamped, World, fault};
 use raftbank_bank::bank::Operation;
 use raftbank_bank::base::random::{CERTAIN, happens};
-use raftbank_bank::base::{Endpoint, ServerId, Set, Span};
+use raftbank_bank::base::{Endpoint, Membership, ServerId, Set, Span};
 use raftbank_bank::client::Status;
 use raftbank_bank::server::Server;
 
@@ -153,21 +153,34 @@ impl Ending {
 
     fn needed_server(self, world: &World) -> Option<ServerId> {
         // A membership counts if it was requested, or if any running server may be using it.
-        let running = world.nodes().filter_map(|(_, node)| node.server()).map(Server::raft);
-        let mut in_use = running
-            .flat_map(|raft| [raft.membership(), raft.membership_at(raft.commit()).1])
-            .peekable();
+        let running = world.nodes().filter_map(|(_, node)| node.server());
+        let mut in_use = running.flat_map(memberships_in_use).peekable();
         if in_use.peek().is_none() {
             return world.config().server_ids().next();
         }
         let memberships = in_use.chain(&world.requested_members);
         let is_missing = |id: &&ServerId| self.working(world, **id).is_none();
+        let is_lost = |id: &&ServerId| is_missing(id) || self.refuses_all_candidates(world, **id);
         let lacks_majority =
-            |voters: &&Set<ServerId>| 2 * voters.iter().filter(is_missing).count() >= voters.len();
+            |voters: &&Set<ServerId>| 2 * voters.iter().filter(is_lost).count() >= voters.len();
         memberships
             .flat_map(|members| [members.voters(), members.outgoing()])
             .filter(lacks_majority)
             .find_map(|voters| voters.iter().find(is_missing).copied())
+    }
+
+    /// Whether a server's log is newer than that of every working server that may campaign.
+    ///
+    /// A learner can get there, while another server still has an overwritten block that promotes
+    /// it. Raft lets it neither lead nor vote for an older log, so it is of no use to a quorum.
+    /// `tests/data/scenarios/learner_with_the_newest_log.txt` shows that the bank stays safe.
+    fn refuses_all_candidates(self, world: &World, id: ServerId) -> bool {
+        let last = world.running_server(id).raft().log().last();
+        let working = world.config().server_ids().filter_map(|other| self.working(world, other));
+        let mut candidates = working.filter(|server| {
+            memberships_in_use(server).iter().any(|members| members.is_voter(server.id()))
+        });
+        candidates.all(|candidate| candidate.raft().log().last() < last)
     }
 
     fn leader(self, world: &World) -> Option<&Server> {
@@ -185,4 +198,10 @@ impl Ending {
         self.one_way.is_some_and(|one_way| one_way.server == id)
             && world.channel().cuts().any(has_end)
     }
+}
+
+/// Returns a server's latest membership, and the last that it knows to be committed.
+fn memberships_in_use(server: &Server) -> [&Membership; 2] {
+    let raft = server.raft();
+    [raft.membership(), raft.membership_at(raft.commit()).1]
 }
