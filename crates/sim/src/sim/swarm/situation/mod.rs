@@ -43,7 +43,7 @@ situations! {
     // Membership changes.
     MembersBesideTransfers: "A block changes the membership, and contains transfers too.",
     JointCommitWithLaggingVoter: "A leader commits under a joint membership while a new voter lags.",
-    CertificateAheadOfLeader: "A certificate proves more than its leader has committed (up to revision 5).",
+    CertificateAheadOfLeader: "A certificate proves more than its leader has committed.",
     MembershipOverwritten: "A server truncates a block that changed the membership.",
     ElectionUnderJointMembership: "A leader is elected under a joint membership.",
     LeaderRemovesItself: "A leader mines the block that takes its own vote away.",

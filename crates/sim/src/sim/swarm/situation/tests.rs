@@ -38,12 +38,13 @@ fn each_situation_occurs_in_one_seed_in_500() {
     const SEEDS: u64 = 1_500;
     let options = Options { rules: Rules::ALL_ON, digest: false, sought: None };
     let mut counts: Map<Situation, u64> = Situation::ALL.iter().map(|all| (*all, 0)).collect();
-    // A certificate for a single block cannot be ahead.
-    counts.remove(&CertificateAheadOfLeader);
     for seed in 0..SEEDS {
         let (outcome, reached) = run_with_situations(seed, &options);
         assert_eq!(outcome.err().map(|failure| failure.wrong), None, "seed {seed}");
-        assert!(!reached.contains(&CertificateAheadOfLeader), "seed {seed}");
+        if reached.contains(&CertificateAheadOfLeader) {
+            let has_liars = super::super::Swarm::new(seed, &options).liars.has_any();
+            assert!(has_liars, "seed {seed}: only a forged certificate can be ahead");
+        }
         reached.into_iter().for_each(|situation| *counts.entry(situation).or_default() += 1);
         if counts.values().all(|count| *count >= SEEDS / 500) {
             return;
