@@ -1,6 +1,6 @@
 //! Tests that the situations are recognized, and that the swarm reaches them.
 
-use super::super::{Options, SwarmRun, run_with_situations};
+use super::super::{Options, Swarm, SwarmRun, run_with_situations};
 use super::Situation::{self, *};
 use raftbank_bank::base::{Map, Rules};
 
@@ -42,7 +42,7 @@ fn each_situation_occurs_in_one_seed_in_500() {
         let (outcome, reached) = run_with_situations(seed, &options);
         assert_eq!(outcome.err().map(|failure| failure.wrong), None, "seed {seed}");
         if reached.contains(&CertificateAheadOfLeader) {
-            let has_liars = super::super::Swarm::new(seed, &options).liars.has_any();
+            let has_liars = Swarm::for_seed(seed, &options).liars.has_any();
             assert!(has_liars, "seed {seed}: only a forged certificate can be ahead");
         }
         reached.into_iter().for_each(|situation| *counts.entry(situation).or_default() += 1);
