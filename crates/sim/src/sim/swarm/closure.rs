@@ -7,7 +7,7 @@
 
 use super::super::{Action, ActionKind, World};
 use crate::sim::repair::Fitness;
-use raftbank_bank::base::{Membership, reached_by_quorum};
+use raftbank_bank::base::{Map, Membership, ServerId, reached_by_quorum};
 use raftbank_bank::server::Server;
 
 /// Whether the damage so far explains a closed bank.
@@ -58,22 +58,28 @@ pub(super) fn is_damage(world: &World, action: &Action) -> bool {
 }
 
 /// Whether some membership that is in effect, or already requested, has too few intact disks.
+///
+/// The only intact copy of a block may be unsynced, and a crash may yet lose it. So the disks must
+/// suffice as well as the running servers. `tests/data/scenarios/last_copy_is_unsynced.txt` shows
+/// that a bank which closes in this way stays safe.
 fn is_too_damaged(world: &World) -> bool {
-    let servers = world.fitness_of_all();
-    // A server's *fitness* says whether its log is intact and, if not, for which logs it still
-    // votes. A quorum must be able to vote for the best intact log among the voters.
-    let has_quorum = |members: &Membership| {
-        let voters = servers.iter().filter(|(id, _)| members.is_voter(**id));
-        let best = voters.filter_map(|(_, fitness)| fitness.sound_end()).max();
-        reached_by_quorum(members, |id| servers.get(&id).is_some_and(|voter| voter.has_vote(best)))
-    };
-    let in_logs = servers.values().filter_map(Fitness::candidacy).map(|(_, members)| members);
-    let requested = world.leaders().filter_map(Server::requested_membership);
-    // The only intact copy of a block may be unsynced, and a crash may yet lose it.
-    let after_a_crash = servers.keys().map(|id| (*id, world.fitness_on_disk(*id))).collect();
-    !world.can_elect(&servers)
-        || !world.can_elect(&after_a_crash)
-        || !in_logs.chain(requested).chain(&world.requested_members).all(has_quorum)
+    let running = world.fitness_of_all();
+    let on_disk = running.keys().map(|id| (*id, world.fitness_on_disk(*id))).collect();
+    [&running, &on_disk].into_iter().any(|servers| {
+        let in_logs = running.values().filter_map(Fitness::candidacy).map(|(_, members)| members);
+        let requested = world.leaders().filter_map(Server::requested_membership);
+        let mut memberships = in_logs.chain(requested).chain(&world.requested_members);
+        !world.can_elect(servers) || !memberships.all(|members| has_quorum(members, servers))
+    })
+}
+
+/// Whether a quorum is able to vote for the best intact log among the voters.
+///
+/// A server's *fitness* says whether its log is intact and, if not, for which logs it still votes.
+fn has_quorum(members: &Membership, servers: &Map<ServerId, Fitness>) -> bool {
+    let voters = servers.iter().filter(|(id, _)| members.is_voter(**id));
+    let best = voters.filter_map(|(_, fitness)| fitness.sound_end()).max();
+    reached_by_quorum(members, |id| servers.get(&id).is_some_and(|voter| voter.has_vote(best)))
 }
 
 #[cfg(test)]
@@ -105,6 +111,23 @@ mod tests {
             let follower = driver.simulation.world().server("S2".parse().unwrap());
             assert_eq!(follower.map(|server| server.raft().last_index().0), Some(2));
             edit(&mut driver, "block/2", None);
+            assert_eq!(driver.closure, expected, "{disk}");
+        }
+    }
+
+    /// S3 has block 4, but could only campaign if a crash made it forget that it is removed.
+    #[test]
+    fn a_removed_leader_does_not_make_up_for_an_unsynced_block() {
+        for (disk, expected) in
+            [("disk S2 1ms", Closure::Forbidden), ("disk S2 2s", Closure::Excused)]
+        {
+            let mut driver = SwarmRun::small(3, 0);
+            driver.play(&["network delay=10ms-10ms loss=0% duplication=0%", "nudge S3", "1000"]);
+            driver.play(&["members S1-S2", "26", "Alice: transfer Bob 10 via S3", "13"]);
+            driver.play(&[disk, "disk S3 2s", "15", "crash S1"]);
+            let follower = driver.simulation.world().server("S2".parse().unwrap());
+            assert_eq!(follower.map(|server| server.raft().last_index().0), Some(4));
+            edit(&mut driver, "block/4", None);
             assert_eq!(driver.closure, expected, "{disk}");
         }
     }
