@@ -29,7 +29,7 @@ pub struct ReadId(pub u64);
 
 /// A number that tells apart a server's forwarded reads with the same id.
 ///
-/// It is drawn at random at each start, and changes whenever an id is not above the previous one.
+/// A server picks a random one at each start, and changes it if its read ids stop increasing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct Incarnation(pub u64);

@@ -39,7 +39,7 @@ enum Fault {
     ReviveAll,
     /// Adds the server to the voters, or removes it.
     ToggleVoter,
-    /// Delays the messages that are on their way to the server.
+    /// Delays the messages that are in flight to the server.
     HoldMessages,
     DiskSpeed,
     Damage,
