@@ -2,14 +2,17 @@
 //!
 //! Rhai answers `false` when two values are of different kinds, so a forgotten `.term` would look
 //! like a flaw of Raft. Here it is a mistake. Only `None` may be tested for equality with anything.
+//! A script may mean that `false`, though, so the search then tries it without [`Strictness`].
 
 use super::host::This;
 use super::mistake::HostError;
 use super::sandbox::HostResult;
 use super::value::Log;
 use rhai::{Array, Dynamic, Engine, ImmutableString};
+use std::cell::Cell;
 use std::cmp::Ordering;
 use std::ops::{Range, RangeInclusive};
+use std::rc::Rc;
 
 /// The kind of a value, in a student's terms.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -80,16 +83,36 @@ impl Kind {
     }
 }
 
+/// The treatment of values that cannot be compared, which a script's functions share.
+#[derive(Default)]
+pub struct Strictness {
+    /// Whether such values count as unequal, and neither as less nor as greater.
+    pub is_lenient: Cell<bool>,
+    /// Whether a comparison was refused that would otherwise have had that result.
+    pub has_refused: Cell<bool>,
+}
+
+impl Strictness {
+    /// Passes on a comparison's result. A refusal becomes `None` if the script runs leniently.
+    pub fn apply<T>(&self, result: Result<T, HostError>) -> Result<Option<T>, HostError> {
+        if self.is_lenient.get() {
+            return Ok(result.ok());
+        }
+        result.map(Some).inspect_err(|_| self.has_refused.set(true))
+    }
+}
+
 /// Replaces Rhai's comparisons. Numbers and strings have their own, which Rhai finds sooner.
-pub fn register_operators(engine: &mut Engine) {
+pub fn register_operators(engine: &mut Engine, strictness: &Rc<Strictness>) {
     for (operator, if_equal) in [("==", true), ("!=", false)] {
+        let strictness = strictness.clone();
         engine
             .register_fn(operator, move |left: i32, right: i32| (left == right) == if_equal)
             .register_fn(operator, move |left: ImmutableString, right: ImmutableString| {
                 (left == right) == if_equal
             })
             .register_fn(operator, move |left: Dynamic, right: Dynamic| -> HostResult<bool> {
-                check_kinds(&left, &right)?;
+                strictness.apply(check_kinds(&left, &right))?;
                 Ok(is_equal(&left, &right) == if_equal)
             });
     }
@@ -100,19 +123,24 @@ pub fn register_operators(engine: &mut Engine) {
         (">=", Ordering::is_ge),
     ];
     for (operator, holds) in orders {
+        let strictness = strictness.clone();
         engine
             .register_fn(operator, move |left: i32, right: i32| holds(left.cmp(&right)))
             .register_fn(operator, move |left: Dynamic, right: Dynamic| -> HostResult<bool> {
-                Ok(holds(order(&left, &right)?))
+                Ok(strictness.apply(order(&left, &right))?.is_some_and(holds))
             });
     }
 }
 
-pub fn contains(list: &Array, wanted: &Dynamic) -> Result<bool, HostError> {
+pub fn contains(
+    list: &Array,
+    wanted: &Dynamic,
+    strictness: &Strictness,
+) -> Result<bool, HostError> {
     for element in list {
         // Values of one type are of one kind, except for maps, and types are quicker to compare.
         if wanted.is_map() || wanted.type_id() != element.type_id() {
-            check_kinds(wanted, element)?;
+            strictness.apply(check_kinds(wanted, element))?;
         }
         if is_equal(wanted, element) {
             return Ok(true);

@@ -17,7 +17,8 @@
 //!
 //! 1. `syntax`, `names` and `slips` refuse what the text shows, also in lines that no run reaches.
 //! 2. `rewrite` makes a script's own methods change the variable on which they are called.
-//! 3. `compare` refuses a comparison of different kinds when it happens.
+//! 3. `compare` refuses a comparison of different kinds when it happens. That stands only if the
+//!    script also fails with such values taken as unequal.
 //! 4. `readings` has the lines that may be either. After a failure, its run is replayed with each
 //!    line read in the other way.
 
@@ -45,6 +46,7 @@ pub use mistake::{Crash, Mistake};
 pub use source::MAX_SCRIPT_BYTES;
 pub use value::{LogEntry, MAX_PAYMENTS, Payment, ValueId, Values, server_name};
 
+use compare::Strictness;
 use host::{Host, SharedHost, This};
 use memo::Memo;
 use meter::Meter;
@@ -142,20 +144,22 @@ pub struct Script {
     /// The variables that survive a crash.
     persistent: Vec<usize>,
     meter: Rc<Meter>,
+    pub strictness: Rc<Strictness>,
     work: u64,
 }
 
 impl Script {
     pub fn compile(text: &str) -> Result<Self, Mistake> {
         let meter = Rc::new(Meter::default());
-        let mut engine = sandbox::engine(&meter);
+        let strictness = Rc::new(Strictness::default());
+        let mut engine = sandbox::engine(&meter, &strictness);
         let source = Source::compile(&mut engine, text)?;
         check_handlers(&source)?;
 
         let host = Rc::new(RefCell::new(Host::new(meter.clone())));
         host::register_log(&mut engine, &host);
         host::register_effects(&mut engine, &host);
-        rewrite::register_hidden(&mut engine, &meter);
+        rewrite::register_hidden(&mut engine, &meter, strictness.clone());
         let mut script = Self {
             engine,
             source,
@@ -164,6 +168,7 @@ impl Script {
             names: Vec::new(),
             persistent: Vec::new(),
             meter,
+            strictness,
             work: 0,
         };
 

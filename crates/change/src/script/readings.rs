@@ -37,6 +37,7 @@ pub fn all(outline: &Outline, tokens: &Tokens, variables: &[String]) -> Vec<(Str
             readings.extend(stored_twin(function, variable, tokens, variables));
         }
         readings.extend(variables_as_keys(function, tokens));
+        readings.extend(quoted_variables(function, tokens));
     }
     readings.extend(nothings(outline, tokens));
     readings.extend(misspelt_roles(tokens, variables));
@@ -154,6 +155,25 @@ fn variables_as_keys(function: &Function, tokens: &Tokens) -> Option<Reading> {
     Some(Reading {
         patches: keys.into_iter().flat_map(index).flatten().collect(),
         mistake: tokens.mistake(first, problem, format!("Write [{name}] instead.")),
+    })
+}
+
+/// Reads `this.nextIndex["peer"]` or `this.votes.push("peer")` without the quotes.
+fn quoted_variables(function: &Function, tokens: &Tokens) -> Option<Reading> {
+    let variable_at = |at: usize| {
+        let text =
+            tokens.string(at).filter(|text| tokens.text(at + 1) != ":" && !ROLES.contains(text))?;
+        let first_name = text.split('.').next()?;
+        let is_variable = first_name == "this"
+            || function.variables.iter().any(|variable| variable.name == first_name);
+        is_variable.then_some((at, text))
+    };
+    let quoted: Vec<_> = function.body.clone().filter_map(variable_at).collect();
+    let (first, name) = *quoted.first()?;
+    let problem = format!("\"{}\" is a string, not the value of that variable.", printable(name));
+    Some(Reading {
+        patches: quoted.into_iter().filter_map(|(at, name)| tokens.replace(at, name)).collect(),
+        mistake: tokens.mistake(first, problem, "Leave out the quotes."),
     })
 }
 

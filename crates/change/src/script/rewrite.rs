@@ -1,7 +1,7 @@
 //! Adds calls of hidden functions to a script, where Rhai offers no other way to step in. Figure 2
 //! needs none. No line moves, so a mistake keeps its line.
 
-use super::compare::check_kinds;
+use super::compare::{Strictness, check_kinds};
 use super::host::This;
 use super::meter::Meter;
 use super::outline::{Function, Outline};
@@ -27,12 +27,12 @@ pub const HIDDEN: [&str; 4] = [KEEP, MATCH, WEIGH, SERVER];
 const LARGE_LITERAL_TOKENS: usize = 64;
 const LARGE_LITERAL_BYTES: usize = 128;
 
-pub fn register_hidden(engine: &mut Engine, meter: &Rc<Meter>) {
+pub fn register_hidden(engine: &mut Engine, meter: &Rc<Meter>, strictness: Rc<Strictness>) {
     let meter = meter.clone();
     engine
         .register_fn(KEEP, |value: &mut Dynamic| value.take())
-        .register_fn(MATCH, |value: Dynamic, samples: Array| -> HostResult<Dynamic> {
-            samples.iter().try_for_each(|sample| check_kinds(&value, sample))?;
+        .register_fn(MATCH, move |value: Dynamic, samples: Array| -> HostResult<Dynamic> {
+            strictness.apply(samples.iter().try_for_each(|sample| check_kinds(&value, sample)))?;
             Ok(value)
         })
         .register_fn(WEIGH, move |value: Dynamic, copies: i32| -> HostResult<Dynamic> {

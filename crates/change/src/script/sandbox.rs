@@ -3,7 +3,7 @@
 //!
 //! Rhai's own library is left out: it can sleep and print, and would add a third to the download.
 
-use super::compare;
+use super::compare::{self, Strictness};
 use super::meter::Meter;
 use super::value::Log;
 use rhai::{Array, Dynamic, Engine, EvalAltResult, Map, Token};
@@ -63,7 +63,7 @@ pub const LIBRARY: [&str; 29] = [
     "values",
 ];
 
-pub fn engine(meter: &Rc<Meter>) -> Engine {
+pub fn engine(meter: &Rc<Meter>, strictness: &Rc<Strictness>) -> Engine {
     let mut engine = Engine::new_raw();
     // Every limit is set, because Rhai's defaults differ between debug and release builds.
     engine
@@ -93,8 +93,8 @@ pub fn engine(meter: &Rc<Meter>) -> Engine {
     });
     register_meter(&mut engine, meter);
     register_numbers(&mut engine);
-    register_collections(&mut engine, meter);
-    compare::register_operators(&mut engine);
+    register_collections(&mut engine, meter, strictness.clone());
+    compare::register_operators(&mut engine, strictness);
     engine
 }
 
@@ -129,14 +129,14 @@ fn register_numbers(engine: &mut Engine) {
         .register_iterator::<RangeInclusive<i32>>();
 }
 
-fn register_collections(engine: &mut Engine, meter: &Rc<Meter>) {
+fn register_collections(engine: &mut Engine, meter: &Rc<Meter>, strictness: Rc<Strictness>) {
     let meter = meter.clone();
     engine
         .register_iterator::<Array>()
         .register_fn("len", |list: Array| list.len() as i32)
         .register_fn("is_empty", |list: Array| list.is_empty())
-        .register_fn("contains", |list: Array, wanted: Dynamic| -> HostResult<bool> {
-            Ok(compare::contains(&list, &wanted)?)
+        .register_fn("contains", move |list: Array, wanted: Dynamic| -> HostResult<bool> {
+            Ok(compare::contains(&list, &wanted, &strictness)?)
         })
         .register_fn("push", |list: &mut Array, element: Dynamic| list.push(element))
         .register_fn("pop", |list: &mut Array| list.pop().unwrap_or_default())

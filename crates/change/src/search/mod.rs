@@ -90,11 +90,16 @@ pub fn search_within(
     on_progress: &mut dyn FnMut(Progress),
 ) -> Result<Report, Mistake> {
     let mut search = Search::new(text, seed, budget, on_progress)?;
-    // A run without faults calls most lines. A mistake in them must not hide behind a failure.
-    let mut world = World::new(&mut search.script, 3)?;
-    world.heal(&mut search.script, Servers::default(), UNLIMITED_ROOM)?;
-
-    let found = search.find_violation(&PLAN)?;
+    let found = match search.try_all_methods() {
+        // The script may count on that comparison being false. It is no mistake if nothing fails then.
+        Err(mistake) if search.script.strictness.has_refused.get() => {
+            search = Search::new(text, seed, budget, search.on_progress)?;
+            search.script.strictness.is_lenient.set(true);
+            let Ok(None) = search.try_all_methods() else { return Err(mistake) };
+            None
+        }
+        found => found?,
+    };
     // The report counts the runs up to here, and not those that only shorten the failure.
     let searched = search.searched.clone();
     let failure = match found {
@@ -224,6 +229,13 @@ impl<'a> Search<'a> {
         let renamed = self.replay(&start, &shrink::in_order_of_appearance(&best)).ok().flatten();
         let renamed = renamed.filter(|renamed| renamed.steps.len() == best.steps.len());
         Ok((renamed.unwrap_or(best), is_shortest))
+    }
+
+    fn try_all_methods(&mut self) -> Result<Option<World>, Mistake> {
+        // A run without faults calls most lines. A mistake in them must not hide behind a failure.
+        let mut world = World::new(&mut self.script, 3)?;
+        world.heal(&mut self.script, Servers::default(), UNLIMITED_ROOM)?;
+        self.find_violation(&PLAN)
     }
 
     /// Returns a mistake if another reading of a doubtful line avoids the failure. That is a slip,

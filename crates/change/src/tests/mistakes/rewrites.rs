@@ -6,7 +6,9 @@ use crate::search::{FULL_BUDGET, search_within};
 use test_effort::effort;
 
 #[rustfmt::skip]
-const REWRITES: [(&str, &[(usize, &str)]); 23] = [
+const REWRITES: [(&str, &[(usize, &str)]); 25] = [
+    ("None as less than any index", &[(78, "this.matchIndex[peer] = None;")]),
+    ("a number for nobody", &[(70, "if reply.voteGranted && peer != -1 && peer !in [0] && peer !in this.votes { this.votes.push(peer); }")]),
     ("strings that resemble roles", &[
         (92, r#"term: this.currentTerm, "leaderId": this.id, "leader": this.id, role: "leaders","#),
         (102, r#"if "leaderId" in args && args.role == "leaders" && args["leaderId"] == args.leader { this.role = "follower"; }"#),
