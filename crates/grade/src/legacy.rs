@@ -1,17 +1,18 @@
-//! Recognises the course's lessons in links of 0.4.0.
+//! Recognises the course's lessons by the texts that they had in earlier releases.
 //!
-//! After a reload, that release put a lesson's whole text into the link instead of its name. The
-//! texts have been edited since, but their questions and challenges have not.
+//! After a reload, 0.4.0 put a lesson's whole text into the link instead of its name, and 0.5.0 did
+//! so for one that was opened as a file.
 
 use raftbank_engine::scenario::library::{self, Entry};
 
-/// Returns the lesson whose text had this fingerprint in 0.4.0.
+/// Returns the lesson whose text once had this fingerprint.
 pub fn lesson_with_former_text(fingerprint: &str) -> Option<&'static Entry> {
     let (_, name) = FINGERPRINTS.iter().find(|(former, _)| *former == fingerprint)?;
     library::find(name)
 }
 
-const FINGERPRINTS: [(&str, &str); 71] = [
+const FINGERPRINTS: &[(&str, &str)] = &[
+    // 0.4.0
     ("4b4af99a61c935fe", "tour"),
     ("13c9a480022e57c0", "one_bank_five_servers"),
     ("6232cbef840e58e4", "when_is_a_payment_final"),
@@ -83,4 +84,12 @@ const FINGERPRINTS: [(&str, &str); 71] = [
     ("ca1fdb1f446d5e84", "get_an_old_balance"),
     ("5676484d46b0ab58", "one_term_two_leaders"),
     ("3c31c5e5a97ca997", "make_a_payment_vanish"),
+    // 0.5.0
+    ("45d49c9d4f0dfdd7", "tour"),
+    ("7e5d425a9f041f3f", "when_is_a_payment_final"),
+    ("9bf0ec6179b32236", "nobody_is_in_charge"),
+    ("6acfab7e680ba46c", "who_may_lead"),
+    ("6b92774c083d17dc", "repairing_a_chain"),
+    ("dbe1c610abd82c6d", "what_a_hash_holds_together"),
+    ("332ca3028ff09b8a", "confirmations_and_the_double_spend"),
 ];

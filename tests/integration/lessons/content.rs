@@ -4,7 +4,7 @@
 use super::{check_each, prepared, scenario};
 use raftbank::base::{Endpoint, Index, Rule, Rules, ServerId, Span};
 use raftbank::check::{Property, RuleEffect};
-use raftbank::scenario::library::{Chapter, Entry, LIBRARY, find};
+use raftbank::scenario::library::{Chapter, Entry, LIBRARY, core_path, find};
 use raftbank::scenario::{Playback, Scenario, Statement, prose};
 use raftbank::sim::{Action, Run, Simulation};
 
@@ -339,4 +339,14 @@ fn the_first_sentence_says_what_raft_is_for() {
     let lesson = prepared(&scenario(find("one_bank_five_servers").unwrap())).unwrap();
     let first = &lesson.runs()[0].steps[0].sentence;
     assert!(["Raft", "agree", "fail"].iter().all(|word| first.contains(word)), "{first}");
+}
+
+#[test]
+fn the_steps_of_the_core_path_state_the_rules_that_optional_lessons_explain() {
+    let lessons: Vec<_> = core_path().map(|entry| prepared(&scenario(entry)).unwrap()).collect();
+    let steps: Vec<_> = lessons.iter().flat_map(|lesson| lesson.steps()).collect();
+    assert!(steps.len() <= 80, "the path has grown to {} steps", steps.len());
+    for rule in ["Random timeouts", "one vote per term", "only a block that conflicts"] {
+        assert!(steps.iter().any(|shown| shown.step.sentence.contains(rule)), "{rule}");
+    }
 }

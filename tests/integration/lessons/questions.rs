@@ -1,11 +1,11 @@
-//! Checks that the moment at which a lesson asks a question does not show the answer.
+//! Checks that nothing gives away a question's answer: not its moment, its caption or its options.
 
 use super::content::replayed;
 use super::{check_each, prepared, scenario};
 use expect_test::expect;
 use raftbank::base::{Hash, Index, ServerId};
 use raftbank::scenario::library::{LIBRARY, core_path};
-use raftbank::scenario::{Moment, Past, Playback, Statement, View};
+use raftbank::scenario::{Moment, Past, Playback, Question, Statement, View};
 use raftbank::server::Server;
 use raftbank::sim::Simulation;
 
@@ -75,14 +75,14 @@ fn a_right_answer_is_not_yet_true_unless_it_says_that_nothing_changes() {
         }
     }
     expect![[r#"
-        when_is_a_payment_final: No, other servers have it
+        when_is_a_payment_final: No, other servers have a copy
         why_the_timers_are_random: Nobody
         choosing_the_timeout: Nobody wins
         paid_twice: 10
-        old_blocks_do_not_count: No, not before a block of term 3
+        old_blocks_do_not_count: No, not before a block of term 3 commits
         late_messages: It keeps both blocks
         reading_is_harder_than_it_looks: Nothing yet
-        two_leaders_at_once: It has to wait
+        two_leaders_at_once: It has to wait, and she hears nothing
         the_majority_is_lost: Nothing yet
         a_slow_disk: No, it has to be on disk
         what_a_server_saves: Only a short wait
@@ -103,4 +103,59 @@ fn every_question_on_the_core_path_has_three_options() {
             assert_eq!(question.answers.len(), 3, "{}: {}", entry.name, question.text);
         }
     }
+}
+
+/// A student who ranks the options by length or position, and always takes the same rank, must stay
+/// within 15 percentage points of guessing.
+#[test]
+fn no_rule_about_length_or_position_beats_chance_by_much() {
+    type Measure = fn(&str) -> isize;
+    let measures: [(&str, Measure); 5] = [
+        ("position", |_| 0),
+        ("fewest letters", |text| text.chars().count() as isize),
+        ("most letters", |text| -(text.chars().count() as isize)),
+        ("fewest words", |text| text.split(' ').count() as isize),
+        ("most words", |text| -(text.split(' ').count() as isize)),
+    ];
+    for is_core in [true, false] {
+        let entries =
+            LIBRARY.iter().filter(|entry| core_path().any(|core| core == *entry) == is_core);
+        let lessons: Vec<_> = entries.map(|entry| prepared(&scenario(entry)).unwrap()).collect();
+        let questions: Vec<&Question> =
+            lessons.iter().flat_map(|lesson| lesson.questions()).collect();
+        let limit: f64 =
+            questions.iter().map(|question| 1.0 / question.answers.len() as f64 + 0.15).sum();
+        for (name, measure) in measures {
+            for (rank, tie_direction) in [(0, 1), (0, -1), (1, 1), (1, -1)] {
+                let hits = questions.iter().filter(|question| {
+                    let mut ranked = Vec::from_iter(0..question.answers.len());
+                    ranked.sort_by_key(|&option| {
+                        (measure(&question.answers[option].text), option as isize * tie_direction)
+                    });
+                    ranked[rank] == question.right
+                });
+                let score = hits.count();
+                assert!(
+                    score as f64 <= limit,
+                    "{name}, rank {rank}: {score} of {}",
+                    questions.len()
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn no_caption_words_the_reason_of_the_right_option() {
+    check_each(|_, scenario| {
+        for step in prepared(scenario)?.steps().map(|shown| shown.step) {
+            let (Some(question), Some(caption)) = (&step.question, &step.caption) else { continue };
+            let mut clauses =
+                question.answers[question.right].text.split([',', ':']).map(str::trim);
+            if clauses.any(|clause| clause.contains(' ') && caption.contains(clause)) {
+                return Err(caption.clone());
+            }
+        }
+        Ok(())
+    });
 }

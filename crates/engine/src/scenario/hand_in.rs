@@ -6,7 +6,7 @@
 //! first.
 
 use super::revisions::OF_HAND_INS;
-use super::{PreparedLesson, Question, SubmissionError};
+use super::{PreparedLesson, Question, SubmissionError, former_questions};
 use raftbank_bank::base::{Hash, Revision, json};
 use raftbank_input as input;
 use serde::{Deserialize, Serialize};
@@ -39,6 +39,8 @@ pub enum Mark {
     Right,
     Wrong,
     Skipped,
+    /// The student has not got to the question, and can still answer it.
+    Unanswered,
 }
 
 impl fmt::Display for Mark {
@@ -47,6 +49,7 @@ impl fmt::Display for Mark {
             Self::Right => "right",
             Self::Wrong => "wrong",
             Self::Skipped => "skipped",
+            Self::Unanswered => "unanswered",
         })
     }
 }
@@ -115,6 +118,17 @@ impl HandIn {
         &self.name
     }
 
+    /// Returns a name without case and spacing, in which a student may type it differently.
+    #[doc(hidden)]
+    pub fn comparable_name(name: &str) -> String {
+        let is_spacing = |letter: char| {
+            letter.is_whitespace()
+                || matches!(letter, '\u{ad}' | '\u{200b}'..='\u{200d}' | '\u{feff}')
+        };
+        // Upper case makes "Strauß" equal to "STRAUSS".
+        name.replace(is_spacing, "").to_uppercase()
+    }
+
     /// Returns the engine revision whose run decides the right answers.
     pub fn revision(&self) -> Revision {
         self.revision.unwrap_or(OF_HAND_INS)
@@ -145,19 +159,49 @@ impl AnswerKey {
         fingerprint: &str,
         answers: &[Option<usize>],
     ) -> Result<Vec<Mark>, HandInError> {
+        let chosen = self.chosen_options(fingerprint, answers)?;
+        Ok(self
+            .questions
+            .iter()
+            .zip(chosen)
+            .map(|(question, chosen)| question.mark(chosen))
+            .collect())
+    }
+
+    /// Returns the options of this lesson that those answers mean. They may have been given to an
+    /// earlier wording of the course.
+    pub fn chosen_options(
+        &self,
+        fingerprint: &str,
+        answers: &[Option<usize>],
+    ) -> Result<Vec<Option<usize>>, HandInError> {
+        let mut fingerprint = fingerprint.to_owned();
+        let mut answers = answers.to_vec();
+        if fingerprint != self.fingerprint {
+            former_questions::update(&mut fingerprint, &mut answers);
+        }
         if fingerprint != self.fingerprint {
             return Err(HandInError::OtherQuestions);
         }
-        if answers.len() != self.questions.len() {
+        let mut pairs = self.questions.iter().zip(&answers);
+        let are_options = pairs
+            .all(|(question, chosen)| chosen.is_none_or(|chosen| chosen < question.answers.len()));
+        if answers.len() != self.questions.len() || !are_options {
             return Err(HandInError::Altered);
         }
-        let marks = self.questions.iter().zip(answers).map(|(question, answer)| match *answer {
-            None => Ok(Mark::Skipped),
-            Some(chosen) if chosen == question.right => Ok(Mark::Right),
-            Some(chosen) if chosen < question.answers.len() => Ok(Mark::Wrong),
-            Some(_) => Err(HandInError::Altered),
-        });
-        marks.collect()
+        Ok(answers)
+    }
+}
+
+impl Question {
+    /// Returns the mark for choosing an option, or for skipping the question.
+    #[doc(hidden)]
+    pub fn mark(&self, chosen: Option<usize>) -> Mark {
+        match chosen {
+            None => Mark::Skipped,
+            Some(chosen) if chosen == self.right => Mark::Right,
+            Some(_) => Mark::Wrong,
+        }
     }
 }
 

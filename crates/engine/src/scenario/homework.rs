@@ -1,11 +1,11 @@
-//! All the work that one student hands in with one link: a name, and each finished lesson and
-//! challenge.
+//! All the work that one student hands in with one link: a name, and the answers and solutions
+//! of each lesson.
 //!
 //! The link is `#homework=CODE`, and its code packs the JSON of a [`Homework`]. It holds no grade.
 //! Whoever grades it plays the lessons and replays the solutions.
 
 use super::revisions::LAST_UNNAMED;
-use super::{HandIn, HandInError, PreparedLesson, Submission};
+use super::{FirstAnswer, HandIn, HandInError, PreparedLesson, Submission, former_questions};
 use raftbank_bank::base::{Revision, json};
 use raftbank_input as input;
 use serde::{Deserialize, Serialize};
@@ -16,7 +16,7 @@ const VERSION: u32 = 1;
 /// The most lessons in one link, several times as many as the course has.
 const LESSONS_MAX: usize = 500;
 
-/// A student's name and finished lessons.
+/// A student's name and work.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Homework {
@@ -37,8 +37,12 @@ pub struct LessonWork {
     revision: Option<Revision>,
     /// The fingerprint of the questions that were answered.
     pub questions: String,
-    /// For each question, the position of the first answer, or none if it was skipped.
+    /// For each question, the position of the first answer, if it has one.
     pub answers: Vec<Option<usize>>,
+    /// For each question, the Unix time in seconds at which it was answered or skipped, or none if
+    /// it is still open. It is empty if all are [undated](FirstAnswer::UNDATED).
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    times: Vec<Option<u64>>,
     /// The actions that are meant to solve the challenge, if the lesson ends in one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub solution: Option<Submission>,
@@ -73,7 +77,7 @@ pub struct MalformedWork {
 }
 
 impl Homework {
-    /// Collects finished lessons under a name. A name longer than [`HandIn::NAME_MAX`] is shortened.
+    /// Collects work under a name. A name longer than [`HandIn::NAME_MAX`] is shortened.
     pub fn new(name: &str, lessons: Vec<LessonWork>) -> Self {
         let name = name.trim().chars().take(HandIn::NAME_MAX).collect();
         Self { version: VERSION, name, lessons }
@@ -151,7 +155,7 @@ impl LessonWork {
         answers: Vec<Option<usize>>,
         solution: Option<Submission>,
     ) -> Self {
-        Self { lesson, revision: None, questions, answers, solution }
+        Self { lesson, revision: None, questions, answers, times: Vec::new(), solution }
             .with_revision(Revision::CURRENT)
     }
 
@@ -163,6 +167,36 @@ impl LessonWork {
     /// Returns the engine revision whose run decides the right answers of a teacher's lesson.
     pub fn revision(&self) -> Revision {
         self.revision.unwrap_or(Self::UNNAMED_REVISION)
+    }
+
+    /// Returns the first answer to each question, or `None` for one that is still open.
+    #[doc(hidden)]
+    pub fn first_answers(&self) -> Vec<Option<FirstAnswer>> {
+        let answers = self.answers.iter().enumerate().map(|(question, &chosen)| {
+            match self.times.get(question) {
+                Some(&Some(unix_seconds)) => Some(FirstAnswer { chosen, unix_seconds }),
+                Some(None) if chosen.is_none() => None,
+                _ => Some(FirstAnswer::undated(chosen)),
+            }
+        });
+        answers.collect()
+    }
+
+    #[doc(hidden)]
+    pub fn set_first_answers(&mut self, answers: &[Option<FirstAnswer>]) {
+        self.answers = answers.iter().map(|answer| answer.as_ref()?.chosen).collect();
+        self.times = answers.iter().map(|answer| Some(answer.as_ref()?.unix_seconds)).collect();
+        if self.times.iter().all(|time| *time == Some(FirstAnswer::UNDATED)) {
+            self.times.clear();
+        }
+    }
+
+    /// Rewrites answers to an earlier wording of a lesson of the course for today's.
+    #[doc(hidden)]
+    pub fn update_questions(&mut self) {
+        if matches!(self.lesson, LessonSource::Course(_)) {
+            former_questions::update(&mut self.questions, &mut self.answers);
+        }
     }
 
     fn from_json(text: &str) -> Result<Self, MalformedWork> {

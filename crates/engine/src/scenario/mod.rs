@@ -39,6 +39,8 @@ mod error;
 mod evaluate;
 mod export;
 mod fallback;
+mod first_answer;
+mod former_questions;
 mod goal;
 mod hand_in;
 mod homework;
@@ -75,6 +77,8 @@ mod view;
 
 pub use condition::{Condition, Fate, ServerState};
 pub use export::to_text;
+#[doc(hidden)]
+pub use first_answer::FirstAnswer;
 pub use goal::{Attempt, Forbidden, Goal, Outcome};
 pub use hand_in::*;
 pub use homework::*;

@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::Mark;
+use raftbank_engine::scenario::AnswerKey;
 use raftbank_engine::scenario::library::LIBRARY;
 
 /// For each lesson as 0.4.0 has it: the fingerprint of its questions, the right answers and, for a
@@ -9,15 +10,25 @@ use raftbank_engine::scenario::library::LIBRARY;
 const KEYS: &str = include_str!("answer_keys.txt");
 
 #[test]
-fn every_lesson_keeps_its_questions_its_answers_and_its_start() {
-    let keys = LIBRARY.iter().map(|entry| {
+fn every_lesson_keeps_the_marks_of_its_old_answers_and_its_start() {
+    let keys = LIBRARY.iter().zip(KEYS.lines()).map(|(entry, line)| {
         let lesson = played(entry.text());
-        let right: Vec<usize> = lesson.questions().map(|question| question.right).collect();
+        let fingerprint = line.split(' ').nth(1).unwrap();
+        let marks = |question: usize, option| {
+            let mut answers = vec![None; lesson.questions().count()];
+            answers[question] = Some(option);
+            AnswerKey::of(&lesson).marks(fingerprint, &answers).expect(entry.name)
+        };
+        let right = lesson.questions().enumerate().flat_map(|(position, question)| {
+            (0..question.answers.len())
+                .filter(move |option| marks(position, *option).contains(&Mark::Right))
+        });
         let start = lesson.challenge().map(|challenge| challenge.from);
         let start = start.map(|from| format!(" {} {}", from.at, from.steps)).unwrap_or_default();
-        format!("{} {} {right:?}{start}", entry.name, lesson.questions_fingerprint())
+        format!("{} {fingerprint} {:?}{start}", entry.name, Vec::from_iter(right))
     });
     assert_eq!(keys.collect::<Vec<_>>(), KEYS.lines().collect::<Vec<_>>());
+    assert_eq!(LIBRARY.len(), KEYS.lines().count());
 }
 
 #[test]

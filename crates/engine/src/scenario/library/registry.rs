@@ -64,7 +64,7 @@ pub const LIBRARY: &[Entry] = lessons! {
             "Payments may overtake each other; the chain's order decides.",
             "order concurrency race pipeline state machine apply lastApplied";
         "repairing_a_chain": "Repairing a chain",
-            "The leader's chain wins: it finds the last block that a follower shares, and replaces what follows.",
+            "The leader's chain wins: it finds the last block that a follower shares, and replaces what conflicts.",
             "log matching conflict overwrite truncate AppendEntries nextIndex matchIndex prevLogIndex prevLogTerm";
         "paid_twice": "Paid twice?",
             "A retry carries the same serial number, so it moves the money once.",

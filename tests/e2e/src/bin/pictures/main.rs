@@ -122,7 +122,7 @@ async fn take_pictures_of_links(page: &Page) -> io::Result<()> {
     // Lessons come last, because the tab remembers them and the top bar says so.
     page.set_viewport(1280, 720).await;
     let lesson = "lesson=two_leaders_at_once";
-    save_link(page, lesson, "It has to wait", "lesson").await?;
+    save_link(page, lesson, "It has to wait, and she hears nothing", "lesson").await?;
     save_link(page, &format!("{lesson}&step=2&view=lecture"), "Two of five", "presentation").await
 }
 
