@@ -83,6 +83,7 @@ mod native {
             }
         }
         assert_eq!(class.csv().matches("\"graded\"").count(), rows);
+        assert!(class.questions().iter().all(|question| question.students() == rows));
         let all = start.elapsed();
         (until_rows.unwrap_or(all), all)
     }

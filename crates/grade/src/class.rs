@@ -2,10 +2,14 @@
 
 use crate::lessons::{Lessons, Pending};
 use crate::marking::Marking;
+use crate::merge::{self, LinkRow};
 use crate::read::{self, Found};
 use crate::row::one_line;
 use crate::work::Link;
-use crate::{Entry, GradeError, GradedLesson, Row, State, Table, Verdict, cost, repeats, sheet};
+use crate::{
+    Entry, GradeError, GradedLesson, QuestionTally, Row, State, Table, Verdict, cost, questions,
+    repeats, sheet,
+};
 use std::collections::VecDeque;
 
 /// The work that a link gets before the next one has its turn.
@@ -17,10 +21,8 @@ const OPEN_MAX: usize = 32;
 /// The links of a class, and their grades so far.
 #[derive(Default)]
 pub struct Class {
-    /// The rows, without the notes that compare them.
-    rows: Vec<Row>,
-    /// The link of each row.
-    links: Vec<Option<Link>>,
+    /// A row for each link. [`Self::rows`] joins those of one submission.
+    links: Vec<LinkRow>,
     /// The rows whose links have not been unpacked.
     unopened: VecDeque<usize>,
     /// The rows that take turns. The first has the turn.
@@ -32,15 +34,19 @@ pub struct Class {
 }
 
 impl Class {
-    /// Finds the links in a list, in mail or in a form's export, and adds a row for each. A text
-    /// without any gets a row that says so. `source` names the text, and nothing is graded yet.
+    /// Finds the submissions in a list, in mail or in a form's export, and adds a row for each. One
+    /// without a link gets a row that says so. `source` names the text, and nothing is graded yet.
     pub fn add(&mut self, source: &str, text: &str) {
         let reading = read::read(text);
         if reading.found.is_empty() {
             self.add_unreadable(source, "it is empty");
         }
-        for Found { line, link, cells } in reading.found {
-            self.push(&format!("{source}:{line}"), link.map_err(|why| why.to_string()), cells);
+        let first = self.links.len();
+        for (submission, Found { line, link, cells, has_one_author, .. }) in reading.found {
+            let added = self.push(&format!("{source}:{line}"), link.map_err(|why| why.to_string()));
+            added.row.cells = cells;
+            added.submission = first + submission;
+            added.has_one_author = has_one_author;
         }
         let remarks = reading.remarks.iter().map(|remark| one_line(&format!("{source}: {remark}")));
         self.remarks.extend(remarks);
@@ -48,12 +54,12 @@ impl Class {
 
     /// Adds exactly one row, for the first link in a text.
     pub fn add_link(&mut self, source: &str, link: &str) {
-        self.push(source, read::first_link(link).map_err(|why| why.to_string()), Vec::new());
+        self.push(source, read::first_link(link).map_err(|why| why.to_string()));
     }
 
     /// Adds a row for a source that could not be read, so that no work goes missing.
     pub fn add_unreadable(&mut self, source: &str, why: &str) {
-        self.push(source, Err(why.to_owned()), Vec::new());
+        self.push(source, Err(why.to_owned()));
     }
 
     /// Returns the lessons of the course for whose texts grading is waiting.
@@ -95,15 +101,22 @@ impl Class {
         self.unopened.is_empty() && self.open.is_empty()
     }
 
-    /// Returns the number of rows that are graded, and of all rows.
+    /// Returns the number of links that are graded, and of all links. A missing link counts too.
     pub fn progress(&self) -> (usize, usize) {
-        (self.rows.len() - self.unopened.len() - self.open.len(), self.rows.len())
+        (self.links.len() - self.unopened.len() - self.open.len(), self.links.len())
     }
 
     /// Returns the rows in the order in which they were added, as far as they are graded.
     pub fn rows(&self) -> Vec<Row> {
-        let notes = repeats::notes(&self.rows, &self.links);
-        self.rows.iter().zip(notes).map(|(row, notes)| Row { notes, ..row.clone() }).collect()
+        let merged = merge::by_submission(&self.links);
+        let notes = repeats::notes(&merged);
+        merged.into_iter().zip(notes).map(|(merged, notes)| Row { notes, ..merged.row }).collect()
+    }
+
+    /// Returns the class's answers to each question, most often missed first. All rows with one
+    /// name count as one student.
+    pub fn questions(&self) -> Vec<QuestionTally> {
+        questions::tally(&merge::by_submission(&self.links))
     }
 
     /// Returns the rows as the terminal prints them.
@@ -113,8 +126,10 @@ impl Class {
 
     /// Returns the rows as CSV. A homework link adds columns for the totals and for each lesson.
     pub fn csv(&self) -> String {
-        let has_homework = self.links.iter().flatten().any(|link| link.homework.is_some());
-        sheet::csv(&self.rows(), has_homework)
+        let rows = self.rows();
+        let has_homework =
+            self.links.iter().flat_map(|row| &row.link).any(|link| link.homework.is_some());
+        sheet::csv(&rows, has_homework || rows.iter().any(|row| row.lessons().len() > 1))
     }
 
     /// Returns sentences about the lines that got no row.
@@ -128,31 +143,39 @@ impl Class {
         self.lessons.cost_max = cost_max;
     }
 
-    fn push(&mut self, source: &str, link: Result<Link, String>, cells: Vec<(String, String)>) {
+    /// Adds a link as a submission of its own.
+    fn push(&mut self, source: &str, link: Result<Link, String>) -> &mut LinkRow {
+        let position = self.links.len();
         let state = match &link {
             Ok(_) => {
-                self.unopened.push_back(self.rows.len());
+                self.unopened.push_back(position);
                 State::Waiting
             }
             Err(why) => State::Unreadable(one_line(why)),
         };
         let source = one_line(source);
-        self.rows.push(Row { source, name: String::new(), cells, notes: Vec::new(), state });
-        self.links.push(link.ok());
+        let row = Row { source, name: String::new(), cells: Vec::new(), notes: Vec::new(), state };
+        self.links.push(LinkRow {
+            row,
+            link: link.ok(),
+            submission: position,
+            has_one_author: true,
+        });
+        &mut self.links[position]
     }
 
     /// Unpacks a row's link, and returns the cost of that.
     fn unpack(&mut self, row: usize) -> u64 {
-        let link = self.links[row].as_ref().expect("a row that waits has a link");
+        let link = self.links[row].link.as_ref().expect("a row that waits has a link");
         match link.open() {
             Ok(contents) => {
                 let cost = 1 + contents.bytes as u64 / cost::BYTES_PER_STEP;
-                self.rows[row].name = one_line(&contents.name);
+                self.links[row].row.name = one_line(&contents.name);
                 self.open.push_back((row, Marking::new(contents, &mut self.lessons)));
                 cost
             }
             Err(why) => {
-                self.rows[row].state = State::Unreadable(one_line(&why.to_string()));
+                self.links[row].row.state = State::Unreadable(one_line(&why.to_string()));
                 // It may have been inflated up to the limit before it failed.
                 TURN_STEPS
             }
@@ -182,7 +205,7 @@ impl Class {
     }
 
     fn finish(&mut self, row: usize, lessons: Vec<GradedLesson>) {
-        self.rows[row].state = match lessons.as_slice() {
+        self.links[row].row.state = match lessons.as_slice() {
             [] => State::Unreadable(GradeError::Empty.to_string()),
             [GradedLesson { verdict: Verdict::Unreadable(why), .. }] => {
                 State::Unreadable(why.clone())

@@ -3,6 +3,7 @@
 //! DEFLATE marks its own end. So a code can be told from the words that follow it, however mail has
 //! wrapped it.
 
+use miniz_oxide::deflate::{CompressionLevel, compress_to_vec};
 use miniz_oxide::inflate::stream::{InflateState, inflate};
 use miniz_oxide::{DataFormat, MZFlush, MZStatus};
 use raftbank_bank::base::base64url;
@@ -26,6 +27,12 @@ pub fn read(code: &str) -> Result<String, LinkError> {
     };
     let (text, _) = unpack(letters, MAX_INFLATED)?;
     String::from_utf8(text).map_err(|_| LinkError::Damaged)
+}
+
+/// Returns the code of a text.
+pub fn write(text: &str) -> String {
+    let level = CompressionLevel::DefaultLevel as u8;
+    link::pack(&compress_to_vec(text.as_bytes(), level))
 }
 
 /// Returns the number of letters, from the start of these, that make up one compressed text.

@@ -1,17 +1,24 @@
 //! Decodes a file of links, in any of the encodings in which Excel saves text.
 
+use crate::{FILES_MAX, UNPACKED_BYTES_MAX};
 use raftbank_input::{self as input, InputError};
 
 /// The reason why a file cannot be searched for links.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum DecodeError {
-    #[error("it is a workbook (.xlsx, .ods) or a ZIP archive. Save it as CSV, or unpack it")]
+    #[error(
+        "it is a workbook or a document (.xlsx, .ods, .docx), or another kind of ZIP file. Save it as CSV or text, or unpack it"
+    )]
     Zip,
     #[error("it is an Excel or Outlook file (.xls, .msg). Save it as CSV, or the mail as .eml")]
     Office,
     #[error(transparent)]
     Input(#[from] InputError),
+    #[error("it cannot be unpacked: {0}")]
+    Archive(String),
+    #[error("it holds more than {} MB or {FILES_MAX} files, so none of it was read. Add it in parts", UNPACKED_BYTES_MAX >> 20)]
+    TooLarge,
 }
 
 /// Decodes UTF-8 or UTF-16, and takes any other text for Windows-1252. Links are ASCII, so a wrong

@@ -146,7 +146,7 @@ impl Lessons {
             Lesson::Course(entry) => self.play_course(entry, revision, steps),
             Lesson::Text(text) => match self.brought(text, steps)? {
                 &mut Brought::Course(entry) => self.play_course(entry, revision, steps),
-                Brought::Foreign(foreign) => foreign.play(revision, cost_max, steps),
+                Brought::Foreign(foreign) => foreign.play(text, revision, cost_max, steps),
                 Brought::Invalid(why) => Ok(Finished { result: Err(why.clone()), cost: 0 }),
             },
         }
@@ -224,6 +224,7 @@ impl Lessons {
 impl Foreign {
     fn play(
         &mut self,
+        text: &str,
         revision: Revision,
         cost_max: u64,
         steps: &mut u64,
@@ -231,9 +232,12 @@ impl Foreign {
         let playing = match self.playing.entry(revision) {
             btree_map::Entry::Occupied(started) => started.into_mut(),
             btree_map::Entry::Vacant(place) => match self.scenario.for_work_of(revision) {
-                Ok(scenario) => {
-                    place.insert(Box::new(Playing::foreign(scenario, self.difference, cost_max)))
-                }
+                Ok(scenario) => place.insert(Box::new(Playing::foreign(
+                    scenario,
+                    text,
+                    self.difference,
+                    cost_max,
+                ))),
                 Err(why) => return Ok(Finished { result: Err(why.into()), cost: 0 }),
             },
         };

@@ -2,15 +2,17 @@
 //!
 //! A link names or holds lessons, and carries a student's first answers and solutions, but no
 //! grade. The right answers come from playing each lesson, and a solution is replayed under its
-//! challenge's rules. A [`Class`] collects texts, and turns them into one [`Row`] for each link:
+//! challenge's rules. A [`Class`] collects texts, and turns them into one [`Row`] for each
+//! *submission*, which is a message, a row of a form, a file, or a line of a list of links:
 //!
 //! | module | job |
 //! |---|---|
-//! | `decode` | turns a file's bytes into text |
-//! | `read` | finds the links in mail, HTML and a form's export |
+//! | `archive`, `decode` | unpack a ZIP file; turn a file's bytes into text |
+//! | `read` | finds the submissions and their links in mail, HTML and a form's export |
 //! | `code`, `work` | unpack a link |
 //! | `lessons`, `task`, `cost` | play each lesson and each distinct solution once, within a limit |
 //! | `marking`, `class` | grade one link; give the links their turns |
+//! | `merge`, `questions` | join the links of one student; count the class's answers |
 //! | `row`, `repeats`, `sheet` | word the results, as rows, a table and CSV |
 //!
 //! The crate has no clock and no I/O. The caller supplies the texts of the course's lessons, and
@@ -21,6 +23,7 @@
 //! - Anybody can write any name and answers into a link: see [`CAVEAT`].
 //! - A link has no checksum. Damage is noticed only because the rest no longer decodes.
 
+mod archive;
 mod class;
 mod code;
 mod cost;
@@ -29,6 +32,8 @@ mod error;
 mod legacy;
 mod lessons;
 mod marking;
+mod merge;
+mod questions;
 mod read;
 mod repeats;
 #[cfg(not(target_arch = "wasm32"))]
@@ -40,11 +45,15 @@ mod task;
 mod tests;
 mod work;
 
+pub use archive::{FILES_MAX, TextFile, UNPACKED_BYTES_MAX, is_hidden, unpack};
 pub use class::Class;
 pub use decode::{DecodeError, decode, encoding_note};
 pub use error::GradeError;
+pub use questions::QuestionTally;
 pub use raftbank_engine::scenario::Mark;
 pub use raftbank_engine::scenario::library::Entry;
+#[doc(hidden)]
+pub use read::{hides_work, homework_json};
 #[cfg(not(target_arch = "wasm32"))]
 pub use review::{Review, review};
 pub use row::{GradedLesson, Row, State, Verdict};

@@ -1,12 +1,15 @@
 //! Grades the lessons of one link, in slices.
 
 use crate::lessons::{Lessons, Pending};
-use crate::row::{course_order, one_line};
+use crate::row::one_line;
 use crate::task::Task;
 use crate::work::{Contents, Lesson, Rejected, Work};
-use crate::{Entry, GradeError, GradedLesson, Mark, Verdict};
+use crate::{Entry, GradeError, GradedLesson, Verdict};
 use raftbank_bank::base::Hash;
+use raftbank_engine::scenario::FirstAnswer;
 use std::collections::VecDeque;
+use std::fmt::Display;
+use std::sync::Arc;
 
 /// The number of jobs at their limit after which a link gets no further one. So a single costly
 /// lesson spoils no other.
@@ -58,7 +61,7 @@ impl Marking {
             *steps = steps.saturating_sub(1);
         }
         let mut graded = std::mem::take(&mut self.graded);
-        graded.sort_by_cached_key(|lesson| (course_order(&lesson.name), !lesson.is_read()));
+        graded.sort_by_cached_key(GradedLesson::place);
         Ok(graded)
     }
 
@@ -86,8 +89,8 @@ impl Marking {
         let title = one_line(&task.title);
 
         // The answers are checked first, because a lesson that counts for nothing needs no replay.
-        let marks = match self.marks(work, task, &name) {
-            Ok(marks) => marks,
+        let answers = match self.answers(work, task, &name) {
+            Ok(answers) => answers,
             Err(why) => return Ok((unreadable(name, title, &why), played.cost)),
         };
 
@@ -109,28 +112,47 @@ impl Marking {
             Ok(verdict) => verdict,
             Err(why) => return Ok((unreadable(name, title, &why), cost)),
         };
-        Ok((GradedLesson { name, title, marks, verdict }, cost))
+        let quiz = task.quiz.clone();
+        Ok((
+            GradedLesson { name, title, marks: quiz.marks(&answers), verdict, quiz, answers },
+            cost,
+        ))
     }
 
-    fn marks(&self, work: &Work, task: &Task, name: &str) -> Result<Vec<Mark>, GradeError> {
+    /// Checks the answers, and returns them as options of the lesson that was played.
+    fn answers(
+        &self,
+        work: &Work,
+        task: &Task,
+        name: &str,
+    ) -> Result<Vec<Option<FirstAnswer>>, GradeError> {
         if self.graded.iter().any(|earlier| earlier.name == name && earlier.is_read()) {
             return Err(GradeError::Repeated);
         }
-        match &work.answers {
-            Some((fingerprint, answers)) => Ok(task.answer_key.marks(fingerprint, answers)?),
-            None => Ok(Vec::new()),
-        }
+        let Some((fingerprint, answers)) = &work.answers else { return Ok(Vec::new()) };
+        let chosen: Vec<_> = answers.iter().map(|answer| answer.as_ref()?.chosen).collect();
+        let pairs = answers.iter().zip(task.answer_key.chosen_options(fingerprint, &chosen)?);
+        Ok(pairs
+            .map(|(answer, chosen)| answer.map(|answer| FirstAnswer { chosen, ..answer }))
+            .collect())
     }
 }
 
 /// Reports a lesson that was not played. Only one of the course then has a name.
-fn unreadable_entry(entry: Option<&Entry>, why: &GradeError) -> GradedLesson {
+pub fn unreadable_entry(entry: Option<&Entry>, why: &dyn Display) -> GradedLesson {
     let unknown = (GradedLesson::UNKNOWN, "Unknown lesson");
     let (name, title) = entry.map_or(unknown, |entry| (entry.name, entry.title));
     unreadable(name.to_owned(), title.to_owned(), why)
 }
 
-fn unreadable(name: String, title: String, why: &GradeError) -> GradedLesson {
+fn unreadable(name: String, title: String, why: &dyn Display) -> GradedLesson {
     let verdict = Verdict::Unreadable(one_line(&why.to_string()));
-    GradedLesson { name, title, marks: Vec::new(), verdict }
+    GradedLesson {
+        name,
+        title,
+        marks: Vec::new(),
+        verdict,
+        quiz: Arc::default(),
+        answers: Vec::new(),
+    }
 }

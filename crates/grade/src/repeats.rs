@@ -1,57 +1,56 @@
-//! Notes the rows that repeat one another: identical links, and students who handed in the same
-//! lesson in different links.
+//! Notes the rows that repeat one another: identical links, and different links under one name.
 
 use crate::Row;
+use crate::merge::{self, MergedRow};
 use crate::work::Link;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The most other rows that a note names.
 const NAMED_MAX: usize = 3;
 
-/// Returns the notes of each row. `links` has each row's link.
-pub fn notes(rows: &[Row], links: &[Option<Link>]) -> Vec<Vec<String>> {
-    // The first row with a link stands for all its copies when names are compared.
-    let link_of = |row: usize| links[row].as_ref().filter(|link| link.has_work());
-    let mut by_link: BTreeMap<&Link, Vec<usize>> = BTreeMap::new();
-    let mut by_student: BTreeMap<(String, &str), Vec<usize>> = BTreeMap::new();
-    for (position, row) in rows.iter().enumerate() {
-        let Some(link) = link_of(position) else { continue };
-        let copies = by_link.entry(link).or_default();
-        copies.push(position);
-        if copies.len() == 1 {
-            student_lessons(row).for_each(|key| by_student.entry(key).or_default().push(position));
+/// Returns the notes of each row.
+pub fn notes(rows: &[MergedRow]) -> Vec<Vec<String>> {
+    let mut notes: Vec<Vec<String>> = same_links(rows).into_iter().map(Vec::from_iter).collect();
+    for student in merge::by_student(rows) {
+        // The first row with a link stands for all its copies when names are compared.
+        let mut seen = BTreeSet::new();
+        let distinct: Vec<usize> =
+            student.iter().copied().filter(|row| seen.insert(&rows[*row].links)).collect();
+        if distinct.len() == 1 {
+            continue;
+        }
+        let together =
+            merge::joined(&distinct.iter().map(|row| &rows[*row].row).collect::<Vec<&Row>>());
+        let result =
+            format!("together {}; core path: {}", together.summary(), together.core_path_summary());
+        for own in student {
+            let others =
+                distinct.iter().copied().filter(|other| rows[*other].links != rows[own].links);
+            notes[own].push(format!("same name as {} ({result})", sources(others, rows)));
         }
     }
+    notes
+}
 
-    // A few rows of each group are enough for the note, and keep a large class quick.
-    let others = |group: &[usize], own: usize| -> BTreeSet<usize> {
-        group.iter().copied().filter(|other| *other != own).take(NAMED_MAX + 1).collect()
-    };
-    let notes = rows.iter().enumerate().map(|(position, row)| {
-        let Some(link) = link_of(position) else { return Vec::new() };
-        let copies = &by_link[link];
-        let groups = student_lessons(row).filter_map(|key| by_student.get(&key));
-        let repeats = groups.flat_map(|group| others(group, copies[0])).collect();
-        let same_link = note("same link as", &others(copies, position), rows);
-        same_link.into_iter().chain(note("same name and lesson as", &repeats, rows)).collect()
+fn same_links(rows: &[MergedRow]) -> Vec<Option<String>> {
+    let mut by_link: BTreeMap<&Link, Vec<usize>> = BTreeMap::new();
+    for (position, row) in rows.iter().enumerate() {
+        row.links.iter().for_each(|link| by_link.entry(link).or_default().push(position));
+    }
+    let notes = rows.iter().enumerate().map(|(own, row)| {
+        // A few copies are enough for the note, and keep a large class quick.
+        let copies = row.links.iter().flat_map(|link| {
+            by_link[link].iter().copied().filter(|other| *other != own).take(NAMED_MAX + 1)
+        });
+        let copies: BTreeSet<usize> = copies.collect();
+        (!copies.is_empty()).then(|| format!("same link as {}", sources(copies.into_iter(), rows)))
     });
     notes.collect()
 }
 
-/// Pairs a row's name, without case and spacing, with each of its lessons.
-fn student_lessons(row: &Row) -> impl Iterator<Item = (String, &str)> {
-    let is_spacing = |letter: char| {
-        letter.is_whitespace() || matches!(letter, '\u{ad}' | '\u{200b}'..='\u{200d}' | '\u{feff}')
-    };
-    // Upper case makes "Strauß" equal to "STRAUSS".
-    let name = row.name.replace(is_spacing, "").to_uppercase();
-    let lessons = if name.is_empty() { &[] } else { row.lessons() };
-    let read = lessons.iter().filter(|lesson| lesson.is_read());
-    read.map(move |lesson| (name.clone(), lesson.name.as_str()))
-}
-
-fn note(start: &str, others: &BTreeSet<usize>, rows: &[Row]) -> Option<String> {
-    let named = others.iter().take(NAMED_MAX).map(|other| rows[*other].source.as_str());
-    let named = named.chain((others.len() > NAMED_MAX).then_some("others"));
-    (!others.is_empty()).then(|| format!("{start} {}", raftbank_text::list(named)))
+fn sources(mut positions: impl Iterator<Item = usize>, rows: &[MergedRow]) -> String {
+    let mut named: Vec<&str> =
+        positions.by_ref().take(NAMED_MAX).map(|row| &*rows[row].row.source).collect();
+    named.extend(positions.next().map(|_| "others"));
+    raftbank_text::list(named)
 }

@@ -1,23 +1,25 @@
-//! The result for one link, and its wording.
+//! The result for one submission, and its wording.
 
+use crate::questions::Quiz;
 use raftbank_bank::base::Time;
-use raftbank_engine::scenario::Mark;
-use raftbank_engine::scenario::library::LIBRARY;
+use raftbank_engine::scenario::library::{LIBRARY, core_path};
+use raftbank_engine::scenario::{FirstAnswer, Mark};
 use raftbank_text::count;
+use std::sync::Arc;
 
 /// The most characters that are kept of any text.
 const TEXT_MAX: usize = 500;
 
-/// One link, or one student of a form who gave none. Each of its texts is a single line without
+/// One submission, with or without a usable link. Each of its texts is a single line without
 /// control characters.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Row {
-    /// The link's file and line, or its position among the arguments.
+    /// Its file and line, or its position among the arguments.
     pub source: String,
     /// The name in the link. It is empty until the link has been read.
     pub name: String,
-    /// The other cells of the link's row in a form's export, each as its heading and its value.
+    /// The other cells of its row in a form, or a mail's sender, each as a heading and a value.
     pub cells: Vec<(String, String)>,
     /// Remarks that compare this row with others, such as "same link as links.txt:3".
     pub notes: Vec<String>,
@@ -45,6 +47,9 @@ pub struct GradedLesson {
     /// A mark for each question.
     pub marks: Vec<Mark>,
     pub verdict: Verdict,
+    pub(crate) quiz: Arc<Quiz>,
+    /// The answer behind each mark.
+    pub(crate) answers: Vec<Option<FirstAnswer>>,
 }
 
 /// The outcome of one lesson.
@@ -99,6 +104,24 @@ impl Row {
             && self.lessons().iter().all(GradedLesson::is_read)
     }
 
+    /// Says how much of the core path the row lacks. It is empty unless the row is graded.
+    pub fn core_path_summary(&self) -> String {
+        let State::Graded(lessons) = &self.state else { return String::new() };
+        let answered = || lessons.iter().filter(|lesson| !lesson.marks.is_empty());
+        let begun: Vec<_> = core_path()
+            .filter_map(|entry| answered().find(|lesson| lesson.name == entry.name))
+            .collect();
+        let unfinished =
+            begun.iter().filter(|lesson| lesson.marks.contains(&Mark::Unanswered)).count();
+        let all = core_path().count();
+        match (all - begun.len(), unfinished) {
+            (0, 0) => "complete".to_owned(),
+            (0, _) => format!("{unfinished} of {all} lessons unfinished"),
+            (missing, 0) => format!("{missing} of {all} lessons missing"),
+            (missing, _) => format!("{missing} of {all} lessons missing, {unfinished} unfinished"),
+        }
+    }
+
     pub(crate) fn lessons(&self) -> &[GradedLesson] {
         if let State::Graded(lessons) = &self.state { lessons } else { &[] }
     }
@@ -121,6 +144,11 @@ impl GradedLesson {
     /// The name of an unreadable lesson that could not be identified.
     pub(crate) const UNKNOWN: &str = "a lesson";
 
+    /// Returns the title of a lesson of the course, and the [name](Self::name) of any other.
+    pub fn label(&self) -> &str {
+        if self.name.starts_with('[') { &self.name } else { &self.title }
+    }
+
     /// Describes the marks and the verdict in one line.
     pub fn summary(&self) -> String {
         let verdict = match &self.verdict {
@@ -134,6 +162,11 @@ impl GradedLesson {
             .then(|| format!("{} of {} right: {}", self.right(), marks.len(), marks.join(", ")));
         let parts: Vec<String> = answers.into_iter().chain(verdict).collect();
         if parts.is_empty() { "it has no questions".to_owned() } else { parts.join("; ") }
+    }
+
+    /// Returns the key by which a row's lessons are sorted.
+    pub(crate) fn place(&self) -> (usize, bool) {
+        (course_order(&self.name), !self.is_read())
     }
 
     pub(crate) fn right(&self) -> usize {

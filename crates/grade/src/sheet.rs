@@ -44,6 +44,7 @@ pub fn table(rows: &[Row]) -> Table {
         heading: shortened(&column.heading, FORM_CELL_MAX),
         cells: column.cells.iter().map(|cell| shortened(cell, FORM_CELL_MAX)).collect(),
     }));
+    columns.push(Column::new("core path", rows, Row::core_path_summary));
     columns.extend(notes_column(rows));
     let line = |row: usize| columns.iter().map(|column| column.cells[row].clone()).collect();
     Table { heading: headings(&columns), cells: (0..rows.len()).map(line).collect() }
@@ -209,10 +210,19 @@ fn lesson_columns(rows: &[Row]) -> Vec<Column> {
 fn csv_line<'a>(cells: impl Iterator<Item = &'a String>) -> String {
     let fields = cells.map(|cell| {
         let cell = without_formula(cell);
-        let is_text = csv_core::is_non_numeric(cell.as_bytes());
-        if is_text { format!("\"{}\"", cell.replace('"', "\"\"")) } else { cell }
+        if is_text(&cell) { format!("\"{}\"", cell.replace('"', "\"\"")) } else { cell }
     });
     fields.collect::<Vec<_>>().join(",") + "\n"
+}
+
+/// Whether a cell is no number, or one that a spreadsheet would change, such as the student numbers
+/// `0012345` and `12E45`.
+fn is_text(cell: &str) -> bool {
+    const EXACT_DIGITS_MAX: usize = 15;
+    csv_core::is_non_numeric(cell.as_bytes())
+        || matches!(cell.as_bytes(), [b'0', b'0'..=b'9', ..])
+        || cell.contains(char::is_alphabetic)
+        || cell.len() > EXACT_DIGITS_MAX
 }
 
 /// Puts an apostrophe before whatever a spreadsheet would take for a formula. In some languages, a

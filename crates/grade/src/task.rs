@@ -3,11 +3,13 @@
 //! Each function here takes `steps`, the work that is left in the caller's slice, and reduces it.
 
 use crate::cost::{self, Meter};
-use crate::{Entry, GradeError, Verdict};
+use crate::questions::Quiz;
+use crate::{Entry, GradeError, Verdict, code};
 use raftbank_engine::scenario::{
     AnswerKey, Difference, Grading, Preparation, Scenario, Statement, Submission, SubmissionError,
 };
 use std::rc::Rc;
+use std::sync::Arc;
 
 /// The step limit for a lesson, which is the page's limit too.
 const STEPS_MAX: u64 = 2_000_000;
@@ -24,6 +26,7 @@ pub struct Task {
     /// A digest of its text, by which an author recognises it.
     pub fingerprint: String,
     pub answer_key: AnswerKey,
+    pub quiz: Arc<Quiz>,
     /// The challenge at the end of its set-up, from where each solution branches off.
     pub challenge: Option<Grading>,
     /// The way in which it differs from the course's challenge of the same name.
@@ -40,6 +43,8 @@ pub struct Finished<T> {
 /// A lesson that is being played, to make a [`Task`] of it.
 pub struct Playing {
     entry: Option<&'static Entry>,
+    /// The pair of an address that opens the lesson.
+    address: String,
     fingerprint: String,
     difference: Option<Difference>,
     stage: Stage,
@@ -86,11 +91,17 @@ impl Task {
 impl Playing {
     /// Starts playing a lesson of the course, whose cost is not limited.
     pub fn course(entry: &'static Entry, scenario: Scenario) -> Self {
-        Self { entry: Some(entry), ..Self::new(scenario, STEPS_MAX, u64::MAX) }
+        let address = format!("lesson={}", entry.name);
+        Self { entry: Some(entry), ..Self::new(scenario, address, STEPS_MAX, u64::MAX) }
     }
 
     /// Starts playing a lesson that came in a link.
-    pub fn foreign(scenario: Scenario, difference: Option<Difference>, cost_max: u64) -> Self {
+    pub fn foreign(
+        scenario: Scenario,
+        text: &str,
+        difference: Option<Difference>,
+        cost_max: u64,
+    ) -> Self {
         let mut lines = scenario.blocks.iter().flat_map(|block| &block.source);
         let is_unsliced = lines.any(|line| {
             let mut words = line.split_whitespace();
@@ -101,12 +112,14 @@ impl Playing {
         let whys = scenario.statements().filter(is_why).count() as u64;
         let unpaid = whys * cost::WHY + if is_unsliced { cost_max / 4 } else { 0 };
         let meter = Meter::starting_at(unpaid);
-        Self { difference, unpaid, meter, ..Self::new(scenario, steps, cost_max) }
+        let address = format!("run={}", code::write(text));
+        Self { difference, unpaid, meter, ..Self::new(scenario, address, steps, cost_max) }
     }
 
-    fn new(scenario: Scenario, steps: u64, cost_max: u64) -> Self {
+    fn new(scenario: Scenario, address: String, steps: u64, cost_max: u64) -> Self {
         Self {
             entry: None,
+            address,
             fingerprint: scenario.fingerprint(),
             difference: None,
             stage: Stage::Lesson(Box::new(Preparation::new(scenario, steps))),
@@ -168,6 +181,7 @@ impl Playing {
             title: lesson.title().to_owned(),
             fingerprint: self.fingerprint.clone(),
             answer_key: AnswerKey::of(&lesson),
+            quiz: Arc::new(Quiz::of(&lesson, &self.address)),
             challenge: challenge.transpose()?,
             difference: self.difference,
         })

@@ -6,7 +6,8 @@
 use crate::{Entry, GradeError, code};
 use raftbank_bank::base::{Revision, quote};
 use raftbank_engine::scenario::{
-    HandIn, HomeworkParts, LessonSource, LessonWork, MalformedWork, Submission, library,
+    FirstAnswer, HandIn, HomeworkParts, LessonSource, LessonWork, MalformedWork, Submission,
+    library,
 };
 use std::rc::Rc;
 
@@ -37,7 +38,7 @@ pub struct Work {
     /// The engine revision of the answers, or else the newest that the solution may have.
     pub revision: Revision,
     /// The fingerprint of the questions, and the answers. A shared solution has neither.
-    pub answers: Option<(String, Vec<Option<usize>>)>,
+    pub answers: Option<(String, Vec<Option<FirstAnswer>>)>,
     pub solution: Option<Submission>,
 }
 
@@ -101,7 +102,10 @@ impl Link {
         let revision = hand_in.as_ref().map(HandIn::revision);
         let revision =
             revision.or_else(|| solution.as_ref()?.revisions().next()).unwrap_or_default();
-        let work = Work { lesson, revision, answers: hand_in.map(HandIn::into_answers), solution };
+        let answers = hand_in.map(HandIn::into_answers).map(|(questions, chosen)| {
+            (questions, chosen.into_iter().map(FirstAnswer::undated).map(Some).collect())
+        });
+        let work = Work { lesson, revision, answers, solution };
         Ok(Contents { name, works: vec![Ok(work)], bytes })
     }
 }
@@ -112,7 +116,8 @@ fn open_homework(code: &str) -> Result<Contents, GradeError> {
     let works = lessons.into_iter().map(|work| match work {
         Ok(work) => {
             let revision = work.revision();
-            let LessonWork { lesson, questions, answers, solution, .. } = work;
+            let answers = work.first_answers();
+            let LessonWork { lesson, questions, solution, .. } = work;
             let lesson = Lesson::of(lesson).map_err(|why| Rejected { entry: None, why })?;
             Ok(Work { lesson, revision, answers: Some((questions, answers)), solution })
         }

@@ -37,14 +37,29 @@ fn each_link_gets_a_row_and_an_unreadable_one_is_named() {
         ["grade"].into_iter().chain(links.iter().map(|link| &**link)).collect();
     let output = raftbank(&arguments);
     expect![[r#"
-        link    name      lesson             result                                  notes
-        link 1  Alice     who_may_lead       1 of 2 right: right, wrong
-        link 2  Bob  [2J  who_may_lead       1 of 2 right: skipped, right
-        link 3  Carol     unseat_the_leader  solved at 773.041ms                     same name and lesson as link 4
-        link 4  Carol     unseat_the_leader  not solved: Time's up. S1 still leads.  same name and lesson as link 3
+        link    name      lesson             result                                  core path                 notes
+        link 1  Alice     who_may_lead       1 of 2 right: right, wrong              12 of 13 lessons missing
+        link 2  Bob  [2J  who_may_lead       1 of 2 right: skipped, right            12 of 13 lessons missing
+        link 3  Carol     unseat_the_leader  solved at 773.041ms                     13 of 13 lessons missing  same name as link 4 (together solved at 773.041ms; core path: 13 of 13 lessons missing)
+        link 4  Carol     unseat_the_leader  not solved: Time's up. S1 still leads.  13 of 13 lessons missing  same name as link 3 (together solved at 773.041ms; core path: 13 of 13 lessons missing)
         link 5                               cannot be read: a part of it is missing or altered. Some programs cut long addresses. Ask for the whole link again
         link 6                               cannot be read: it has neither answers nor a solution. It was cut at an '&', or made in Share without a name
         link 7  Dave                         cannot be read: it answers the questions of another version of the lesson
+
+        Missed by 1 of 2: Who may lead, step 1
+          S3 missed block 2, and S1, the leader, has crashed. S3 starts term 2 and asks for votes. Does S2 vote for S3?
+             1 #####      right No, S3 is behind
+             0                  No, S2 ignores S3 and stays in term 1
+             0                  Yes, S2 has not voted in term 2 yet
+             1 #####            (skipped)
+          #lesson=who_may_lead&step=1&view=lecture
+
+        Missed by 1 of 2: Who may lead, step 4
+          S2 has crashed, and S1 is connected again. S1 starts term 3 and asks S3 for its vote. Does S3 vote for S1?
+             1 #####            Yes, S1's chain is longer
+             0                  Yes, S1's term 3 is the highest
+             1 #####      right No, S3's last block is newer
+          #lesson=who_may_lead&step=4&view=lecture
 
         A link proves a solution, not who found it. Names and first answers are what the link says they are.
     "#]].assert_eq(&text(&output.stdout));

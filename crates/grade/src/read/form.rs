@@ -4,7 +4,7 @@
 //! tried, and a table counts only if it has every link that reading the text as prose finds.
 
 use super::links::{self, Located};
-use super::{Found, Reading, mail, not_a_link, passed_over};
+use super::{Found, Reading, is_html, not_a_link, passed_over};
 use crate::row::one_line;
 use csv_core::{ReadFieldResult, ReaderBuilder};
 use std::collections::BTreeSet;
@@ -38,7 +38,7 @@ pub fn read(text: &str, whole_links: usize) -> Option<Reading> {
         let records = records(text, separator);
         return Some(reading(records.get(1..)?));
     }
-    if mail::opens_headers(first_line) {
+    if is_html(text) {
         return None;
     }
     let is_used = |separator: &u8| {
@@ -109,7 +109,7 @@ fn is_table(records: &[Record], whole_links: usize) -> bool {
         && records.iter().any(Record::has_link);
 
     // Titles may stand above a table. From its first record on, most lines must be split.
-    let titles = records.iter().take_while(|record| record.cells.len() == 1 && !record.has_link());
+    let titles = records.iter().take_while(|record| record.cells.len() == 1 && !record.has_work());
     let is_mostly_split = split.len() * 2 > records.len() - titles.count();
     keeps_links && (has_link_cell || is_grid) && is_mostly_split
 }
@@ -118,7 +118,7 @@ fn reading(records: &[Record]) -> Reading {
     let link_columns = link_columns(records);
     let header = header(records, &link_columns);
     let headings = headings(header, records);
-    let mut found = Vec::new();
+    let mut reading = Reading::default();
     let mut skipped = Vec::new();
     for record in records {
         // Exports that were joined into one file repeat their header.
@@ -127,7 +127,7 @@ fn reading(records: &[Record]) -> Reading {
                 record.line < header.line && record.filled_cells() < header.filled_cells();
             is_title || record.texts().eq(header.texts())
         });
-        if !record.has_link() && (is_heading || record.is_comment()) {
+        if !record.has_work() && (is_heading || record.is_comment()) {
             skipped.push(record.line);
             continue;
         }
@@ -137,17 +137,17 @@ fn reading(records: &[Record]) -> Reading {
             .filter(|(column, (cell, _))| !link_columns.contains(column) && cell.links.is_empty());
         let cells: Vec<_> =
             others.map(|(_, (cell, heading))| (heading.clone(), first_line(&cell.text))).collect();
-        let row = |link| Found { line: record.line, link, cells: cells.clone() };
-        found.extend(record.links().map(|located| row(Ok(located.link.clone()))));
 
         // A student who gave no link keeps a row, with what stands in its place.
-        if !record.has_link() {
-            let instead = link_columns.iter().filter_map(|column| record.cells.get(*column));
-            let instead = instead.map(|cell| cell.text.trim()).find(|text| !text.is_empty());
-            found.push(row(Err(not_a_link(instead.unwrap_or_default()))));
-        }
+        let instead = link_columns.iter().filter_map(|column| record.cells.get(*column));
+        let instead = instead.map(|cell| cell.text.trim()).find(|text| !text.is_empty());
+        let missing = Found::missing(record.line, not_a_link(instead.unwrap_or_default()));
+        let found = record.links().map(|located| Found::new(record.line, located)).chain([missing]);
+        reading
+            .add_submission(found.map(|found| Found { cells: cells.clone(), ..found }).collect());
     }
-    Reading { found, remarks: passed_over(&skipped, "a header").into_iter().collect() }
+    reading.remarks.extend(passed_over(&skipped, "a header"));
+    reading
 }
 
 /// Returns the columns that are meant for links: the one with most, and those that have little else.
@@ -165,10 +165,14 @@ fn link_columns(records: &[Record]) -> BTreeSet<usize> {
     (0..COLUMNS_MAX).filter(|column| is_for_links(counts[*column])).collect()
 }
 
-/// Finds the header. It comes before the first link and names that column. Unlike a student who
-/// gave no link, it has no number, date or mail address where the students have one.
+/// Finds the header. It comes before the first work and names that column, perhaps with the
+/// assigned link in a sentence. Unlike a student who gave no work, it mostly has no number, date or
+/// mail address where the students have one.
 fn header<'a>(records: &'a [Record], link_columns: &BTreeSet<usize>) -> Option<&'a Record> {
-    let first_student = records.iter().position(Record::has_link)?;
+    let first_student = records
+        .iter()
+        .position(Record::has_work)
+        .or_else(|| records.iter().rposition(Record::has_link))?;
     let is_data = |text: &str| {
         let digits = text.bytes().filter(u8::is_ascii_digit).count();
         digits * 2 > text.len() || (text.contains('@') && !text.contains(' '))
@@ -176,11 +180,15 @@ fn header<'a>(records: &'a [Record], link_columns: &BTreeSet<usize>) -> Option<&
     records[..first_student].iter().find(|record| {
         let names =
             |column: &usize| record.texts().nth(*column).is_some_and(|text| !text.is_empty());
-        let mut pairs = record.texts().zip(records[first_student].texts());
+        let pairs = record.texts().zip(records[first_student].texts());
+        let above_data = pairs.filter(|(own, students)| !own.is_empty() && is_data(students));
+        let (data, words): (Vec<_>, Vec<_>) = above_data.partition(|(own, _)| is_data(own));
+        let is_bare_link = |cell: &Cell| !cell.links.is_empty() && !cell.text.trim().contains(' ');
         record.filled_cells() > 1
             && !record.is_comment()
             && link_columns.iter().any(names)
-            && !pairs.any(|(own, students)| is_data(own) && is_data(students))
+            && data.len() <= words.len()
+            && !(words.is_empty() && record.cells.iter().any(is_bare_link))
     })
 }
 
@@ -217,6 +225,10 @@ impl Record {
 
     fn has_link(&self) -> bool {
         self.links().next().is_some()
+    }
+
+    fn has_work(&self) -> bool {
+        self.links().any(|located| located.link.has_work())
     }
 
     fn texts(&self) -> impl Iterator<Item = &str> {

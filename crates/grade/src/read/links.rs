@@ -32,14 +32,14 @@ pub struct Located {
     pub begins_line: bool,
 }
 
-/// Finds the links in a text that is not mail.
+/// Finds the links in a text.
 pub fn find_in(text: &str) -> Vec<Located> {
     find(&stream::of(text.lines()))
 }
 
 /// Finds the links. One that a program has written twice, as an address and as its label, counts
 /// once.
-pub fn find(cells: &[Cell]) -> Vec<Located> {
+fn find(cells: &[Cell]) -> Vec<Located> {
     let mut found: Vec<Located> = Vec::new();
     let mut previous_end = 0;
     let mut is_in_anchor = false;
@@ -196,6 +196,10 @@ impl<'a> Parser<'a> {
     /// Reads a value that does not mark its own end. It crosses gaps only if an `&` then follows.
     fn plain_value(&mut self, is_allowed: fn(u8) -> bool) -> String {
         let rest = self.rest();
+        // The link is cut here, and another one follows.
+        if starts_with(rest, "http") && rest[0].gap != Gap::None {
+            return String::new();
+        }
         let mut length =
             rest.iter().take(STRETCH_MAX).take_while(|cell| is_allowed(cell.byte)).count();
         if !starts_with(&rest[length..], "&") {

@@ -1,108 +1,108 @@
-//! Splits text into lines, and recognises the structure of mail in it.
-//!
-//! The text may be a saved `.eml` file, a mailbox, or pieces of several mails pasted one after the
-//! other. So it is not parsed as one message: a header block is recognised wherever it occurs.
+//! Reads one message: its subject, its bodies and its attachments. `mailparse` decodes them.
 
-use raftbank_bank::base::base64url;
-use std::borrow::Cow;
+use super::mailbox::{self, Message};
+use super::{Found, Reading, form, prose};
+use crate::row::one_line;
+use crate::work::Link;
+use crate::{DecodeError, GradeError, decode};
+use mailparse::{MailHeaderMap, ParsedMail, parse_mail};
+use raftbank_input::InputError;
+use std::collections::BTreeSet;
 
-/// The beginnings of the header fields that can open a block, in lower case.
-const FIRST_FIELDS: [&str; 15] = [
-    "from:",
-    "to:",
-    "date:",
-    "sent:",
-    "subject:",
-    "received:",
-    "return-path:",
-    "delivered-to:",
-    "message-id:",
-    "mime-version:",
-    "content-",
-    "dkim-",
-    "arc-",
-    "authentication-results:",
-    "x-",
-];
+/// The most messages that may be attached one inside the other.
+const DEPTH_MAX: usize = 4;
 
-pub struct Line<'a> {
-    /// The number in the file, from 1. All lines of a body in base64 have that of its first.
-    pub number: usize,
-    pub text: Cow<'a, str>,
-    pub kind: LineKind,
-    /// The number of `From` fields so far, which tells one mail from the next.
-    pub message: usize,
-    /// The number of `Content-Type` fields so far, which tells a mail's plain text from its HTML.
-    pub part: usize,
+/// The heading of the column with the sender.
+const SENDER: &str = "From";
+
+/// The links of one message, while its parts are read.
+#[derive(Default)]
+struct Contents {
+    found: Vec<Found>,
+    /// The links with which earlier parts have come. Most mail is sent as text and as HTML.
+    seen: BTreeSet<Link>,
+    /// The submissions of other people: attached messages, and the rows of an attached form.
+    attached: Reading,
+    /// The names of the attachments that are not text.
+    unread: Vec<String>,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum LineKind {
-    Header,
-    Body,
-    /// The place of an attachment that is not text.
-    Attachment,
+/// Returns the submission that a message is, and any that it forwards. `depth` is the number of
+/// messages around it.
+pub fn read(message: &Message, depth: usize) -> Reading {
+    let mut contents = Contents::default();
+    if let Some(Ok(mail)) = message.is_saved.then(|| parse_mail(message.text.as_bytes())) {
+        for part in mail.parts().filter(|part| part.subparts.is_empty()) {
+            contents.add_part(part, depth);
+        }
+        contents.add_text(&mail.headers.get_first_value("Subject").unwrap_or_default());
+    }
+
+    // A copied message is plain text. A saved one may not be what its headers say.
+    let only_forwards = !contents.has_work() && !contents.attached.found.is_empty();
+    if !message.is_saved {
+        contents.add_text(message.text);
+    } else if !contents.has_work() && !only_forwards {
+        contents
+            .found
+            .extend(prose::read(message.text).found.into_iter().filter(|found| found.is_whole));
+    }
+
+    let Contents { mut found, attached, unread, .. } = contents;
+    let mut reading = Reading::default();
+    if !only_forwards {
+        found.push(Found::missing(message.line, GradeError::NoLink));
+        for found in &mut found {
+            found.cells.extend(
+                message.sender.iter().map(|sender| (SENDER.to_owned(), one_line(sender.trim()))),
+            );
+        }
+        reading.add_submission(found);
+    }
+    reading.append(attached);
+
+    // The lines of a decoded part are not those of the file.
+    reading.found.iter_mut().for_each(|(_, found)| found.line = message.line);
+    let sender = message.sender.as_deref().unwrap_or("an unknown sender");
+    reading.remarks.extend(
+        unread.iter().map(|name| format!("the attachment {name} from {sender} was not read.")),
+    );
+    reading
 }
 
-/// Returns the lines of a text, with bodies in base64 decoded.
-pub fn lines(text: &str) -> Vec<Line<'_>> {
-    let mut lines = Vec::new();
-    let mut source = (1..).zip(text.lines()).peekable();
-    let mut kind = LineKind::Body;
-    let mut message = 0;
-    let mut part = 0;
-    let mut is_base64 = false;
-    while let Some((number, text)) = source.next() {
-        // A block of headers lasts as long as its lines are fields, or indented continuations.
-        let continues = kind == LineKind::Header
-            && (is_field(text) || (text.starts_with([' ', '\t']) && !text.trim().is_empty()));
-        let is_header = continues || opens_headers(text);
-        kind = if is_header { LineKind::Header } else { LineKind::Body };
-        if is_header {
-            message += usize::from(begins_with(text, "from:"));
-            part += usize::from(begins_with(text, "content-type:"));
-            is_base64 |= begins_with(text, "content-transfer-encoding:")
-                && text.to_ascii_lowercase().contains("base64");
+impl Contents {
+    fn add_part(&mut self, part: &ParsedMail, depth: usize) {
+        let media_type = &part.ctype.mimetype;
+        let file_name = part.get_content_disposition().params.remove("filename");
+        let file_name = file_name.or_else(|| part.ctype.params.get("name").cloned());
+        let text = match part.get_body_raw().map(|bytes| decode(&bytes)) {
+            Ok(Ok(text)) => text,
+            Ok(Err(DecodeError::Input(InputError::Empty))) => return,
+            _ => return self.unread.push(file_name.unwrap_or_else(|| media_type.clone())),
+        };
+        let is_attachment = file_name.is_some() || media_type.starts_with("message/");
+        if !is_attachment || depth == DEPTH_MAX {
+            return self.add_text(&text);
         }
-        let line = |text, kind| Line { number, text, kind, message, part };
 
-        // The first line after the headers and their blank line begins the encoded body.
-        let begins_body = !is_header && !text.trim().is_empty();
-        if !(begins_body && std::mem::take(&mut is_base64) && is_base64_line(text)) {
-            lines.push(line(text.into(), kind));
-            continue;
-        }
-        let mut encoded = text.trim().to_owned();
-        while let Some((_, more)) = source.next_if(|(_, next)| is_base64_line(next)) {
-            encoded += more.trim();
-        }
-        let bytes = base64url::decode(&encoded.replace('+', "-").replace('/', "_"));
-        match bytes.ok().and_then(|bytes| crate::decode(&bytes).ok()) {
-            Some(body) => lines.extend(body.lines().map(|text| line(text.to_owned().into(), kind))),
-            None => lines.push(line("".into(), LineKind::Attachment)),
+        let (preface, messages) = mailbox::split(&text);
+        if preface.trim().is_empty() {
+            messages.iter().for_each(|message| self.attached.append(read(message, depth + 1)));
+        } else if let Some(table) = form::read(&text, prose::read(&text).whole_links()) {
+            self.attached.append(Reading { remarks: Vec::new(), ..table });
+        } else {
+            self.add_text(&text);
         }
     }
-    lines
-}
 
-/// Whether a line can be the first of a block of headers.
-pub fn opens_headers(line: &str) -> bool {
-    is_field(line) && FIRST_FIELDS.iter().any(|field| begins_with(line, field))
-}
+    fn add_text(&mut self, text: &str) {
+        let mut found = prose::read(text).found;
+        found.retain(|found| !found.link.as_ref().is_ok_and(|link| self.seen.contains(link)));
+        self.seen.extend(found.iter().flat_map(|found| &found.link).cloned());
+        self.found.extend(found);
+    }
 
-/// Whether a line has only the characters of standard base64.
-pub fn is_base64_line(line: &str) -> bool {
-    let is_letter = |byte: u8| byte.is_ascii_alphanumeric() || b"+/=".contains(&byte);
-    !line.trim().is_empty() && line.trim().bytes().all(is_letter)
-}
-
-fn is_field(line: &str) -> bool {
-    line.split_once(':').is_some_and(|(name, value)| {
-        let is_name = name.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
-        is_name && !name.is_empty() && !value.starts_with("//")
-    })
-}
-
-fn begins_with(line: &str, start: &str) -> bool {
-    line.get(..start.len()).is_some_and(|head| head.eq_ignore_ascii_case(start))
+    fn has_work(&self) -> bool {
+        self.found.iter().any(Found::has_work)
+    }
 }

@@ -1,22 +1,30 @@
-//! Finds the links in a text, in whatever form they have arrived.
+//! Finds the submissions in a text, and the links in each.
 //!
-//! A text is either a form's export ([`form`]), or running text such as a list or mail ([`prose`]).
-//! Running text, and each cell of a form, goes through three stages: [`mail`] tells headers from
-//! bodies, [`stream`] undoes wrapping, quoting and escaping, and [`links`] parses what is left.
+//! | the text is | a submission is | module |
+//! |---|---|---|
+//! | mail | a message | [`mailbox`], [`mail`] |
+//! | a form's export | a row | [`form`] |
+//! | nothing but links | a link | [`prose`] |
+//! | HTML, or any other text | all of it | [`prose`] |
 //!
-//! Nothing that may be work is dropped in silence. What looks like a piece of a link gets a row,
-//! and a remark lists the other lines that were passed over.
+//! The text of a submission goes through two stages: [`stream`] undoes wrapping, quoting and
+//! escaping, and [`links`] parses what is left.
+//!
+//! Nothing that may be work is dropped in silence. Each submission gets a row, and a remark lists
+//! the lines outside them that were passed over.
 
 mod form;
 mod links;
 mod mail;
+mod mailbox;
 mod prose;
 mod stream;
 
-use crate::GradeError;
 use crate::work::Link;
+use crate::{GradeError, code};
 use raftbank_bank::base::quote;
 use raftbank_text::{list, plural};
+use std::collections::BTreeSet;
 
 /// The most ranges of lines that a remark lists.
 const RANGES_MAX: usize = 12;
@@ -24,7 +32,8 @@ const RANGES_MAX: usize = 12;
 /// The contents of a text.
 #[derive(Default)]
 pub struct Reading {
-    pub found: Vec<Found>,
+    /// The links, each after the position of the first link of its submission.
+    pub found: Vec<(usize, Found)>,
     /// Sentences about the lines that are not in `found`.
     pub remarks: Vec<String>,
 }
@@ -34,25 +43,119 @@ pub struct Found {
     /// The number of the line on which it begins.
     pub line: usize,
     pub link: Result<Link, GradeError>,
-    /// The other cells of its row in a form, each with its heading.
+    /// Whether it has a lesson and work, and is not cut.
+    is_whole: bool,
+    /// Whether its text is one person's, and cannot have been pasted together from several.
+    pub has_one_author: bool,
+    /// The other cells of its row in a form, or its sender, each with a heading.
     pub cells: Vec<(String, String)>,
 }
 
 /// Reads a text. Unless it is blank, something is found, if only that it has no link.
 pub fn read(text: &str) -> Reading {
     let text = raftbank_input::normalize(text);
-    let prose = prose::read(&text);
-    let reading = form::read(&text, prose.whole_links).unwrap_or(prose.reading);
-    if !reading.found.is_empty() {
-        return reading;
-    }
+    let mut reading = submissions(&text);
     let first = (1..).zip(text.lines()).find(|(_, line)| !line.trim().is_empty());
-    let found = first.map(|(line, first)| {
-        let is_only_line = first.trim() == text.trim();
+    if let Some((line, first)) = first.filter(|_| reading.found.is_empty()) {
+        let is_only_line = first.trim() == text.trim() && !is_html(first);
         let why = if is_only_line { not_a_link(first) } else { GradeError::NoLink };
-        Found { line, link: Err(why), cells: Vec::new() }
-    });
-    Reading { found: found.into_iter().collect(), ..Reading::default() }
+        reading = Reading::default();
+        reading.add_submission(vec![Found::missing(line, why)]);
+    }
+    reading
+}
+
+fn submissions(text: &str) -> Reading {
+    let (preface, messages) = mailbox::split(text);
+    let mut reading = Reading::default();
+    if !preface.trim().is_empty() {
+        let prose = prose::read(text);
+        if is_html(text) {
+            reading.add_submission(prose.found);
+            return reading;
+        }
+        // A table comes before mail, because a student may have pasted a mail into a cell.
+        if let Some(table) = form::read(text, prose.whole_links()) {
+            return table;
+        }
+        reading = if messages.is_empty() { prose } else { prose::read(preface) }.into_reading();
+    }
+    for message in messages {
+        reading.append(mail::read(&message, 0));
+    }
+    reading
+}
+
+fn is_html(text: &str) -> bool {
+    text.trim_start().starts_with('<')
+        && ["</", "<meta", "<br"].iter().any(|tag| text.contains(tag))
+}
+
+impl Reading {
+    /// Adds the links of one submission. Those without work, such as a quoted assignment, matter
+    /// only as the reason why it has nothing to grade.
+    fn add_submission(&mut self, mut found: Vec<Found>) {
+        if found.iter().any(Found::has_work) {
+            // A preview or a quote may show only the beginning of a link.
+            let whole = found.iter().filter(|found| found.is_whole).flat_map(|found| &found.link);
+            let whole: BTreeSet<Link> = whole.cloned().collect();
+            let is_preview =
+                |link: &Link| whole.range(link..).next().is_some_and(|next| link.is_start_of(next));
+            found.retain(|found| {
+                found.is_whole || (found.has_work() && !found.link.as_ref().is_ok_and(is_preview))
+            });
+        } else {
+            found.truncate(1);
+        }
+        let first = self.found.len();
+        self.found.extend(
+            found.into_iter().map(|found| (first, Found { has_one_author: true, ..found })),
+        );
+    }
+
+    fn append(&mut self, other: Self) {
+        let offset = self.found.len();
+        self.found.extend(other.found.into_iter().map(|(first, found)| (offset + first, found)));
+        self.remarks.extend(other.remarks);
+    }
+}
+
+impl Found {
+    fn new(line: usize, located: &links::Located) -> Self {
+        Self {
+            line,
+            link: Ok(located.link.clone()),
+            is_whole: located.is_whole,
+            has_one_author: false,
+            cells: Vec::new(),
+        }
+    }
+
+    fn missing(line: usize, why: GradeError) -> Self {
+        Self { line, link: Err(why), is_whole: false, has_one_author: false, cells: Vec::new() }
+    }
+
+    fn has_work(&self) -> bool {
+        self.link.as_ref().is_ok_and(Link::has_work)
+    }
+}
+
+/// Whether the HTML of a paste has work that its plain text lacks, as when a mail shows "my
+/// homework" or a shortened address.
+pub fn hides_work(html: &str, text: &str) -> bool {
+    let with_work = |text| -> BTreeSet<Link> {
+        links::find_in(text)
+            .into_iter()
+            .map(|located| located.link)
+            .filter(Link::has_work)
+            .collect()
+    };
+    !with_work(html).is_subset(&with_work(text))
+}
+
+/// Returns the JSON in a homework link.
+pub fn homework_json(link: &str) -> Option<String> {
+    code::read(&first_link(link).ok()?.homework?).ok()
 }
 
 /// Returns the first link in a text.
@@ -77,6 +180,7 @@ fn passed_over(lines: &[usize], taken_for: &str) -> Option<String> {
     });
     let named = list(named.chain((ranges.len() > RANGES_MAX).then(|| "others".to_owned())));
     let subject = plural(lines.len(), "line", "lines");
-    let verbs = plural(lines.len(), "has no link, and was", "have no link, and were");
+    let verbs =
+        plural(lines.len(), "has no link with work, and was", "have no link with work, and were");
     (!lines.is_empty()).then(|| format!("{subject} {named} {verbs} taken for {taken_for}."))
 }

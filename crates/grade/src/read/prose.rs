@@ -1,70 +1,87 @@
-//! Reads running text: a list of links, or mail.
+//! Reads running text: a list of links, or the body of a message.
 
-use super::links::{self, KEYS, Located};
-use super::mail::{self, Line, LineKind};
-use super::{Found, Reading, passed_over, stream};
+use super::links::{self, KEYS};
+use super::{Found, Reading, passed_over};
 use crate::{GradeError, code};
 use raftbank_bank::base::quote;
-use std::collections::BTreeMap;
 
 /// The length from which a word of mixed letters and digits is taken for a piece of a code.
 const CODE_WORD_MIN: usize = 30;
 
 pub struct Prose {
-    pub reading: Reading,
-    /// The number of links that are not cut.
-    pub whole_links: usize,
+    /// The links, and what looks like a piece of one.
+    pub found: Vec<Found>,
+    /// The numbers of the other lines that are not blank.
+    skipped: Vec<usize>,
+    /// Whether the text has only links, each on a new line and none of them quoted.
+    is_list: bool,
+}
+
+struct Line<'a> {
+    number: usize,
+    text: &'a str,
+    has_link: bool,
 }
 
 pub fn read(text: &str) -> Prose {
-    let lines = mail::lines(text);
-    let located = links::find(&stream::of(lines.iter().map(|line| &*line.text)));
-    let whole_links = located.iter().filter(|located| located.is_whole).count();
-
-    // A mail often has the same text twice, plain and as HTML. Its first part with a link counts.
-    let mut reading = Reading::default();
-    let mut has_link = vec![false; lines.len()];
-    let mut first_parts = BTreeMap::new();
-    for Located { link, lines: (first, last), .. } in located {
-        has_link[first..=last].fill(true);
-        let Line { number, message, part, .. } = lines[first];
-        if *first_parts.entry((message, link.clone())).or_insert(part) == part {
-            reading.found.push(Found { line: number, link: Ok(link), cells: Vec::new() });
-        }
+    let mut lines: Vec<_> = (1..)
+        .zip(text.lines())
+        .map(|(number, text)| Line { number, text, has_link: false })
+        .collect();
+    let mut prose = Prose { found: Vec::new(), skipped: Vec::new(), is_list: true };
+    for located in links::find_in(text) {
+        let (first, last) = located.lines;
+        lines[first..=last].iter_mut().for_each(|line| line.has_link = true);
+        prose.is_list &= located.begins_line && !lines[first].text.starts_with('>');
+        prose.found.push(Found::new(lines[first].number, &located));
     }
 
     // Neighbouring lines of letters are judged together: they are one piece of a link, or one block
     // of base64, such as a signature.
-    let others = lines.iter().zip(has_link).filter(|(_, has_link)| !has_link).map(|(line, _)| line);
-    let others: Vec<&Line> = others.collect();
+    lines.retain(|line| !line.has_link && !unquoted(line.text).is_empty());
     let is_letters = |line: &Line| {
-        let text = unquoted(&line.text);
-        mail::is_base64_line(text) || (!text.is_empty() && text.bytes().all(code::is_letter))
+        unquoted(line.text).bytes().all(|byte| code::is_letter(byte) || b"+/=".contains(&byte))
     };
-    let continues = |line: &&Line, next: &&Line| {
+    let continues = |line: &Line, next: &Line| {
         next.number == line.number + 1 && is_letters(line) && is_letters(next)
     };
-    let mut skipped = Vec::new();
-    for block in others.chunk_by(continues) {
-        let Line { number, kind, .. } = *block[0];
-        match (kind, piece_of_link(block)) {
-            (LineKind::Attachment, _) => {
-                reading.remarks.push(format!("the attachment on line {number} was not read."));
+    for block in lines.chunk_by(continues) {
+        match piece_of_link(block) {
+            Some(piece) => {
+                prose.found.push(Found::missing(block[0].number, GradeError::Piece(quote(piece))))
             }
-            (LineKind::Body, Some(piece)) => {
-                let link = Err(GradeError::Piece(quote(piece)));
-                reading.found.push(Found { line: number, link, cells: Vec::new() });
-            }
-            _ => {
-                let written = block.iter().filter(|line| !unquoted(&line.text).is_empty());
-                skipped.extend(written.map(|line| line.number));
-            }
+            None => prose.skipped.extend(block.iter().map(|line| line.number)),
         }
     }
-    reading.found.sort_by_key(|found| found.line);
-    skipped.dedup();
-    reading.remarks.extend(passed_over(&skipped, "headers or prose"));
-    Prose { reading, whole_links }
+    prose.is_list &= prose.skipped.is_empty();
+    prose.found.sort_by_key(|found| found.line);
+    prose
+}
+
+impl Prose {
+    pub fn whole_links(&self) -> usize {
+        self.found.iter().filter(|found| found.is_whole).count()
+    }
+
+    /// Returns the submissions of a text without a sender. It may have been pasted together from
+    /// several, so a broken link keeps a row of its own: it may be another student's.
+    pub fn into_reading(self) -> Reading {
+        let Self { mut found, mut skipped, is_list } = self;
+        if !is_list && found.iter().any(Found::has_work) {
+            let assignments = found.extract_if(.., |found| found.link.is_ok() && !found.has_work());
+            skipped.extend(assignments.map(|found| found.line));
+            skipped.sort_unstable();
+            skipped.dedup();
+        }
+        let first_whole = found.iter().position(|found| found.is_whole).filter(|_| !is_list);
+        let found = found.into_iter().enumerate().map(|(position, found)| {
+            (first_whole.filter(|_| found.is_whole).unwrap_or(position), found)
+        });
+        Reading {
+            found: found.collect(),
+            remarks: passed_over(&skipped, "prose").into_iter().collect(),
+        }
+    }
 }
 
 fn unquoted(line: &str) -> &str {
@@ -72,12 +89,12 @@ fn unquoted(line: &str) -> &str {
 }
 
 /// Returns the word in these lines that looks like the beginning or the middle of a link.
-fn piece_of_link<'a>(block: &[&'a Line]) -> Option<&'a str> {
+fn piece_of_link<'a>(block: &[Line<'a>]) -> Option<&'a str> {
     if block.len() > 1 && block.iter().any(|line| line.text.contains(['+', '/'])) {
         return None;
     }
     block.iter().find_map(|line| {
-        let text = unquoted(&line.text);
+        let text = unquoted(line.text);
         // The page's bare address is what is left of a link whose fragment was stripped. In quoted
         // mail or in a sentence, it is more likely the teacher's.
         let is_bare_address = line.text.starts_with("http")
@@ -91,13 +108,10 @@ fn piece_of_link<'a>(block: &[&'a Line]) -> Option<&'a str> {
 
 /// Whether a word is an address that ends before the first `=` of its fragment.
 fn is_cut_in_key(word: &str) -> bool {
-    // Proofpoint's older redirects have an encoding of their own, which is not undone.
-    let is_garbled = word.contains("work-3D2.");
-    let is_cut = word.split_once('#').is_some_and(|(address, rest)| {
+    word.split_once('#').is_some_and(|(address, rest)| {
         let is_address = address.contains('/') || KEYS[..2].contains(&rest);
         is_address && KEYS[..2].iter().any(|key| key.starts_with(rest))
-    });
-    is_garbled || is_cut
+    })
 }
 
 fn is_part_of_code(word: &str) -> bool {
@@ -106,7 +120,9 @@ fn is_part_of_code(word: &str) -> bool {
     // Names in camel case or with underscores are long too, but have few capitals.
     let share =
         |is_kind: fn(&u8) -> bool| letters.bytes().filter(is_kind).count() * 100 / letters.len();
+    // A row of hyphens begins the boundary between two parts of a mail.
     letters.len() >= CODE_WORD_MIN
+        && !letters.starts_with("----")
         && letters.bytes().all(code::is_letter)
         && share(u8::is_ascii_uppercase) >= 20
         && share(u8::is_ascii_lowercase) >= 20

@@ -1,5 +1,5 @@
-//! Undoes what mail programs do to a link: wrapping, quoting, quoted-printable, HTML and
-//! percent-encoding.
+//! Undoes what mail programs do to a link: wrapping, quoting, quoted-printable, HTML, and the
+//! encodings of redirects.
 //!
 //! A line may break anywhere, even inside an escape such as `&amp;`. So the lines are joined first,
 //! into one stream without whitespace, in which each byte remembers its line and the gap before it.
@@ -114,6 +114,8 @@ pub fn of<'a>(lines: impl Iterator<Item = &'a str>) -> Vec<Cell> {
     rewrite(&mut cells, b'&', entity);
     rewrite(&mut cells, b'\\', markdown);
     for _ in 0..WRAPPERS_MAX {
+        undo_proofpoint_v2(&mut cells);
+        rewrite(&mut cells, b'*', proofpoint_v3);
         rewrite(&mut cells, b'%', percent);
     }
     cells
@@ -219,6 +221,26 @@ fn entity(_: &[Cell], from: &[Cell]) -> Option<(usize, Put)> {
 fn markdown(_: &[Cell], from: &[Cell]) -> Option<(usize, Put)> {
     let escaped = from.get(1)?.byte;
     b"_-&#=.".contains(&escaped).then_some((2, Put::Byte(escaped)))
+}
+
+/// Turns the address in Proofpoint's older redirect into a percent-encoded one. It has `-` for `%`,
+/// and `_` for `/`.
+fn undo_proofpoint_v2(cells: &mut [Cell]) {
+    let mut is_inside = false;
+    for position in 0..cells.len() {
+        match cells[position].byte {
+            b'?' => is_inside = ends_with(&cells[..position], "/v2/url"),
+            b'-' if is_inside => cells[position].byte = b'%',
+            b'_' if is_inside => cells[position].byte = b'/',
+            byte => is_inside &= byte.is_ascii_alphanumeric() || b"=.".contains(&byte),
+        }
+    }
+}
+
+/// Reads the `*` that Proofpoint's newer redirect has for `#` and for `%`.
+fn proofpoint_v3(before: &[Cell], from: &[Cell]) -> Option<(usize, Put)> {
+    let begins_fragment = KEYS.iter().any(|key| starts_with(&from[1..], key));
+    if begins_fragment { Some((1, Put::Byte(b'#'))) } else { percent(before, from) }
 }
 
 fn percent(_: &[Cell], from: &[Cell]) -> Option<(usize, Put)> {

@@ -89,3 +89,28 @@ fn excels_encodings_are_decoded_and_a_workbook_is_refused() {
     }
     assert_eq!(decode(b"PK\x03\x04\x14\0"), Err(DecodeError::Zip));
 }
+
+#[test]
+fn a_header_may_have_the_assignment_a_score_or_colons() {
+    let link = single_link("Ada", "terms");
+    let assignment = format!("{BASE}#lesson=terms");
+    for header in [&format!("Id,Do {assignment} and paste,Score"), "Id,Link,1.0", "From:,Date:,To:"]
+    {
+        let rows =
+            graded(&format!("{header}\n1001,{assignment},0.0\n1002,{link} {link},0.0\n1003,,0.0"))
+                .rows();
+        assert_eq!(
+            rows.iter().map(Row::is_fully_read).collect::<Vec<_>>(),
+            [false, true, false],
+            "{header}"
+        );
+        assert!(header.starts_with(&rows[1].cells[0].0), "{rows:?}");
+    }
+}
+
+#[test]
+fn a_number_that_a_spreadsheet_would_change_is_quoted() {
+    let csv =
+        graded(&format!("0012,12E45,1234567890123456,0,0.5,{}", single_link("Ada", "terms"))).csv();
+    assert!(csv.ends_with(",\"0012\",\"12E45\",\"1234567890123456\",0,0.5\n"), "{csv}");
+}

@@ -97,11 +97,16 @@ fn repeats_name_the_other_row() {
     ];
     let rows = graded(&links.join("\n")).rows();
     let notes: Vec<String> = rows.iter().map(|row| row.notes.join("; ")).collect();
+    let same_name = |others: &str| {
+        format!(
+            "same name as {others} (together 4 of 4 right; core path: 10 of 13 lessons missing)"
+        )
+    };
     let expected = [
-        "same link as f:4; same name and lesson as f:3",
-        "",
-        "same name and lesson as f:1",
-        "same link as f:1; same name and lesson as f:3",
+        &format!("same link as f:4; {}", same_name("f:2 and f:3")),
+        &same_name("f:1 and f:3"),
+        &same_name("f:1 and f:2"),
+        &format!("same link as f:1; {}", same_name("f:2 and f:3")),
         "",
         "",
         "",

@@ -16,7 +16,7 @@ static LINKS: LazyLock<[String; 2]> = LazyLock::new(|| {
 
 /// Returns the link of each row, or `None` for a row without one. Equal links get equal grades.
 fn found(text: &str) -> Vec<Option<Link>> {
-    read::read(text).found.into_iter().map(|found| found.link.ok()).collect()
+    read::read(text).found.into_iter().map(|(_, found)| found.link.ok()).collect()
 }
 
 /// Breaks each line after `width` bytes, with this text in between.
@@ -26,6 +26,12 @@ fn wrapped(text: &str, width: usize, line_break: &str) -> String {
         pieces.collect::<Vec<_>>().join(line_break)
     });
     lines.collect::<Vec<_>>().join("\n")
+}
+
+pub(super) fn base64(bytes: &[u8]) -> String {
+    let letters = base64url::encode(bytes).replace('-', "+").replace('_', "/");
+    let padding = "=".repeat(letters.len().next_multiple_of(4) - letters.len());
+    wrapped(&(letters + &padding), 76, "\n")
 }
 
 fn percent_encoded(link: &str) -> String {
@@ -45,8 +51,18 @@ fn through_outlook(link: &str) -> String {
     )
 }
 
+fn through_proofpoint_v2(link: &str) -> String {
+    let encoded = percent_encoded(link).replace('-', "%2D").replace('_', "%5F");
+    let address = encoded.replace("%2F", "_").replace('%', "-").replace('~', "-7E");
+    format!("https://urldefense.proofpoint.com/v2/url?u={address}&d=DwMFaQ&e=")
+}
+
+fn through_proofpoint_v3(link: &str) -> String {
+    format!("https://urldefense.com/v3/__{}__;Iw!!Ab!cd$", link.replace(['#', '%'], "*"))
+}
+
 /// Returns the forms in which a link stands in a mail's text.
-fn presentations(link: &str) -> [String; 9] {
+fn presentations(link: &str) -> [String; 12] {
     let html = link.replace('&', "&amp;");
     let outlook = through_outlook(link);
     [
@@ -56,6 +72,9 @@ fn presentations(link: &str) -> [String; 9] {
         format!("{link}<{outlook}>"),
         format!("[{}]({link})", link.replace('_', "\\_")),
         through_outlook(&outlook),
+        through_proofpoint_v3(link),
+        through_proofpoint_v3(&outlook),
+        through_proofpoint_v2(link),
         format!("<p><a href=\"{html}\">{html}</a></p>"),
         format!("<a href=\"{}\">{}...</a>", outlook.replace('&', "&amp;"), &html[..70]),
         format!("<div>{}</div>", wrapped(link, 23, "<wbr>").replace('&', "&amp;")),
@@ -67,7 +86,7 @@ proptest! {
 
     #[test]
     fn any_width_and_any_quoting_give_the_same_links(
-        forms in [0..9_usize, 0..9_usize],
+        forms in [0..12_usize, 0..12_usize],
         width in 1..200_usize,
         transport in 0..4_usize,
         quote in "(> ?){0,3}",
@@ -90,7 +109,7 @@ proptest! {
     #[test]
     fn any_text_is_read_and_gets_a_row_unless_it_is_blank(
         pieces in prop::collection::vec(
-            "#|&|=|3D|2\\.|homework|lesson|work|solution|http|<wbr|<a href|%2|&#|;|,|\"|\t| |\n|>|é|q1Yq|From:|sep=",
+            "#|&|=|3D|2\\.|homework|lesson|work|solution|http|<wbr|<a href|%2|&#|;|,|\"|\t| |\n|>|é|q1Yq|From:|From |@|Content-Type: multipart/mixed; boundary=b|--b|\\*|/v2/url\\?|sep=",
             0..40,
         ),
     ) {
@@ -100,12 +119,10 @@ proptest! {
 }
 
 #[test]
-fn a_link_that_is_broken_at_any_one_column_is_solved() {
+fn a_link_that_is_broken_at_any_one_column_is_read() {
     let link = &LINKS[1];
     let mails = (1..link.len()).map(|at| format!("{}\n{}\nThanks\n", &link[..at], &link[at..]));
-    let summaries = summaries(&graded(&mails.collect::<String>()));
-    assert_eq!(summaries.len(), link.len() - 1);
-    assert!(summaries.iter().all(|summary| summary.starts_with("solved at ")), "{summaries:?}");
+    assert_eq!(found(&mails.collect::<String>()), vec![found(link).remove(0); link.len() - 1]);
 }
 
 #[test]
@@ -116,11 +133,18 @@ fn a_link_that_is_cut_anywhere_gets_one_unreadable_row() {
         let ends = (BASE.len()..link.len()).filter(|end| !link[*end..].starts_with("&solution"));
         for end in ends {
             let mut class = Class::default();
-            class.add("f", &format!("{}\n\nSee you.\n{next}", &link[..end]));
+            class.add(
+                "f",
+                &format!(
+                    "From: a@example.org\n\n{}\n\nSee you.\nFrom: b@example.org\n\n{next}",
+                    &link[..end]
+                ),
+            );
+            class.add("list", &format!("{}\n{next}", &link[..end]));
             class.advance(u64::MAX);
             let rows = class.rows();
             let is_read: Vec<bool> = rows.iter().map(Row::is_fully_read).collect();
-            assert_eq!(is_read, [false, true], "{}: {rows:?}", &link[..end]);
+            assert_eq!(is_read, [false, true, false, true], "{}: {rows:?}", &link[..end]);
         }
     }
 }
@@ -138,9 +162,6 @@ fn a_link_without_its_beginning_gets_a_row() {
 
 #[test]
 fn a_saved_mail_has_one_row_for_a_link_that_is_in_its_text_and_in_its_html() {
-    let base64 = |bytes: &[u8]| {
-        wrapped(&base64url::encode(bytes).replace('-', "+").replace('_', "/"), 76, "\n")
-    };
     let link = &LINKS[1];
     let mail = format!(
         "Received: by mx.example.org\nDKIM-Signature: v=1;\n bXkQzLmNoPqRsTuVwXyZaBcDeFgHiJkLmNoPqRsTu\n\
@@ -154,13 +175,17 @@ fn a_saved_mail_has_one_row_for_a_link_that_is_in_its_text_and_in_its_html() {
     );
     let class = graded(&mail);
     assert_eq!(found(&mail), found(link));
-    assert_eq!(class.rows()[0].source, "f:11");
-    assert!(class.remarks()[0].contains("the attachment on line"), "{:?}", class.remarks());
+    assert_eq!(class.rows()[0].source, "f:1");
+    assert!(
+        class.remarks()[0].contains("the attachment image/png from Bob"),
+        "{:?}",
+        class.remarks()
+    );
     assert_eq!(found(&mail.repeat(2)).len(), 2, "the same link in another mail is another row");
 }
 
 #[test]
-fn a_copy_after_the_end_of_an_anchor_is_another_row() {
+fn a_copy_after_the_end_of_an_anchor_is_another_link() {
     let link = &LINKS[0];
     let html = format!("<td><a href=\"{link}\">my work</a></td><td>{link}</td>");
     assert_eq!(found(&html), found(&format!("{link}\n{link}")));
@@ -171,7 +196,7 @@ fn prose_gets_no_row_but_is_listed() {
     let class =
         graded(&format!("Dear teacher,\n\nhere it is, at last:\n{}\nThanks,\nAda", LINKS[0]));
     assert_eq!(class.rows().len(), 1);
-    let remark = "f: lines 1, 3 and 5–6 have no link, and were taken for headers or prose.";
+    let remark = "f: lines 1, 3 and 5–6 have no link with work, and were taken for prose.";
     assert_eq!(class.remarks(), [remark]);
     assert_eq!(summaries(&graded("Dear teacher,\nI forgot.")), ["cannot be read: it has no link"]);
 }

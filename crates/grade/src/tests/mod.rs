@@ -1,11 +1,14 @@
 //! Tests through [`Class`], as the terminal and the page use it.
 
+mod archives;
 mod cost;
 mod forms;
 mod homework;
 mod mail;
+mod questions;
 mod released;
 mod revisions;
+mod submissions;
 
 use crate::{Class, Row};
 use raftbank_engine::scenario::{

@@ -1,4 +1,4 @@
-//! `raftbank grade`: one row for each link that a student has handed in.
+//! `raftbank grade`: one row for each submission, and the class's answers to each question.
 //!
 //! This reads the files and prints the rows. `raftbank-grade` does the rest, as it does for the page.
 
@@ -7,7 +7,7 @@ use crate::support::terminal::{self, Progress, errln, outln};
 use crate::support::{columns, files, source};
 use clap::Args;
 use raftbank::input::Link;
-use raftbank_grade::{CAVEAT, Class, Table};
+use raftbank_grade::{CAVEAT, Class, QuestionTally, Table, TextFile};
 use std::error::Error;
 use std::path::Path;
 use std::process::ExitCode;
@@ -18,10 +18,13 @@ const STEPS_PER_UPDATE: u64 = 10_000;
 /// The widest cell that widens its column. A longer one only shifts the rest of its own line.
 const COLUMN_WIDTH_MAX: usize = 60;
 
+/// The width of the bar of an option that every student chose.
+const BAR_WIDTH: usize = 10;
+
 #[derive(Args)]
 pub struct Arguments {
     /// The links that students handed in, or files that have them: a list, saved mail, or a form's
-    /// export as CSV. A folder stands for the files in it and below it, and '-' reads standard
+    /// export as CSV. A folder or a ZIP file stands for the files in it, and '-' reads standard
     /// input. Quote each link, because the shell takes an '&' for a command.
     #[arg(value_name = "LINK or FILE", required = true)]
     sources: Vec<String>,
@@ -52,6 +55,7 @@ pub fn main(arguments: &Arguments) -> ExitCode {
         errln!("{CAVEAT}");
     } else {
         print(&class.table());
+        class.questions().iter().for_each(print_question);
         outln!("\n{CAVEAT}");
     }
     class.remarks().iter().for_each(|remark| errln!("{remark}"));
@@ -79,6 +83,12 @@ fn add_argument(class: &mut Class, position: &str, argument: &str) {
         Err(why) => return class.add_unreadable(&source::name(argument), &why.to_string()),
     };
     for path in paths {
+        if path
+            .strip_prefix(argument)
+            .is_ok_and(|inner| raftbank_grade::is_hidden(&inner.to_string_lossy()))
+        {
+            continue;
+        }
         let Err(why) = add_file(class, &path) else { continue };
         let name = source::name(&path);
         // Only an argument that names no file may have been meant as a link.
@@ -94,9 +104,16 @@ fn add_argument(class: &mut Class, position: &str, argument: &str) {
 
 fn add_file(class: &mut Class, path: &Path) -> Result<(), Box<dyn Error>> {
     let bytes = source::read_bytes(path)?;
-    class.add(&path.to_string_lossy(), &raftbank_grade::decode(&bytes)?);
-    if let Some(note) = raftbank_grade::encoding_note(&bytes) {
-        errln!("{}: {note}", source::name(path));
+    for TextFile { path, text, note, .. } in raftbank_grade::unpack(&path.to_string_lossy(), &bytes)
+    {
+        let name = if source::is_stdin(&path) { source::name(&path) } else { path.clone() };
+        match text {
+            Ok(text) => class.add(&path, &text),
+            Err(why) => class.add_unreadable(&name, &why.to_string()),
+        }
+        if let Some(note) = note {
+            errln!("{name}: {note}");
+        }
     }
     Ok(())
 }
@@ -112,4 +129,19 @@ fn print(table: &Table) {
     for line in lines() {
         outln!("{}", columns::line(line, &widths));
     }
+}
+
+fn print_question(tally: &QuestionTally) {
+    let print_bar = |students: usize, sign: &str, text: &str| {
+        let bar = "#".repeat((students * BAR_WIDTH).div_ceil(tally.students()));
+        outln!("  {students:>4} {bar:BAR_WIDTH$} {sign:5} {text}");
+    };
+    outln!("\n{}\n  {} {}", tally.summary(), tally.situation, tally.text);
+    for (position, (text, students)) in tally.options.iter().enumerate() {
+        print_bar(*students, if position == tally.right { "right" } else { "" }, text);
+    }
+    if tally.skipped > 0 {
+        print_bar(tally.skipped, "", "(skipped)");
+    }
+    outln!("  {}", tally.link());
 }
