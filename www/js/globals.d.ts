@@ -23,6 +23,15 @@ interface Window {
     read(after: number): Promise<[isFullCopy: boolean, ...keysAndValues: (string | null)[]][]>;
     write(number: number, since: number, keys?: string[]): Promise<unknown>;
   };
+  /** `get` and `set` throw if the browser refuses. */
+  raftbankWork: {
+    /** Brings back what localStorage has lost. It never rejects. */
+    recover(): Promise<void>;
+    get(key: string): string | undefined;
+    set(key: string, text: string): void;
+  };
+  /** Lists the files of a drop or a paste, also those in its folders. It gives up on a folder beyond `limit` files. */
+  raftbankDroppedFiles(transfer: DataTransfer, limit: number): Promise<[path: string, file?: File][]>;
   raftbankTools: {
     /** The address of the module's JavaScript glue. */
     glue: string;

@@ -14,13 +14,14 @@ mod lines;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
-use drafts::{Drafts, Storage};
+use drafts::Drafts;
 use raftbank_change::{
     FIGURE_2, MAX_SCRIPT_BYTES, Mistake, Progress, Report, SUGGESTIONS, Suggestion, link_code,
     script_of_link,
 };
 use raftbank_input::{Fragment, repair_fragment};
 use raftbank_ui::platform::address::CHANGE;
+use raftbank_ui::platform::work::WorkStore;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
@@ -76,7 +77,7 @@ struct Experiment {
 
 impl Experiment {
     /// Opens the script in a URL fragment. If that has none, opens the visitor's last edit.
-    fn open(fragment: &str, drafts: &Drafts<impl Storage>) -> Self {
+    fn open(fragment: &str, drafts: &Drafts<impl WorkStore>) -> Self {
         let fragment = repair_fragment(fragment);
         match Fragment::new(&fragment).get(CHANGE).map(script_of_link) {
             Some(Ok(script)) => Self::of(&script, drafts.has(&script)),

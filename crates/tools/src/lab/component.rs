@@ -7,11 +7,12 @@ mod table;
 mod votes;
 mod worksheet;
 
+use super::own_logs::OwnLogs;
 use super::{Caret, Cells, Change, Edit, Lab};
 use paste::PasteForm;
 use raftbank_lab::{Logs, Notation, ReadError};
 use raftbank_ui::model::tool::ToolRequest;
-use raftbank_ui::platform::browser;
+use raftbank_ui::platform::browser::{self, BrowserStore};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -25,6 +26,7 @@ pub(crate) struct Props {
 
 pub(crate) struct LabPage {
     lab: Lab,
+    own_logs: OwnLogs<BrowserStore>,
     /// The Paste form, while it is open.
     pasted: Option<PasteForm>,
     /// Whether the link could be copied.
@@ -42,6 +44,9 @@ pub(crate) enum Message {
     Change(Change),
     Edit(Edit),
     Random,
+    /// Opens logs that the student has entered before.
+    Restore(Rc<str>),
+    Delete,
     /// Opens the Paste form or updates its text. `None` closes it.
     Pasting(Option<String>),
     /// Loads logs that were pasted into a cell.
@@ -61,8 +66,12 @@ impl Component for LabPage {
     type Properties = Props;
 
     fn create(context: &Context<Self>) -> Self {
+        let lab = Lab::open(&context.props().fragment);
+        let mut own_logs = OwnLogs::default();
+        own_logs.open(lab.fragment());
         Self {
-            lab: Lab::open(&context.props().fragment),
+            lab,
+            own_logs,
             pasted: None,
             copied: None,
             prints_answers: false,
@@ -90,10 +99,20 @@ impl Component for LabPage {
     fn update(&mut self, context: &Context<Self>, message: Message) -> bool {
         self.copied = None;
         let before = self.lab.fragment();
+        let enters_logs = matches!(message, Message::Edit(_));
         match message {
             Message::Change(change) => self.change(change),
             Message::Edit(edit) => self.edit(edit),
             Message::Random => self.change(load(&Logs::random(browser::random()))),
+            Message::Restore(fragment) => {
+                let lab = Lab::open(&fragment);
+                self.lab.question = lab.question;
+                self.change(Change::Load(Box::new(lab)));
+            }
+            Message::Delete => {
+                self.own_logs.delete();
+                self.focus = Some("#lab-question");
+            }
             Message::Pasting(text) => {
                 let field = if text.is_some() { "#lab-paste" } else { "#lab-paste-button" };
                 self.focus = Some(field);
@@ -120,6 +139,7 @@ impl Component for LabPage {
 
         // Keep the address equal to the exercise, so that a reload or a copied link opens it again.
         if let Some(fragment) = self.lab.fragment().filter(|now| Some(now) != before.as_ref()) {
+            self.own_logs.change(fragment.clone(), enters_logs);
             let fragment: Rc<str> = fragment.into();
             self.sent.push(fragment.clone());
             context.props().send.emit(ToolRequest::Exercise(fragment));
@@ -153,6 +173,7 @@ impl Component for LabPage {
                             { form.view(link) }
                         } else {
                             { table::view(&self.lab, link) }
+                            { self.saving(link) }
                         }
                     </section>
                     <aside class="sidebar" aria-label="Sidebar">
@@ -176,8 +197,12 @@ impl LabPage {
             _ => None,
         };
         self.caret = None;
-        self.pasted.take_if(|_| matches!(change, Change::Load(_)));
+        let opens_another = matches!(change, Change::Load(_));
         self.lab.apply(change);
+        if opens_another {
+            self.pasted = None;
+            self.own_logs.open(self.lab.fragment());
+        }
     }
 
     fn edit(&mut self, edit: Edit) {
@@ -199,6 +224,7 @@ impl LabPage {
         match Lab::paste(&form.text, &form.choices) {
             Ok(lab) => {
                 self.change(Change::Load(Box::new(lab)));
+                self.own_logs.keep_shown();
                 self.focus = Some("#lab-question");
             }
             Err(error) => {
@@ -211,6 +237,17 @@ impl LabPage {
 
     fn link(&self) -> String {
         crate::root::link_to(&self.lab.fragment().unwrap_or_default())
+    }
+
+    /// Says whether the logs that the student has entered are saved.
+    fn saving(&self, link: &html::Scope<Self>) -> Html {
+        html! {
+            if self.own_logs.is_unsaved() {
+                <p class="notice" role="alert">{ "These logs are not saved, because the browser’s storage is full or blocked. Copy their link before you leave." }</p>
+            } else if self.own_logs.is_shown() && self.lab.logs().is_some() {
+                <p class="lab-key"><span>{ "These logs are saved in this browser. " }<button class="why" onclick={link.callback(|_| Message::Delete)}>{ "Delete them" }</button></span></p>
+            }
+        }
     }
 
     fn presets(&self, link: &html::Scope<Self>) -> Html {
@@ -228,6 +265,9 @@ impl LabPage {
                 { figure("Figure 8", Logs::figure_8()) }
                 <button class="button" onclick={link.callback(|_| Message::Random)}>{ "Random" }</button>
                 <button id="lab-paste-button" class="button" aria-expanded={is_pasting.to_string()} onclick={paste}>{ "Paste" }</button>
+                if let Some(fragment) = self.own_logs.previous() {
+                    <button class="button" onclick={link.callback(move |_| Message::Restore(fragment.clone()))}>{ "Your earlier logs" }</button>
+                }
             </div>
         }
     }

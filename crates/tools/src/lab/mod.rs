@@ -8,6 +8,8 @@ mod cells;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod component;
 mod edit;
+#[cfg(target_arch = "wasm32")]
+mod own_logs;
 mod quiz;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;

@@ -171,6 +171,8 @@ pub enum Command {
     /// Shows the alarm again that was closed, or that gave way to a newer action.
     ShowAlarm,
     Settings(SettingsCommand),
+    /// Shows the text of the open lesson in the editor.
+    EditLesson,
 }
 
 impl From<ToolRequest> for Command {
@@ -180,6 +182,7 @@ impl From<ToolRequest> for Command {
             ToolRequest::Change(fragment) => Self::Change(Some(fragment)),
             ToolRequest::PlayLogs(start) => Self::PlayLogs(Box::new(start)),
             ToolRequest::CloseShare => Self::Show(None),
+            ToolRequest::RestoreHomework(json) => Self::HandIn(HandInCommand::Restore(json)),
             ToolRequest::Learn => Self::Learn,
             ToolRequest::Close => Self::Display(Display::Page),
         }

@@ -1,4 +1,4 @@
-//! The state and the commands of the panel in which a student hands in finished lessons.
+//! The state and the commands of the panel in which a student hands in their work.
 
 /// The contents of the panel.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -11,20 +11,28 @@ pub struct HandInForm {
     pub(crate) rows: Vec<(String, String)>,
     /// Sentences about work that the link lacks, or that the browser does not keep.
     pub(crate) warnings: Vec<String>,
-    /// The JSON that the link is to hold. `None` until there is a name and all work is collected.
+    /// The JSON that the link is to hold. `None` until there is a name, and some work.
     pub(crate) json: Option<String>,
     /// The link, once `json` has been compressed.
     pub(crate) link: Option<String>,
     pub(crate) is_copied: bool,
-    /// Whether a lesson is being played off screen, to find its questions.
-    pub(crate) is_collecting: bool,
-    /// The lessons that could not be played since the panel opened.
-    pub(crate) unavailable: Vec<&'static str>,
+    /// A sentence on the link that was just added to this browser's work.
+    pub(crate) restored: Option<String>,
+    /// A link under another name than this browser's, which is added only once that is confirmed.
+    pub(crate) offered: Option<OfferedLink>,
+    /// Whether the page is in a frame, which is no safe place for work.
+    pub(crate) is_in_frame: bool,
     pub(crate) can_delete: bool,
     /// Whether the panel asks to confirm the deletion of all work.
     pub(crate) is_confirming: bool,
     /// Whether Learn opened the panel, so that its Close button returns there.
     pub(crate) is_from_learn: bool,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct OfferedLink {
+    pub name: String,
+    pub json: String,
 }
 
 /// A change in the panel.
@@ -35,6 +43,10 @@ pub enum HandInCommand {
     Confirm(bool),
     /// Deletes the name, the answers, the solutions and the progress, for the next student.
     Delete,
+    /// Opens the panel, and adds the work in this JSON of the student's own link.
+    Restore(String),
+    /// Answers the question whether a link under another name is the student's own.
+    Accept(bool),
 }
 
 /// A way to pass the link on.
@@ -45,4 +57,6 @@ pub enum Delivery {
     Send,
     /// A text file that holds the link.
     File,
+    /// A new tab, in which a frame opens the link, or else its lesson.
+    OwnTab,
 }

@@ -53,6 +53,8 @@ pub enum ToolRequest {
     Learn,
     /// Leaves the tool for the bank.
     Close,
+    /// Adds the work in this JSON of a homework link to the student's own.
+    RestoreHomework(String),
 }
 
 /// A cluster to start from the Log lab.

@@ -2,9 +2,11 @@
 
 mod history;
 mod persistence;
+mod work;
 
 pub(crate) use history::{address, reload, set_address, visit, was_visited};
 pub(crate) use persistence::{check_persistence, is_persistent, request_persistence};
+pub use work::BrowserStore;
 
 use crate::platform::address::Display;
 use crate::platform::screen_size::ScreenSize;
@@ -45,20 +47,24 @@ pub(crate) fn save_blob(blob: &Blob, name: &str) -> Result<(), JsValue> {
 
 /// Opens a file picker for runs and scenarios, and reads the chosen file.
 pub(crate) fn choose_file(done: impl Fn(Vec<u8>) + 'static) {
-    pick(".json,.txt,.raftbank,.link,.url", false, move |files| read_file(&files[0], done));
+    pick(("accept", ".json,.txt,.raftbank,.link,.url"), move |files| read_file(&files[0], done));
 }
 
 /// Opens a file picker for one or more files of any type.
 pub fn pick_files(done: impl FnOnce(Vec<File>) + 'static) {
-    pick("", true, done);
+    pick(("multiple", ""), done);
 }
 
-fn pick(kinds: &str, takes_several: bool, done: impl FnOnce(Vec<File>) + 'static) {
+/// Opens a picker for a folder, which gives all the files in it and below it.
+pub fn pick_folder(done: impl FnOnce(Vec<File>) + 'static) {
+    pick(("webkitdirectory", ""), done);
+}
+
+fn pick((attribute, value): (&str, &str), done: impl FnOnce(Vec<File>) + 'static) {
     let input = document().create_element("input").ok().and_then(|element| element.dyn_into().ok());
     let Some(input): Option<HtmlInputElement> = input else { return };
     input.set_type("file");
-    input.set_accept(kinds);
-    input.set_multiple(takes_several);
+    let _ = input.set_attribute(attribute, value);
     let chooser = input.clone();
     let chosen = Closure::once_into_js(move || {
         if let Some(files) = files(chooser.files()) {
@@ -89,6 +95,12 @@ pub(crate) fn read_file(file: &File, done: impl FnOnce(Vec<u8>) + 'static) {
 /// Whether `navigator` has this API. Over plain HTTP it has no `clipboard`, `locks` or `storage`.
 pub(crate) fn navigator_has(name: &str) -> bool {
     js_sys::Reflect::get(&window().navigator(), &name.into()).is_ok_and(|api| api.is_object())
+}
+
+/// Whether a page of another origin shows this one in a frame. Browsers may give such a frame a
+/// storage of its own, and Safari forgets that when it quits.
+pub(crate) fn is_in_foreign_frame() -> bool {
+    window().top().ok().flatten().is_some_and(|top| top.location().origin().is_err())
 }
 
 pub fn random() -> u64 {
@@ -284,6 +296,15 @@ pub fn scroll_into_view(id: &str) {
         options.set_block(web_sys::ScrollLogicalPosition::Nearest);
         element.scroll_into_view_with_scroll_into_view_options(&options);
     }
+}
+
+/// Scrolls a pane to its end. Unlike [`scroll_into_view`], it never moves the page around a frame.
+pub(crate) fn scroll_to_end(selector: &str) {
+    find(selector).inspect(|pane| pane.set_scroll_top(pane.scroll_height()));
+}
+
+pub(crate) fn scroll_to_start(selector: &str) {
+    find(selector).inspect(|pane| pane.set_scroll_top(0));
 }
 
 pub(crate) fn focused() -> Option<HtmlElement> {

@@ -8,5 +8,6 @@ pub(super) mod compression;
 #[cfg(target_arch = "wasm32")]
 pub mod crash_journal;
 pub mod screen_size;
+pub mod work;
 #[cfg(target_arch = "wasm32")]
 pub mod worker;

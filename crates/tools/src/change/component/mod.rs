@@ -10,13 +10,13 @@ mod guide;
 mod menu;
 mod result;
 
-use super::drafts::{Drafts, Storage};
+use super::drafts::Drafts;
 use super::{Experiment, Phase, Prediction};
 use editor::Editor;
 use gloo_timers::callback::Timeout;
 use raftbank_change::FIGURE_2;
 use raftbank_ui::model::tool::ToolRequest;
-use raftbank_ui::platform::browser;
+use raftbank_ui::platform::browser::{self, BrowserStore};
 use raftbank_ui::platform::worker::Worker;
 use raftbank_ui::widgets::press::on;
 use std::rc::Rc;
@@ -36,19 +36,6 @@ extern "C" {
     static GLUE: String;
 }
 
-#[derive(Default)]
-struct LocalStorage;
-
-impl Storage for LocalStorage {
-    fn get(&self, key: &str) -> Option<String> {
-        browser::storage_get(key)
-    }
-
-    fn set(&mut self, key: &str, text: &str) -> bool {
-        browser::try_storage_set(key, text)
-    }
-}
-
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
     pub fragment: Rc<str>,
@@ -59,7 +46,7 @@ pub(crate) struct Props {
 
 pub(crate) struct ChangePage {
     experiment: Experiment,
-    drafts: Drafts<LocalStorage>,
+    drafts: Drafts<BrowserStore>,
     /// The visitor's script that was in the editor until the present one was opened. Undo brings it
     /// back, until the visitor types.
     replaced: Option<Rc<str>>,
@@ -151,7 +138,7 @@ impl Component for ChangePage {
                 self.next_focus = Some(menu::LIST);
             }
             Message::Restore => {
-                self.deleted.take().inspect(|script| self.drafts.restore(script));
+                self.deleted.take().inspect(|script| self.drafts.keep(script, None));
                 self.next_focus = Some(menu::LIST);
             }
             Message::Predict(prediction) => {
@@ -264,7 +251,7 @@ impl Component for ChangePage {
 
 impl ChangePage {
     /// Opens what an address names, without starting a search.
-    fn new(fragment: &str, drafts: Drafts<LocalStorage>) -> Self {
+    fn new(fragment: &str, drafts: Drafts<BrowserStore>) -> Self {
         let experiment = Experiment::open(fragment, &drafts);
         Self {
             fragment: experiment.fragment().into(),

@@ -39,7 +39,7 @@ impl SaveStatus {
         Some(match self {
             Self::Saved => return None,
             Self::Branch(_) => "This is a branch. Continue from it to save it.",
-            Self::Lesson => "This is a lesson. Leave it to return to your bank.",
+            Self::Lesson => "This is a lesson’s bank. Leave it to return to yours.",
             Self::Example => "This is an example.",
             Self::Sandbox => "Your own bank is unchanged.",
             Self::Imported => "This run is only in memory. Keep it to save it.",

@@ -99,6 +99,10 @@ pub struct PageContext {
     /// The block that is being tampered with, which stays in view.
     pub(crate) tampering: Option<Index>,
     pub(crate) serial_numbers: SerialNumbers,
+    /// Whether a heartbeat's label gives the block that it must follow.
+    pub(crate) shows_prev_log: bool,
+    /// Whether a leader's caption says that it is mining, even in a lesson about Raft alone.
+    pub(crate) shows_mining: bool,
     /// Whether a challenge asks the user to press links. All are then drawn, each with a button.
     pub(crate) offers_links: bool,
     /// Whether a challenge has switched off dragging servers.

@@ -115,6 +115,7 @@ impl Motion {
         let label = |id: &MessageId| {
             let flight = world.flight(*id)?;
             let text = match diagram.page.serial_numbers {
+                _ if diagram.page.shows_prev_log => labels::with_prev_log(flight),
                 SerialNumbers::Hidden => labels::text(flight),
                 _ => labels::with_serial_number(flight),
             };

@@ -150,7 +150,7 @@ impl ClusterDiagram {
                 .or_else(|| minority(view, own.id, &sides));
             if let Some(bank) = bank {
                 bank.mark_blocks(&mut mark, view_state);
-                if bank.is_mining(own.id) && !shows_terms {
+                if bank.is_mining(own.id) && (!shows_terms || page.shows_mining) {
                     caption = caption.map(while_mining);
                 }
                 if page.serial_numbers == SerialNumbers::Everywhere {

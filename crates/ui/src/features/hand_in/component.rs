@@ -18,7 +18,17 @@ pub(crate) fn panel(form: &HandInForm, is_phone: bool, send: &Callback<Command>)
         <div class="hand-in">
             <p class="overline"><b>{ "Homework" }</b>{ close_button(press(send, close)) }</p>
             <h1 id={HEADLINE_ID} class="headline" tabindex="-1">{ "Hand in all your work with one link." }</h1>
-            <p class="same" role="status">{ &form.summary }</p>
+            if let Some(offered) = &form.offered {
+                <div class="bank-question same" role="group" aria-label="Add the link">
+                    <p role="alert">{ format!("The link gives the name “{}”, but the work in this browser is by “{}”. Once merged, they can’t be separated.", offered.name, form.name) }</p>
+                    { choice("Cancel", "button", HandInCommand::Accept(false), send) }
+                    { choice("Both are mine", "button", HandInCommand::Accept(true), send) }
+                </div>
+            }
+            <p class="same" role="status">
+                if let Some(restored) = &form.restored { { restored }{ " " } }
+                { &form.summary }
+            </p>
             <>{ for form.warnings.iter().map(|warning| html! { <p class="notice">{ warning }</p> }) }</>
             if !form.rows.is_empty() {
                 { name_and_link(form, is_phone, send) }
@@ -52,6 +62,11 @@ fn name_and_link(form: &HandInForm, is_phone: bool, send: &Callback<Command>) ->
                 }
                 { button(if form.is_copied { "Copied" } else { "Copy" }, "button go", Delivery::Copy) }
             </div>
+            if form.is_in_frame {
+                <p class="same">{ "To keep this work, add it outside the frame. " }{ button("Open the link in a new tab", "why", Delivery::OwnTab) }</p>
+            } else {
+                <p class="same">{ "Keep a copy: Safari deletes answers after a week without a visit. Opening the link brings them back, on any device." }</p>
+            }
             if let Some(warning) = form.length_warning() {
                 <p class="same">{ warning }{ " " }{ button("Save the file", "why", Delivery::File) }</p>
             }
@@ -61,14 +76,7 @@ fn name_and_link(form: &HandInForm, is_phone: bool, send: &Callback<Command>) ->
 
 /// Renders the button that clears the browser for the next student, or its question.
 fn deletion(form: &HandInForm, send: &Callback<Command>) -> Html {
-    // Each of these buttons is gone once it is pressed, so the focus needs another place.
-    let button = |label: &'static str, class: &'static str, command: HandInCommand| {
-        let onclick = send.reform(move |_: MouseEvent| {
-            browser::focus_without_scrolling(HEADLINE_ID);
-            Command::HandIn(command.clone())
-        });
-        html! { <button {class} {onclick}>{ label }</button> }
-    };
+    let button = |label, class, command| choice(label, class, command, send);
     html! {
         if form.is_confirming {
             <div class="bank-question same" role="group" aria-label="Delete these answers">
@@ -80,4 +88,18 @@ fn deletion(form: &HandInForm, send: &Callback<Command>) -> Html {
             <p class="same">{ "Not your work? " }{ button("Delete these answers", "why", HandInCommand::Confirm(true)) }</p>
         }
     }
+}
+
+/// Renders a button that is gone once it is pressed, and so gives the focus to the headline.
+fn choice(
+    label: &'static str,
+    class: &'static str,
+    command: HandInCommand,
+    send: &Callback<Command>,
+) -> Html {
+    let onclick = send.reform(move |_: MouseEvent| {
+        browser::focus_without_scrolling(HEADLINE_ID);
+        Command::HandIn(command.clone())
+    });
+    html! { <button {class} {onclick}>{ label }</button> }
 }

@@ -31,8 +31,9 @@ pub struct Learn {
     pub progress: Progress,
     /// The error in the custom lesson that the user last tried to play.
     pub problem: Option<Rc<Problem>>,
-    /// The current run as scenario text, once the user has requested it.
+    /// The current run or lesson as scenario text, once the user has requested it.
     pub run_text: Option<Rc<str>>,
+    pub(crate) has_open_lesson: bool,
 }
 
 /// A chapter with its lessons.

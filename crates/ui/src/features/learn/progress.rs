@@ -1,5 +1,6 @@
 //! The user's progress through the course, and its text format in localStorage.
 
+use crate::platform::work::{PROGRESS_KEY, WorkStore};
 use raftbank_engine::scenario::library::{self, Entry, TOUR};
 
 /// The lessons that the user has started.
@@ -23,6 +24,10 @@ pub struct LessonProgress {
 }
 
 impl Progress {
+    pub(crate) fn load(store: &dyn WorkStore) -> Self {
+        Self::parse(&store.get(PROGRESS_KEY).unwrap_or_default())
+    }
+
     /// Records that the user has reached a step. Returns true if the progress changed.
     pub fn note(
         &mut self,
@@ -51,7 +56,7 @@ impl Progress {
         self.of(lesson).is_some_and(|record| record.is_done)
     }
 
-    /// Whether the user has finished something that can be handed in.
+    /// Whether the user has done something that can be handed in.
     pub(crate) fn has_homework(&self) -> bool {
         let is_homework = |record: &LessonProgress| record.is_done && record.lesson.name != TOUR;
         self.has_records || self.lessons.iter().any(is_homework)

@@ -5,7 +5,6 @@ mod challenge;
 pub(crate) mod challenge_progress;
 mod change;
 mod comparison;
-pub(crate) mod first_answers;
 pub(crate) mod moves;
 pub(crate) mod narration;
 mod onward;

@@ -65,11 +65,13 @@ fn of_step(player: &LessonPlayer, step: &Step) -> Narration {
     let is_explained = player.phase() == Phase::Explained;
     let ask = step.question.as_ref().map(|question| ask(player, question));
     let because = if is_explained { step.question.as_ref() } else { None };
-    let is_unanswered = step.question.is_some() && player.chosen().is_none();
     let is_reading = player.phase() == Phase::Reading;
 
-    // The button is called Skip while it would pass over a question or a step that is playing.
-    let next = next_or_skip((is_reading && !is_unanswered) || is_explained);
+    // At a question, the options are the way on, and Next stays in its place without skipping it.
+    let mut next = next_or_skip(is_reading || is_explained);
+    if player.is_asking() {
+        next.look = ButtonStyle::Button;
+    }
     let can_go_back = player.step_index() > 0 || !is_reading;
     let back = can_go_back.then(|| lesson_button("Back", ButtonStyle::Button, LessonCommand::Back));
     Narration {

@@ -315,6 +315,13 @@ impl LessonPlayer {
         self.chosen.get(self.step_index).copied().flatten()
     }
 
+    /// Returns the position of this step's question among those of the lesson.
+    pub(crate) fn question_index(&self) -> Option<usize> {
+        self.step()?.question.as_ref()?;
+        let before = self.prepared.steps().take(self.step_index);
+        Some(before.filter(|shown| shown.step.question.is_some()).count())
+    }
+
     /// Whether a question is shown, and its answer is not yet.
     pub(crate) fn is_asking(&self) -> bool {
         let has_question = self.step().is_some_and(|step| step.question.is_some());

@@ -8,6 +8,8 @@ pub(crate) use super::challenge::gestures::Gestures;
 use super::player::LessonPlayer;
 use crate::features::diagram::SerialNumbers;
 use crate::model::workspace::{OpenViews, Tab};
+use crate::platform::screen_size::ScreenSize;
+use raftbank_sim::sim::ActionKind;
 
 /// Decides where the diagram shows serial numbers. Requests have theirs throughout a lesson about
 /// them. The servers' sessions wait for a sentence on them, so that they give away no answer.
@@ -20,6 +22,37 @@ pub(crate) fn serial_numbers(player: &LessonPlayer) -> SerialNumbers {
     } else {
         SerialNumbers::Hidden
     }
+}
+
+/// Whether the step is about the consistency check of AppendEntries.
+pub(crate) fn names_prev_log(player: &LessonPlayer) -> bool {
+    step_names(player, &["a condition", "prevLog", "must be from term"])
+}
+
+pub(crate) fn names_mining(player: &LessonPlayer) -> bool {
+    step_names(player, &["Mining", "mining", "starts an empty block"])
+}
+
+/// Returns the view of the workspace that the step opens.
+///
+/// On a narrow screen a view takes the diagram's place, and with it the messages, the votes and the
+/// partitions. In a lesson about Raft alone the disks show the logs too, so the diagram stays
+/// unless the step needs what only the Ledger has.
+pub(crate) fn workspace_view(player: &LessonPlayer, size: ScreenSize) -> Option<Tab> {
+    let view = player.view()?;
+    let mut actions = player.playback().run.actions.iter();
+    let has_members =
+        actions.any(|stamped| matches!(stamped.action.kind(), ActionKind::Members { .. }));
+    let names_variable = step_names(player, &["nextIndex", "matchIndex", "commitIndex"]);
+    let diagram_suffices =
+        view == Tab::Ledger && player.is_about_raft() && !has_members && !names_variable;
+    (size == ScreenSize::Wide || !diagram_suffices).then_some(view)
+}
+
+fn step_names(player: &LessonPlayer, phrases: &[&str]) -> bool {
+    player
+        .shown_step()
+        .is_some_and(|shown| phrases.iter().any(|phrase| shown.step.sentence.contains(phrase)))
 }
 
 /// The changes that a lesson has made to the workspace.

@@ -69,7 +69,7 @@ fn a_lesson_is_read_step_by_step() {
         options.iter().all(|option| option.state == AnswerState::Open),
         "nothing is given away"
     );
-    assert_eq!(buttons(&narration(&player)), ["Back", "Skip"]);
+    assert_eq!(buttons(&narration(&player)), ["Back", "Next"]);
     assert_eq!(player.answer(0), PlaybackRequest::Play, "an answer lets time pass");
     assert_eq!(player.answer(1), PlaybackRequest::Stay);
     assert_eq!(player.chosen(), Some(0), "the first answer stands");

@@ -1,11 +1,12 @@
 //! The Yew component that renders a [`Narration`] in the sidebar.
 
 use super::{
-    Actions, AnswerOption, AnswerState, ButtonStyle, Check, Footer, FooterButton, Narration,
-    Signed, Slot, Suggestion, Tone,
+    Actions, AnswerOption, AnswerState, ButtonStyle, Check, Footer, FooterButton, Marking,
+    Narration, Signed, Slot, Suggestion, Tone,
 };
 use crate::model::command::{Command, LessonCommand};
 use crate::model::queries::rules;
+use crate::platform::browser;
 use crate::widgets::press::press;
 use crate::widgets::{self, Icon};
 use raftbank_engine::scenario::prose;
@@ -14,6 +15,8 @@ use yew::prelude::*;
 
 /// The number of letters that fit a line of the headline.
 const LINE_LETTERS: usize = 25;
+
+const SIDEBAR: &str = "aside.sidebar";
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -34,6 +37,21 @@ pub fn NarrationView(props: &Props) -> Html {
     let (narration, send) = (&*props.voice, &props.send);
     let note =
         || html! { if !narration.note.is_empty() { <p class="barred">{ &narration.note }</p> } };
+
+    // In a low window, what follows an answer is below the options, out of view. The next step
+    // begins at the top again.
+    let is_explained = narration.ask.is_some() && narration.because.is_some();
+    let is_reminder = narration.marking.as_ref().is_some_and(|marking| marking.is_reminder);
+    use_effect_with((is_explained, is_reminder), |&(is_explained, is_reminder)| {
+        if is_explained || is_reminder {
+            browser::scroll_to_end(SIDEBAR);
+        }
+        move || {
+            if is_explained {
+                browser::scroll_to_start(SIDEBAR);
+            }
+        }
+    });
     html! {
         <>
             { title(narration, send) }
@@ -66,6 +84,9 @@ pub fn NarrationView(props: &Props) -> Html {
                     }
                     { words(why) }
                 </p>
+            }
+            if let Some(marking) = &narration.marking {
+                { marking_line(marking, send) }
             }
             if let Some(offer) = &narration.offer {
                 <div class="offer">
@@ -202,6 +223,21 @@ fn proof(texts: &[Signed]) -> Html {
         }
     };
     html! { <ul class="proof" aria-label="The proof">{ for texts.iter().map(card) }</ul> }
+}
+
+fn marking_line(marking: &Marking, send: &Callback<Command>) -> Html {
+    let button = |button: &Option<FooterButton>| {
+        button.iter().map(|button| footer_button(button, send)).collect::<Html>()
+    };
+    html! {
+        <p class="marking">
+            <span aria-live="polite" class={classes!(marking.is_reminder.then_some("is-warning"))}>{ &marking.standing }</span>
+            { " " }{ button(&marking.skip) }
+            if let Some(warning) = marking.warning {
+                { " " }<span class="is-warning">{ warning }</span>{ " " }{ button(&marking.remedy) }
+            }
+        </p>
+    }
 }
 
 fn answer_button(position: usize, option: &AnswerOption, send: &Callback<Command>) -> Html {

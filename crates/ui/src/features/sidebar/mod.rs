@@ -68,6 +68,7 @@ pub struct Narration {
     pub ask: Option<(String, Vec<AnswerOption>)>,
     /// An explanation: a bold lead-in, then the text.
     pub because: Option<(&'static str, String)>,
+    pub marking: Option<Marking>,
     /// The comparison that a lesson ends with.
     pub offer: Option<Offer>,
     /// The running counts of a challenge, each as a number and its label.
@@ -100,6 +101,19 @@ pub struct Narration {
     /// Whether terms, and hashes, are hidden because the tour has not introduced them yet.
     pub hides_terms: bool,
     pub hides_hashes: bool,
+}
+
+/// What a lesson says about the student's answer as homework.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Marking {
+    /// A sentence on the answer that counts. It may be empty.
+    pub(crate) standing: String,
+    /// Whether that sentence is the reason why a press was refused.
+    pub(crate) is_reminder: bool,
+    pub(crate) skip: Option<FooterButton>,
+    /// The reason why answers may get lost.
+    pub(crate) warning: Option<&'static str>,
+    pub(crate) remedy: Option<FooterButton>,
 }
 
 /// The playback speed.

@@ -19,4 +19,6 @@ pub enum LessonCommand {
     ChooseRule(bool),
     /// Starts the challenge's round with this index.
     Round(usize),
+    /// Shows the answer to a question, which then gets no mark.
+    GiveUp,
 }

@@ -131,3 +131,13 @@ pub(crate) fn with_serial_number(flight: &Flight) -> String {
     };
     format!("{} (#{})", text(flight), id.seq)
 }
+
+/// Like [`text`], but a heartbeat has its prevLogIndex and prevLogTerm: `Block 2 is t2?`.
+pub(crate) fn with_prev_log(flight: &Flight) -> String {
+    match &*flight.packet {
+        Packet::Raft(Message::AppendEntries(append), _) if append.entries.is_empty() => {
+            format!("Block {} is t{}?", append.prev_log.index, append.prev_log.term)
+        }
+        _ => text(flight),
+    }
+}

@@ -3,6 +3,7 @@
 use super::{navigator_has, window};
 use js_sys::Promise;
 use std::cell::Cell;
+use std::sync::Once;
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::StorageManager;
@@ -11,9 +12,10 @@ thread_local! {
     static IS_PERSISTENT: Cell<bool> = const { Cell::new(false) };
 }
 
-/// Asks the browser not to evict this site's data. It may refuse, and the data is kept as before.
+/// Asks the browser, once, not to evict this site's data. It may refuse.
 pub(crate) fn request_persistence() {
-    record_answer(StorageManager::persist);
+    static REQUESTED: Once = Once::new();
+    REQUESTED.call_once(|| record_answer(StorageManager::persist));
 }
 
 /// Finds out whether an earlier visit was granted persistence. Unlike a request, this never prompts.

@@ -54,6 +54,7 @@ impl Controller {
         let was_racing = matches!(self.navigation.tool, Some(Tool::Race(_)));
         if !keeps_notice(&command) {
             self.screen.notice = None;
+            self.homework.is_reminding = false;
         }
         self.prepare_for(&command);
         self.close_server_menu_for(&command);
@@ -65,7 +66,6 @@ impl Controller {
 
     fn route(&mut self, command: Command, was_racing: bool) -> Sequel {
         use {BrowserRequest as Request, Sequel::ForBrowser};
-        let state = &mut self.screen.state;
         match command {
             // These stand for other commands.
             Command::All(commands) => return Sequel::Commands(commands),
@@ -79,14 +79,16 @@ impl Controller {
 
             // These change what is selected, open or laid out. Escape closes the Tamper panel as
             // its own button does.
-            Command::Select(None) if state.tampering.is_some() => self.tamper(TamperCommand::Close),
+            Command::Select(None) if self.screen.state.tampering.is_some() => {
+                self.tamper(TamperCommand::Close)
+            }
             Command::Select(selection) => self.select(selection),
             Command::ServerMenu(command) => self.server_menu_command(command),
-            Command::Pay(client) => state.look.paying = client,
-            Command::Pane(pane) => state.look.pane = pane,
-            Command::Blocks(index) => state.blocks_to = index,
-            Command::Why(question) => state.why = question,
-            Command::Explain(is_shown) => state.is_explaining = is_shown,
+            Command::Pay(client) => self.screen.state.look.paying = client,
+            Command::Pane(pane) => self.screen.state.look.pane = pane,
+            Command::Blocks(index) => self.screen.state.blocks_to = index,
+            Command::Why(question) => self.screen.state.why = question,
+            Command::Explain(is_shown) => self.screen.state.is_explaining = is_shown,
             Command::Work(is_open) => self.show_workspace(is_open),
             Command::SearchLog(query) => self.search_log(query),
             // Panning sends many commands, and affects only the open views.
@@ -107,6 +109,11 @@ impl Controller {
             Command::Resized => self.measure_window(),
 
             // These move through time, or change how fast it passes.
+            Command::Play(true) | Command::Step
+                if self.is_in_script() && self.awaits_first_answer() =>
+            {
+                self.remind_of_question()
+            }
             Command::Play(true) => self.resume(),
             Command::Play(false) => self.play(false),
             Command::Step => self.step_to_next_event(),
@@ -149,12 +156,15 @@ impl Controller {
                 self.show_tool(Some(Tool::Change(script.unwrap_or(CHANGE.into()))));
             }
             Command::Lab(exercise) => self.open_lab(exercise),
-            Command::Learn if state.look.panel == Some(Panel::Learn) => state.look.panel = None,
+            Command::Learn if self.screen.state.look.panel == Some(Panel::Learn) => {
+                self.screen.state.look.panel = None
+            }
             Command::Learn => self.open_learn(),
             Command::Lesson(name) => self.begin_lesson(name),
             Command::Scenario(text) => self.begin_scenario(&text, 0),
             Command::Story(command) => self.lesson_command(command),
             Command::ShowText => self.show_text(),
+            Command::EditLesson => self.edit_lesson(),
             Command::Compare(command) => self.compare_command(command),
             Command::Search(SearchCommand::Open(tab)) => self.open_search_tab(tab),
             Command::Search(SearchCommand::Watch) => self.watch_search_result(),

@@ -107,6 +107,12 @@ impl Controller {
         }
     }
 
+    pub(super) fn edit_lesson(&mut self) {
+        // The editor tells a new request by its allocation.
+        self.lessons.run_text =
+            self.session.run.script.reader.as_ref().map(|reader| (*reader.text).into());
+    }
+
     /// Writes the run as a scenario, for Learn's editor.
     pub(super) fn show_text(&mut self) {
         let reader = self.session.run.script.reader.as_ref();

@@ -7,7 +7,6 @@
 //! says that the end of that branch is shown. A *stop* is the moment at which a step ends, and a
 //! *challenge* is a step in which the user must reach a goal.
 
-use super::homework::FINISHED;
 use super::lesson_loader::{BLOCKING_MS, Loading};
 use super::switch::named;
 use super::{Controller, Platform};
@@ -20,18 +19,12 @@ use crate::features::timeline::auto_speed::Pacer;
 use crate::model::command::LessonCommand;
 use crate::model::selection::Panel;
 use crate::platform::address::Display;
+use crate::platform::work::PROGRESS_KEY;
 use raftbank_engine::scenario::Moment;
+use raftbank_engine::scenario::library::Entry;
 use raftbank_sim::sim::Action;
 use raftbank_sim::sim::history::History;
 use std::rc::Rc;
-
-/// The `localStorage` key of the course progress. It is outside the bank's prefix: see
-/// [`raftbank_bank::disk::layout`].
-pub(super) const PROGRESS: &str = "raftbank-lessons";
-
-pub(super) fn saved_progress(platform: &dyn Platform) -> Progress {
-    Progress::parse(&platform.storage_get(PROGRESS).unwrap_or_default())
-}
 
 /// The state of lesson loading, course progress and the scenario editor.
 #[derive(Default)]
@@ -51,9 +44,7 @@ pub(crate) struct LessonState {
 
 impl LessonState {
     pub(super) fn saved(platform: &dyn Platform) -> Self {
-        let mut progress = saved_progress(platform);
-        progress.has_records = platform.storage_get(FINISHED).is_some_and(|text| !text.is_empty());
-        Self { progress, ..Self::default() }
+        Self { progress: Progress::load(platform.work()), ..Self::default() }
     }
 }
 
@@ -85,8 +76,13 @@ impl Controller {
         self.return_to_lesson();
         self.sync_reader_branch();
         self.cancel_replay();
-        if matches!(command, LessonCommand::Next) && self.continue_tour_step() {
-            return;
+        match command {
+            LessonCommand::Next if self.awaits_first_answer() => return self.remind_of_question(),
+            LessonCommand::Next if self.continue_tour_step() => return,
+            LessonCommand::Answer(option) => self.note_answer(Some(option)),
+            LessonCommand::GiveUp if self.is_asking() => self.note_answer(None),
+            LessonCommand::GiveUp => return,
+            _ => {}
         }
 
         // Going back needs a replay. Until that finishes, the old reader state stays in place.
@@ -94,7 +90,7 @@ impl Controller {
         let Some(reader) = &mut self.session.run.script.reader else { return };
         let simulation = self.session.run.branches.shown();
         let request = match command {
-            LessonCommand::Next => reader.proceed(),
+            LessonCommand::Next | LessonCommand::GiveUp => reader.proceed(),
             LessonCommand::Back => reader.back(simulation),
             LessonCommand::Again => reader.restart(simulation),
             LessonCommand::Solve => reader.solve(simulation),
@@ -141,7 +137,6 @@ impl Controller {
 
     /// Plays, skips or replays as the reader has asked.
     pub(super) fn apply_request(&mut self, request: PlaybackRequest) {
-        self.note_answer();
         match request {
             PlaybackRequest::Stay => {}
             PlaybackRequest::Play => {
@@ -221,7 +216,6 @@ impl Controller {
     /// Handles reaching the end of a lesson step. Pauses, unless what follows only sets up the next
     /// step.
     pub(super) fn reach_stop(&mut self) {
-        self.note_answer();
         // `raftbank.run` does not pause between steps.
         let is_scripted = self.lessons.scripted_runs > 0;
         let Some(reader) = &mut self.session.run.script.reader else { return };
@@ -287,26 +281,39 @@ impl Controller {
         }
     }
 
-    /// Saves the user's own progress in the lesson, except in an embed, and keeps the lesson for
-    /// handing in once it is finished.
+    /// Saves the user's own progress in the lesson, and what there is to hand in.
     pub(super) fn save_progress(&mut self) {
-        if !self.is_own_work() {
+        let Some(reader) = self.session.run.script.reader.as_ref().filter(|_| self.is_own_work())
+        else {
             return;
-        }
-        self.note_finished();
-        let Some(reader) = &self.session.run.script.reader else { return };
+        };
         // A teacher's variant of a lesson may keep its title, but is not that lesson.
-        let is_saved = reader.source().course().is_some() && self.screen.display != Display::Embed;
-        let Some(lesson) = reader.lesson().filter(|_| is_saved) else { return };
-        // Some challenges have rounds in place of steps. Those are not resumed, because the
-        // challenge always opens with all rules on.
-        let step = if reader.has_rounds() { 0 } else { reader.step_index() };
-        let steps = if reader.has_rounds() { 0 } else { reader.prepared().step_count() };
-        if self.lessons.progress.note(lesson, step, steps, reader.is_done()) {
+        if let Some(lesson) = reader.lesson().filter(|_| reader.source().course().is_some()) {
+            // Some challenges have rounds in place of steps. Those are not resumed, because the
+            // challenge always opens with all rules on.
+            let step = if reader.has_rounds() { 0 } else { reader.step_index() };
+            let steps = if reader.has_rounds() { 0 } else { reader.prepared().step_count() };
+            self.note_progress(lesson, step, steps, reader.is_done());
+        }
+        self.note_lesson();
+    }
+
+    /// Saves a position in a lesson of the course, except in an embed.
+    pub(super) fn note_progress(
+        &mut self,
+        lesson: &'static Entry,
+        step: usize,
+        steps: usize,
+        is_end: bool,
+    ) {
+        if self.screen.display != Display::Embed
+            && self.lessons.progress.note(lesson, step, steps, is_end)
+        {
             // Another tab may have saved progress since this one read it.
-            let mut saved = saved_progress(&*self.platform);
-            saved.note(lesson, step, steps, reader.is_done());
-            self.platform.storage_set(PROGRESS, &saved.to_text());
+            let store = self.platform.work();
+            let mut saved = Progress::load(store);
+            saved.note(lesson, step, steps, is_end);
+            self.homework.has_refused_progress = !store.set(PROGRESS_KEY, &saved.to_text());
         }
     }
 }

@@ -87,8 +87,10 @@ impl Controller {
             Ok(mut scenario) => {
                 let source = source.unwrap_or_else(|| Source::Text(scenario.fingerprint()));
                 // Outside the course, the right answers may depend on the student's revision.
-                if let Some(work) = start.hand_in().filter(|_| source.course().is_none()) {
-                    scenario = match scenario.for_work_of(work.revision()) {
+                let revision =
+                    start.hand_in().map(HandIn::revision).or_else(|| self.begun_revision(&source));
+                if let Some(revision) = revision.filter(|_| source.course().is_none()) {
+                    scenario = match scenario.for_work_of(revision) {
                         Ok(as_answered) => as_answered,
                         Err(error) => return self.report_grading_error(&error),
                     };

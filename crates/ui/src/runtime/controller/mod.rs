@@ -29,6 +29,7 @@ mod commands;
 mod compare;
 mod course;
 mod frame;
+mod hand_in;
 mod homework;
 mod lesson;
 mod lesson_loader;
@@ -76,7 +77,7 @@ pub(crate) struct Controller {
     pub(crate) navigation: navigation::Navigation,
     pub(crate) clock: clock::Clock,
     pub(crate) lessons: lesson::LessonState,
-    unsaved: homework::Unsaved,
+    homework: homework::HomeworkState,
     pub(crate) search: Option<search::ActiveSearch>,
     /// The latest replay of a link or a file, and the fraction of it that is done.
     pub(crate) opening: Option<(LoadTicket, f64)>,
@@ -101,7 +102,7 @@ impl Controller {
             navigation: navigation::Navigation::default(),
             clock: clock::Clock::default(),
             lessons: lesson::LessonState::saved(&*platform),
-            unsaved: homework::Unsaved::default(),
+            homework: homework::HomeworkState::default(),
             search: None,
             opening: None,
             comparing: None,
@@ -111,6 +112,7 @@ impl Controller {
         };
         let views = controller.platform.storage_get(workspace::VIEWS_KEY).unwrap_or_default();
         controller.screen.state.dock.open = OpenViews::named(&views);
+        controller.sync_homework();
         controller.measure_window();
         controller
     }

@@ -4,8 +4,8 @@
 use crate::features::sidebar::banner::Banner;
 use crate::platform::address::Display;
 use crate::platform::screen_size::ScreenSize;
+use crate::platform::work::WorkStore;
 use crate::runtime::session::{Load, LoadTicket};
-use raftbank_engine::scenario::library::Entry;
 use raftbank_sim::sim::{Action, Simulation};
 
 /// The services that the controller needs in the middle of an operation. The driver implements
@@ -14,15 +14,22 @@ pub(crate) trait Platform {
     /// Returns the real time in milliseconds. It only paces the work, and must never reach the
     /// simulation.
     fn clock_ms(&self) -> f64;
+    /// Returns the date, which only tells the earlier of two answers.
+    fn unix_seconds(&self) -> u64;
     fn random(&self) -> u64;
     fn prefers_reduced_motion(&self) -> bool;
     fn screen_size(&self, display: Display) -> ScreenSize;
     /// Returns the number of workspace views that fit side by side.
     fn max_open_views(&self) -> usize;
+    /// Whether the sidebar is shown. An embed can leave it out.
+    fn has_sidebar(&self) -> bool;
+    /// Whether a page of another site shows this one in a frame, which has a storage of its own.
+    fn is_in_foreign_frame(&self) -> bool;
 
     /// Reads a preference of the user, which all tabs share.
     fn storage_get(&self, key: &str) -> Option<String>;
     fn storage_set(&self, key: &str, text: &str);
+    fn work(&self) -> &dyn WorkStore;
 
     /// Starts to collect the servers' writes to the saved bank.
     fn begin_batch(&self);
@@ -55,8 +62,6 @@ pub(crate) enum Effect {
     Replay(Box<Load>),
     /// Compress this JSON of a student's work into a link.
     PackHomework(String),
-    /// Fetch a lesson that is done, and play it off screen to find its questions.
-    PlayFinished(&'static Entry),
     /// Fetch the lessons' texts ahead of time.
     PrefetchLessons,
     /// Fetch a lesson's text, and open it at this step unless the load was cancelled meanwhile.

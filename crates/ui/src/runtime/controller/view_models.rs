@@ -5,7 +5,7 @@ use super::Controller;
 use crate::features::diagram::PageContext;
 use crate::features::inspector::Inspector;
 use crate::features::learn::Learn;
-use crate::features::lesson::step_view::{Gestures, serial_numbers};
+use crate::features::lesson::step_view::{Gestures, names_mining, names_prev_log, serial_numbers};
 use crate::features::lesson::tour::is_tour;
 use crate::features::narrator::NarrationInput;
 use crate::features::share::print::Printout;
@@ -55,6 +55,9 @@ impl Controller {
         self.screen.narrator.is_explaining = self.screen.state.is_explaining;
         let mut narration = self.screen.narrator.narration(&input);
         self.keep_spent_button(&mut narration);
+        if narration.is_lesson() {
+            narration.marking = self.marking();
+        }
         // The diagram keeps its layout while an alarm, a banner or loading replaces a lesson's text.
         narration.is_about_raft = input.lesson.is_some_and(|lesson| lesson.is_about_raft())
             || input.guest.is_some_and(|imported| imported.origin == Origin::Lab);
@@ -102,6 +105,7 @@ impl Controller {
             progress: self.lessons.progress.clone(),
             problem: self.lessons.problem.clone(),
             run_text: self.lessons.run_text.clone(),
+            has_open_lesson: self.session.run.script.reader.is_some(),
         })
     }
 
@@ -157,6 +161,8 @@ impl Controller {
         PageContext {
             tampering: self.screen.state.tampering.as_ref().map(|tampering| tampering.height()),
             serial_numbers: lesson.map(serial_numbers).unwrap_or_default(),
+            shows_prev_log: lesson.is_some_and(names_prev_log),
+            shows_mining: lesson.is_some_and(names_mining),
             offers_links: gestures.is_some_and(|gestures| gestures.cuts || gestures.restores),
             forbids_drag: gestures.is_some_and(|gestures| !gestures.drags),
             hides_spares: lesson.is_some_and(is_tour),

@@ -2,6 +2,7 @@
 //! that lessons ask for. Its state is in `state.dock`.
 
 use super::Controller;
+use crate::features::lesson::step_view::workspace_view;
 use crate::features::sidebar::imported_run::Origin;
 use crate::features::workspace::axis::AxisCommand;
 use crate::features::workspace::axis::drawing::Target;
@@ -58,7 +59,9 @@ impl Controller {
         // A projector has no workspace.
         let is_projector = self.screen.display == Display::Lecture;
         let reader = if is_projector { None } else { self.lesson_reader() };
-        let step = reader.and_then(|reader| Some((reader.step_index(), reader.view()?)));
+        let step = reader.and_then(|reader| {
+            Some((reader.step_index(), workspace_view(reader, self.screen.state.form)?))
+        });
         // Open the Ledger for the lab's logs, because the diagram fits only a few entries.
         let imported = self.session.run.imported.as_ref();
         let is_from_lab = imported.is_some_and(|imported| imported.origin == Origin::Lab);

@@ -1,16 +1,10 @@
 //! The part of handing in that needs a browser: making the link, and passing it on.
 
-use super::{Driver, Runtime, course};
+use super::{Driver, Runtime};
 use crate::model::hand_in::Delivery;
-use crate::platform::address::{self, HOMEWORK};
+use crate::platform::address::{self, Display, HOMEWORK, LinkTarget};
 use crate::platform::{browser, compression};
-use gloo_timers::future::TimeoutFuture;
-use raftbank_engine::scenario::library::Entry;
-use raftbank_engine::scenario::{Preparation, PreparedLesson, Scenario};
 use wasm_bindgen_futures::spawn_local;
-
-/// The number of steps for which a lesson plays off screen before the browser gets a turn.
-const STEPS_PER_SLICE: u64 = 1_000;
 
 /// Keeps the open panel up to date with what other tabs store.
 pub(super) fn listen(runtime: &Runtime) {
@@ -39,26 +33,12 @@ pub(super) fn pack(runtime: Runtime, json: String) {
     });
 }
 
-/// Plays a lesson of the course off screen, for its record.
-pub(super) fn play_finished(runtime: Runtime, entry: &'static Entry) {
-    spawn_local(async move {
-        let lesson = play(entry).await;
-        runtime.update(|controller| controller.receive_played(entry, lesson));
-    });
-}
-
-async fn play(entry: &Entry) -> Option<PreparedLesson> {
-    let scenario = Scenario::parse(&course::fetch(entry.name).await?).ok()?;
-    let mut preparation = Box::new(Preparation::new(scenario, u64::MAX));
-    while !preparation.advance(STEPS_PER_SLICE).ok()? {
-        TimeoutFuture::new(0).await;
-    }
-    Some(preparation.into_lesson())
-}
-
 impl Driver {
     pub(super) fn deliver(&mut self, delivery: Delivery, runtime: &Runtime) {
         let Some(link) = self.controller.hand_in_form().and_then(|form| form.link.clone()) else {
+            if delivery == Delivery::OwnTab {
+                self.open_tab(&self.lesson_address());
+            }
             return;
         };
         match delivery {
@@ -67,6 +47,23 @@ impl Driver {
             Delivery::File => {
                 self.report_save(browser::download("raftbank-homework.txt", &link).is_ok());
             }
+            Delivery::OwnTab => self.open_tab(&link),
+        }
+    }
+
+    /// Returns the address of the open lesson in the full page. *Next* may have led on from the
+    /// lesson that the frame's own address names.
+    fn lesson_address(&self) -> String {
+        let address = browser::address();
+        match self.controller.saved_lesson_name().filter(|name| !name.is_empty()) {
+            Some(name) => address::write(&address, Some(LinkTarget::Lesson(name)), Display::Page),
+            None => address::with_display(&address, Display::Page),
+        }
+    }
+
+    fn open_tab(&mut self, address: &str) {
+        if !matches!(browser::window().open_with_url_and_target(address, "_blank"), Ok(Some(_))) {
+            self.controller.show_notice("The browser did not let a new tab open");
         }
     }
 }

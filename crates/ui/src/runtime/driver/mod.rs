@@ -222,13 +222,12 @@ impl Driver {
                 Effect::ScrollToCluster => browser::scroll_into_view("cluster"),
                 Effect::ShowDisplay => self.show_display(),
                 Effect::ClearLink => self.clear_link(),
-                Effect::RequestPersistence => storage::request_persistence(),
+                Effect::RequestPersistence => browser::request_persistence(),
                 Effect::Replay(load) => {
                     let runtime = runtime.clone();
                     spawn_local(async move { drop(open_run::complete(&runtime, *load).await) });
                 }
                 Effect::PackHomework(json) => homework::pack(runtime.clone(), json),
-                Effect::PlayFinished(entry) => homework::play_finished(runtime.clone(), entry),
                 Effect::PrefetchLessons => course::prefetch_lessons(),
                 Effect::FetchLesson { name, step, ticket } => {
                     let runtime = runtime.clone();

@@ -2,8 +2,9 @@
 
 use super::storage;
 use crate::features::sidebar::banner::Banner;
-use crate::platform::address::Display;
+use crate::platform::address::{Display, EmbedParts};
 use crate::platform::screen_size::ScreenSize;
+use crate::platform::work::WorkStore;
 use crate::platform::{browser, crash_journal};
 use crate::runtime::controller::Platform;
 use raftbank_sim::sim::{Action, Simulation};
@@ -13,6 +14,10 @@ pub(super) struct Browser;
 impl Platform for Browser {
     fn clock_ms(&self) -> f64 {
         browser::clock_ms()
+    }
+
+    fn unix_seconds(&self) -> u64 {
+        browser::unix_ms() / 1000
     }
 
     fn random(&self) -> u64 {
@@ -29,6 +34,19 @@ impl Platform for Browser {
 
     fn max_open_views(&self) -> usize {
         browser::max_open_views()
+    }
+
+    fn has_sidebar(&self) -> bool {
+        let address = browser::address();
+        Display::of(&address) != Display::Embed || EmbedParts::of(&address) == EmbedParts::Story
+    }
+
+    fn is_in_foreign_frame(&self) -> bool {
+        browser::is_in_foreign_frame()
+    }
+
+    fn work(&self) -> &dyn WorkStore {
+        &browser::BrowserStore
     }
 
     fn storage_get(&self, key: &str) -> Option<String> {

@@ -1,12 +1,11 @@
-//! The lesson editor: a text area with live syntax checking and a language reference. The draft is
-//! saved in localStorage.
+//! The lesson editor: a text area with live syntax checking and a language reference.
 
 use crate::features::learn::Learn;
 use crate::features::learn::editor::Problem;
-use crate::features::learn::editor::drafts::Drafts;
+use crate::features::learn::editor::drafts::Document;
 use crate::features::learn::editor::reference::{SECTIONS, Section};
 use crate::model::command::Command;
-use crate::platform::browser;
+use crate::platform::browser::{self, BrowserStore};
 use crate::widgets::press::{on, value_of};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -14,9 +13,9 @@ use web_sys::{HtmlElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 thread_local! {
-    /// The drafts since this tab first showed them, and whether they are stored. They outlive the
-    /// editor, so that playing a text does not lose it if the storage has refused it.
-    static LATEST: RefCell<Option<(Drafts, bool)>> = const { RefCell::new(None) };
+    /// The texts outlive the editor, so that playing one does not lose it if the storage has
+    /// refused it.
+    static DOCUMENT: RefCell<Document<BrowserStore>> = RefCell::new(Document::load(BrowserStore));
 }
 
 #[derive(Properties, PartialEq)]
@@ -30,19 +29,17 @@ pub(crate) struct Props {
 pub(crate) fn Editor(props: &Props) -> Html {
     let Props { learn, send, on_back } = props;
     let shown = use_state(current);
-    let (drafts, is_stored) = &*shown;
-    let draft = &drafts.text;
+    let draft = &*shown;
+    let is_unsaved = DOCUMENT.with_borrow(|document| document.drafts.is_unsaved(draft));
+    let previous = DOCUMENT.with_borrow(|document| document.drafts.previous(draft));
     let (area, margin) = (use_node_ref(), use_node_ref());
     // An error from playing the lesson is shown until the text changes.
     let is_changed = use_state_eq(|| true);
     let copied = use_state_eq(|| None::<bool>);
-    // When the user asks to see the run as scenario text, that text replaces the draft. The user
-    // can restore the old draft.
+    // A run or a lesson that is opened as text takes the place of the draft, which can be restored.
     use_effect_with(learn.run_text.clone(), {
         let shown = shown.setter();
-        move |text| {
-            update(&shown, &|drafts| text.as_ref().is_some_and(|text| drafts.show_run(text)))
-        }
+        move |text| update(&shown, |document| text.iter().for_each(|text| document.open(text)))
     });
     use_effect_with(learn.problem.clone(), {
         let (area, is_changed) = (area.clone(), is_changed.setter());
@@ -57,10 +54,7 @@ pub(crate) fn Editor(props: &Props) -> Html {
     let oninput = on(setters, |(shown, is_changed, copied), event: InputEvent| {
         is_changed.set(true);
         copied.set(None);
-        update(shown, &|drafts| {
-            drafts.text = value_of(&event);
-            true
-        });
+        update(shown, |document| document.edit(&value_of(&event)));
     });
 
     // The line numbers are an element of their own, which must follow the text.
@@ -70,7 +64,7 @@ pub(crate) fn Editor(props: &Props) -> Html {
             margin.set_scroll_top(area.scroll_top());
         }
     });
-    let play = send.reform(|()| Command::Scenario(current().0.text.as_str().into()));
+    let play = send.reform(|()| Command::Scenario(current()));
     let onkeydown = on(play.clone(), move |play, event: KeyboardEvent| {
         if event.key() == "Enter" && (event.ctrl_key() || event.meta_key()) {
             event.prevent_default();
@@ -79,15 +73,12 @@ pub(crate) fn Editor(props: &Props) -> Html {
     });
     let copy = on(copied.setter(), move |copied, _: MouseEvent| {
         let copied = copied.clone();
-        browser::copy(current().0.text, move |done| copied.set(Some(done)));
+        browser::copy(current().to_string(), move |done| copied.set(Some(done)));
     });
-    let restore = drafts.previous().map(|_| {
+    let restore = previous.map(|_| {
         on((shown.setter(), is_changed.setter()), |(shown, is_changed), _: MouseEvent| {
             is_changed.set(true);
-            update(shown, &|drafts| {
-                drafts.restore();
-                true
-            });
+            update(shown, Document::restore);
         })
     });
 
@@ -116,7 +107,7 @@ pub(crate) fn Editor(props: &Props) -> Html {
                         Some(false) => "The browser did not allow copying. Select the text and copy it yourself.",
                     } }</p>
                 }
-                if !*is_stored {
+                if is_unsaved {
                     <p class="wrong" role="alert">{ "This text is not saved, because the browser’s storage is full or blocked. Copy it before you leave." }</p>
                 }
                 <p class="own">
@@ -134,7 +125,7 @@ pub(crate) fn Editor(props: &Props) -> Html {
                     }) }
                 </div>
                 <textarea ref={area} aria-label="Text of the lesson" wrap="off" spellcheck="false" autocapitalize="off"
-                    value={draft.clone()} {oninput} {onscroll} {onkeydown} aria-invalid={problem.is_some().to_string()} />
+                    value={AttrValue::from(draft.clone())} {oninput} {onscroll} {onkeydown} aria-invalid={problem.is_some().to_string()} />
             </div>
             <aside class="reference" aria-label="Reference" tabindex="0">
                 <h2>{ "Reference" }</h2>
@@ -156,21 +147,13 @@ fn reference(section: &Section, is_open: bool) -> Html {
     }
 }
 
-/// Returns the drafts as this tab last had them, or else as they are stored.
-fn current() -> (Drafts, bool) {
-    let load = || (Drafts::load(&browser::storage_get), true);
-    LATEST.with_borrow_mut(|latest| latest.get_or_insert_with(load).clone())
+fn current() -> Rc<str> {
+    DOCUMENT.with_borrow(|document| document.text.clone())
 }
 
-/// Changes the drafts, and stores and shows them if `change` returns true.
-fn update(shown: &UseStateSetter<(Drafts, bool)>, change: &dyn Fn(&mut Drafts) -> bool) {
-    let (mut drafts, _) = current();
-    drafts.catch_up(&browser::storage_get);
-    if change(&mut drafts) {
-        let is_stored = drafts.save(&mut browser::try_storage_set);
-        LATEST.set(Some((drafts.clone(), is_stored)));
-        shown.set((drafts, is_stored));
-    }
+fn update(shown: &UseStateSetter<Rc<str>>, change: impl FnOnce(&mut Document<BrowserStore>)) {
+    DOCUMENT.with_borrow_mut(change);
+    shown.set(current());
 }
 
 /// Selects the text at which an error occurs.

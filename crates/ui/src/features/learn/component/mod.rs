@@ -82,7 +82,7 @@ pub fn LearnPage(props: &Props) -> Html {
                 </div>
                 if found.is_none() {
                     if learn.progress.has_homework() {
-                        { card("Hand in your answers", "One link holds all that you have finished.", press(send, Command::Show(Some(Panel::HandIn)))) }
+                        { card("Hand in your answers", "One link holds all that you have answered and solved.", press(send, Command::Show(Some(Panel::HandIn)))) }
                     }
                     <div class="learn-tools">{ for TOOLS.map(|tool| card(tool.name, tool.about, press(send, tool.command))) }</div>
                 }
@@ -100,6 +100,9 @@ pub fn LearnPage(props: &Props) -> Html {
                     <button type="button" class="why" onclick={press(send, Command::Lesson(TOUR))}>{ "Take the tour" }</button>
                     <button type="button" class="why" onclick={press(send, Command::Lesson(LOSE_MONEY))}>{ "Try to make the bank lose money" }</button>
                     <button type="button" class="why" onclick={write(true)}>{ "Write a lesson" }</button>
+                    if learn.has_open_lesson {
+                        <button type="button" class="why" onclick={press(send, Command::EditLesson)}>{ "Edit the open lesson" }</button>
+                    }
                     <button type="button" class="why" onclick={press(send, Command::ShowText)}>{ "Show this run as text" }</button>
                 </p>
             </div>

@@ -17,8 +17,9 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 const BLOCKS: &str = concat!(
-    r#"<em><svg viewBox="0 0 14 14"><rect class="blk" width="14" height="10" rx="3"/><path class="commit-line" d="M1 13h12"/></svg>committed</em>"#,
-    r#"<em><svg viewBox="0 0 14 14"><rect class="blk p" x="1" y="1" width="12" height="12" rx="3"/></svg>not known to be committed</em>"#,
+    r#"<em><svg viewBox="0 0 14 14"><rect class="blk" width="14" height="14" rx="3"/></svg>committed</em>"#,
+    r#"<em><svg viewBox="0 0 14 14"><rect class="blk p" x="1" y="1" width="12" height="12" rx="3"/></svg>not committed</em>"#,
+    r#"<em title="The server knows that its log is committed up to here"><svg viewBox="0 0 14 14"><path class="commit-line" d="M1 7h12"/></svg>commitIndex</em>"#,
 );
 
 const CONFLICT: &str = r#"<em><svg viewBox="0 0 14 14"><path class="ne" d="M2 5h10M2 9h10M9.5 2l-5 10"/></svg>not the leader’s</em>"#;

@@ -1,7 +1,7 @@
 //! The dimensions of the Ledger view's grid, which has a row of blocks for each server's log. They
 //! are chosen for the pane's size and the number of servers.
 
-/// Pane width in pixels below which the status text beside each server is omitted.
+/// Pane width in pixels below which each server's status goes above its blocks.
 const NARROW_WIDTH: u32 = 560;
 
 /// Dimensions of the grid in pixels.
@@ -16,31 +16,25 @@ pub(crate) struct Layout {
     pub top: u64,
     /// Vertical distance between rows.
     pub row: u64,
-    /// Positions of a server's role and commit index relative to its name, if there is room.
-    pub status: Option<[(i64, i64); 2]>,
+    /// Positions of a server's role and commit index relative to its name.
+    pub status: [(i64, i64); 2],
 }
 
-const ROOMY: Layout = Layout {
-    left: 176,
-    step: 59,
-    block: (54, 32),
-    top: 28,
-    row: 65,
-    status: Some([(33, -3), (33, 12)]),
-};
-const DENSE: Layout = Layout {
-    left: 140,
-    step: 52,
-    block: (47, 24),
-    top: 22,
-    row: 49,
-    status: Some([(24, -3), (24, 12)]),
-};
+const ROOMY: Layout =
+    Layout { left: 176, step: 59, block: (54, 32), top: 28, row: 65, status: [(33, -3), (33, 12)] };
+const DENSE: Layout =
+    Layout { left: 140, step: 52, block: (47, 24), top: 22, row: 49, status: [(24, -3), (24, 12)] };
 const LOW: Layout = Layout { top: 20, row: 36, ..DENSE };
 const ONE_LINE: Layout =
-    Layout { left: 232, block: (47, 16), row: 21, status: Some([(24, 4), (120, 4)]), ..LOW };
-const PHONE: Layout =
-    Layout { left: 54, step: 50, block: (46, 34), top: 24, row: 38, status: None };
+    Layout { left: 232, block: (47, 16), row: 21, status: [(24, 4), (120, 4)], ..LOW };
+const PHONE: Layout = Layout {
+    left: 54,
+    step: 50,
+    block: (46, 30),
+    top: 38,
+    row: 49,
+    status: [(37, -19), (140, -19)],
+};
 
 impl Layout {
     /// Chooses the roomiest layout in which this many rows fit the pane.
@@ -51,6 +45,11 @@ impl Layout {
             return &PHONE;
         }
         [&ROOMY, &DENSE, &LOW].into_iter().find(has_room).unwrap_or(&ONE_LINE)
+    }
+
+    /// Whether this is the layout of a phone, where the diagram may be out of view.
+    pub(crate) fn is_narrow(&self) -> bool {
+        self.left == PHONE.left
     }
 
     /// Returns how many blocks fit into a pane of this width.

@@ -167,7 +167,7 @@ impl<'a> Painter<'a> {
 
     /// Draws the header row with the indexes, and the highlight behind the selected column.
     fn columns(&self, high: u64) -> Line {
-        let y = self.layout.top / 2 + 2;
+        let y = (self.layout.top / 2 + 2).min(16);
         let selected = self.column.filter(|height| self.heights.contains(*height));
         let column = selected.map(|selected| {
             let (x, width) = (self.x_in(selected) - 3, self.block_width(selected) + 6);
@@ -190,9 +190,7 @@ impl<'a> Painter<'a> {
         let cells =
             self.heights.iter().filter_map(|at| Some((at, self.cell((row_index, y), server, at)?)));
         let mut fixed = self.header(server, y + self.layout.block.1 / 2);
-        if self.layout.status.is_some() {
-            fixed += &self.committed(server, y + self.layout.block.1);
-        }
+        fixed += &self.committed(server, y + self.layout.block.1);
         Line { pointers: self.pointers(server, y), ..self.line(fixed, cells.collect()) }
     }
 
@@ -219,18 +217,22 @@ impl<'a> Painter<'a> {
         );
 
         // A server without a commit index shows where its log ends instead.
-        if let Some([(role_x, role_y), (x, y)]) = self.layout.status {
-            let state = match (server.commit, server.log.last) {
-                (Some(commit), _) => format!("committed {commit}"),
-                (None, Some(last)) if self.is_partial => format!("ends at {last}"),
-                (None, Some(last)) => format!("has {last} on disk"),
-                (None, None) => String::new(),
-            };
-            svg += &format!(
-                "<text class=\"role\" x=\"{role_x}\" y=\"{role_y}\">{role}</text>\
-                 <text x=\"{x}\" y=\"{y}\">{state}</text>"
-            );
+        let [(role_x, role_y), (x, y)] = self.layout.status;
+        let mut state = match (server.commit, server.log.last) {
+            (Some(commit), _) => format!("committed {commit}"),
+            (None, Some(last)) if self.is_partial => format!("ends at {last}"),
+            (None, Some(last)) => format!("has {last} on disk"),
+            (None, None) => String::new(),
+        };
+        if let Some(term) =
+            server.term.filter(|_| self.layout.is_narrow() && !leads && server.commit.is_some())
+        {
+            state = format!("term {term}, {state}");
         }
+        svg += &format!(
+            "<text class=\"role\" x=\"{role_x}\" y=\"{role_y}\">{role}</text>\
+             <text x=\"{x}\" y=\"{y}\">{state}</text>"
+        );
         svg + "</g>"
     }
 
@@ -283,9 +285,9 @@ impl<'a> Painter<'a> {
     fn cell(&self, (row_index, y): (usize, u64), server: &ServerView, at: u64) -> Option<String> {
         let (view, index) = (self.view, Index(at));
         let entry = server.log.entry(index);
-        // A stopped server has no commit index, so fall back on the cluster's.
-        let is_committed =
-            |entry| server.commit.map_or(view.is_committed(index, entry), |commit| index <= commit);
+        // As in the diagram, a block is filled once the cluster has committed it. The line below the
+        // row shows how far this server knows that.
+        let is_committed = |entry| view.is_committed(index, entry) || Some(index) <= server.commit;
         let (class, status, shown) = match server.log.slot(index) {
             Slot::Entry(own) if is_committed(own) => ("", "committed", entry),
             Slot::Entry(_) => (" p", "not known to be committed", entry),
@@ -335,9 +337,8 @@ impl<'a> Painter<'a> {
         // Write the term inside, and the payments beside it unless the arrow of nextIndex is there.
         let line = y + height / 2 + 5;
         let has_arrow = self.progress(server).is_some_and(|(_, next)| next == at);
-        let is_left_aligned = self.layout.status.is_some() || payments.is_some() || has_arrow;
         let digits = if term > 9 { 7 } else { 0 };
-        let middle = x + if is_left_aligned { 12 + digits / 2 } else { width / 2 };
+        let middle = x + 12 + digits / 2;
         if class == " wrong" {
             svg += &format!("<text class=\"n mid\" x=\"{middle}\" y=\"{line}\">?</text>");
         }

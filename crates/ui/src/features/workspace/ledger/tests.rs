@@ -149,7 +149,7 @@ fn markers_are_drawn_at_match_index_and_next_index() {
 fn nine_logs_fit_a_low_pane_with_their_labels_on_one_line() {
     let layout = Layout::of((912, 208), 9);
     assert!(layout.top + 9 * layout.row <= 210);
-    assert!(matches!(layout.status, Some([(_, role), (_, commit)]) if role == commit));
+    assert!(matches!(layout.status, [(_, role), (_, commit)] if role == commit));
 }
 
 #[test]

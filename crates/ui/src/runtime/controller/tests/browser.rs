@@ -5,6 +5,7 @@ use crate::features::sidebar::banner::Banner;
 use crate::model::command::Command;
 use crate::platform::address::Display;
 use crate::platform::screen_size::ScreenSize;
+use crate::platform::work::WorkStore;
 use crate::runtime::controller::{Controller, Platform, Sequel, Start};
 use crate::runtime::session::tests::browser::Site;
 use raftbank_bank::base::{Span, Time};
@@ -23,6 +24,9 @@ pub(crate) struct Browser {
     pub preferences: Rc<RefCell<BTreeMap<String, String>>>,
     /// Whether the storage refuses every write.
     pub is_full: bool,
+    pub is_in_foreign_frame: bool,
+    pub hides_sidebar: bool,
+    pub unix_seconds: u64,
     pub size: ScreenSize,
     /// The real time that passes with each look at the clock. At 0, no work budget ever runs out.
     pub tick_ms: f64,
@@ -101,9 +105,36 @@ impl Controller {
     }
 }
 
+impl WorkStore for Browser {
+    fn get(&self, key: &str) -> Option<String> {
+        self.storage_get(key)
+    }
+
+    fn set(&self, key: &str, text: &str) -> bool {
+        self.storage_set(key, text);
+        !self.is_full
+    }
+}
+
 impl Platform for Browser {
     fn clock_ms(&self) -> f64 {
         self.now_ms.replace(self.now_ms.get() + self.tick_ms)
+    }
+
+    fn unix_seconds(&self) -> u64 {
+        self.unix_seconds
+    }
+
+    fn has_sidebar(&self) -> bool {
+        !self.hides_sidebar
+    }
+
+    fn is_in_foreign_frame(&self) -> bool {
+        self.is_in_foreign_frame
+    }
+
+    fn work(&self) -> &dyn WorkStore {
+        self
     }
 
     fn random(&self) -> u64 {

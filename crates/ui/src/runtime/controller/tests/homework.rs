@@ -1,15 +1,19 @@
 //! Tests of what a student's link holds, across reloads, tabs, releases and a failing storage.
 
+mod first_answers;
+mod restoring;
 mod revisions;
 
 use super::browser::{Browser, act, open};
-use crate::features::hand_in::{LAST_ROUND_ONLY, NOT_KEPT};
+use crate::features::hand_in::LAST_ROUND_ONLY;
+use crate::features::hand_in::marking::Keeping;
 use crate::features::lesson::player::Source;
 use crate::model::command::{Command, LessonCommand, Travel};
 use crate::model::hand_in::{HandInCommand, HandInForm};
 use crate::model::selection::Panel;
 use crate::platform::address::Display;
-use crate::runtime::controller::{Controller, Effect, Start};
+use crate::platform::work::WorkStore;
+use crate::runtime::controller::{Controller, Start};
 use raftbank_bank::base::Span;
 use raftbank_engine::scenario::library::{self, LOSE_MONEY, TOUR};
 use raftbank_engine::scenario::{
@@ -69,15 +73,8 @@ impl Controller {
         assert!(self.reader().is_done());
     }
 
-    /// Opens the panel, and plays the lessons that it asks for if their texts can be fetched.
-    fn open_panel(&mut self, is_online: bool) -> HandInForm {
+    fn open_panel(&mut self) -> HandInForm {
         self.send(Command::Show(Some(Panel::HandIn)));
-        while let Some(effect) = self.effects.pop_front() {
-            if let Effect::PlayFinished(entry) = effect {
-                assert_eq!(self.hand_in_form().unwrap().json, None, "the link waits for it");
-                self.receive_played(entry, is_online.then(|| prepared(entry.text())));
-            }
-        }
         self.hand_in_form().unwrap().clone()
     }
 
@@ -87,8 +84,8 @@ impl Controller {
     }
 
     /// Returns the lessons in the link.
-    fn handed_in(&mut self) -> Vec<LessonWork> {
-        self.open_panel(true);
+    pub(super) fn handed_in(&mut self) -> Vec<LessonWork> {
+        self.open_panel();
         let json = self.edit(HandInCommand::Name("Ada".to_owned())).json;
         json.map_or(Vec::new(), |json| Homework::from_json(&json).unwrap().lessons().to_vec())
     }
@@ -143,14 +140,14 @@ fn the_link_waits_for_a_name_which_is_remembered() {
     let browser = Browser::default();
     let mut controller = browser.open(Display::Page);
     controller.finish(TERMS, 0);
-    assert_eq!(controller.open_panel(true).json, None);
+    assert_eq!(controller.open_panel().json, None);
     assert_eq!(controller.edit(HandInCommand::Name(" ".to_owned())).json, None);
 
     let outdated = controller.edit(HandInCommand::Name("A".to_owned())).json.unwrap();
     let json = controller.edit(HandInCommand::Name("Ada".to_owned())).json.unwrap();
     controller.receive_homework_link(&outdated, "outdated".to_owned());
     assert_eq!(controller.hand_in_form().unwrap().link, None);
-    assert_eq!(browser.open(Display::Page).open_panel(true).json, Some(json));
+    assert_eq!(browser.open(Display::Page).open_panel().json, Some(json));
 }
 
 #[test]
@@ -264,7 +261,7 @@ fn of_the_rounds_only_the_last_is_handed_in_and_the_panel_says_so() {
         assert!(controller.offers_hand_in(), "round {round}");
         let lessons = controller.handed_in();
         assert_eq!(lessons.iter().any(|work| is_solved(text(LOSE_MONEY), work)), is_included);
-        let warnings = controller.open_panel(true).warnings;
+        let warnings = controller.open_panel().warnings;
         assert_eq!(warnings.concat().contains(LAST_ROUND_ONLY), !is_included);
     }
 }
@@ -283,25 +280,23 @@ fn work_from_release_0_4_0_is_included_or_named_as_missing() {
     }
     let mut controller = browser.open(Display::Page);
     assert!(controller.lessons.progress.has_homework());
-    let offline = controller.open_panel(false);
-    assert!(offline.warnings[0].starts_with("“Terms” is not in the link. It could not be loaded."));
-
     let terms = LessonWork::new(course(TERMS), &prepared(text(TERMS)), vec![Some(0)], None);
     assert_eq!(controller.handed_in(), [terms]);
-    let warnings = controller.open_panel(true).warnings;
+    let warnings = controller.open_panel().warnings;
     assert!(warnings.len() == 1 && warnings[0].contains("solve it again"), "{warnings:?}");
 }
 
 #[test]
 fn without_storage_the_link_works_for_this_visit_and_says_so() {
-    for (display, is_full) in [(Display::Page, true), (Display::Embed, false)] {
+    for (display, keeping) in [(Display::Page, Keeping::Tab), (Display::Embed, Keeping::Embed)] {
+        let is_full = keeping == Keeping::Tab;
         let browser = Browser { is_full, ..Browser::default() };
         let mut controller = browser.open(display);
         controller.finish(TERMS, 1);
-        assert_eq!(controller.screen.notice.is_some(), is_full);
+        assert_eq!(controller.marking().unwrap().warning, keeping.warning());
         controller.finish(TERMS, 0);
         assert_eq!(controller.handed_in()[0].answers, [Some(1)]);
-        assert_eq!(controller.open_panel(true).warnings, [NOT_KEPT]);
+        assert_eq!(controller.open_panel().warnings, [keeping.warning().unwrap()]);
         assert!(browser.preferences.borrow().is_empty());
     }
 }

@@ -68,6 +68,7 @@ impl Tab {
     }
 
     pub(super) fn send(&mut self, command: Command) {
+        self.has_opened_lesson |= matches!(command, Command::Scenario(_));
         self.controller.send(command);
         self.drive();
     }
@@ -255,7 +256,8 @@ impl View {
     fn narrate(&mut self, narration: &Narration) {
         self.show(&Narration { actions: None, ..narration.clone() });
         self.has_tracker = narration.has_tracker;
-        for button in narration.prompt.iter().chain(&narration.foot.ways) {
+        let skip = narration.marking.iter().flat_map(|marking| &marking.skip);
+        for button in narration.prompt.iter().chain(&narration.foot.ways).chain(skip) {
             self.offer(&button.name, Some(button.command.clone()));
         }
         for suggestion in narration.deeds.iter().chain(&narration.way_out) {

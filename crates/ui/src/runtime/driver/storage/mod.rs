@@ -24,7 +24,7 @@ use fence::is_writer;
 use raftbank_bank::disk::{Disk, DiskError, LocalStorageDisk, format};
 use std::cell::RefCell;
 use std::rc::Rc;
-use std::sync::{Arc, Once};
+use std::sync::Arc;
 
 thread_local! {
     /// The result of [`prepare`]: an optional banner, or an error if the storage must not be
@@ -48,6 +48,7 @@ pub async fn prepare() {
         browser::make_storage_read_only();
         PREPARED.set(Err(Banner::NewerFormat));
     }
+    browser::BrowserStore::recover().await;
 }
 
 /// Whether a newer Raftbank has written what is stored.
@@ -90,12 +91,6 @@ pub(crate) fn end_batch() -> Option<Banner> {
         }
         DiskError::Blocked { why } => Banner::WriteFailed { why },
     })
-}
-
-/// Asks the browser, once, not to evict the bank when it runs short of space.
-pub(crate) fn request_persistence() {
-    static REQUESTED: Once = Once::new();
-    REQUESTED.call_once(browser::request_persistence);
 }
 
 /// `localStorage`, with every write checked against the fence and noted for the journal.

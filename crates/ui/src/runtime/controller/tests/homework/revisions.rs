@@ -1,7 +1,6 @@
 //! Tests that work keeps its engine revision when the page opens it, stores it and hands it in.
 
 use super::*;
-use crate::runtime::controller::homework::FINISHED;
 use raftbank_bank::base::Revision;
 use raftbank_engine::scenario::{Mark, Submission};
 
@@ -12,6 +11,9 @@ const OF_REVISION_4: &str =
 /// A teacher's lesson whose right answer and whose challenge's start changed with revision 5.
 const CHANGED: &str =
     include_str!("../../../../../../../tests/data/grade/changed_by_revision_5.txt");
+
+/// The key under which release 0.5.0 stored finished lessons.
+const FINISHED: &str = "raftbank-homework";
 
 fn on_revision_4(text: &str) -> String {
     text.replace("\ncluster ", "\ncluster revision=4 ")
@@ -69,14 +71,27 @@ fn a_stored_solution_is_handed_in_with_the_revision_that_it_has() {
 
 #[test]
 fn first_answers_keep_their_revision_when_the_challenge_is_solved_on_another() {
-    for (field, expected) in [("\t4\n", 4), ("\t3\n", 3), ("\n", 5)] {
-        let mut controller = opened(&on_revision_4(OWN), Start::At(0));
-        controller.take_steps(1);
-        let stored = controller.platform.storage_get(FINISHED).unwrap();
-        controller.platform.storage_set(FINISHED, &stored.replace("\t4\n", field));
+    let id = Scenario::parse(OWN).unwrap().fingerprint();
+    let questions = prepared(OWN).questions_fingerprint();
+    for (field, expected) in [("\t4", 4), ("", 5)] {
+        let mut controller = opened(OWN, Start::At(1));
+        let store = controller.platform.work();
+        store.set(FINISHED, &format!("{id}\t{questions}\t0\tunsolved\tMine\t{OWN:?}{field}\n"));
+        store.set("raftbank-answers", &format!("{questions} 0 1\n"));
         controller.win_by("crash S1");
         let work = controller.handed_in().remove(0);
-        assert_eq!(work.revision(), Revision(expected));
-        assert!(work.solution.unwrap().revisions().eq([Revision(4)]));
+        assert_eq!((work.revision(), work.answers), (Revision(expected), vec![Some(1)]));
+        assert!(work.solution.unwrap().revisions().eq([Revision::CURRENT]));
     }
+}
+
+#[test]
+fn a_teachers_lesson_with_an_open_question_goes_on_on_the_revision_that_grades_it() {
+    let source = LessonSource::Text(CHANGED.to_owned());
+    let mut begun = LessonWork::new(source, &prepared(&on_revision_4(CHANGED)), Vec::new(), None);
+    begun.set_first_answers(&[None]);
+    let mut controller = open();
+    controller.edit(HandInCommand::Restore(Homework::new("Ada", vec![begun]).to_json()));
+    controller.begin_scenario(CHANGED, 0);
+    assert_eq!(controller.reader().prepared().revision(), Revision(4));
 }

@@ -2,15 +2,17 @@
 
 use super::super::tab::{Tab, View};
 use crate::features::invariants;
-use crate::features::lesson::first_answers::FirstAnswers;
 use crate::model::command::{BankId, BanksCommand, Command, LessonCommand};
 use crate::model::queries::losses;
 use crate::model::tamper::TamperCommand;
-use crate::runtime::controller::Platform;
+use crate::platform::address::Display;
 use crate::runtime::session::tests::browser::wait;
 use raftbank_bank::bank::{RequestId, Verdict};
 use raftbank_bank::base::{Index, Map, Rule};
 use raftbank_bank::client::Status;
+use raftbank_engine::scenario::{
+    AnswerKey, LessonSource, Mark, Scenario, library, prepare_lesson_exactly,
+};
 use raftbank_sim::sim::{Action, ActionKind, Stamped};
 
 type Checked = Result<(), String>;
@@ -20,8 +22,8 @@ type Checked = Result<(), String>;
 pub(super) struct Memory {
     /// The payments that each saved bank has confirmed, with their blocks.
     confirmed: Map<BankId, Map<RequestId, Index>>,
-    /// The first answers, by the fingerprint of their lesson's questions and by their step.
-    answers: Map<(String, usize), usize>,
+    /// The mark that each first answer has earned, by the texts of its lesson and its question.
+    marks: Map<(String, String), Mark>,
     has_tampered: bool,
 }
 
@@ -29,13 +31,18 @@ impl Memory {
     pub(super) fn note_press(&mut self, tab: &Tab, command: &Command) {
         match command {
             Command::Tamper(TamperCommand::Write) => self.has_tampered = true,
-            Command::Story(LessonCommand::Answer(chosen)) => {
-                let reader = tab.controller.reader();
-                let question = (reader.prepared().questions_fingerprint(), reader.step_index());
-                self.answers.entry(question).or_insert(*chosen);
-            }
+            Command::Story(LessonCommand::Answer(chosen)) => self.note_answer(tab, Some(*chosen)),
+            Command::Story(LessonCommand::GiveUp) => self.note_answer(tab, None),
             _ => {}
         }
+    }
+
+    fn note_answer(&mut self, tab: &Tab, chosen: Option<usize>) {
+        let reader = tab.controller.reader();
+        let question = reader.step().unwrap().question.as_ref().unwrap();
+        self.marks
+            .entry((reader.text.to_string(), question.text.clone()))
+            .or_insert(question.mark(chosen));
     }
 
     pub(super) fn note_payments(&mut self, tab: &Tab) {
@@ -52,7 +59,8 @@ impl Memory {
 
 /// Checks that a press has changed something in view. A refusal's reason is such a change.
 pub(super) fn response(tab: &Tab, command: &Command, before: &View, after: &View) -> Checked {
-    if before == after {
+    // Each command clears the reminder of an open question, so one that is shown is about this press.
+    if before == after && !after.sidebar.contains("is_reminder: true") {
         return Err(format!("{command:?} shows nothing"));
     }
     // A lesson and Compare report on a payment in their own way.
@@ -101,7 +109,7 @@ pub(super) fn settled(tab: &Tab, view: &View, memory: &Memory) -> Checked {
     Ok(())
 }
 
-/// Opens a copy of the storage, and looks for every confirmed payment and every first answer.
+/// Opens a copy of the storage, and looks for every confirmed payment.
 pub(super) fn stored(tab: &Tab, memory: &Memory) -> Checked {
     for (bank, payments) in &memory.confirmed {
         let site = tab.site.copy();
@@ -119,12 +127,27 @@ pub(super) fn stored(tab: &Tab, memory: &Memory) -> Checked {
             return Err("the saved bank opens with a violation".to_owned());
         }
     }
-    let stored =
-        FirstAnswers::parse(&tab.browser.storage_get("raftbank-answers").unwrap_or_default());
-    for ((questions, step), chosen) in &memory.answers {
-        if stored.chosen(questions, *step) != Some(*chosen) {
-            return Err(format!("answer {chosen} of step {step} is not stored"));
+    Ok(())
+}
+
+/// Hands in from a new tab, and checks that the link's marks are exactly those that were earned.
+pub(super) fn marks(tab: &Tab, memory: &Memory) -> Checked {
+    let mut graded = Map::new();
+    for work in tab.browser.open(Display::Page).handed_in() {
+        let text = match &work.lesson {
+            LessonSource::Course(name) => library::find(name).unwrap().text(),
+            LessonSource::Text(text) => text,
+            other => return Err(format!("{other:?} is unknown")),
+        };
+        let lesson = prepare_lesson_exactly(&Scenario::parse(text).unwrap()).unwrap();
+        let marks = AnswerKey::of(&lesson).marks(&work.questions, &work.answers).unwrap();
+        for ((question, mark), answer) in lesson.questions().zip(marks).zip(work.first_answers()) {
+            graded.extend(answer.map(|_| ((text.to_owned(), question.text.clone()), mark)));
         }
+    }
+    if graded != memory.marks {
+        let [graded, earned] = [&graded, &memory.marks].map(|marks| Vec::from_iter(marks.values()));
+        return Err(format!("the marks are {graded:?}, and not {earned:?}"));
     }
     Ok(())
 }

@@ -7,11 +7,14 @@ use crate::features::settings::form::Field;
 use crate::model::command::{
     BanksCommand, Command, CompareCommand, LessonCommand, SettingsCommand, Travel,
 };
+use crate::model::hand_in::HandInCommand;
 use crate::model::queries::actions::remedy;
 use crate::model::queries::leader_id;
 use crate::model::selection::Panel;
 use crate::model::tamper::{TamperCommand, Tampering};
+use crate::platform::address::Display;
 use raftbank_bank::base::{Index, ServerId, Time};
+use raftbank_engine::scenario::Homework;
 use raftbank_engine::scenario::library::TOUR;
 
 pub(super) struct Flow {
@@ -40,6 +43,11 @@ pub(super) const FLOWS: &[Flow] = &[
     flow("the tour’s mining", &[OPEN_TOUR], &[PAY, Wait(3), ONWARD, Settle]),
     flow("the tour’s election", &[OPEN_TOUR, ONWARD, ONWARD, ONWARD, ONWARD], &[Press("Crash"), Wait(9), ONWARD, Wait(2), ONWARD, Wait(2)]),
     flow("a question", &[], &[QUESTION, Press("Answer 1"), Settle, ONWARD]),
+    flow("the way to a question", &[QUESTION, Press("Answer 0"), Settle, ONWARD, ONWARD, Settle], &[ONWARD, Settle, Press("Answer 2"), Settle]),
+    flow("a second answer", &[QUESTION], &[Press("Answer 1"), Settle, Press("Back"), Press("Answer 0")]),
+    flow("a skipped question", &[QUESTION], &[Press("Skip, and"), Settle, Press("Back"), Press("Answer 0")]),
+    flow("two lessons with one question", &[], &[Do("open a lesson", |_| with_crash("S3")), Press("Answer 0"), Do("open its variant", |_| with_crash("S2 S3")), Press("Answer 1")]),
+    flow("restoring a link", &[QUESTION, Press("Answer 1")], &[Do("restore", own_link), Press("Close"), Press("Back"), Press("Answer 0")]),
     flow("a challenge", &[], &[Do("open a challenge", |_| Some(Command::Lesson("two_leaders"))), Do("pause S1", |_| Some(act("pause S1"))), PLAY, Wait(10)]),
     flow("tampering", PAID, &[TAMPER, FORGE, Press("Mine again"), Wait(1), Press("Write to disk"), Press("Restart"), Press("Undo")]),
     flow("a repair", &[Settle, PAY, Settle, Wait(1), TAMPER, FORGE, Press("Write to disk"), Press("Restart")], &[Press("Repair"), Wait(2), Wait(10), Press("Done")]),
@@ -101,6 +109,20 @@ const SETTINGS: Move = Do("open Settings", |tab| {
 const APPLY: Move = Do("apply", |tab| {
     tab.controller.settings_view().map(|_| Command::Settings(SettingsCommand::Apply))
 });
+
+/// Opens a teacher's lesson, whose right answer depends on the servers that crash.
+fn with_crash(servers: &str) -> Option<Command> {
+    let text = format!(
+        "title \"{servers} down\"\ncluster servers=3 leader=S1\ncrash {servers}\nAlice: transfer Bob 10 via S1\n\
+         step \"Alice pays.\"\npredict \"Is Bob paid?\"\nanswer \"Yes\" if Bob 110\nanswer \"No\" if Bob 100\nrun 300ms\n"
+    );
+    Some(Command::Scenario(text.into()))
+}
+
+fn own_link(tab: &Tab) -> Option<Command> {
+    let lessons = tab.browser.open(Display::Page).handed_in();
+    Some(Command::HandIn(HandInCommand::Restore(Homework::new("Ada", lessons).to_json())))
+}
 
 fn unless_covered(tab: &Tab, command: Command) -> Option<Command> {
     tab.controller.screen.state.look.panel.is_none().then_some(command)

@@ -92,6 +92,7 @@ impl Visitor {
     pub(super) fn leave(mut self) -> Vec<String> {
         self.make(Move::Settle);
         self.faults.extend(checks::stored(&self.tab, &self.memory).err());
+        self.faults.extend(checks::marks(&self.tab, &self.memory).err());
         self.faults
     }
 

@@ -1,0 +1,165 @@
+//! The panel in which a student hands in their work, deletes it, or brings it back from a link.
+
+use super::homework::HomeworkState;
+use super::{Controller, Effect};
+use crate::features::hand_in::workbook::{Record, Workbook};
+use crate::features::learn::progress::Progress;
+use crate::model::hand_in::{HandInCommand, HandInForm, OfferedLink};
+use crate::model::selection::Panel;
+use crate::platform::address::Display;
+use crate::platform::work::PROGRESS_KEY;
+use raftbank_engine::scenario::library::{Chapter, Entry};
+use raftbank_engine::scenario::{HandIn, HomeworkParts};
+use raftbank_text::count;
+use std::rc::Rc;
+
+const NAME_KEY: &str = "raftbank-student";
+
+impl Controller {
+    pub(super) fn open_hand_in(&mut self) {
+        let form = HandInForm { is_from_learn: self.is_learning(), ..HandInForm::default() };
+        self.screen.state.hand_in = Some(Rc::new(form));
+        self.show_panel(Some(Panel::HandIn));
+        self.update_hand_in();
+    }
+
+    pub(super) fn hand_in_command(&mut self, command: HandInCommand) {
+        if matches!(command, HandInCommand::Restore(_)) {
+            self.open_hand_in();
+        }
+        let Some(form) = self.hand_in_form() else { return };
+        let was_confirming = std::mem::take(&mut form.is_confirming);
+        match command {
+            HandInCommand::Name(name) => self.homework.unsaved_name = Some(name),
+            HandInCommand::Confirm(is_confirming) => form.is_confirming = is_confirming,
+            HandInCommand::Delete if was_confirming && form.can_delete => {
+                // On a shared computer, a student makes room for their own link in this way.
+                let offered = form.offered.take();
+                form.restored = None;
+                self.delete_work();
+                offered.inspect(|offered| self.restore_work(&offered.json));
+            }
+            HandInCommand::Delete => {}
+            HandInCommand::Restore(json) => match other_name(form, &json) {
+                Some(name) => form.offered = Some(OfferedLink { name, json }),
+                None => self.restore_work(&json),
+            },
+            HandInCommand::Accept(is_own) => {
+                if let Some(offered) = form.offered.take().filter(|_| is_own) {
+                    self.restore_work(&offered.json);
+                }
+            }
+        }
+        self.update_hand_in();
+    }
+
+    /// Merges the work in a link with that in this browser.
+    fn restore_work(&mut self, json: &str) {
+        let HomeworkParts { name, lessons } = match HomeworkParts::from_json(json) {
+            Ok(parts) => parts,
+            Err(why) => return self.show_notice(&format!("The link cannot be read: {why}")),
+        };
+        if self.student_name().trim().is_empty() || self.homework.workbook.records().is_empty() {
+            self.homework.unsaved_name = Some(name);
+        }
+
+        // This browser's solutions go first: they were seen to win.
+        let in_link = lessons.len();
+        let records: Vec<Record> =
+            lessons.into_iter().flatten().filter_map(Record::of_work).collect();
+        let unread = in_link - records.len();
+        self.homework.unsaved = [self.homework.workbook.records(), &records].concat();
+        self.sync_homework();
+
+        let completed = self.homework.workbook.records().iter().filter_map(Record::completed);
+        let newly_done: Vec<_> =
+            completed.filter(|lesson| !self.lessons.progress.is_done(lesson)).collect();
+        for lesson in newly_done {
+            self.note_progress(lesson, 0, 0, true);
+        }
+        if let Some(form) = self.hand_in_form() {
+            let except = match unread {
+                0 => String::new(),
+                _ => format!(", except for {} that can’t be read", count(unread, "lesson")),
+            };
+            form.restored = Some(format!("Your link is merged with the work here{except}."));
+        }
+    }
+
+    fn delete_work(&mut self) {
+        let store = self.platform.work();
+        store.set(PROGRESS_KEY, "");
+        store.set(NAME_KEY, "");
+        Workbook::delete(store);
+        self.homework = HomeworkState::default();
+        self.lessons.progress = Progress::default();
+        // The open lesson still shows the last student's answers or moves.
+        if self.session.run.script.reader.is_some() {
+            self.close_imported();
+        }
+    }
+
+    /// Returns the contents of the panel, while it is open.
+    pub(crate) fn hand_in_form(&mut self) -> Option<&mut HandInForm> {
+        let state = &mut self.screen.state;
+        state.hand_in.as_mut().filter(|_| state.look.panel == Some(Panel::HandIn)).map(Rc::make_mut)
+    }
+
+    /// Fills the open panel with what is stored, and asks for its link if that has changed.
+    pub(crate) fn update_hand_in(&mut self) {
+        let Some(mut form) = self.hand_in_form().map(std::mem::take) else { return };
+        let can_store = self.screen.display != Display::Embed;
+        self.homework
+            .unsaved_name
+            .take_if(|name| can_store && self.platform.work().set(NAME_KEY, name));
+        self.sync_homework();
+
+        form.name = self.student_name();
+        let missing = self.won_without_record();
+        let json = form.fill(self.homework.workbook.records(), &missing);
+        form.can_delete = can_store && (!form.rows.is_empty() || !missing.is_empty());
+        form.warnings.extend(self.keeping().warning().map(str::to_owned));
+        form.is_in_frame = self.keeping().is_frame();
+
+        // A link is never shown for other contents than the panel's.
+        if json != form.json {
+            self.effects.extend(json.clone().map(Effect::PackHomework));
+            form.json = json;
+            form.link = None;
+            form.is_copied = false;
+        }
+        self.screen.state.hand_in = Some(Rc::new(form));
+    }
+
+    fn student_name(&self) -> String {
+        self.homework
+            .unsaved_name
+            .clone()
+            .or_else(|| self.platform.work().get(NAME_KEY))
+            .unwrap_or_default()
+    }
+
+    /// Lists the challenges that Learn marks as done, but whose moves are not kept.
+    fn won_without_record(&self) -> Vec<&'static Entry> {
+        // A round that cannot be graded is pointed out even if the storage refuses the progress.
+        let saved = Progress::load(self.platform.work());
+        let is_done = |entry: &Entry| saved.is_done(entry) || self.lessons.progress.is_done(entry);
+        let records = self.homework.workbook.records();
+        let has_record = |entry: &Entry| records.iter().any(|record| record.id == entry.name);
+        Chapter::Challenges.lessons().filter(|entry| is_done(entry) && !has_record(entry)).collect()
+    }
+
+    /// Shows the link that [`Effect::PackHomework`] has asked for, unless it is out of date.
+    pub(crate) fn receive_homework_link(&mut self, json: &str, link: String) {
+        if let Some(form) = self.hand_in_form().filter(|form| form.json.as_deref() == Some(json)) {
+            form.link = Some(link);
+        }
+    }
+}
+
+/// Returns the name in a link, if this browser has work under another one.
+fn other_name(form: &HandInForm, json: &str) -> Option<String> {
+    let name = HomeworkParts::from_json(json).ok()?.name;
+    let differs = HandIn::comparable_name(&name) != HandIn::comparable_name(&form.name);
+    (form.has_name() && !form.rows.is_empty() && differs).then_some(name)
+}

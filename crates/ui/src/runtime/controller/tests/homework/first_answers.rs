@@ -1,0 +1,99 @@
+//! Tests that a question gets the answer that the student gave to it, and no other.
+
+use super::*;
+use raftbank_engine::scenario::library::LIBRARY;
+
+fn standing(controller: &mut Controller) -> String {
+    controller.narration().marking.clone().unwrap().standing
+}
+
+#[test]
+fn nothing_but_an_option_or_skip_passes_a_new_question() {
+    let next = Command::Story(LessonCommand::Next);
+    for command in [next, Command::Play(true), Command::Step, Command::Beat] {
+        let mut controller = open();
+        controller.open_lesson(TERMS, QUESTION);
+        assert_eq!(standing(&mut controller), "Your first answer counts, and is saved.");
+        controller.send(command.clone());
+        assert_eq!(standing(&mut controller), "Choose an answer first.", "{command:?}");
+        assert_eq!(controller.handed_in(), []);
+
+        // The answer is in the link before its step has played.
+        controller.press(LessonCommand::Answer(1));
+        assert_eq!(controller.handed_in()[0].answers, [Some(1)]);
+        controller.press(LessonCommand::Back);
+        assert_eq!(standing(&mut controller), "Your first answer counts: “S3, from term\u{a0}2”.");
+        controller.send(command);
+        assert!(!controller.is_asking(), "an answered question can be passed");
+    }
+}
+
+#[test]
+fn a_skipped_question_stays_skipped_and_says_so() {
+    let mut controller = open();
+    controller.open_lesson(TERMS, QUESTION);
+    controller.press(LessonCommand::GiveUp);
+    controller.press(LessonCommand::Back);
+    controller.press(LessonCommand::Answer(0));
+    assert!(standing(&mut controller).starts_with("You skipped this question"));
+    assert_eq!(controller.open_panel().rows[0].1, "0 of 1 answered, 1 skipped");
+}
+
+#[test]
+fn a_question_does_not_wait_where_it_has_no_buttons() {
+    for (display, hides_sidebar) in [(Display::Lecture, false), (Display::Embed, true)] {
+        let mut controller = Browser { hides_sidebar, ..Browser::default() }.open(display);
+        controller.open_lesson(TERMS, QUESTION);
+        controller.send(Command::Play(true));
+        assert!(!controller.is_asking(), "{display:?}");
+    }
+}
+
+#[test]
+fn a_frame_warns_before_the_first_answer_and_offers_a_tab() {
+    for display in [Display::Page, Display::Embed] {
+        let mut controller =
+            Browser { is_in_foreign_frame: true, ..Browser::default() }.open(display);
+        controller.open_lesson(TERMS, QUESTION);
+        let marking = controller.marking().unwrap();
+        assert_eq!(marking.standing, "Your first answer counts.");
+        assert!(marking.warning.is_some() && marking.remedy.is_some(), "{marking:?}");
+    }
+}
+
+#[test]
+fn lessons_with_the_same_questions_share_no_answer_and_an_old_one_goes_to_the_first() {
+    let browser = Browser::default();
+    browser.set("raftbank-answers", &format!("{} 0 0\n", prepared(OWN).questions_fingerprint()));
+    let mut controller = browser.open(Display::Page);
+    let shifted = OWN.replace("My\t", "A ").replace("step", "step \"Wait.\"\nstep");
+    for text in [OWN, &OWN.replace("My\t", "Your "), &shifted] {
+        controller.begin_scenario(text, 0);
+        controller.take_steps(1);
+    }
+    let answers: Vec<_> = controller.handed_in().iter().map(|work| work.answers[0]).collect();
+    assert_eq!(answers, [Some(1), Some(0), Some(1)]);
+}
+
+#[test]
+fn the_right_answers_that_a_release_stored_are_right_in_every_lesson() {
+    let released = include_str!("../../../../../../grade/src/tests/answer_keys.txt");
+    let (mut answers, mut progress, mut expected) = (String::new(), String::new(), Vec::new());
+    for (entry, line) in
+        LIBRARY.iter().zip(released.lines()).filter(|(_, line)| !line.contains("[]"))
+    {
+        let (questions, right) = line.split_once(' ').unwrap().1.split_once(' ').unwrap();
+        let lesson = prepared(entry.text());
+        let asking = lesson.steps().enumerate().filter(|(_, shown)| shown.step.question.is_some());
+        for ((step, _), option) in asking.zip(right.matches(char::is_numeric)) {
+            answers += &format!("{questions} {step} {option}\n");
+        }
+        progress += &format!("{} 1 8\n", entry.name);
+        let right = lesson.questions().map(|question| Some(question.right)).collect();
+        expected.push(LessonWork::new(course(entry.name), &lesson, right, None));
+    }
+    let browser = Browser::default();
+    browser.set("raftbank-answers", &answers);
+    browser.set("raftbank-lessons", &progress);
+    assert_eq!(browser.open(Display::Page).handed_in(), expected);
+}
