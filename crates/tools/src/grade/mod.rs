@@ -66,19 +66,14 @@ impl Gradebook {
         }
     }
 
-    /// Adds a file. `bytes` is `None` if the browser could not read it.
-    pub(crate) fn add_file(
-        &mut self,
-        name: &str,
-        bytes: Option<&[u8]>,
-    ) -> Result<(), AlreadyAdded> {
-        let source = Source::of_file(name, bytes);
+    /// Adds a file or a folder.
+    pub(crate) fn add_file(&mut self, source: Source) -> Result<(), AlreadyAdded> {
         if self.sources.contains(&source) {
             return Err(AlreadyAdded);
         }
 
         // A file that is added again fills the gap that a full storage has left.
-        let gap = Source::not_stored(name);
+        let gap = Source::not_stored(&source.name);
         if let Some(known) = self.sources.iter_mut().find(|known| **known == gap) {
             *known = source;
             self.grade_again();

@@ -1,30 +1,53 @@
-//! One file or paste of links, as the page stores it.
+//! One file, folder or paste of links, as the page stores it.
 
-use raftbank_grade::{Class, decode, encoding_note};
-use raftbank_input::{Link, LinkOptions};
+use raftbank_grade::{Class, TextFile, hides_work, unpack};
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
-const NOT_READ: &str = "the browser could not read it. If it is a folder, choose its files";
+const NOT_READ: &str = "the browser could not read it";
 const NOT_STORED: &str = "the browser had no room to keep it over a reload. Add it again";
 
-/// A file or a paste.
+/// A file, a folder or a paste.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Source {
+pub(crate) struct Source {
     pub name: String,
-    /// The text, or the reason why there is none.
-    content: Result<Rc<str>, String>,
+    content: Content,
     /// A sentence on the file's encoding, if that was guessed.
-    pub note: Option<String>,
+    note: Option<String>,
+}
+
+/// The names are those under which release 0.5.0 stored a `Result`.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+enum Content {
+    #[serde(rename = "Ok")]
+    Text(Rc<str>),
+    #[serde(rename = "Err")]
+    Unreadable(String),
+    /// The files of a folder or a ZIP file.
+    Files(Vec<Source>),
 }
 
 impl Source {
+    /// Reads a file. `bytes` is `None` if the browser could not read it.
     pub(super) fn of_file(name: &str, bytes: Option<&[u8]>) -> Self {
         let Some(bytes) = bytes else { return Self::unreadable(name, NOT_READ) };
-        Self {
-            name: name.to_owned(),
-            content: decode(bytes).map(Rc::from).map_err(|error| error.to_string()),
-            note: encoding_note(bytes).map(str::to_owned),
+        let files =
+            unpack(name, bytes).into_iter().map(|TextFile { path, text, note, .. }| match text {
+                Ok(text) => Self {
+                    name: path,
+                    content: Content::Text(text.into()),
+                    note: note.map(str::to_owned),
+                },
+                Err(why) => Self::unreadable(&path, &why.to_string()),
+            });
+        Self::of_files(name, files.collect())
+    }
+
+    pub(super) fn of_files(name: &str, mut files: Vec<Self>) -> Self {
+        match files.as_slice() {
+            [] => Self::unreadable(name, "it has no files"),
+            [only] if only.name == name => files.remove(0),
+            _ => Self { name: name.to_owned(), content: Content::Files(files), note: None },
         }
     }
 
@@ -40,36 +63,32 @@ impl Source {
         Self::unreadable(name, NOT_STORED)
     }
 
-    fn unreadable(name: &str, why: &str) -> Self {
-        Self { name: name.to_owned(), content: Err(why.to_owned()), note: None }
+    pub(super) fn unreadable(name: &str, why: &str) -> Self {
+        Self { name: name.to_owned(), content: Content::Unreadable(why.to_owned()), note: None }
     }
 
+    /// Returns the bytes of text in it.
     pub(super) fn size(&self) -> usize {
-        self.content.as_ref().map_or(0, |text| text.len())
+        match &self.content {
+            Content::Text(text) => text.len(),
+            Content::Unreadable(_) => 0,
+            Content::Files(files) => files.iter().map(Self::size).sum(),
+        }
+    }
+
+    /// Returns a sentence on the first of its files whose encoding was guessed.
+    pub(super) fn encoding_note(&self) -> Option<String> {
+        match &self.content {
+            Content::Files(files) => files.iter().find_map(Self::encoding_note),
+            _ => Some(format!("{}: {}", self.name, self.note.as_ref()?)),
+        }
     }
 
     pub(super) fn add_to(&self, class: &mut Class) {
         match &self.content {
-            Ok(text) => class.add(&self.name, text),
-            Err(why) => class.add_unreadable(&self.name, why),
+            Content::Text(text) => class.add(&self.name, text),
+            Content::Unreadable(why) => class.add_unreadable(&self.name, why),
+            Content::Files(files) => files.iter().for_each(|file| file.add_to(class)),
         }
     }
-}
-
-/// Whether an `href` holds a student's work that the plain text lacks, as when a mail shows "my
-/// homework" or a shortened address.
-fn hides_work(html: &str, text: &str) -> bool {
-    let unwrapped = text.replace(|letter: char| letter.is_whitespace() || letter == '>', "");
-    let addresses = html
-        .split("href=")
-        .skip(1)
-        .filter_map(|rest| rest.trim_start_matches(['"', '\'']).split(['"', '\'', '>']).next());
-    let mut codes = addresses.flat_map(|address| match Link::find(address) {
-        Some(Link::Homework(code)) => [Some(code), None],
-        _ => {
-            let options = LinkOptions::find(address);
-            [options.work, options.solution]
-        }
-    });
-    codes.any(|code| code.is_some_and(|code| !unwrapped.contains(&code)))
 }

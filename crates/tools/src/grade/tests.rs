@@ -40,9 +40,12 @@ fn pastes_and_files_add_up_and_survive_a_reload() {
     let mut gradebook = Gradebook::default();
     gradebook.add_paste(ALICE, "");
     gradebook.add_paste(" \n", "<br>");
-    gradebook.add_file("bob.txt", Some(BOB.as_bytes())).unwrap();
-    gradebook.add_file("folder", None).unwrap();
-    assert_eq!(gradebook.add_file("bob.txt", Some(BOB.as_bytes())), Err(AlreadyAdded));
+    gradebook.add_file(Source::of_file("bob.txt", Some(BOB.as_bytes()))).unwrap();
+    gradebook.add_file(Source::of_file("folder", None)).unwrap();
+    assert_eq!(
+        gradebook.add_file(Source::of_file("bob.txt", Some(BOB.as_bytes()))),
+        Err(AlreadyAdded)
+    );
     let rows = graded(&mut gradebook);
     assert_eq!(status::of_class(&rows), "2 links are graded. 1 row cannot be read.");
     assert_eq!(gradebook.csv().strip_prefix('\u{feff}'), Some(&*gradebook.class.csv()));
@@ -78,6 +81,30 @@ fn a_link_is_found_behind_any_text() {
 }
 
 #[test]
+fn a_link_behind_a_redirect_is_found_beside_a_plain_one() {
+    let mut gradebook = Gradebook::default();
+    let redirect = format!("https://urldefense.com/v3/__{}__;Iw!!Ab$", BOB.replace('#', "*"));
+    gradebook.add_paste(
+        &format!("{ALICE} work"),
+        &format!("<p>{ALICE}</p><a href=\"{redirect}\">work</a>"),
+    );
+    assert_eq!(names(&mut gradebook), ["Alice", "Bob"]);
+}
+
+#[test]
+fn a_class_of_release_0_5_0_opens_and_takes_a_folder_with_a_copy() {
+    let mut gradebook = Gradebook::from_json(&format!(
+        r#"[{{"name":"a","content":{{"Ok":"{BOB}"}},"note":null}}]"#
+    ));
+    let files = ["week/Alice/text", "week/Cy/text"]
+        .map(|path| Source::of_file(path, Some(ALICE.as_bytes())));
+    gradebook.add_file(Source::of_files("week", files.into())).unwrap();
+    let rows = graded(&mut reloaded(&gradebook, usize::MAX).0);
+    assert_eq!(rows[0].name, "Bob");
+    assert_eq!(rows[2].notes, ["same link as week/Alice/text:1"]);
+}
+
+#[test]
 fn copied_cells_keep_their_columns() {
     let mut gradebook = Gradebook::default();
     let html = format!("<table><tr><td>1001<td><a href='{ALICE}'>{ALICE}</a></table>");
@@ -89,7 +116,7 @@ fn copied_cells_keep_their_columns() {
 fn a_full_storage_leaves_a_row_for_what_it_lost() {
     let mut gradebook = Gradebook::default();
     let long = format!("{BOB}{}", "\n".repeat(2_000));
-    gradebook.add_file("long.txt", Some(long.as_bytes())).unwrap();
+    gradebook.add_file(Source::of_file("long.txt", Some(long.as_bytes()))).unwrap();
     gradebook.add_paste(ALICE, "");
 
     let (mut after, is_whole) = reloaded(&gradebook, 1_000);
@@ -97,7 +124,7 @@ fn a_full_storage_leaves_a_row_for_what_it_lost() {
     let rows = graded(&mut after);
     assert!(rows[0].summary().contains("Add it again"), "{rows:?}");
     assert_eq!(rows[1].name, "Alice");
-    after.add_file("long.txt", Some(long.as_bytes())).unwrap();
+    after.add_file(Source::of_file("long.txt", Some(long.as_bytes()))).unwrap();
     assert_eq!(names(&mut after), ["Bob", "Alice"]);
 }
 

@@ -1,12 +1,10 @@
-//! The ways in which links arrive: the field, a paste, a drop and chosen files.
+//! The ways in which links arrive: the field, a paste and a drop.
 
-use super::{GradePage, Message};
-use js_sys::Uint8Array;
-use raftbank_input::MAX_BYTES;
+use super::{GradePage, Message, files};
+use raftbank_grade::UNPACKED_BYTES_MAX;
 use raftbank_ui::platform::browser;
 use wasm_bindgen::prelude::*;
-use wasm_bindgen_futures::JsFuture;
-use web_sys::{DataTransfer, File, HtmlInputElement, HtmlTextAreaElement};
+use web_sys::{DataTransfer, HtmlInputElement, HtmlTextAreaElement};
 use yew::html::Scope;
 use yew::prelude::*;
 
@@ -28,8 +26,11 @@ pub(super) fn field(field: &NodeRef, is_empty: bool, link: &Scope<GradePage>) ->
             if is_empty {
                 <div class="grade-guide">
                     <h2>{ "Paste your students’ links, or drop files here" }</h2>
-                    <p>{ "A student finishes lessons, presses “Hand in your answers”, and sends you one link." }</p>
-                    <dl>{ for KINDS.map(|(kind, how)| html! { <div><dt>{ kind }</dt><dd>{ how }</dd></div> }) }</dl>
+                    <p>{ "A student answers questions, presses “Hand in your answers”, and sends you one link." }</p>
+                    <dl>
+                        { for KINDS.map(|(kind, how)| html! { <div><dt>{ kind }</dt><dd>{ how }</dd></div> }) }
+                        <div><dt>{ "A folder or ZIP file" }</dt><dd>{ format!("from Moodle or Canvas, up to {} MB unpacked", UNPACKED_BYTES_MAX >> 20) }</dd></div>
+                    </dl>
                 </div>
             }
         </div>
@@ -42,27 +43,6 @@ pub(super) fn take_text(field: &NodeRef) -> String {
     let text = field.value();
     field.set_value("");
     text
-}
-
-/// A file that was chosen or dropped.
-pub(crate) struct Upload {
-    pub name: String,
-    /// The content, or `None` if the browser could not read it.
-    pub bytes: Option<Vec<u8>>,
-}
-
-pub(super) async fn read(files: Vec<File>) -> Vec<Upload> {
-    let mut uploads = Vec::new();
-    for file in files {
-        uploads.push(Upload { name: file.name(), bytes: bytes_of(&file).await.ok() });
-    }
-    uploads
-}
-
-/// Reads a file up to one byte past the size limit: enough to tell that it is too large.
-async fn bytes_of(file: &File) -> Result<Vec<u8>, JsValue> {
-    let start = file.slice_with_f64_and_f64(0.0, MAX_BYTES as f64 + 1.0)?;
-    Ok(Uint8Array::new(&JsFuture::from(start.array_buffer()).await?).to_vec())
 }
 
 /// The document's listeners for pastes and drops, which are removed with this value. They are on
@@ -83,7 +63,7 @@ impl Listeners {
             if let Some(transfer) = dropped.or_else(|| browser::pasted(&event)) {
                 event.prevent_default();
                 event.stop_propagation();
-                link.send_message(message_of(&transfer));
+                receive(&transfer, &link);
             }
         });
         if let Some(document) = browser::window().document() {
@@ -107,11 +87,15 @@ impl Drop for Listeners {
     }
 }
 
-fn message_of(transfer: &DataTransfer) -> Message {
+fn receive(transfer: &DataTransfer, link: &Scope<GradePage>) {
     let [text, html] =
         ["text/plain", "text/html"].map(|kind| transfer.get_data(kind).unwrap_or_default());
 
     // Excel puts a picture of the copied cells beside their text and their HTML.
-    let files = browser::files(transfer.files()).filter(|_| html.is_empty());
-    files.map_or(Message::Paste { text, html }, Message::Read)
+    if html.is_empty() && browser::files(transfer.files()).is_some() {
+        let reading = files::read_dropped(transfer);
+        link.send_future(async move { Message::Add(reading.await) });
+    } else {
+        link.send_message(Message::Paste { text, html });
+    }
 }

@@ -1,15 +1,17 @@
 //! The root component of *Grade homework*. It shows the class, or the one student whose link is in
 //! the address, and grades in time slices so that the page stays responsive.
 
+mod files;
 mod input;
+mod questions;
 mod sidebar;
 mod table;
 
-use super::{AlreadyAdded, Gradebook};
+use super::{AlreadyAdded, Gradebook, Source};
 use gloo_timers::callback::Timeout;
-use input::{Listeners, Upload};
+use input::Listeners;
 use js_sys::{Date, Promise};
-use raftbank_grade::{Entry, Row, Table};
+use raftbank_grade::{Entry, QuestionTally, Row, Table};
 use raftbank_input::Fragment;
 use raftbank_text::{list, plural};
 use raftbank_ui::model::tool::ToolRequest;
@@ -25,6 +27,9 @@ use yew::prelude::*;
 
 /// The `sessionStorage` key of the class's sources.
 const STORAGE_KEY: &str = "raftbank-class";
+
+const ADD_FOLDER: &str =
+    "If another student sent the same, add the folder or the ZIP file instead.";
 
 /// The time for which grading may block the page.
 const SLICE_MS: f64 = 30.0;
@@ -75,8 +80,11 @@ struct Results {
     rows: Vec<Row>,
     table: Table,
     remarks: Vec<String>,
-    /// The number of rows that are graded or unreadable.
+    /// The class's answers, once all links are graded.
+    questions: Vec<QuestionTally>,
+    /// The number of links that are graded or unreadable, and of all links.
     done: usize,
+    links: usize,
     taken_at_ms: f64,
 }
 
@@ -96,8 +104,9 @@ pub(crate) enum Message {
     /// Adds what was typed into the field.
     Submit,
     Pick,
+    PickFolder,
     Read(Vec<File>),
-    Add(Vec<Upload>),
+    Add(Vec<Source>),
     /// Adds the link in the address to the class.
     AddStudent,
     Remove(usize),
@@ -113,17 +122,20 @@ pub(crate) enum Message {
 
 impl Results {
     fn of(Gradebook { class, .. }: &Gradebook) -> Self {
+        let (done, links) = class.progress();
         Self {
             rows: class.rows(),
             table: class.table(),
             remarks: class.remarks(),
-            done: class.progress().0,
+            questions: if done == links { class.questions() } else { Vec::new() },
+            done,
+            links,
             taken_at_ms: Date::now(),
         }
     }
 
     fn is_complete(&self) -> bool {
-        self.done == self.rows.len()
+        self.done == self.links
     }
 }
 
@@ -144,18 +156,19 @@ impl GradePage {
         self.start_grading(link);
     }
 
-    fn add_files(&mut self, link: &Scope<Self>, uploads: &[Upload]) {
+    fn add_files(&mut self, link: &Scope<Self>, sources: Vec<Source>) {
         let mut known = Vec::new();
         self.edit(link, |class| {
-            for Upload { name, bytes } in uploads {
-                if class.add_file(name, bytes.as_deref()) == Err(AlreadyAdded) {
+            for source in sources {
+                let name = source.name.clone();
+                if class.add_file(source) == Err(AlreadyAdded) {
                     known.push(name);
                 }
             }
         });
         let is = plural(known.len(), "is", "are");
-        self.notice =
-            (!known.is_empty()).then(|| format!("{} {is} in the list already.", list(known)));
+        self.notice = (!known.is_empty())
+            .then(|| format!("{} {is} in the list already. {ADD_FOLDER}", list(known)));
     }
 
     fn start_grading(&mut self, link: &Scope<Self>) {
@@ -250,10 +263,14 @@ impl Component for GradePage {
                 let read = link.callback(Message::Read);
                 browser::pick_files(move |files| read.emit(files));
             }
-            Message::Read(files) => {
-                link.send_future(async move { Message::Add(input::read(files).await) });
+            Message::PickFolder => {
+                let read = link.callback(Message::Read);
+                browser::pick_folder(move |files| read.emit(files));
             }
-            Message::Add(uploads) => self.add_files(link, &uploads),
+            Message::Read(files) => {
+                link.send_future(async move { Message::Add(files::read_chosen(files).await) });
+            }
+            Message::Add(sources) => self.add_files(link, sources),
             Message::AddStudent => {
                 let address = crate::root::link_to(&context.props().fragment);
                 self.edit(link, |class| class.add_paste(&address, ""));
@@ -314,6 +331,7 @@ impl Component for GradePage {
                         } else {
                             { input::field(&self.field, is_empty, link) }
                             { table::class(&self.results, self.rows_shown, link) }
+                            { questions::view(&self.results.questions) }
                         }
                     </section>
                 </div>

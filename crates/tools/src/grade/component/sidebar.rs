@@ -1,8 +1,8 @@
 //! The sidebar of *Grade homework*: the progress, the download and the list of files and pastes.
 
 use super::{GradePage, Lessons, Message};
-use crate::grade::{Gradebook, status};
-use raftbank_grade::{CAVEAT, State};
+use crate::grade::{Gradebook, Source, status};
+use raftbank_grade::{CAVEAT, State, homework_json};
 use raftbank_text::{count, count_irregular};
 use raftbank_ui::model::tool::ToolRequest;
 use raftbank_ui::platform::address::GRADE;
@@ -47,11 +47,11 @@ pub(super) fn view(page: &GradePage, context: &Context<GradePage>) -> Html {
             if lacks_lessons {
                 <div class="grade-actions"><button class="button go" onclick={link.callback(|_| Message::Retry)}>{ "Try again" }</button></div>
             } else if !results.is_complete() {
-                <progress aria-label="Progress" max={results.rows.len().to_string()} value={results.done.to_string()}></progress>
-                <p class="grade-details">{ format!("{} of {} done", results.done, results.rows.len()) }</p>
+                <progress aria-label="Progress" max={results.links.to_string()} value={results.done.to_string()}></progress>
+                <p class="grade-details">{ format!("{} of {} done", results.done, results.links) }</p>
             }
             if let Some(row) = student {
-                { student_actions(&row.state, link) }
+                { student_actions(&row.state, context) }
             } else {
                 { class_actions(page, link) }
             }
@@ -65,7 +65,10 @@ pub(super) fn view(page: &GradePage, context: &Context<GradePage>) -> Html {
     }
 }
 
-fn student_actions(state: &State, link: &Scope<GradePage>) -> Html {
+fn student_actions(state: &State, context: &Context<GradePage>) -> Html {
+    let (link, props) = (context.link(), context.props());
+    let json = homework_json(&format!("#{}", props.fragment))
+        .filter(|_| matches!(state, State::Graded(_)));
     html! {
         <>
             if matches!(state, State::Unreadable(_)) {
@@ -73,10 +76,16 @@ fn student_actions(state: &State, link: &Scope<GradePage>) -> Html {
             }
             <div class="grade-actions">
                 if matches!(state, State::Graded(_)) {
-                    <button class="button" onclick={link.callback(|_| Message::AddStudent)}>{ "Add to the class" }</button>
+                    <button class="button" onclick={link.callback(|_| Message::AddStudent)}>{ "Add to this tab’s class" }</button>
                 }
                 <a class="button" href={format!("#{GRADE}")}>{ "Grade a class" }</a>
             </div>
+            if let Some(json) = json {
+                <p class="grade-details">{ "Is this your own link? Merge it with your work in this browser, and go on here. Your earliest answer to each question counts." }</p>
+                <div class="grade-actions">
+                    <button class="button" onclick={press(&props.send, ToolRequest::RestoreHomework(json))}>{ "Restore my work" }</button>
+                </div>
+            }
         </>
     }
 }
@@ -84,8 +93,7 @@ fn student_actions(state: &State, link: &Scope<GradePage>) -> Html {
 fn class_actions(page: &GradePage, link: &Scope<GradePage>) -> Html {
     let (class, results) = (&page.class, &page.results);
     let not_stored = (!page.is_stored).then(|| NOT_STORED.to_owned());
-    let encodings = (class.sources.iter())
-        .filter_map(|source| Some(format!("{}: {}", source.name, source.note.as_ref()?)));
+    let encodings = class.sources.iter().filter_map(Source::encoding_note);
     let notices = page.notice.clone().into_iter().chain(not_stored).chain(encodings);
     html! {
         <>
@@ -95,6 +103,7 @@ fn class_actions(page: &GradePage, link: &Scope<GradePage>) -> Html {
                     <button key="download" class="button go" onclick={link.callback(|_| Message::Download)}>{ "Download CSV" }</button>
                 }
                 <button key="pick" class="button" onclick={link.callback(|_| Message::Pick)}>{ "Open files" }</button>
+                <button key="folder" class="button" onclick={link.callback(|_| Message::PickFolder)}>{ "Open a folder" }</button>
                 if !class.sources.is_empty() {
                     <button key="clear" class="button" onclick={link.callback(|_| Message::Clear)}>{ "Clear" }</button>
                 }

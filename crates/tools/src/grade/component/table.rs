@@ -8,10 +8,12 @@ use std::rc::Rc;
 use yew::html::Scope;
 use yew::prelude::*;
 
-// The positions of three columns. The grader has the notes last, after those of a form.
+// The positions of four columns. The grader has the core path and the notes last, after those of a
+// form.
 const NAME: usize = 1;
 const RESULT: usize = 3;
-const NOTES: usize = 4;
+const CORE_PATH: usize = 4;
+const NOTES: usize = 5;
 
 /// Renders the first `rows_shown` rows of the class.
 pub(super) fn class(results: &Results, rows_shown: usize, link: &Scope<GradePage>) -> Html {
@@ -19,13 +21,11 @@ pub(super) fn class(results: &Results, rows_shown: usize, link: &Scope<GradePage
         return Html::default();
     }
 
-    // The notes move next to the result, where a wide form cannot push them out of view.
+    // Those two move next to the result, where a wide form cannot push them out of view.
     let has_notes = results.rows.iter().any(|row| !row.notes.is_empty());
     let arrange = |cells: &[String]| {
         let mut cells = cells.to_vec();
-        if has_notes {
-            cells[NOTES..].rotate_right(1);
-        }
+        cells[CORE_PATH..].rotate_right(1 + usize::from(has_notes));
         cells
     };
     let heading: Rc<[String]> = arrange(&results.table.heading).into();
@@ -56,7 +56,7 @@ struct RowProps {
     cells: Vec<String>,
 }
 
-/// One link's row. Pressing the name shows the student's lessons below it.
+/// One submission's row. Pressing the name shows the student's lessons below it.
 #[component]
 fn ClassRow(RowProps { heading, row, cells }: &RowProps) -> Html {
     let is_open = use_state(|| false);
@@ -105,13 +105,9 @@ fn lesson(lesson: &GradedLesson) -> Html {
         Verdict::Solved(_) => Some("is-solved"),
         Verdict::NotSolved(_) | Verdict::Unreadable(_) => Some("is-unreadable"),
     };
-
-    // A lesson from outside the course keeps its digest, so that it cannot pass for one of the course.
-    let is_in_course = !lesson.name.starts_with('[');
-    let title = if is_in_course && !lesson.title.is_empty() { &lesson.title } else { &lesson.name };
     html! {
         <li>
-            <b>{ title }</b>
+            <b>{ lesson.label() }</b>
             // The summary says the same in words.
             <span class="grade-marks" aria-hidden="true">{ for lesson.marks.iter().map(mark) }</span>
             <span class={classes!(class)}>{ lesson.summary() }</span>
