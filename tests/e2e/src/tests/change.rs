@@ -116,7 +116,7 @@ pub async fn an_edit_is_searched_survives_a_reload_and_is_a_link(page: &Page) {
     result.shows("It violates Election Safety").await;
 
     let forget =
-        "['draft', 'earlier'].forEach((key) => localStorage.removeItem(`raftbank-change-${key}`))";
+        "['draft', 'earlier'].forEach((key) => raftbankWork.set(`raftbank-change-${key}`, ''))";
     page.run(forget, vec![]).await;
     page.go_afresh(&link).await;
     result.button("Skip").click().await;

@@ -104,7 +104,7 @@ pub async fn a_solution_link_is_graded_again(page: &Page) {
 
     sidebar.button("Close").click().await;
     sidebar.button("Leave").click().await;
-    page.run("localStorage.removeItem('raftbank-lessons')", vec![]).await;
+    page.run("raftbankWork.set('raftbank-lessons', '')", vec![]).await;
     open(page, "").await;
     sidebar.appears().await;
     let (start, end) = link.split_at(link.len() / 2);
@@ -115,7 +115,7 @@ pub async fn a_solution_link_is_graded_again(page: &Page) {
     sidebar.button("Watch it").click().await;
     sidebar.button("Watch it").appears().await;
     let progress = page.run("return localStorage.getItem('raftbank-lessons')", vec![]).await;
-    assert_eq!(progress, json!(null));
+    assert_eq!(progress, json!(""));
 }
 
 pub async fn altered_homework_is_not_shown_as_solved(page: &Page) {

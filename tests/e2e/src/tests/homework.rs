@@ -5,14 +5,14 @@ use e2e::Page;
 use raftbank_host::{Server, Site};
 
 /// Script that pastes a text and its HTML.
-const PASTE: &str = "
+pub const PASTE: &str = "
     const clipboardData = new DataTransfer();
     clipboardData.setData('text/plain', arguments[0]);
     clipboardData.setData('text/html', arguments[1]);
     document.activeElement.dispatchEvent(new ClipboardEvent('paste', { bubbles: true, cancelable: true, clipboardData }));";
 
-const RIGHT: &str = "S1, from term 1";
-const WRONG: &str = "S3, from term 2";
+pub const RIGHT: &str = "S1, from term 1";
+pub const WRONG: &str = "S3, from term 2";
 
 /// Three students hand in their work, and the teacher gets a CSV file. Only the page is used.
 pub async fn three_students_work_becomes_a_spreadsheet(page: &Page) {
@@ -102,7 +102,7 @@ pub async fn grading_reports_a_cut_link_and_missing_lessons(page: &Page) {
 /// A link of release 0.4.0, with Alice's answers to one lesson.
 const ONE_LESSON: &str = "https://example.org/#lesson=who_may_lead&work=2.q1YqSy0qzszPU7Iy1FHKS8xNVbJScszJTE5V0lEqLE0tLgHKFQPFjFItzFItEs2Bwol5xeVATUpW0QY6RrG1AA";
 
-async fn answer_terms(page: &Page, address: &str, answer: &str) {
+pub async fn answer_terms(page: &Page, address: &str, answer: &str) {
     page.go(&format!("{address}#lesson=terms&step=3")).await;
     page.sidebar().button(answer).click().await;
     page.sidebar().shows(if answer == RIGHT { "Right." } else { "Not quite." }).await;
@@ -128,8 +128,8 @@ async fn wake_the_bank(page: &Page, address: &str) {
 }
 
 /// Hands in everything that the student has finished, and returns the link.
-async fn hand_in(page: &Page, name: &str) -> String {
-    page.sidebar().named("Hand in your answers").click().await;
+pub async fn hand_in(page: &Page, name: &str) -> String {
+    page.named("Hand in your answers").click().await;
     // The name is entered at once, so that no link has only a part of it.
     page.text_field("Your name").click().await;
     page.devtools("Input.insertText", serde_json::json!({ "text": name })).await;

@@ -14,7 +14,7 @@ pub async fn the_page_opens_a_lesson(page: &Page) {
     sidebar.appears().await;
     assert_eq!(page.run(FETCHED, vec![]).await, false, "nobody wants a lesson yet");
     page.go(&format!("{}#lesson=terms", page.address())).await;
-    sidebar.shows("Every election starts a new term").await;
+    sidebar.shows("Every election starts the next term").await;
     assert_eq!(page.run(FETCHED, vec![]).await, true);
 
     page.go(&format!("{}#lesson=penguins", page.address())).await;
@@ -50,7 +50,7 @@ pub async fn a_lesson_is_answered_resumed_and_shared(page: &Page) {
     learn.named("Two leaders at once").click().await;
 
     sidebar.named("Step 1 of 4").appears().await;
-    sidebar.button("It has to wait").click().await;
+    sidebar.button("It has to wait, and she hears nothing").click().await;
     sidebar.shows("Right. S2 must copy its new block to three of five servers.").await;
     sidebar.button("Next").click().await;
     sidebar.named("Step 2 of 4").appears().await;
@@ -67,7 +67,7 @@ pub async fn a_lesson_is_answered_resumed_and_shared(page: &Page) {
     let link = page.run("return document.getElementById('share-link').value", vec![]).await;
     let link = link.as_str().expect("the link is text").to_owned();
     page.go(&format!("{link}&view=embed")).await;
-    sidebar.button("It has to wait").click().await;
+    sidebar.button("It has to wait, and she hears nothing").click().await;
     sidebar.shows("Right.").await;
     page.assert_no_violations().await;
 }
@@ -254,8 +254,10 @@ pub async fn first_answers_are_handed_in_as_a_link(page: &Page) {
     page.wait_until("there is a link", async || !link.value().await.is_empty()).await;
     assert!(link.value().await.contains("#homework="));
     sidebar.shows("It holds 1 lesson").await;
-    let answers = page.run("return localStorage.getItem('raftbank-answers')", vec![]).await;
-    assert_eq!(answers, "5b5f991b 2 1\n");
+    let answers = page
+        .run("return JSON.parse(localStorage.getItem('raftbank-work')).work.answers", vec![])
+        .await;
+    assert_eq!(answers, serde_json::json!([1]));
     page.button("Share").click().await;
     page.wait_until("the lesson is shared by name", async || {
         link.value().await.ends_with("#lesson=terms")

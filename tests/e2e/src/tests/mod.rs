@@ -26,6 +26,7 @@ mod learn;
 mod log_viewer;
 mod lose_money;
 mod manual;
+mod marks;
 mod monkey;
 mod paper_terms;
 mod readable;
@@ -44,6 +45,7 @@ mod slow_machine;
 mod storage;
 mod updates;
 mod workspace;
+mod written_work;
 
 use e2e::{Frames, Page};
 use std::pin::Pin;
@@ -260,6 +262,11 @@ pub const TESTS: &[Test] = tests![
     single_writer::two_tabs_without_locks_lose_no_payment [Firefox],
     single_writer::a_superseded_tab_writes_nothing,
     homework::three_students_work_becomes_a_spreadsheet,
+    marks::a_class_gets_the_marks_that_it_earned,
+    marks::a_question_and_its_explanation_are_in_view,
+    marks::a_frame_warns_before_the_first_answer,
+    written_work::written_work_survives_a_killed_browser,
+    written_work::written_work_survives_a_cleared_local_storage,
     homework::grading_reports_a_cut_link_and_missing_lessons,
     released::released_runs_open_by_script_file_and_link,
     released::released_links_open_a_step_a_solution_and_the_lab,

@@ -159,8 +159,8 @@ pub async fn the_clients_history_shows_the_first_error(page: &Page) {
 /// Script that advances the lesson by one step, skipping quizzes, and returns whether the history
 /// is no longer linearizable.
 const ADVANCE_LESSON: &str = "
-    const next = [...document.querySelectorAll('.sidebar .footer button')]
-        .find((button) => ['Next', 'Skip'].includes(button.textContent.trim()));
+    const next = [...document.querySelectorAll('.sidebar :is(.marking, .footer) button')]
+        .find((button) => /^(Next$|Skip)/.test(button.textContent.trim()));
     next?.click();
     return /Not linearizable/.test(document.querySelector('#workspace').textContent);
 ";
