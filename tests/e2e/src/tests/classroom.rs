@@ -88,6 +88,8 @@ pub async fn a_solution_link_is_graded_again(page: &Page) {
     let (sidebar, inspector) = (page.sidebar(), page.region("Inspector"));
     sidebar.button("Give me a hint").appears().await;
     page.server("S1").click().await;
+    page.find("menuitem", "Cut off").appears().await;
+    page.assert_accessible("html", "a server's menu").await;
     page.find("menuitem", "Cut off").click().await;
     let form = page.open_card("Alice").await;
     form.find("combobox", "Server to ask first").choose("via S1").await;

@@ -87,7 +87,6 @@ pub async fn the_page_works_by_keyboard(page: &Page) {
     page.server("S1").press(&key(Key::Right)).await;
     page.server("S2").press(&enter).await;
     page.find("menuitem", "Crash S2").appears().await;
-    page.assert_accessible("html", "a server's menu").await;
     page.type_keys(&format!("{}{enter}", key(Key::Up))).await;
     page.region("Inspector").shows("S2").await;
 
