@@ -35,8 +35,8 @@ pub struct Config {
 impl Config {
     /// Returns defaults for a network with a one-way delay of 10 to 30 ms.
     ///
-    /// The paper's election timeout of 150 to 300 ms (§9.3) suits a delay of 15 ms. Ours is twice
-    /// that.
+    /// The paper's election timeout of 150 to 300 ms (§9.3) suits a broadcast time (a round trip
+    /// and a disk write) of 15 ms. Ours is 20 to 60 ms plus the disk, so the timeout is doubled.
     pub fn new(id: ServerId, membership: Membership) -> Self {
         Self {
             id,

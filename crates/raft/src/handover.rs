@@ -61,8 +61,6 @@ impl<E: Entry> Raft<E> {
         let State::Leader(leader) = &mut self.state else { return };
         let Some(handover) = &mut leader.handover else { return };
 
-        // A successor must have answered since the search began, and hold the entries from before
-        // it.
         let is_voter = self.memberships.latest().voters().contains(&from);
         let is_ready = leader.progress.get(&from).is_some_and(|progress| {
             progress.acknowledged_round() >= handover.round

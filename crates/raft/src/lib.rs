@@ -46,10 +46,10 @@
 //!     raft.persisted(Held) ─► Outbox: send messages, then apply entries, then answer reads
 //! ```
 //!
-//! The types enforce the order persist → send → apply: votes and acknowledgements stay in the opaque
-//! [`Held`] until the caller reports that the writes are durable. While a slow disk is busy, the
-//! caller may take further `Ready`s, and must persist them in order. A crash drops the `Raft`, and
-//! the server restarts from what is durable.
+//! The order is persist → send → apply: votes and acknowledgements stay in [`Held`], where the
+//! caller may inspect but must not send them, until it reports that the writes are durable. While a
+//! slow disk is busy, the caller may take further `Ready`s, and must persist them in order. A crash
+//! drops the `Raft`, and the server restarts from what is durable.
 //!
 //! # The caller's obligations
 //! The README has a minimal cluster. `examples/three_servers.rs` adds crashes, snapshots, a read

@@ -3,10 +3,11 @@
 //! Indexes start at 1. A snapshot replaces the oldest entries, so the log keeps only those after
 //! its *base*, the position of the last entry that was replaced.
 //!
-//! The search takes turns (end of paper §5.3). A follower that rejects an append names the last
-//! position at which it can match (`conflict_with`). The leader answers with the last position of
-//! its own log that can match that one (`last_agreement`). Terms never decrease along a log, so
-//! each turn is a binary search, and skips whole terms instead of single entries.
+//! Both sides search in turn, which goes beyond the paper's hint (end of §5.3). A follower that
+//! rejects an append names the last position at which it can match (`conflict_with`). The leader
+//! answers with the last position of its own log that can match that one (`last_agreement`). Terms
+//! never decrease along a log, so each turn is a binary search, and skips whole terms instead of
+//! single entries.
 
 use super::Entry;
 use super::message::{MAX_INDEX, MAX_TERM};

@@ -1,4 +1,4 @@
-//! Membership changes by joint consensus (paper §6; dissertation §4).
+//! Membership changes by joint consensus (paper §6; dissertation §4.3).
 //!
 //! A server uses a membership as soon as its entry is in the log, committed or not. If the entry is
 //! truncated, the previous membership applies again. A change of voters goes through a joint

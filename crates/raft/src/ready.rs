@@ -1,8 +1,8 @@
-//! The core's output types, which enforce the order persist, send, apply.
+//! The core's output types, which express the order persist, send, apply.
 //!
-//! A [`Ready`] splits into [`Writes`] for the caller to persist, and an opaque [`Held`]. Only
+//! A [`Ready`] splits into [`Writes`] for the caller to persist, and a [`Held`]. Only
 //! [`Raft::persisted`](super::Raft::persisted) turns the `Held` into an [`Outbox`] of messages to
-//! send and entries to apply. So no vote or acknowledgement is sent before it is durable.
+//! send and entries to apply. So every vote or acknowledgement in an `Outbox` is durable.
 
 use super::message::Message;
 use super::read::ReadId;

@@ -14,9 +14,9 @@
 //! proposed together are batched, and the traffic to a follower is bounded by its replies: one that
 //! is down gets only empty heartbeats.
 //!
-//! A *round* is a numbered heartbeat to all followers, whose replies echo the number. A leader's
-//! `retained` log also has the compacted entries that a slow follower still needs. `self.switches`
-//! selects a variant of the algorithm (see `switches`); the comments describe the usual one.
+//! A leader's `retained` log also has the compacted entries that a slow follower still needs.
+//! `self.switches` selects a variant of the algorithm (see `switches`); the comments describe the
+//! usual one.
 
 use super::log::{Log, Position};
 use super::message::{

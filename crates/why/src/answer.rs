@@ -149,7 +149,7 @@ struct MergeTemplate {
     after: String,
 }
 
-/// One leg of a request's path.
+/// A stretch of time that a request spent in one place, such as the leader's queue.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Leg {
     /// The request's location: `client`, `channel`, `mempool`, `mining`, `replication`, `reply`, …

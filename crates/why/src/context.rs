@@ -1,8 +1,7 @@
 //! [`ExplainContext`]: the world and trace that an explanation reads, with queries on both.
 //!
-//! The *world* is the present state of the simulated bank. The *trace* is the list of its events,
-//! each with the event that caused it. The trace keeps only the latest events, so a search that
-//! finds nothing proves nothing unless [`ExplainContext::is_complete`].
+//! The trace keeps only the latest events, so a search that finds nothing proves nothing unless
+//! [`ExplainContext::is_complete`].
 
 use super::Reason;
 use super::facts::AnyFact;

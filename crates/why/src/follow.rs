@@ -1,6 +1,5 @@
 //! Timing data for one request: the legs of its path, and how its block reached each server's disk.
 //!
-//! A *leg* is a stretch of time that the request spent in one place, such as the leader's queue.
 //! The *miner* is the leader that made the request's block.
 
 use super::context::ExplainContext;

@@ -2,8 +2,7 @@
 //!
 //! A *remedy* is an action that the answer suggests. A *pre-vote* is a trial round in which a
 //! server asks whether it could win, before it raises its term. A *transfer* here is one of
-//! leadership (`handover`), not of money. A server whose disk lost blocks *abstains*: it does not
-//! campaign, and withholds its vote from a log that may lack them.
+//! leadership (`handover`), not of money.
 
 use super::context::{ExplainContext, goes_down, is_quorum};
 use super::facts::{BallotState, ElectionFact, LeaderLoss, NetworkFact};

@@ -1,8 +1,8 @@
 //! Follows one server's copy of a block through the trace, to find out how it was lost.
 //!
-//! The *trace* is the list of the run's events. A block can leave a server in four ways: a leader
-//! overwrites it, a snapshot replaces it, the server goes down before it is saved, or the user or a
-//! repair changes the disk while the server is down.
+//! A block can leave a server in four ways: a leader overwrites it, a snapshot replaces it, the
+//! server goes down before it is saved, or the user or a repair changes the disk while the server
+//! is down.
 
 use super::committed::disk_change;
 use super::context::{ExplainContext, goes_down, reported};

@@ -1,7 +1,6 @@
 //! Explains a pending request that is neither in flight nor at any running server.
 //!
-//! A request is a *transfer* of money, which enters a block, or a *balance check*, which is only
-//! read. A follower *relays* a transfer to its leader, or *holds* it in its queue while it knows no
+//! A follower *relays* a transfer to its leader, or *holds* it in its queue while it knows no
 //! leader. The result is a [`Location`]: the end of the answer's headline, with its reasons.
 
 use super::context::ExplainContext;

@@ -63,7 +63,7 @@ pub fn find(
             && raft_message(sent).is_some_and(is_result)
     };
 
-    // A reply that needed no sync names the arrival as its cause.
+    // A reply that waited for no sync, and behind no earlier output, has the arrival as its cause.
     let at_once = context.caused_by(arrival).find_map(|event| match &event.what {
         EventKind::Sent(sent) if is_reply(sent) => Some(sent),
         _ => None,

@@ -1,8 +1,8 @@
 //! Collects the trace events about one client request, and divides its path into timed legs.
 //!
-//! A *leg* is a stretch of time that the request spent in one place. A transfer's legs are the
-//! client (failed attempts), the channel, the leader's queue (`mempool`), mining, replication and
-//! the reply. They follow the attempt that succeeded, which is found by tracing causes backwards.
+//! A transfer's legs are the client (failed attempts), the channel, the leader's queue (`mempool`),
+//! mining, replication and the reply. They follow the attempt that succeeded, which is found by
+//! tracing causes backwards.
 
 use super::context::{ExplainContext, has_block, reported};
 use super::tracked_message::TrackedMessage;

@@ -1,7 +1,6 @@
 //! Tracks a sent message through the trace: did it arrive, was it dropped, or is it in flight?
 //!
-//! The *trace* is the list of the run's events. The network may duplicate a message, and each copy
-//! has an id of its own.
+//! The network may duplicate a message, and each copy has an id of its own.
 
 use super::Reason;
 use super::context::ExplainContext;

@@ -1,8 +1,7 @@
 //! The file format of receipts and exported chains: consecutive blocks with their signatures and
 //! certificates.
 //!
-//! A *receipt* proves the outcome of one payment to anyone, without a running server. A
-//! *certificate* is a majority's signatures: votes prove an election, and acknowledgements
+//! A *certificate* is a majority's signatures: votes prove an election, and acknowledgements
 //! (`answers`) prove a commit. A *pruned* chain starts at a snapshot instead of at genesis.
 
 use super::error::ExcerptError;

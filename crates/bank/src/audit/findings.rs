@@ -1,8 +1,5 @@
 //! Cross-checks several [`Excerpt`]s of one bank, which are receipts or exported chains, for lies
 //! and conflicting commits.
-//!
-//! A *lie* is a pair of signed statements that no honest server would both sign, such as two votes
-//! in one term.
 
 use super::{Excerpt, Lie, Pair, Statements};
 use crate::base::{Endpoint, Map, ServerId};

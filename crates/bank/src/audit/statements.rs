@@ -20,7 +20,7 @@ pub enum Pair {
     VoteForLess,
 }
 
-/// Two contradictory statements by one server.
+/// Two statements that no honest server would both sign, such as two votes in one term.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Lie {
     pub liar: ServerId,

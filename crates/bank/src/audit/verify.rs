@@ -1,7 +1,4 @@
 //! Offline verification of a single excerpt, from its hashes and signatures alone.
-//!
-//! An [`Excerpt`] is a run of consecutive signed blocks: a *receipt* for one payment, or a server's
-//! exported chain. A *certificate* is a majority's signatures, which prove an election or a commit.
 
 use super::error::{BlockFlaw, ExcerptError};
 use super::members::KnownMembers;

@@ -6,8 +6,6 @@
 //! | [`recompute_body_root`] | the block hash changes, and very likely misses the difficulty |
 //! | mine the block again ([`Forgery`]) | the next block still links to the original |
 //! | mine all later blocks again | none: the chain is valid, but differs from the other servers' |
-//!
-//! The *body root* is the hash of a block's body, which its header stores.
 
 use super::{Block, Body, Candidate, Header, Miner};
 use crate::bank::{Ledger, Transaction};

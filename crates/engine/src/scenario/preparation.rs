@@ -1,9 +1,9 @@
 //! Plays a scenario in slices, so that the page stays responsive while a lesson loads.
 //!
 //! The caller repeats [`Preparation::advance`] until it returns true, and then takes the result. If
-//! the scenario fails, it is played again from its start on each older *revision* (version of the
-//! engine's behaviour) that it may have been written for. Each such try is an *attempt*. If none
-//! passes, the first attempt's error is reported.
+//! the scenario fails, it is played again from its start on each older engine revision that it may
+//! have been written for. Each such try is an *attempt*. If none passes, the first attempt's error
+//! is reported.
 //!
 //! Each `cluster` line begins a *run*, which a [`Player`] executes. Budgets and limits count
 //! simulation steps.

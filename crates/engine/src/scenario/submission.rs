@@ -1,8 +1,7 @@
 //! A reader's solution to a challenge, as shared in a link, and its grading.
 //!
-//! A *challenge* is a scenario that sets the reader a goal. A [`Submission`] holds only the
-//! reader's actions, their times and the engine's revision. The cluster, the goal and the verdict
-//! come from the challenge, so a link cannot forge them.
+//! A [`Submission`] holds only the reader's actions, their times and the engine's revision. The
+//! cluster, the goal and the verdict come from the challenge, so a link cannot forge them.
 //!
 //! # Caveats
 //!

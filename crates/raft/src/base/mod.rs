@@ -7,8 +7,8 @@
 //!   Nothing reads a clock.
 //! - **Randomness is seeded.** Each consumer has its own [`random::Rng`], derived from a seed and a
 //!   name, so one consumer's draws never shift another's.
-//! - **Collections are ordered.** [`Map`] and [`Set`] are sorted vectors, because the iteration
-//!   order of hash tables differs between machines.
+//! - **Collections are ordered.** [`Map`] and [`Set`] iterate in the order of their keys, whereas
+//!   the order of a hash table differs between machines.
 
 mod hash;
 mod id;

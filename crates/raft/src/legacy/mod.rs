@@ -1,7 +1,4 @@
 //! Code that exists only so that the runs and programs of earlier releases keep working.
-//!
-//! Each run of the simulation names its *engine revision*, the version of the behaviour that it was
-//! made with. A `Change` is a behaviour that some revision introduced.
 
 mod conflict;
 #[doc(hidden)]

@@ -5,9 +5,6 @@
 //! matches on [`ActionKind`].
 //!
 //! A real edit of such a key is stored with a prefix ([`Action::edit`]), so it stays an edit.
-//!
-//! Several actions concern the *repair* of a damaged disk. A repair keeps its state in an *order*,
-//! a record under `ORDER_KEY` on that disk, so each of its steps is stored as an edit of that key.
 
 use super::{Action, Chaos, LoadRate, Trick};
 use raftbank_bank::bank::Operation;

@@ -16,9 +16,7 @@
 //! Only the last [`BLOCKS_KEPT`] indexes stay in memory. Dropping older statements can hide a liar,
 //! but cannot convict anyone.
 //!
-//! A *certificate* is a set of signatures which proves that a quorum has voted for a leader or
-//! acknowledged a block. A *lie* is a pair of statements that no honest server would both sign, and
-//! it *convicts* its signer.
+//! A proven lie *convicts* its signer.
 
 use super::damage::Edits;
 use super::forks::{Evidence, Forks};

@@ -7,8 +7,8 @@
 //! keep only the latest committed blocks, from the chain's *base* on.
 //!
 //! A lying server can make honest ones disagree with each other, but not with themselves. So after
-//! a lie, a disagreement between servers is *excused* (reported, but no sign of a bug), and a
-//! server that contradicts itself is not.
+//! a lie, a disagreement between servers is [excused](super), and a server that contradicts itself
+//! is not.
 
 use super::Property::{LeaderCompleteness, StateMachineSafety};
 use super::committed::Committed;

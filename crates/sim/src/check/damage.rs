@@ -2,9 +2,6 @@
 //!
 //! A damaged server is not blamed for the edit. It counts as down until it takes part in an
 //! election based on its remaining log. From then on, every invariant applies to it.
-//!
-//! A repair keeps its state in an *order*, a record on the damaged disk. The order names the next
-//! step, and the *seat* (voter, learner or non-member) to which the server returns.
 
 use super::Checkers;
 use super::replica::Role;

@@ -5,8 +5,6 @@
 //!
 //! The check belongs to Durability because the list of invariants, `Property`, is part of the
 //! released API and cannot grow.
-//!
-//! A *repair* restores a server whose disk is damaged, and may erase keys from that disk to do so.
 
 use super::Property::Durability;
 use super::committed::Committed;

@@ -1,6 +1,5 @@
 //! Decides whether a proven lie explains a fork: two different blocks that are committed at one
-//! index. A *lie* is a pair of signed statements that no honest server would both sign. One about
-//! other blocks or terms explains nothing.
+//! index. A lie about other blocks or terms explains nothing.
 //!
 //! Two committed blocks at one index lie on two branches, which start after their last common
 //! ancestor. By the argument in [`audit`](raftbank_bank::audit), one of the following then holds:

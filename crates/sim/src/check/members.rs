@@ -3,8 +3,7 @@
 //! An administrator may request any membership. A request whose event has a cause in the trace
 //! comes from a retry or from the repair of a damaged disk, and is compared with the committed
 //! membership. It may give a server the [`Seat`] (voter, learner or none) that the administrator
-//! chose. A server under repair may also be demoted, and later restored. A repair keeps its state,
-//! and the seat to restore, in an *order* on the server's disk.
+//! chose. A server under repair may also be demoted, and later restored.
 //!
 //! A block is compared with the justified requests when it is mined, but is a violation only once
 //! it is committed. The check belongs to Valid Chain because the list of invariants, `Property`, is

@@ -6,8 +6,7 @@
 //! bank's memory of a client's recent outcomes, by which it answers a retry without paying again.
 //!
 //! A client *acknowledges* its replies by naming its lowest unanswered sequence number in each
-//! transfer. A block's *state root* is a hash of the balances and sessions after it. An *earlier
-//! run* is one whose disks this run started from.
+//! transfer.
 
 use super::Property::{
     Conservation, ExactlyOnce, NoOverdraft, ReplicaAgreement, TrueSnapshot, ValidChain,

@@ -4,8 +4,7 @@
 //! applied, commit and last indexes stay in that order. Each function compares a new report with
 //! the [`Replica`], the checkers' copy of that server.
 //!
-//! A violation is *excused* if it is no sign of a bug. Here, only a server's own lies excuse what
-//! it does with its votes.
+//! Only a server's own lies [excuse](super) what it does with its votes.
 
 use super::Property::{NothingGoesBack, OneVote, OrderedHeights};
 use super::replica::Replica;

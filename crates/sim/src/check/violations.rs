@@ -4,7 +4,7 @@
 //! closure, because almost every check passes and then needs no text.
 //!
 //! Raft does not tolerate servers that lie. After such a lie, a violation that it can cause is
-//! *excused*: it is still reported, but is no sign of a bug.
+//! [excused](super).
 
 use super::Property;
 use crate::trace::{Event, EventId};

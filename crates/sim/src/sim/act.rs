@@ -12,9 +12,6 @@
 //! Load (automatic requests), chaos (random faults) and disk repairs generate actions too
 //! ([`World::act_internally`]). Those are checked and traced, but do not join the run: they follow
 //! from the seed and from the action that started them, so a replay generates them again.
-//!
-//! A *disk repair* restores a server's damaged disk from the other servers, in steps. Its *order*
-//! is a record on that disk, which names the next step.
 
 use super::clock::{RATE_FASTEST, RATE_SLOWEST};
 use super::node::Down;

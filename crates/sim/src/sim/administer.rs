@@ -8,9 +8,8 @@
 //! the simulated administrator retries like a client: it asks each new leader until the cluster has
 //! the requested membership, and accepts no other request meanwhile.
 //!
-//! A saved run replays with the *revision* of the engine that made it. `has_safe_repair` and
-//! `rules.has(Change::…)` are true in new runs; where they are false, the code does what older
-//! revisions did. A *repair* restores a damaged disk, and may itself change the membership.
+//! `has_safe_repair` and `rules.has(Change::…)` are true in new runs; where they are false, the
+//! code does what older revisions did. A repair may itself change the membership.
 //!
 //! # Caveats
 //!

@@ -1,8 +1,6 @@
 //! Forges certificates, which a lying server sends beside its real messages ([`Trick::ClaimMore`]).
 //!
-//! A *certificate* is a set of signatures which proves that a quorum has elected a leader or
-//! acknowledged a block. A liar has only its own key, and the signatures that others sent it. From
-//! these it builds:
+//! A liar has only its own key, and the signatures that others sent it. From these it builds:
 //!
 //! - as leader, a commit certificate for blocks that are not committed yet;
 //! - as leader, a snapshot of a block that it has only just mined, or its real snapshot with forged

@@ -3,9 +3,9 @@
 //! A [`World`] is plain data. It can be cloned, compared by its events, and run at any speed,
 //! because nothing in it waits. [`World::step`] handles the next scheduled item (a message, a timer
 //! or a disk sync), and virtual time jumps there. [`World::act`] executes an [`Action`], the only
-//! outside input. A *turn* is one step or one action, and a run is a single sequence of turns. A
-//! run is therefore a value, a [`Run`]: settings, seed, initial disk contents, and the actions with
-//! their times. The same run gives the same events, natively and in the browser.
+//! outside input. A run is a single sequence of these [turns](World::turn). A run is therefore a
+//! value, a [`Run`]: settings, seed, initial disk contents, and the actions with their times. The
+//! same run gives the same events, natively and in the browser.
 //!
 //! A [`Simulation`] is a world with its trace, its invariant checkers and its [`metrics`]. The
 //! page, the [`swarm`] (randomized testing) and the scenarios drive simulations. A [`Mirror`] keeps

@@ -7,9 +7,6 @@
 //!
 //! This file has only the state, the start and the accessors. [`events`](super::events) makes the
 //! steps, and [`act`](super::act) executes the actions.
-//!
-//! A saved run replays with the *revision* of the engine that made it. `rules.has(Change::…)` is
-//! true in a new run, and false in one from before that change of behaviour.
 
 use super::chaos::ChaosState;
 use super::disks::session;
@@ -296,7 +293,7 @@ impl World {
         self.schedule.steps
     }
 
-    /// Returns the number of turns made: steps and actions, counted together.
+    /// Returns the number of turns made. A *turn* is one [step](Self::step) or one action.
     pub fn turn(&self) -> u64 {
         self.schedule.steps + self.actions.len() as u64
     }

@@ -1,7 +1,6 @@
 //! Reduces the events of a run to one hash, so that two runs can be compared.
 //!
-//! A saved run carries that hash as its *seal*. It also names its *revision*, the version of the
-//! engine's behaviour that made it, which decides how its events are hashed.
+//! A saved run carries that hash as its seal. Its [`Revision`] decides how its events are hashed.
 
 use super::{Event, encoding};
 use crate::legacy::trace::frozen_text;

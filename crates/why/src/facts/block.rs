@@ -185,7 +185,6 @@ impl BlockFact<'_> {
                     Decider::Unknown => ("a majority had it".to_owned(), None),
                 };
 
-                // A commit index that jumps past the block commits later blocks with it.
                 let together = if commit > block.height() {
                     format!(" It was committed together with block {commit}.")
                 } else {

@@ -3,8 +3,6 @@
 //! Other modules find a fact and its evidence in the trace. Its `reason` method only puts it into
 //! words, so that a sentence cannot claim more than was found.
 //!
-//! A server whose disk lost blocks *abstains*: it starts no election and withholds votes, so that
-//! no leader without those blocks is elected. A *repair* restores its disk from the other servers.
 //! A fact that is "worded as a clause" completes the headline "There is no leader: …".
 
 use crate::Reason;

@@ -2,10 +2,6 @@
 //!
 //! Other modules find a fact and its evidence in the trace. Its `reason` method only puts it into
 //! words, so that a sentence cannot claim more than was found.
-//!
-//! A *balance check* is a client's read (dissertation §6.4). The leader confirms that it still
-//! leads with a *round* of heartbeats, and names its commit index as the *read index*. The server
-//! that was asked answers once it has applied the blocks up to there.
 
 use crate::Reason;
 use crate::words::{timestamp, took};

@@ -3,9 +3,8 @@
 //! Other modules find a fact and its evidence in the trace. Its `reason` method only puts it into
 //! words, so that a sentence cannot claim more than was found.
 //!
-//! A request is a *transfer* of money or a *balance check*, which is a read. A client sends it
-//! again until a reply comes, and each sending is an *attempt*. A fact that is "worded as a clause"
-//! is part of a longer sentence, which the caller builds.
+//! A client sends it again until a reply comes, and each sending is an *attempt*. A fact that is
+//! "worded as a clause" is part of a longer sentence, which the caller builds.
 
 use super::{Awaited, ReadLoss};
 use crate::Reason;

@@ -2,10 +2,6 @@
 //!
 //! A fact is a claim that an answer to "Why?" makes. Each check returns the kind of the fact, for
 //! the test's counts, and whether the servers' recorded states and events bear it out.
-//!
-//! A *turn* is one step of the simulation or one action. `recording.before` and `after` give a
-//! server's real state around the turn of an event, and `now` its present one. A state `logs` a
-//! block in memory, and `stores` it on disk.
 
 use super::recording::{action, arrived, reported, sent};
 use super::{CheckResult, GroundTruth};

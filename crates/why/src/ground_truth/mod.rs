@@ -1,10 +1,10 @@
 //! Tests that every fact stated by `why` is true, by asking questions at random moments of swarm
 //! (randomized fault) runs and comparing the facts with a [`Recording`].
 //!
-//! The recording holds each server's real state after every *turn* (one step of the simulation, or
-//! one action), which `why` never sees, and the checks share no code with `why`'s searches. Half of
-//! the questions use a trace that has discarded all but its latest events. `WHY_SEEDS=100..2000`
-//! checks other seeds, and `--nocapture` prints the counts.
+//! The recording holds each server's real state after every turn, which `why` never sees, and the
+//! checks share no code with `why`'s searches. Half of the questions use a trace that has discarded
+//! all but its latest events. `WHY_SEEDS=100..2000` checks other seeds, and `--nocapture` prints
+//! the counts.
 
 mod block;
 mod election;

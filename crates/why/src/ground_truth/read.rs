@@ -2,9 +2,6 @@
 //!
 //! A fact is a claim that an answer to "Why?" makes. Each check returns the kind of the fact, for
 //! the test's counts, and whether the servers' recorded states and events bear it out.
-//!
-//! A *balance check* is a client's read. `recording.before` and `after` give a server's real state
-//! around the simulation step of an event. A read's `ReadStage` is its progress in Raft.
 
 use super::recording::{State, arrived, reported, sent};
 use super::{CheckResult, GroundTruth};

@@ -1,9 +1,10 @@
 //! The ground truth of a run: every event, and the real state of each server and link after every
 //! simulation turn.
 //!
-//! A *turn* is one step of the simulation or one action, and may produce several events. The tests
-//! of "Why?" compare its claims with this recording. Event ids count from 1, so the event with id
-//! `n` is at position `n - 1`.
+//! A turn may produce several events. `before` and `after` give a server's real state around the
+//! turn of an event, and `now` its present one. A state `logs` a block in memory, and `stores` it
+//! on disk. The tests of "Why?" compare its claims with this recording. Event ids count from 1, so
+//! the event with id `n` is at position `n - 1`.
 
 use raftbank_bank::bank::RequestId;
 use raftbank_bank::base::{

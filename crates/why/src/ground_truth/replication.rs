@@ -2,9 +2,6 @@
 //!
 //! A fact is a claim that an answer to "Why?" makes. Each check returns the kind of the fact, for
 //! the test's counts, and whether the servers' recorded states and events bear it out.
-//!
-//! `recording.now` gives a server's real state, and `before` and `after` its state around the
-//! simulation step (*turn*) of an event. A state `logs` a block in memory, and `stores` it on disk.
 
 use super::recording::{arrived, reported, sent};
 use super::{CheckResult, GroundTruth};

@@ -1,8 +1,4 @@
 //! Explains from the trace what delayed a balance check, or how a server lost it.
-//!
-//! A *balance check* is a client's read. A [`Visit`] is its stay at one server, and a *phase* is a
-//! part of that stay in which it waited for one thing. A follower needs a *read index*, its
-//! leader's commit index, before it may answer.
 
 use super::visit::{End, Visit};
 use super::{phases, stage};

@@ -1,10 +1,10 @@
 //! Collects the read-index messages that a follower and its leader exchanged for one balance check.
 //!
-//! A *balance check* is a client's read. Before a follower answers it, it asks its leader for a
-//! *read index*, the commit index up to which it must apply (dissertation §6.4). These messages
-//! carry the follower's own number for the read, and no event links that number to the client's
-//! request. The link is the moment at which the follower first sent the message. If it sent several
-//! at that moment, the exchange holds them all, and tells only what is true of each.
+//! Before a follower answers a balance check, it asks its leader for a read index (dissertation
+//! §6.4). These messages carry the follower's own number for the read, and no event links that
+//! number to the client's request. The link is the moment at which the follower first sent the
+//! message. If it sent several at that moment, the exchange holds them all, and tells only what is
+//! true of each.
 
 use crate::context::{ExplainContext, input_of, reported};
 use crate::disk_wait;

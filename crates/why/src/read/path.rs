@@ -1,8 +1,4 @@
 //! Turns a balance check's phases into the legs of its path.
-//!
-//! A *balance check* is a client's read. Its *visit* is its stay at one server, and a *phase* is a
-//! part of that stay in which it waited for one thing. A [`Leg`] is a timed stretch of the whole
-//! way from the client and back, as the answer lists it.
 
 use super::delay::last_arrival;
 use super::phases;

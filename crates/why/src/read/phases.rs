@@ -5,8 +5,6 @@
 //! does all of that itself. Each server's part is its *turn*. Time is charged to a disk only if a
 //! sync held that server back at the start or the end of its turn. A sync in between overlaps with
 //! messages in flight, and delays nothing.
-//!
-//! A *balance check* is a client's read, and a *visit* is its stay at one server (see `visit`).
 
 use super::exchange::Exchange;
 use super::visit::{End, NEVER, Read, Visit, pending_read};

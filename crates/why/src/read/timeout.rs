@@ -1,7 +1,7 @@
 //! Finds the point in the trace at which a balance check timed out, which has no event of its own.
 //!
-//! A *balance check* is a client's read, which a server drops if it cannot answer it in time. The
-//! deadline is on the server's own clock, which may run faster or slower than the world's.
+//! A server drops a balance check if it cannot answer it in time. The deadline is on the server's
+//! own clock, which may run faster or slower than the world's.
 
 use super::visit::pending_read;
 use crate::past;

@@ -1,11 +1,10 @@
 //! Reconstructs one visit of a balance check to a server: when its read started, and how it ended.
 //!
-//! A *balance check* is a client's request for its balance. A server that knows a leader starts a
-//! *read* for it, which that leader must confirm (dissertation §6.4). A server reports neither the
-//! start of a read nor its loss. Both follow from the server's rules and from the events that it
-//! does report. A read ends with the first of these: the reply, a crash, the timeout, or a change
-//! of role or term before the read is confirmed. A copy of the request that arrives meanwhile is
-//! ignored.
+//! A server that knows a leader starts a *read* for a balance check, which that leader must confirm
+//! (dissertation §6.4). A server reports neither the start of a read nor its loss. Both follow from
+//! the server's rules and from the events that it does report. A read ends with the first of these:
+//! the reply, a crash, the timeout, or a change of role or term before the read is confirmed. A
+//! copy of the request that arrives meanwhile is ignored.
 
 use super::exchange::{Exchange, aborts_reads};
 use super::timeout;

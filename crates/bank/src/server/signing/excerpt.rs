@@ -1,7 +1,4 @@
 //! Exports a server's signed chain as an [`Excerpt`], for an [audit](crate::audit) or a receipt.
-//!
-//! An excerpt is a run of consecutive blocks with their signatures. A *receipt* is the part of it
-//! that proves the outcome of one payment to its client.
 
 use crate::audit::{Bank, Excerpt};
 use crate::bank::{RequestId, Verdict};

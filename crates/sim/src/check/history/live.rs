@@ -4,8 +4,7 @@
 //! its place in the commit order, and a request's *floor* is the position that it cannot precede.
 //! Events arrive in time order, so the floor is a single number: the highest position in any reply
 //! so far. Each request records the floor at its invocation. A transfer is checked when its block
-//! commits and again when it is answered; a balance check when it is answered. An *earlier run* is
-//! one whose disks this run started from, as after a page reload.
+//! commits and again when it is answered; a balance check when it is answered.
 //!
 //! A transfer's position is always above its floor here, because positions are assigned as blocks
 //! commit. Anything answered earlier has a lower position, or has none and was already reported.

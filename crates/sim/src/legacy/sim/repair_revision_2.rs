@@ -1,11 +1,7 @@
-//! The repair of a damaged disk as engine revision 2 made it. A *revision* is a version of the
-//! simulation's behaviour, and a saved run must replay with the one that made it.
+//! The repair of a damaged disk as engine revision 2 made it.
 //!
 //! It is unsafe: it takes the membership from any server that believes that it leads, and keeps
 //! asking later leaders for that whole list. `sim::repair` has the current algorithm.
-//!
-//! A repair keeps its state in an *order* on the server's disk: the next step, and the *seat*
-//! (voter, learner or non-member) to which the server returns.
 
 use crate::sim::repair::{Repair, contradicts};
 use crate::sim::{Action, World};

@@ -3,9 +3,8 @@
 //! One branch is *viewed* (shown on the page), one is *live* (its disks are saved in the browser's
 //! storage), and one may be *compared* (shown beside the viewed one).
 //!
-//! A branch advances in *turns*: one step of the simulation, or one action. Its *tip* is the
-//! simulation at its end, and a *seek* replays it up to an earlier moment. The *mirror* copies the
-//! live branch's disks to the storage.
+//! A branch's *tip* is the simulation at its end, and a *seek* replays it up to an earlier moment.
+//! The *mirror* copies the live branch's disks to the storage.
 
 use super::{History, Moment, Seek, seek::repeat};
 use crate::sim::run::TurnResult;

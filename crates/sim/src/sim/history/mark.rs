@@ -1,8 +1,8 @@
 //! Marks: bookmarks on the notable events of a run (elections, commits, crashes, network changes,
 //! violations), which the timeline shows and jumps to.
 //!
-//! A mark records its *turn*: the number of steps and actions that the run had made, which is the
-//! point up to which the run is replayed to show that event.
+//! A mark records the [turn](crate::sim::World::turn) up to which the run is replayed to show that
+//! event.
 
 use crate::action::Action;
 use crate::check::{Accountability, Checkers, Property};

@@ -7,10 +7,9 @@
 //!
 //! # Turns and moments
 //!
-//! Several things may happen at one time, so a run is ordered by *turns*. A turn is one step of the
-//! world (it handles a message, a timer or a disk sync) or one action, and the two are counted
-//! together. A [`Moment`] is a number of turns, or else a time or an event, whose turn is found
-//! during the seek.
+//! Several things may happen at one time, so a run is ordered by [turns](crate::sim::World::turn).
+//! A [`Moment`] is a number of turns, or else a time or an event, whose turn is found during the
+//! seek.
 //!
 //! # Marks
 //!

@@ -1,5 +1,5 @@
 //! Replays a run from a checkpoint (a copy of an earlier state) to a target moment. It works in
-//! slices of *turns* (steps and actions), so that the page stays responsive.
+//! slices, so that the page stays responsive.
 
 use crate::sim::Simulation;
 use crate::sim::run::{Recording, TurnResult};

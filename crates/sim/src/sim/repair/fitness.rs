@@ -101,7 +101,7 @@ impl World {
 impl Fitness {
     pub fn of(server: &Server) -> Self {
         let raft = server.raft();
-        // A server *abstains* while it lacks blocks that it once had.
+        // A server abstains while it lacks blocks that it once had.
         if raft.is_abstaining() {
             return raft.vote_threshold().map_or(Self::Unfit, Self::Short);
         }

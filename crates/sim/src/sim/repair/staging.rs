@@ -5,9 +5,6 @@
 //! once it has caught up. So only damage can leave a bank without a leader for good, and no request
 //! can.
 //!
-//! A *seat* is a server's place in the membership: voter, learner or non-member. An *order* is the
-//! record on a server's disk that holds the state of its repair, and the seat to return to.
-//!
 //! A saved run replays with the behaviour of the engine revision that made it. In a run from before
 //! [`Change::StageDamagedVoters`], a server is staged only if it must catch up after a repair, and
 //! only at the moment of the request.

@@ -1,10 +1,7 @@
 //! Decides the next step of a disk repair. The parent module explains the steps, and why each is
 //! safe.
 //!
-//! The state of a repair is its *order*, a record on the server's disk. It names the current step,
-//! and the *seat* (voter, learner or non-member) to which the server returns. A *confirmed* leader
-//! is one that provably knows everything that is committed. A server *abstains* from elections
-//! while it lacks blocks that it once had.
+//! A *confirmed* leader is one that provably knows everything that is committed.
 
 use super::{Repair, contradicts};
 use crate::sim::{Action, World};

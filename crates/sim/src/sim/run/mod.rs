@@ -15,9 +15,8 @@
 //! actions alone.
 //!
 //! The seal covers the events' data and not their wording, so texts can be improved without
-//! breaking shared runs. A run also names its *revision*, the version of the engine's behaviour
-//! that made it. Only the seals of revisions 0 to 2 hash a text, of which the engine keeps a frozen
-//! copy.
+//! breaking shared runs. Only the seals of engine revisions 0 to 2 hash a text, of which the engine
+//! keeps a frozen copy.
 //!
 //! # Versions
 //!

@@ -1,5 +1,4 @@
-//! Replays a recorded run one turn at a time. A *turn* is one step of the world (a message, a timer
-//! or a disk sync) or one action.
+//! Replays a recorded run one [turn](crate::sim::World::turn) at a time.
 
 use super::{OPEN_END, Run, RunError};
 use crate::sim::{Simulation, Stamped};

@@ -1,9 +1,9 @@
 //! Replays a saved run, optionally computes its seal (replay checksum), and compares that with the
 //! recorded one.
 //!
-//! A run names its *revision*, the version of the engine's behaviour that made it. A replay is
-//! *exact* if it has the same events as the original. Some old runs do not show which of the two
-//! oldest revisions made them, so a replay that is not exact may be tried again on the older one.
+//! A replay is *exact* if it has the same events as the original. Some old runs do not show which
+//! of the two oldest revisions made them, so a replay that is not exact may be tried again on the
+//! older one.
 
 use super::budget::Budget;
 use super::{

@@ -13,8 +13,7 @@ use std::fmt;
 pub struct ReplayChecksum {
     /// The number of events.
     pub events: u64,
-    /// The [`RunDigest`] of the events, for the run's engine revision: the version of the engine's
-    /// behaviour that made the run.
+    /// The [`RunDigest`] of the events, for the run's engine revision.
     pub hash: Hash,
 }
 

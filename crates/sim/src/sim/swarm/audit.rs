@@ -1,6 +1,5 @@
 //! Audits a run of the swarm (randomized testing) at its end, if signatures are on. The evidence is
-//! the chains of all honest servers that are up, and the clients' *receipts*: segments of a signed
-//! chain that prove a payment.
+//! the chains of all honest servers that are up, and the clients' receipts.
 //!
 //! The checkers see every message, but an auditor sees only these *excerpts* of the chain. It
 //! *convicts* a server that has signed two statements which no honest server would both sign. So

@@ -3,9 +3,6 @@
 //!
 //! The two majorities of the joint membership then reach different blocks, and so do the
 //! memberships under which those blocks were mined.
-//!
-//! A *race* is a scripted sequence of faults, which the swarm (randomized testing) plays because
-//! chance would almost never produce it.
 
 use super::super::{Action, RATE_SLOWEST, World};
 use super::{FailureReason, Swarm};

@@ -12,8 +12,7 @@ use raftbank_bank::base::random::{CERTAIN, Rng, happens, stream};
 use raftbank_bank::base::{Membership, Rule, ServerId};
 use rand::RngExt;
 
-/// The tricks that honest servers detect and reject. The one that forges certificates is drawn most
-/// often.
+/// The tricks that cannot endanger safety. The one that forges certificates is drawn most often.
 const HARMLESS: &[Trick] =
     &[Trick::ClaimMore, Trick::ClaimMore, Trick::InventPayments, Trick::IgnorePayments];
 

@@ -2,8 +2,6 @@
 //! of the blocks that it lost.
 //!
 //! Whatever it remembers of its earlier term then names indexes that are in use again.
-//!
-//! A *race* is a scripted sequence of faults in the swarm (randomized testing).
 
 use super::super::{Action, RATE_SLOWEST, World};
 use super::{FailureReason, Swarm};

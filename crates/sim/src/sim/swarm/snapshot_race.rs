@@ -1,5 +1,4 @@
-//! A race of a large snapshot with a crash of its receiver. A *race* is a scripted sequence of
-//! faults in the swarm (randomized testing).
+//! A race of a large snapshot with a crash of its receiver.
 //!
 //! Most snapshots fit into one chunk. A snapshot grows with the clients' sessions (their recent
 //! outcomes) and, if it is signed, with the elections that it proves.

@@ -1,6 +1,5 @@
-//! The binary encoding of events from which a run's *seal* is computed: the checksum that tells
-//! whether a replay had the same events as the original run. It is used from *revision* 3 of the
-//! engine's behaviour on; older runs hash the text of their events.
+//! The binary encoding of events from which a run's seal is computed. It is used from engine
+//! revision 3 on; older runs hash the text of their events.
 //!
 //! The encoding contains data and numeric codes, but no English, no Rust name and no `Debug` or
 //! `Display` output, so events can be reworded freely. It is the same on 32-bit and 64-bit targets.

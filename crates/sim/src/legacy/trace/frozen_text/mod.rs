@@ -1,6 +1,5 @@
-//! The text of events as release 0.2.0 printed it. A saved run has a *seal*, a checksum of its
-//! events that a replay must reproduce. In runs of engine revisions 0 to 2 (the oldest versions of
-//! the simulation's behaviour), the seal is a hash of this text.
+//! The text of events as release 0.2.0 printed it. In runs of engine revisions 0 to 2, the seal is
+//! a hash of this text.
 //!
 //! Never reword anything here. This copy has its own trait instead of `Display`, so that rewording a
 //! live message cannot break a released seal.
