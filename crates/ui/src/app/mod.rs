@@ -3,10 +3,9 @@
 //!
 //! The layout itself never scrolls; its panes do. Each region is a component of its own feature.
 //!
-//! The *workspace* is the tabbed area of detailed views. `page.compare` is Compare, which shows the
-//! same payments under Raft and under Bitcoin's rule, whereas `page.comparison` is a second branch
-//! of the run beside the viewed one. The *race* simulates a double-spend attack under Bitcoin's
-//! rule.
+//! `page.compare` is Compare, which shows the same payments under Raft and under Bitcoin's rule,
+//! whereas `page.comparison` is a second branch of the run beside the viewed one. The *race*
+//! simulates a double-spend attack under Bitcoin's rule.
 
 mod about;
 mod double_press;

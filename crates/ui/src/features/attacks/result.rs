@@ -4,8 +4,6 @@
 //! (bookmarks on commits, crashes and the like), its *leader spans* (who led when) and the blocks
 //! that were dropped. These reach to the end of the branch, so whatever follows the moment that is
 //! shown is left out.
-//!
-//! A *turn* is a position in a run, which counts simulation steps and actions together.
 
 use super::attack::Attack;
 use super::{Kind, Outcome, Row};

@@ -1,7 +1,5 @@
 //! Renders a comparison of two branches: both diagrams, and the table of differences in the
 //! sidebar.
-//!
-//! A *branch* is an alternative history of a run, which begins where the user acts in the past.
 
 use super::{Comparison, short};
 use crate::features::diagram::component::other_diagram;

@@ -46,8 +46,8 @@ pub(crate) fn fit(
         indexes.iter().map(column).collect()
     };
 
-    // Widen the range by one block at a time while it fits. If newer blocks stay hidden, the small
-    // button that pages to them (the *chip*) needs room too.
+    // Widen the range by one block at a time while it fits. If newer blocks stay hidden, the chip
+    // that pages to them needs room too.
     let fits = |indexes: IndexRange| {
         let newer_chip = if indexes.is_at_newest() { 0 } else { layout.widths.chip };
         width(&columns_of(indexes), layout) + newer_chip <= layout.room

@@ -1,8 +1,6 @@
 //! Builds one side's picture from its chosen fork, and words the labels and notes.
 //!
-//! A *side* is one half of Compare: the run under Raft, where `protocol` is `None`, or under
-//! another rule. A *branch* is a fork of the chain. A payment is *reversed* if it was confirmed,
-//! and its block has left the chain since.
+//! A *branch* is a fork of the chain.
 
 use super::Moment;
 use super::blocks::{card, reversals_in};

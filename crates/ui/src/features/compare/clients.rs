@@ -1,8 +1,7 @@
 //! The accounts under one side of Compare: each balance, and what has become of the latest
-//! payments. A payment is *reversed* if it was confirmed, and its block has left the chain since.
+//! payments.
 //!
-//! Compare shows one run under Raft and under another rule, and each of the two is a *side*. A
-//! side's *best* chain is the committed one under Raft, and otherwise the longest on a running
+//! A side's *best* chain is the committed one under Raft, and otherwise the longest on a running
 //! server.
 
 use super::Moment;

@@ -1,9 +1,8 @@
 //! Chooses the one branch that is drawn beside a side's main chain.
 //!
-//! A payment is *reversed* if it was confirmed, and its block has left the chain since. The branch
-//! with the latest reversal stays in view, however old it is. It gives way only to the branch of a
-//! later partition, and only while servers still run on that. Without a reversal, the branch
-//! that lost the last partition stays.
+//! The branch with the latest reversal stays in view, however old it is. It gives way only to the
+//! branch of a later partition, and only while servers still run on that. Without a reversal, the
+//! branch that lost the last partition stays.
 
 use super::Moment;
 use super::blocks::{is_confirmed_in, reversals_in};

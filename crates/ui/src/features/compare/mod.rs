@@ -78,6 +78,7 @@ pub(crate) struct Compared {
     violation: Option<String>,
 }
 
+/// One half of Compare: the run under Raft, or under another rule. A `protocol` of `None` is Raft.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Side {
     title: &'static str,

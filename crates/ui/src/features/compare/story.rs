@@ -1,8 +1,6 @@
 //! The sentence that sums up a comparison, and its explanation. Both report what the records show.
 //!
-//! A comparison has two *sides*: the run under Raft, where `protocol` is `None`, and the same
-//! actions under another rule. A *reversal* undoes a confirmed payment, whose block has left the
-//! chain.
+//! A *reversal* undoes a confirmed payment, whose block has left the chain.
 
 use super::blocks::reversals_of;
 use super::fork::Fork;

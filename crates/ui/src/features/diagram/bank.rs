@@ -2,8 +2,7 @@
 //!
 //! A cluster from a parsed log is drawn without this layer.
 //!
-//! A *mark* is the description of something that is drawn. `Emphasis` says what a lesson, a
-//! comparison or the user's tampering highlights.
+//! `Emphasis` says what a lesson, a comparison or the user's tampering highlights.
 
 use super::captions::CaptionText;
 use super::{BlockState, ClientMark, Emphasis, PageContext, SerialNumbers, ServerMark, Tone};

@@ -35,7 +35,7 @@ impl CaptionText {
 }
 
 /// Returns the bounding box of a caption of this width: beyond the server's disk, or else on the
-/// server's other side. A server's *disk* is the row of blocks that is drawn above or below it.
+/// server's other side.
 fn caption_box(spot: Spot, width: f64, sizes: &Sizes) -> Rect {
     let height = 1.25 * sizes.caption;
     let near = sizes.reach() - CAPTION_ROOM + 3.0;

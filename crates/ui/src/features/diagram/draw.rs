@@ -4,9 +4,7 @@
 //! Servers and clients are drawn relative to their own origin, so their markup stays the same when
 //! they move.
 //!
-//! An *island* is the backdrop behind a group of servers that can reach each other, and a *moat* is
-//! the gap around an island that lies on another. A server's *disk* is the row of its newest
-//! blocks.
+//! A *moat* is the gap around an island that lies on another.
 
 pub(crate) use super::client_card::clients;
 pub use super::client_card::{client, client_class};

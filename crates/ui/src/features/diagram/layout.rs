@@ -7,8 +7,7 @@
 //!
 //! The ring's places depend only on the pane and on the numbers of servers and clients. Room for a
 //! server's disk and caption is always reserved, so the eye can stay on it through elections and
-//! crashes. Only a partition makes servers change places. A server's *disk* is the row of
-//! its newest blocks, which is drawn above or below it.
+//! crashes. Only a partition makes servers change places.
 
 use super::cards::{self, Cards};
 use super::geometry::{Point, Rect, direction};

@@ -1,6 +1,5 @@
 //! The parts of the diagram that other things must keep clear of. Those things are the labels of
-//! messages, and the dashed line between two groups of a partition (the *cut*) with its scissors
-//! symbol.
+//! messages, and a partition's cut with its scissors symbol.
 
 use super::ClusterDiagram;
 use super::geometry::{Point, Rect};

@@ -1,7 +1,6 @@
 //! Turns moving a server into network actions: it joins another partition group, or is isolated.
 //!
-//! A *group* is a set of servers that can reach each other, and an *island* is the backdrop that is
-//! drawn behind it. A server is referred to by its position in the diagram.
+//! A server is referred to by its position in the diagram.
 
 use super::geometry::{Point, distance};
 use super::islands::outline;

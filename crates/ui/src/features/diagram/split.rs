@@ -1,6 +1,5 @@
-//! Geometry of a partition: the islands that lie on top of the largest one, and the cut. An *island*
-//! is the backdrop behind the servers of one group. The *cut* is the dashed line between exactly two
-//! groups, which carries a scissors symbol.
+//! Geometry of a partition: the islands that lie on top of the largest one, and the cut. The *cut*
+//! is the dashed line between exactly two groups, which carries a scissors symbol.
 //!
 //! The cut is a straight line if one fits between the groups. Otherwise it follows the smaller
 //! island's outline, along the sides that face the larger group.

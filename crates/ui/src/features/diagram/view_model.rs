@@ -1,8 +1,7 @@
 //! Builds a [`ClusterDiagram`] from a [`ClusterView`], for a simulated bank or a parsed log.
 //!
 //! A `ClusterView` is what is known of the servers and links at one instant. `Emphasis` says what
-//! to highlight, and a *mark* describes one thing that is drawn. A *challenge* is a puzzle for the
-//! user, whose goal may be that a certain server leads.
+//! to highlight.
 
 use super::bank::{BankLayer, mark_tampered};
 use super::blocks;

@@ -1,6 +1,4 @@
 //! Chooses the lessons that a finished one leads to.
-//!
-//! The *library* has all lessons in order. The *core path* is a short selection of them.
 
 use raftbank_engine::scenario::library::{Chapter, Entry, LIBRARY, core_path};
 

@@ -9,8 +9,8 @@
 //!
 //! A lesson has one or more *runs*, each a simulation with scripted actions, and its steps are
 //! counted across them. It may end in a challenge, in which the visitor takes over. Two lessons are
-//! special. In the *tour* the visitor makes each step's moves, unless it is shown as slides on a
-//! projector. In [`LOSE_MONEY`] each step is a *round* of one challenge.
+//! special. In the tour the visitor makes each step's moves, unless it is shown as slides on a
+//! projector. In [`LOSE_MONEY`] each step is a round of one challenge.
 
 mod transitions;
 

@@ -1,7 +1,5 @@
 //! Adapts the page to a lesson's step: opens the workspace view that it asks for and restores the
 //! workspace afterwards, and tells the diagram which details and gestures the step needs.
-//!
-//! The *workspace* is the panel of detailed views, such as Ledger and Chain.
 
 pub(crate) use super::challenge::gestures::Gestures;
 

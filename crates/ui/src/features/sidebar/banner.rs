@@ -2,8 +2,7 @@
 //! new version.
 //!
 //! An urgent notice replaces the sidebar's narration. The others appear in its footer. The bank is
-//! saved in `localStorage`. The *journal* is a second copy in IndexedDB, and the *archive* holds
-//! the banks that are not open.
+//! saved in `localStorage`.
 
 use super::{ButtonStyle, Footer, FooterButton, Narration, Suggestion, Tone};
 use crate::model::command::{BankId, BanksCommand, Command, Download};

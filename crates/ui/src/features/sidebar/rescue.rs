@@ -1,6 +1,4 @@
 //! The notice that `localStorage` has lost the saved bank, and what became of the journal's copy.
-//!
-//! The *journal* is a second copy of the saved bank, in IndexedDB.
 
 use super::{ButtonStyle, Footer, FooterButton, Narration, Suggestion, Tone};
 use crate::model::command::Command;

@@ -1,9 +1,9 @@
 //! The Tamper panel: which defences catch an edited block, and how its server reacts to the edit.
 //!
 //! The user changes a payment in one server's copy of a block, may mine it again, and then writes
-//! it to that server's disk. A *defence* is a check that could catch this, such as proof of work.
-//! No verdict is hard-coded: the defences are computed from the edited blocks, and the forecast
-//! comes from restarting the server in a copy of the world ([`Reaction::predict`]).
+//! it to that server's disk. No verdict is hard-coded: the defences are computed from the edited
+//! blocks, and the forecast comes from restarting the server in a copy of the world
+//! ([`Reaction::predict`]).
 
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod component;

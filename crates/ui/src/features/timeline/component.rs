@@ -92,7 +92,6 @@ fn lag(reached: f64) -> Html {
 }
 
 /// Renders the tabs of the branches and of a search's runs, with the buttons for the shown branch.
-/// A branch begins where the user acts in the past, and the *live* one is the one that is saved.
 fn branches(timeline: &TimelineBar, send: &Callback<Command>) -> Html {
     let tabs = &timeline.branches;
     if !timeline.has_tabs() {

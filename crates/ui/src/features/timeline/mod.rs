@@ -2,8 +2,7 @@
 //!
 //! The track gives an overview of the run. Its bars are the periods of each leader. Dashes below
 //! them are partitions. Markers show violated invariants, proved lies and the points where branches
-//! fork. A *branch* is an alternative history, which begins where the user acts in the past. The
-//! log viewer reuses the track, and adds ticks for commits and markers for crashes.
+//! fork. The log viewer reuses the track, and adds ticks for commits and markers for crashes.
 
 pub(crate) mod auto_speed;
 pub(crate) mod awaited;

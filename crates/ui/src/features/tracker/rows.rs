@@ -1,8 +1,7 @@
 //! Turns a request's milestones into the tracker's rows, and adds the steps that are still to come.
 //!
-//! A *milestone* is an event in a request's history, as `why::progress` finds it in the trace:
-//! sent, mined, committed and so on. A *detour* is a retry, or a block that led nowhere. A block is
-//! *stranded* if no leader that could commit it has it.
+//! A *detour* is a retry, or a block that led nowhere. A block is *stranded* if no leader that
+//! could commit it has it.
 
 use super::{Row, RowState};
 use crate::model::queries::refusals;

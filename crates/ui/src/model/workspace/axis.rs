@@ -3,9 +3,6 @@
 //! All views with a time axis share one [`View`], so they show the same range. It follows the
 //! current moment until the user pans or zooms at a point. A fixed view starts following again when
 //! the user seeks to a past moment outside it, so the target of a seek is always visible.
-//!
-//! A run has a *branch* for each time that the user acted in its past. A branch's *tip* is the
-//! simulation at its end. Its *trace* is the list of events, which forgets the oldest ones.
 
 use raftbank_bank::bank::RequestId;
 use raftbank_bank::base::{Span, Time};

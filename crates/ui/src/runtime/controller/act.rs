@@ -1,7 +1,6 @@
 //! Applies the user's actions to the simulation, unless a challenge or another tab forbids them.
 //!
-//! A run's *script* is the actions of a lesson or a shared run that are still to be played. An
-//! action of the user ends it.
+//! An action of the user ends the run's script.
 
 use super::{Controller, Effect};
 use crate::features::inspector::rejoin;

@@ -4,10 +4,6 @@
 //! Compare shows the same payments under Raft and under Bitcoin's longest-chain rule. It always works
 //! on an imported run: a prepared example, or a copy of the bank or the lesson that was shown. A
 //! lesson's step can show it too, or the race between an attacker's chain and the honest one.
-//!
-//! An *imported* run is one that is shown from memory while the user's own bank is suspended.
-//! Compare's own *steps* (`STEPS`) are a guided walk through a prepared double spend. The *reader*
-//! is the player of the open lesson.
 
 use super::Controller;
 use super::switch::named;

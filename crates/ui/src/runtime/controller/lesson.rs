@@ -1,11 +1,11 @@
 //! Executes lesson commands (next, back, answer, retry a challenge), and saves course progress.
 //!
-//! The *reader* is the open lesson's [`LessonPlayer`]. It knows the step and the answers, but never
-//! touches the run: each of its commands returns a [`PlaybackRequest`], which is carried out here.
+//! The [`LessonPlayer`] never touches the run: each of its commands returns a [`PlaybackRequest`],
+//! which is carried out here.
 //!
-//! A lesson's *script* is its recorded actions, which play in one branch of the run. `is_in_script`
-//! says that the end of that branch is shown. A *stop* is the moment at which a step ends, and a
-//! *challenge* is a step in which the user must reach a goal.
+//! A lesson's script plays in one branch of the run. `is_in_script` says that the end of that
+//! branch is shown. A *stop* is the moment at which a step ends, and a *challenge* is a step in
+//! which the user must reach a goal.
 
 use super::lesson_loader::{BLOCKING_MS, Loading};
 use super::switch::named;

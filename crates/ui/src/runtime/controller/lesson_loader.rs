@@ -5,8 +5,7 @@
 //! the command that started it. The page keeps showing the current run until loading succeeds, so a
 //! failed or cancelled load changes nothing.
 //!
-//! The *reader* is the lesson's `LessonPlayer`, which knows the step and the answers. A `HandIn` is
-//! the work that a student submits, and a `Submission` is a solution of a challenge.
+//! A `HandIn` is the work that a student submits, and a `Submission` is a solution of a challenge.
 
 use super::Controller;
 use crate::features::learn::editor::Problem;

@@ -1,7 +1,7 @@
 //! Playback speed: advancing time in a frame, the remembered speed, and playing to the next event.
 //!
 //! A speed is in virtual microseconds per real millisecond, so 1,000 is real time. At *Auto* speed,
-//! a `Pacer` slows down while a message matters. A *turn* is one simulation step or one action.
+//! a `Pacer` slows down while a message matters.
 
 use super::frame::{STEPS_PER_CLOCK_CHECK, WORK_MS};
 use super::{Controller, Platform};

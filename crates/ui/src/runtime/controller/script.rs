@@ -4,8 +4,6 @@
 //! boundaries of its steps. The page then starts the same run as an imported run, and applies the
 //! same actions at the same moments, at any speed. Playback waits at the end of each step
 //! (`lesson`). If the user acts in between, the run diverges and the rest of the script is dropped.
-//!
-//! The *script* is the actions that are still to come, and its *reader* is the lesson's player.
 
 use super::Controller;
 use crate::features::lesson::player::LessonPlayer;

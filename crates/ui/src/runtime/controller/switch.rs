@@ -1,8 +1,7 @@
 //! Commands that change which run is shown or saved. The session makes the change, and this module
 //! updates the screen.
 //!
-//! An *imported* run, such as a lesson or a link, is shown from memory while the user's own bank is
-//! suspended. A `LoadTicket` identifies one load, and taking a new one cancels the load before it.
+//! A `LoadTicket` identifies one load, and taking a new one cancels the load before it.
 
 use super::frame::WORK_MS;
 use super::{Controller, Effect};

@@ -1,8 +1,7 @@
 //! Executes tampering commands: mines edited blocks in slices, and writes them to a server's disk.
 //!
-//! The *edit* is the user's change to one block. The *forgery* is the job that mines that block and
-//! its successors again, and the *forecast* predicts what the server does when it restarts from
-//! them.
+//! The *forgery* is the job that mines that block and its successors again, and the *forecast*
+//! predicts what the server does when it restarts from them.
 
 use super::Controller;
 use crate::features::tamper::TamperPanel;

@@ -6,9 +6,6 @@
 //!
 //! Playback in the past repeats the recorded actions, and continues normally from the end of the
 //! branch.
-//!
-//! A *seek* replays a branch up to a moment. A *branch* begins wherever the user acted in the past.
-//! A *turn* is one simulation step or one action, and a *mark* is an event on the timeline.
 
 use super::Controller;
 use super::frame::WORK_MS;

@@ -2,7 +2,7 @@
 //!
 //! The *tour* is the introductory lesson. On the page it is *hands-on*: the visitor makes the
 //! moves, so its bank soon differs from its scenario's. On a projector it plays the scenario as
-//! *slides*, which show a forged block themselves. The *reader* is the lesson's player.
+//! *slides*, which show a forged block themselves.
 
 use super::Controller;
 use super::lesson_loader::{BLOCKING_MS, Start};

@@ -1,7 +1,6 @@
 //! Carries the session's requests to the archive in IndexedDB, and shows their results.
 //!
-//! The *archive* holds the user's banks that are not open. The session does no I/O itself: it
-//! leaves a `Request`, and continues when it gets the `Reply`.
+//! The session does no I/O itself: it leaves a `Request`, and continues when it gets the `Reply`.
 
 use super::{Driver, Runtime};
 use crate::features::banks::{BankList, Listing};

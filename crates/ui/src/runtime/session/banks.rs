@@ -1,10 +1,6 @@
 //! The list of banks, and the queue of jobs that change it.
 //!
 //! Jobs run one at a time, in the order of their commands. Most of them wait for the `archive`.
-//!
-//! The user's *own* bank is the open one, and lives in `localStorage`. The archive in IndexedDB
-//! holds the others. A `Slot` is a key prefix in `localStorage` that holds one bank, and an `Image`
-//! is a bank's keys with their values.
 
 use super::archive::{ArchiveError, Reply, Request, Stop, id_of};
 use super::slots::{self, Slot};

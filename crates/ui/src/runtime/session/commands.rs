@@ -1,7 +1,7 @@
 //! Executes the commands that decide which run is shown and what is stored.
 //!
 //! `self.own` is `Some` while an imported run (a lesson, a link or a file) is shown, and then holds
-//! the user's suspended bank. A run's *live* branch is the one that is saved, or would be.
+//! the user's suspended bank.
 
 use super::banks::{Job, Output};
 use super::switch::{Change, Target};

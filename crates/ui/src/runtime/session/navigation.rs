@@ -4,8 +4,7 @@
 //! shown, and a new place gets a new entry. Back and Forward change the address, and the session
 //! follows it.
 //!
-//! *Learn* is the list of lessons. An *imported* run, such as a lesson or a link, is shown from
-//! memory while the user's own bank is suspended in `Session::own`.
+//! *Learn* is the list of lessons.
 
 use super::{Session, Undo};
 use crate::features::compare::CompareOptions;

@@ -1,9 +1,8 @@
 //! Completes a replacement of the saved bank that release 0.3.0 had begun when its page was closed.
 //!
-//! A *slot* is a key prefix in `localStorage` that holds one bank. That release staged a new bank
-//! in [`Slot::Next`], and committed it by writing a step's number to [`STEP_KEY`]. Each step can be
-//! repeated. Where 0.3.0 would have deleted a whole bank, it moves to [`Slot::Older`] here. The
-//! session then archives every bank that is not the open one.
+//! That release staged a new bank in [`Slot::Next`], and committed it by writing a step's number to
+//! [`STEP_KEY`]. Each step can be repeated. Where 0.3.0 would have deleted a whole bank, it moves
+//! to [`Slot::Older`] here. The session then archives every bank that is not the open one.
 
 use super::slots::{self, STEP_KEY, Slot};
 use raftbank_bank::disk::layout::Key;

@@ -1,7 +1,4 @@
 //! A run with its branches, and the state of its playback.
-//!
-//! A *branch* begins wherever the user acted in the past. The *live* branch is the one that is
-//! saved, or would be. A *turn* is one simulation step or one action.
 
 use super::archive::to_json;
 use super::bank::{self, ENTRY_KEY};

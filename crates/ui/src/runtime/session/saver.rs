@@ -1,7 +1,6 @@
 //! Connects the user's own bank to `localStorage`, and knows why it is not saved.
 //!
-//! An *exchange* replaces the open bank's keys by another bank's (see `slots`). A `Banner` is a
-//! warning for the user, and here also serves as the reason why nothing is saved.
+//! A `Banner` is a warning for the user, and here also serves as the reason why nothing is saved.
 
 use super::Access;
 use super::bank::{self, OpenError};

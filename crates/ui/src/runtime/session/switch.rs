@@ -8,9 +8,8 @@
 //! killed browser can take `localStorage` back in time, and the older state then becomes a separate
 //! bank.
 //!
-//! The *archive* in IndexedDB holds the banks that are not open. The *exchange* replaces the keys
-//! in `localStorage` (see `slots`). A *stray* is a bank there that is unreadable, or left by
-//! release 0.3.0. A `Mirror` copies a run's disk writes to its storage.
+//! A *stray* is a bank there that is unreadable, or left by release 0.3.0. A `Mirror` copies a
+//! run's disk writes to its storage.
 
 use super::archive::Stop;
 use super::banks::{Job, Output, Stray};

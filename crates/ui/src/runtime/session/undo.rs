@@ -1,8 +1,6 @@
 //! One level of undo for changes to the session, such as leaving a bank or dropping a branch.
 //!
-//! The user's *own* bank is the one that is saved, and the *archive* holds their other banks. An
-//! *imported* run, such as a lesson or a link, is shown from memory while the own bank is
-//! suspended. A *repair* restores a damaged server from the others.
+//! A *repair* restores a damaged server from the others.
 
 use super::switch::{Change, Target};
 use super::{OpenRun, Session, SessionError};

@@ -1,5 +1,5 @@
 //! The Yew components of the blockchain strip: its title, its rows of cards, and the room around
-//! it. A *chip* is a small button at either end that pages to older or newer blocks.
+//! it.
 
 pub(crate) mod card;
 

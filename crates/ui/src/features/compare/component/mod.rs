@@ -1,5 +1,5 @@
-//! Renders Compare, which shows one run under Raft and under another rule. These two *sides* take
-//! the place of the diagram, and have a sidebar of their own.
+//! Renders Compare, which shows one run under Raft and under another rule. These two sides take the
+//! place of the diagram, and have a sidebar of their own.
 
 pub(crate) mod grid;
 mod sidebar;

@@ -1,6 +1,4 @@
 //! Words the history of one client request for the inspector.
-//!
-//! A *milestone* is an event in that history, such as being sent, mined, stored or committed.
 
 use super::moment;
 use crate::features::inspector::Cause;

@@ -1,6 +1,4 @@
 //! Renders the Learn page: the suggested lesson, the search, the tools, the core path and the chapters.
-//!
-//! The *core path* is a short selection of the lessons, to be taken in order.
 
 mod editor;
 mod icon;

@@ -1,8 +1,5 @@
 //! The sidebar's contents during the challenge *Try to make the bank lose money*: the running counts
 //! beside the first screen's actions, the choice of a rule, and the report of a loss.
-//!
-//! The challenge is played in *rounds*: the first with all rules on, and each other with one rule
-//! off.
 
 use super::rounds::{Round, RoundProgress};
 use super::{cue, listed};

@@ -49,8 +49,7 @@ pub(crate) struct RoundProgress {
     pub is_choosing: bool,
     /// The losses that won the round. Empty while it is open.
     pub losses: Vec<Loss>,
-    /// The turn (the count of steps and actions) at which the round has paused for the visitor's
-    /// move. Such a pause is a *cue*.
+    /// The turn at which the round has paused for the visitor's move.
     pub cued_at: Option<u64>,
     last_event: EventId,
 }

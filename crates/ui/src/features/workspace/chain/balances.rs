@@ -1,7 +1,4 @@
 //! The Chain view's table of account balances after a given block.
-//!
-//! The *agreed chain* is the committed blocks, followed by the leader's uncommitted ones. An *edit*
-//! is the user's tampering with a block on one server's disk.
 
 use crate::model::queries::logs::Logs;
 use crate::model::queries::main_chain::MainChain;

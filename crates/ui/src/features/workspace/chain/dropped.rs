@@ -1,7 +1,6 @@
 //! The Chain view's list of forks: blocks that a server dropped, or that conflict with the agreed
 //! chain and may still be dropped.
 //!
-//! The *agreed chain* is the committed blocks, followed by the leader's uncommitted ones.
 //! [`Branch`] here is a fork of that chain, whereas `Branches` holds the run and its alternative
 //! histories.
 

@@ -1,6 +1,5 @@
 //! Draws the History view: a row of bars per client, below the leader periods and faults. A bar
-//! runs from a request to its response, and its marker is the *linearization point*, the moment at
-//! which the operation took effect.
+//! runs from a request to its response, and its marker is the linearization point.
 
 use super::{Client, History, Kind, Operation};
 use crate::features::workspace::axis::Axis;

@@ -1,8 +1,7 @@
 //! Draws the space-time diagram: lanes, leader bars, messages and annotations.
 //!
-//! A *lane* is the horizontal line of one server or client, and its `spells` are the server's roles
-//! over time. A *mark* annotates a request, a violated invariant (`BrokenPromise`) or a step of a
-//! violation's proof.
+//! A *mark* annotates a request, a violated invariant (`BrokenPromise`) or a step of a violation's
+//! proof.
 
 use super::rows::{BOTTOM, Rows, TOP};
 use super::{Diagram, Kind, Lane, Mark, MarkKind, Message, Role, RoleSpan};

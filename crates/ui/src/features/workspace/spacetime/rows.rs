@@ -1,5 +1,5 @@
-//! The vertical layout of the space-time diagram. Each server and client has a *lane*, a horizontal
-//! line, and network faults get rows of their own.
+//! The vertical layout of the space-time diagram. Each server and client has a lane, and network
+//! faults get rows of their own.
 
 use super::Diagram;
 use crate::features::workspace::faults::FaultKind;

@@ -1,7 +1,4 @@
 //! Builds the space-time diagram of a simulated run from its trace and history.
-//!
-//! The diagram has a *lane*, a horizontal line, for each server and client. A message is a line
-//! between two lanes.
 
 use super::{Diagram, Kind, Lane, Mark, MarkKind, Message};
 use crate::features::workspace::axis::drawing::Target;

@@ -3,7 +3,7 @@
 //!
 //! Browsers write `localStorage` to disk late, whereas the journal is flushed. A counter in
 //! `localStorage`, the *mark*, tells the next visit whether `localStorage` is behind the journal or
-//! was edited. A tab is *superseded* once another has taken over writing (`fence`).
+//! was edited.
 //!
 //! Nothing waits for the journal. Changed keys are collected for a moment and written as one batch,
 //! while the next batch is being collected.
