@@ -1,7 +1,6 @@
 //! The full result for a log: the safety outcome, the violations and a diagnosis of each run.
 //!
-//! A *run* is the events of one cluster, such as one test's. The *course* is MIT's 6.5840, whose
-//! Raft lab has a tester of its own.
+//! The *course* is MIT's 6.5840, whose Raft lab has a tester of its own.
 
 use crate::course::{self, TesterFinding, TesterFindingKind};
 use crate::diagnosis::{self, Diagnosis, Health};

@@ -1,8 +1,7 @@
 //! The data for a space-time diagram of a log: each server's roles over time, and the messages
 //! between servers.
 //!
-//! A server's row in the diagram is its *lane*. A *run* is the events of one cluster, such as one
-//! test's.
+//! A server's row in the diagram is its *lane*.
 
 use super::checker::replica::Role;
 use super::event::{Content, Event, EventKind, Message as EventMessage, Server};

@@ -22,8 +22,8 @@
 //!
 //! 1. `read` decodes files, strips the prefixes of log collectors, and finds each line's timestamp.
 //! 2. `format` parses a line into events. `docs/log-viewer.md` lists the formats.
-//! 3. `assemble` determines each line's *speaker* (the server that printed it), and splits the log
-//!    into *runs*, one for each test or Raft group.
+//! 3. `assemble` determines each line's [speaker](Context), and splits the log
+//!    into [`Run`]s, one for each test or Raft group.
 //! 4. `checker` checks the invariants in each run. It relies on terms and on the order of each
 //!    server's own lines, and never compares two servers' clocks.
 //! 5. `diagnosis` reports who led when, and why the cluster had no leader.

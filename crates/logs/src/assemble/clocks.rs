@@ -1,7 +1,6 @@
 //! Corrects clock skew between servers, so that no reply appears before its request.
 //!
-//! Only the displayed timeline depends on this; the checkers ignore clocks. A *lane* is the list of
-//! one server's event positions.
+//! Only the displayed timeline depends on this; the checkers ignore clocks.
 
 use crate::context::Detail;
 use crate::duration::Span;

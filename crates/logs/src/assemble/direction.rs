@@ -1,7 +1,6 @@
 //! Detects files that have their newest line first, and reverses their events.
 //!
-//! A *test marker* is a harness's line such as `=== RUN`. It is placed by the number of events
-//! before it, so reversing a file moves it too.
+//! A test marker is placed by the number of events before it, so reversing a file moves it too.
 
 use super::sections::PositionedMarker;
 use crate::log::Log;

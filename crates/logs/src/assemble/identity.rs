@@ -5,9 +5,8 @@
 //!
 //! A *gossip name* is the name under which Consul or Nomad announces a server outside Raft.
 //!
-//! A *production* server is that of a product such as etcd. The *directory* holds the links between
-//! IDs, addresses and names that any line gave. Group 0 is the unnamed Raft group, the only one in
-//! most logs.
+//! The *directory* holds the links between IDs, addresses and names that any line gave. Group 0 is
+//! the unnamed Raft group, the only one in most logs.
 
 use crate::context::{Detail, Servers};
 use crate::event::{EventKind, Server};

@@ -2,8 +2,7 @@
 //! stops. To *drop* a line here is to replace its detail with `Detail::Alive`.
 //!
 //! A starting etcd member replays old membership changes, and a stopping server loses its
-//! connections to healthy peers. Such a line shows only that the server was running. A *lane* is
-//! the list of one server's event positions.
+//! connections to healthy peers. Such a line shows only that the server was running.
 
 use crate::context::{Context, Detail, Failure, Format, Servers};
 use crate::event::EventKind;

@@ -5,12 +5,9 @@
 //! interleaved for display.
 //!
 //! The steps work on *positions*, which are indexes into the events of `Records`. A *section* is
-//! the events of one test, or of files that belong together. A *run* is one cluster within a
-//! section.
+//! the events of one test, or of files that belong together.
 //!
-//! A *stream* is the lines of one file that have the same prefix. A *production* server is that of
-//! a product such as etcd. *Stragglers* are lines that the killed servers of one test print into
-//! the next.
+//! *Stragglers* are lines that the killed servers of one test print into the next.
 
 mod clocks;
 mod direction;

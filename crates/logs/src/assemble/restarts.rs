@@ -4,9 +4,7 @@
 //! - split a run where the whole cluster is replaced by a new one,
 //! - ignore stragglers: lines from the killed servers of an earlier test.
 //!
-//! A *run* is the events of one cluster, and a *section* those of one test or of files that belong
-//! together. `part` lists event positions in timeline order. A *production* format is that of a
-//! product such as etcd.
+//! `part` lists event positions in timeline order.
 
 use super::sections::Section;
 use crate::context::{Context, Detail, Format, Servers};

@@ -1,10 +1,7 @@
 //! Determines the speaker (the printing server) of lines that do not name it, and gives the servers
 //! their final numbers.
 //!
-//! A *stream* is the lines of one file that have the same prefix, such as a container name.
-//!
-//! A *launch* is the first line of a process. A *production* server is that of a product such as
-//! etcd. Group 0 is the unnamed Raft group, the only one in most logs.
+//! Group 0 is the unnamed Raft group, the only one in most logs.
 
 use super::identity::{DisplayNames, only};
 use crate::context::{Detail, Format, Servers};

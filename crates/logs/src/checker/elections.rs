@@ -1,9 +1,8 @@
 //! Checks the election invariants: one vote per server and term, one leader per term (Election
 //! Safety), and no vote for a candidate whose log is behind.
 //!
-//! A violation is a *finding* if the log proves it, and otherwise a *suspicion*. Its `Basis` says
-//! what it assumes. `prescan` holds the facts that a first pass collected from all of the cluster's
-//! events. A term of 0 is unknown.
+//! A violation's `Basis` says what it assumes. `prescan` holds the facts that a first pass
+//! collected from all of the cluster's events. A term of 0 is unknown.
 
 use super::{Basis, Checkers, Run, finding};
 use crate::context::{Context, Detail, Format, Servers};

@@ -4,10 +4,6 @@
 //! ([`elections`]), and the committed entries ([`agreement`]). They rely only on Raft's
 //! definitions.
 //!
-//! A *run* is the events of one cluster, such as one test's. A *finding* is a proven violation, and
-//! a *suspicion* an unproven one. A *production* log is that of a product such as etcd, and *free
-//! text* is a student's own wording.
-//!
 //! # No false positives
 //!
 //! A log shows only part of a server's state: a follower may not print what it stores, a restart

@@ -1,7 +1,7 @@
 //! A first pass over a run that collects what the checkers need in advance: the order of checking,
 //! the votes, the kinds of lines printed, and signs of missing lines.
 //!
-//! A *run* is the events of one cluster, such as one test's. A term of 0 is unknown.
+//! A term of 0 is unknown.
 
 use crate::context::{Context, Detail, Servers};
 use crate::event::{Content, Event, EventKind, Message, Position, Server};

@@ -1,8 +1,7 @@
 //! Checks that a server's term, commit index and applied index never decrease while it runs.
 //!
 //! A violation's `Basis` is what it assumes. With `WholeLog` it is proven unless lines are missing,
-//! and with `RESTARTED` it is only a suspicion. A *production* format is that of a product such as
-//! etcd.
+//! and with `RESTARTED` it is only a suspicion.
 
 use super::agreement::Source;
 use super::replica::{Logged, Role};

@@ -1,11 +1,9 @@
 //! Writes [`Diagnosis::account`](super::Diagnosis::account): a few sentences that describe a run's
 //! leaderships, failed elections and restarts in order.
 //!
-//! A *run* is the events of one cluster. A *leadership* is one server's time as the leader of one
-//! term, and a *period* is one with the election rounds up to the next. A *round* is one
-//! candidate's attempt to be elected. A term of 0 is unknown.
+//! A term of 0 is unknown.
 
-use super::history::{End, EndKind, Leadership, Round, WarningKind};
+use super::history::{Campaign, End, EndKind, Leadership, WarningKind};
 use super::periods::LeaderPeriod;
 use super::run_context::{RunContext, election_count, repeatedly, short_list, statement, times};
 use super::{Statement, causes, lengths};
@@ -179,9 +177,9 @@ fn ending(cx: &RunContext, period: &LeaderPeriod) -> Option<Statement> {
 /// Describes the terms without a winner, and the unsuccessful pre-votes.
 fn elections(cx: &RunContext, period: &LeaderPeriod) -> Vec<Statement> {
     let won = period.next.map_or(0, |next| next.term);
-    let is_lost = |round: &&Round| round.term == 0 || round.term != won;
-    let (pre_votes, votes): (Vec<&Round>, Vec<_>) =
-        period.failed.iter().copied().partition(|round| round.is_pre_vote);
+    let is_lost = |campaign: &&Campaign| campaign.term == 0 || campaign.term != won;
+    let (pre_votes, votes): (Vec<&Campaign>, Vec<_>) =
+        period.failed.iter().copied().partition(|campaign| campaign.is_pre_vote);
     let votes: Vec<_> = votes.into_iter().filter(is_lost).collect();
     let mut statements = Vec::new();
     if let [first, .., last] | [first @ last] = votes[..] {
@@ -192,12 +190,12 @@ fn elections(cx: &RunContext, period: &LeaderPeriod) -> Vec<Statement> {
     if let [first, .., last] | [first @ last] = pre_votes[..]
         && (period.next.is_none() || pre_votes.len() > 2)
     {
-        let names = cx.names(pre_votes.iter().map(|round| round.candidate).collect());
+        let names = cx.names(pre_votes.iter().map(|campaign| campaign.candidate).collect());
         let mut text = format!("{names} asked for pre-votes{}", repeatedly(pre_votes.len()));
         text += &cx.lasting("in", first.begin, last.begin);
-        // A pre-vote's round has the term that its candidate wants, one above the one that it is
+        // A pre-vote's campaign has the term that its candidate wants, one above the one that it is
         // in.
-        if first.term > 1 && pre_votes.iter().all(|round| round.term == first.term) {
+        if first.term > 1 && pre_votes.iter().all(|campaign| campaign.term == first.term) {
             text += &format!(", which leaves the {} at {}", cx.term_word(), first.term - 1);
         }
         statements.push(statement(text + ".", [first.begin, last.begin]));
@@ -206,20 +204,23 @@ fn elections(cx: &RunContext, period: &LeaderPeriod) -> Vec<Statement> {
 }
 
 /// Describes failed elections. A server whose lines are missing may have won their terms.
-fn lost_votes(cx: &RunContext, period: &LeaderPeriod, rounds: &[&Round]) -> String {
-    let candidates: Servers = rounds.iter().map(|round| round.candidate).collect();
-    let (names, count) = (cx.names(candidates), rounds.len());
-    let all_terms = || rounds.iter().map(|round| round.term);
+fn lost_votes(cx: &RunContext, period: &LeaderPeriod, campaigns: &[&Campaign]) -> String {
+    let candidates: Servers = campaigns.iter().map(|campaign| campaign.candidate).collect();
+    let (names, count) = (cx.names(candidates), campaigns.len());
+    let all_terms = || campaigns.iter().map(|campaign| campaign.term);
     let highest = all_terms().max().unwrap_or_default();
     let is_one_term = all_terms().all(|term| term == highest);
-    let is_open = period.next.is_none() && rounds.iter().all(|round| !round.is_over);
+    let is_open = period.next.is_none() && campaigns.iter().all(|campaign| !campaign.is_over);
     let elections = plural(count, "an election", "elections");
     let counted = election_count(count);
     let Some(terms) = cx.terms(all_terms()) else {
         return format!("{names} started {counted}.");
     };
     match candidates.len() {
-        _ if is_open || cx.may_miss_victories || rounds.iter().all(|round| !round.is_own) => {
+        _ if is_open
+            || cx.may_miss_victories
+            || campaigns.iter().all(|campaign| !campaign.is_own) =>
+        {
             format!("{names} started {elections} in {terms}.")
         }
         1 if is_one_term => format!("{names} started {counted} in {terms} and did not win."),

@@ -1,6 +1,5 @@
-//! The facts that `scan` collects from a run: leaderships, election rounds, restarts and warnings.
-//!
-//! A *run* is the events of one cluster. A *life* is a server's events from one start to the next.
+//! The facts that `scan` collects from a run: leaderships, election campaigns, restarts and
+//! warnings.
 
 pub(super) use super::scan::Life;
 use crate::{Format, Position, Refusal, Server, Servers};
@@ -14,7 +13,7 @@ pub(super) struct History {
     /// In the order in which the log first mentions them.
     pub leaderships: Vec<Leadership>,
     /// In the order of their first events.
-    pub rounds: Vec<Round>,
+    pub campaigns: Vec<Campaign>,
     pub answers: Vec<Answer>,
     pub restarts: Vec<Restart>,
     pub warnings: Vec<Warning>,
@@ -118,17 +117,17 @@ pub(super) struct Link {
 }
 
 /// One candidate's attempt to win an election or a pre-vote.
-pub(super) struct Round {
+pub(super) struct Campaign {
     pub candidate: Server,
     /// The term that the candidate wants to lead; 0 if unknown.
     pub term: u32,
     pub is_pre_vote: bool,
     pub begin: usize,
-    /// Whether the candidate's own lines show the round, and not only the voters'.
+    /// Whether the candidate's own lines show the campaign, and not only the voters'.
     pub is_own: bool,
-    /// Whether the candidate's previous round timed out just before.
+    /// Whether the candidate's previous campaign timed out just before.
     pub is_retry: bool,
-    /// False if the candidate's log ends during the round, so that replies may still come.
+    /// False if the candidate's log ends during the campaign, so that replies may still come.
     pub is_over: bool,
     pub size: Option<Size>,
     /// The event of the first vote request.
@@ -137,7 +136,7 @@ pub(super) struct Round {
     pub log_end: Option<Position>,
     pub asked: Servers,
     pub unreachable: Servers,
-    /// The servers that were down when the round began.
+    /// The servers that were down when the campaign began.
     pub down: Servers,
     /// The leadership that the candidate accepted next.
     pub joined: Option<usize>,
@@ -238,8 +237,11 @@ impl History {
             && self.size.is_some_and(|size| speakers.len() >= size.voters().max(2))
     }
 
-    pub fn answers_to<'a>(&'a self, round: &'a Round) -> impl Iterator<Item = &'a Answer> + Clone {
-        round.answers.iter().map(|answer| &self.answers[*answer])
+    pub fn answers_to<'a>(
+        &'a self,
+        campaign: &'a Campaign,
+    ) -> impl Iterator<Item = &'a Answer> + Clone {
+        campaign.answers.iter().map(|answer| &self.answers[*answer])
     }
 
     pub fn warnings_of(
@@ -307,7 +309,7 @@ impl Link {
     }
 }
 
-impl Round {
+impl Campaign {
     pub fn new(candidate: Server, term: u32, is_pre_vote: bool, begin: usize) -> Self {
         Self {
             candidate,

@@ -1,9 +1,8 @@
 //! Puts the lengths of outages and downtimes into words.
 //!
-//! An *outage* is a time in which the cluster could not commit, and a *downtime* one in which a
-//! single server was down. A log seldom shows the moment at which either began, so `availability`
-//! gives each a least and a greatest length. This module decides what those bounds allow a sentence
-//! to claim: a length, a range, or only that the log cannot tell.
+//! A log seldom shows the moment at which either began, so `availability` gives each a least and a
+//! greatest length. This module decides what those bounds allow a sentence to claim: a length, a
+//! range, or only that the log cannot tell.
 
 use super::Outage;
 use super::availability::{Downtime, Leaderless, TimeRange};

@@ -19,10 +19,9 @@
 //!
 //! # Terms
 //!
-//! A *run* is the events of one cluster. A *leadership* is one server's time as the leader of one
-//! term, and a *round* is one candidate's attempt to be elected. A *production log* is that of a
-//! product such as etcd, and *free text* is a student's own wording. A `usize` that denotes an
-//! event is its position in the log, and `cx` is always the run's `RunContext`.
+//! The types in `history` define leaderships and campaigns, and [`Format`](crate::Format) defines
+//! production logs and free text. A `usize` that denotes an event is its position in the log, and
+//! `cx` is always the run's `RunContext`.
 
 mod account;
 mod availability;

@@ -1,26 +1,24 @@
 //! Orders a run's leaderships, divides the run into [`LeaderPeriod`]s, and finds when each leader
 //! stopped being effective.
 //!
-//! A *run* is the events of one cluster. A *leadership* is one server's time as the leader of one
-//! term, and a *round* is one candidate's attempt to be elected. Events are given by their
-//! positions in the log, and a term of 0 is unknown.
+//! A term of 0 is unknown.
 
 use super::Period;
 use super::availability::TimeRange;
-use super::history::{EndKind, History, Leadership, Round};
+use super::history::{Campaign, EndKind, History, Leadership};
 use super::run_context::RunContext;
 use crate::{Run, Server, Servers};
 
-/// One leadership (or the time before the first), with the election rounds up to the next one.
+/// One leadership (or the time before the first), with the election campaigns up to the next one.
 pub(super) struct LeaderPeriod<'a> {
     pub leadership: Option<&'a Leadership>,
     /// The event from which there is no leader. `None` if the leader lasts until its successor or
     /// the end of the run.
     pub leaderless_from: Option<usize>,
-    /// The period's rounds, except the one that the next leader won.
-    pub failed: Vec<&'a Round>,
-    /// The first round whose candidate never came back to this leader.
-    pub challenge: Option<&'a Round>,
+    /// The period's campaigns, except the one that the next leader won.
+    pub failed: Vec<&'a Campaign>,
+    /// The first campaign whose candidate never came back to this leader.
+    pub challenge: Option<&'a Campaign>,
     /// The candidates that left the leader for good, or started an election when there was none.
     pub challengers: Servers,
     pub next: Option<&'a Leadership>,
@@ -38,37 +36,40 @@ pub(super) fn leader_periods<'a>(history: &'a History, run: &Run) -> Vec<LeaderP
         (if by_term { all[position].term } else { 0 }, all[position].begin)
     });
 
-    // Assign each round to the period after which it happened: by term if possible, else by time.
-    let mut rounds = vec![Vec::new(); order.len() + 1];
+    // Assign each campaign to the period after which it happened: by term if possible, else by
+    // time.
+    let mut campaigns = vec![Vec::new(); order.len() + 1];
     let mut latest_periods = vec![None; history.members.len()];
-    for round in &history.rounds {
-        let period = if by_term && round.term > 0 {
-            let period = order.partition_point(|position| all[*position].term < round.term);
+    for campaign in &history.campaigns {
+        let period = if by_term && campaign.term > 0 {
+            let period = order.partition_point(|position| all[*position].term < campaign.term);
             // A partitioned server may pass through a term before the others elect a leader in it.
             let is_ahead = |earlier: &usize| {
                 let end = earlier.checked_sub(1).and_then(|rank| all[order[rank]].end);
                 let has_deposed = end.is_some_and(
-                    |end| matches!(end.kind, EndKind::SteppedDown(term) if term >= round.term),
+                    |end| matches!(end.kind, EndKind::SteppedDown(term) if term >= campaign.term),
                 );
-                *earlier < period && has_deposed && round.begin < all[order[*earlier]].begin
+                *earlier < period && has_deposed && campaign.begin < all[order[*earlier]].begin
             };
-            latest_periods[round.candidate.index()].filter(is_ahead).unwrap_or(period)
+            latest_periods[campaign.candidate.index()].filter(is_ahead).unwrap_or(period)
         } else {
-            let period = order.partition_point(|position| all[*position].begin <= round.begin);
+            let period = order.partition_point(|position| all[*position].begin <= campaign.begin);
 
-            // By time, a round in a current leader's own term still belongs before that leader.
+            // By time, a campaign in a current leader's own term still belongs before that leader.
             let is_late = |rank: usize| {
                 let Leadership { term, end, .. } = all[order[rank]];
-                term > 0 && term == round.term && end.is_none_or(|end| end.event > round.begin)
+                term > 0
+                    && term == campaign.term
+                    && end.is_none_or(|end| end.event > campaign.begin)
             };
             period.checked_sub(1).filter(|rank| is_late(*rank)).unwrap_or(period)
         };
-        latest_periods[round.candidate.index()] = Some(period);
-        rounds[period].push(round);
+        latest_periods[campaign.candidate.index()] = Some(period);
+        campaigns[period].push(campaign);
     }
-    let leader_periods = rounds.into_iter().enumerate().map(|(number, rounds)| {
+    let leader_periods = campaigns.into_iter().enumerate().map(|(number, campaigns)| {
         let position = number.checked_sub(1).map(|rank| order[rank]);
-        period(history, run, position, rounds, order.get(number).map(|position| &all[*position]))
+        period(history, run, position, campaigns, order.get(number).map(|position| &all[*position]))
     });
     leader_periods.collect()
 }
@@ -78,39 +79,39 @@ fn period<'a>(
     history: &'a History,
     run: &Run,
     position: Option<usize>,
-    mut rounds: Vec<&'a Round>,
+    mut campaigns: Vec<&'a Campaign>,
     next: Option<&'a Leadership>,
 ) -> LeaderPeriod<'a> {
     let leadership = position.map(|position| &history.leaderships[position]);
 
     // A candidate that rejoined this leader did not end its leadership.
-    let is_lasting = |round: &&Round| position.is_none() || round.joined != position;
-    let lasting: Vec<_> = rounds.iter().copied().filter(is_lasting).collect();
+    let is_lasting = |campaign: &&Campaign| position.is_none() || campaign.joined != position;
+    let lasting: Vec<_> = campaigns.iter().copied().filter(is_lasting).collect();
     let until = next.map_or(run.events.end, |next| next.begin);
     let leaderless_from = match leadership {
         Some(leadership) => leaderless_since(history, leadership, &lasting, next),
         None => {
             let start = next.is_some_and(|next| next.has_victory).then_some(run.events.start);
-            lasting.iter().find(|round| round.is_own).map(|round| round.begin).or(start)
+            lasting.iter().find(|campaign| campaign.is_own).map(|campaign| campaign.begin).or(start)
         }
     };
 
-    // The round that the successor won did not fail.
+    // The campaign that the successor won did not fail.
     if let Some(next) = next {
-        let is_won = |round: &&Round| {
-            round.candidate == next.leader
-                && (round.term == next.term || round.term == 0 || next.term == 0)
+        let is_won = |campaign: &&Campaign| {
+            campaign.candidate == next.leader
+                && (campaign.term == next.term || campaign.term == 0 || next.term == 0)
         };
-        if let Some(won) = rounds.iter().rposition(is_won) {
-            rounds.remove(won);
+        if let Some(won) = campaigns.iter().rposition(is_won) {
+            campaigns.remove(won);
         }
     }
     LeaderPeriod {
         leadership,
         leaderless_from: leaderless_from.filter(|from| *from < until),
-        failed: rounds,
+        failed: campaigns,
         challenge: lasting.first().copied(),
-        challengers: lasting.iter().map(|round| round.candidate).collect(),
+        challengers: lasting.iter().map(|campaign| campaign.candidate).collect(),
         next,
     }
 }
@@ -120,49 +121,53 @@ fn period<'a>(
 fn leaderless_since(
     history: &History,
     leadership: &Leadership,
-    rounds: &[&Round],
+    campaigns: &[&Campaign],
     next: Option<&Leadership>,
 ) -> Option<usize> {
     let until = next.map_or(usize::MAX, |next| next.begin);
     let end = leadership.end.filter(|end| end.event < until);
 
     // The first election after the leader's last sign of activity suggests that it was gone.
-    let unopposed =
-        rounds.iter().find(|round| round.begin >= leadership.last_active).map(|round| round.begin);
+    let unopposed = campaigns
+        .iter()
+        .find(|campaign| campaign.begin >= leadership.last_active)
+        .map(|campaign| campaign.begin);
 
     // It was certainly gone once so many had campaigned or moved to later terms that no majority
     // remained.
     let mut left = Servers::default();
-    let abandoned = rounds.iter().find(|round| {
-        left.insert(round.candidate);
-        let answers = history.answers_to(round);
+    let abandoned = campaigns.iter().find(|campaign| {
+        left.insert(campaign.candidate);
+        let answers = history.answers_to(campaign);
         let moved = answers.filter(|answer| answer.term > leadership.term && !answer.is_pre_vote);
         left.extend(moved.map(|answer| answer.voter));
-        round.size.or(history.size).is_some_and(|size| left.len() >= size.blocking)
+        campaign.size.or(history.size).is_some_and(|size| left.len() >= size.blocking)
     });
-    let abandoned = abandoned.map(|round| unopposed.unwrap_or(usize::MAX).min(round.begin));
+    let abandoned = abandoned.map(|campaign| unopposed.unwrap_or(usize::MAX).min(campaign.begin));
 
     // `unopposed` is the weaker evidence. It counts only if the log shows neither the leader's stop
     // or step-down, nor that it may still be leading.
     let by_followers = match end {
         Some(end) if end.kind != EndKind::Restarted => abandoned,
-        None if next.is_none() && has_supporter(history, leadership, rounds) => abandoned,
+        None if next.is_none() && has_supporter(history, leadership, campaigns) => abandoned,
         _ => abandoned.or(unopposed),
     };
     end.map(|end| end.event).into_iter().chain(by_followers).min()
 }
 
 /// Whether the leader or one of its followers is still active after the candidates have left it.
-fn has_supporter(history: &History, leadership: &Leadership, rounds: &[&Round]) -> bool {
-    let Some(first) = rounds.first() else { return true };
-    let left: Servers = rounds.iter().map(|round| round.candidate).collect();
+fn has_supporter(history: &History, leadership: &Leadership, campaigns: &[&Campaign]) -> bool {
+    let Some(first) = campaigns.first() else { return true };
+    let left: Servers = campaigns.iter().map(|campaign| campaign.candidate).collect();
     let leader = history.member(leadership.leader);
     let is_in_term = leader.term <= leadership.term || leadership.term == 0;
     let outlives = leadership.last_active > first.begin || left.is_subset(leader.unreachable);
-    // Rounds that show only in refusals without a term are no evidence against the leader.
-    let is_indirect = rounds.iter().all(|round| {
-        !round.is_own
-            && history.answers_to(round).all(|answer| answer.refusal.is_some() && answer.term == 0)
+    // Campaigns that show only in refusals without a term are no evidence against the leader.
+    let is_indirect = campaigns.iter().all(|campaign| {
+        !campaign.is_own
+            && history
+                .answers_to(campaign)
+                .all(|answer| answer.refusal.is_some() && answer.term == 0)
     });
     is_in_term && outlives || is_indirect
 }
@@ -183,8 +188,8 @@ impl<'a> LeaderPeriod<'a> {
         Some(self.next?.begin)
     }
 
-    pub fn first_round_of(&self, server: Server) -> Option<&'a Round> {
-        let is_own = |round: &&Round| round.candidate == server;
+    pub fn first_campaign_of(&self, server: Server) -> Option<&'a Campaign> {
+        let is_own = |campaign: &&Campaign| campaign.candidate == server;
         self.challenge.filter(is_own).or_else(|| self.failed.iter().copied().find(is_own))
     }
 
@@ -197,7 +202,7 @@ impl<'a> LeaderPeriod<'a> {
     /// Whether the log skips terms before the next leader, so that others may have led in between.
     pub fn skips_terms(&self) -> bool {
         let own = self.leadership.map(|leadership| leadership.term);
-        let known = self.failed.iter().map(|round| round.term).chain(own);
+        let known = self.failed.iter().map(|campaign| campaign.term).chain(own);
         let next = self.next.map_or(0, |next| next.term);
         known.filter(|term| *term < next).max().is_some_and(|term| term > 0 && term + 1 < next)
     }
@@ -205,7 +210,7 @@ impl<'a> LeaderPeriod<'a> {
 
 /// Converts leader periods to the public, non-overlapping [`Period`]s.
 pub(super) fn periods(cx: &RunContext) -> Vec<Period> {
-    // A product's log with timestamps has timelines, which are more exact than the rounds.
+    // A product's log with timestamps has timelines, which are more exact than the campaigns.
     if cx.has_measured_outages() {
         return measured_periods(cx);
     }

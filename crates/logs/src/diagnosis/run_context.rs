@@ -1,9 +1,5 @@
 //! [`RunContext`], the input shared by all steps of a diagnosis, with helpers that format server
 //! names, terms and durations for its sentences.
-//!
-//! A *run* is the events of one cluster, and its *speakers* are the servers that printed lines. A
-//! *leadership* is one server's time as the leader of one term, and a *leader period* is one with
-//! the elections up to the next. Events are given by their positions in the log.
 
 use super::Statement;
 use super::availability::{self, TimeRange, Timelines};
@@ -175,7 +171,7 @@ impl<'a> RunContext<'a> {
         // one after the other.
         let period = self.last_period();
         let is_staggered = self.elapsed_us(*first, *last) < SHUTDOWN_US
-            && period.challenge.is_none_or(|round| round.begin > *first);
+            && period.challenge.is_none_or(|campaign| campaign.begin > *first);
         !stops.iter().any(|stop| self.is_error(*stop)) && (period.failed.len() <= 1 || is_staggered)
     }
 

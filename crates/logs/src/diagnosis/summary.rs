@@ -1,9 +1,4 @@
 //! Determines a run's [`Health`] and writes the headline of its diagnosis.
-//!
-//! A *run* is the events of one cluster, and the *headline* is the few sentences that open its
-//! diagnosis. A *leadership* is one server's time as the leader of one term, and `losses` says how
-//! each ended. A *production log* is that of a product such as etcd, and *free text* is a student's
-//! own wording.
 
 use super::causes::{Explanation, LeaderLoss, attempts, course, has_current};
 use super::history::Leadership;
@@ -144,7 +139,7 @@ fn is_stuck(cx: &RunContext, causes: &[Explanation]) -> bool {
         // A server that became a follower again may have found a leader.
         let is_campaigning = cx.contacts().any(|contact| contact.ongoing().is_some());
         let is_witnessed = !period.failed.is_empty()
-            && period.failed.iter().all(|round| !round.is_own)
+            && period.failed.iter().all(|campaign| !campaign.is_own)
             && period.leadership.is_none_or(|leadership| leadership.end.is_none());
         if !is_witnessed && !is_campaigning {
             return false;
@@ -160,10 +155,10 @@ fn is_stuck(cx: &RunContext, causes: &[Explanation]) -> bool {
     }
     // A commit implies a leader, even if no line names it.
     let commit = cx.history.commit.map(|(_, event)| event);
-    let rounds = period.failed.iter().copied().filter(|round| Some(round.begin) > commit);
-    let rounds = rounds.filter(|round| round.is_own || round.term > 0);
+    let campaigns = period.failed.iter().copied().filter(|campaign| Some(campaign.begin) > commit);
+    let campaigns = campaigns.filter(|campaign| campaign.is_own || campaign.term > 0);
     let needed = if cx.is_production() { 2 } else { 3 };
-    attempts(rounds) >= needed || has(CauseKind::Unanswered)
+    attempts(campaigns) >= needed || has(CauseKind::Unanswered)
 }
 
 /// Whether leaders keep changing: several had short tenures, and the last has not yet lasted much
@@ -234,7 +229,7 @@ fn ending(cx: &RunContext) -> String {
             return "No line was recognised as naming a leader.".to_owned();
         };
         let elections = plural(period.failed.len(), "an election", "elections");
-        let terms = period.failed.iter().map(|round| round.term);
+        let terms = period.failed.iter().map(|campaign| campaign.term);
         let in_terms = if latest.is_pre_vote { String::new() } else { cx.in_terms(terms) };
         let outcome = if cx.may_miss_victories { "" } else { "; no win was recognised" };
         return format!("{} started {elections}{in_terms}{outcome}.", cx.names(period.challengers));

@@ -1,7 +1,4 @@
 //! Queries about the voters of a run's cluster, and about its founding.
-//!
-//! A *run* is the events of one cluster, and a *leadership* is one server's time as the leader of
-//! one term. Events are given by their positions in the log.
 
 use super::history::{Leadership, Size};
 use super::run_context::RunContext;
@@ -57,15 +54,16 @@ impl RunContext<'_> {
 
         // A new HashiCorp cluster elects its first leader in term 2, but followers do not name it.
         // If no leader of that term is known, the elections in it mark the founding.
-        let of_bootstrap = self.history.rounds.iter().take_while(|round| round.term == 2).last();
+        let of_bootstrap =
+            self.history.campaigns.iter().take_while(|campaign| campaign.term == 2).last();
         let first = self.leaderships().find(|leadership| leadership.is_identified());
         if self.history.format == Format::HashiCorp && first.is_none_or(|first| first.term != 2) {
-            let round = of_bootstrap?;
+            let campaign = of_bootstrap?;
             return match first {
                 Some(first) if first.has_victory && self.has_all_voters(first.begin) => {
                     Some(first.begin)
                 }
-                _ => round.is_over.then_some(round.begin),
+                _ => campaign.is_over.then_some(campaign.begin),
             };
         }
 

@@ -3,9 +3,6 @@
 //! The format is detected for each line separately, so a log may mix formats. Formats keep no
 //! state, because lines may be missing or come in any order. Whatever needs a second line is left
 //! to `assemble`.
-//!
-//! *Production* formats are those of products such as etcd. *Free text*, parsed by `prose`, is a
-//! student's own wording.
 
 mod etcd_trace;
 #[cfg(test)]

@@ -68,8 +68,9 @@ impl Names {
 
     /// Makes a name, with its IDs, an alias of another.
     pub fn merge(&mut self, server: Server, into: Server) {
-        self.0[server.index()] =
-            Name { is_id: true, alias_of: Some(server), ..self.0[server.index()].clone() };
+        let merged = &mut self.0[server.index()];
+        merged.is_id = true;
+        merged.alias_of = Some(into);
         for name in self.0.iter_mut().filter(|name| name.alias_of == Some(server)) {
             name.alias_of = Some(into);
         }
@@ -88,7 +89,7 @@ impl Names {
             return Err(NameError::Invalid);
         }
         let servers = self.0.iter().filter(|name| !name.is_id).count();
-        if self.0.len() == MAX_NAMES || !is_id && servers >= MAX_SERVERS {
+        if self.0.len() == MAX_NAMES || (!is_id && servers >= MAX_SERVERS) {
             return Err(NameError::TooMany);
         }
         // Among `S0` and `S1`, the names in the logging guide of MIT's Raft course, a bare `2` is
@@ -131,25 +132,23 @@ impl Names {
     /// Returns the name for each number, with aliases resolved. Unresolved IDs beyond
     /// [`MAX_SERVERS`] have none.
     pub fn resolved(&self) -> Vec<Option<&str>> {
-        let mut room = MAX_SERVERS.saturating_sub(self.0.iter().filter(|name| !name.is_id).count());
+        let mut room_for_ids =
+            MAX_SERVERS.saturating_sub(self.0.iter().filter(|name| !name.is_id).count());
         let mut servers = 0;
-        let mut resolved = Vec::with_capacity(self.0.len());
-        for name in &self.0 {
-            resolved.push(match name.alias_of.map(|server| &self.0[server.index()]) {
-                _ if !name.is_id => {
-                    servers += 1;
-                    (servers <= MAX_SERVERS).then_some(&*name.text)
-                }
-                Some(target) if !target.is_id => Some(&*target.text),
-                // An ID that no line links to a name is a server of its own.
-                _ if room > 0 => {
-                    room -= 1;
-                    Some(&*name.text)
-                }
-                _ => None,
-            });
-        }
-        resolved
+        let resolved = self.0.iter().map(|name| {
+            if !name.is_id {
+                servers += 1;
+                return (servers <= MAX_SERVERS).then_some(&*name.text);
+            }
+            let target = name.alias_of.map(|server| &self.0[server.index()]);
+            if let Some(target) = target.filter(|target| !target.is_id) {
+                return Some(&*target.text);
+            }
+            // An ID that no line links to a name is a server of its own.
+            room_for_ids = room_for_ids.checked_sub(1)?;
+            Some(&*name.text)
+        });
+        resolved.collect()
     }
 }
 
@@ -172,7 +171,7 @@ fn is_short(name: &str) -> bool {
 pub(crate) fn is_name(word: &str) -> bool {
     let is_ipv6 = word.starts_with('[') && word.contains("]:");
     let allowed =
-        |character: char| is_name_character(character) || is_ipv6 && "[]%".contains(character);
+        |character: char| is_name_character(character) || (is_ipv6 && "[]%".contains(character));
     word.len() <= MAX_LENGTH && word.contains(char::is_alphanumeric) && word.chars().all(allowed)
 }
 

@@ -30,7 +30,7 @@ impl Default for Groups {
 }
 
 /// A fact about a line that the later `assemble` stage needs to interpret the other lines of its
-/// *speaker*, the server that printed it.
+/// speaker.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Cue {
     /// The speaker's own name.

@@ -1,12 +1,6 @@
 //! Collects the events of a log in line order, before `assemble` resolves their speakers and times.
 //!
-//! A line's *speaker* is the server that printed it, and its *stream* is the lines of its file that
-//! have the same prefix. A *note* is an event that the checkers ignore, though its `Detail` may
-//! matter to the diagnosis.
-//!
-//! A *production* server is that of a product such as etcd, as opposed to a student's *free text*.
-//! A *launch* is the first line of its process. A *cue* is a hint that a line leaves for
-//! `assemble`.
+//! A *cue* is a hint that a line leaves for `assemble`.
 
 use super::envelope::{self, Envelope};
 use super::line::Line;

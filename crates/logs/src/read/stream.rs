@@ -8,7 +8,7 @@
 //!   the one before.
 //! - **When the server ran.** A healthy production server prints nothing about Raft for hours. Its
 //!   *quiet lines*, those without an event, still show that it was alive. Only the few that mark
-//!   the beginning or the end of a process become events. A *launch* is a process's first line.
+//!   the beginning or the end of a process become events.
 
 use super::TimeZone;
 use super::envelope::Envelope;

@@ -1,7 +1,5 @@
 //! Groups and counts the lines that no format understood, so that the user can write patterns for
 //! them.
-//!
-//! A *shape* is the text of such a line with its numbers replaced by placeholders.
 
 use super::line::Line;
 use crate::format;

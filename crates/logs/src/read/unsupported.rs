@@ -52,8 +52,7 @@ static SIGNATURES: LazyLock<RegexSet> = LazyLock::new(|| {
     RegexSetBuilder::new(patterns).unicode(false).build().expect("the regexes are valid")
 });
 
-/// Counts that show what kind of program printed a *stream*: the lines of one file with the same
-/// prefix.
+/// Counts that show what kind of program printed a stream.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Survey {
     /// Whether some line is a test harness's, or has a supported format other than free text.

@@ -2,9 +2,6 @@
 //!
 //! A view shows what each server last printed about itself, until that becomes stale: see
 //! [`ServerFacts::silent_since`]. The end of a file is never treated as a crash.
-//!
-//! A *run* is the events of one cluster, such as one test's. A *production* server is that of a
-//! product such as etcd.
 
 mod in_flight;
 mod state;

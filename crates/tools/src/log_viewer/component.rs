@@ -57,8 +57,7 @@ pub struct LogViewer {
     pane: Pane,
     is_searching: bool,
     player: Player,
-    /// Index of the displayed code snippet, and whether it was copied.
-    snippet: Option<(usize, bool)>,
+    snippet: Option<start::Snippet>,
     /// The line last scrolled into view, and the value of `key_lines_only` at the time.
     revealed: Option<(u32, bool)>,
     /// Created once, so that the sidebar's props stay equal and it is not re-rendered every frame.
@@ -97,7 +96,7 @@ pub enum Message {
     Cancel,
     Close,
     NotStored,
-    Snippet(Option<(usize, bool)>),
+    Snippet(Option<start::Snippet>),
     Log(log::Change),
     Tab(Option<Tab>),
     Resized(Pane),

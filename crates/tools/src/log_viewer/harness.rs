@@ -1,8 +1,5 @@
 //! Extracts client requests and injected network faults from a log written by `raftbank test`, and
 //! adds them to the space-time diagram.
-//!
-//! A *lane* is the row of one server or client in that diagram. The *proof* is the log lines that
-//! show the current violation.
 
 use super::LoadedLog;
 use raftbank_bank::base::Time;

@@ -3,10 +3,6 @@
 //! It takes over the whole page and is independent of the bank. A Web Worker
 //! (`raftbank_log_worker`) parses and checks the files, so that a long log does not block the page.
 //! A [`LoadedLog`] holds the worker's result and the user's position in it.
-//!
-//! A log has one or more *runs*: the events of one cluster, such as one test. A *finding* is a
-//! violated invariant, and its *proof* is the lines that show it. A *production* log is that of a
-//! product such as etcd, in which each server is a process of its own.
 
 mod cards;
 pub(crate) mod cite;

@@ -1,9 +1,8 @@
 //! Builds the space-time diagram of a parsed log. Only the visible time range is built, so the cost
 //! does not depend on the log's length.
 //!
-//! Each server has a *lane*, a row along the time axis, and messages run between the lanes. The
-//! *proof* is the log lines that show the current violation. A message is *loose* if no line shows
-//! its arrival.
+//! Each server has a *lane*, a row along the time axis, and messages run between the lanes. A
+//! message is *loose* if no line shows its arrival.
 
 use super::{LoadedLog, cite};
 use raftbank_bank::base::{Span, Time};
@@ -32,11 +31,11 @@ pub(super) struct Timing {
 
 impl Timing {
     pub(crate) fn of(diagram: &logs::Diagram) -> Self {
-        let whole = diagram.messages.iter().filter_map(|message| {
+        let latencies = diagram.messages.iter().filter_map(|message| {
             let (sent, received) = message.sent.zip(message.received)?;
             Some(received.at_us.saturating_sub(sent.at_us))
         });
-        let mut times: Vec<u64> = whole.collect();
+        let mut times: Vec<u64> = latencies.collect();
         times.sort();
         let median = times.get(times.len() / 2).map_or(DEFAULT_LATENCY, |middle| Span(*middle));
         let longest = times.last().map_or(median, |longest| Span(*longest));
@@ -54,7 +53,7 @@ impl Timing {
     fn message(
         &self,
         logged: &logs::Message,
-        lanes: (u8, u8),
+        (from, to): (u8, u8),
         is_selected: bool,
     ) -> Option<Message> {
         let first = logged.sent.or(logged.received)?;
@@ -64,8 +63,8 @@ impl Timing {
             && self.heartbeats.binary_search(&(logged.from.0, sent.0)).is_ok();
         Some(Message {
             id: first.line.into(),
-            from: lanes.0,
-            to: lanes.1,
+            from,
+            to,
             sent,
             ends: logged.received.map_or(sent + self.median, time),
             is_lost: false,
@@ -152,38 +151,37 @@ impl LoadedLog {
                 let to = stretches.get(position + 1).map_or(end, |next| time(next.from).min(end));
                 role_span(&stretches[position], to)
             };
-            let spans = (first.saturating_sub(1)..last).filter_map(span_at).collect();
-            Lane { name: self.label(server).to_owned(), spells: spans, ..Lane::default() }
+            let role_spans = (first.saturating_sub(1)..last).filter_map(span_at).collect();
+            Lane { name: self.label(server).to_owned(), spells: role_spans, ..Lane::default() }
         });
         lanes.collect()
     }
 
     /// Builds the annotations for the current violation and its proof.
     fn marks(&self) -> Vec<Mark> {
-        let Some((last, proof)) = self.proof() else { return Vec::new() };
+        let Some((violating_line, proof_lines)) = self.proof() else { return Vec::new() };
+        let is_selected = self.line.is_none();
         let mark = |line: u32, kind, text| {
             let event = &self.log().events[self.event_of(line)];
             let (at, target) = (Time(event.at_us), Target::Event(line.into()));
-            let is_selected = self.line.is_none();
             let lane = self.lane(event.server)?;
             Some(Mark { lane, from: at, to: at, kind, text, target, is_selected })
         };
-        let what = self.finding().map_or("the test fails", |finding| finding.promise.broken());
-        let label = self.answered_in(last);
-        let label =
-            label.unwrap_or_else(|| format!("{what}: {}", cite::location(self.log(), last)));
-        let proof = if self.line.is_none() { proof } else { &[] };
-        let proof = proof.iter().filter_map(|line| {
+        let violation = self.finding().map_or("the test fails", |finding| finding.promise.broken());
+        let label = self.answered_in(violating_line).unwrap_or_else(|| {
+            format!("{violation}: {}", cite::location(self.log(), violating_line))
+        });
+        let proof_marks = proof_lines.iter().filter(|_| is_selected).filter_map(|line| {
             let event = &self.log().events[self.event_of(*line)];
             mark(*line, MarkKind::Proof, self.event_label(event)?)
         });
-        proof.chain(mark(last, MarkKind::BrokenPromise, label)).collect()
+        proof_marks.chain(mark(violating_line, MarkKind::BrokenPromise, label)).collect()
     }
 
     /// Returns a short label for an event, or `None` if the diagram already shows it.
     fn event_label(&self, event: &Event) -> Option<String> {
         let name = |server| self.label(server);
-        let does = match event.what {
+        let action = match event.what {
             EventKind::Sent(message) => match message.content {
                 Content::Grant { .. } => format!("votes for {}", name(message.peer)),
                 Content::Vote { .. } => "votes for itself".to_owned(),
@@ -195,7 +193,7 @@ impl LoadedLog {
             EventKind::Apply { index, .. } => format!("applies {index}"),
             _ => return None,
         };
-        Some(format!("{} {does}", name(event.server)))
+        Some(format!("{} {action}", name(event.server)))
     }
 }
 

@@ -1,8 +1,5 @@
 //! Looks for benign explanations of apparent invariant violations in free-text logs, such as
 //! several tests in one file, or a printed number that is not really the term.
-//!
-//! Free text is a student's own wording. A violation that has such an explanation is reported only
-//! as a *suspicion*.
 
 use super::{Lines, is_prose, prose};
 use crate::context::{Context, Detail};

@@ -4,8 +4,7 @@
 //! It relies on the order of the lines, since a student's servers share one process. Everything
 //! that it infers is marked as a guess, so it cannot prove a violation.
 //!
-//! *Free text*, or *prose*, is a student's own wording. A *section* is the events of one test, and
-//! a *note* is an event that is shown but not checked. A term of 0 is unknown.
+//! A term of 0 is unknown.
 
 mod ambiguity;
 mod plausibility;

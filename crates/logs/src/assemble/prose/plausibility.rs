@@ -1,7 +1,6 @@
 //! Discards interpretations of free text that the tester's own lines contradict.
 //!
-//! Free text is a student's own wording, and the *tester* is that of MIT's Raft course. A *marker*
-//! is one of its lines, such as a test's title or verdict.
+//! The tester is that of MIT's Raft course.
 
 use super::{Lines, is_prose};
 use crate::Log;

@@ -2,9 +2,8 @@
 //!
 //! A *candidacy* is a server's start of an election (`EventKind::Timeout`). A term of 0 is unknown.
 //!
-//! Free text is a student's own wording. An inferred term is marked as a *guess*, so that it cannot
-//! prove a violation. A candidacy with `Detail::Term(0)` printed term 0, and the parser has already
-//! raised it to 1.
+//! An inferred term is marked as a *guess*, so that it cannot prove a violation. A candidacy with
+//! `Detail::Term(0)` printed term 0, and the parser has already raised it to 1.
 
 use super::{Lines, demote, is_prose, prose};
 use crate::context::Detail;

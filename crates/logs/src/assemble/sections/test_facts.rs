@@ -1,7 +1,4 @@
 //! Collects a test's [`TestFacts`](crate::course::TestFacts) from the lines of its harness.
-//!
-//! A *marker* is such a line, like `=== RUN` or `--- FAIL`. A *title* is the line with which the
-//! tester of MIT's Raft course begins each part of a test.
 
 use super::PositionedMarker;
 use crate::log::{Log, Test};

@@ -2,9 +2,6 @@
 //!
 //! HashiCorp's followers do not print that they found a leader. But a voter without one times out,
 //! so a follower that keeps running and stays quiet has one.
-//!
-//! A *life* is a server's events from one start to the next, and `at` is an event's position in the
-//! log. `detection_us` is the longest time that a running server needs to notice a failure.
 
 use super::ranges::TimeRange;
 use crate::diagnosis::history::Life;

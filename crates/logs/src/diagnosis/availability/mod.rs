@@ -13,9 +13,6 @@
 //! A diagnosis takes its durations from these timelines, so that it never counts silence as either
 //! health or failure.
 //!
-//! A *run* is the events of one cluster, and a *production* server is that of a product such as
-//! etcd. An *outage* is a time in which the cluster could not commit.
-//!
 //! # Caveats
 //!
 //! - Servers notice a failure only after an election timeout. A shorter one leaves no trace, and

@@ -2,9 +2,6 @@
 //!
 //! A running server notices within a few election timeouts. A paused one notices only when it
 //! resumes, and its own log looks much the same.
-//!
-//! A *life* is a server's events from one start to the next, and a *leadership* is one server's
-//! time as the leader of one term. Events are given by their positions in the log.
 
 use crate::context::Failure;
 use crate::diagnosis::history::EndKind;

@@ -2,11 +2,6 @@
 //!
 //! A *window* is a time in which the cluster may have been unable to commit. Its length is an
 //! outage's upper bound, and the part of it that `unavailable` proves is the lower bound.
-//!
-//! A *production log* is that of a product such as etcd. A *leadership* is one server's time as the
-//! leader of one term, and a *period* is one with the elections up to the next. The *setup* is a
-//! new cluster's first election. `detection_us` is the longest time that a running server needs to
-//! notice a failure.
 
 use super::onset::{self, DELIVERY_US};
 use super::ranges::{Ranges, TimeRange};
@@ -85,11 +80,12 @@ fn has_later_leader(cx: &RunContext) -> bool {
     let Some(leadership) = cx.leaderships().max_by_key(|leadership| leadership.term) else {
         return false;
     };
-    let mut rounds = cx.history.rounds.iter().filter(|round| round.begin > leadership.begin);
+    let mut campaigns =
+        cx.history.campaigns.iter().filter(|campaign| campaign.begin > leadership.begin);
     leadership.has_victory
         && certain_end(cx, leadership).is_none()
-        && rounds.clone().next().is_some()
-        && rounds.all(|round| (1..=leadership.term).contains(&round.term))
+        && campaigns.clone().next().is_some()
+        && campaigns.all(|campaign| (1..=leadership.term).contains(&campaign.term))
 }
 
 /// Returns the time up to the last message that a majority acknowledged.

@@ -2,9 +2,6 @@
 //!
 //! *Down* needs a logged stop, a restart, or refused connections after the server's last line. A
 //! proxy closes connections too, so a closed one only tells when such a downtime began.
-//!
-//! A *life* is a server's events from one start to the next. A *sighting* is another server's line
-//! that shows this one running. Events are given by their positions in the log.
 
 use super::ranges::{Ranges, TimeRange};
 use crate::diagnosis::history::Life;

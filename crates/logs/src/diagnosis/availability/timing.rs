@@ -1,6 +1,4 @@
 //! Determines how long the servers of a run take to notice that their leader is gone.
-//!
-//! A *run* is the events of one cluster. A *round* is one candidate's attempt to be elected.
 
 use crate::diagnosis::run_context::RunContext;
 use crate::read::time::SECOND_US;
@@ -42,9 +40,10 @@ impl Timing {
 
         // Each product has its own default. Only the logger's name tells Nomad from Consul and
         // Vault.
-        let first_round =
-            if format == Format::HashiCorp { cx.history.rounds.first() } else { None };
-        let line = first_round.and_then(|round| cx.log.line(cx.log.events[round.begin].line));
+        let first_campaign =
+            if format == Format::HashiCorp { cx.history.campaigns.first() } else { None };
+        let line =
+            first_campaign.and_then(|campaign| cx.log.line(cx.log.events[campaign.begin].line));
         let has_logger = |name: &str| line.as_ref().is_some_and(|line| line.contains(name));
         let default_us = match format {
             Format::HashiCorp if !has_logger("nomad.raft") => 5 * SECOND_US,
@@ -89,16 +88,16 @@ impl Timing {
     }
 }
 
-/// Returns the shortest time between a candidate's failed rounds, if it had several in a row.
+/// Returns the shortest time between a candidate's failed campaigns, if it had several in a row.
 fn shortest_retry_us(cx: &RunContext) -> Option<u64> {
     let mut retries = Vec::new();
     for period in cx.leader_periods {
         let mut latest: BTreeMap<Server, usize> = BTreeMap::new();
-        for round in period.failed.iter().filter(|round| round.is_own) {
-            if let Some(before) = latest.insert(round.candidate, round.begin)
-                && round.is_retry
+        for campaign in period.failed.iter().filter(|campaign| campaign.is_own) {
+            if let Some(before) = latest.insert(campaign.candidate, campaign.begin)
+                && campaign.is_retry
             {
-                retries.push(cx.elapsed_us(before, round.begin));
+                retries.push(cx.elapsed_us(before, campaign.begin));
             }
         }
     }

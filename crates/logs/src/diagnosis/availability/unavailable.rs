@@ -2,11 +2,6 @@
 //!
 //! One server without a leader proves nothing, since the others may have one. The log must account
 //! for enough voters, or for all terms.
-//!
-//! A *leadership* is one server's time as the leader of one term, and a *period* is one with the
-//! elections up to the next. A leadership has a *victory* if the log has the leader's own line
-//! about its win; otherwise only later lines reveal it. A *life* is a server's events from one
-//! start to the next, and the *speakers* are the servers that printed lines.
 
 use super::ranges::{Ranges, TimeRange};
 use crate::diagnosis::history::{EndKind, Leadership};

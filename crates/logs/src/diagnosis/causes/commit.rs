@@ -1,7 +1,7 @@
 //! Explains a commit index that stops advancing although the leader has newer entries.
 //!
 //! A `Link` holds the counts and the latest events of the leader's requests to one follower, and of
-//! its answers. Events are given by their positions in the log.
+//! its answers.
 
 use super::Explanation;
 use crate::diagnosis::history::Link;

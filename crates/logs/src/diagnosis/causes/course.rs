@@ -3,8 +3,7 @@
 //! A Go test disconnects and restarts servers without logging it. Lost majorities, failed elections
 //! and leader changes are then the test's doing, and no evidence of a bug.
 //!
-//! Such a test comes from MIT's Raft course, and the *tester* is its harness. *Free text* is a
-//! student's own wording, whose meaning may be only a guess. A *run* is the events of one cluster.
+//! Such a test comes from MIT's Raft course, and the *tester* is its harness.
 
 use super::Explanation;
 use crate::course::TestFacts;
@@ -143,10 +142,11 @@ fn uncounted_votes(cx: &RunContext) -> Option<Explanation> {
         return None;
     }
     let names = cx.names(ballots.iter().map(|ballot| ballot.candidate).collect());
-    let rounds = ballots.len();
-    let text = format!("{names} had the votes of a majority in {rounds} elections, and won none.");
+    let campaigns = ballots.len();
+    let text =
+        format!("{names} had the votes of a majority in {campaigns} elections, and won none.");
     let summary =
-        format!("A majority voted for a candidate {rounds} times, but no win was recognised.");
+        format!("A majority voted for a candidate {campaigns} times, but no win was recognised.");
     let shown = vec![statement(text, ballots[0].events.iter().copied())];
     let explanation = Explanation::new(cx, CauseKind::VotesUncounted, summary, shown);
     Some(explanation.suggesting("The votes are not counted, or not before the next timeout."))

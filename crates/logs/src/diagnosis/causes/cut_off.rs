@@ -1,8 +1,4 @@
 //! Names the servers that kept running without a leader while the others had one.
-//!
-//! A *leadership* is one server's time as the leader of one term. `detection_us` is the longest
-//! time that a running server needs to notice a failure. Events are given by their positions in the
-//! log.
 
 use super::Explanation;
 use crate::diagnosis::availability::{Leaderless, TimeRange};

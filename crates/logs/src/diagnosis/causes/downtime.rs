@@ -1,8 +1,5 @@
 //! Explains failures in the log of a production system, such as etcd, by its *timelines*: when each
 //! server was up or down, and when it had a leader.
-//!
-//! A *downtime* is a time in which one server was down, and an *outage* one in which the cluster
-//! could not commit. The *setup* is a new cluster's first election.
 
 use super::leader_loss::fatal_downtime;
 use super::{Explanation, cut_off, members, reported};
@@ -184,14 +181,14 @@ fn is_to_stopped_peer(cx: &RunContext, event: usize) -> bool {
 /// Reports the last follower that timed out while its leader had not stepped down.
 fn lost_leader(cx: &RunContext) -> Option<Explanation> {
     cx.leader_periods.iter().rev().find_map(|period| {
-        let (leadership, round) = period.leadership.zip(period.challenge)?;
-        let contact = cx.contact(round.candidate);
-        let first = contact.leaderless_since(cx.at_us(round.begin)).first()?.range.events[0];
+        let (leadership, campaign) = period.leadership.zip(period.challenge)?;
+        let contact = cx.contact(campaign.candidate);
+        let first = contact.leaderless_since(cx.at_us(campaign.begin)).first()?.range.events[0];
         let is_loss = contact.has_lost_leader(cx, first)
-            && round.candidate != leadership.leader
+            && campaign.candidate != leadership.leader
             && leadership.transfer.is_none()
             && leadership.end.is_none_or(|end| end.event >= first);
-        let (name, leader) = (cx.name(round.candidate), cx.name(leadership.leader));
+        let (name, leader) = (cx.name(campaign.candidate), cx.name(leadership.leader));
         let text = format!("{name} stopped hearing from its leader, {leader}.");
         let explanation = Explanation::stating(cx, CauseKind::Unreachable, text, &[first]);
         is_loss.then(|| explanation.current_if(period.next.is_none()))

@@ -1,13 +1,8 @@
 //! Classifies how each leadership ended, as a [`LeaderLoss`].
-//!
-//! A *leadership* is one server's time as the leader of one term, and a *round* is one candidate's
-//! attempt to be elected. A *period* is one leadership with the rounds up to the next. Its
-//! *challenge* is the first round whose candidate never came back to that leader. A *production*
-//! log is that of a product such as etcd.
 
 use super::silence;
 use crate::diagnosis::availability::{Downtime, TimeRange};
-use crate::diagnosis::history::{Answer, EndKind, Leadership, Round, Warning, WarningKind};
+use crate::diagnosis::history::{Answer, Campaign, EndKind, Leadership, Warning, WarningKind};
 use crate::diagnosis::periods::LeaderPeriod;
 use crate::diagnosis::run_context::RunContext;
 use crate::read::time::SECOND_US;
@@ -125,8 +120,8 @@ fn of_period(cx: &RunContext, period: &LeaderPeriod) -> Option<LeaderLoss> {
     }
     // Whatever the clocks say, a follower that had lost the leader started its election before the
     // rest.
-    let rounds = period.failed.iter().copied().chain(period.challenge);
-    let mut candidates = rounds.map(|round| round.candidate);
+    let campaigns = period.failed.iter().copied().chain(period.challenge);
+    let mut candidates = campaigns.map(|campaign| campaign.candidate);
     let lost = candidates.find(|candidate| silent.contains(*candidate));
     let lost = if silence::has_majority(cx, leadership) { lost } else { None };
     if let Some(server) = disruptor(cx, period, leadership, lost) {
@@ -229,7 +224,7 @@ fn resigns_unprompted(cx: &RunContext, period: &LeaderPeriod, leadership: &Leade
             && cx.elapsed_us(end.event, at) <= SECOND_US / 200
     });
     let waiting = leadership.followers(|_, link| link.missing() > 1);
-    let is_unchallenged = period.challenge.is_none_or(|round| round.begin > end.event);
+    let is_unchallenged = period.challenge.is_none_or(|campaign| campaign.begin > end.event);
     cx.has_exact_format() && !is_prompted && (is_unchallenged || cx.is_blocking(waiting))
 }
 
@@ -244,30 +239,31 @@ fn disruptor(
     // The suspect is the follower that lost the leader, or one that campaigned while the leader was
     // still active.
     let EndKind::SteppedDown(term) = leadership.end?.kind else { return None };
-    let early = period.challenge.filter(|round| round.begin < leadership.last_active);
-    let server = lost.or(early.map(|round| round.candidate))?;
+    let early = period.challenge.filter(|campaign| campaign.begin < leadership.last_active);
+    let server = lost.or(early.map(|campaign| campaign.candidate))?;
     // Followers that answered until the end started elections only after the leader had stepped
     // down.
-    let counts = |round: &&&Round| {
-        !round.is_pre_vote
-            && (1..=term).contains(&round.term)
-            && (lost.is_none() || round.candidate == server)
+    let counts = |campaign: &&&Campaign| {
+        !campaign.is_pre_vote
+            && (1..=term).contains(&campaign.term)
+            && (lost.is_none() || campaign.candidate == server)
     };
-    let mut rounds = period.failed.iter().filter(counts);
-    let is_alone = |round: &&Round| {
-        let mut answers = cx.history.answers_to(round);
-        let is_ignored = answers.all(|answer| answer.refusal.is_some() && answer.term < round.term);
-        round.candidate == server && (round.term == term || is_ignored)
+    let mut campaigns = period.failed.iter().filter(counts);
+    let is_alone = |campaign: &&Campaign| {
+        let mut answers = cx.history.answers_to(campaign);
+        let is_ignored =
+            answers.all(|answer| answer.refusal.is_some() && answer.term < campaign.term);
+        campaign.candidate == server && (campaign.term == term || is_ignored)
     };
-    // If the others elect a leader in a lower term, the server's later rounds fall in the next
+    // If the others elect a leader in a lower term, the server's later campaigns fall in the next
     // period.
     let has_overtaken = lost.is_some() && period.next.is_some_and(|next| next.term < term);
-    if has_overtaken && rounds.clone().any(|round| round.term == term) {
+    if has_overtaken && campaigns.clone().any(|campaign| campaign.term == term) {
         return Some(server);
     }
-    // If the leadership lasted less than half as long as the server's rounds, most of them came
+    // If the leadership lasted less than half as long as the server's campaigns, most of them came
     // before its election, and did not disrupt it.
-    let mut own = rounds.clone().filter(|round| round.candidate == server);
+    let mut own = campaigns.clone().filter(|campaign| campaign.candidate == server);
     let span_us =
         own.next().zip(own.next_back()).map(|(first, last)| cx.elapsed_us(first.begin, last.begin));
     let tenure_us = cx.elapsed_us(leadership.begin, leadership.end?.event);
@@ -275,9 +271,9 @@ fn disruptor(
         return None;
     }
 
-    // One failed round may be chance. Several that the others ignored are not.
-    let is_repeated = has_overtaken || rounds.clone().count() > 1;
-    (is_repeated && rounds.all(is_alone)).then_some(server)
+    // One failed campaign may be chance. Several that the others ignored are not.
+    let is_repeated = has_overtaken || campaigns.clone().count() > 1;
+    (is_repeated && campaigns.all(is_alone)).then_some(server)
 }
 
 /// Detects a disruptive server from the leader's own lines alone, which need not have terms.
@@ -300,13 +296,13 @@ fn newer_term(
         .filter(|answer| answer.voter == leadership.leader && answer.candidate == Some(server))
         .find(|answer| answer.refusal == Some(Refusal::HasLeader) && !answer.is_pre_vote);
     // Without the refusal, the server's own lines must show that it raised the term alone.
-    let is_lone = |round: &&&Round| {
+    let is_lone = |campaign: &&&Campaign| {
         cx.is_production()
-            && round.is_own
-            && !round.is_pre_vote
-            && round.candidate == server
-            && round.begin < end
-            && cx.history.answers_to(round).all(|answer| answer.refusal.is_some())
+            && campaign.is_own
+            && !campaign.is_pre_vote
+            && campaign.candidate == server
+            && campaign.begin < end
+            && cx.history.answers_to(campaign).all(|answer| answer.refusal.is_some())
     };
     let own = period.failed.iter().find(is_lone);
     // A leader that resumes after a pause also refuses a vote and then sees the term.
@@ -317,11 +313,14 @@ fn newer_term(
                 warning.server == leadership.leader && cx.elapsed_us(warning.event, end) > BURST_US
             })
     };
-    let election =
-        refusal.filter(was_awake).map(|answer| answer.event).or(own.map(|round| round.begin))?;
+    let election = refusal
+        .filter(was_awake)
+        .map(|answer| answer.event)
+        .or(own.map(|campaign| campaign.begin))?;
 
     // Blame the server only if nobody else campaigned, and the leader had no other trouble.
-    let is_alone = period.failed.iter().all(|round| round.candidate == server || round.begin > end);
+    let is_alone =
+        period.failed.iter().all(|campaign| campaign.candidate == server || campaign.begin > end);
     let has_other_trouble = recent_warnings(cx, period).any(|warning| match warning.kind {
         WarningKind::Unreachable(peer) => peer != server && warning.event < end,
         kind => kind == WarningKind::Slow && warning.server == leadership.leader,

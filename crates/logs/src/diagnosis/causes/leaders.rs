@@ -1,8 +1,7 @@
 //! Turns the ways in which leaderships ended ([`LeaderLoss`]) into explanations with evidence.
 //!
-//! A *leadership* is one server's time as the leader of one term, and a *period* is one with the
-//! election rounds up to the next. An explanation's `shown` statements are facts of the log, and
-//! its suggestion is likely but unproven.
+//! An explanation's `shown` statements are facts of the log, and its suggestion is likely but
+//! unproven.
 
 use super::leader_loss::{LeaderLoss, fatal_downtime, recent_warnings};
 use super::{Explanation, advice, downtime, members, silence};
@@ -72,7 +71,7 @@ impl Group<'_> {
             self.all.iter().filter(|(.., loss)| discriminant(loss) == kind).collect();
         let [&(period, first, loss), _, ..] = alike[..] else { return None };
         let end = first.end.map(|end| end.event);
-        let campaign = |server| period.first_round_of(server).map(|round| round.begin);
+        let campaign = |server| period.first_campaign_of(server).map(|campaign| campaign.begin);
         let evidence = match loss {
             LeaderLoss::Transfer => first.transfer,
             LeaderLoss::FollowerSilent(server) => campaign(server),
@@ -165,11 +164,14 @@ fn aftermath(cx: &RunContext, losses: &[Option<LeaderLoss>]) -> Option<Statement
 fn disrupted(cx: &RunContext, group: &Group) -> Option<Explanation> {
     let LeaderLoss::Disrupted(server) = group.loss else { return None };
     let (name, leader) = (cx.name(server), cx.name(group.leadership.leader));
-    let (first, end) = (group.period.first_round_of(server)?, group.leadership.end);
+    let (first, end) = (group.period.first_campaign_of(server)?, group.leadership.end);
     let until = end.map_or(usize::MAX, |end| end.event);
-    let rounds =
-        group.period.failed.iter().filter(|round| round.candidate == server && round.begin < until);
-    let terms = cx.in_terms(rounds.map(|round| round.term).chain([first.term]));
+    let campaigns = group
+        .period
+        .failed
+        .iter()
+        .filter(|campaign| campaign.candidate == server && campaign.begin < until);
+    let terms = cx.in_terms(campaigns.map(|campaign| campaign.term).chain([first.term]));
     let text = format!("{name} was a candidate{terms} while {leader} led the others.");
     let mut shown = vec![statement(text, [first.begin])];
     if let Some(end) = end {
@@ -258,13 +260,13 @@ fn slow(cx: &RunContext, group: &Group) -> Option<Explanation> {
 
 fn follower_silent(cx: &RunContext, group: &Group) -> Option<Explanation> {
     let LeaderLoss::FollowerSilent(server) = group.loss else { return None };
-    let (leadership, round) = (group.leadership, group.period.first_round_of(server)?);
+    let (leadership, campaign) = (group.leadership, group.period.first_campaign_of(server)?);
     let (name, follower) = (cx.name(leadership.leader), cx.name(server));
     let term = cx.term(leadership.term);
     let text =
         format!("{follower} stopped answering {name}, which led{term}, and started an election.");
     let events: Vec<_> =
-        leadership.links[server.index()].last_events().chain([round.begin]).collect();
+        leadership.links[server.index()].last_events().chain([campaign.begin]).collect();
     let explanation = Explanation::stating(cx, CauseKind::Unreachable, text, &events);
     Some(explanation.suggesting(format!("{name}'s messages did not reach {follower}.")))
 }

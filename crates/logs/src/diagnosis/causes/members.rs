@@ -1,7 +1,5 @@
 //! Explains problems with individual servers: stopped, unreachable, wiped or misconfigured ones.
 //!
-//! A *life* is a server's events from one start to the next, and a *sighting* is another server's
-//! line that shows it running. Events are given by their positions in the log.
 //! `has_measured_outages` holds for the timestamped log of a product such as etcd.
 
 use super::Explanation;
@@ -171,7 +169,10 @@ pub(super) fn not_a_voter(cx: &RunContext) -> Option<Explanation> {
     let period = cx.last_period();
     let since = period.leadership.map_or(0, |leadership| leadership.last_active);
     let starts_election = |server, event| {
-        period.failed.last().is_some_and(|round| round.candidate == server && round.begin > event)
+        period
+            .failed
+            .last()
+            .is_some_and(|campaign| campaign.candidate == server && campaign.begin > event)
     };
     // A leader's entries make a server report where its log ends, and a restart lists the voters.
     let has_joined = |server, event| {

@@ -1,10 +1,6 @@
 //! Finds and ranks the causes of a run's failures for which the log has evidence.
 //!
 //! Each submodule covers one area, and returns [`Explanation`]s.
-//!
-//! A *run* is the events of one cluster, and a *leadership* is one server's time as the leader of
-//! one term. `losses` says how each ended. The *headline* is the diagnosis's opening summary. A
-//! *production log* is that of a product such as etcd.
 
 mod advice;
 mod commit;

@@ -4,7 +4,7 @@
 //! replies. Neither depends on the offset between their clocks.
 //!
 //! A `Link` holds those counts for one follower, and `missing()` is the number of requests without
-//! a reply. Events are given by their positions in the log.
+//! a reply.
 
 use crate::diagnosis::history::{Leadership, Link};
 use crate::diagnosis::run_context::RunContext;

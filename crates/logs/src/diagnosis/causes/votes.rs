@@ -1,9 +1,5 @@
 //! Explains repeatedly failing elections: unanswered requests, refusals, split votes and uncounted
 //! votes.
-//!
-//! A *round* is one candidate's attempt to be elected, and a `Tally` holds its replies. It is the
-//! candidate's *own* if its own lines show it. A *period* is one leader's term of office with the
-//! rounds up to the next leader. A *production log* is that of a product such as etcd.
 
 use super::tally::{self, Failure, Tally, attempts};
 use super::{Explanation, LeaderLoss, advice};
@@ -21,11 +17,17 @@ const REPEATED: usize = 3;
 /// A new cluster may spend this many terms waiting for its servers to start.
 const FIRST_TERMS: u32 = 2;
 
+/// The campaigns that failed in one way.
+#[derive(Default)]
+struct Group<'a> {
+    tallies: Vec<Tally<'a>>,
+    /// Whether they are from the run's last period.
+    is_current: bool,
+}
+
 /// Returns one explanation for each kind of recurring election failure, most frequent first.
 pub(super) fn explain(cx: &RunContext, losses: &[Option<LeaderLoss>]) -> Vec<Explanation> {
-    // Group the failed rounds by their kind of failure. The flag says that a group is from the
-    // run's last period.
-    let mut groups: BTreeMap<Failure, (bool, Vec<Tally>)> = BTreeMap::new();
+    let mut groups: BTreeMap<Failure, Group> = BTreeMap::new();
     for (period, loss) in cx.leader_periods.iter().zip(losses) {
         // A disruptive server's elections are explained with the leader that it deposed.
         if matches!(loss, Some(LeaderLoss::Disrupted(_))) && period.next.is_some() {
@@ -43,14 +45,15 @@ pub(super) fn explain(cx: &RunContext, losses: &[Option<LeaderLoss>]) -> Vec<Exp
             let group = groups.entry(failure).or_default();
             // Failures at the end of the run are reported without the earlier ones.
             if period.next.is_none() {
-                *group = (true, Vec::new());
+                *group = Group { tallies, is_current: true };
+            } else {
+                group.tallies.extend(tallies);
             }
-            group.1.extend(tallies);
         }
     }
     let mut groups: Vec<_> = groups.into_iter().collect();
-    groups.sort_by_key(|(_, (_, tallies))| Reverse(tallies.len()));
-    let explanations = groups.into_iter().map(|(failure, (is_current, tallies))| {
+    groups.sort_by_key(|(_, group)| Reverse(group.tallies.len()));
+    let explanations = groups.into_iter().map(|(failure, Group { tallies, is_current })| {
         let explanation = match failure {
             Failure::Unanswered => unanswered(cx, &tallies),
             Failure::Refused(reason) => refused(cx, &tallies, Some(reason)),
@@ -66,49 +69,46 @@ pub(super) fn explain(cx: &RunContext, losses: &[Option<LeaderLoss>]) -> Vec<Exp
     explanations.collect()
 }
 
-/// Whether a period's rounds that failed in one way are worth reporting.
+/// Whether a period's campaigns that failed in one way are worth reporting.
 fn is_trouble(cx: &RunContext, period: &LeaderPeriod, failure: Failure, tallies: &[Tally]) -> bool {
     let is_startup = period.leadership.is_none()
         && period.next.is_some()
-        && period.failed.first().is_some_and(|round| round.term <= FIRST_TERMS);
+        && period.failed.first().is_some_and(|campaign| campaign.term <= FIRST_TERMS);
     // These refusals are Raft at work, and the cause is whatever began the election.
     let is_routine = match failure {
         Failure::Refused(Refusal::OutdatedLog) => period.next.is_some(),
         Failure::Refused(Refusal::StaleTerm | Refusal::Unstated) => cx.is_production(),
         _ => false,
     };
-    if is_routine {
+    let awaits_servers = is_startup && failure == Failure::Unanswered;
+    let is_rare = tallies.len() * 4 < period.failed.len();
+    if is_routine || awaits_servers || is_rare {
         return false;
     }
-
-    // Ignore a new cluster's wait for its servers, and a kind that is less than a quarter of the
-    // failures.
-    if is_startup && failure == Failure::Unanswered || tallies.len() * 4 < period.failed.len() {
-        return false;
-    }
-    // An operator may bring only a short piece of a long outage. One round is then enough, if the
-    // log ends during the campaign or skips terms.
-    let is_open = period.next.is_none() && cx.current_leader().is_none() && !cx.has_shut_down();
+    // An operator may bring only a short piece of a long outage. One campaign is then enough, if
+    // the log ends during the campaign or skips terms.
+    let ends_leaderless =
+        period.next.is_none() && cx.current_leader().is_none() && !cx.has_shut_down();
     let is_campaigning = |tally: &Tally| {
-        if tally.round.is_own {
-            return cx.contact(tally.round.candidate).ongoing().is_some();
+        if tally.campaign.is_own {
+            return cx.contact(tally.campaign.candidate).ongoing().is_some();
         }
         let has_ended = period.leadership.is_some_and(|leadership| leadership.end.is_some());
         !has_ended && cx.history.restarts.is_empty()
     };
-    let is_open = is_open && tallies.iter().any(is_campaigning);
-    let is_excerpt =
-        cx.is_production() && (is_open || period.skips_terms() && cx.history.restarts.is_empty());
-    is_excerpt || attempts(tallies.iter().map(|tally| tally.round)) >= REPEATED
+    let ends_in_campaign = ends_leaderless && tallies.iter().any(is_campaigning);
+    let lacks_terms = period.skips_terms() && cx.history.restarts.is_empty();
+    let is_excerpt = cx.is_production() && (ends_in_campaign || lacks_terms);
+    is_excerpt || attempts(tallies.iter().map(|tally| tally.campaign)) >= REPEATED
 }
 
 fn candidates(tallies: &[Tally]) -> Servers {
-    tallies.iter().map(|tally| tally.round.candidate).collect()
+    tallies.iter().map(|tally| tally.campaign.candidate).collect()
 }
 
 fn in_terms(cx: &RunContext, tallies: &[Tally]) -> String {
-    let votes = tallies.iter().filter(|tally| !tally.round.is_pre_vote);
-    cx.in_terms(votes.map(|tally| tally.round.term))
+    let votes = tallies.iter().filter(|tally| !tally.campaign.is_pre_vote);
+    cx.in_terms(votes.map(|tally| tally.campaign.term))
 }
 
 /// Formats a phrase such as `started elections in terms 3 and 5`.
@@ -120,7 +120,7 @@ fn started(cx: &RunContext, tallies: &[Tally]) -> String {
 /// Formats the start of a sentence, such as `S1 asked for votes 3 times`.
 fn asked(cx: &RunContext, tallies: &[Tally]) -> String {
     let request =
-        if tallies.iter().all(|tally| tally.round.is_pre_vote) { "pre-votes" } else { "votes" };
+        if tallies.iter().all(|tally| tally.campaign.is_pre_vote) { "pre-votes" } else { "votes" };
     format!("{} asked for {request}{}", cx.names(candidates(tallies)), repeatedly(tallies.len()))
 }
 
@@ -129,32 +129,25 @@ fn unanswered(cx: &RunContext, tallies: &[Tally]) -> Explanation {
     let history = cx.history;
     let silent: Servers = tallies.iter().flat_map(|tally| tally.silent.iter()).collect();
 
-    // Name the silent voters, unless they are everyone or include a candidate.
-    let is_total = tallies.iter().all(|tally| tally.grants.is_empty() && tally.refusals.is_empty());
-    let is_everyone = tallies.iter().all(|tally| {
-        let voters = tally.round.size.map(|size| size.voters());
-        !tally.round.asked.is_empty() && tally.round.asked.is_subset(tally.silent)
-            || voters.is_some_and(|voters| tally.silent.len() + 1 >= voters)
-    });
     let (asked, names) = (asked(cx, tallies), cx.names(silent));
     let has_silent_candidate = candidates(tallies).iter().any(|server| silent.contains(server));
-    let outcome = if is_total && is_everyone || has_silent_candidate {
+    let outcome = if tallies.iter().all(Tally::is_ignored_by_all) || has_silent_candidate {
         "got no answer".to_owned()
     } else {
         format!("got no answer from {names}")
     };
     let requests = [&tallies[0], &tallies[tallies.len() - 1]];
-    let requests = requests.map(|tally| tally.round.request.unwrap_or(tally.round.begin));
+    let requests = requests.map(|tally| tally.campaign.request.unwrap_or(tally.campaign.begin));
     let text = format!("{asked}{} and {outcome}.", in_terms(cx, tallies));
     let mut shown = vec![statement(text, requests)];
 
     // Add why they were silent, if messages to them failed or they had stopped.
-    let unreachable = tallies.iter().flat_map(|tally| tally.round.unreachable.iter());
+    let unreachable = tallies.iter().flat_map(|tally| tally.campaign.unreachable.iter());
     let unreachable: Servers = unreachable.filter(|peer| silent.contains(*peer)).collect();
     let failures = unreachable.iter().filter_map(|peer| {
         let warnings = history.warnings_of(WarningKind::Unreachable(peer));
-        let mut own = warnings.filter(|warning| warning.server == tallies[0].round.candidate);
-        let during = own.clone().find(|warning| warning.event >= tallies[0].round.begin);
+        let mut own = warnings.filter(|warning| warning.server == tallies[0].campaign.candidate);
+        let during = own.clone().find(|warning| warning.event >= tallies[0].campaign.begin);
         during.or_else(|| own.next_back()).map(|warning| warning.event)
     });
     let failures: Vec<_> = failures.collect();
@@ -162,7 +155,7 @@ fn unanswered(cx: &RunContext, tallies: &[Tally]) -> Explanation {
         shown.push(statement(format!("Messages to {} failed.", cx.names(unreachable)), failures));
     }
     let down = requests.iter().flat_map(|request| super::members::down_at(cx, *request).iter());
-    let down = down.chain(tallies.iter().flat_map(|tally| tally.round.down.iter()));
+    let down = down.chain(tallies.iter().flat_map(|tally| tally.campaign.down.iter()));
     let down: Servers = down.filter(|peer| silent.contains(*peer)).collect();
     shown.extend(super::members::stops(cx, down, requests[1]));
 
@@ -176,8 +169,9 @@ fn refused(cx: &RunContext, tallies: &[Tally], reason: Option<Refusal>) -> Expla
     let is_cited = |answer: &&&Answer| answer.refusal == Some(reason.unwrap_or(Refusal::Unstated));
     let cited: Vec<_> = refusals.filter(is_cited).collect();
     let voters = cx.names(cited.iter().map(|answer| answer.voter).collect());
-    let is_total = tallies.iter().all(|tally| tally.grants.is_empty() && tally.round.is_own)
-        && tallies.len() > 1;
+    let is_always_refused =
+        tallies.iter().all(|tally| tally.grants.is_empty() && tally.campaign.is_own)
+            && tallies.len() > 1;
     let because = match reason {
         Some(Refusal::OutdatedLog) => ": the candidate's log was behind",
         Some(Refusal::HasLeader) => ": the voter still had a leader",
@@ -186,12 +180,12 @@ fn refused(cx: &RunContext, tallies: &[Tally], reason: Option<Refusal>) -> Expla
         Some(_) => "",
         None => ", for no valid reason",
     };
-    let outcome = if is_total { ", and every answer was a refusal" } else { " and got refusals" };
-    let (asked, first) = (asked(cx, tallies), tallies[0].round);
+    let outcome =
+        if is_always_refused { ", and every answer was a refusal" } else { " and got refusals" };
+    let (asked, first) = (asked(cx, tallies), tallies[0].campaign);
     let events = [cited[0].event, cited[cited.len() - 1].event];
     let count = repeatedly(cited.len());
 
-    // Cite the refusals, after the requests if the candidate's own lines show them.
     let why = match reason {
         None => format!(
             "{voters} refused{count} without having voted in that term, and without a more \
@@ -210,7 +204,6 @@ fn refused(cx: &RunContext, tallies: &[Tally], reason: Option<Refusal>) -> Expla
     let summary = format!("{asked}{outcome}{because}.");
     let explanation = Explanation::new(cx, CauseKind::VotesRefused, summary, shown);
 
-    // The suggestion and the advice depend on the reason.
     let Some(reason) = reason else {
         return explanation
             .suggesting("The voters keep their vote from an earlier term, or compare logs wrongly.")
@@ -240,7 +233,7 @@ fn candidate_lost_leader(cx: &RunContext, tallies: &[Tally]) -> Explanation {
     let text = format!("{names} stopped answering the leader, and {}.", started(cx, tallies));
     let refusals = first.refusals.iter().map(|answer| answer.event);
     let shown = vec![
-        statement(text, [first.round.begin]),
+        statement(text, [first.campaign.begin]),
         statement("The others refused, since they still had that leader.".to_owned(), refusals),
     ];
     Explanation::new(cx, CauseKind::Unreachable, summary, shown)
@@ -248,20 +241,21 @@ fn candidate_lost_leader(cx: &RunContext, tallies: &[Tally]) -> Explanation {
 }
 
 fn split(cx: &RunContext, tallies: &[Tally]) -> Explanation {
-    let terms = cx.terms(tallies.iter().map(|tally| tally.round.term));
+    let terms = cx.terms(tallies.iter().map(|tally| tally.campaign.term));
     let in_terms = terms.as_ref().map_or(String::new(), |terms| format!(" in {terms}"));
     let summary = format!("The votes were split{in_terms}.");
 
-    // Speak of rivals only if the log shows several candidates. Cite the rounds of the first term.
+    // Speak of rivals only if the log shows several candidates. Cite the campaigns of the first
+    // term.
     let names = cx.names(candidates(tallies));
-    let first_term = tallies.iter().filter(|tally| tally.round.term == tallies[0].round.term);
+    let first_term = tallies.iter().filter(|tally| tally.campaign.term == tallies[0].campaign.term);
     let text = match (terms, candidates(tallies).len()) {
         (Some(terms), 2..) => {
             format!("{} had rival candidates and no known winner: {names}.", capitalize(&terms))
         }
         _ => format!("{names} {} and did not win.", started(cx, tallies)),
     };
-    let mut shown = vec![statement(text, first_term.map(|tally| tally.round.begin))];
+    let mut shown = vec![statement(text, first_term.map(|tally| tally.campaign.begin))];
 
     // Add one refusal that shows the split, if possible from the voter's own line.
     let refusals = tallies.iter().flat_map(|tally| &tally.refusals);
@@ -281,7 +275,7 @@ fn uncounted(cx: &RunContext, tallies: &[Tally]) -> Explanation {
     let text =
         format!("{names} had the votes of a majority{} and did not lead.", in_terms(cx, tallies));
     let grants = first.grants.iter().map(|answer| answer.event);
-    let shown = vec![statement(text, [first.round.begin].into_iter().chain(grants))];
+    let shown = vec![statement(text, [first.campaign.begin].into_iter().chain(grants))];
     Explanation::new(cx, CauseKind::VotesUncounted, summary, shown).suggesting(
         "The answers are lost, come after the next timeout, or are not counted; or the win is not \
          logged.",

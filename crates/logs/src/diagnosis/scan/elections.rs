@@ -1,19 +1,18 @@
-//! The part of the scan that finds election and pre-vote rounds, and matches replies to them.
+//! The part of the scan that finds election and pre-vote campaigns, and matches replies to them.
 //!
-//! A *round* is one candidate's attempt to be elected. `at` is always the position of the event
-//! that is being scanned.
+//! `at` is always the position of the event that is being scanned.
 //!
-//! A term of 0 is unknown. Rounds and answers refer to each other by their positions in the
+//! A term of 0 is unknown. Campaigns and answers refer to each other by their positions in the
 //! `History`.
 
 use super::{Scan, State};
-use crate::diagnosis::history::{Answer, History, Round};
+use crate::diagnosis::history::{Answer, Campaign, History};
 use crate::event::Message;
 use crate::{Content, Context, Detail, Event, EventKind, Format, Log, Refusal, Server, Servers};
 use std::collections::{BTreeMap, BTreeSet};
 
 impl Scan<'_> {
-    /// Records the event if it begins or ends a round, asks for a vote, or answers a request.
+    /// Records the event if it begins or ends a campaign, asks for a vote, or answers a request.
     pub(super) fn observe_elections(&mut self, at: usize, event: &Event, context: &Context) {
         let server = event.server;
 
@@ -40,18 +39,18 @@ impl Scan<'_> {
             // A pre-candidate prints its current term, but asks about the next one.
             (_, Some(Detail::PreCandidate { term })) => {
                 let wanted = if term == 0 { 0 } else { term.saturating_add(1) };
-                self.begin_round(at, server, wanted, true);
+                self.begin_campaign(at, server, wanted, true);
             }
-            (EventKind::Timeout { term }, _) => self.begin_round(at, server, term, false),
-            (EventKind::Follow { .. }, _) => self.close_round(server),
-            // A request belongs to the current round, or is the first sign of a new one.
+            (EventKind::Timeout { term }, _) => self.begin_campaign(at, server, term, false),
+            (EventKind::Follow { .. }, _) => self.close_campaign(server),
+            // A request belongs to the current campaign, or is the first sign of a new one.
             (EventKind::Sent(Message { peer, content: Content::Vote { term, last }, .. }), _) => {
-                let round = self.ask(at, server, peer, term, false);
-                round.log_end = last.or(round.log_end);
+                let campaign = self.ask(at, server, peer, term, false);
+                campaign.log_end = last.or(campaign.log_end);
                 self.state(server).log_end = last.or(self.state(server).log_end);
             }
             (_, Some(Detail::PreVoteRequest { to })) => _ = self.ask(at, server, to, 0, true),
-            // Answers are only collected here. `attach_answers` finds their rounds afterwards.
+            // Answers are only collected here. `attach_answers` finds their campaigns afterwards.
             (EventKind::Sent(Message { peer, content: Content::Grant { term }, .. }), _) => {
                 self.state(server).vote = Some((term, peer));
                 self.answer(answer(server, Some(peer), term, None));
@@ -75,96 +74,107 @@ impl Scan<'_> {
                 let refusal = (!is_granted).then_some(Refusal::Unstated);
                 self.answer(pre_vote(from, Some(server), refusal));
             }
-            // A message that fails during a round shows that this voter was out of reach.
+            // A message that fails during a campaign shows that this voter was out of reach.
             (_, Some(Detail::Unreachable { peer } | Detail::Unanswered { peer }))
                 if peer != server =>
             {
-                if let Some(round) = self.state(server).round {
-                    self.history.rounds[round].unreachable.insert(peer);
+                if let Some(campaign) = self.state(server).campaign {
+                    self.history.campaigns[campaign].unreachable.insert(peer);
                 }
             }
             _ => {}
         }
     }
 
-    /// Begins a round, unless the line only adds information about the current one.
-    fn begin_round(&mut self, at: usize, server: Server, term: u32, is_pre_vote: bool) {
+    /// Begins a campaign, unless the line only adds information about the current one.
+    fn begin_campaign(&mut self, at: usize, server: Server, term: u32, is_pre_vote: bool) {
         let format = self.history.format;
         if !is_pre_vote && term > 0 {
             self.state(server).vote = Some((term, server));
         }
 
-        // One round may be announced twice, as when a pre-vote goes on to the vote in the same
+        // One campaign may be announced twice, as when a pre-vote goes on to the vote in the same
         // term.
-        if let Some(round) = self.state(server).round {
-            let round = &mut self.history.rounds[round];
-            let is_next_line = self.history.members[server.index()].last_event == Some(round.begin);
-            let is_same_term = term > 0 && term == round.term;
-            let is_same = match (round.is_pre_vote, is_pre_vote) {
+        if let Some(campaign) = self.state(server).campaign {
+            let campaign = &mut self.history.campaigns[campaign];
+            let is_next_line =
+                self.history.members[server.index()].last_event == Some(campaign.begin);
+            let is_same_term = term > 0 && term == campaign.term;
+            let is_same = match (campaign.is_pre_vote, is_pre_vote) {
                 (true, true) => false,
                 (true, false) => is_same_term,
                 // HashiCorp's candidate announces the term first, and then asks for pre-votes.
                 (false, true) => format == Format::HashiCorp && (is_same_term || is_next_line),
                 (false, false) if format == Format::HashiCorp => false,
-                (false, false) => is_same_term || is_next_line && (round.term == 0) != (term == 0),
+                (false, false) => {
+                    is_same_term || is_next_line && (campaign.term == 0) != (term == 0)
+                }
             };
             if is_same {
-                round.term = round.term.max(term);
-                round.is_pre_vote = is_pre_vote;
-                round.asked = Servers::default();
-                round.request = None;
+                campaign.term = campaign.term.max(term);
+                campaign.is_pre_vote = is_pre_vote;
+                campaign.asked = Servers::default();
+                campaign.request = None;
                 return;
             }
         }
 
-        // This is a new round. Record what was known at its beginning, to explain a failure later.
-        let mut round = Round::new(server, term, is_pre_vote, at);
-        round.is_retry = self.state(server).round.is_some();
-        self.close_round(server);
-        round.is_own = true;
-        round.size = self.history.size;
-        round.down = self.down;
+        // This is a new campaign. Record what was known at its beginning, to explain a failure
+        // later.
+        let mut campaign = Campaign::new(server, term, is_pre_vote, at);
+        campaign.is_retry = self.state(server).campaign.is_some();
+        self.close_campaign(server);
+        campaign.is_own = true;
+        campaign.size = self.history.size;
+        campaign.down = self.down;
         let member = self.history.member(server);
         // etcd reports a lost peer once, and not with every request.
         if format == Format::Etcd {
-            round.unreachable = member.unreachable;
+            campaign.unreachable = member.unreachable;
         }
         let state = &mut self.states[server.index()];
-        state.round = Some(self.history.rounds.len());
-        state.last_round = state.round;
-        state.open_rounds.push(self.history.rounds.len());
-        self.history.rounds.push(round);
+        state.campaign = Some(self.history.campaigns.len());
+        state.last_campaign = state.campaign;
+        state.open_campaigns.push(self.history.campaigns.len());
+        self.history.campaigns.push(campaign);
     }
 
-    /// Records a request for a vote, or with `pre` for a pre-vote. Returns its round, which it
+    /// Records a request for a vote, or with `pre` for a pre-vote. Returns its campaign, which it
     /// begins if no line did.
-    fn ask(&mut self, at: usize, server: Server, to: Server, term: u32, pre: bool) -> &mut Round {
-        let State { round, last_round, .. } = *self.state(server);
+    fn ask(
+        &mut self,
+        at: usize,
+        server: Server,
+        to: Server,
+        term: u32,
+        pre: bool,
+    ) -> &mut Campaign {
+        let State { campaign, last_campaign, .. } = *self.state(server);
         // A request may be printed after the election has been decided.
-        let decided =
-            last_round.filter(|round| term > 0 && self.history.rounds[*round].term == term);
-        let current = round.or(decided).map(|round| &mut self.history.rounds[round]);
+        let decided = last_campaign
+            .filter(|campaign| term > 0 && self.history.campaigns[*campaign].term == term);
+        let current = campaign.or(decided).map(|campaign| &mut self.history.campaigns[campaign]);
         match current {
             // A timeout line may give the term before the increment.
-            Some(round) if round.is_pre_vote == pre && round.asked.is_empty() => {
-                round.term = round.term.max(term);
+            Some(campaign) if campaign.is_pre_vote == pre && campaign.asked.is_empty() => {
+                campaign.term = campaign.term.max(term);
             }
-            Some(round) if pre && round.is_pre_vote && !round.asked.contains(to) => {}
-            Some(round) if !pre && !round.is_pre_vote && term <= round.term => {}
-            _ => self.begin_round(at, server, term, pre),
+            Some(campaign) if pre && campaign.is_pre_vote && !campaign.asked.contains(to) => {}
+            Some(campaign) if !pre && !campaign.is_pre_vote && term <= campaign.term => {}
+            _ => self.begin_campaign(at, server, term, pre),
         }
-        let round = self.state(server).last_round.expect("a round has begun");
-        let round = &mut self.history.rounds[round];
-        round.request.get_or_insert(at);
+        let campaign = self.state(server).last_campaign.expect("a campaign has begun");
+        let campaign = &mut self.history.campaigns[campaign];
+        campaign.request.get_or_insert(at);
         if to != server {
-            round.asked.insert(to);
+            campaign.asked.insert(to);
         }
-        round
+        campaign
     }
 
-    pub(super) fn close_round(&mut self, server: Server) {
-        if let Some(round) = self.state(server).round.take() {
-            self.history.rounds[round].is_over = true;
+    pub(super) fn close_campaign(&mut self, server: Server) {
+        if let Some(campaign) = self.state(server).campaign.take() {
+            self.history.campaigns[campaign].is_over = true;
         }
     }
 
@@ -191,7 +201,7 @@ impl Scan<'_> {
         }
         // etcd refuses votes for a while after it last heard a leader, even if the voter is a
         // candidate itself. Such a refusal does not show that a leader exists.
-        let is_from_candidate = state.round.is_some() && !answer.is_received;
+        let is_from_candidate = state.campaign.is_some() && !answer.is_received;
         if answer.refusal == Some(Refusal::HasLeader) && is_from_candidate {
             answer.refusal = Some(Refusal::Unstated);
         }
@@ -206,94 +216,104 @@ impl Scan<'_> {
     }
 }
 
-/// Attaches each reply to its round: by term if it has one, else to the candidate's latest round.
+/// Attaches each reply to its campaign: by term if it has one, else to the candidate's latest
+/// campaign.
 pub(super) fn attach_answers(log: &Log, history: &mut History) {
-    let History { rounds, answers, members, .. } = history;
+    let History { campaigns, answers, members, .. } = history;
 
-    // Index the rounds by term and by candidate.
+    // Index the campaigns by term and by candidate.
     let mut by_term = BTreeMap::new();
     let mut by_candidate = vec![Vec::new(); members.len()];
-    for (position, round) in rounds.iter().enumerate() {
-        if !round.is_pre_vote && round.term > 0 {
-            by_term.insert((round.term, round.candidate), position);
+    for (position, campaign) in campaigns.iter().enumerate() {
+        if !campaign.is_pre_vote && campaign.term > 0 {
+            by_term.insert((campaign.term, campaign.candidate), position);
         }
-        by_candidate[round.candidate.index()].push(position);
+        by_candidate[campaign.candidate.index()].push(position);
     }
     for (position, answer) in answers.iter_mut().enumerate() {
         let Some(candidate) = answer.candidate else { continue };
 
-        // Find the answer's round. If only the voters show it, add one.
+        // Find the answer's campaign. If only the voters show it, add one.
         let own = &by_candidate[candidate.index()];
-        let earlier = &own[..own.partition_point(|round| rounds[*round].begin <= answer.event)];
+        let earlier =
+            &own[..own.partition_point(|campaign| campaigns[*campaign].begin <= answer.event)];
         let latest = earlier.last().copied();
-        let round = match (by_term.get(&(answer.term, candidate)).copied(), latest) {
-            (Some(round), _) => {
-                // A refusal carries the voter's term, which a much earlier round may have had, too.
-                // Skip it if the candidate has begun two more rounds since, and one file makes that
-                // order certain.
+        let campaign = match (by_term.get(&(answer.term, candidate)).copied(), latest) {
+            (Some(campaign), _) => {
+                // A refusal carries the voter's term, which a much earlier campaign may have had,
+                // too. Skip it if the candidate has begun two more campaigns since, and one file
+                // makes that order certain.
                 let file =
                     |event: usize| log.locate(log.events[event].line).map(|place| &place.0.lines);
-                let is_old = earlier.iter().rev().nth(1).is_some_and(|previous| *previous > round);
-                let begin = rounds[round].begin;
+                let is_old =
+                    earlier.iter().rev().nth(1).is_some_and(|previous| *previous > campaign);
+                let begin = campaigns[campaign].begin;
                 if is_old && answer.refusal.is_some() && file(answer.event) == file(begin) {
                     continue;
                 }
-                round
+                campaign
             }
-            (None, Some(round)) if answer.term == 0 || rounds[round].term == 0 => round,
-            (None, Some(round)) if answer.refusal.is_some() => {
+            (None, Some(campaign)) if answer.term == 0 || campaigns[campaign].term == 0 => campaign,
+            (None, Some(campaign)) if answer.refusal.is_some() => {
                 // A voter adopts the candidate's term, unless its own is higher or it has a leader.
-                if !history.format.is_production() && !rounds[round].is_pre_vote {
-                    let is_ahead = answer.term > rounds[round].term;
+                if !history.format.is_production() && !campaigns[campaign].is_pre_vote {
+                    let is_ahead = answer.term > campaigns[campaign].term;
                     let reason = if is_ahead { Refusal::StaleTerm } else { Refusal::HasLeader };
                     // Free text may give the term from before the request.
                     let is_exact = is_ahead || history.format != Format::Prose;
                     answer.refusal = Some(if is_exact { reason } else { Refusal::Unstated });
                     answer.voter_log_end = None;
                 }
-                round
+                campaign
             }
-            // The reply matches none of the candidate's own rounds.
+            // The reply matches none of the candidate's own campaigns.
             _ if (answer.term == 0 || answer.refusal.is_some()) && !own.is_empty() => continue,
             _ => {
                 if answer.term > 0 {
-                    by_term.insert((answer.term, candidate), rounds.len());
+                    by_term.insert((answer.term, candidate), campaigns.len());
                 }
-                rounds.push(Round::new(candidate, answer.term, answer.is_pre_vote, answer.event));
-                rounds.len() - 1
+                campaigns.push(Campaign::new(
+                    candidate,
+                    answer.term,
+                    answer.is_pre_vote,
+                    answer.event,
+                ));
+                campaigns.len() - 1
             }
         };
-        let round = &mut rounds[round];
-        // Pre-vote replies are irrelevant once the round has gone on to a real vote.
-        if !answer.is_pre_vote || round.is_pre_vote || history.format == Format::HashiCorp {
-            round.answers.push(position);
+        let campaign = &mut campaigns[campaign];
+        // Pre-vote replies are irrelevant once the campaign has gone on to a real vote.
+        if !answer.is_pre_vote || campaign.is_pre_vote || history.format == Format::HashiCorp {
+            campaign.answers.push(position);
         }
 
         // A voter whose log was ahead had to refuse (Raft paper, §5.4.1).
-        if answer.voter_log_end.zip(round.log_end).is_some_and(|(own, offered)| own > offered) {
+        if answer.voter_log_end.zip(campaign.log_end).is_some_and(|(own, offered)| own > offered) {
             answer.refusal = Some(Refusal::OutdatedLog);
         }
     }
-    explain_rivals(rounds, answers);
-    rounds.sort_by_key(|round| round.begin);
+    explain_rivals(campaigns, answers);
+    campaigns.sort_by_key(|campaign| campaign.begin);
 }
 
 /// Marks an unexplained refusal as `AlreadyVoted` if the voter was itself a candidate in that term.
-fn explain_rivals(rounds: &[Round], answers: &mut [Answer]) {
-    let votes = || rounds.iter().filter(|round| !round.is_pre_vote && round.term > 0);
-    // A round that only voters show needs a grant or an `AlreadyVoted`, because other refusals may
-    // carry a term that the candidate never had.
+fn explain_rivals(campaigns: &[Campaign], answers: &mut [Answer]) {
+    let votes = || campaigns.iter().filter(|campaign| !campaign.is_pre_vote && campaign.term > 0);
+    // A campaign that only voters show needs a grant or an `AlreadyVoted`, because other refusals
+    // may carry a term that the candidate never had.
     let shows_term =
         |answer: &usize| matches!(answers[*answer].refusal, None | Some(Refusal::AlreadyVoted));
-    let certain = votes().filter(|round| round.is_own || round.answers.iter().any(shows_term));
-    let candidacies: BTreeSet<_> = certain.map(|round| (round.term, round.candidate)).collect();
-    for round in votes() {
-        for answer in &round.answers {
+    let certain =
+        votes().filter(|campaign| campaign.is_own || campaign.answers.iter().any(shows_term));
+    let candidacies: BTreeSet<_> =
+        certain.map(|campaign| (campaign.term, campaign.candidate)).collect();
+    for campaign in votes() {
+        for answer in &campaign.answers {
             let answer = &mut answers[*answer];
             if answer.refusal == Some(Refusal::Unstated)
                 && answer.is_received
-                && answer.term == round.term
-                && candidacies.contains(&(round.term, answer.voter))
+                && answer.term == campaign.term
+                && candidacies.contains(&(campaign.term, answer.voter))
             {
                 answer.refusal = Some(Refusal::AlreadyVoted);
             }

@@ -1,11 +1,8 @@
 //! The part of the scan that finds leaderships, in the lines of both leaders and followers.
 //!
-//! A *leadership* is one server's time as the leader of one term. `at` is always the position of
-//! the event that is being scanned, and a term of 0 is unknown.
+//! `at` is always the position of the event that is being scanned, and a term of 0 is unknown.
 //!
-//! A leadership is referred to by its position in the history. It has a *victory* if the leader's
-//! own line announces the win. The *speakers* are the servers that printed lines, and a
-//! *production* format is that of a product such as etcd.
+//! A leadership is referred to by its position in the history.
 
 use super::{Scan, State};
 use crate::diagnosis::history::{End, EndKind, Leadership, Link};
@@ -37,9 +34,9 @@ impl Scan<'_> {
             Some(Detail::LostLeader { leader: Some(leader) })
                 if self.history.leaderships.is_empty()
                     && !is_alias(leader)
-                    && self.history.rounds.len() <= 1 =>
+                    && self.history.campaigns.len() <= 1 =>
             {
-                let begin = self.history.rounds.first().map_or(at, |round| round.begin);
+                let begin = self.history.campaigns.first().map_or(at, |campaign| campaign.begin);
                 let transfer = self.state(server).transfer;
                 let position = self.leadership(transfer.unwrap_or(begin).min(begin), leader, 0);
                 self.history.leaderships[position].transfer = transfer;
@@ -157,7 +154,7 @@ impl Scan<'_> {
     /// did. A running server cannot win a lower term than it has led, so one of the two guessed
     /// terms is wrong.
     fn merge_misread_victory(&mut self, at: usize, server: Server, term: u32) -> bool {
-        let State { last_won, last_round, .. } = *self.state(server);
+        let State { last_won, last_campaign, .. } = *self.state(server);
         let Some(position) = last_won else { return false };
         let former = &mut self.history.leaderships[position];
         let [was_guess, is_guess] =
@@ -166,8 +163,9 @@ impl Scan<'_> {
             return false;
         }
         // A timeout line may give the term before the increment.
-        let was_candidate = last_round
-            .is_some_and(|round| (term - 1..=term).contains(&self.history.rounds[round].term));
+        let was_candidate = last_campaign.is_some_and(|campaign| {
+            (term - 1..=term).contains(&self.history.campaigns[campaign].term)
+        });
         if was_guess && (was_candidate || !is_guess) {
             if former.end.is_some() {
                 return false;
@@ -295,11 +293,11 @@ impl Scan<'_> {
     /// Records that `server` accepts this leadership as the current one.
     fn accept(&mut self, at: usize, server: Server, position: usize) {
         self.mark_active(at, position);
-        self.close_round(server);
+        self.close_campaign(server);
         let Leadership { term, leader, .. } = self.history.leaderships[position];
         let state = &mut self.states[server.index()];
-        for round in state.open_rounds.drain(..) {
-            self.history.rounds[round].joined = Some(position);
+        for campaign in state.open_campaigns.drain(..) {
+            self.history.campaigns[campaign].joined = Some(position);
         }
         state.vote = state.vote.max(Some((term, leader)));
         // The leader may extend the server's log without any line showing it.
@@ -327,7 +325,7 @@ impl Scan<'_> {
         let position = self.history.leaderships.len().checked_sub(1)?;
         let latest = &mut self.history.leaderships[position];
         let is_contested =
-            self.history.rounds.last().is_some_and(|round| round.begin >= latest.begin);
+            self.history.campaigns.last().is_some_and(|campaign| campaign.begin >= latest.begin);
         if latest.leader != leader || term > 0 && (latest.term > 0 || is_contested) {
             return None;
         }

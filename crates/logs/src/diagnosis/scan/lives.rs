@@ -1,8 +1,4 @@
 //! Divides each server's events into lives, one for each time that it was started.
-//!
-//! A *launch* is the first line of a process, and a *start* is the later line at which its Raft has
-//! loaded its state. A *note* is an event without a role, a message or an entry. Events are given
-//! by their positions in the log.
 
 use crate::read::time::SECOND_US;
 use crate::{Detail, EventKind, Log, Run};
@@ -17,7 +13,7 @@ pub(in crate::diagnosis) struct Life {
     pub events: Vec<usize>,
     /// Whether the log shows the beginning of this life.
     pub is_new: bool,
-    /// The event at which Raft started.
+    /// The event at which Raft had loaded its state, some time after the launch of the process.
     pub start: Option<usize>,
     /// The first event that announces the end.
     pub stop: Option<usize>,

@@ -3,12 +3,7 @@
 //! A server's state is changed only by its own lines, in their order, so clock skew does not
 //! matter.
 //!
-//! `at` is always the position of the event that is being scanned. A *life* is a server's events
-//! from one start to the next.
-//!
-//! A *run* is the events of one cluster. A *leadership* is one server's time as the leader of one
-//! term, and a *round* is one candidate's attempt to be elected; `State` refers to both by their
-//! positions in the history. A *production* format is that of a product such as etcd.
+//! `at` is always the position of the event that is being scanned.
 
 mod elections;
 mod leaders;
@@ -49,7 +44,7 @@ pub(super) fn history(log: &Log, run: &Run) -> History {
             format,
             shows,
             leaderships: Vec::new(),
-            rounds: Vec::new(),
+            campaigns: Vec::new(),
             answers: Vec::new(),
             restarts: Vec::new(),
             warnings: Vec::new(),
@@ -69,7 +64,7 @@ pub(super) fn history(log: &Log, run: &Run) -> History {
         member.terms.sort_unstable();
     }
 
-    // Answers are matched last, because with clock skew one may come before its round.
+    // Answers are matched last, because with clock skew one may come before its campaign.
     elections::attach_answers(log, &mut scan.history);
     scan.history
 }
@@ -95,11 +90,11 @@ struct State {
     /// The event at which a leader, not yet named in the log, transferred leadership to this
     /// server.
     transfer: Option<usize>,
-    /// The server's current round, and its latest round even if that is over.
-    round: Option<usize>,
-    last_round: Option<usize>,
-    /// The server's rounds since it last accepted a leader.
-    open_rounds: Vec<usize>,
+    /// The server's current campaign, and its latest campaign even if that is over.
+    campaign: Option<usize>,
+    last_campaign: Option<usize>,
+    /// The server's campaigns since it last accepted a leader.
+    open_campaigns: Vec<usize>,
     /// The last term in which the server voted, was a candidate or accepted a leader, and for whom.
     vote: Option<(u32, Server)>,
     log_end: Option<Position>,
@@ -155,7 +150,7 @@ impl Scan<'_> {
         }
         if context.follows_gap {
             let state = self.state(server);
-            state.round = None;
+            state.campaign = None;
             state.log_end = None;
         }
         if let Some(Detail::LogEnd(end)) = context.detail {
@@ -264,7 +259,7 @@ impl Scan<'_> {
 
         // Whatever the old process was doing is over, and its volatile state is gone.
         self.end_leadership(at, server, EndKind::Restarted);
-        self.close_round(server);
+        self.close_campaign(server);
         self.down.set(server, false);
         let state = self.state(server);
         // The server may have voted in its saved term.
@@ -285,7 +280,7 @@ impl Scan<'_> {
 
     fn stop(&mut self, at: usize, server: Server) {
         self.end_leadership(at, server, EndKind::Stopped);
-        self.state(server).round = None;
+        self.state(server).campaign = None;
         self.down.insert(server);
         if self.member(server).stopped.is_none() {
             self.member(server).stopped = Some(at);

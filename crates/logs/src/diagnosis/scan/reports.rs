@@ -1,7 +1,6 @@
 //! The part of the scan that collects the servers' reports about peers, members and disks.
 //!
-//! A `Detail` is what a line says besides its Raft event. `at` is the position of the event that is
-//! being scanned, and a *life* is a server's events from one start to the next.
+//! A `Detail` is what a line says besides its Raft event.
 
 use super::{Life, Scan};
 use crate::context::Failure;

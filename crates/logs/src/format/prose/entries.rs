@@ -1,8 +1,7 @@
 //! Recognises free-text statements about replication: heartbeats, entries, commits and applied
 //! commands.
 //!
-//! The *speaker* is the server that printed the line, and the *header* is the tokens before the
-//! first verb. `Interpretation::new(kind, false)` is a guess, which cannot prove a violation.
+//! `Interpretation::new(kind, false)` is a guess, which cannot prove a violation.
 
 use super::sentence::Sentence;
 use super::vocabulary::{IndexKind, Word};

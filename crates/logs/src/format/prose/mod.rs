@@ -4,7 +4,7 @@
 //! counter and a *topic*: `008260 LEAD S1 Achieved Majority for T1 (3), converting to Leader`.
 //!
 //! The line is reduced to known words ([`lexer`], [`vocabulary`]), its numbers are bound to their
-//! labels ([`labels`]), and its *speaker*, the server that printed it, is found ([`sentence`]).
+//! labels ([`labels`]), and its speaker is found ([`sentence`]).
 //! Then [`roles`], [`votes`], [`entries`] and [`state`] each look for their own statements, in a
 //! bounded number of words.
 //!

@@ -1,9 +1,7 @@
 //! Recognises free-text statements about role changes: a server wins an election, starts one, or
 //! becomes a follower.
 //!
-//! The *speaker* is the server that printed the line, a *peer* is any other, and the *header* is
-//! the tokens before the first verb. An interpretation that is not *certain* is a guess, which
-//! cannot prove a violation.
+//! An interpretation that is not *certain* is a guess, which cannot prove a violation.
 
 use super::Interpretation;
 use super::sentence::Sentence;

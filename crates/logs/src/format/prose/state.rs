@@ -1,9 +1,7 @@
 //! Recognises free-text statements about a server's state: it leads, times out, starts or is
 //! killed.
 //!
-//! The *speaker* is the server that printed the line, and the *header* is the tokens before the
-//! first verb. A *topic* is a log category such as `VOTE` or `TIMR`. The second argument of
-//! `Interpretation::new` is false for a guess.
+//! The second argument of `Interpretation::new` is false for a guess.
 
 use super::Interpretation;
 use super::lexer::Token;

@@ -1,7 +1,4 @@
 //! Recognises vote requests and replies in free text, as the candidate or the voter prints them.
-//!
-//! The *speaker* is the server that printed the line, and the *peer* is the other server that it
-//! names. Only a *certain* interpretation can prove a violation.
 
 use super::Interpretation;
 use super::sentence::{Sentence, number};

@@ -1,7 +1,4 @@
 //! Renders the log viewer's sidebar. It is re-rendered only when the run or the violation changes.
-//!
-//! A *run* is the events of one cluster, such as one test. The *tester* is the test framework whose
-//! output is in the log.
 
 use super::Message;
 use crate::log_viewer::LoadedLog;

@@ -41,7 +41,7 @@ pub(crate) fn welcome(page: &LogViewer, context: &Context<LogViewer>) -> Html {
     let link = context.link();
     let example = link.batch_callback(|_| file::of_text(EXAMPLE, "example.log").map(Message::Open));
     let choose = link.callback(|_| Message::Pick { adds: false });
-    let snippet = if page.snippet.is_some() { None } else { Some((0, false)) };
+    let snippet = page.snippet.is_none().then(Snippet::default);
     let print = link.callback(move |_| Message::Snippet(snippet));
     html! {
         <>
@@ -52,27 +52,34 @@ pub(crate) fn welcome(page: &LogViewer, context: &Context<LogViewer>) -> Html {
                 { suggestion_button(Icon::File, "Open files", "or drop them on the page", None, choose) }
                 { suggestion_button(Icon::Code, "Print these lines", "from Go, Rust, Java or Python", None, print) }
             </ul>
-            if let Some((position, is_copied)) = page.snippet {
-                { snippet_view(position, is_copied, link) }
+            if let Some(shown) = page.snippet {
+                { snippet_view(shown, link) }
             }
             <p class="footer"><span>{ "Your logs stay in this browser." }</span></p>
         </>
     }
 }
 
-fn snippet_view(position: usize, is_copied: bool, link: &Scope<LogViewer>) -> Html {
+/// The displayed one of [`PRINT_SNIPPETS`].
+#[derive(Clone, Copy, Default)]
+pub struct Snippet {
+    position: usize,
+    is_copied: bool,
+}
+
+fn snippet_view(Snippet { position, is_copied }: Snippet, link: &Scope<LogViewer>) -> Html {
     let languages: Vec<(usize, &str)> =
         PRINT_SNIPPETS.iter().enumerate().map(|(position, (name, _))| (position, *name)).collect();
-    let code = PRINT_SNIPPETS[position].1;
+    let (_, code) = PRINT_SNIPPETS[position];
     let copy = on(link.clone(), move |link, _: MouseEvent| {
         let link = link.clone();
         browser::copy(code.to_owned(), move |is_copied| {
-            link.send_message(Message::Snippet(Some((position, is_copied))));
+            link.send_message(Message::Snippet(Some(Snippet { position, is_copied })));
         });
     });
     html! {
         <div class="helper">
-            { choices("Language", &languages, position, &link.callback(|position| Message::Snippet(Some((position, false))))) }
+            { choices("Language", &languages, position, &link.callback(|position| Message::Snippet(Some(Snippet { position, is_copied: false })))) }
             <button class="button" onclick={copy}>{ if is_copied { "Copied" } else { "Copy" } }</button>
             <pre tabindex="0" aria-label="Code">{ code }</pre>
         </div>

@@ -1,8 +1,8 @@
 //! The Unread lines view: lists lines that the log reader did not recognize, and lets the user
 //! define words and patterns (a [`Wording`]) that parse them.
 //!
-//! A *shape* is a group of such lines that differ only in their numbers. A pattern is stored as
-//! `KIND=template`, where `KIND` is the kind of event that a matching line stands for.
+//! A pattern is stored as `KIND=template`, where `KIND` is the kind of event that a matching line
+//! stands for.
 
 use crate::log_viewer::cite;
 use raftbank_log_worker::Wording;

@@ -1,8 +1,5 @@
 //! View model of the log viewer's sidebar: the test verdict, a violation or the diagnosis, the
 //! evidence, and which invariants could be checked.
-//!
-//! A *run* is the events of one cluster, such as one test. The *tester* is the test framework whose
-//! output is in the log. A *suspicion* is a violation that the lines suggest but do not prove.
 
 mod tester;
 

@@ -4,8 +4,7 @@
 //! server that prints them. [`server`] handles the lines of the surrounding etcd server.
 //!
 //! Each rule pairs a template with a function that emits the events. `{}` captures a word and `{*}`
-//! any text, and `found.text(n)` or `found.number(n)` is the capture at position `n`. The *speaker*
-//! is the server that printed the line.
+//! any text, and `found.text(n)` or `found.number(n)` is the capture at position `n`.
 
 mod members;
 mod origin;

@@ -18,7 +18,7 @@ pub(super) enum Wording {
     Common,
 }
 
-/// Sets the *speaker*, the server that printed the line, from the ID in the first capture. Returns
+/// Sets the speaker from the ID in the first capture. Returns
 /// `None` if the line is not the library's.
 pub(super) fn speaker(found: &Match, wording: Wording, out: &mut Output) -> Option<Server> {
     let id = found.text(0);

@@ -5,7 +5,7 @@
 //! with JSON fields from 3.4 on.
 //!
 //! Each rule pairs a message template (see `production::template`) with a function that emits its
-//! events. The *speaker* is the server that printed the line.
+//! events.
 
 use super::origin::peer;
 use crate::context::{Detail, Format};

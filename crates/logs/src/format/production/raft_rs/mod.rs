@@ -4,8 +4,9 @@
 //! versions put a tag such as `[region 2] 3` before etcd's messages, so the etcd parser handles
 //! most of those.
 //!
-//! A *region* is one of TiKV's many Raft groups, and the *speaker* is the server that printed the
-//! line. Each rule pairs a message template (see `production::template`) with a function that emits
+//! A *region* is one of TiKV's many Raft groups.
+//!
+//! Each rule pairs a message template (see `production::template`) with a function that emits
 //! its events.
 
 #[cfg(test)]
