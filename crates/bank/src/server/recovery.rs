@@ -66,8 +66,7 @@ impl Server {
         now: Time,
     ) -> Result<Self, Unreadable> {
         // Read and verify the disk.
-        let mut recovered = Recovered::read(&setup, disk)
-            .map_err(|error| legacy::for_revision(error, setup.rules))?;
+        let mut recovered = Self::read_disk(&setup, disk)?;
         let unfinished = recovered.take_unfinished(&setup);
 
         // Raft starts as a follower, with the stored term, vote and log (paper §5.2).
@@ -88,6 +87,11 @@ impl Server {
         server.queue_batch(unfinished, false);
         server.drive(now);
         Ok(server)
+    }
+
+    /// Reads the disk, and words an error as the run's engine revision did.
+    fn read_disk(setup: &Setup, disk: &dyn Disk) -> Result<Recovered, Unreadable> {
+        Recovered::read(setup, disk).map_err(|error| legacy::for_revision(error, setup.rules))
     }
 
     /// Builds a server around its Raft core. Its ledger is that of the snapshot or of genesis: no
