@@ -5,7 +5,7 @@
 //! the parser reads back. Conditions are evaluated in [`evaluate`](super::evaluate).
 
 use super::ScenarioError;
-use super::comparison::{Comparison, OPERATOR_STARTS, Operator};
+use super::shape::{OPERATOR_STARTS, Operator, Shape};
 use raftbank_bank::bank::RequestId;
 use raftbank_bank::base::{AccountId, ClientId, Index, Membership, ServerId, Term};
 use raftbank_sim::action::cursor::Cursor;
@@ -303,26 +303,24 @@ pub(super) fn whole_number(cursor: &mut Cursor<'_>, what: &str) -> Result<u64, S
 
 impl fmt::Display for Condition {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if let Some(comparison) = Comparison::of(self) {
-            return comparison.fmt(f);
-        }
-        match self {
-            Self::Not(condition) => write!(f, "not {condition}"),
-            Self::All(conditions) => join(f, conditions, " and "),
-            Self::Any(conditions) => join(f, conditions, " or "),
-            Self::Leader => f.write_str("a leader"),
-            Self::NoLeader => f.write_str("no leader"),
-            Self::AllAnswered => f.write_str("all answered"),
-            Self::AllAgree => f.write_str("all agree"),
-            Self::Quiet => f.write_str("quiet"),
-            Self::Total(total) => write!(f, "total {total}"),
-            Self::Balance(account, balance) => write!(f, "{account} {balance}"),
-            Self::Answered(client) => write!(f, "{client} answered"),
-            Self::Retries(client) => write!(f, "{client} retries"),
-            Self::Request(id, fate) => write!(f, "{id} {fate}"),
-            Self::Members(membership) => write!(f, "members {membership}"),
-            Self::Broken(property) => write!(f, "broken \"{property}\""),
-            Self::Server(server, server_state) => write!(f, "{server} {server_state}"),
+        match self.shape() {
+            Shape::Compare(comparison) => comparison.fmt(f),
+            Shape::Not(condition) => write!(f, "not {condition}"),
+            Shape::All(conditions) => join(f, conditions, " and "),
+            Shape::Any(conditions) => join(f, conditions, " or "),
+            Shape::Leader => f.write_str("a leader"),
+            Shape::NoLeader => f.write_str("no leader"),
+            Shape::AllAnswered => f.write_str("all answered"),
+            Shape::AllAgree => f.write_str("all agree"),
+            Shape::Quiet => f.write_str("quiet"),
+            Shape::Total(total) => write!(f, "total {total}"),
+            Shape::Balance(account, balance) => write!(f, "{account} {balance}"),
+            Shape::Answered(client) => write!(f, "{client} answered"),
+            Shape::Retries(client) => write!(f, "{client} retries"),
+            Shape::Request(id, fate) => write!(f, "{id} {fate}"),
+            Shape::Members(membership) => write!(f, "members {membership}"),
+            Shape::Broken(property) => write!(f, "broken \"{property}\""),
+            Shape::Server(server, server_state) => write!(f, "{server} {server_state}"),
         }
     }
 }

@@ -4,8 +4,8 @@
 //! server that has applied the most blocks, among those that are up.
 
 use super::Past;
-use super::comparison::Comparison;
 use super::condition::{Condition, Fate, ServerState};
+use super::shape::Shape;
 use raftbank_bank::bank::Verdict;
 use raftbank_bank::base::{ClientId, ServerId};
 use raftbank_bank::client::{RequestState, Status};
@@ -17,35 +17,33 @@ impl Condition {
     /// Whether the condition is true of a world now. `past` holds what the world does not keep,
     /// such as the blocks that were dropped.
     pub fn holds(&self, world: &World, past: &Past) -> bool {
-        if let Some(comparison) = Comparison::of(self) {
-            return comparison.accepts(comparison.subject.measure(world));
-        }
-        match self {
-            Self::Not(condition) => !condition.holds(world, past),
-            Self::All(conditions) => conditions.iter().all(|part| part.holds(world, past)),
-            Self::Any(conditions) => conditions.iter().any(|part| part.holds(world, past)),
-            Self::Leader => latest_term_has_leader(world),
-            Self::NoLeader => !latest_term_has_leader(world),
-            Self::AllAnswered => world.clients().all(|client| client.unanswered() == 0),
-            Self::AllAgree => all_agree(world),
-            Self::Quiet => Self::AllAnswered.holds(world, past) && all_agree(world),
-            Self::Members(membership) => most_advanced(world).is_some_and(|server| {
+        match self.shape() {
+            Shape::Compare(comparison) => comparison.accepts(comparison.subject.measure(world)),
+            Shape::Not(condition) => !condition.holds(world, past),
+            Shape::All(conditions) => conditions.iter().all(|part| part.holds(world, past)),
+            Shape::Any(conditions) => conditions.iter().any(|part| part.holds(world, past)),
+            Shape::Leader => latest_term_has_leader(world),
+            Shape::NoLeader => !latest_term_has_leader(world),
+            Shape::AllAnswered => world.clients().all(|client| client.unanswered() == 0),
+            Shape::AllAgree => all_agree(world),
+            Shape::Quiet => Self::AllAnswered.holds(world, past) && all_agree(world),
+            Shape::Members(membership) => most_advanced(world).is_some_and(|server| {
                 // A membership only counts once the block that introduces it is committed.
                 let raft = server.raft();
                 raft.membership() == membership && raft.membership_index() <= raft.commit()
             }),
-            Self::Total(amount) | Self::Balance(_, amount) => self.measure(world) == Some(*amount),
-            Self::Answered(client) => {
-                world.client(*client).is_some_and(|client| client.unanswered() == 0)
+            Shape::Total(amount) | Shape::Balance(_, amount) => self.measure(world) == Some(amount),
+            Shape::Answered(client) => {
+                world.client(client).is_some_and(|client| client.unanswered() == 0)
             }
-            Self::Retries(client) => {
-                requests(world, *client).iter().any(|request| Fate::Retries.holds(request))
+            Shape::Retries(client) => {
+                requests(world, client).iter().any(|request| Fate::Retries.holds(request))
             }
-            Self::Request(id, fate) => requests(world, id.client)
+            Shape::Request(id, fate) => requests(world, id.client)
                 .iter()
-                .any(|request| request.request.id == *id && fate.holds(request)),
-            Self::Broken(property) => past.broken.contains(property),
-            Self::Server(server, server_state) => server_state.holds(*server, world, past),
+                .any(|request| request.request.id == id && fate.holds(request)),
+            Shape::Broken(property) => past.broken.contains(&property),
+            Shape::Server(server, server_state) => server_state.holds(server, world, past),
         }
     }
 
@@ -79,12 +77,10 @@ impl Condition {
 
     /// Describes the actual state, as a suffix for an error message: `; S1 is down`. May be empty.
     pub fn instead(&self, world: &World) -> String {
-        if let Some(comparison) = Comparison::of(self) {
-            return comparison.subject.instead(world);
-        }
-        match self {
-            Self::Not(condition) => condition.instead(world),
-            Self::All(conditions) | Self::Any(conditions) => {
+        match self.shape() {
+            Shape::Compare(comparison) => comparison.subject.instead(world),
+            Shape::Not(condition) => condition.instead(world),
+            Shape::All(conditions) | Shape::Any(conditions) => {
                 // Several parts often describe the same state, which is said only once.
                 let mut all: Vec<String> = Vec::new();
                 for instead in conditions.iter().map(|condition| condition.instead(world)) {
@@ -94,20 +90,21 @@ impl Condition {
                 }
                 all.concat()
             }
-            Self::Members(_) => match most_advanced(world) {
+            Shape::Members(_) => match most_advanced(world) {
                 Some(server) => format!("; the members are {}", server.raft().membership()),
                 None => "; no server is up".to_owned(),
             },
-            Self::Total(_) | Self::Balance(..) => match most_advanced(world) {
+            Shape::Total(_) | Shape::Balance(..) => match most_advanced(world) {
                 Some(server) => format!("; {}", balances(server)),
                 None => "; no server is up".to_owned(),
             },
-            Self::Request(id, _) => {
+            Shape::Request(id, _) => {
                 let requests = requests(world, id.client);
-                match requests.iter().find(|request| request.request.id == *id) {
+                match requests.iter().find(|request| request.request.id == id) {
                     Some(RequestState { status: Status::Done { verdict, .. }, .. }) => {
                         format!("; its answer was: {verdict}")
                     }
+                    Some(request) if request.attempts == 1 => "; it was sent once".to_owned(),
                     Some(request) => format!("; it was sent {} times", request.attempts),
                     None => "; there is no such request".to_owned(),
                 }
@@ -122,31 +119,32 @@ impl Condition {
 
     /// Returns the name of a server or client that the condition mentions but the world lacks.
     pub fn unknown_name(&self, world: &World) -> Option<String> {
-        let no_server = |id: &ServerId| world.node(*id).is_none().then(|| id.to_string());
+        let no_server = |id: ServerId| world.node(id).is_none().then(|| id.to_string());
         let no_client = |id: ClientId| world.client(id).is_none().then(|| id.to_string());
-        match self {
-            Self::Not(condition) => condition.unknown_name(world),
-            Self::All(conditions) | Self::Any(conditions) => {
+        match self.shape() {
+            Shape::Compare(comparison) => comparison.subject.unknown_name(world),
+            Shape::Not(condition) => condition.unknown_name(world),
+            Shape::All(conditions) | Shape::Any(conditions) => {
                 conditions.iter().find_map(|condition| condition.unknown_name(world))
             }
-            Self::Server(id, ServerState::Follows(other) | ServerState::Voted(other)) => {
+            Shape::Server(id, ServerState::Follows(other) | ServerState::Voted(other)) => {
                 no_server(id).or(no_server(other))
             }
-            Self::Server(id, _) => no_server(id),
-            Self::Answered(id) | Self::Retries(id) => no_client(*id),
-            Self::Request(id, _) => no_client(id.client),
-            Self::Balance(account, _) => {
-                let owner = world.clients().find(|client| client.id().account() == *account);
+            Shape::Server(id, _) => no_server(id),
+            Shape::Answered(id) | Shape::Retries(id) => no_client(id),
+            Shape::Request(id, _) => no_client(id.client),
+            Shape::Balance(account, _) => {
+                let owner = world.clients().find(|client| client.id().account() == account);
                 owner.is_none().then(|| account.to_string())
             }
-            Self::Leader
-            | Self::NoLeader
-            | Self::AllAnswered
-            | Self::AllAgree
-            | Self::Quiet
-            | Self::Members(_)
-            | Self::Broken(_)
-            | Self::Total(_) => None,
+            Shape::Leader
+            | Shape::NoLeader
+            | Shape::AllAnswered
+            | Shape::AllAgree
+            | Shape::Quiet
+            | Shape::Members(_)
+            | Shape::Broken(_)
+            | Shape::Total(_) => None,
         }
     }
 }

@@ -5,6 +5,7 @@
 //! old scenarios do not name theirs. The result on an older revision is used only if the scenario
 //! passes there. Otherwise the failure on the current revision is reported.
 
+use super::shape::Shape;
 use super::{Condition, Scenario, ScenarioError, ServerState, Statement};
 use raftbank_bank::base::{Change, Revision, Rules};
 use raftbank_sim::action::ActionKind;
@@ -102,9 +103,9 @@ fn condition_of(statement: &Statement) -> Option<&Condition> {
 }
 
 fn expects_violation(condition: &Condition) -> bool {
-    match condition {
-        Condition::Broken(_) | Condition::Server(_, ServerState::Convicted) => true,
-        Condition::All(parts) | Condition::Any(parts) => parts.iter().any(expects_violation),
+    match condition.shape() {
+        Shape::Broken(_) | Shape::Server(_, ServerState::Convicted) => true,
+        Shape::All(parts) | Shape::Any(parts) => parts.iter().any(expects_violation),
         _ => false,
     }
 }

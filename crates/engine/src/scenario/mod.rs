@@ -33,7 +33,6 @@ mod annotations;
 #[cfg(test)]
 mod author_tests;
 mod comment;
-mod comparison;
 mod condition;
 mod error;
 mod evaluate;
@@ -68,6 +67,7 @@ mod revisions;
 mod runner;
 mod script;
 mod seek;
+pub(crate) mod shape;
 mod statement;
 mod submission;
 #[cfg(test)]

@@ -85,6 +85,7 @@ pub(super) fn opening(cursor: &mut Cursor<'_>) -> Result<Opening, ScenarioError>
 fn key_of(field: &'static str) -> &'static str {
     match field {
         "opening_balance" => "balance",
+        "opening_exceptions" => "clients",
         "attempts_per_second" => "attempts",
         "block_capacity" => "block",
         "mempool_capacity" => "mempool",

@@ -6,9 +6,9 @@
 //! attack. The conditions of such a step are about that side, so *committed* stands for confirmed.
 //! A condition that needs Raft, such as `S1 leads`, is an error there.
 
-use super::comparison;
 use super::condition::{Condition, Fate, ServerState};
 use super::error::PlayError;
+use super::shape::Shape;
 use super::view::{Show, View};
 use raftbank_bank::bank::Verdict;
 use raftbank_bank::base::{Index, ServerId, Span, Time};
@@ -73,23 +73,23 @@ impl OtherSide {
             conditions.iter().try_fold(0, |count, part| Ok(count + usize::from(self.holds(part)?)))
         };
         let only_raft = || PlayError::OnlyRaft(condition.clone());
-        if let Some(comparison) = comparison::Comparison::of(condition) {
-            let actual = self.measure(comparison.subject).ok_or_else(only_raft)?;
-            return Ok(comparison.accepts(Some(actual)));
-        }
-        Ok(match condition {
-            Condition::Not(condition) => !self.holds(condition)?,
-            Condition::All(conditions) => count_true(conditions)? == conditions.len(),
-            Condition::Any(conditions) => count_true(conditions)? > 0,
-            Condition::AllAgree => {
+        Ok(match condition.shape() {
+            Shape::Compare(comparison) => {
+                let actual = self.measure(comparison.subject).ok_or_else(only_raft)?;
+                comparison.accepts(Some(actual))
+            }
+            Shape::Not(condition) => !self.holds(condition)?,
+            Shape::All(conditions) => count_true(conditions)? == conditions.len(),
+            Shape::Any(conditions) => count_true(conditions)? > 0,
+            Shape::AllAgree => {
                 let mut running = record.servers(now).filter(|(_, state)| state.power == Power::Up);
                 running.all(|(_, state)| state.tip == record.best(now).tip)
             }
-            Condition::Balance(account, balance) => {
-                record.best(now).balances.get(account) == Some(balance)
+            Shape::Balance(account, balance) => {
+                record.best(now).balances.get(&account) == Some(&balance)
             }
-            Condition::Request(id, fate) => {
-                let status = record.request(*id).map(|request| request.status(now));
+            Shape::Request(id, fate) => {
+                let status = record.request(id).map(|request| request.status(now));
                 match fate {
                     Fate::Committed => status.is_some_and(Status::is_confirmed),
                     Fate::Refused => matches!(
@@ -100,7 +100,7 @@ impl OtherSide {
                     _ => return Err(only_raft()),
                 }
             }
-            Condition::Server(id, state) => self.server_holds(*id, *state).ok_or_else(only_raft)?,
+            Shape::Server(id, state) => self.server_holds(id, state).ok_or_else(only_raft)?,
             _ => return Err(only_raft()),
         })
     }

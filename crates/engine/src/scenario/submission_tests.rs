@@ -123,12 +123,15 @@ fn a_missed_goal_names_the_obstacle() {
                 Alice: transfer Bob 1 via S1\nrun 2s\nheal\nrun 2s";
     let pay = "crash S2\ncrash S3\nAlice: transfer Bob 1\n\
                goal \"A.\" reach Alice #1 committed within 4s\nsolution\nrestart S2\nrun 4s";
+    let either = "goal \"A.\" reach S3 leads or S2 term > 1 within 4s\nsolution\ncrash S1\nrun 4s";
     for (task, actions, why) in [
         (drop, &["Alice: transfer Bob 1"][..], "S1 leads, but all its blocks are committed"),
         (drop, &["isolate S1", "Alice: transfer Bob 1 via S2"], "S1 has no block to drop"),
         (drop, &["isolate S1", "Alice: transfer Bob 1 via S1"], "only once it hears from S"),
         (drop, &["crash S1"], "S1 is down"),
         (pay, &[], "Alice is still waiting. There is no leader. No majority"),
+        // A comparison has no parts that could hold, so it is no closer than the first alternative.
+        (either, &[], "Only S1 leads."),
     ] {
         let playback = playback(&format!("{cluster}{task}"));
         let message = grade(&playback, &at_once(&playback, actions)).unwrap().result.unwrap_err();

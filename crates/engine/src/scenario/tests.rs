@@ -84,10 +84,7 @@ fn syntax_errors_give_line_and_column() {
             "cluster loss=much",
             "line 2, column 14: expected a rate such as 5%, 0.25% or 2500ppm, found 'much'",
         ),
-        (
-            "cluster clients=1 Bob=3",
-            "line 2, column 9: opening_exceptions: Bob is not among the clients",
-        ),
+        ("cluster clients=1 Bob=3", "line 2, column 9: clients: Bob is not among the clients"),
         ("cluster 3", "line 2, column 9: expected a setting such as delay=10ms-30ms, found '3'"),
     ] {
         assert_eq!(error_of_line(line), expected, "{line}");
@@ -234,7 +231,7 @@ fn a_failed_scenario_reports_the_line_and_the_actual_state() {
         (
             "Alice: transfer Bob 4\nexpect Alice #1 committed",
             expect![[r#"
-                line 4, column 1: 'Alice #1 committed' does not hold; it was sent 1 times
+                line 4, column 1: 'Alice #1 committed' does not hold; it was sent once
                 before that:
                   S1 leads term 1
                   S1 mines block 1 [], committed
