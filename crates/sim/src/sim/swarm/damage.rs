@@ -107,7 +107,7 @@ impl Swarm {
         if let Some(&server) = crashed.choose(&mut self.damage.rng)
             && may_damage
         {
-            self.act(Action::Edit { server, key: ServerKey::State.to_string(), value: None });
+            self.act(Action::edit(server, &ServerKey::State.to_string(), None));
             self.act(Action::repair(server));
         }
         let mut removed = crashed.iter().filter(|_| happens(&mut self.damage.rng, CERTAIN / 2));
@@ -168,7 +168,7 @@ impl Swarm {
                 ServerKey::Snapshot | ServerKey::Change => false,
             };
             for key in self.keys_of(server).into_iter().filter(is_lost) {
-                self.act(Action::Edit { server, key: key.to_string(), value: None });
+                self.act(Action::edit(server, &key.to_string(), None));
             }
             self.damage.unnoticed.insert(server);
             self.act(Action::repair(server));
@@ -214,7 +214,7 @@ impl Swarm {
         // With lying servers, the term and vote are spared: a repair takes the new term from the
         // other disks, and liars may have hidden a term from all of them.
         for (key, value) in self.damage.edits(&keys, !self.liars.has_any()) {
-            self.act(Action::Edit { server, key, value });
+            self.act(Action::edit(server, &key, value));
         }
         self.damage.unnoticed.insert(server);
         // After a power cut, nothing shows that an empty disk was ever used, so always repair one.
