@@ -13,7 +13,7 @@ use super::{Answer, Claim, Reason, removal};
 use raftbank_bank::base::{Endpoint, Map, Rule, ServerId, Term};
 use raftbank_bank::server::{Fact, Server};
 use raftbank_raft::{Message, RequestVote, RequestVoteReply, Role};
-use raftbank_sim::trace::{Envelope, Event, EventKind, Trace};
+use raftbank_sim::trace::{Envelope, Event, EventId, EventKind, Trace};
 use std::sync::Arc;
 
 /// The state of one voter's vote for a candidate, with its explanation.
@@ -21,6 +21,25 @@ pub struct Ballot {
     pub voter: ServerId,
     pub state: BallotState,
     pub reason: Reason,
+}
+
+/// A voter's reply to a vote request.
+#[derive(Clone, Copy)]
+struct VoteReply<'a> {
+    message: TrackedMessage<'a>,
+    granted: bool,
+}
+
+/// The progress of a reply, ordered from the closest to arriving to the furthest.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum ReplyProgress {
+    Arrived(EventId),
+    /// The trace cannot match the reply to its request.
+    MayHaveArrived,
+    OnItsWay,
+    WaitsForDisk,
+    Lost,
+    NeverSent,
 }
 
 /// Explains the voter's response to the candidate's latest request.
@@ -134,8 +153,6 @@ fn after_request<'a>(
     tracked: &TrackedMessage<'a>,
 ) -> Ballot {
     let kind = if request.pre_vote { "pre-vote request" } else { "vote request" };
-
-    // The request may not have arrived.
     if let Some(reason) = context.not_arrived(tracked, &format!("{candidate}'s {kind} to {voter}"))
     {
         return match tracked.outcome {
@@ -146,34 +163,45 @@ fn after_request<'a>(
             _ => Ballot { voter, state: BallotState::Lost, reason },
         };
     }
-    // A duplicated request gets two replies, and the first to arrive counts. The numbers rank the
-    // replies by how close each has come to arriving.
+    // A duplicated request gets two replies, and the first to arrive counts.
     let is_copy = |event: &&Event| matches!(&event.what, EventKind::Arrived(arrived) if Arc::ptr_eq(&arrived.packet, &tracked.envelope.packet));
     let arrivals = context.trace.after(tracked.sent.id).filter(is_copy);
     let replies =
         arrivals.map(|arrival| (arrival, reply_to(context, voter, arrival, tracked.envelope)));
-    let best = replies.min_by_key(|(_, reply)| match reply.map(|(tracked, _)| tracked.outcome) {
-        Ok(MessageOutcome::Arrived(event)) => (0, Some(event.id)),
-        // A reply that the trace cannot match to its request may have arrived.
-        Err(NoReply::Unknown) => (1, None),
-        Ok(MessageOutcome::OnItsWay(..)) => (2, None),
-        Err(NoReply::WaitsForDisk) => (3, None),
-        Ok(MessageOutcome::Dropped(..) | MessageOutcome::Unknown) => (4, None),
-        Err(NoReply::WentDown(_)) => (5, None),
-    });
-    let (arrival, answer, granted) = match best {
-        Some((arrival, Ok((answer, granted)))) => (arrival, answer, granted),
-        Some((arrival, Err(why))) => return unanswered(context, voter, arrival, why),
+    match replies.min_by_key(|(_, reply)| progress(*reply)) {
+        Some((arrival, Ok(reply))) => answered(context, voter, candidate, request, arrival, reply),
+        Some((arrival, Err(why))) => unanswered(context, voter, arrival, why),
         None => {
             let text = format!("The trace cannot tell what happened to the {kind} to {voter}.");
-            return Ballot { voter, state: BallotState::Unknown, reason: Reason::new(text) };
+            Ballot { voter, state: BallotState::Unknown, reason: Reason::new(text) }
         }
-    };
+    }
+}
 
-    // The voter has decided. A refusal carries no reason, so that is inferred.
+fn progress(reply: Result<VoteReply<'_>, NoReply<'_>>) -> ReplyProgress {
+    match reply.map(|reply| reply.message.outcome) {
+        Ok(MessageOutcome::Arrived(event)) => ReplyProgress::Arrived(event.id),
+        Ok(MessageOutcome::OnItsWay(..)) => ReplyProgress::OnItsWay,
+        Ok(MessageOutcome::Dropped(..) | MessageOutcome::Unknown) => ReplyProgress::Lost,
+        Err(NoReply::Unknown) => ReplyProgress::MayHaveArrived,
+        Err(NoReply::WaitsForDisk) => ReplyProgress::WaitsForDisk,
+        Err(NoReply::WentDown(_)) => ReplyProgress::NeverSent,
+    }
+}
+
+/// Explains a request to which the voter has replied.
+fn answered<'a>(
+    context: &ExplainContext<'a>,
+    voter: ServerId,
+    candidate: ServerId,
+    request: &'a RequestVote,
+    arrival: &'a Event,
+    VoteReply { message, granted }: VoteReply<'a>,
+) -> Ballot {
+    // A refusal carries no reason, so that is inferred.
     let (state, reason) = if granted {
         let shown_by = if request.pre_vote {
-            Some(answer.sent)
+            Some(message.sent)
         } else {
             context.newest_fact(voter, |fact| is_vote(fact, request.term, candidate))
         };
@@ -197,10 +225,10 @@ fn after_request<'a>(
         (true, false) => "vote",
         (false, _) => "refusal",
     };
-    match context.not_arrived(&answer, &format!("{voter}'s {name} to {candidate}")) {
+    match context.not_arrived(&message, &format!("{voter}'s {name} to {candidate}")) {
         None => Ballot { voter, state, reason },
         Some(missing) => {
-            let state = match (state, answer.outcome) {
+            let state = match (state, message.outcome) {
                 (BallotState::Refused, _) => BallotState::Refused,
                 (_, MessageOutcome::OnItsWay(..)) => BallotState::UnderWay,
                 _ => BallotState::Lost,
@@ -210,13 +238,13 @@ fn after_request<'a>(
     }
 }
 
-/// Finds the reply to the vote request that arrived in an event, and whether it grants the vote.
+/// Finds the reply to the vote request that arrived in an event.
 fn reply_to<'a>(
     context: &ExplainContext<'a>,
     voter: ServerId,
     arrival: &Event,
     request: &Envelope,
-) -> Result<(TrackedMessage<'a>, bool), NoReply<'a>> {
+) -> Result<VoteReply<'a>, NoReply<'a>> {
     let found = match reply::find(context, voter, arrival, request) {
         Response::Sent(envelope) => envelope,
         Response::Pending => return Err(NoReply::WaitsForDisk),
@@ -229,7 +257,8 @@ fn reply_to<'a>(
     let is_match = |event: &&Event| matches!(&event.what, EventKind::Sent(sent) if sent.message == found.message);
     let tracked =
         context.trace.after(arrival.id).find(is_match).and_then(|sent| context.track(sent));
-    tracked.zip(reply(&found).map(|reply| reply.granted)).ok_or(NoReply::Unknown)
+    let (message, reply) = tracked.zip(reply(&found)).ok_or(NoReply::Unknown)?;
+    Ok(VoteReply { message, granted: reply.granted })
 }
 
 /// Explains a request that has arrived, and has no reply in the trace.

@@ -40,41 +40,48 @@ impl<'a> Recording<'a> {
     /// Replays the next turn on a simulation that is somewhere in this run, if it is due at or
     /// before `limit`.
     pub fn turn(&self, simulation: &mut Simulation, limit: Time) -> Result<TurnResult, RunError> {
-        // The next goal is the next action or, after the last one, the end of the run.
         let world = simulation.world();
-        let next = self.actions.get(world.actions().len());
-        let (at, after_steps) =
-            next.map_or((self.until, self.steps), |next| (next.at, next.after_steps));
-
-        // The steps that preceded it come first.
-        if world.steps() < after_steps {
-            if simulation.step_by(at.min(limit)) {
-                return Ok(TurnResult::Made);
-            }
-            // If the limit is not what prevents the step, the run claims one that does not exist.
-            return if limit < at { Ok(TurnResult::Later) } else { Err(RunError::Stamps) };
+        match self.actions.get(world.actions().len()) {
+            Some(next) if world.steps() < next.after_steps => step(simulation, next.at, limit),
+            Some(next) => act(simulation, next, limit),
+            None if world.steps() < self.steps => step(simulation, self.until, limit),
+            None => Ok(self.pass_remaining_time(simulation, limit)),
         }
-
-        // Without another action, only time is left to pass. The clock must not skip a due step.
-        let due = simulation.world_mut().next_due();
-        let Some(next) = next else {
-            // The end time of a run that ended in a panic is unknown.
-            let known = if at == OPEN_END { simulation.world().now() } else { at };
-            let clock = due.map_or(known, |due| due.min(at)).min(limit);
-            simulation.set_clock(clock);
-            return Ok(if clock < at && limit < at { TurnResult::Later } else { TurnResult::End });
-        };
-
-        // Repeat the action at its time. No step can have been due before then.
-        if at > limit {
-            return Ok(TurnResult::Later);
-        }
-        if due.is_some_and(|due| due < at) {
-            return Err(RunError::Stamps);
-        }
-        simulation.set_clock(at);
-        let repeated = simulation.act(next.action.clone());
-        repeated.map_err(|error| RunError::Action(quote(&next.action.to_string()), error))?;
-        Ok(TurnResult::Made)
     }
+
+    /// Moves the clock towards the end of the run, but past neither a due step nor `limit`.
+    fn pass_remaining_time(&self, simulation: &mut Simulation, limit: Time) -> TurnResult {
+        let end = match simulation.next_due() {
+            Some(next_step) => next_step.min(self.until),
+            // The end time of a run that ended in a panic is unknown.
+            None if self.until == OPEN_END => simulation.world().now(),
+            None => self.until,
+        };
+        simulation.set_clock(end.min(limit));
+        if limit < self.until { TurnResult::Later } else { TurnResult::End }
+    }
+}
+
+/// Repeats a step that the recorded run had made by `deadline`.
+fn step(simulation: &mut Simulation, deadline: Time, limit: Time) -> Result<TurnResult, RunError> {
+    if simulation.step_by(deadline.min(limit)) {
+        return Ok(TurnResult::Made);
+    }
+    // If the limit is not what prevents the step, the run claims one that does not exist.
+    if limit < deadline { Ok(TurnResult::Later) } else { Err(RunError::Stamps) }
+}
+
+/// Repeats an action at its time. No step can have been due before then.
+fn act(simulation: &mut Simulation, next: &Stamped, limit: Time) -> Result<TurnResult, RunError> {
+    let next_step = simulation.next_due();
+    if limit < next.at {
+        return Ok(TurnResult::Later);
+    }
+    if next_step.is_some_and(|due| due < next.at) {
+        return Err(RunError::Stamps);
+    }
+    simulation.set_clock(next.at);
+    let repeated = simulation.act(next.action.clone());
+    repeated.map_err(|error| RunError::Action(quote(&next.action.to_string()), error))?;
+    Ok(TurnResult::Made)
 }
