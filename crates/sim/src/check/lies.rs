@@ -1,8 +1,8 @@
 //! Detects the first Byzantine message that Raft cannot tolerate.
 //!
 //! Until then every invariant must hold: while a liar has had no chance to lie, or only uses tricks
-//! (Byzantine behaviours) that honest servers detect. From then on, invariants that involve several
-//! servers may be violated without a bug
+//! (Byzantine behaviours) that cannot endanger safety. From then on, invariants that involve
+//! several servers may be violated without a bug
 //! ([`Violations::excuse_from_now`](super::violations::Violations::excuse_from_now)).
 
 use super::{Checkers, Violation};

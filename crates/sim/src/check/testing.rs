@@ -214,6 +214,10 @@ impl TestTrace {
     }
 }
 
+/// The numbers of the first two clients, and of their accounts.
+pub(super) const ALICE: u8 = 1;
+pub(super) const BOB: u8 = 2;
+
 pub(super) fn server(number: u8) -> ServerId {
     ServerId::new(number).expect("a server's number")
 }

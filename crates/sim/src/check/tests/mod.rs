@@ -14,18 +14,20 @@ mod progress;
 mod snapshots;
 
 use super::Property::*;
-use super::testing::{TestTrace, paid, refused};
+use super::testing::{ALICE, BOB, TestTrace, paid, refused};
 use raftbank_bank::bank::{Refusal, Verdict};
 use raftbank_bank::base::{AccountId, Index, Term};
 use raftbank_bank::server::Fact;
 
 #[test]
 fn a_correct_trace_is_checked_without_violations() {
-    let receipts = [paid(1, 1, 2, 30), refused(1, 2, 2, 71, 70)];
-    let (mut trace, first) = TestTrace::after_first_block(&receipts, [70, 130, 100]);
-    trace.answered(1, 1, Verdict::Committed { height: Index(1) });
-    let refusal = Refusal::InsufficientFunds { balance: 70 };
-    trace.answered(1, 2, Verdict::Refused { height: Index(1), refusal });
+    let balance = 70;
+    let payment = paid(ALICE, 1, BOB, 100 - balance);
+    let overdraft = refused(ALICE, 2, BOB, balance + 1, balance);
+    let (mut trace, first) = TestTrace::after_first_block(&[payment, overdraft], [70, 130, 100]);
+    trace.answered(ALICE, 1, Verdict::Committed { height: Index(1) });
+    let refusal = Refusal::InsufficientFunds { balance };
+    trace.answered(ALICE, 2, Verdict::Refused { height: Index(1), refusal });
     trace.commits(2, 1).appends(2, &[&first]).applies(2, &first, [70, 130, 100]);
     trace.crashes(2).recovers(2, 1, &[&first]).commits(2, 1).applies(2, &first, [70, 130, 100]);
     trace.assert_clean();

@@ -1,14 +1,14 @@
 //! Tests of the checks on snapshots.
 
 use crate::check::Property::*;
-use crate::check::testing::{OPENING, TestTrace, block, checkpoint, paid, server};
+use crate::check::testing::{ALICE, BOB, OPENING, TestTrace, block, checkpoint, paid, server};
 use raftbank_bank::base::Membership;
 use raftbank_bank::server::{Checkpoint, Fact};
 use std::sync::Arc;
 
 #[test]
 fn a_snapshot_can_replace_the_chain_before_it() {
-    let receipts = [paid(1, 1, 2, 10)];
+    let receipts = [paid(ALICE, 1, BOB, 10)];
     let (mut trace, first) = TestTrace::after_first_block(&receipts, [90, 110, 100]);
     let second = block(&first, 1, &[]);
     let of_first = checkpoint(&first, &receipts);
@@ -25,20 +25,16 @@ fn a_snapshot_can_replace_the_chain_before_it() {
 
 #[test]
 fn a_snapshot_must_match_the_committed_chain() {
-    let receipts = [paid(1, 1, 2, 10)];
-    for wrong in 0..4 {
-        let (mut trace, first) = TestTrace::after_first_block(&receipts, [90, 110, 100]);
-        let other = block(&trace.genesis, 1, &[]);
-        let snapshot = match wrong {
-            0 => checkpoint(&first, &[]),
-            1 => checkpoint(&other, &receipts),
-            2 => {
-                let other_members = Membership::of([server(4)]);
-                let whole = Checkpoint::clone(&checkpoint(&first, &receipts));
-                Arc::new(Checkpoint { membership: other_members, ..whole })
-            }
-            _ => checkpoint(&block(&first, 1, &[]), &receipts),
-        };
+    let receipts = [paid(ALICE, 1, BOB, 10)];
+    let start = || TestTrace::after_first_block(&receipts, [90, 110, 100]);
+    let (TestTrace { genesis, .. }, first) = start();
+    let correct = Checkpoint::clone(&checkpoint(&first, &receipts));
+    let wrong_ledger = checkpoint(&first, &[]);
+    let wrong_block = checkpoint(&block(&genesis, 1, &[]), &receipts);
+    let wrong_members = Arc::new(Checkpoint { membership: Membership::of([server(4)]), ..correct });
+    let uncommitted = checkpoint(&block(&first, 1, &[]), &receipts);
+    for snapshot in [wrong_ledger, wrong_block, wrong_members, uncommitted] {
+        let (mut trace, _) = start();
         trace.follows(1, 2).fact(1, Fact::SnapshotTaken(snapshot)).assert_violates(&[TrueSnapshot]);
     }
 }
@@ -46,7 +42,7 @@ fn a_snapshot_must_match_the_committed_chain() {
 /// Alice paid Bob and Bob paid her back, so the balances are unchanged but the sessions are not.
 #[test]
 fn a_snapshot_must_include_the_sessions() {
-    let receipts = [paid(1, 1, 2, 10), paid(2, 1, 1, 10)];
+    let receipts = [paid(ALICE, 1, BOB, 10), paid(BOB, 1, ALICE, 10)];
     let mut trace = TestTrace::new();
     let first = block(&trace.genesis, 1, &receipts[..1]);
     let second = block(&first, 1, &receipts[1..]);

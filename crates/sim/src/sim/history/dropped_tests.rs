@@ -23,7 +23,8 @@ fn facts(history: &History) -> impl Iterator<Item = &Fact> {
 #[test]
 fn dropped_blocks_were_never_committed() {
     let (mut overwritten, mut crashed) = (0, 0);
-    for seed in 0..effort(24, 64) {
+    // A crash rarely drops a block, so a small sample grows until it has seen both kinds of loss.
+    for seed in 0..64 {
         let history = history_of(&hostile_run(seed));
         let turn = history.tip().world().turn();
         for dropped in history.dropped().up_to(turn) {
@@ -40,10 +41,12 @@ fn dropped_blocks_were_never_committed() {
             }
         }
         assert!(history.dropped().up_to(turn).count() <= DROPPED_MAX);
+        if seed + 1 >= effort(24, 64) && overwritten > 0 && crashed > 0 {
+            break;
+        }
     }
     assert!(overwritten > effort(0, 5), "only {overwritten} were overwritten");
-    // A small sample may have no crash that drops a block.
-    assert!(crashed >= effort(0, 1), "no crash dropped a block");
+    assert!(crashed > 0, "no crash dropped a block");
 }
 
 #[test]
