@@ -387,7 +387,7 @@ fn or_panic<T>(description: &str, result: Result<T, CmdError>) -> T {
 /// Returns Chromium's capabilities: `webdriver.json`, which the wasm-bindgen tests also use, plus
 /// console logging and the [`PLAIN_HOST`] mapping.
 fn capabilities() -> Capabilities {
-    let shared = include_str!("../../../webdriver.json");
+    let shared = include_str!("../../webdriver.json");
     let mut capabilities: Capabilities =
         serde_json::from_str(shared).expect("webdriver.json is an object");
     capabilities.insert("goog:loggingPrefs".to_owned(), json!({ "browser": "ALL" }));

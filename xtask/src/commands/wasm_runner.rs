@@ -36,8 +36,9 @@ pub fn run_in_browser(mut build_env: BuildEnv, arguments: &[String]) -> Result<(
 
 /// Returns the capabilities in `webdriver.json`, with the path of the browser.
 fn capabilities(browser: Browser) -> Result<Value> {
-    let mut capabilities: Value = serde_json::from_str(include_str!("../../../webdriver.json"))
-        .expect("webdriver.json is JSON");
+    let mut capabilities: Value =
+        serde_json::from_str(include_str!("../../../tests/webdriver.json"))
+            .expect("webdriver.json is JSON");
     let options =
         if browser == Browser::Firefox { "moz:firefoxOptions" } else { "goog:chromeOptions" };
     if let Some(program) = browser.program()? {
