@@ -39,6 +39,7 @@ mod layout;
 mod logs;
 mod occurrence;
 mod parse;
+mod question;
 mod random;
 mod read;
 mod repair;
@@ -57,6 +58,9 @@ pub use layout::{Layout, MAX_FIRST_INDEX};
 pub use logs::{Logs, MAX_ENTRIES, MAX_LOGS, MAX_TERM, entries, last};
 pub use occurrence::Occurrence;
 pub use parse::{ParseError, TermError, parse_log, parse_term};
+// Only for the page and the program, which must each handle every question.
+#[doc(hidden)]
+pub use question::Question;
 pub use read::{Notation, ReadError, Reading, Table};
 pub use repair::{Backup, Exchange, Repair, RepairError, Reply};
 pub use round::Round;

@@ -1,4 +1,4 @@
-//! The lab's kinds of question, with their choices, answers and explanations for given logs.
+//! The choices, answer and explanation of each [`Question`] about given logs.
 //!
 //! [`cluster`] has the questions about all logs, and [`roles`] those about a leader or a follower.
 
@@ -6,55 +6,8 @@ mod cluster;
 mod roles;
 
 use raftbank_bank::base::{Index, ServerId};
-use raftbank_lab::{Givens, Logs, Occurrence, Safety};
+use raftbank_lab::{Givens, Logs, Occurrence, Question, Safety};
 use raftbank_raft::Position;
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Question {
-    Election,
-    Safety,
-    Occurrence,
-    Commit,
-    Append,
-    Repair,
-}
-
-impl Question {
-    pub(crate) const ALL: [Self; 6] =
-        [Self::Election, Self::Safety, Self::Occurrence, Self::Commit, Self::Append, Self::Repair];
-
-    pub(crate) fn text(self) -> &'static str {
-        match self {
-            Self::Election => "Who can win the next election?",
-            Self::Safety => "Which entries are safe?",
-            Self::Occurrence => "Can these logs occur?",
-            Self::Commit => "How far may the leader commit?",
-            Self::Append => "What does one AppendEntries do?",
-            Self::Repair => "How does the leader repair a follower?",
-        }
-    }
-
-    /// Returns the question's value for the URL parameter `ask`.
-    pub(super) fn key(self) -> &'static str {
-        match self {
-            Self::Election => "election",
-            Self::Safety => "safe",
-            Self::Occurrence => "occur",
-            Self::Commit => "commit",
-            Self::Append => "append",
-            Self::Repair => "repair",
-        }
-    }
-
-    pub(super) fn from_key(key: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|question| question.key() == key)
-    }
-
-    /// Whether any number of choices may be correct, rather than exactly one.
-    pub(crate) fn is_multi_select(self) -> bool {
-        matches!(self, Self::Election | Self::Safety)
-    }
-}
 
 /// A question applied to specific logs, with its solution.
 pub(crate) struct Quiz {

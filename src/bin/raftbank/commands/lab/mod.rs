@@ -13,13 +13,13 @@ use crate::support::source::{self, SourceError};
 use crate::support::terminal::{self, errln};
 use clap::Args;
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
-use question::Question;
 use raftbank::base::{ServerId, Term};
 use raftbank::input::{Fragment, Link};
 use raftbank_lab::{
     AppendEntries, AppendError, Backup, Commit, CommitError, Delivery, Givens, Layout, Logs,
-    MAX_LOGS, Notation, ReadError, Reading, Repair, Table, parse_term, words,
+    MAX_LOGS, Notation, Question, ReadError, Reading, Repair, Table, parse_term, words,
 };
+use std::path::Path;
 use std::process::ExitCode;
 
 const BAD_INPUT: u8 = 2;
@@ -27,7 +27,7 @@ const BAD_INPUT: u8 = 2;
 #[derive(Args)]
 pub struct Arguments {
     /// Each server's log, such as "1 1 2" or "S1: 1.1 1.2 2.3 (leader)"; "" is an empty log. Or the
-    /// link of an exercise, or '-' to read a table of logs from the standard input.
+    /// link of an exercise, or a file with a table of logs; '-' reads standard input.
     #[arg(required = true, value_name = "LOG")]
     logs: Vec<String>,
     /// The cluster's size, if only some of its logs are given.
@@ -88,8 +88,8 @@ enum LabError {
     Ambiguous(Box<[Reading; 2]>),
     #[error(transparent)]
     Read(ReadError),
-    #[error("stdin: {0}")]
-    Source(#[from] SourceError),
+    #[error("{name}: {error}")]
+    Source { name: String, error: SourceError },
     #[error(transparent)]
     Link(PlayableError),
     #[error("there are {logs} logs, more than the cluster’s {size} servers")]
@@ -146,6 +146,13 @@ pub fn main(arguments: &Arguments) -> ExitCode {
     ExitCode::SUCCESS
 }
 
+/// Whether an argument names a file. A log such as `1` stays a log, even if a file has that name.
+fn names_file(argument: &str) -> bool {
+    let path = Path::new(argument);
+    let is_log = !argument.contains(char::is_alphabetic);
+    source::is_stdin(path) || (path.exists() && !is_log)
+}
+
 impl Exercise {
     /// Reads the exercise, and answers the questions about a given leader, follower or message.
     fn solve(arguments: &Arguments) -> Result<Self, LabError> {
@@ -189,10 +196,13 @@ impl Exercise {
         Ok(exercise)
     }
 
-    /// Reads the logs. A single argument is a link or a whole table, and several are one log each.
+    /// Reads the logs. A single argument is a file, a link or a table, and several are one log each.
     fn read(arguments: &Arguments) -> Result<Self, LabError> {
         let text = match arguments.logs.as_slice() {
-            [one] if source::is_stdin(one) => Some(source::read_file(one)?),
+            [one] if names_file(one) => {
+                let unreadable = |error| LabError::Source { name: source::name(one), error };
+                Some(source::read_file(one).map_err(unreadable)?)
+            }
             [one] if !one.trim().is_empty() => Some(one.clone()),
             _ => None,
         };

@@ -1,32 +1,7 @@
-//! The questions of `raftbank lab`, and the order in which they are answered.
+//! The order in which `raftbank lab` answers its questions.
 
 use super::{Arguments, Exercise};
-
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Question {
-    Election,
-    Safety,
-    Occurrence,
-    Commit,
-    Append,
-    Repair,
-}
-
-impl Question {
-    /// The questions in their usual order, each with its value for `ask` in a link.
-    const ALL: [(Self, &str); 6] = [
-        (Self::Election, "election"),
-        (Self::Safety, "safe"),
-        (Self::Occurrence, "occur"),
-        (Self::Commit, "commit"),
-        (Self::Append, "append"),
-        (Self::Repair, "repair"),
-    ];
-
-    pub fn from_key(wanted: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|(_, key)| *key == wanted).map(|(question, _)| question)
-    }
-}
+use raftbank_lab::Question;
 
 /// Returns all questions: those that the flags ask, then that of the link, and then the others.
 pub fn in_order(arguments: &Arguments, exercise: &Exercise) -> [Question; 6] {
@@ -42,7 +17,7 @@ pub fn in_order(arguments: &Arguments, exercise: &Exercise) -> [Question; 6] {
     let by_flag =
         by_flag.into_iter().filter_map(|(question, is_asked)| is_asked.then_some(question));
     let asked: Vec<_> = by_flag.chain(exercise.link_question).collect();
-    let mut questions = Question::ALL.map(|(question, _)| question);
+    let mut questions = Question::ALL;
     questions.sort_by_key(|question| asked.iter().take_while(|other| *other != question).count());
     questions
 }
