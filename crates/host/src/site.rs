@@ -107,16 +107,21 @@ impl Site {
         if is_gzip {
             head = head.header(header::CONTENT_ENCODING, "gzip");
         }
-        (head.header(header::CONTENT_TYPE, mime_type(name)), bytes)
+        (head.header(header::CONTENT_TYPE, mime_type(&name)), bytes)
     }
 
-    fn find<'a>(&self, path: &'a str) -> Option<(&'a Path, File)> {
-        let name = Path::new(if path == "/" { "index.html" } else { path.strip_prefix('/')? });
+    fn find(&self, path: &str) -> Option<(PathBuf, File)> {
+        let mut name = PathBuf::from(path.strip_prefix('/')?);
+        if path.ends_with('/') {
+            name.push("index.html");
+        }
         // A `..` or an absolute path would lead out of the site.
         if !name.components().all(|part| matches!(part, Component::Normal(_))) {
             return None;
         }
-        [name, Path::new("200.html")].into_iter().find_map(|name| Some((name, self.read(name)?)))
+        [name, "200.html".into()]
+            .into_iter()
+            .find_map(|name| self.read(&name).map(|file| (name, file)))
     }
 
     fn read(&self, name: &Path) -> Option<File> {

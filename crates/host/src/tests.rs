@@ -34,12 +34,15 @@ fn options(line: &str) -> Options {
 fn only_files_inside_the_folder_are_served() {
     let outer = tempfile::tempdir().unwrap();
     let (site, private) = (outer.path().join("site"), outer.path().join("private"));
-    fs::create_dir(&site).unwrap();
+    fs::create_dir_all(site.join("manual")).unwrap();
+    fs::write(site.join("manual/index.html"), "manual").unwrap();
     fs::write(site.join("index.html"), "page").unwrap();
     fs::write(&private, "private").unwrap();
     let server = Server::local(Site::folder(site)).unwrap();
     for (line, status, expected) in [
         ("GET /?from=mail", "200", "page"),
+        ("GET /manual/", "200", "manual"),
+        ("GET /missing/", "404", ""),
         ("HEAD /", "200", ""),
         ("POST /", "405", ""),
         ("GET /missing", "404", ""),
