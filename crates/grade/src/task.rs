@@ -4,10 +4,11 @@
 
 use crate::cost::{self, Meter};
 use crate::questions::Quiz;
-use crate::{Entry, GradeError, Verdict, code};
+use crate::{Entry, GradeError, Verdict};
 use raftbank_engine::scenario::{
     AnswerKey, Difference, Grading, Preparation, Scenario, Statement, Submission, SubmissionError,
 };
+use raftbank_sim::sim::run::link;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -112,7 +113,7 @@ impl Playing {
         let whys = scenario.statements().filter(is_why).count() as u64;
         let unpaid = whys * cost::WHY + if is_unsliced { cost_max / 4 } else { 0 };
         let meter = Meter::starting_at(unpaid);
-        let address = format!("run={}", code::write(text));
+        let address = format!("run={}", link::write_text(text));
         Self { difference, unpaid, meter, ..Self::new(scenario, address, steps, cost_max) }
     }
 

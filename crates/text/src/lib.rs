@@ -1,5 +1,6 @@
 //! Small helpers for writing English sentences, shared by all Raftbank crates.
 
+pub mod spelling;
 pub mod time;
 
 use std::fmt::Display;

@@ -113,10 +113,6 @@ fn is_in_figure_2(name: &str) -> bool {
 
 /// Returns the known name that a misspelt one most likely means.
 pub fn closest<'a>(name: &str, known: &BTreeSet<&'a str>) -> Option<&'a str> {
-    // Long names and those of another length are left out, since comparing takes quadratic time.
-    let name = name.to_lowercase();
-    let is_near = |other: &&str| other.len() < 64 && other.len().abs_diff(name.len()) <= 2;
-    let distance = |other: &str| strsim::osa_distance(&name, &other.to_lowercase());
-    let best = known.iter().copied().filter(is_near).min_by_key(|other| distance(other))?;
-    (distance(best) <= (best.len() / 3).min(2)).then_some(best)
+    const MAX_EDITS: usize = 2;
+    raftbank_text::spelling::closest(name, known.iter().copied(), MAX_EDITS)
 }

@@ -17,7 +17,7 @@ pub struct Message<'a> {
     pub is_saved: bool,
 }
 
-/// What a block of headers says about the message that it may begin.
+/// The facts in a block of headers, which may begin a message.
 struct Heading {
     sender: Option<String>,
     recipient: Option<String>,

@@ -1,9 +1,11 @@
-//! The built-in names that arguments take: those of rules, lessons and prepared runs.
+//! The built-in names that arguments take: those of rules, lessons, prepared runs and changes.
 
 use clap::builder::{PossibleValuesParser, TypedValueParser};
-use raftbank::base::{Rule, quote};
+use raftbank::base::Rule;
 use raftbank::nakamoto::Example;
 use raftbank::scenario::library::LIBRARY;
+use raftbank_change::SUGGESTIONS;
+use raftbank_text::spelling::{self, normalize};
 
 /// The fewest letters that are taken for the beginning of a name.
 const PREFIX_MIN: usize = 4;
@@ -19,17 +21,17 @@ pub fn playable() -> impl Iterator<Item = &'static str> + Clone {
     lessons.chain(Example::ALL.iter().map(|example| example.name))
 }
 
+/// Returns the names of the suggested changes of `raftbank change`.
+pub fn changes() -> impl Iterator<Item = &'static str> + Clone {
+    SUGGESTIONS.iter().map(|change| change.name)
+}
+
 /// Returns the known name that a misspelt or unfinished one most likely means.
 pub fn closest(
     typed: &str,
     mut known: impl Iterator<Item = &'static str> + Clone,
 ) -> Option<&'static str> {
-    let plain = |name: &str| name.to_lowercase().replace(['-', ' '], "_");
-    // Comparing takes quadratic time, so pasted text is cut short.
-    let typed = plain(&quote(typed));
-    let distance = |name: &&str| strsim::osa_distance(&typed, &plain(name));
-    let misspelt =
-        known.clone().filter(|name| distance(name) <= name.len() / 3).min_by_key(distance);
-    let is_begun = |name: &&str| typed.len() >= PREFIX_MIN && plain(name).starts_with(&typed);
-    misspelt.or_else(|| known.find(is_begun))
+    let typed = normalize(typed);
+    let is_begun = |name: &&str| typed.len() >= PREFIX_MIN && normalize(name).starts_with(&typed);
+    spelling::closest(&typed, known.clone(), usize::MAX).or_else(|| known.find(is_begun))
 }

@@ -7,8 +7,8 @@
 //!
 //! A code may hold scenario text instead of a run, so a link can carry a whole lesson.
 //!
-//! Browsers have their own compression, so this module compresses only in native builds. [`unpack`]
-//! and [`pack`] work in the browser too.
+//! The bank's page calls only [`unpack`] and [`pack`], around the browser's own compression, which
+//! keeps a compressor out of its download.
 //!
 //! # Caveats
 //!
@@ -17,7 +17,10 @@
 //! - Some programs truncate long URLs. Links of up to [`SHORT`] characters work everywhere that we
 //!   know; beyond [`LONGEST`], use a file.
 
-use super::RunError;
+use super::{Run, RunError};
+use miniz_oxide::deflate::{CompressionLevel, compress_to_vec};
+use miniz_oxide::inflate::stream::{self, InflateState};
+use miniz_oxide::{DataFormat, MZFlush, MZStatus};
 use raftbank_bank::base::base64url::{self, Base64Error};
 use raftbank_input::{Fragment, Kind};
 
@@ -127,48 +130,51 @@ fn decode(text: &str) -> Result<Vec<u8>, LinkError> {
     })
 }
 
-#[cfg(not(target_arch = "wasm32"))]
-pub use native::{read, read_text, write, write_text};
+/// Writes a run as a link's code.
+pub fn write(run: &Run) -> String {
+    write_text(&run.to_json())
+}
 
-/// Native compression.
-#[cfg(not(target_arch = "wasm32"))]
-mod native {
-    use super::{LinkError, MAX_INFLATED, Packed, pack, unpack};
-    use crate::sim::Run;
-    use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
+/// Writes a run's JSON or a scenario as a link's code.
+pub fn write_text(text: &str) -> String {
+    pack(&compress_to_vec(text.as_bytes(), CompressionLevel::UberCompression as u8))
+}
 
-    /// The highest level of compression.
-    const LEVEL: u8 = 10;
+/// Reads a run from a link's code.
+pub fn read(code: &str) -> Result<Run, LinkError> {
+    Ok(Run::from_json(&read_text(code)?)?)
+}
 
-    /// Writes a run as a link's code.
-    pub fn write(run: &Run) -> String {
-        write_text(&run.to_json())
-    }
-
-    /// Writes a run's JSON or a scenario as a link's code.
-    pub fn write_text(text: &str) -> String {
-        pack(&miniz_oxide::deflate::compress_to_vec(text.as_bytes(), LEVEL))
-    }
-
-    /// Reads a run from a link's code.
-    pub fn read(code: &str) -> Result<Run, LinkError> {
-        Ok(Run::from_json(&read_text(code)?)?)
-    }
-
-    /// Reads a run's JSON or a scenario from a link's code.
-    pub fn read_text(code: &str) -> Result<String, LinkError> {
-        match unpack(code)? {
-            Packed::Plain(text) => Ok(text),
-            Packed::Deflated(bytes) => inflate(&bytes),
+/// Reads a run's JSON or a scenario from a link's code.
+pub fn read_text(code: &str) -> Result<String, LinkError> {
+    match unpack(code)? {
+        Packed::Plain(text) => Ok(text),
+        Packed::Deflated(bytes) => {
+            let (text, _) = inflate(&bytes, MAX_INFLATED)?;
+            String::from_utf8(text).map_err(|_| LinkError::Damaged)
         }
     }
+}
 
-    fn inflate(bytes: &[u8]) -> Result<String, LinkError> {
-        let text = decompress_to_vec_with_limit(bytes, MAX_INFLATED);
-        let text = text.map_err(|error| match error.status {
-            TINFLStatus::HasMoreOutput => LinkError::TooLarge,
-            _ => LinkError::Damaged,
-        })?;
-        String::from_utf8(text).map_err(|_| LinkError::Damaged)
+/// Decompresses the start of `bytes`, up to the end that DEFLATE marks. Returns at most `limit` bytes
+/// of text, and the number of bytes that held them.
+#[doc(hidden)]
+pub fn inflate(bytes: &[u8], limit: usize) -> Result<(Vec<u8>, usize), LinkError> {
+    let mut state = InflateState::new_boxed(DataFormat::Raw);
+    let mut text = Vec::new();
+    let mut buffer = [0; 4096];
+    let mut consumed = 0;
+    loop {
+        let result = stream::inflate(&mut state, &bytes[consumed..], &mut buffer, MZFlush::None);
+        consumed += result.bytes_consumed;
+        text.extend_from_slice(&buffer[..result.bytes_written]);
+        if text.len() > limit {
+            return Err(LinkError::TooLarge);
+        }
+        match result.status {
+            Ok(MZStatus::StreamEnd) => return Ok((text, consumed)),
+            Ok(MZStatus::Ok) if result.bytes_consumed + result.bytes_written > 0 => {}
+            _ => return Err(LinkError::Damaged),
+        }
     }
 }

@@ -72,7 +72,7 @@ pub fn measure(bench: &mut Bench, class: Option<&Path>) {
 /// student's moves must fit the run.
 fn generate_links() -> String {
     let output = Command::new(env::var_os("CARGO").unwrap_or("cargo".into()))
-        .args(["bench", "--quiet", "--bench", "grade", "--", "--links"])
+        .args(["bench", "--quiet", "--package", "benches", "--bench", "grade", "--", "--links"])
         .current_dir(e2e::repository())
         .stderr(Stdio::inherit())
         .output()
