@@ -1,6 +1,6 @@
 //! Tests that Ctrl-C makes `raftbank test` print its result so far, and end its nodes.
 
-use super::{Folder, assert_contains};
+use super::{FAILED, Folder, assert_contains};
 use rustix::process::{Pid, Signal, kill_process, test_kill_process};
 use serde_json::{Value, json};
 use std::fs::File;
@@ -67,6 +67,6 @@ fn interrupted_shrinking_keeps_the_failure() {
     let folder = with_slow_node();
     let result = interrupt(&folder, "--lockstep", "shrinking", 1);
     assert_contains(&result["notices"], "Shrinking was interrupted");
-    let replayed = folder.test("--replay failure.json -- python3 node.py", 1);
+    let replayed = folder.test("--replay failure.json -- python3 node.py", FAILED);
     assert_eq!(replayed["failure"]["text"], result["failure"]["text"]);
 }

@@ -1,6 +1,6 @@
 //! Tests `raftbank test` with nodes that break the protocol or never exit.
 
-use super::{Folder, assert_contains};
+use super::{FAILED, Folder, NO_VERDICT, PASSED, assert_contains};
 use rustix::process::{Pid, Signal, kill_process};
 use serde_json::Value;
 use std::io::Read;
@@ -41,8 +41,9 @@ fn run(mode: &str, on_request: &str, code: i32) -> Value {
 #[test]
 fn a_program_that_does_not_start_gets_no_verdict() {
     for mode in MODES {
-        let reason =
-            |command: &str| Folder::new().test(&format!("{mode} -- {command}"), 2)["reason"].take();
+        let reason = |command: &str| {
+            Folder::new().test(&format!("{mode} -- {command}"), NO_VERDICT)["reason"].take()
+        };
         assert_contains(&reason("./missing"), "cannot start ./missing");
         let died = reason("sh -c 'printf oops >&2; exit 3'");
         ["exit status: 3", "flush", "oops"].iter().for_each(|part| assert_contains(&died, part));
@@ -69,7 +70,7 @@ fn the_reason_why_a_file_does_not_start_is_named() {
         let mut copy = std::process::Command::new("sh");
         copy.args(["-c", &format!("cp source.txt script && chmod a{mode} script")]);
         assert!(copy.current_dir(&folder.0).status().unwrap().success());
-        assert_contains(&folder.test(command, 2)["reason"], expected);
+        assert_contains(&folder.test(command, NO_VERDICT)["reason"], expected);
     }
 }
 
@@ -88,7 +89,7 @@ fn a_program_that_does_not_flush_gets_a_hint() {
     let folder = with_node("pass");
     folder.edit("node.py", "flush=True", "file=open('/dev/null', 'w')");
     assert_contains(
-        &folder.test("-- python3 node.py", 2)["reason"],
+        &folder.test("-- python3 node.py", NO_VERDICT)["reason"],
         "let 10 seconds pass without an init_ok",
     );
 }
@@ -114,7 +115,7 @@ fn a_bad_line_is_quoted() {
 fn a_death_is_a_failure_with_the_last_input_and_notes() {
     for mode in MODES {
         let folder = with_node("raise KeyError('boom')");
-        let failure = folder.test(&format!("{mode} -- python3 node.py"), 1)["failure"].take();
+        let failure = folder.test(&format!("{mode} -- python3 node.py"), FAILED)["failure"].take();
         assert!(folder.read("failure.log").contains("NOTE n0 KeyError: 'boom'"), "{mode}");
         assert_eq!(failure["text"], "n0 died (exit status: 1).");
         assert_contains(&failure["last_input"], "\"type\":\"write\"");
@@ -153,7 +154,7 @@ fn a_cluster_that_never_answers_makes_no_progress() {
 #[ignore = "needs Python; `cargo xtask test --all` runs it"]
 fn a_node_that_does_not_repeat_is_not_shrunk() {
     let folder = with_node("send('raftbank', type='save', key='k', value=random.random())");
-    let result = folder.test("--lockstep --node-count 3 --faults none -- python3 node.py", 1);
+    let result = folder.test("--lockstep --node-count 3 --faults none -- python3 node.py", FAILED);
     assert_contains(&result["notices"], "Runs do not repeat");
     assert_contains(&result["notices"], "wrote different lines");
     assert_eq!(
@@ -168,7 +169,7 @@ fn a_node_that_does_not_forget_is_not_accused() {
     let folder = with_node("pass");
     folder.edit("node.py", "\"init\": store = {}", "\"init\": pass");
     let result =
-        folder.test("--lockstep --node-count 1 --seeds 0..4 --jobs 1 -- python3 node.py", 0);
+        folder.test("--lockstep --node-count 1 --seeds 0..4 --jobs 1 -- python3 node.py", PASSED);
     assert_contains(&result["notices"], "does not forget");
     assert_eq!((&result["runs"], &result["election_timeout_ms"]), (&4.into(), &300.into()));
 }

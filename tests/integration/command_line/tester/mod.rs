@@ -16,6 +16,11 @@ use std::fs;
 use std::process::{Command, Output};
 use tempfile::TempDir;
 
+// The exit codes.
+const PASSED: i32 = 0;
+const FAILED: i32 = 1;
+const NO_VERDICT: i32 = 2;
+
 /// An empty folder in which a user works.
 struct Folder(TempDir);
 
@@ -83,7 +88,7 @@ fn assert_contains(value: &Value, part: &str) {
 #[test]
 #[ignore = "needs Node.js; `cargo xtask test --all` runs it"]
 fn a_correct_raft_passes_in_lockstep() {
-    let result = Folder::with_raft().test("--lockstep --seeds 100..130 -- node raft.mjs", 0);
+    let result = Folder::with_raft().test("--lockstep --seeds 100..130 -- node raft.mjs", PASSED);
     assert_eq!(result["seeds"], serde_json::json!([100, 130]));
     assert_eq!(result["promises"].as_array().unwrap().len(), 9, "{result}");
     assert_eq!((&result["answers_only"], &result["notices"][0]), (&Value::Null, &Value::Null));
@@ -96,7 +101,7 @@ fn a_correct_raft_passes_in_lockstep() {
 fn maelstroms_flags_run_a_node_in_real_time() {
     let flags = "-w lin-kv --bin node --node-count 3 --time-limit 2 --rate 20 --concurrency 2n \
                  --latency 2 --nemesis partition --nemesis-interval 1 --test-count 2 raft.mjs";
-    let result = Folder::with_raft().test(flags, 0);
+    let result = Folder::with_raft().test(flags, PASSED);
     assert_eq!(result["faults"], serde_json::json!(["partition"]));
     assert_eq!(result["runs"], 2);
     assert_contains(&result["promises"], "one-leader");
@@ -128,7 +133,8 @@ fn other_flags_are_refused_by_name() {
 fn a_failure_repeats_byte_for_byte_and_check_agrees() {
     let folder = Folder::with_raft();
     let found =
-        folder.test("--lockstep -- node raft.mjs no-election-restriction", 1)["failure"].take();
+        folder.test("--lockstep -- node raft.mjs no-election-restriction", FAILED)["failure"]
+            .take();
     let log = folder.read("failure.log");
     for evidence in found["evidence"].as_array().unwrap() {
         let line = evidence["line"].as_u64().unwrap() as usize;
@@ -137,9 +143,9 @@ fn a_failure_repeats_byte_for_byte_and_check_agrees() {
 
     fs::remove_file(folder.0.path().join("failure.log")).unwrap();
     let command = found["command"].as_str().unwrap().strip_prefix("raftbank test").unwrap();
-    assert_eq!(folder.test(command, 1)["failure"]["text"], found["text"]);
+    assert_eq!(folder.test(command, FAILED)["failure"]["text"], found["text"]);
     assert_eq!(folder.read("failure.log"), log);
-    folder.test("--replay failure.json -- node raft.mjs", 0);
+    folder.test("--replay failure.json -- node raft.mjs", PASSED);
 
     let checked: Value =
         serde_json::from_slice(&folder.run("check --json failure.log").stdout).unwrap();
@@ -154,8 +160,9 @@ fn a_failure_repeats_byte_for_byte_and_check_agrees() {
 #[ignore = "needs Node.js; `cargo xtask test --all` runs it"]
 fn the_result_does_not_depend_on_the_jobs() {
     let folder = Folder::with_raft();
-    let search =
-        |jobs| folder.test(&format!("--lockstep --jobs {jobs} -- node raft.mjs reads-locally"), 1);
+    let search = |jobs| {
+        folder.test(&format!("--lockstep --jobs {jobs} -- node raft.mjs reads-locally"), FAILED)
+    };
     let failure = search(1)["failure"].take();
     assert!(failure["seed"].as_u64() > Some(0), "earlier seeds pass: {failure}");
     assert_eq!(failure, search(3)["failure"]);
@@ -166,11 +173,11 @@ fn the_result_does_not_depend_on_the_jobs() {
 fn with_unknown_appends_only_votes_and_answers_are_checked() {
     let folder = Folder::with_raft();
     folder.edit("raft.mjs", "prevLogIndex", "before");
-    let result = folder.test("--lockstep --seeds 0..3 -- node raft.mjs", 0);
+    let result = folder.test("--lockstep --seeds 0..3 -- node raft.mjs", PASSED);
     assert_eq!(result["promises"], serde_json::json!(["one-vote"]));
     assert_contains(&result["elections_only"], "not recognised");
     assert!((150..=300).contains(&result["election_timeout_ms"].as_u64().unwrap()), "{result}");
-    let result = folder.test("--lockstep -- node raft.mjs reads-locally", 1);
+    let result = folder.test("--lockstep -- node raft.mjs reads-locally", FAILED);
     assert_eq!(result["failure"]["property"], "linearizable");
 }
 
@@ -181,7 +188,7 @@ fn printed_lines_are_checked_too() {
     let wins = r#"[this.role, this.leader] = ["leader", this.io.id];"#;
     let lies = "console.error(`LEAD ${this.io.id} term=1\\nI am the leader`);";
     folder.edit("raft.mjs", wins, &format!("{wins} {lies}"));
-    let result = folder.test("--lockstep -- node raft.mjs", 1);
+    let result = folder.test("--lockstep -- node raft.mjs", FAILED);
     assert_contains(&result["failure"]["text"], "both led term 1");
     let log = folder.read("failure.log");
     assert!(log.contains(" I am the leader\n") && !log.contains("APPEND"), "{log}");
@@ -192,11 +199,11 @@ fn printed_lines_are_checked_too() {
 fn files_of_the_user_are_left_alone() {
     let folder = Folder::with_raft();
     folder.write("failure.log", "my notes");
-    let result = folder.test("--lockstep -- node node.mjs", 1);
+    let result = folder.test("--lockstep -- node node.mjs", FAILED);
     assert_contains(&result["notices"], "failure.log exists already");
     assert_eq!(folder.read("failure.log"), "my notes");
     assert_contains(
-        &folder.test("--replay failure.log -- node node.mjs", 2)["reason"],
+        &folder.test("--replay failure.log -- node node.mjs", NO_VERDICT)["reason"],
         "not a plan",
     );
 }

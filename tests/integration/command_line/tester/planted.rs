@@ -3,13 +3,13 @@
 //! `cargo test --profile bench --test integration planted -- --ignored --nocapture` searches for
 //! all of them.
 
-use super::Folder;
+use super::{FAILED, Folder};
 
 #[test]
 #[ignore = "needs Node.js; `cargo xtask test --all` runs it"]
 fn a_crash_between_two_lines_finds_an_early_acknowledgement() {
     let search = "--lockstep --faults crash -- node raft.mjs acknowledges-before-saving";
-    let failure = Folder::with_raft().test(search, 1)["failure"].take();
+    let failure = Folder::with_raft().test(search, FAILED)["failure"].take();
     super::assert_contains(&failure["items"], "crash");
 }
 

@@ -1,7 +1,7 @@
 //! Tests each node skeleton of `raftbank test --init`: unchanged, and edited to use its timer and
 //! its disk.
 
-use super::{Folder, assert_contains, text};
+use super::{FAILED, Folder, PASSED, assert_contains, text};
 use std::process::Command;
 
 struct Starter<'a> {
@@ -24,7 +24,7 @@ fn check(Starter { language, file, build, command, durable }: Starter) {
     let init = format!("test --init {language}");
     assert!(text(&folder.run(&init).stdout).contains(command));
     compile();
-    let failure = folder.test(&format!("--lockstep -- {command}"), 1)["failure"].take();
+    let failure = folder.test(&format!("--lockstep -- {command}"), FAILED)["failure"].take();
     assert_eq!(failure["property"], "linearizable");
     assert!(failure["items"].as_array().unwrap().len() <= 2, "{failure}");
     let guide = include_str!("../../../../docs/test-your-raft.md");
@@ -34,12 +34,13 @@ fn check(Starter { language, file, build, command, durable }: Starter) {
 
     durable.iter().for_each(|(old, new)| folder.edit(file, old, new));
     compile();
-    let result = folder.test(&format!("--lockstep --node-count 1 --seeds 0..20 -- {command}"), 0);
+    let result =
+        folder.test(&format!("--lockstep --node-count 1 --seeds 0..20 -- {command}"), PASSED);
     assert_contains(&result["faults"], "crash");
     assert_eq!(result["notices"], serde_json::json!([]), "it repeats and forgets");
-    folder.test(&format!("--node-count 1 --time-limit 1 -- {command}"), 0);
+    folder.test(&format!("--node-count 1 --time-limit 1 -- {command}"), PASSED);
     if build.is_none() {
-        folder.test(&format!("-w lin-kv --bin {file} --node-count 1 --time-limit 1"), 0);
+        folder.test(&format!("-w lin-kv --bin {file} --node-count 1 --time-limit 1"), PASSED);
     }
 
     let edited = folder.read(file);
@@ -137,7 +138,7 @@ fn go() {
 fn a_plan_from_standard_input_is_replayed_and_saved() {
     let folder = Folder::new();
     folder.run("test --init python");
-    folder.test("--lockstep --bin node.py", 1);
+    folder.test("--lockstep --bin node.py", FAILED);
     let plan = std::fs::File::open(folder.0.path().join("failure.json")).unwrap();
     let mut replay = folder.command("test --replay - --out again --bin node.py");
     let output = replay.stdin(plan).output().unwrap();
