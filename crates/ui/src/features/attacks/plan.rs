@@ -6,9 +6,10 @@
 
 use super::Kind;
 use super::result::has_payments;
-use crate::features::sidebar::{Claim, Headline};
+use crate::features::sidebar::Headline;
 use crate::model::queries::actions::{can_afford, is_cut, minority_partition, pay, remedy};
-use crate::model::queries::{leader, members, running};
+use crate::model::queries::awaited::settled_leader;
+use crate::model::queries::{members, running};
 use crate::model::tamper::{TamperCommand, Tampering};
 use raftbank_bank::base::{Index, ServerId, Span, Time};
 use raftbank_bank::server::Server;
@@ -182,7 +183,7 @@ fn strike(kind: Kind, simulation: &Simulation) -> Option<(Stage, Step)> {
     if kind == Kind::Payment {
         return Some((Stage::Watching, Step::Act(vec![payment])));
     }
-    let leader = settled_leader(world, None)?;
+    let leader = settled_leader(world, None).filter(|_| has_all_members(world))?;
     let voters = leader.raft().membership().voters();
     let follower = voters.iter().copied().find(|id| *id != leader.id())?;
 
@@ -225,28 +226,15 @@ fn can_pay(world: &World, payment: &Action) -> bool {
 /// Hands the leadership to the liar, once the honest servers have the block that it lacks. It then
 /// votes for its own, shorter chain, which contradicts its acknowledgement.
 fn ask_to_lead(world: &World, liar: ServerId) -> Option<Action> {
-    let leader = settled_leader(world, Some(liar))?.raft();
+    let leader = settled_leader(world, Some(liar)).filter(|_| has_all_members(world))?.raft();
     let is_believed = leader.progress(liar)?.match_index() == leader.last_index();
     let is_behind = world.server(liar)?.raft().last_index() < leader.last_index();
     let transfer = Action::TransferLeadership { to: liar };
     (is_believed && is_behind && world.check(&transfer).is_ok()).then_some(transfer)
 }
 
-/// Returns the leader, if every request is answered and every member but `except` has all its blocks.
-fn settled_leader(world: &World, except: Option<ServerId>) -> Option<&Server> {
-    let (leader, headline) = (leader(world)?, Headline::of(world));
-    let has_caught_up = |id: ServerId| {
-        let has_tip = world.server(id).is_some_and(|server| {
-            server.tip() == leader.tip() && server.raft().commit() == leader.raft().last_index()
-        });
-        Some(id) == except || (has_tip && world.repair_stage(id).is_none())
-    };
-    let is_settled = headline.leadership == Claim::Leads(leader.id())
-        && headline.absent.is_empty()
-        && leader.tip().term() == leader.raft().term()
-        && leader.raft().membership().all().all(has_caught_up)
-        && is_answered(world);
-    is_settled.then_some(leader)
+fn has_all_members(world: &World) -> bool {
+    Headline::of(world).absent.is_empty()
 }
 
 fn is_answered(world: &World) -> bool {

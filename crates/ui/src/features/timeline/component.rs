@@ -5,7 +5,7 @@ mod track;
 
 pub use track::TrackView;
 
-use super::awaited::ClockNote;
+use super::clock_note::ClockNote;
 use super::{RunTab, SPEEDS, Speed, Tab, TimelineBar};
 use crate::model::command::{Command, SearchCommand, Travel};
 use crate::model::workspace::axis::Window;

@@ -3,6 +3,7 @@
 
 pub(crate) mod action_text;
 pub(crate) mod actions;
+pub(crate) mod awaited;
 pub(crate) mod breaches;
 mod condition;
 pub(crate) mod divergence;
@@ -124,6 +125,11 @@ fn is_in_a_block(world: &World, id: RequestId) -> bool {
 /// Whether a block has a request's payment, and did not refuse it.
 pub(crate) fn is_paid_in(block: &Block, id: RequestId) -> bool {
     block.receipts().any(|(payment, outcome)| payment.id == id && outcome == Outcome::Applied)
+}
+
+/// Whether a block has a request's payment, and refused it. The client may not know that yet.
+pub(crate) fn is_refused_in(block: &Block, id: RequestId) -> bool {
+    block.receipts().any(|(payment, outcome)| payment.id == id && outcome != Outcome::Applied)
 }
 
 pub fn can_talk(world: &World, one: ServerId, other: ServerId) -> bool {

@@ -7,9 +7,10 @@
 
 use super::{Controller, Effect};
 use crate::features::timeline::auto_speed::Demand;
-use crate::features::timeline::awaited::{Awaited, ClockNote};
+use crate::features::timeline::clock_note::ClockNote;
 use crate::features::timeline::rest::Rest;
 use crate::model::holds::{Holds, Owner};
+use crate::model::queries::awaited::Awaited;
 use crate::model::selection::Panel;
 use crate::platform::address::Display;
 

@@ -22,7 +22,7 @@ use crate::features::sidebar::Narration;
 use crate::features::sidebar_content::Content;
 use crate::features::tamper::TamperPanel;
 use crate::features::timeline::TimelineBar;
-use crate::features::timeline::awaited::ClockNote;
+use crate::features::timeline::clock_note::ClockNote;
 use crate::features::timeline::component::Playback;
 use crate::features::tracker::Tracker;
 use crate::features::workspace::ViewModel;

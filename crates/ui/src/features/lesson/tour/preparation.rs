@@ -6,9 +6,9 @@
 use super::evidence::{Fork, forgeable, is_stopped, is_waiting, stranded_leader};
 use super::task::{Task, changed_settings};
 use crate::model::queries::actions::{is_cut, remedy};
+use crate::model::queries::awaited::settled_leader;
+use crate::model::queries::leader_id;
 use crate::model::queries::repair::is_repairing;
-use crate::model::queries::running;
-use crate::model::queries::{leader, leader_id};
 use crate::text::prose::{count_in_words, names};
 use raftbank_bank::base::{ServerId, Span, Time};
 use raftbank_bank::disk::Disk;
@@ -41,7 +41,7 @@ pub(super) fn prepare(
         }
     }
 
-    // Every other step starts from a calm bank without faults.
+    // Every other step starts from a settled bank without faults.
     bank.restore(task)?;
 
     // Two steps need payments, which the visitor may have skipped.
@@ -56,7 +56,7 @@ pub(super) fn prepare(
         for _ in 0..2 {
             if forgeable(bank.world()).is_none() {
                 bank.pay(task)?;
-                bank.wait(|bank| is_calm(bank.world()))?;
+                bank.wait(|bank| settled_leader(bank.world(), None).is_some())?;
             }
         }
     }
@@ -137,14 +137,14 @@ impl<D: Disk> Bank<'_, D> {
         None
     }
 
-    /// Brings every link and server back, and waits until the bank is calm.
+    /// Brings every link and server back, and waits until the bank has settled.
     fn restore(&mut self, task: Task) -> Option<()> {
         // A remedy that has not helped would not help a second time.
         let mut taken: Vec<Action> = Vec::new();
         self.wait(|bank| {
             let remedies = remedies(task, bank.world());
             if remedies.is_empty() {
-                return is_calm(bank.world());
+                return settled_leader(bank.world(), None).is_some();
             }
             for action in remedies {
                 if !taken.contains(&action) && bank.act(action.clone()) {
@@ -164,19 +164,4 @@ fn remedies(task: Task, world: &World) -> Vec<Action> {
     let members = task.missing_members(world).filter(|_| !is_repairing(world));
     let members = members.map(|membership| Action::Members { membership });
     heal.into_iter().chain(servers).chain(members).collect()
-}
-
-/// Whether nothing is under way, and every member knows that the leader's whole chain is committed.
-fn is_calm(world: &World) -> bool {
-    let Some(leader) = leader(world) else { return false };
-    let (term, tip) = (leader.raft().term(), leader.tip());
-    let is_busy = leader.mining().is_some() || leader.is_changing_membership();
-    let members = leader.raft().membership();
-    let do_all_agree =
-        running(world).filter(|server| members.contains(server.id())).all(|server| {
-            server.raft().term() == term
-                && server.tip() == tip
-                && server.raft().commit() == tip.height()
-        });
-    do_all_agree && tip.term() == term && !is_busy && !is_waiting(world) && !is_repairing(world)
 }

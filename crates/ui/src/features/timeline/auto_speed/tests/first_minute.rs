@@ -191,7 +191,7 @@ fn headlines_and_labels_stay_long_enough_to_be_read() {
                     since = now;
                 }
             }
-            while awaits_answer(visit.world()) || !is_settled(visit.world()) {
+            while awaits_answer(visit.world()) || !has_committed_log(visit.world()) {
                 visit.frame();
                 now += visit.frame_ms / 1000.0;
                 let headline = Headline::of(visit.world());

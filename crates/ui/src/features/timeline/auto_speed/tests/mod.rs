@@ -51,7 +51,7 @@ impl Visit {
     /// Starts a visit at 60 frames a second, and plays until the first block is committed.
     fn settled(config: Config, seed: u64) -> Self {
         let mut visit = Self::of(new_simulation(config, seed), 60);
-        visit.until(is_settled);
+        visit.until(has_committed_log);
         visit
     }
 
@@ -119,7 +119,7 @@ fn has_leader(world: &World) -> bool {
 }
 
 /// Whether a leader has committed its whole log, including a block of its own.
-fn is_settled(world: &World) -> bool {
+fn has_committed_log(world: &World) -> bool {
     let leader = Situation::of(world).leader.map(|leader| leader.raft());
     leader.is_some_and(|raft| raft.last_term() == raft.term() && raft.commit() == raft.last_index())
 }

@@ -1,12 +1,6 @@
-//! The work that a cluster has left, and the note with which the timeline explains a still clock.
+//! The note with which the timeline explains a still clock.
 
-use crate::model::queries::repair::is_repairing;
-use raftbank_bank::bank::Operation;
-use raftbank_bank::base::ServerId;
-use raftbank_bank::client::Status;
-use raftbank_bank::server::Server;
-use raftbank_raft::Role;
-use raftbank_sim::sim::World;
+use crate::model::queries::awaited::Awaited;
 
 /// The reason to point out that the clock stands still.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -33,67 +27,12 @@ impl ClockNote {
     }
 }
 
-/// Something that needs time to finish. If there are several, the first variant wins.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Awaited {
-    Payment,
-    BalanceCheck,
-    Repair,
-    /// A leader can be elected, or one that cannot commit has not stepped down.
-    Election,
-    /// A block is not mined yet, or a server that the leader reaches has not committed it.
-    Block,
-}
-
-impl Awaited {
-    /// Returns what the cluster has left to do, or `None` if time would bring nothing new.
-    pub(crate) fn of(world: &World) -> Option<Self> {
-        let requests = world.clients().flat_map(|client| client.requests());
-        let pending = requests.filter(|state| state.status == Status::Pending);
-        let request = pending.map(|state| match state.request.operation {
-            Operation::Transfer { .. } => Self::Payment,
-            Operation::Balance => Self::BalanceCheck,
-        });
-        let repair = is_repairing(world).then_some(Self::Repair);
-        request.min().or(repair).or_else(|| Self::of_raft(world))
-    }
-
-    pub(crate) fn is_request(self) -> bool {
-        matches!(self, Self::Payment | Self::BalanceCheck)
-    }
-
-    /// Returns the election or the block that is awaited, apart from any request or repair.
-    fn of_raft(world: &World) -> Option<Self> {
-        // Leadership is settled once the only running leader can commit.
-        let view = world.view();
-        let running_leaders = || world.leaders().filter(|leader| view.is_running(leader.id()));
-        if running_leaders().any(|leader| !view.can_commit(leader.id())) {
-            return Some(Self::Election);
-        }
-        let Some(leader) = running_leaders().next() else {
-            return (!view.connected_voters().is_empty()).then_some(Self::Election);
-        };
-
-        // Nothing waits for a server that is down or cut off: it catches up after its fault.
-        let is_reached = |id: &ServerId| view.is_running(*id) && !view.is_cut(leader.id(), *id);
-        let members = || leader.raft().membership().all().filter(is_reached);
-        let reached = || members().filter_map(|id| world.server(id));
-        let campaigns =
-            |server: &Server| matches!(server.raft().role(), Role::PreCandidate | Role::Candidate);
-        if reached().any(campaigns) {
-            return Some(Self::Election);
-        }
-        let is_behind = |server: &Server| server.raft().commit() < leader.raft().last_index();
-        let has_work = leader.mining().is_some() || leader.is_changing_membership();
-        (has_work || reached().any(is_behind)).then_some(Self::Block)
-    }
-}
-
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests {
     use super::*;
     use crate::model::queries::leader_id;
     use crate::testing::{act, fresh, run_ms};
+    use raftbank_bank::base::ServerId;
     use raftbank_sim::sim::Simulation;
 
     /// Returns the note of a clock that is paused right after an action.
