@@ -2,7 +2,7 @@
 
 use crate::text::time::format_time;
 use raftbank_bank::base::{Index, Membership, ServerId, Time, majority};
-use raftbank_text::plural;
+use raftbank_text::{plural, thousands};
 
 /// A no-break space, which keeps a number on the same line as its noun.
 pub const NBSP: char = '\u{a0}';
@@ -74,5 +74,15 @@ pub(crate) fn holders(servers: &[ServerId]) -> String {
     match servers {
         [only] => format!("only on {only}"),
         _ => format!("on {} servers", servers.len()),
+    }
+}
+
+/// Formats a file size, such as `1,250 bytes` or `123 KB`.
+pub fn bytes(size: usize) -> String {
+    match size {
+        1 => "1 byte".to_owned(),
+        0..10_000 => format!("{} bytes", thousands(size as u64)),
+        10_000..1_000_000 => format!("{} KB", size / 1000),
+        _ => format!("{}.{} MB", size / 1_000_000, size / 100_000 % 10),
     }
 }

@@ -49,9 +49,9 @@ pub(crate) fn view(experiment: &Experiment, link: &Link) -> Html {
         Phase::Searched(report) => match &report.failure {
             None => (None, report.headline(), no_failure(experiment, report)),
             Some(failure) if experiment.shows_unchanged => {
-                let steps = count(failure.steps.len(), "step");
+                let steps = failure.steps.len();
+                let steps = if steps == 1 { "step".to_owned() } else { count(steps, "step") };
                 let headline = format!("Unchanged Raft survives the same {steps}.");
-                let headline = headline.replace("same 1 step", "same step");
                 (Some(Glyph::Committed), headline, run(experiment, report, failure, link))
             }
             Some(failure) => {

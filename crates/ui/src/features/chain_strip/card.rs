@@ -88,6 +88,9 @@ pub(crate) enum Line {
     /// The reason for a refusal, or a failed check.
     Problem(String),
     Remark(String),
+    NoPayments,
+    /// No payments, in the block that opens a term.
+    NewLeader,
 }
 
 impl BlockCard {
@@ -149,10 +152,8 @@ impl BlockCard {
 
     /// Explains a block without payments, if its parent's term shows that it opens a new one.
     fn after_term(mut self, parent: Option<Term>) -> Self {
-        if parent.is_some_and(|term| term.0 < self.term)
-            && self.lines == [Line::Remark(EMPTY.to_owned())]
-        {
-            self.lines = vec![Line::Remark(NEW_LEADER.to_owned())];
+        if parent.is_some_and(|term| term.0 < self.term) && self.lines == [Line::NoPayments] {
+            self.lines = vec![Line::NewLeader];
         }
         self
     }
@@ -195,8 +196,7 @@ impl BlockCard {
         if self.is_about_members {
             return MEMBERSHIP;
         }
-        let opens_term = matches!(&self.lines[..], [Line::Remark(text)] if text == NEW_LEADER);
-        if opens_term { NEW_LEADER_BRIEF } else { EMPTY }
+        if self.lines == [Line::NewLeader] { NEW_LEADER_BRIEF } else { EMPTY }
     }
 
     /// Replaces the lists of members with one word, unless the card reports a broken link.
@@ -208,7 +208,7 @@ impl BlockCard {
 
     /// Shortens the content of a new leader's block, which a phone's card has no room for.
     pub(crate) fn shorten(&mut self) {
-        if self.brief() == NEW_LEADER_BRIEF {
+        if self.lines == [Line::NewLeader] {
             self.lines = vec![Line::Remark(NEW_LEADER_BRIEF.into())];
         }
     }
@@ -249,7 +249,7 @@ impl BlockCard {
 }
 
 impl Line {
-    fn spoken(&self) -> String {
+    pub(super) fn spoken(&self) -> String {
         match self {
             Self::Payment { parties, amount, hidden: 0, .. } => {
                 format!("{} {amount}", parties.replace('→', "to"))
@@ -259,6 +259,8 @@ impl Line {
             }
             Self::Field { parties, .. } => parties.replace('→', "to"),
             Self::Problem(text) | Self::Remark(text) => text.clone(),
+            Self::NoPayments => EMPTY.to_owned(),
+            Self::NewLeader => NEW_LEADER.to_owned(),
         }
     }
 }
@@ -289,7 +291,7 @@ fn lines(index: Index, body: &Body) -> Vec<Line> {
             Some(members) => {
                 member_lines(members).iter().map(|line| remark(&capitalize(line))).collect()
             }
-            None => vec![remark(EMPTY)],
+            None => vec![Line::NoPayments],
         },
         [first, rest @ ..] => vec![line(first, false, rest.len())],
     }

@@ -1,9 +1,8 @@
 //! The lines on a client's card: what the client has been told, and their wording.
 
 use super::Account;
-use crate::model::queries::refusals;
 use crate::model::tamper::TamperedCopy;
-use crate::model::workspace::requests::{CHECK_STATEMENT, OUTCOME_UNKNOWN};
+use crate::model::workspace::requests::{CHECK_STATEMENT, OUTCOME_UNKNOWN, RequestStatus};
 use crate::widgets::Glyph;
 use raftbank_bank::bank::{Operation, Verdict};
 use raftbank_bank::base::{Index, ServerId};
@@ -72,16 +71,16 @@ impl Line {
 
     pub(crate) fn of(state: &RequestState) -> Self {
         let operation = state.request.operation;
-        match state.status {
-            Status::Pending => Self::Pending(1, operation),
-            Status::Done { verdict: Verdict::Committed { .. }, .. } => Self::Paid(operation),
-            Status::Done { verdict: Verdict::Balance { committed, height, .. }, .. } => {
-                Self::Balance(committed, height)
-            }
-            Status::Done { verdict: Verdict::Stale { .. }, .. } => Self::Unknown(operation),
-            Status::Done { verdict, .. } => {
-                Self::Refused(operation, refusals::of_verdict(verdict).unwrap_or("no reason given"))
-            }
+        if let Status::Done { verdict: Verdict::Balance { committed, height, .. }, .. } =
+            state.status
+        {
+            return Self::Balance(committed, height);
+        }
+        match RequestStatus::of(state) {
+            RequestStatus::Pending => Self::Pending(1, operation),
+            RequestStatus::Paid => Self::Paid(operation),
+            RequestStatus::Refused(reason) => Self::Refused(operation, reason),
+            RequestStatus::Read | RequestStatus::Unknown => Self::Unknown(operation),
         }
     }
 

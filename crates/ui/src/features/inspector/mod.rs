@@ -34,6 +34,7 @@ pub use crate::model::queries::membership::remove_member;
 
 use crate::model::command::Command;
 use crate::model::workspace::requests::RequestSummary;
+use crate::text::string_enum;
 use raftbank_bank::bank::RequestId;
 use raftbank_bank::base::{Endpoint, ServerId};
 use raftbank_bank::channel::LinkSettings;
@@ -87,6 +88,22 @@ pub struct Inspector {
     pub requests: Vec<Item>,
 }
 
+string_enum! {
+    /// The kind of object that is inspected.
+    enum Subject {
+        Server = "Server",
+        Link = "Link",
+        Message = "Message",
+        Client = "Client",
+        Payment = "Payment",
+        Block = "Block",
+        Invariant = "Invariant",
+        Moment = "Moment",
+        BalanceCheck = "Balance check",
+        Answer = "Why?",
+    }
+}
+
 /// A link to a trace event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Moment {
@@ -101,6 +118,20 @@ pub struct Fact {
     pub what: &'static str,
     pub at: Option<Moment>,
     pub value: String,
+}
+
+string_enum! {
+    /// The label of a [`Fact`] whose value is a hash.
+    enum HashLabel {
+        Own = "Hash",
+        Parent = "Parent",
+    }
+}
+
+impl Fact {
+    fn is_hash(&self) -> bool {
+        HashLabel::parse(self.what).is_some()
+    }
 }
 
 /// A table of two conflicting blocks: a name for each, and labelled rows with both values.
@@ -215,7 +246,7 @@ pub enum CellState {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct File {
     pub name: String,
-    /// `28 bytes`, `4.3 KB`.
+    /// `28 bytes`, `43 KB`.
     pub size: String,
     pub texts: Vec<Arc<str>>,
 }
@@ -233,9 +264,13 @@ pub struct Item {
 }
 
 impl Inspector {
+    fn subject(&self) -> Option<Subject> {
+        Subject::parse(self.kind)
+    }
+
     /// Whether this needs the sidebar even during a lesson, because it does not fit a card.
     pub(crate) fn needs_sidebar(&self) -> bool {
-        self.kind == "Message"
+        self.subject() == Some(Subject::Message)
     }
 
     /// Removes the actions that `allows` rejects.
@@ -259,8 +294,8 @@ impl Inspector {
     }
 
     /// Creates an inspector with only a title and an explanation.
-    fn only(kind: &'static str, name: impl Into<String>, explanation: impl Into<String>) -> Self {
-        Self { kind, name: name.into(), say: explanation.into(), ..Self::default() }
+    fn only(kind: Subject, name: impl Into<String>, explanation: impl Into<String>) -> Self {
+        Self { kind: kind.as_str(), name: name.into(), say: explanation.into(), ..Self::default() }
     }
 }
 

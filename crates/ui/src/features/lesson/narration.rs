@@ -3,8 +3,8 @@
 use super::player::{LessonPlayer, Phase};
 use super::{challenge, comparison, onward, review, topic, tour};
 use crate::features::sidebar::{
-    AnswerOption, AnswerState, ButtonStyle, Footer, FooterButton, Narration, Suggestion, Tone,
-    rules,
+    AnswerOption, AnswerState, AnswerVerdict, ButtonStyle, Footer, FooterButton, Narration,
+    Suggestion, Tone, rules,
 };
 use crate::model::command::{Command, LessonCommand};
 use crate::model::selection::Panel;
@@ -119,8 +119,8 @@ fn ask(player: &LessonPlayer, question: &Question) -> (String, Vec<AnswerOption>
 /// verdict, and the explanation of the right answer.
 fn because_of(question: &Question, chosen: Option<usize>) -> (&'static str, String) {
     let verdict = match chosen {
-        Some(chosen) if chosen == question.right => "Right.",
-        Some(_) => "Not quite.",
+        Some(chosen) if chosen == question.right => AnswerVerdict::Right.as_str(),
+        Some(_) => AnswerVerdict::Wrong.as_str(),
         None => "",
     };
     let answer = &question.answers[chosen.unwrap_or(question.right)];

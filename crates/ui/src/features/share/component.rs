@@ -69,7 +69,7 @@ pub fn panel(share: &Share, send: &Callback<Command>) -> Html {
         <div class="shares">
             <p class="overline"><b>{ "Share" }</b>{ close_button(press(send, Command::Show(None))) }</p>
             <h1 class="headline">{ message.to_owned() }</h1>
-            { choice("As", &forms, options.form, ShareEdit::Form, send) }
+            <div class="set">{ radio_row("As", &forms, options.form, ShareEdit::Form, send) }</div>
             { match options.form {
                 Form::Link if share.lesson.is_some() => html! { <>{ lesson(share, send) }{ link(share, send) }</> },
                 Form::Paper => print_form(options, send),
@@ -89,23 +89,25 @@ fn choice<T: Copy + PartialEq + 'static>(
     set: Set<T>,
     send: &Callback<Command>,
 ) -> Html {
+    titled(name, radio_row(name, all, chosen, set, send))
+}
+
+fn radio_row<T: Copy + PartialEq + 'static>(
+    name: &'static str,
+    all: &[(T, &'static str)],
+    chosen: T,
+    set: Set<T>,
+    send: &Callback<Command>,
+) -> Html {
     let values: Vec<T> = all.iter().map(|(value, _)| *value).collect();
     let index = values.iter().position(|value| *value == chosen).unwrap_or_default();
     let choose = send.reform(move |index: usize| Command::EditShare(set(values[index])));
     let all: Vec<_> = all.iter().enumerate().map(|(index, (_, label))| (index, *label)).collect();
-    titled(name, choices(name, &all, index, &choose))
+    choices(name, &all, index, &choose)
 }
 
-/// Renders a titled section. The choice of a format, named `As`, has no visible title.
 fn titled(name: &'static str, inside: Html) -> Html {
-    html! {
-        <div class="set">
-            if name != "As" {
-                <h3>{ name }</h3>
-            }
-            { inside }
-        </div>
-    }
+    html! { <div class="set"><h3>{ name }</h3>{ inside }</div> }
 }
 
 /// Returns a callback that sends a field's text on every keystroke.

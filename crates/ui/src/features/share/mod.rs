@@ -16,6 +16,8 @@ pub(crate) use crate::model::share_options as options;
 pub(crate) use crate::model::share_options::ShareEdit;
 pub use crate::model::share_options::{Form, SHAPES, Shape, ShareOptions, Theme};
 
+pub use crate::text::prose::bytes;
+
 use crate::features::diagram::figure::Figure;
 use crate::features::sidebar::Narration;
 use crate::model::selection::{Emphasis, Pane, ViewState};
@@ -161,15 +163,6 @@ pub fn window_title(name: Option<&str>, rules: Rules) -> String {
     match name {
         Some(name) => format!("{mark}{name} · Raftbank"),
         None => format!("{mark}Raftbank: a bank to break"),
-    }
-}
-
-/// Formats a file size, such as `1,250 bytes` or `123 KB`.
-pub fn bytes(count: usize) -> String {
-    match count {
-        0..10_000 => format!("{} bytes", thousands(count as u64)),
-        10_000..1_000_000 => format!("{} KB", count / 1000),
-        _ => format!("{}.{} MB", count / 1_000_000, count / 100_000 % 10),
     }
 }
 

@@ -1,8 +1,8 @@
 //! The Yew component that renders a [`Narration`] in the sidebar.
 
 use super::{
-    Actions, AnswerOption, AnswerState, ButtonStyle, Check, Footer, FooterButton, Marking,
-    Narration, Signed, Slot, Suggestion, Tone,
+    Actions, AnswerOption, AnswerState, AnswerVerdict, ButtonStyle, Check, Footer, FooterButton,
+    Marking, Narration, Signed, Slot, Suggestion, Tone,
 };
 use crate::model::command::{Command, LessonCommand};
 use crate::model::queries::rules;
@@ -80,7 +80,7 @@ pub fn NarrationView(props: &Props) -> Html {
             if let Some((verdict, why)) = &narration.because {
                 <p class="because" role="status">
                     if !verdict.is_empty() {
-                        <b class={classes!((*verdict != "Right.").then_some("not"))}>{ *verdict }</b>{ " " }
+                        <b class={classes!((AnswerVerdict::parse(verdict) != Some(AnswerVerdict::Right)).then_some("not"))}>{ *verdict }</b>{ " " }
                     }
                     { words(why) }
                 </p>
@@ -191,10 +191,10 @@ fn title(narration: &Narration, send: &Callback<Command>) -> Html {
         <p {class}>
             { name }
             if let Some((name, command)) = &narration.leave {
-                if *name == "Close" {
-                    { widgets::close_button(press(send, command.clone())) }
-                } else {
+                if matches!(command, Command::Return) {
                     <button type="button" class="out" onclick={press(send, command.clone())}>{ *name }</button>
+                } else {
+                    { widgets::close_button(press(send, command.clone())) }
                 }
             }
         </p>

@@ -29,6 +29,7 @@ pub use claim::Claim;
 pub(crate) use claim::{Absence, Headline};
 
 use crate::model::command::Command;
+use crate::text::string_enum;
 use crate::widgets::Icon;
 use raftbank_bank::base::{Endpoint, Rule, ServerId};
 use raftbank_why::Question;
@@ -103,7 +104,15 @@ pub struct Narration {
     pub hides_hashes: bool,
 }
 
-/// What a lesson says about the student's answer as homework.
+string_enum! {
+    /// The lead-in of the explanation that follows a student's answer.
+    pub(crate) enum AnswerVerdict {
+        Right = "Right.",
+        Wrong = "Not quite.",
+    }
+}
+
+/// The homework status of a lesson's question: which answer counts, and whether it may get lost.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Marking {
     /// A sentence on the answer that counts. It may be empty.

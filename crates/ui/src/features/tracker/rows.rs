@@ -4,7 +4,7 @@
 //! could commit it has it.
 
 use super::{Row, RowState};
-use crate::model::queries::refusals;
+use crate::model::queries::{is_refused_in, refusals};
 use crate::model::workspace::requests::CHECK_STATEMENT;
 use crate::text::prose::holders;
 use raftbank_bank::bank::{Operation, Outcome, Verdict};
@@ -218,9 +218,7 @@ impl Builder<'_> {
             Milestone::Mined(MinedBlock {
                 fate: BlockFate::Replicating(copies), block, ..
             }) => {
-                let is_refused = block.receipts().any(|(payment, outcome)| {
-                    payment.id == self.progress.request.id && outcome != Outcome::Applied
-                });
+                let is_refused = is_refused_in(block, self.progress.request.id);
                 Some((copies, if is_refused { BLOCK_COMMITTED } else { COMMITTED }))
             }
             _ => None,

@@ -2,11 +2,13 @@
 //! or pending payment never looks paid.
 
 use crate::model::queries::refusals;
+use crate::text::string_enum;
 use crate::widgets::Glyph;
 use raftbank_bank::bank::{Operation, Verdict};
 use raftbank_bank::base::Time;
 use raftbank_bank::client::{RequestState, Status};
 use raftbank_sim::sim::World;
+use raftbank_why::Leg;
 
 /// The words for [`Verdict::Stale`], and the advice that goes with them.
 pub(crate) const OUTCOME_UNKNOWN: &str = "outcome unknown";
@@ -28,11 +30,15 @@ pub(crate) enum RequestStatus {
 impl RequestStatus {
     pub(crate) fn of(request: &RequestState) -> Self {
         let Status::Done { verdict, .. } = request.status else { return Self::Pending };
+        Self::of_verdict(verdict)
+    }
+
+    pub(crate) fn of_verdict(verdict: Verdict) -> Self {
         match (refusals::of_verdict(verdict), verdict) {
             (Some(reason), _) => Self::Refused(reason),
             (None, Verdict::Balance { .. }) => Self::Read,
-            (None, Verdict::Stale { .. }) => Self::Unknown,
-            (None, _) => Self::Paid,
+            (None, Verdict::Committed { .. }) => Self::Paid,
+            (None, _) => Self::Unknown,
         }
     }
 
@@ -93,6 +99,27 @@ impl RequestSummary {
             Operation::Transfer { to, amount } => format!("{amount} to {to}, {status}"),
             Operation::Balance => format!("balance check, {status}"),
         }
+    }
+}
+
+string_enum! {
+    /// The legs of a request's path that the page tells apart. `Held`, in which a server knew no
+    /// leader, is part of the time of `Channel`. `Confirmation` is a leader's check before a read.
+    pub(crate) enum LegKind {
+        Client = "client",
+        Channel = "channel",
+        Held = "held",
+        Mempool = "mempool",
+        Mining = "mining",
+        Replication = "replication",
+        Confirmation = "confirmation",
+        Reply = "reply",
+    }
+}
+
+impl LegKind {
+    pub(crate) fn of(leg: &Leg) -> Option<Self> {
+        Self::parse(leg.part)
     }
 }
 

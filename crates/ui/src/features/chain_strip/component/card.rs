@@ -131,7 +131,9 @@ fn line(line: &Line, state: CardState, send: &Callback<Command>) -> Html {
             </p>
         },
         Line::Problem(text) => html! { <p class="problem">{ text }</p> },
-        Line::Remark(text) => html! { <p class="remark"><span>{ text }</span></p> },
+        Line::Remark(_) | Line::NoPayments | Line::NewLeader => {
+            html! { <p class="remark"><span>{ line.spoken() }</span></p> }
+        }
     }
 }
 

@@ -10,6 +10,7 @@ use crate::features::diagram::geometry::Point;
 use crate::features::diagram::motion::Dial;
 use crate::features::diagram::shapes::{Digits, Shapes, class};
 use crate::features::diagram::{ClusterDiagram, Motion, Placement, Sizes, draw};
+use crate::model::queries::Condition;
 use crate::model::selection::Pane;
 use crate::text::decimal::tenths;
 use crate::widgets::markup::patch;
@@ -165,8 +166,9 @@ impl Painter {
         }
         write_numbers(&layers.terms, &self.shapes.terms, &diagram.layout.sizes);
         write_numbers(&layers.numbers, &self.shapes.numbers, &diagram.layout.sizes);
-        for (cached, dial) in self.servers.iter_mut().zip(&motion.dials) {
-            cached.turn(*dial);
+        let dials = motion.dials.iter().zip(&diagram.servers);
+        for (cached, (dial, server)) in self.servers.iter_mut().zip(dials) {
+            cached.turn(*dial, server.condition == Condition::Leader);
         }
     }
 }
@@ -249,9 +251,9 @@ impl CachedElement {
     }
 
     /// Updates the ring that shows the election timeout or mining.
-    fn turn(&mut self, dial: Dial) {
+    fn turn(&mut self, dial: Dial, is_leader: bool) {
         let Some(element) = &self.dial else { return };
-        let (dashes, offset) = dial.dashes(self.class.contains("leader"));
+        let (dashes, offset) = dial.dashes(is_leader);
         set_if_changed(element, "stroke-dasharray", &mut self.dashes.0, dashes);
         set_if_changed(element, "stroke-dashoffset", &mut self.dashes.1, offset);
     }

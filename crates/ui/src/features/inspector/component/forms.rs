@@ -58,7 +58,7 @@ pub(crate) fn DirectionForm(props: &DirectionProps) -> Html {
     };
     let title = format!("{from} to {to}");
     html! {
-        <section class={classes!("oneway", (state != "open").then_some("cut"))} aria-label={title.clone()}>
+        <section class={classes!("oneway", (is_cut || is_apart).then_some("cut"))} aria-label={title.clone()}>
             <h2>{ &title }<span>{ state }</span></h2>
             <dl>
                 <dt>{ "Delay" }</dt>

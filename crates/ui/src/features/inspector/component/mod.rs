@@ -5,7 +5,7 @@ mod forms;
 mod paper;
 mod sections;
 
-use super::Inspector;
+use super::{Inspector, Subject};
 use crate::features::workspace::component::request::summary;
 use crate::model::command::Command;
 use crate::widgets::close_button;
@@ -33,7 +33,8 @@ pub fn InspectorView(props: &Props) -> Html {
     let asks_for_trace = use_state_eq(|| false);
     // The answer to a "Why?" question keeps the events behind it collapsed until they are asked
     // for.
-    let hides_trace = inspector.kind == "Why?" && !shows_trace && !*asks_for_trace;
+    let hides_trace =
+        inspector.subject() == Some(Subject::Answer) && !shows_trace && !*asks_for_trace;
     // Further actions are collapsed until requested. On a phone, the paper's fields and the disk are too.
     let shows_all_actions = use_state_eq(|| false);
     let shows_paper = use_state_eq(|| false);

@@ -1,10 +1,13 @@
 //! Renders the inspector's sections. A section without content renders nothing.
 
 use crate::features::inspector::saved_state::SavedState;
-use crate::features::inspector::{ActionButton, Cell, CellState, File, Inspector, Moment, json};
+use crate::features::inspector::{
+    ActionButton, Cell, CellState, File, Inspector, Moment, Subject, json,
+};
 use crate::model::command::{Command, Download};
 use crate::model::queries::term_tint;
 use crate::model::selection::Selection;
+use crate::model::workspace::requests::LegKind;
 use crate::platform::browser;
 use crate::text::decimal::hundredths;
 use crate::widgets::Icon;
@@ -33,7 +36,7 @@ pub(crate) fn facts(inspector: &Inspector, send: &Callback<Command>) -> Html {
             { for inspector.facts.iter().map(|fact| html! {
                 <div>
                     <dt>{ fact.what }</dt>
-                    <dd class={matches!(fact.what, "Hash" | "Parent").then_some("mono")}>
+                    <dd class={fact.is_hash().then_some("mono")}>
                         if let Some(at) = &fact.at {
                             { moment(at, send) }{ " " }
                         }
@@ -187,9 +190,7 @@ fn icon(command: Option<&Command>) -> Html {
 
 /// Renders a request's latency, broken down by stage.
 pub(crate) fn latency(inspector: &Inspector) -> Html {
-    // A leg is one stage of the request's way. The `held` leg, for which a message was delayed, is
-    // left out because it is already part of the network stage.
-    let legs = || inspector.way.iter().filter(|leg| leg.part != "held");
+    let legs = || inspector.way.iter().filter(|leg| LegKind::of(leg) != Some(LegKind::Held));
     if legs().next().is_none() {
         return Html::default();
     }
@@ -199,7 +200,7 @@ pub(crate) fn latency(inspector: &Inspector) -> Html {
     // The bars form a waterfall: each begins where the one before it ends.
     let mut begins = 0;
     let view = |leg: &Leg| {
-        let (part, colour) = label_and_colour(leg.part);
+        let (part, colour) = label_and_colour(leg);
         let bar =
             format!("--a:{}%;--n:{}%;--c:var(--{colour})", percent(begins), percent(leg.took.0));
         begins += leg.took.0;
@@ -220,16 +221,16 @@ pub(crate) fn latency(inspector: &Inspector) -> Html {
 }
 
 /// Returns the label and the colour of a stage.
-fn label_and_colour(part: &'static str) -> (&'static str, &'static str) {
-    match part {
-        "client" => ("waiting", "mark"),
-        "channel" => ("network", "money"),
-        "mempool" => ("queued", "mark"),
-        "mining" => ("mining", "ink-2"),
-        "replication" => ("replication", "open"),
-        "confirmation" => ("read check", "open"),
-        "reply" => ("reply", "money"),
-        other => (other, "mark"),
+fn label_and_colour(leg: &Leg) -> (&'static str, &'static str) {
+    match LegKind::of(leg) {
+        Some(LegKind::Client) => ("waiting", "mark"),
+        Some(LegKind::Channel) => ("network", "money"),
+        Some(LegKind::Mempool) => ("queued", "mark"),
+        Some(LegKind::Mining) => ("mining", "ink-2"),
+        Some(LegKind::Replication) => ("replication", "open"),
+        Some(LegKind::Confirmation) => ("read check", "open"),
+        Some(LegKind::Reply) => ("reply", "money"),
+        Some(LegKind::Held) | None => (leg.part, "mark"),
     }
 }
 
@@ -258,7 +259,7 @@ pub(crate) fn chain(inspector: &Inspector, send: &Callback<Command>) -> Html {
     html! {
         <>
             <h2>
-                { if inspector.kind == "Server" { "Its chain".to_owned() } else { format!("The chain of {}", chain.server) } }
+                { if inspector.subject() == Some(Subject::Server) { "Its chain".to_owned() } else { format!("The chain of {}", chain.server) } }
                 <span>
                     if chain.earlier.is_some() {
                         { page(chain.earlier, "Earlier") }

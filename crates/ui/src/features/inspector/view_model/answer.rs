@@ -2,7 +2,7 @@
 
 use super::payment::remedies;
 use super::{block, moment, payment, server};
-use crate::features::inspector::{ActionButton, Cause, Inspector};
+use crate::features::inspector::{ActionButton, Cause, Inspector, Subject};
 use crate::features::settings::preset::{TRY_PAPERS_RAFT, papers_raft};
 use crate::model::command::Command;
 use crate::model::queries::{leader, members, voters_up};
@@ -61,7 +61,7 @@ pub(crate) fn of(simulation: &Simulation, question: &Question) -> Inspector {
     let start_again = papers_raft(world, &answer.reasons)
         .map(|start| ActionButton::show(TRY_PAPERS_RAFT, vec![Command::Why(None), start]));
     let deeds = remedies(&answer).chain(start_again).collect();
-    let inspector = Inspector::only("Why?", name, explanation);
+    let inspector = Inspector::only(Subject::Answer, name, explanation);
     Inspector { extensions, causes, deeds, way: answer.path, ..inspector }
 }
 

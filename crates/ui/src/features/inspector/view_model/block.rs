@@ -4,7 +4,7 @@
 use super::payment::{copies_of, receipt, remedies};
 use super::request_history::mined;
 use super::{Moment, fact, server, since};
-use crate::features::inspector::{ActionButton, Contrast, Fact, Inspector};
+use crate::features::inspector::{ActionButton, Contrast, Fact, HashLabel, Inspector, Subject};
 use crate::model::command::Command;
 use crate::model::queries::logs::{Held, Log};
 use crate::model::queries::{block_copies, can_talk, leader, refusals};
@@ -16,6 +16,7 @@ use raftbank_bank::bank::Transaction;
 use raftbank_bank::base::{Index, Rule, ServerId};
 use raftbank_bank::chain::Block;
 use raftbank_bank::server::{Fact as ServerFact, Server};
+use raftbank_sim::sim::view::is_superseded;
 use raftbank_sim::sim::{Simulation, World};
 use raftbank_sim::trace::EventKind;
 use raftbank_why::{self as why, Claim, Question, will_or_may};
@@ -39,10 +40,10 @@ pub(crate) fn of(
     if let Some(Held::Damaged(why)) = held {
         let explanation = format!("{id}'s disk holds no block {index} that can be read.");
         let facts = vec![fact("Problem", why)];
-        return Inspector { facts, ..Inspector::only("Block", name, explanation) };
+        return Inspector { facts, ..Inspector::only(Subject::Block, name, explanation) };
     }
     let mut inspector =
-        Inspector::only("Block", name, explain(simulation, id, index, &answer.claim));
+        Inspector::only(Subject::Block, name, explain(simulation, id, index, &answer.claim));
     inspector.deeds = remedies(&answer).collect();
     inspector.ask = Some(question);
 
@@ -185,7 +186,7 @@ fn why_not_committed(simulation: &Simulation, id: ServerId, index: Index) -> Str
 /// Predicts what happens to a block that conflicts with the leader's.
 fn next(world: &World, id: ServerId, block: &Block, leader: &Server) -> String {
     let (index, leads) = (block.height(), leader.id());
-    let when = if will_or_may(world, block) == "may" {
+    let when = if !is_superseded(world, block) {
         format!("If {leads} stays leader and reaches it")
     } else if !world.view().is_running(id) {
         "Once it runs again".to_owned()
@@ -233,8 +234,8 @@ fn facts(simulation: &Simulation, block: &Block, is_committed: bool) -> Vec<Fact
     }
     facts.extend(is_committed.then(|| fact("Copies", count(simulation, block))));
     facts.push(fact("State", state(is_committed)));
-    facts.push(fact("Hash", short_hash(&block.hash().to_string())));
-    facts.push(fact("Parent", short_hash(&header.parent.to_string())));
+    facts.push(fact(HashLabel::Own.as_str(), short_hash(&block.hash().to_string())));
+    facts.push(fact(HashLabel::Parent.as_str(), short_hash(&header.parent.to_string())));
     facts.push(fact("Nonce", header.nonce.to_string()));
     facts
 }

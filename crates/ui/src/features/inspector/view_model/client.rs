@@ -4,7 +4,7 @@ use super::actions::is_possible;
 use super::fact;
 use super::payment::receipt;
 use crate::features::clients::{Account, Activity};
-use crate::features::inspector::{ActionButton, Inspector, Item};
+use crate::features::inspector::{ActionButton, Inspector, Item, Subject};
 use crate::model::command::Command;
 use crate::model::queries::pending_balance;
 use crate::model::workspace::requests::OUTCOME_UNKNOWN;
@@ -22,7 +22,7 @@ pub(crate) fn of(simulation: &Simulation, id: ClientId) -> Inspector {
     let (world, account) = (simulation.world(), Account::of(simulation, id));
     let (Some(client), Some(balance)) = (world.client(id), account.balance) else {
         let explanation = format!("There is no client {id} in this bank.");
-        return Inspector::only("Client", id.to_string(), explanation);
+        return Inspector::only(Subject::Client, id.to_string(), explanation);
     };
     // The pending balance includes uncommitted payments. It is left out if it is no different, or
     // if the servers have diverged from the committed chain (`was` is then set).
@@ -50,7 +50,7 @@ pub(crate) fn of(simulation: &Simulation, id: ClientId) -> Inspector {
         facts,
         deeds: buttons,
         requests: items.collect(),
-        ..Inspector::only("Client", id.to_string(), explanation)
+        ..Inspector::only(Subject::Client, id.to_string(), explanation)
     }
 }
 
@@ -66,7 +66,7 @@ pub(crate) fn committed_payment(simulation: &Simulation, id: RequestId) -> Optio
     };
     Some(Inspector {
         deeds: receipt(simulation.world(), id).into_iter().collect(),
-        ..Inspector::only("Payment", format!("{from} to {to}, {amount}"), explanation)
+        ..Inspector::only(Subject::Payment, format!("{from} to {to}, {amount}"), explanation)
     })
 }
 

@@ -3,7 +3,7 @@
 
 use super::{cause, fact};
 use crate::features::inspector::Cause;
-use crate::features::inspector::{ActionButton, Inspector};
+use crate::features::inspector::{ActionButton, Inspector, Subject};
 use crate::features::sidebar::violation::describe;
 use crate::model::command::Command;
 use crate::model::queries::invariants::sentence;
@@ -54,7 +54,7 @@ pub(crate) fn of(simulation: &Simulation, property: Property) -> Inspector {
         facts,
         causes: moment.map(|event| causes(simulation, event)).unwrap_or_default(),
         deeds: button.into_iter().collect(),
-        ..Inspector::only("Invariant", property.title(), explanation)
+        ..Inspector::only(Subject::Invariant, property.title(), explanation)
     }
 }
 

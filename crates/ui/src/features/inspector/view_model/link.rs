@@ -1,7 +1,7 @@
 //! Builds the inspector for a network link, with a form for each direction.
 
 use super::actions::{channel_log, is_possible};
-use crate::features::inspector::{ActionButton, Direction, Inspector};
+use crate::features::inspector::{ActionButton, Direction, Inspector, Subject};
 use crate::text::link::ms;
 use crate::text::prose::number;
 use raftbank_bank::base::Endpoint;
@@ -12,7 +12,7 @@ use raftbank_sim::sim::{Action, World};
 pub(crate) fn of(world: &World, one: Endpoint, other: Endpoint) -> Inspector {
     let name = format!("{one} and {other}");
     if !link_exists(world, one, other) {
-        return Inspector::only("Link", name, "There is no such link in this bank.");
+        return Inspector::only(Subject::Link, name, "There is no such link in this bank.");
     }
     let (there, back) = (direction(world, one, other), direction(world, other, one));
     let is_apart = there.is_apart || back.is_apart;
@@ -25,7 +25,7 @@ pub(crate) fn of(world: &World, one: Endpoint, other: Endpoint) -> Inspector {
         deeds: buttons(world, directions),
         directions: directions.to_vec(),
         logs: vec![channel_log()],
-        ..Inspector::only("Link", name, explanation)
+        ..Inspector::only(Subject::Link, name, explanation)
     }
 }
 

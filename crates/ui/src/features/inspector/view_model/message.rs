@@ -3,7 +3,7 @@
 
 use super::actions::is_possible;
 use super::{fact, paper, since};
-use crate::features::inspector::{ActionButton, Fact, Inspector};
+use crate::features::inspector::{ActionButton, Fact, Inspector, Subject};
 use crate::model::queries::messages::{
     blocks, drop_reason, name, refusal, request_name, visible_delay,
 };
@@ -42,7 +42,7 @@ fn whereabouts(simulation: &Simulation, id: MessageId) -> Inspector {
     let Some(end) = events.first() else {
         let explanation =
             "Cannot tell what became of this message: the trace no longer holds its events.";
-        return Inspector::only("Message", format!("m{}", id.0), explanation);
+        return Inspector::only(Subject::Message, format!("m{}", id.0), explanation);
     };
     let Some(envelope) = end.what.envelope() else { return Inspector::default() };
     let sent = events.last().filter(|event| matches!(event.what, EventKind::Sent(_)));
@@ -51,7 +51,11 @@ fn whereabouts(simulation: &Simulation, id: MessageId) -> Inspector {
     let facts = sent.into_iter().chain([since(how, end, "")]);
     let name = format!("{} to {}", envelope.from, envelope.to);
     let request = refused_request(world, &envelope.packet);
-    Inspector { request, facts: facts.collect(), ..Inspector::only("Message", name, explanation) }
+    Inspector {
+        request,
+        facts: facts.collect(),
+        ..Inspector::only(Subject::Message, name, explanation)
+    }
 }
 
 fn in_flight(world: &World, id: MessageId, flight: &Flight, sent: Option<&Event>) -> Inspector {
@@ -71,7 +75,7 @@ fn in_flight(world: &World, id: MessageId, flight: &Flight, sent: Option<&Event>
         request: refused_request(world, &flight.packet),
         facts,
         deeds: buttons(world, id, flight),
-        ..Inspector::only("Message", format!("{from} to {to}"), explanation)
+        ..Inspector::only(Subject::Message, format!("{from} to {to}"), explanation)
     }
 }
 

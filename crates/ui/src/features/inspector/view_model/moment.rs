@@ -2,8 +2,8 @@
 //! preceding events.
 
 use super::fact;
-use crate::features::inspector::{ActionButton, Cause, Inspector, Moment};
-use crate::features::workspace::charts::{Charts, charts};
+use crate::features::inspector::{ActionButton, Cause, Inspector, Moment, Subject};
+use crate::features::workspace::charts::{Charts, Metric, charts};
 use crate::features::workspace::faults::{FaultKind, Faults};
 use crate::model::command::{Command, Travel};
 use crate::model::selection::UiState;
@@ -43,7 +43,7 @@ impl Inspector {
             facts: values.chain(refused).collect(),
             causes,
             deeds: vec![go],
-            ..Self::only("Moment", format!("{} s", format_seconds(time)), explanation)
+            ..Self::only(Subject::Moment, format!("{} s", format_seconds(time)), explanation)
         };
         inspector.typeset()
     }
@@ -55,12 +55,11 @@ fn explain(charts: &Charts, faults: &Faults, time: Time) -> String {
     if leaders.is_empty() {
         return "Nothing could be committed, because there was no leader.".to_owned();
     }
-    let value = |title: &str| {
-        charts.charts.iter().find(|chart| chart.title == title).and_then(|chart| chart.at(time))
-    };
+    let value =
+        |metric| charts.charts.iter().find(|chart| chart.metric() == Some(metric))?.at(time);
     let leaders = list_or_nobody(&leaders);
     let is_cut = faults.of_kind(FaultKind::Cut).next().is_some();
-    match (value("Committed"), value("Waiting")) {
+    match (value(Metric::Committed), value(Metric::Waiting)) {
         (Some(committed), _) if committed > 0.0 => {
             format!("{leaders} led, and payments were committed.")
         }

@@ -1,14 +1,14 @@
 //! Builds the inspector for a payment or balance check: why it is waiting, or how it completed.
 
 use super::request_history::{causes, cut_off};
-use crate::features::inspector::{ActionButton, Copies, Inspector};
+use crate::features::inspector::{ActionButton, Copies, Inspector, Subject};
 use crate::model::command::{Command, Download};
-use crate::model::queries::{block_copies, leader};
+use crate::model::queries::{block_copies, is_refused_in, leader};
 use crate::model::selection::Selection;
 use crate::model::workspace::requests::RequestSummary;
 use crate::model::workspace::{Tab, WorkspaceCommand};
 use crate::text::prose::more_copies;
-use raftbank_bank::bank::{Invalid, Operation, Outcome, Refusal, RequestId, Verdict};
+use raftbank_bank::bank::{Invalid, Operation, Refusal, RequestId, Verdict};
 use raftbank_bank::base::{Index, ServerId};
 use raftbank_bank::chain::Block;
 use raftbank_bank::client::{Client, RequestState, Status};
@@ -25,14 +25,14 @@ pub(crate) fn of(simulation: &Simulation, id: RequestId) -> Inspector {
         let explanation =
             format!("This request is no longer recorded. {} may have been reset.", id.client);
         return super::client::committed_payment(simulation, id)
-            .unwrap_or_else(|| Inspector::only("Payment", id.to_string(), explanation));
+            .unwrap_or_else(|| Inspector::only(Subject::Payment, id.to_string(), explanation));
     };
     let answer = why::answer(world, trace, &Question::Request(id));
     let (kind, name) = match state.request.operation {
         Operation::Transfer { to, amount } => {
-            ("Payment", format!("{} to {to}, {amount}", id.client))
+            (Subject::Payment, format!("{} to {to}, {amount}", id.client))
         }
-        Operation::Balance => ("Balance check", format!("{} #{}", id.client, id.seq)),
+        Operation::Balance => (Subject::BalanceCheck, format!("{} #{}", id.client, id.seq)),
     };
     let progress = why::progress(world, trace, id).expect("its client remembers it");
 
@@ -42,8 +42,7 @@ pub(crate) fn of(simulation: &Simulation, id: RequestId) -> Inspector {
         _ => None,
     });
     let block = blocks.next_back().filter(|_| state.status == Status::Pending);
-    let mut receipts = block.into_iter().flat_map(Block::receipts);
-    let is_refused = receipts.any(|(paid, outcome)| paid.id == id && outcome != Outcome::Applied);
+    let is_refused = block.is_some_and(|block| is_refused_in(block, id));
     // This is the server that has the request but cannot commit it, if there is one.
     let stuck_at = match answer.claim {
         Claim::Waits { stuck_at, .. } => stuck_at,

@@ -9,11 +9,13 @@ use raftbank_sim::action::Trick;
 use raftbank_text::{count, thousands};
 
 use crate::features::inspector::saved_state::SavedState;
-use crate::features::inspector::{Cell, CellState, Chain, Fact, File, Inspector, TrickChoice};
+use crate::features::inspector::{
+    Cell, CellState, Chain, Fact, File, Inspector, Subject, TrickChoice,
+};
 use crate::model::command::Command;
 use crate::model::queries::{block_copies, leader};
 use crate::text::link::ms;
-use crate::text::prose::more_copies;
+use crate::text::prose::{bytes, more_copies};
 use raftbank_bank::server::Server;
 use raftbank_raft::Role;
 use raftbank_sim::sim::{Action, Simulation, World};
@@ -25,15 +27,15 @@ use std::sync::Arc;
 
 const BLOCKS_SHOWN: u64 = 8;
 
-/// Builds a server's inspector. `newest` is the last block to show, if the visitor has paged back.
+/// Builds a server's inspector. `paged_to` is the last block to show, if the visitor paged back.
 pub(crate) fn of(
     simulation: &Simulation,
     id: ServerId,
-    newest: Option<u64>,
+    paged_to: Option<u64>,
     stored: ReadStorage,
 ) -> Inspector {
     let (world, trace) = (simulation.world(), simulation.trace());
-    let inspector = Inspector::only("Server", id.to_string(), sentence(simulation, id));
+    let inspector = Inspector::only(Subject::Server, id.to_string(), sentence(simulation, id));
     let Some(node) = world.node(id) else { return inspector };
     let mut facts = match node.server() {
         Some(server) => facts(simulation, server),
@@ -45,7 +47,7 @@ pub(crate) fn of(
         facts,
         deeds: actions::of_server(world, id),
         tricks: tricks(world, id),
-        chain: chain(simulation, id, newest, None),
+        chain: chain(simulation, id, paged_to, None),
         paper: Some(paper::of_server(world, id, node)),
         disk: Some((id, files(id, node.disk().image(), stored))),
         saved: Some(saved_state(id, node.disk().image(), stored)),
@@ -137,9 +139,9 @@ fn work(world: &World, server: &Server) -> Vec<Fact> {
         let tries = mining.attempts_by(world.local_time(server.id()));
         fact("Mining", format!("block {}, {} so far", mining.height(), hash_count(tries)))
     });
-    let line = server.mempool().iter().count();
-    let line = (line > 0).then(|| fact("Queued", count(line, "request")));
-    mining.into_iter().chain(line).collect()
+    let queued = server.mempool().iter().count();
+    let queued = (queued > 0).then(|| fact("Queued", count(queued, "request")));
+    mining.into_iter().chain(queued).collect()
 }
 
 fn hash_count(tries: u64) -> String {
@@ -150,20 +152,21 @@ fn hash_count(tries: u64) -> String {
 pub(crate) fn chain(
     simulation: &Simulation,
     id: ServerId,
-    newest: Option<u64>,
+    paged_to: Option<u64>,
     selected: Option<Index>,
 ) -> Option<Chain> {
     let (world, checkers) = (simulation.world(), simulation.checkers());
     let server = world.server(id)?;
 
-    // The chain ends with the server's last block, or with one gap if the leader is ahead.
-    let own = server.raft().last_index().0;
-    let ahead = leader(world).map_or(own, |leader| leader.raft().last_index().0);
-    let end = own.max(ahead.min(own + 1));
+    let own_tip = server.raft().last_index().0;
+    let is_behind = leader(world).is_some_and(|leader| leader.raft().last_index().0 > own_tip);
+    let chain_end = own_tip + u64::from(is_behind);
     // Keep the selected block in the window, unless the visitor has paged elsewhere.
-    let far = selected.map(|index| index.0).filter(|index| index + BLOCKS_SHOWN <= end);
-    let last = newest.or(far).map_or(end, |newest| newest.clamp(1, end.max(1)));
-    let first = (server.base().0 + 1).max((last + 1).saturating_sub(BLOCKS_SHOWN));
+    let is_out_of_view = |index: &u64| index + BLOCKS_SHOWN <= chain_end;
+    let wanted_end = paged_to.or(selected.map(|index| index.0).filter(is_out_of_view));
+    let last_shown = wanted_end.map_or(chain_end, |index| index.clamp(1, chain_end.max(1)));
+    let first_stored = server.base().0 + 1;
+    let first_shown = first_stored.max((last_shown + 1).saturating_sub(BLOCKS_SHOWN));
     let commit = server.raft().commit().0;
     let cell = |index: u64| {
         let block = server.block_at(Index(index));
@@ -178,9 +181,10 @@ pub(crate) fn chain(
         let term = block.map_or(0, |block| block.term().0);
         Cell { height: index, term, state, is_selected: selected == Some(Index(index)) }
     };
-    let blocks: Vec<Cell> = (first..=last).map(cell).collect();
-    let earlier = (first > server.base().0 + 1).then(|| first - 1);
-    (!blocks.is_empty()).then_some(Chain { server: id, blocks, earlier, is_newest: last == end })
+    let blocks: Vec<Cell> = (first_shown..=last_shown).map(cell).collect();
+    let earlier = (first_shown > first_stored).then(|| first_shown - 1);
+    let is_newest = last_shown == chain_end;
+    (!blocks.is_empty()).then_some(Chain { server: id, blocks, earlier, is_newest })
 }
 
 /// Summarises a disk. As in [`files`], the browser's storage goes before the simulated disk.
@@ -212,24 +216,22 @@ fn files(id: ServerId, image: &Image, stored: ReadStorage) -> Vec<File> {
         };
         File {
             name,
-            size: size_of(records.iter().map(|(_, text)| text.len()).sum()),
+            size: bytes(records.iter().map(|(_, text)| text.len()).sum()),
             texts: records.iter().take(OLDER_BLOCKS_MAX).map(text).collect(),
         }
     };
 
-    // Every record that is no block is a file of its own. The state comes first.
     let mut blocks: Vec<(u64, Record)> = Vec::new();
     let mut files = Vec::new();
-    for record in image.iter() {
-        match record.0.parse() {
+    for record @ (key, _) in image.iter() {
+        match key.parse() {
+            Ok(ServerKey::State) => files.insert(0, file(key.to_string(), &[record])),
             Ok(ServerKey::Block(index)) => blocks.push((index.0, record)),
-            _ => files.push(file(record.0.to_string(), &[record])),
+            _ => files.push(file(key.to_string(), &[record])),
         }
     }
     blocks.sort_by_key(|(index, _)| Reverse(*index));
-    files.sort_by_key(|file| file.name != "state");
 
-    // The newest block stands alone, and the older ones share a file.
     let Some(((newest, record), older)) = blocks.split_first() else { return files };
     files.push(file(format!("block {newest}"), &[*record]));
     let name = match older {
@@ -240,14 +242,6 @@ fn files(id: ServerId, image: &Image, stored: ReadStorage) -> Vec<File> {
     let older: Vec<Record> = older.iter().map(|(_, record)| *record).collect();
     files.push(file(name, &older));
     files
-}
-
-fn size_of(bytes: usize) -> String {
-    match bytes {
-        1 => "1 byte".to_owned(),
-        0..1000 => format!("{bytes} bytes"),
-        _ => format!("{}.{} KB", bytes / 1000, bytes / 100 % 10),
-    }
 }
 
 /// Lists the lies to choose from. Without signatures no lie could be proved, so the only choice
@@ -264,7 +258,7 @@ fn tricks(world: &World, server: ServerId) -> Vec<TrickChoice> {
     // Close the inspector, so that the lie's effect is visible in the sidebar.
     let lie = |trick| vec![Command::Act(Action::Lie { server, trick }), Command::Select(None)];
     let choice = |trick: Trick| {
-        let (name, about) = words(trick);
+        let (name, about) = name_and_effect(trick);
         TrickChoice { name, about, is_told: node.tricks().contains(&trick), does: lie(Some(trick)) }
     };
     let mut choices: Vec<TrickChoice> = Trick::ALL.into_iter().map(choice).collect();
@@ -275,7 +269,7 @@ fn tricks(world: &World, server: ServerId) -> Vec<TrickChoice> {
     choices
 }
 
-fn words(trick: Trick) -> (&'static str, &'static str) {
+fn name_and_effect(trick: Trick) -> (&'static str, &'static str) {
     match trick {
         Trick::InventPayments => {
             ("Invent payments", "nobody takes them, because the payer has not signed")

@@ -10,6 +10,7 @@ use crate::features::workspace::axis::{Axis, TimeBounds, Window, source};
 use crate::features::workspace::faults::Faults;
 use crate::model::selection::{Selection, UiState};
 use crate::model::workspace::requests;
+use crate::text::string_enum;
 use pending::Levels;
 use raftbank_bank::base::{Span, Time};
 use raftbank_sim::sim::Simulation;
@@ -44,6 +45,18 @@ pub struct Chart {
     refusals: Vec<Point>,
 }
 
+string_enum! {
+    /// The quantity that a [`Chart`] shows, with its title.
+    pub(crate) enum Metric {
+        Latency = "Median latency",
+        Committed = "Committed",
+        Waiting = "Waiting",
+        Messages = "Messages",
+        Mining = "Mining",
+        Disk = "Largest disk",
+    }
+}
+
 /// The measurement for one time interval. `value` is `None` if there was nothing to measure.
 #[derive(Clone, Copy, Debug)]
 pub struct Point {
@@ -73,6 +86,10 @@ impl Charts {
 }
 
 impl Chart {
+    pub(crate) fn metric(&self) -> Option<Metric> {
+        Metric::parse(self.title)
+    }
+
     /// Returns the exact value at `time` if it is known, and else that of the interval around it.
     pub fn at(&self, time: Time) -> Option<f64> {
         self.exactly_at(time).or_else(|| {
@@ -98,7 +115,7 @@ impl Chart {
         match self.at(time) {
             None => "no data".to_owned(),
             // These titles already say what is measured.
-            Some(_) if matches!(self.title, "Median latency" | "Largest disk") => {
+            Some(_) if matches!(self.metric(), Some(Metric::Latency | Metric::Disk)) => {
                 self.words_at(time)
             }
             Some(_) => format!("{} {}", self.words_at(time), self.about),
@@ -130,20 +147,20 @@ pub fn charts(branches: &Branches, state: &UiState) -> Charts {
     // Each chart reads its own value from the same steps.
     let steps = steps(run, &axis.window);
     let world = branches.shown().world();
-    let chart = |title, about, unit, read: &dyn Fn(&Step) -> Option<f64>| {
+    let chart = |metric: Metric, about, unit, read: &dyn Fn(&Step) -> Option<f64>| {
         let points = steps.iter().map(|step| step.point(read(step)));
-        Chart { title, about, unit, points: points.collect(), ..Chart::default() }
+        Chart { title: metric.as_str(), about, unit, points: points.collect(), ..Chart::default() }
     };
     let refusals = steps.iter().filter(|step| step.bucket.refused > 0);
     let refusals = refusals.map(|step| step.point(Some(step.bucket.refused.into())));
     let largest_disk = world.nodes().map(|(_, node)| node.disk().used()).max();
     let charts = vec![
-        chart("Median latency", "of payments", " ms", &|step| {
+        chart(Metric::Latency, "of payments", " ms", &|step| {
             step.bucket.latency.percentile(50).map(Span::as_ms)
         }),
         Chart {
             refusals: refusals.collect(),
-            ..chart("Committed", "payments per second", "", &|step| {
+            ..chart(Metric::Committed, "payments per second", "", &|step| {
                 step.rate(step.bucket.committed)
             })
         },
@@ -151,16 +168,18 @@ pub fn charts(branches: &Branches, state: &UiState) -> Charts {
             is_peak: true,
             levels: Levels::of_pending(source(branches), axis.window.from),
             shown: Some((world.now(), requests::pending(world) as f64)),
-            ..chart("Waiting", "pending requests", "", &|step| Some(f64::from(step.bucket.waiting)))
+            ..chart(Metric::Waiting, "pending requests", "", &|step| {
+                Some(f64::from(step.bucket.waiting))
+            })
         },
-        chart("Messages", "per second", "", &|step| step.rate(step.bucket.sent.iter().sum())),
-        chart("Mining", "per block", " ms", &|step| {
+        chart(Metric::Messages, "per second", "", &|step| step.rate(step.bucket.sent.iter().sum())),
+        chart(Metric::Mining, "per block", " ms", &|step| {
             let mined = step.bucket.mined;
             (mined > 0).then(|| step.bucket.mining.as_ms() / f64::from(mined))
         }),
         Chart {
             shown: largest_disk.map(|characters| (world.now(), kilobytes(characters as f64))),
-            ..chart("Largest disk", "of any server", " KB", &|step| {
+            ..chart(Metric::Disk, "of any server", " KB", &|step| {
                 step.bucket.disk.iter().max().map(|characters| kilobytes(f64::from(*characters)))
             })
         },

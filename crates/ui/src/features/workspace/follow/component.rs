@@ -1,6 +1,6 @@
 //! Renders the Follow view: the list of requests, and the waterfall chart of the followed one.
 
-use super::{Bar, Follow, FollowState, RequestItem, Row, Waterfall};
+use super::{Activity, Bar, Follow, FollowState, RequestItem, Row, Waterfall};
 use crate::features::workspace::WorkspaceCommand;
 use crate::features::workspace::component::request::summary;
 use crate::model::command::Command;
@@ -12,13 +12,13 @@ use crate::widgets::press::press;
 use raftbank_bank::bank::Operation;
 use yew::prelude::*;
 
-/// CSS class and label of each kind of bar in the legend.
-const LEGEND: [(&str, &str); 5] = [
-    ("sent", "block in flight"),
-    ("disk", "on disk"),
-    ("stored", "acknowledgement"),
-    ("waiting", "waiting"),
-    ("mining", "mining"),
+/// The label of each kind of bar in the legend.
+const LEGEND: [(Activity, &str); 5] = [
+    (Activity::Sent, "block in flight"),
+    (Activity::Disk, "on disk"),
+    (Activity::Stored, "acknowledgement"),
+    (Activity::Waiting, "waiting"),
+    (Activity::Mining, "mining"),
 ];
 
 /// Renders the view: a toolbar with the legend, the list of requests, and the chart.
@@ -44,7 +44,7 @@ pub fn follow_view(model: &Follow, send: &Callback<Command>) -> Html {
                 if let Some(index) = chart.index {
                     <em>{ entry(index, chart.term, state_of_block) }{ "its block" }</em>
                 }
-                <>{ for LEGEND.iter().filter(|_| !chart.is_refused_at_once).map(|(kind, label)| html! { <em><i class={classes!("bar", *kind)}></i>{ *label }</em> }) }</>
+                <>{ for LEGEND.iter().filter(|_| !chart.is_refused_at_once).map(|(kind, label)| html! { <em><i class={classes!("bar", kind.as_str())}></i>{ *label }</em> }) }</>
                 <span></span>
                 { toggle("Zoom to replication", state.is_zoomed, FollowState { is_zoomed: !state.is_zoomed, ..state }) }
                 { toggle("Follow the longest wait", state.request.is_none(), FollowState { request: None, ..state }) }
@@ -102,7 +102,7 @@ fn waterfall(chart: &Waterfall, send: &Callback<Command>) -> Html {
 /// Renders one phase: its name, its duration, its bars and its note.
 fn row(row: &Row, send: &Callback<Command>) -> Html {
     let ends = row.bars.iter().map(|bar| bar.to).fold(0.0, f64::max);
-    let waits = row.bars.iter().any(|bar| bar.kind == "waiting");
+    let waits = row.bars.iter().any(|bar| bar.activity() == Some(Activity::Waiting));
     html! {
         <li>
             if let Some(event) = row.event {

@@ -13,6 +13,7 @@ pub(crate) mod view_model;
 pub use crate::model::workspace::FollowState;
 
 use crate::model::workspace::requests::RequestSummary;
+use crate::text::string_enum;
 use raftbank_bank::bank::RequestId;
 
 /// View model of the Follow view.
@@ -75,10 +76,29 @@ pub struct Row {
 
 /// A bar between two positions on the axis.
 pub struct Bar {
-    /// CSS class of the activity. For a request: `asked`, `waiting`, `mining`, `answered` or `refused`.
-    /// For a block: `sent`, `lost`, `disk` (being written) or `stored` (acknowledgement in
-    /// flight).
+    /// CSS class of the activity, such as `waiting`.
     pub kind: &'static str,
     pub from: f64,
     pub to: f64,
+}
+
+impl Bar {
+    fn activity(&self) -> Option<Activity> {
+        Activity::parse(self.kind)
+    }
+}
+
+string_enum! {
+    /// The meaning of a [`Bar`]. `Disk` is a write, and `Stored` its acknowledgement in flight.
+    enum Activity {
+        Asked = "asked",
+        Waiting = "waiting",
+        Mining = "mining",
+        Answered = "answered",
+        Refused = "refused",
+        Sent = "sent",
+        Lost = "lost",
+        Disk = "disk",
+        Stored = "stored",
+    }
 }

@@ -2,10 +2,12 @@
 //! path into phases, called *legs*, and this file turns each leg into a row of bars on one time
 //! axis.
 
-use super::{Bar, Follow, FollowState, RequestItem, Row, Waterfall};
+use super::{Activity, Bar, Follow, FollowState, RequestItem, Row, Waterfall};
 use crate::features::workspace::axis::{Window, round_step};
-use crate::model::queries::{members, refusals};
-use crate::model::workspace::requests::{RequestStatus, RequestSummary, is_refused_at_once};
+use crate::model::queries::{is_refused_in, members};
+use crate::model::workspace::requests::{
+    LegKind, RequestStatus, RequestSummary, is_refused_at_once,
+};
 use crate::text::prose::{number, out_of};
 use raftbank_bank::bank::{Operation, RequestId};
 use raftbank_bank::base::{Map, ServerId, Span, Time};
@@ -86,7 +88,7 @@ fn waterfall(
     let id = request.request.id;
     let (zero, end) = (request.submitted_at, end(request, world.now()));
     let followed = &follow(world, trace, id)?;
-    let copying = followed.legs.iter().find(|leg| leg.part == "replication");
+    let copying = followed.legs.iter().find(|leg| LegKind::of(leg) == Some(LegKind::Replication));
 
     // The axis starts as the request's own duration, which `time_range` then widens or narrows.
     let window = Window { from: zero, to: end };
@@ -154,9 +156,10 @@ impl WaterfallBuilder<'_> {
     }
 
     /// Builds a bar if it overlaps the axis. A bar without an end extends to the current time.
-    fn bar(&self, kind: &'static str, from: Time, to: Option<Time>) -> Option<Bar> {
+    fn bar(&self, activity: Activity, from: Time, to: Option<Time>) -> Option<Bar> {
         let to = to.unwrap_or(self.world.now()).max(from);
         let is_there = from < self.window.to && to > self.window.from;
+        let kind = activity.as_str();
         is_there.then(|| Bar { kind, from: self.position(from), to: self.position(to) })
     }
 
@@ -172,12 +175,14 @@ impl WaterfallBuilder<'_> {
     fn rows(&self) -> Vec<Row> {
         let mut rows = Vec::new();
         for leg in &self.followed.legs {
-            if leg.part == "replication" {
-                rows.extend(self.followed.copies.iter().map(|copy| self.replication_row(copy)));
-                rows.extend(self.missing_row(leg));
-            // A `held` leg, in which a server knew no leader, is part of another leg's time.
-            } else if leg.part != "held" && (leg.took > Span::ZERO || leg.under_way) {
-                rows.extend(self.phase_row(leg));
+            match LegKind::of(leg) {
+                Some(LegKind::Replication) => {
+                    rows.extend(self.followed.copies.iter().map(|copy| self.replication_row(copy)));
+                    rows.extend(self.missing_row(leg));
+                }
+                Some(LegKind::Held) => {}
+                _ if leg.took == Span::ZERO && !leg.under_way => {}
+                _ => rows.extend(self.phase_row(leg)),
             }
         }
         rows
@@ -202,14 +207,10 @@ impl WaterfallBuilder<'_> {
     }
 
     fn is_refused_in_block(&self) -> bool {
-        let mut receipts = self.mined().into_iter().flat_map(|(block, _)| block.receipts());
-        receipts.any(|(payment, outcome)| {
-            payment.id == self.id && refusals::of_outcome(outcome).is_some()
-        })
+        self.mined().is_some_and(|(block, _)| is_refused_in(block, self.id))
     }
 
-    /// Builds the row of a phase other than replication, unless its bar is outside the axis. A
-    /// `confirmation` is the leader's check that it still leads, before it answers a read.
+    /// Builds the row of a phase other than replication, unless its bar is outside the axis.
     fn phase_row(&self, leg: &Leg) -> Option<Row> {
         let client = self.id.client;
         let (first, last) = (self.event_kind(leg, 0), self.event_kind(leg, 1));
@@ -224,13 +225,15 @@ impl WaterfallBuilder<'_> {
             let server = event_kind.and_then(EventKind::server).or(asked);
             server.map_or("a server".to_owned(), |id| id.to_string())
         };
-        let (kind, name, note) = match (leg.part, first) {
-            ("channel", _) => {
+        let (kind, name, note) = match LegKind::of(leg) {
+            Some(LegKind::Channel) => {
                 let through = leg.text.starts_with("through ").then(|| leg.text.clone());
-                ("asked", format!("{client} to {}", server_of(last)), through)
+                (Activity::Asked, format!("{client} to {}", server_of(last)), through)
             }
-            ("mempool", _) => ("waiting", format!("queued at {}", server_of(first)), None),
-            ("mining", _) => {
+            Some(LegKind::Mempool) => {
+                (Activity::Waiting, format!("queued at {}", server_of(first)), None)
+            }
+            Some(LegKind::Mining) => {
                 let height = match first {
                     Some(EventKind::Server(_, Fact::MiningBegan { height, .. })) => {
                         format!(" block {height}")
@@ -239,20 +242,20 @@ impl WaterfallBuilder<'_> {
                 };
                 let hashes =
                     self.mined().map(|(_, hashes)| format!("{} hashes", thousands(hashes)));
-                ("mining", format!("{} mines{height}", server_of(first)), hashes)
+                (Activity::Mining, format!("{} mines{height}", server_of(first)), hashes)
             }
-            ("confirmation", _) => ("sent", "confirms leadership".to_owned(), None),
-            ("reply", _) => {
+            Some(LegKind::Confirmation) => (Activity::Sent, "confirms leadership".to_owned(), None),
+            Some(LegKind::Reply) => {
                 let is_refusal = match first {
                     Some(EventKind::Server(_, Fact::Replied(reply))) => {
-                        refusals::of_verdict(reply.verdict).is_some()
+                        RequestStatus::of_verdict(reply.verdict).is_refused()
                     }
                     _ => self.is_refused_in_block(),
                 };
-                let kind = if is_refusal { "refused" } else { "answered" };
+                let kind = if is_refusal { Activity::Refused } else { Activity::Answered };
                 (kind, format!("{} to {client}", server_of(first)), None)
             }
-            _ => ("waiting", format!("{client} waits"), Some(leg.text.clone())),
+            _ => (Activity::Waiting, format!("{client} waits"), Some(leg.text.clone())),
         };
         let from = self.time(leg, 0);
         // A phase of zero length has only one event.
@@ -277,10 +280,10 @@ impl WaterfallBuilder<'_> {
         // Each bar runs from one moment of the copy to the next. The miner has its block already,
         // and sends itself nothing.
         let steps = [
-            ("lost", copy.lost.map(|lost| lost.sent.1), copy.lost.map(|lost| lost.at)),
-            ("sent", at(copy.sent).filter(|_| lost.is_none() && !is_miner), arrived),
-            ("disk", arrived, durable),
-            ("stored", durable.filter(|_| !is_miner), acknowledged),
+            (Activity::Lost, copy.lost.map(|lost| lost.sent.1), copy.lost.map(|lost| lost.at)),
+            (Activity::Sent, at(copy.sent).filter(|_| lost.is_none() && !is_miner), arrived),
+            (Activity::Disk, arrived, durable),
+            (Activity::Stored, durable.filter(|_| !is_miner), acknowledged),
         ];
         let bars = steps.into_iter().filter_map(|(kind, from, to)| self.bar(kind, from?, to));
         let begins = copy.lost.map(|lost| lost.sent).or(copy.sent).or(copy.arrived);
@@ -320,7 +323,7 @@ impl WaterfallBuilder<'_> {
         Some(Row {
             name: format!("needs {} more", number(missing)),
             took: Some(took(self.world.now().since(since))),
-            bars: self.bar("waiting", since, None).into_iter().collect(),
+            bars: self.bar(Activity::Waiting, since, None).into_iter().collect(),
             ..Row::default()
         })
     }

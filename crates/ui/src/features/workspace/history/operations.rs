@@ -4,7 +4,7 @@
 
 use crate::features::workspace::axis::Window;
 use crate::model::queries::refusals;
-use crate::model::workspace::requests::{OUTCOME_UNKNOWN, refused};
+use crate::model::workspace::requests::{OUTCOME_UNKNOWN, RequestStatus, refused};
 use raftbank_bank::bank::{Operation, RequestId, Verdict};
 use raftbank_bank::base::{Index, Time};
 use raftbank_bank::chain::Block;
@@ -46,22 +46,26 @@ impl TracedOperation {
             (Some(Operation::Balance), _) => "balance".to_owned(),
             (None, _) => format!("request {}", self.id.seq),
         };
-        match (self.answered, self.refusal) {
-            (None, _) => text + ", pending",
-            (Some(_), Some(reason)) => format!("{text}, {}", refused(reason)),
-            (Some(_), None) if self.is_unknown() => format!("{text}, {OUTCOME_UNKNOWN}"),
-            (Some(_), None) => text,
+        match self.status() {
+            RequestStatus::Pending => text + ", pending",
+            RequestStatus::Refused(reason) => format!("{text}, {}", refused(reason)),
+            RequestStatus::Unknown => format!("{text}, {OUTCOME_UNKNOWN}"),
+            RequestStatus::Paid | RequestStatus::Read => text,
         }
+    }
+
+    fn status(&self) -> RequestStatus {
+        self.answered.map_or(RequestStatus::Pending, |(_, reply)| RequestStatus::of_verdict(reply))
     }
 
     /// Whether the client was told that the request is refused.
     pub(crate) fn is_refused(&self) -> bool {
-        self.answered.is_some() && self.refusal.is_some()
+        self.status().is_refused()
     }
 
     /// Whether the client was told that the outcome is unknown.
     pub(crate) fn is_unknown(&self) -> bool {
-        matches!(self.answered, Some((_, Verdict::Stale { .. })))
+        self.status() == RequestStatus::Unknown
     }
 
     /// Returns the texts for a refusal's label, from the longest to the shortest.

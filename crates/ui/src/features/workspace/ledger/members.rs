@@ -7,7 +7,7 @@ use crate::features::diagram::text_width::tight_width;
 use crate::model::queries::logs::Logs;
 use crate::model::queries::membership::member_lines;
 use crate::model::workspace::heights::{BlocksPane, IndexRange};
-use raftbank_bank::base::{Index, ServerId};
+use raftbank_bank::base::{Index, Membership, ServerId};
 use raftbank_view::{ClusterView, ServerView, Share, Tally};
 
 /// The font size of the members' names, in pixels.
@@ -42,10 +42,13 @@ impl Configuration {
         let read = |server: &ServerView, index: u64| {
             let entry = server.log.entry(Index(index))?;
             let block = logs.block_of(server.id, Index(index))?;
-            let lines = member_lines(block.body().membership.as_ref()?);
-            let name = lines.join(", ");
-            let lines =
-                if layout.block.1 < TWO_LINES_HEIGHT { vec![name.clone()] } else { narrow(lines) };
+            let members = block.body().membership.as_ref()?;
+            let name = member_lines(members).join(", ");
+            let lines = if layout.block.1 < TWO_LINES_HEIGHT {
+                vec![name.clone()]
+            } else {
+                narrow(members)
+            };
             let after_term = if entry.term.0 > 9 { 33 } else { 26 };
             let has_payments = !block.body().transactions.is_empty();
             let indent = after_term + if has_payments { PAYMENTS_ROOM } else { 0 };
@@ -105,11 +108,12 @@ impl<'a> Painter<'a> {
 }
 
 /// Makes two short lines of the members, so that a phone has room for two such blocks.
-fn narrow(lines: Vec<String>) -> Vec<String> {
-    let Some(voters) = lines[0].strip_prefix("members ") else { return lines };
-    match lines.get(1) {
-        Some(learners) => vec![voters.to_owned(), learners.clone()],
-        None => vec!["members".to_owned(), voters.to_owned()],
+fn narrow(members: &Membership) -> Vec<String> {
+    let lines = member_lines(members);
+    match (lines[0].split_once(' ').filter(|_| !members.is_joint()), lines.get(1)) {
+        (Some((_, voters)), Some(learners)) => vec![voters.to_owned(), learners.clone()],
+        (Some((heading, voters)), None) => vec![heading.to_owned(), voters.to_owned()],
+        (None, _) => lines,
     }
 }
 

@@ -339,7 +339,7 @@ impl<'a> Painter<'a> {
         let has_arrow = self.progress(server).is_some_and(|(_, next)| next == at);
         let digits = if term > 9 { 7 } else { 0 };
         let middle = x + 12 + digits / 2;
-        if class == " wrong" {
+        if matches!(server.log.slot(index), Slot::Damaged) {
             svg += &format!("<text class=\"n mid\" x=\"{middle}\" y=\"{line}\">?</text>");
         }
         if is_compacted(at) && !is_compacted(at + 1) {

@@ -1,6 +1,6 @@
 //! Renders the Safety view: a summary line, and the invariants in three columns.
 
-use super::{InvariantRow, Safety};
+use super::{CheckResult, InvariantRow, Safety};
 use crate::model::command::Command;
 use crate::model::queries::invariants::sentence;
 use crate::model::selection::Selection;
@@ -10,8 +10,9 @@ use raftbank_text::{plural, thousands};
 use yew::prelude::*;
 
 pub fn safety_view(safety: &Safety, send: &Callback<Command>) -> Html {
-    let (holds, violated) = (safety.count("holds"), safety.count("broken"));
-    let untested = match safety.count("untested") {
+    let count = |result: CheckResult| safety.count(result.as_str());
+    let (holds, violated) = (count(CheckResult::Holds), count(CheckResult::Violated));
+    let untested = match count(CheckResult::Untested) {
         0 => None,
         1 => Some("1 invariant has not been tested in this run".to_owned()),
         more => Some(format!("{more} invariants have not been tested in this run")),
@@ -42,10 +43,10 @@ pub fn safety_view(safety: &Safety, send: &Callback<Command>) -> Html {
 fn view(row: &InvariantRow, send: &Callback<Command>) -> Html {
     // The checkers call an invariant a `Property`, and a selected one is a `Selection::Promise`.
     let property = row.property;
-    let (icon, tested) = match row.state {
-        "holds" => (Icon::Tick.view(), thousands(row.checked)),
-        "broken" => (Icon::Warning.view(), "violated".to_owned()),
-        state => (Html::default(), state.to_owned()),
+    let (icon, tested) = match row.result() {
+        Some(CheckResult::Holds) => (Icon::Tick.view(), thousands(row.checked)),
+        Some(CheckResult::Violated) => (Icon::Warning.view(), "violated".to_owned()),
+        Some(CheckResult::Untested) | None => (Html::default(), "untested".to_owned()),
     };
     html! {
         <li key={property.title()} class={row.state}>

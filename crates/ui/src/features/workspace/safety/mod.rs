@@ -4,6 +4,7 @@
 pub(crate) mod component;
 
 use crate::model::selection::Selection;
+use crate::text::string_enum;
 use raftbank_sim::check::Property;
 use raftbank_sim::sim::Simulation;
 
@@ -63,22 +64,37 @@ pub struct InvariantRow {
     pub is_selected: bool,
 }
 
+string_enum! {
+    /// The result of an invariant's checker.
+    enum CheckResult {
+        Holds = "holds",
+        Untested = "untested",
+        Violated = "broken",
+    }
+}
+
+impl InvariantRow {
+    fn result(&self) -> Option<CheckResult> {
+        CheckResult::parse(self.state)
+    }
+}
+
 impl Safety {
     pub fn of(simulation: &Simulation, selection: Option<Selection>) -> Self {
         let verdicts: Vec<_> = simulation.checkers().verdicts().collect();
         let row = |property: &Property| {
             let verdict = verdicts.iter().find(|verdict| verdict.property == *property)?;
             let state = match (verdict.violation, verdict.checked) {
-                (Some(_), _) => "broken",
-                (None, 0) => "untested",
+                (Some(_), _) => CheckResult::Violated,
+                (None, 0) => CheckResult::Untested,
                 // A checker that cannot tell has not shown that its invariant holds.
-                (None, _) if simulation.checkers().is_undecided(*property) => "untested",
-                (None, _) => "holds",
+                (None, _) if simulation.checkers().is_undecided(*property) => CheckResult::Untested,
+                (None, _) => CheckResult::Holds,
             };
             Some(InvariantRow {
                 property: *property,
                 checked: verdict.checked,
-                state,
+                state: state.as_str(),
                 is_selected: selection == Some(Selection::Promise(*property)),
             })
         };

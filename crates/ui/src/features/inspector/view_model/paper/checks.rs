@@ -23,8 +23,14 @@ pub(crate) fn of(rules: Rules, envelope: &Envelope, handling: &Handling) -> Vec<
     {
         return Vec::new();
     }
-    let mut list =
-        CheckList { rules, from: envelope.from, to: envelope.to, handling, checks: Vec::new() };
+    let mut list = CheckList {
+        rules,
+        from: envelope.from,
+        to: envelope.to,
+        handling,
+        checks: Vec::new(),
+        is_refused: false,
+    };
     match message {
         Message::RequestVote(request) => list.vote_request(request),
         Message::AppendEntries(append) => list.append_request(append),
@@ -56,18 +62,14 @@ struct CheckList<'a> {
     to: Endpoint,
     handling: &'a Handling,
     checks: Vec<Check>,
+    is_refused: bool,
 }
 
 impl CheckList<'_> {
-    /// Whether a check has refused the message. A deciding check that says Yes stops nothing.
-    fn has_stopped(&self) -> bool {
-        self.checks.iter().any(|check| check.state == CheckState::Deciding && check.answer == "No")
-    }
-
     /// Adds a step, marked as skipped if an earlier check stopped the message.
     fn step(&mut self, text: impl Into<String>, answer: impl Into<String>, detail: Option<String>) {
         let text = text.into();
-        self.checks.push(if self.has_stopped() {
+        self.checks.push(if self.is_refused {
             Check { text, answer: "skipped".to_owned(), detail: None, state: CheckState::Skipped }
         } else {
             Check { text, answer: answer.into(), detail, state: CheckState::Passed }
@@ -79,6 +81,7 @@ impl CheckList<'_> {
         self.step(text, if refusal.is_some() { "No" } else { "Yes" }, None);
         if let Some(refusal) = refusal {
             self.decide(refusal);
+            self.is_refused = true;
         }
     }
 
