@@ -35,7 +35,8 @@ impl HashRate {
     ///
     /// At a low difficulty, one attempt of a weak miner can outlast the others' next block. If it
     /// always waited that long, it would find too few blocks in a row. With the random part, the
-    /// time between its blocks has an exponential distribution, to within one part in `2^bits`.
+    /// time between its blocks has an exponential distribution, to within one part in
+    /// `2^difficulty`.
     pub fn staggered(self) -> Self {
         Self { is_staggered: true, ..self }
     }
@@ -60,8 +61,9 @@ pub(crate) fn first_nonce(server: ServerId, random: u64) -> u64 {
 #[derive(Debug)]
 pub(crate) struct Mining {
     rate: HashRate,
-    /// The time at which the server started, and its first nonce after that.
-    start: (Time, u64),
+    started_at: Time,
+    /// The nonce that was tried at `started_at`.
+    first_nonce: u64,
     miner: Miner,
     /// The number of attempts that went to earlier candidates.
     earlier: u64,
@@ -72,12 +74,12 @@ impl Mining {
     pub fn start(rate: HashRate, nonce: u64, candidate: Candidate, now: Time) -> Self {
         let mut miner = Miner::starting_at(candidate, nonce);
         miner.attempt(SLICE_MIN);
-        Self { rate, start: (now, nonce), miner, earlier: 0, slice: SLICE_MIN }
+        Self { rate, started_at: now, first_nonce: nonce, miner, earlier: 0, slice: SLICE_MIN }
     }
 
     /// Mines another candidate from now on.
     pub fn replace(&mut self, candidate: Candidate, now: Time) {
-        self.earlier = self.rate.attempts_in(now.since(self.start.0));
+        self.earlier = self.rate.attempts_in(now.since(self.started_at));
         self.miner = Miner::starting_at(candidate, self.nonce(now));
         self.slice = SLICE_MIN;
         self.miner.attempt(SLICE_MIN);
@@ -85,7 +87,7 @@ impl Mining {
 
     /// Returns the nonce that is being tried at this time.
     pub fn nonce(&self, now: Time) -> u64 {
-        self.start.1 + self.rate.attempts_in(now.since(self.start.0))
+        self.first_nonce + self.rate.attempts_in(now.since(self.started_at))
     }
 
     pub fn candidate(&self) -> &Candidate {
@@ -94,13 +96,13 @@ impl Mining {
 
     /// Returns the time at which the current slice ends, with or without a block.
     pub fn due(&self) -> Time {
-        self.start.0 + self.rate.duration(self.earlier + self.miner.attempts_made())
+        self.started_at + self.rate.duration(self.earlier + self.miner.attempts_made())
     }
 
     /// Returns the block if the slice has ended with one, and otherwise searches the next slice.
     pub fn finish_slice(&mut self) -> Option<Block> {
-        // Zero further attempts only ask what the slice has found.
-        if let Some(found) = self.miner.attempt(0) {
+        let found_so_far = self.miner.attempt(0);
+        if let Some(found) = found_so_far {
             let block = self.candidate().clone().into_block(found.nonce);
             if self.rate.is_staggered {
                 self.stagger(&block);
@@ -118,6 +120,7 @@ impl Mining {
         let (now, hash) = (self.due(), block.hash());
         let random = hash.0.last_chunk().map_or(0, |bytes| u64::from_le_bytes(*bytes));
         let head_start = random % (self.rate.attempt_ns / 1000).max(1);
-        self.start = (Time(now.0 - head_start), self.nonce(now));
+        self.first_nonce = self.nonce(now);
+        self.started_at = Time(now.0 - head_start);
     }
 }

@@ -17,7 +17,7 @@ pub mod component {
         OTHER_DIAGRAM_ID as OTHER_PICTURE, Props, other_diagram as other_picture,
     };
 
-    use crate::features::diagram::controls::Ask;
+    use crate::model::command::DiagramCommand as Ask;
     use crate::model::selection::{Emphasis, ViewState};
     use raftbank_sim::sim::{Action, Simulation, World};
 
@@ -39,8 +39,9 @@ pub mod component {
 }
 
 pub mod controls {
-    pub use crate::features::diagram::controls::{Ask, Controls, PayForm};
+    pub use crate::features::diagram::controls::{Controls, PayForm};
     pub use crate::features::diagram::symbols::{Sign, sign, signs};
+    pub use crate::model::command::DiagramCommand as Ask;
 }
 
 pub mod draw {

@@ -1,8 +1,6 @@
 //! View models for the HTML that lies over the diagram: client cards, buttons on servers and links,
 //! the hint to press a server, its menu, and the open card.
 
-pub use crate::model::command::DiagramCommand as Ask;
-
 use super::geometry::{Point, Rect, distance};
 use super::islands::outline;
 use super::menu::ServerMenu;

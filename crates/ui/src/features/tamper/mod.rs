@@ -97,7 +97,7 @@ impl TamperPanel {
     /// Describes an edit that is not written yet, and offers to mine it.
     fn describe_edit(&mut self, edit: &Tampering, links: &[(Block, BlockStatus)]) {
         let left = links.len() - edit.mined.len();
-        let next = self.index.0 + edit.mined.len() as u64;
+        let next = edit.next_to_mine();
         self.headline = match edit.mining {
             Some(_) => format!("Mining block {next} again…"),
             None => format!("{} {}", self.change(edit), self.score()),
@@ -105,7 +105,7 @@ impl TamperPanel {
         let can_mine = edit.can_mine(left.min(1));
         self.buttons.push(("Mine again".to_owned(), can_mine.then_some(TamperCommand::MineNext)));
         if edit.exceeds_supply() {
-            let total = edit.before.1.total();
+            let total = edit.ledger_before().total();
             self.notes.push(format!(
                 "Mining cannot help: no valid block moves more than the bank’s {total}."
             ));
@@ -210,8 +210,7 @@ fn forecast(
     when: &str,
 ) -> Option<String> {
     let (server, index) = (edit.server, edit.height());
-    let (_, reaction) = edit.forecast.as_ref().filter(|_| edit.mining.is_none())?;
-    let reaction = match reaction.as_ref()? {
+    let reaction = match edit.predicted_reaction()? {
         Reaction::Refuses { block, reason } => {
             format!("will refuse to start: {}", failed_check(logs, *block, reason, links))
         }

@@ -1,5 +1,6 @@
 //! The main chain: the committed blocks, followed by those that are most likely to be committed
-//! next. The blockchain strip and the workspace's Chain view both show it, so they cannot disagree.
+//! next. The blockchain strip and the workspace's Chain view both show it. Without a leader, the
+//! strip goes on beyond the commit index, and the Chain view ends there ([`MainChain::agreed`]).
 //!
 //! Beyond the commit index, the servers' logs may conflict. The main chain follows the most
 //! up-to-date one (Raft paper §5.4.1), which is normally the leader's. Blocks that other servers
@@ -20,7 +21,7 @@ const SEARCH_MAX: usize = 64;
 pub(crate) struct MainChain<'a> {
     pub logs: &'a Logs<'a>,
     /// The log that the chain follows.
-    reference: Option<&'a Log<'a>>,
+    best_log: Option<&'a Log<'a>>,
     /// Whether the chain goes on beyond the commit index even without a leader.
     predicts_election: bool,
 }
@@ -40,7 +41,7 @@ impl<'a> MainChain<'a> {
             let is_sound = log.server().is_some_and(|server| !server.has_foreign_chain());
             (term, leader.is_some(), log.last, is_sound)
         };
-        Self { logs, reference: logs.all.iter().max_by_key(rank), predicts_election: true }
+        Self { logs, best_log: logs.all.iter().max_by_key(rank), predicts_election: true }
     }
 
     /// Like [`Self::of`], but ends with the last committed block unless the chain is a leader's.
@@ -51,19 +52,19 @@ impl<'a> MainChain<'a> {
 
     /// Returns the leader whose chain this is, if it is a leader's.
     pub(crate) fn leader(&self) -> Option<&'a Server> {
-        leader_of(self.reference?)
+        leader_of(self.best_log?)
     }
 
     /// Returns the index of the last mined block.
     pub(crate) fn tip(&self) -> Index {
-        let last = self.reference.map_or(Index::ZERO, |log| log.last);
+        let last = self.best_log.map_or(Index::ZERO, |log| log.last);
         // With a rule switched off, a leader may lack committed blocks. Its chain is the bank's.
         if self.leader().is_some() {
             return last;
         }
         let commit = self.logs.all.iter().map(Log::commit).max().unwrap_or_default();
-        let known = if self.predicts_election { last } else { commit };
-        known.max(self.committed_height())
+        let end = if self.predicts_election { last } else { commit };
+        end.max(self.committed_height())
     }
 
     /// Returns the leader and the next block, while it is mining one.
@@ -77,10 +78,12 @@ impl<'a> MainChain<'a> {
         if index > self.tip() {
             return None;
         }
-        let known = self.leader().and_then(|leader| leader.block_at(index));
-        let known = known.or_else(|| self.logs.committed_block(index)).cloned();
-        let in_reference = || self.logs.at(self.reference?, index).block();
-        known.or_else(in_reference).or_else(|| self.logs.agreed(index))
+        // The leader comes first, as in `tip`. Any other log yields to the committed chain. The
+        // remaining servers may still have a block that the best log has compacted or lost.
+        let in_leader = self.leader().and_then(|leader| leader.block_at(index)).cloned();
+        let committed = || self.logs.committed_block(index).cloned();
+        let in_best_log = || self.logs.at(self.best_log?, index).block();
+        in_leader.or_else(committed).or_else(in_best_log).or_else(|| self.logs.agreed(index))
     }
 
     /// Returns the newest committed block up to `last` in which a request moved money. Only the
@@ -100,7 +103,7 @@ impl<'a> MainChain<'a> {
     /// Finds a server that stores a block, preferring `wanted`, and then the one whose chain it is.
     pub(crate) fn holder(&self, block: &Block, wanted: Option<ServerId>) -> Option<ServerId> {
         let wanted = wanted.and_then(|id| self.logs.get(id));
-        let mut logs = wanted.into_iter().chain(self.reference).chain(&self.logs.all);
+        let mut logs = wanted.into_iter().chain(self.best_log).chain(&self.logs.all);
         logs.find(|log| holds(self.logs, log, block)).map(|log| log.id)
     }
 }

@@ -29,7 +29,9 @@ pub(crate) fn read(
     let block_at = |index: Index| {
         let forged = changed.iter().find(|block| block.height() == index);
         match forged {
-            Some(forged) if is_laid_over => Some((forged.clone(), false)),
+            Some(forged) if is_laid_over => {
+                Some(Stored { block: forged.clone(), is_damaged: false })
+            }
             _ => stored(logs, log, index, forged),
         }
     };
@@ -37,11 +39,11 @@ pub(crate) fn read(
     // Walk along the chain. An orphan is a block whose parent hash does not match the block before
     // it, and the first one invalidates all that follow.
     let first = (*indexes.start()).max(log.base.0);
-    let mut parent = Index(first).previous().and_then(block_at).map(|(block, _)| block.hash());
+    let mut parent = Index(first).previous().and_then(block_at).map(|stored| stored.block.hash());
     let mut blocks = Vec::new();
     let mut first_orphan = None;
     for index in first..=*indexes.end() {
-        let Some((block, is_damaged)) = block_at(Index(index)) else { break };
+        let Some(Stored { block, is_damaged }) = block_at(Index(index)) else { break };
         let is_edit = changed.contains(&block);
         let is_mined = edit.is_some_and(|edit| edit.mined.contains(&block));
         // One leader mines one block at each index, so a second one was made by somebody else.
@@ -63,10 +65,16 @@ pub(crate) fn read(
     blocks
 }
 
-/// Returns the block that a server holds at an index, and whether its text fails to parse.
-fn stored(logs: &Logs, log: &Log, index: Index, forged: Option<&Block>) -> Option<(Block, bool)> {
+/// A block as a server holds it.
+struct Stored {
+    block: Block,
+    /// Whether its text fails to parse.
+    is_damaged: bool,
+}
+
+fn stored(logs: &Logs, log: &Log, index: Index, forged: Option<&Block>) -> Option<Stored> {
     match logs.at(log, index) {
-        Held::Block(block) => Some((block, false)),
+        Held::Block(block) => Some(Stored { block, is_damaged: false }),
         Held::Pruned | Held::Nothing => None,
         Held::Damaged(_) => {
             let key = ServerKey::Block(index).to_string();
@@ -76,7 +84,7 @@ fn stored(logs: &Logs, log: &Log, index: Index, forged: Option<&Block>) -> Optio
                 Some(forged) if forged.text() == *text => forged.clone(),
                 _ => with_payments_of(logs.agreed(index)?, text),
             };
-            Some((block, true))
+            Some(Stored { block, is_damaged: true })
         }
     }
 }

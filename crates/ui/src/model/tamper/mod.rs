@@ -169,6 +169,24 @@ impl Tampering {
         !self.restore.is_empty()
     }
 
+    pub(crate) fn is_mining(&self) -> bool {
+        self.mining.is_some()
+    }
+
+    pub(crate) fn next_to_mine(&self) -> Index {
+        Index(self.height().0 + self.mined.len() as u64)
+    }
+
+    pub(crate) fn ledger_before(&self) -> &Ledger {
+        &self.before.1
+    }
+
+    /// Returns the predicted reaction to a restart, unless mining is about to change it.
+    pub(crate) fn predicted_reaction(&self) -> Option<&Reaction> {
+        let (_, reaction) = self.forecast.as_ref().filter(|_| !self.is_mining())?;
+        reaction.as_ref()
+    }
+
     /// Returns the original payments, each with its new amount or the error in the typed text.
     pub fn payments(&self) -> impl Iterator<Item = (&Transaction, Result<u64, String>)> {
         let amounts = self.amounts.iter().map(|typed| input::amount(typed));
@@ -212,8 +230,8 @@ impl Tampering {
         links.first()?;
 
         // Execute both versions from the ledger before the edited block. Only that block differs.
-        let mut forged = self.before.1.clone();
-        let mut real = self.before.1.clone();
+        let mut forged = self.ledger_before().clone();
+        let mut real = self.ledger_before().clone();
         for (block, _) in &links {
             execute(&mut forged, block);
             let is_edited = block.height() == self.height();
@@ -249,7 +267,8 @@ impl Tampering {
 
     /// Whether an amount is more than all the money in the bank, which no mined block can hold.
     pub(crate) fn exceeds_supply(&self) -> bool {
-        self.payments().any(|(_, amount)| amount.is_ok_and(|amount| amount > self.before.1.total()))
+        let supply = self.ledger_before().total();
+        self.payments().any(|(_, amount)| amount.is_ok_and(|amount| amount > supply))
     }
 
     /// Starts mining at most `limit` blocks, from the first invalid one on.
@@ -269,8 +288,8 @@ impl Tampering {
 
     /// Takes the blocks that a job of [`Self::start_mining`] has finished since the last call.
     pub(crate) fn take_mined(&mut self, logs: &Logs, forgery: &Forgery) {
-        let next = self.height().0 + self.mined.len() as u64;
-        for block in forgery.blocks().iter().filter(|block| block.height().0 >= next) {
+        let next = self.next_to_mine();
+        for block in forgery.blocks().iter().filter(|block| block.height() >= next) {
             let old = logs.block_of(self.server, block.height());
             self.mined.push(signed_like(block.clone(), old.as_ref().unwrap_or(block)));
         }
@@ -287,7 +306,7 @@ impl Tampering {
         // known.
         let is_current = self.forecast.as_ref().is_some_and(|(made_at, _)| *made_at == last);
         let is_restarted = self.is_written() && Reaction::of(logs.world, self) != Reaction::Down;
-        if !is_current && !is_restarted && self.mining.is_none() {
+        if !is_current && !is_restarted && !self.is_mining() {
             self.forecast = Some((last, Reaction::predict(logs.world, self)));
         }
     }
@@ -299,7 +318,7 @@ impl Tampering {
             let key = ServerKey::Block(block.height()).to_string();
             let before = disk.and_then(|disk| disk.read(&key).ok().flatten());
             let before = before.map(|text| text.to_string());
-            let write = |value| Action::Edit { server, key: key.clone(), value };
+            let write = |value| Action::edit(server, &key, value);
             (write(Some(block.text().to_string())), write(before))
         };
         self.changed().iter().map(write).unzip()

@@ -54,6 +54,11 @@ impl Controller {
         self.session.run.script.reader.as_ref().filter(|reader| !reader.is_away())
     }
 
+    /// Whether the open lesson has reached its challenge.
+    pub(crate) fn has_challenge(&self) -> bool {
+        self.session.run.script.reader.as_ref().and_then(LessonPlayer::progress).is_some()
+    }
+
     /// Returns `step` or `challenge` while a lesson shows one, and otherwise nothing.
     pub(crate) fn lesson_phase(&self) -> &'static str {
         match self.lesson_reader() {

@@ -1,7 +1,4 @@
 //! Executes tampering commands: mines edited blocks in slices, and writes them to a server's disk.
-//!
-//! The *forgery* is the job that mines that block and its successors again, and the *forecast*
-//! predicts what the server does when it restarts from them.
 
 use super::Controller;
 use crate::features::tamper::TamperPanel;
@@ -119,7 +116,7 @@ impl Controller {
     }
 
     fn mine_again(&mut self, edit: &mut Tampering, limit: usize) {
-        self.follow_edit_in_strip(Index(edit.height().0 + edit.mined.len() as u64));
+        self.follow_edit_in_strip(edit.next_to_mine());
         self.session.run.forgery = edit.start_mining(&Logs::of(self.simulation().world()), limit);
     }
 

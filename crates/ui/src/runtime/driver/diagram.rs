@@ -2,8 +2,16 @@
 
 use super::Driver;
 use crate::features::diagram::Emphasis;
-use crate::features::diagram::controls::{Ask, Controls};
+use crate::features::diagram::controls::Controls;
+use crate::model::command::DiagramCommand;
 use std::slice;
+
+/// The part of the page that a gesture has changed.
+#[derive(PartialEq, Eq)]
+pub(super) enum Redraw {
+    Diagram,
+    Page,
+}
 
 impl Driver {
     /// Repaints the diagram, and the compared branch's diagram if there is one.
@@ -13,21 +21,20 @@ impl Driver {
         }
         let view_state = &self.controller.diagram_view_state();
         let screen = &self.controller.screen;
-        // `other` is a second branch of the run, which the user has put beside the viewed one.
         let shown = self.controller.simulation();
-        let other = self.controller.branches().compared().map(|other| other.shown());
+        let compared = self.controller.branches().compared().map(|branch| branch.shown());
         // Beside another branch, the differences replace the usual highlights.
-        let differences = other.map(|other| Emphasis {
+        let differences = compared.map(|compared| Emphasis {
             is_about_raft: screen.state.emphasis.is_about_raft,
-            ..Emphasis::on_differences(shown, other)
+            ..Emphasis::on_differences(shown, compared)
         });
         let page = self.controller.page_context();
         self.diagram.page = page;
         self.other_diagram.page = page;
         let emphasis = differences.as_ref().unwrap_or(&screen.state.emphasis);
         self.diagram.update(shown, view_state, emphasis);
-        if let Some(other) = other {
-            self.other_diagram.update(other, view_state, emphasis);
+        if let Some(compared) = compared {
+            self.other_diagram.update(compared, view_state, emphasis);
         }
         self.paint_motion();
     }
@@ -43,8 +50,8 @@ impl Driver {
         let screen = &mut self.controller.screen;
         let branches = &self.controller.session.run.branches;
         screen.needs_paint |= self.diagram.paint(branches.shown(), view_state);
-        if let Some(other) = branches.compared() {
-            screen.needs_paint |= self.other_diagram.paint(other.shown(), view_state);
+        if let Some(compared) = branches.compared() {
+            screen.needs_paint |= self.other_diagram.paint(compared.shown(), view_state);
         }
     }
 
@@ -54,10 +61,8 @@ impl Driver {
         let mut controls = self.diagram.controls(controller.simulation());
         controls.remedies.retain(|(remedy, _)| controller.allows(slice::from_ref(&remedy.action)));
         controls.menu = controller.shown_server_menu();
-        let reader = controller.session.run.script.reader.as_ref();
-        // A lesson has `progress` once it is a challenge. There it can matter which server a client
-        // asks.
-        if reader.is_some_and(|reader| reader.progress().is_some())
+        // In a challenge, it can matter which server a client asks.
+        if controller.has_challenge()
             && let Some(form) = &mut controls.form
         {
             form.offer_servers(controller.simulation().world());
@@ -65,17 +70,16 @@ impl Driver {
         controls
     }
 
-    /// Handles a gesture in the diagram. Returns false if only the diagram needs repainting.
-    pub(super) fn diagram_command(&mut self, gesture: Ask) -> bool {
-        if let Ask::Press { at, reach } = gesture {
+    pub(super) fn handle_gesture(&mut self, gesture: DiagramCommand) -> Redraw {
+        if let DiagramCommand::Press { at, reach } = gesture {
             self.controller.press_in_diagram(self.diagram.hit(at, reach));
-            return true;
+            return Redraw::Page;
         }
         let actions = self.diagram.drag(self.controller.simulation().world(), gesture);
         if actions.is_empty() {
-            return false;
+            return Redraw::Diagram;
         }
         self.controller.regroup(actions);
-        true
+        Redraw::Page
     }
 }

@@ -1,5 +1,6 @@
 //! Passes each [`Command`] to the controller, executes the few that need a browser, and redraws.
 
+use super::diagram::Redraw;
 use super::{Driver, Runtime};
 use crate::features::sidebar::rescue;
 use crate::model::command::Command;
@@ -11,7 +12,7 @@ impl Driver {
         // `Stage` is a click or a drag in the diagram. It is handled here, because only the painted
         // diagram knows what is under the pointer.
         if let Command::Stage(gesture) = command
-            && !self.diagram_command(gesture)
+            && self.handle_gesture(gesture) == Redraw::Diagram
         {
             return self.paint();
         }

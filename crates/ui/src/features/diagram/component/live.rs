@@ -2,11 +2,12 @@
 //! or move to their places.
 
 use super::paint::Painter;
-use crate::features::diagram::controls::{Ask, Controls};
+use crate::features::diagram::controls::Controls;
 use crate::features::diagram::geometry::Point;
 use crate::features::diagram::regroup::Destination;
 use crate::features::diagram::shapes::message_at;
 use crate::features::diagram::{ClusterDiagram, Emphasis, Motion, PageContext, Placement};
+use crate::model::command::DiagramCommand;
 use crate::model::selection::{Selection, ViewState};
 use crate::platform::browser;
 use raftbank_bank::base::ServerId;
@@ -151,32 +152,32 @@ impl LiveDiagram {
     }
 
     /// Handles dragging, dropping or moving a server, and returns the resulting partition actions.
-    pub(crate) fn drag(&mut self, world: &World, ask: Ask) -> Vec<Action> {
+    pub(crate) fn drag(&mut self, world: &World, gesture: DiagramCommand) -> Vec<Action> {
         let Some(diagram) = self.diagram.clone() else { return Vec::new() };
         let position = |id: ServerId| diagram.servers.iter().position(|server| server.id == id);
-        let (server, destination) = match ask {
-            Ask::Press { .. } => return Vec::new(),
-            Ask::Drag { server, at } => {
+        let (server, destination) = match gesture {
+            DiagramCommand::Press { .. } => return Vec::new(),
+            DiagramCommand::Drag { server, at } => {
                 self.drag = position(server).map(|server| (server, at));
                 self.needs_repaint = true;
                 return Vec::new();
             }
             // The server springs back either way. `Keep` cancels the drag, so the groups stay as
             // they are.
-            Ask::Keep | Ask::Drop => {
+            DiagramCommand::Keep | DiagramCommand::Drop => {
                 let Some((server, at)) = self.drag.take() else { return Vec::new() };
                 self.animation = Some((self.placements.clone(), browser::clock_ms()));
-                if ask == Ask::Keep {
+                if gesture == DiagramCommand::Keep {
                     return Vec::new();
                 }
                 (Some(server), Some(diagram.drop_destination(server, at, &self.placements)))
             }
             // The keyboard moves a server to a neighbouring group, or (`Part`) isolates it.
-            Ask::Move { server, forward } => {
+            DiagramCommand::Move { server, forward } => {
                 let server = position(server);
                 (server, server.and_then(|server| diagram.next_group(server, forward)))
             }
-            Ask::Part { server } => (position(server), Some(Destination::Alone)),
+            DiagramCommand::Part { server } => (position(server), Some(Destination::Alone)),
         };
         match (server, destination) {
             (Some(server), Some(destination)) => diagram.regroup(world, server, destination),

@@ -11,9 +11,9 @@ mod pay;
 pub use live::LiveDiagram;
 pub(crate) use pay::PayCard;
 
-use super::controls::{Ask, Controls};
+use super::controls::Controls;
 use super::geometry::{Point, Rect};
-use crate::model::command::{Command, ServerMenuCommand};
+use crate::model::command::{Command, DiagramCommand, ServerMenuCommand};
 use crate::model::selection::{Pane, Selection};
 use crate::model::tamper::TamperCommand;
 use crate::platform::browser;
@@ -114,10 +114,10 @@ pub fn DiagramPane(props: &Props) -> Html {
             }
         }
         if pressed_server.drags {
-            send.emit(Command::Stage(Ask::Drag { server: pressed_server.server, at }));
+            send.emit(Command::Stage(DiagramCommand::Drag { server: pressed_server.server, at }));
         }
     });
-    let release = |last: Ask| {
+    let release = |last: DiagramCommand| {
         let handles = (pressed_server.clone(), dragged.clone(), props.send.clone());
         on(handles, move |(pressed_server, dragged, send), _: PointerEvent| {
             let held = pressed_server.borrow_mut().take();
@@ -145,7 +145,7 @@ pub fn DiagramPane(props: &Props) -> Html {
             let pointer = event.dyn_ref::<PointerEvent>().map(PointerEvent::pointer_type);
             let is_touch = pointer.is_some_and(|pointer| pointer == "touch");
             let reach = if is_touch { TOUCH_HIT_RADIUS } else { HIT_RADIUS };
-            Command::Stage(Ask::Press { at: place(svg, &event), reach })
+            Command::Stage(DiagramCommand::Press { at: place(svg, &event), reach })
         });
     });
     let onkeydown = on(props.send.clone(), |send, event: KeyboardEvent| {
@@ -158,7 +158,7 @@ pub fn DiagramPane(props: &Props) -> Html {
     html! {
         <>
             <svg id={DIAGRAM_ID} ref={svg} role="group" aria-label="Diagram of the cluster" {onpointerdown} {onpointermove}
-                onpointerup={release(Ask::Drop)} onpointercancel={release(Ask::Keep)} {onclick} {onkeydown} />
+                onpointerup={release(DiagramCommand::Drop)} onpointercancel={release(DiagramCommand::Keep)} {onclick} {onkeydown} />
             <section class="wallets" aria-label="Clients">
                 if let Some(form) = &controls.form {
                     <PayCard key={form.client.id.number()} form={form.clone()} statement={controls.statement.clone()} {send} />
@@ -252,8 +252,10 @@ fn pressed(event: &KeyboardEvent) -> Option<Command> {
         _ => return None,
     };
     match (event.shift_key(), server) {
-        (true, Some(server)) if is_level => Some(Command::Stage(Ask::Move { server, forward })),
-        (true, Some(server)) => Some(Command::Stage(Ask::Part { server })),
+        (true, Some(server)) if is_level => {
+            Some(Command::Stage(DiagramCommand::Move { server, forward }))
+        }
+        (true, Some(server)) => Some(Command::Stage(DiagramCommand::Part { server })),
         (true, None) => None,
         (false, _) => {
             move_focus(event, forward);

@@ -89,7 +89,7 @@ fn edited_after(logs: &Logs, edit: &Tampering, index: Index) -> Option<Map<Accou
         return None;
     }
     // Start from the ledger just before the edited block, and execute the disk's blocks from there.
-    let mut ledger = edit.before.1.clone();
+    let mut ledger = edit.ledger_before().clone();
     let links = edit.links(logs);
     let blocks = links.iter().map(|(block, _)| block).filter(|block| block.height() <= index);
     blocks.for_each(|block| execute(&mut ledger, block));
