@@ -104,8 +104,12 @@ fn visit(seed: u64, mut inspect: impl FnMut(&Branches, &Record, &Page) -> bool) 
 
 #[test]
 fn pictures_and_sentences_agree_with_the_trace() {
-    let (mut moments, mut forks, mut detours, mut split) = (0, 0, 0, 0);
-    for seed in 100..effort(108, 160) {
+    let (mut moments, mut forks, mut detours, mut split) = (0, 0_usize, 0, 0);
+    for seed in 100..160 {
+        // A small sample goes on until it has met each situation.
+        if seed >= effort(108, 160) && forks.min(detours).min(split) > 0 {
+            break;
+        }
         let mut places = None;
         visit(seed, |bank, record, page| {
             let context = format!("seed {seed} at {}", bank.shown().world().now());
@@ -132,8 +136,7 @@ fn pictures_and_sentences_agree_with_the_trace() {
         "{moments} moments: {forks} with a fork, {detours} with a dead end, {split} with a partition"
     );
     assert!(moments > effort(100, 3_000));
-    // A small sample may lack one of these situations.
-    assert!(forks.min(detours).min(split) >= effort(0, 21));
+    assert!(forks.min(detours).min(split) >= effort(1, 21));
 }
 
 /// A mistake that the page could make, after the start of the complaint that it must cause.

@@ -58,11 +58,14 @@ fn scenario_actions_are_offered_as_typed() {
 
 #[test]
 fn every_offered_action_is_valid() {
+    let mut offered = 0;
     for entry in entries(&world(), "s1 s2") {
         if let Command::Act(action) = entry.command {
             bank().act(action);
+            offered += 1;
         }
     }
+    assert!(offered > 5, "only {offered} actions for five servers");
 }
 
 #[test]

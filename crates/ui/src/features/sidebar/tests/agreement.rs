@@ -170,8 +170,12 @@ fn check_blocks(bank: &Branches, diagram: &ClusterDiagram, context: &str) {
 
 #[test]
 fn all_parts_agree_at_random_moments() {
-    let (mut moments, mut paused, mut joint, mut blocked) = (0, 0, 0, 0);
-    for seed in 0..effort(4, 40) {
+    let (mut moments, mut paused, mut joint, mut blocked) = (0, 0_usize, 0, 0);
+    for seed in 0..40 {
+        // A small sample goes on until it has met each situation.
+        if seed >= effort(4, 40) && paused.min(joint).min(blocked) > 0 {
+            break;
+        }
         let mut replay = History::replay(swarm::sample(seed, Rules::ALL_ON)).unwrap();
         while !replay.advance(41).unwrap() {
             let bank = Branches::new(replay.clone().into_history());
@@ -190,8 +194,7 @@ fn all_parts_agree_at_random_moments() {
     }
     println!("{moments} moments: {paused} paused, {joint} joint, {blocked} with a blocked leader");
     assert!(moments > effort(50, 2_000));
-    // A small sample may lack one of these situations.
-    assert!(paused.min(joint).min(blocked) >= effort(0, 21));
+    assert!(paused.min(joint).min(blocked) >= effort(1, 21));
 }
 
 #[test]
