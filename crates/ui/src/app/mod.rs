@@ -4,8 +4,7 @@
 //! The layout itself never scrolls; its panes do. Each region is a component of its own feature.
 //!
 //! `page.compare` is Compare, which shows the same payments under Raft and under Bitcoin's rule,
-//! whereas `page.comparison` is a second branch of the run beside the viewed one. The *race*
-//! simulates a double-spend attack under Bitcoin's rule.
+//! whereas `page.comparison` is a second branch of the run beside the viewed one.
 
 mod about;
 mod double_press;

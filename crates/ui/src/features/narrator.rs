@@ -1,10 +1,8 @@
 //! Chooses what the sidebar shows: a loading notice, a receipt, an alarm, a lesson, a banner or
 //! the state of the bank, and the footer below it.
 //!
-//! An *alarm* reports a violated invariant or a proved lie. A *banner* is a notice about the page
-//! rather than the bank, such as full storage. An *imported run* is one from a link, a file or a
-//! tool, which is shown in place of the visitor's own bank. Its *cover* is a title card that stays
-//! until it is played.
+//! An *alarm* reports a violated invariant or a proved lie. An imported run's *cover* is a title
+//! card that stays until it is played.
 
 use crate::features::lesson::narration as lesson;
 use crate::features::lesson::player::LessonPlayer;

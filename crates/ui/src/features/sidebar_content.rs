@@ -1,8 +1,7 @@
 //! Chooses among the parts of the page that share the sidebar while no panel is open.
 //!
-//! The *narration* is the text about the bank, a lesson or a violation. The *inspector* describes
-//! the selection. A narration that `comes_first`, as a lesson or a violation does, keeps the
-//! sidebar, and the inspector becomes a card over the diagram.
+//! A narration that `comes_first`, as a lesson or a violation does, keeps the sidebar, and the
+//! inspector becomes a card over the diagram.
 
 use crate::features::inspector::Inspector;
 use crate::features::sidebar::{Narration, Tone};

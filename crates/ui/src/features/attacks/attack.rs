@@ -1,8 +1,7 @@
 //! Describes the attacks among a run's actions: their words, and the leader that each has hit.
 //!
 //! A *click* is the group of actions that one press made: forging a block, for example, crashes a
-//! server, edits its disk and restarts it. A *leader span* is the period for which one server led
-//! one term.
+//! server, edits its disk and restarts it.
 
 use crate::model::queries::{faults, members};
 use crate::text::prose::{block, count_in_words, names};

@@ -1,6 +1,4 @@
 //! Finds a fork: blocks beside the main chain that some servers hold, or have just lost.
-//!
-//! The *main chain* is that of the server with the most up-to-date log.
 
 use crate::model::queries::actions::is_cut;
 use crate::model::queries::logs::{Held, Log};

@@ -1,6 +1,4 @@
 //! The sentence that sums up a comparison, and its explanation. Both report what the records show.
-//!
-//! A *reversal* undoes a confirmed payment, whose block has left the chain.
 
 use super::blocks::reversals_of;
 use super::fork::Fork;

@@ -1,8 +1,6 @@
 //! The bank-specific layer of the diagram: clients, payments and proved lies.
 //!
 //! A cluster from a parsed log is drawn without this layer.
-//!
-//! `Emphasis` says what a lesson, a comparison or the user's tampering highlights.
 
 use super::captions::CaptionText;
 use super::{BlockState, ClientMark, Emphasis, PageContext, SerialNumbers, ServerMark, Tone};

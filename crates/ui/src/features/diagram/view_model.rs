@@ -1,7 +1,4 @@
 //! Builds a [`ClusterDiagram`] from a [`ClusterView`], for a simulated bank or a parsed log.
-//!
-//! A `ClusterView` is what is known of the servers and links at one instant. `Emphasis` says what
-//! to highlight.
 
 use super::bank::{BankLayer, mark_tampered};
 use super::blocks;

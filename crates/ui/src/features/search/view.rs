@@ -1,7 +1,4 @@
 //! View model of *Find a failure*: the sidebar's text and buttons for each state of a search.
-//!
-//! The search tries random runs until one violates an invariant, and then *shrinks* that run by
-//! removing the actions that it does not need.
 
 use super::steps::{Step, steps};
 use super::{RUNS, Search, Status};

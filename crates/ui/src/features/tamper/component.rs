@@ -1,5 +1,5 @@
 //! Renders the Tamper panel in the sidebar. While the user edits a block on one server's disk, it
-//! lists the *defences*, such as proof of work, and says which of them catch the edit.
+//! lists the defences, such as proof of work, and says which of them catch the edit.
 
 use super::TamperPanel;
 use super::defences::{Defence, Verdict};

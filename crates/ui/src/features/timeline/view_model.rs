@@ -1,6 +1,4 @@
 //! Builds the timeline's view model from the branches of a run.
-//!
-//! `viewed` is the branch that is displayed, and `shown` is its simulation at the displayed moment.
 
 use super::{LeaderSpan, Tab, TimelineBar, Track, TrackMarker};
 use crate::text::time::{format_time, format_time_and_unit};

@@ -1,8 +1,7 @@
 //! Leader periods and faults in the visible time range, drawn the same way by all views with a time
 //! axis.
 //!
-//! `Branches` holds the run and its alternative histories. This file reads the whole history of the
-//! one that is viewed, up to its end (its `tip`).
+//! This file reads the whole history of the viewed branch, up to its tip.
 
 use crate::features::workspace::axis::Window;
 use crate::features::workspace::axis::drawing::{Drawing, Label, Plot};

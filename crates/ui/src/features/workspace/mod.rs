@@ -6,8 +6,7 @@
 //!
 //! The views share the page's selection
 //! ([`ViewState::selection`](crate::model::selection::ViewState)) and the visible time range
-//! ([`axis`]). The workspace's own state is `UiState::dock`. `Branches` holds the run and its
-//! alternative histories, and `shown()` is the simulation at the displayed moment.
+//! ([`axis`]). The workspace's own state is `UiState::dock`.
 
 pub mod axis;
 pub(crate) mod chain;

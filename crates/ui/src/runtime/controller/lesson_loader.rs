@@ -4,8 +4,6 @@
 //! step. Either can be slow, so both work in slices, as a seek does; a quick load finishes within
 //! the command that started it. The page keeps showing the current run until loading succeeds, so a
 //! failed or cancelled load changes nothing.
-//!
-//! A `HandIn` is the work that a student submits, and a `Submission` is a solution of a challenge.
 
 use super::Controller;
 use crate::features::learn::editor::Problem;

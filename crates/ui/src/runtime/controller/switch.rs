@@ -1,7 +1,5 @@
 //! Commands that change which run is shown or saved. The session makes the change, and this module
 //! updates the screen.
-//!
-//! A `LoadTicket` identifies one load, and taking a new one cancels the load before it.
 
 use super::frame::WORK_MS;
 use super::{Controller, Effect};

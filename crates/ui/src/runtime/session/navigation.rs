@@ -3,8 +3,6 @@
 //! Commands know nothing of the history. After each change the driver reports the [`Place`] that is
 //! shown, and a new place gets a new entry. Back and Forward change the address, and the session
 //! follows it.
-//!
-//! *Learn* is the list of lessons.
 
 use super::{Session, Undo};
 use crate::features::compare::CompareOptions;

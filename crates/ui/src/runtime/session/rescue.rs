@@ -7,8 +7,8 @@
 //! A rescue changes only the archive, and a repeated one finds its own result there. The page may
 //! therefore end at any moment.
 //!
-//! A bank's `Entry` is its row in that list, whose `version` counts how often it was archived. A
-//! bank is *used* once somebody has acted in it.
+//! A bank's `Entry` has a `version`, which counts how often it was archived. A bank is *used* once
+//! somebody has acted in it.
 
 use super::archive::{Archive, ArchiveError, Reply, Request, Stop, id_of};
 use super::bank::{self, ENTRY_KEY};

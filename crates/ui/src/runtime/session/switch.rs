@@ -8,8 +8,7 @@
 //! killed browser can take `localStorage` back in time, and the older state then becomes a separate
 //! bank.
 //!
-//! A *stray* is a bank there that is unreadable, or left by release 0.3.0. A `Mirror` copies a
-//! run's disk writes to its storage.
+//! A *stray* is a bank in `localStorage` that is unreadable, or left by release 0.3.0.
 
 use super::archive::Stop;
 use super::banks::{Job, Output, Stray};

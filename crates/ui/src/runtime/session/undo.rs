@@ -1,6 +1,4 @@
 //! One level of undo for changes to the session, such as leaving a bank or dropping a branch.
-//!
-//! A *repair* restores a damaged server from the others.
 
 use super::switch::{Change, Target};
 use super::{OpenRun, Session, SessionError};

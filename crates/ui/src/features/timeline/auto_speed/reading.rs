@@ -6,8 +6,7 @@
 //! changes.
 //!
 //! Speeds are in virtual microseconds per real millisecond. A message's *topic* is what its label
-//! is about, such as a block or a reply. The *tracker* lists a payment's steps in the sidebar, and
-//! the *headline* there says who leads.
+//! is about, such as a block or a reply.
 
 use super::SLICE_MS;
 use super::situation::Situation;

@@ -1,6 +1,5 @@
 //! Renders the Chain view: search field, chains, balances and dropped blocks. Each chain is a
-//! single tab stop, and the arrow keys select its blocks. A block's `height` is its index in the
-//! Raft log.
+//! single tab stop, and the arrow keys select its blocks.
 
 use super::balances::Balances;
 use super::dropped::Branch;

@@ -1,7 +1,4 @@
 //! Draws the space-time diagram: lanes, leader bars, messages and annotations.
-//!
-//! A *mark* annotates a request, a violated invariant (`BrokenPromise`) or a step of a violation's
-//! proof.
 
 use super::rows::{BOTTOM, Rows, TOP};
 use super::{Diagram, Kind, Lane, Mark, MarkKind, Message, Role, RoleSpan};
