@@ -46,8 +46,8 @@ pub struct Player {
 /// Fails if an action is impossible, a wait times out, an expectation is not met, or a checker
 /// finds a violation. The error message then ends with that block's transcript so far.
 ///
-/// A failing scenario that may have been written for an older *revision* (version of the engine's
-/// behaviour) is retried on it. That result counts only if the scenario passes there.
+/// A failing scenario that may have been written for an older revision is retried on it. That
+/// result counts only if the scenario passes there.
 pub fn play(scenario: &Scenario) -> Result<(Vec<Vec<String>>, Simulation), ScenarioError> {
     play_exactly(scenario).or_else(|error| play_older(scenario, Some(&error)).ok_or(error))
 }
@@ -417,13 +417,11 @@ impl Player {
     fn check(&self) -> String {
         let verdicts = self.simulation.checkers().verdicts();
         let held = verdicts.filter(|ruling| ruling.checked > 0 && ruling.violations == 0).count();
-        let broken = match self.past.broken.len() {
-            0 => String::new(),
-            number => format!(", {number} BROKEN"),
-        };
-        match most_advanced(self.simulation.world()) {
-            Some(server) => format!("ok: {}; {held} invariants held{broken}", balances(server)),
-            None => format!("ok: no server is up; {held} invariants held{broken}"),
+        let state =
+            most_advanced(self.simulation.world()).map_or("no server is up".to_owned(), balances);
+        match self.past.broken.len() {
+            0 => format!("ok: {state}; {held} invariants held"),
+            broken => format!("violated: {state}; {held} invariants held, {broken} BROKEN"),
         }
     }
 }
