@@ -121,7 +121,13 @@ fn foreign_word(tokens: &Tokens, at: usize) -> Option<Mistake> {
         let is_here = |word: &&str| tokens.are(at, &word.split(' ').collect::<Vec<_>>());
         let word = alternatives.split(',').find(is_here)?;
         let word = word.replace(" . ", ".").replace(" .", ".").replace("< >", "<>");
-        Some(tokens.mistake(at, format!("Rhai has no “{word}”."), *hint))
+        // Rhai has these, but they are switched off.
+        let problem = match word.as_str() {
+            "print" | "debug" => "Scripts here cannot print.".to_owned(),
+            "eval" | "import" | "try" | "catch" => format!("Scripts here cannot use “{word}”."),
+            _ => format!("Rhai has no “{word}”."),
+        };
+        Some(tokens.mistake(at, problem, *hint))
     })
 }
 
