@@ -2,9 +2,8 @@
 //!
 //! Committed blocks are handled by [`committed`], absent ones by [`missing_block`].
 //!
-//! A block is an entry of Raft's log, and its *height* is its index. A server's *base* is the index
-//! of its snapshot's block. `context.leader()` is the leader of the highest term among the servers
-//! that are up, so it may be stale.
+//! A block is an entry of Raft's log, and its *height* is its index. `context.leader()` is the
+//! leader of the highest term among the servers that are up, so it may be stale.
 
 use super::context::{ExplainContext, is_quorum};
 use super::facts::BlockFact;

@@ -1,6 +1,6 @@
 //! Explains balance checks, which are ReadIndex reads (dissertation §6.4) and enter no block. The
-//! server gets the leader's commit index (the *read index*), a majority confirms that the leader
-//! still leads, and the server answers once it has applied that index.
+//! server gets a read index, a majority confirms that the leader still leads, and the server
+//! answers once it has applied that index.
 //!
 //! A pending read is explained from the servers' present states ([`stage`]). Its past is harder,
 //! because servers report neither its start nor its loss. [`visit`] reconstructs both, with the

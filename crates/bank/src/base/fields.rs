@@ -1,8 +1,8 @@
 //! The fields of a JSON object, read one by one.
 //!
 //! Earlier releases exported this type, so it stays. Its error messages must not change either:
-//! they appear in events, and the replay checksums (*seals*) of runs that those releases saved
-//! cover the events' text. New types derive `Deserialize`.
+//! they appear in events, and the seals of runs that those releases saved cover the events' text.
+//! New types derive `Deserialize`.
 
 use serde::de::value::MapDeserializer;
 use serde::de::{Error, MapAccess, Visitor};

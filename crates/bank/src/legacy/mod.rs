@@ -2,8 +2,8 @@
 //!
 //! Most modules here forward released names to their current ones. The public module of the same
 //! name re-exports them, and the rest of the bank does not use them. [`server`] keeps those
-//! releases' wording of disk errors, because the replay checksums (*seals*) of their saved runs
-//! cover that text. [`used_numbers`] keeps a behaviour that their runs replay.
+//! releases' wording of disk errors, because the seals of their saved runs cover that text.
+//! [`used_numbers`] keeps a behaviour that their runs replay.
 
 mod audit;
 pub(crate) mod chain;

@@ -1,9 +1,9 @@
 //! The errors for a damaged block or snapshot, as earlier releases worded them.
 //!
-//! These messages appear in events. A run that an earlier release saved has a replay checksum (its
-//! *seal*) over the events' text, so they must not change. When serde rejects a value, the type's
-//! *shape* parses it again. A shape is an empty type that reads the JSON fields one by one, as
-//! those releases did, only to produce their message.
+//! These messages appear in events. A run that an earlier release saved has a seal over the events'
+//! text, so they must not change. When serde rejects a value, the type's *shape* parses it again. A
+//! shape is an empty type that reads the JSON fields one by one, as those releases did, only to
+//! produce their message.
 
 use crate::bank::{self, Outcome};
 use crate::base::{

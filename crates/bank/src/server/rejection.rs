@@ -1,7 +1,7 @@
 //! The reasons for which a server rejects a block or a snapshot, from a leader or from its disk.
 //!
-//! These messages appear in trace events, so they must not change: the replay checksums (*seals*)
-//! of runs that earlier releases saved cover the events' text.
+//! These messages appear in trace events, so they must not change: the seals of runs that earlier
+//! releases saved cover the events' text.
 
 use crate::base::{Hash, Index, Membership, ServerId, Term};
 use crate::chain::{BlockError, ProofError};

@@ -1,8 +1,7 @@
 //! Tells a step in plain sentences: first what was done to the cluster, then what changed in it.
 //!
 //! A changed script may do anything in any step, so the second part comes from comparing the worlds
-//! before and after, never from what such a step usually does. A *world* is a state of the model
-//! cluster, whose servers run the user's Raft script. `room` is the most entries that one
+//! before and after, never from what such a step usually does. `room` is the most entries that one
 //! AppendEntries may carry.
 
 use super::{healing, verdict};

@@ -4,8 +4,6 @@
 //!
 //! The `register_` functions offer these things to the Rhai interpreter. Their closures share one
 //! host, from which the caller takes the reads, writes and effects once the handler has returned.
-//! An error is a *mistake* if the script is malformed, and a *crash* if its Raft meets a state that
-//! it did not expect.
 
 use super::meter::Meter;
 use super::mistake::{HostError, Mistake};

@@ -2,8 +2,7 @@
 //!
 //! A call takes a server's [`Variables`] and returns an [`Outcome`]. It can reach nothing else, and
 //! `sandbox` limits what it may spend. Most calls are answered by the `memo`, a cache of earlier
-//! outcomes. An error is either a *mistake*, such as a misspelt name, which ends the search, or a
-//! *crash*, such as an index outside the log, which is a failure of the script's Raft.
+//! outcomes.
 //!
 //! A *script* is Raft's rules in the Rhai language, and a [`Handler`] is one of its functions, such
 //! as `on_request_vote`. The *host* is the Rust side, which holds the variables during a call. All

@@ -1,8 +1,7 @@
 //! Searches for a failure by random runs, each with its own mix of steps.
 //!
 //! Runs from the start keep meeting the same states. So the search counts how often it has met each
-//! *shape*, a coarse summary of a world (a state of the model cluster), and some runs go on from a
-//! world of a rare shape.
+//! shape of a world, and some runs go on from a world of a rare shape.
 
 use super::choices::healings;
 use super::shape::{Key, shape};

@@ -1,8 +1,7 @@
 //! The ways in which playing a scenario can fail. Callers see them as a [`ScenarioError`], with
 //! the line of the statement.
 //!
-//! A *scenario* is a simulation run written as text, and a *player* executes its statements. A
-//! *step* is a part of a lesson, unless a message counts simulation steps.
+//! A *step* is a part of a lesson, unless a message counts simulation steps.
 
 use super::{Condition, ScenarioError};
 use raftbank_bank::base::{ServerId, Span};

@@ -1,7 +1,5 @@
 //! Checks whether a challenge received as text (in a link or file) is really the course's challenge
 //! of the same name, or has been altered.
-//!
-//! A challenge's *claim* is its first line.
 
 use super::library::{Chapter, Entry};
 use super::{Scenario, Statement};

@@ -1,8 +1,7 @@
 //! Separates a row's label, such as `S1:`, `(a)` or `Server 2 (leader) =`, from its entries.
 //!
-//! The row is a line of a pasted table of Raft logs. A *mark* is a sign such as `:` or `=`, and a
-//! *note* is a remark such as `(leader)`. Names are compared by their `key`: lowercase letters and
-//! digits.
+//! The row is a line of a pasted table of Raft logs. Names are compared by their `key`: lowercase
+//! letters and digits.
 
 use super::notes::{self, LOG_WORDS, Notes, ROLES};
 use super::token::{self, Kind, Token};

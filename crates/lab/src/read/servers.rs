@@ -1,9 +1,8 @@
 //! Decides which rows are servers, and collects their names and notes.
 //!
 //! A row may also be a note on the server above it, that server's commands, or its terms below a
-//! name that stands alone. Any other row that is not clearly a log is an error. A *note* is a
-//! remark such as `(leader)`, and a *mark* is a sign such as `:` or `=`. `choices` holds the user's
-//! answers to earlier errors about an ambiguous text.
+//! name that stands alone. Any other row that is not clearly a log is an error. `choices` holds the
+//! user's answers to earlier errors about an ambiguous text.
 
 use super::commands;
 use super::label::{self, Label, is_server_name};

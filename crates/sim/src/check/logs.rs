@@ -6,8 +6,7 @@
 //! (one whose disks this run started from), those blocks are unknown, so all logs agree on an
 //! *anchor*, a fixed prefix for the snapshot's block.
 //!
-//! A log's *base* is the index of its snapshot's last block. A bare call of `self.replica(server)`
-//! only makes sure that the copy exists.
+//! A bare call of `self.replica(server)` only makes sure that the copy exists.
 
 use super::replica::{Log, Prefix};
 use super::{Checkers, agreement, blocks, elections, money, progress};

@@ -2,8 +2,7 @@
 //! Replica Agreement, True Snapshot, and part of Exactly Once.
 //!
 //! [`Replay`] is a second, independent bank. It executes each committed block, and the outcomes,
-//! state roots, balances and snapshots of the real servers must equal its own. A *session* is the
-//! bank's memory of a client's recent outcomes, by which it answers a retry without paying again.
+//! state roots, balances and snapshots of the real servers must equal its own.
 //!
 //! A client *acknowledges* its replies by naming its lowest unanswered sequence number in each
 //! transfer.

@@ -1,7 +1,7 @@
 //! The names that earlier releases had in `trace`, which forward to the current ones.
 //!
 //! `frozen_text` keeps the wording that events had in those releases. A run saved by one of them
-//! has a *seal*, a checksum of that wording, which a replay must reproduce.
+//! has a seal over that wording, which a replay must reproduce.
 
 pub(crate) mod frozen_text;
 

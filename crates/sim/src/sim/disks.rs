@@ -100,8 +100,7 @@ pub(super) enum SessionError {
 }
 
 impl World {
-    /// Rebuilds the clients' receipts from a recovered chain, since clients do not save them. A
-    /// *receipt* is an excerpt of the signed chain which proves that a request is committed.
+    /// Rebuilds the clients' receipts from a recovered chain, since clients do not save them.
     pub(super) fn restore_receipts(&mut self) {
         let servers = self.nodes.values().filter_map(Node::server);
         let Some(server) = servers.max_by_key(|server| server.applied()) else { return };

@@ -1,7 +1,7 @@
 //! Formats events as lines of text for people to read.
 //!
-//! This text may be reworded, because no run's *seal* (its replay checksum) is computed from it.
-//! The seals of older runs are hashes of a frozen copy in `legacy`.
+//! This text may be reworded, because no run's seal is computed from it. The seals of older runs
+//! are hashes of a frozen copy in `legacy`.
 
 use super::{Envelope, Event, EventKind, StopReason};
 use raftbank_text::count;

@@ -3,8 +3,8 @@
 //! Other modules find a fact and its evidence in the trace. Its `reason` method only puts it into
 //! words, so that a sentence cannot claim more than was found.
 //!
-//! A *pre-vote* is a trial round in which a server asks whether it could win. A *nudge* is a user's
-//! action that makes an election timeout expire at once. A *handover* is a leadership transfer.
+//! A *pre-vote* is a trial round in which a server asks whether it could win. A *handover* is a
+//! leadership transfer.
 
 use crate::Reason;
 use crate::denial::Denial;

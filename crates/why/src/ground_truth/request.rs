@@ -3,8 +3,8 @@
 //! A fact is a claim that an answer to "Why?" makes. Each check returns the kind of the fact, for
 //! the test's counts, and whether the servers' recorded states and events bear it out.
 //!
-//! `recording.now` gives a server's real state, and `before` its state just before an event. An
-//! *attempt* is one sending of a request by its client. A *decisive* reply is any but "busy".
+//! `recording.now` gives a server's real state, and `before` its state just before an event. A
+//! *decisive* reply is any but "busy".
 
 use super::network::is_broken;
 use super::{CheckResult, GroundTruth, NOW, read};

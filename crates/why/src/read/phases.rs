@@ -1,10 +1,10 @@
 //! Divides a balance check's visit to a server into phases, by what it was waiting for.
 //!
-//! A follower asks its leader for the commit index (the *read index*), the leader has a majority
-//! confirm that it still leads, and the follower applies up to that index and answers. A leader
-//! does all of that itself. Each server's part is its *turn*. Time is charged to a disk only if a
-//! sync held that server back at the start or the end of its turn. A sync in between overlaps with
-//! messages in flight, and delays nothing.
+//! A follower asks its leader for a read index, the leader has a majority confirm that it still
+//! leads, and the follower applies up to that index and answers. A leader does all of that itself.
+//! Each server's part is its *turn*. Time is charged to a disk only if a sync held that server back
+//! at the start or the end of its turn. A sync in between overlaps with messages in flight, and
+//! delays nothing.
 
 use super::exchange::Exchange;
 use super::visit::{End, NEVER, Read, Visit, pending_read};

@@ -1,6 +1,6 @@
 //! Explains why a balance check is still pending at a server, from the servers' present states.
 //!
-//! A follower asks its leader for a *read index*. The leader, once it has committed a block of its
+//! A follower asks its leader for a read index. The leader, once it has committed a block of its
 //! own term, has a round of heartbeats acknowledged by a majority and replies with its commit
 //! index. The follower applies the blocks up to there and answers. Each of these stages has a
 //! function here.

@@ -1,8 +1,7 @@
 //! Writes a run's evidence for `raftbank audit`: a file for each server's chain and each client's
 //! receipts.
 //!
-//! In a run with signatures, both are *excerpts*: signed evidence that blocks were committed. A
-//! *receipt* is the one that a client gets for the outcome of a request.
+//! In a run with signatures, both are *excerpts*: signed evidence that blocks were committed.
 
 use crate::support::source;
 use raftbank::audit::Excerpt;

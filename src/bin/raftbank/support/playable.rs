@@ -1,8 +1,6 @@
 //! Reads the run or scenario that an argument names: a file, a link, or a lesson of the library.
 //!
-//! A link is an address of Raftbank's page, whose fragment holds or names what to open. A *run* is
-//! a recorded simulation in JSON, a *scenario* is a script for one, and the *library* is the
-//! scenarios that are built in.
+//! A link is an address of Raftbank's page, whose fragment holds or names what to open.
 
 use super::names;
 use super::source::{self, SourceError};

@@ -17,8 +17,8 @@
 //! # A server that has its term and vote
 //!
 //! What cannot be read is removed, and the server starts. It then knows that it lost blocks, and
-//! *abstains* (does not campaign, and withholds its vote) until a leader has sent them again; the
-//! Raft crate's `refill` module says why that is safe.
+//! abstains until a leader has sent them again; the Raft crate's `refill` module says why that is
+//! safe.
 //!
 //! Without a confirmed leader nothing is removed, since a damaged block may be the last copy. But
 //! if a running server's log reaches the damaged one's recorded end, the damaged server starts from

@@ -1,7 +1,7 @@
 //! The balance checks of the swarm (randomized testing), timed to provoke stale reads.
 //!
 //! A read is stale if it misses a payment that was committed before it was requested. A follower
-//! avoids that by asking the leader for a *read index* and applying its log up to there, so the
+//! avoids that by asking the leader for a read index and applying its log up to there, so the
 //! faults here aim at that exchange.
 
 use super::super::{Action, World};

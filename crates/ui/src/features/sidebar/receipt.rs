@@ -1,8 +1,7 @@
 //! Checks a payment receipt that the visitor opens: what it proves, and whether this bank's chains
 //! agree.
 //!
-//! A *receipt* is a signed segment of the chain, which proves that a payment was committed. It is
-//! an [`Excerpt`], as a server's whole log is too, so the two can be audited together.
+//! A receipt is an [`Excerpt`], as a server's whole log is too, so the two can be audited together.
 
 use super::{Footer, Narration, Tone, lie};
 use crate::model::command::Command;

@@ -1,8 +1,6 @@
 //! Formats an audit report for the terminal: the verdict first, and at most one screen.
 //!
-//! An audit verifies files of signed evidence that blocks were committed, and compares them. A
-//! *lie* is a pair of contradictory statements that one server signed, and a *conviction* is a lie
-//! with its signatures.
+//! An audit verifies files of signed evidence that blocks were committed, and compares them.
 
 use super::accusation;
 use raftbank::audit::{Conflict, Conviction, Report};

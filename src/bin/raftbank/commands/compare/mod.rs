@@ -1,8 +1,8 @@
 //! `raftbank compare`: one run under Raft and under the longest-chain rule.
 //!
-//! The longest-chain rule is Bitcoin's consensus. A run is a seed, settings and actions such as
-//! payments and crashes. It is first replayed under Raft. A [`Comparison`] then gives the same
-//! actions to a bank with the other protocol, and the two results are printed side by side.
+//! The longest-chain rule is Bitcoin's consensus. The run is first replayed under Raft. A
+//! [`Comparison`] then gives the same actions to a bank with the other protocol, and the two
+//! results are printed side by side.
 
 mod json;
 mod text;
@@ -92,8 +92,8 @@ fn open(
     text: &str,
     link: &LinkOptions,
 ) -> Result<Simulation, Box<dyn Error>> {
-    // A challenge is an exercise with a goal. The link of a solved one holds only the student's
-    // actions, so grading them makes its run.
+    // The link of a solved challenge holds only the student's actions, so grading them makes its
+    // run.
     let opened = match &link.solution {
         Some(code) => Opened::stored(solution::grade(text, code)?.run, String::new()),
         None => Opened::of(&arguments.file, text)?,

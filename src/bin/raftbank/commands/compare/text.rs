@@ -1,6 +1,5 @@
 //! The result of `raftbank compare` as a table. Its two *sides* are Raft and another protocol,
-//! usually Bitcoin's longest-chain rule, which got the same actions. A *reversal* is a payment that
-//! was confirmed and then undone.
+//! usually Bitcoin's longest-chain rule, which got the same actions.
 
 use crate::support::terminal::outln;
 use raftbank::bank::Operation;

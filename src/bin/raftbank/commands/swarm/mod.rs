@@ -2,8 +2,7 @@
 //!
 //! Each seed determines one run of the bank: its cluster, its requests and its faults. The module
 //! [`swarm`] makes and checks that run. [`workers`] spreads the seeds over threads, and
-//! [`findings`] reports their outcomes. A *situation* is a rare state that the swarm aims to
-//! reach, and a *revision* is a version of the simulator's behaviour.
+//! [`findings`] reports their outcomes.
 
 #![expect(clippy::disallowed_types, reason = "time limits and progress use real time")]
 

@@ -1,8 +1,7 @@
 //! The flags of `raftbank test`: our own, and those of Maelstrom that `lin-kv` uses.
 //!
 //! Maelstrom is a test bench for distributed systems, whose protocol the tested nodes speak, and
-//! `lin-kv` is its key-value workload. In *lockstep*, the tester supplies virtual time. Otherwise a
-//! run takes real time.
+//! `lin-kv` is its key-value workload.
 
 use super::Error;
 use super::search::Scope;

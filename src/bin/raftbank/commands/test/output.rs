@@ -1,8 +1,7 @@
 //! Formats the result of `raftbank test` as text or JSON.
 //!
 //! A failure is shown with its evidence, its plan and the command that repeats it. A pass is shown
-//! with what was tested and what was not. A *plan* is a run's list of requests and faults, its
-//! *items*. *Notes* are the lines of a node's standard error.
+//! with what was tested and what was not. *Notes* are the lines of a node's standard error.
 
 use super::summary::{Found, Limit, Summary};
 use super::{Error, Files};

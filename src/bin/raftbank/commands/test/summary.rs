@@ -1,5 +1,4 @@
-//! The result of `raftbank test`, summed over its runs. Each run follows a *plan* of requests and
-//! faults, in real time or in *lockstep* (virtual time).
+//! The result of `raftbank test`, summed over its runs.
 //!
 //! Besides a failure, it records how much was tested, so that a pass can say what it is worth.
 
