@@ -6,7 +6,7 @@ use crate::course::{self, TesterFinding, TesterFindingKind};
 use crate::diagnosis::{self, Diagnosis, Health};
 use crate::property::Finding;
 use crate::read::tester::FAILURE_PREFIX;
-use crate::{Log, Property, Report};
+use crate::{CauseKind, Log, Property, Report, Run, Verdict};
 use serde::{Deserialize, Serialize};
 
 /// A [`Report`] with the overall outcome, the unproven findings and a diagnosis of each run.
@@ -109,14 +109,13 @@ impl Analysis {
 
         // Without a violation, safety holds only if there was something to check.
         let diagnoses = diagnosis::of_runs(&report);
-        let is_checked =
-            report.verdicts.iter().any(|verdict| verdict.is_checked() && verdict.checks > 0);
+        let is_checked = report.verdicts.iter().any(is_fully_checked);
         // In a cluster that never elects a leader, rising terms are almost all there is to check.
         let terms_rise = report.verdicts[Property::NothingGoesBack as usize].checks > 1;
-        let is_stuck = diagnoses.iter().any(|diagnosis| diagnosis.health == Health::Stuck);
+        let is_failing = report.log.run_details().iter().zip(&diagnoses).any(ends_in_failure);
         let outcome = if is_unsafe || !report.findings.is_empty() {
             Outcome::Broken
-        } else if is_checked || is_stuck && terms_rise {
+        } else if is_checked || (is_failing && terms_rise) {
             Outcome::Holds
         } else {
             Outcome::CannotTell
@@ -133,6 +132,14 @@ impl Analysis {
             tester_findings,
             recording_advice,
         }
+    }
+
+    /// Whether an invariant counts as checked. If the outcome rests only on partial checks, as of
+    /// terms without commit indexes, then those count.
+    pub fn has_checked(&self, verdict: &Verdict) -> bool {
+        let is_partial =
+            self.outcome == Outcome::Holds && !self.report.verdicts.iter().any(is_fully_checked);
+        verdict.broken > 0 || is_fully_checked(verdict) || (is_partial && verdict.checks > 0)
     }
 
     /// Returns the run to show first: the one with the first violation, else that of the
@@ -154,4 +161,17 @@ impl Analysis {
         // `max_by_key` takes the last of equals, so reversing makes the earliest run win a tie.
         (0..self.diagnoses.len()).rev().max_by_key(urgency)
     }
+}
+
+fn is_fully_checked(verdict: &Verdict) -> bool {
+    verdict.is_checked() && verdict.checks > 0
+}
+
+/// Whether the run ends stuck, or with one of several speakers asking for votes in vain.
+fn ends_in_failure((run, diagnosis): (&Run, &Diagnosis)) -> bool {
+    let mut kinds = diagnosis.causes.iter().map(|cause| cause.kind);
+    let lacks_votes =
+        kinds.any(|kind| matches!(kind, CauseKind::Unanswered | CauseKind::VotesRefused));
+    let is_ongoing = diagnosis.outages.last().is_some_and(|outage| outage.is_ongoing);
+    diagnosis.health == Health::Stuck || (is_ongoing && lacks_votes && run.speakers.len() > 1)
 }

@@ -3,8 +3,10 @@
 //! A test marker is placed by the number of events before it, so reversing a file moves it too.
 
 use super::sections::PositionedMarker;
+use crate::context::Format;
 use crate::log::Log;
 use crate::read::Records;
+use crate::read::time::SECOND_US;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
@@ -58,8 +60,10 @@ fn is_newest_first(records: &Records, range: Range<usize>) -> bool {
         // Lines of the same file, prefix, Raft group and named server are one server's.
         let key = (origin.stream, origin.group, origin.has_speaker.then_some(event.server));
         if let Some(time) = context.time {
-            times.add(key, time.us);
-            file_times.add((), time.us);
+            // etcd 3.4 prints whole seconds in Raft's lines only, which makes them seem earlier.
+            let is_coarse = context.format == Format::Etcd && time.us % SECOND_US == 0;
+            times.add((key, is_coarse), time.us);
+            file_times.add(is_coarse, time.us);
         }
         if let term @ 1.. = context.own_term(event) {
             terms.add(key, term.into());

@@ -272,8 +272,15 @@ pub(super) fn notice(records: &Records, ids: &[String], names: &[String]) -> Opt
             speakers.insert(event.server);
             let is_stated = |server: &Server| origin.has_speaker || *server != event.server;
             identified.extend(named.iter().filter(is_stated));
-            // A leader may name itself.
-            if !matches!(context.detail, Some(Detail::LeaderIs { .. })) {
+            // A leader may name itself, and so may a member that is added or removed.
+            if !matches!(
+                context.detail,
+                Some(
+                    Detail::LeaderIs { .. }
+                        | Detail::MemberAdded { .. }
+                        | Detail::MemberRemoved { .. }
+                )
+            ) {
                 peers[event.server.index()].extend(named.iter());
             }
         }

@@ -170,9 +170,21 @@ fn unobserved(cx: &RunContext) -> Option<Span> {
 
 /// Formats a clause such as `S1 had no leader for the last 4 s`.
 pub(super) fn of_leaderless(cx: &RunContext, leaderless: &Leaderless) -> String {
-    let last = if leaderless.is_ongoing { "the last " } else { "" };
-    let length = Span(leaderless.range.length_us());
-    format!("{} had no leader for {last}{length}", cx.name(leaderless.server))
+    let Leaderless { server, range, is_ongoing } = *leaderless;
+    let (name, length) = (cx.name(server), Span(range.length_us()));
+    // If the server's log began just before, it may have been campaigning already.
+    let life = cx.history.member(server).life_at(range.events[0]);
+    let is_cut = life.is_some_and(|life| {
+        !life.is_new
+            && cx.elapsed_us(life.first(), range.events[0]) <= cx.timelines.timing.detection_us
+    });
+    if is_ongoing {
+        format!("{name} had no leader for the last {length}")
+    } else if is_cut && !cx.contact(server).has_lost_leader(cx, range.events[0]) {
+        format!("{name} had no leader for at least {}", length.floor())
+    } else {
+        format!("{name} had no leader for {length}")
+    }
 }
 
 /// Returns the longest time without a leader that began for some server during an outage.

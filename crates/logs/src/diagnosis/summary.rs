@@ -5,7 +5,7 @@ use super::history::Leadership;
 use super::run_context::{RunContext, times};
 use super::{CauseKind, Health, lengths};
 use crate::read::time::SECOND_US;
-use crate::{Server, Span};
+use crate::{EventKind, Format, Server, Span};
 use raftbank_text::plural;
 
 /// A run is unstable after this many unplanned leader changes, each after a short tenure.
@@ -137,11 +137,22 @@ fn is_stuck(cx: &RunContext, causes: &[Explanation]) -> bool {
             return true;
         }
         // A server that became a follower again may have found a leader.
-        let is_campaigning = cx.contacts().any(|contact| contact.ongoing().is_some());
+        let leaderless = cx.contacts().filter_map(|contact| contact.ongoing());
+        let last_lines =
+            leaderless.map(|leaderless| cx.log.events[leaderless.range.events[1]].what);
+        // etcd names that leader only in its next line.
+        let is_cut_short = |what: &EventKind| {
+            cx.history.format == Format::Etcd && matches!(what, EventKind::Follow { .. })
+        };
+        let campaigning = last_lines.filter(|what| !is_cut_short(what)).count();
+        // The servers that do not campaign may have a leader whose election the log lacks.
+        if outage.least_us == 0 && cx.run.speakers.len() > campaigning.max(1) {
+            return false;
+        }
         let is_witnessed = !period.failed.is_empty()
             && period.failed.iter().all(|campaign| !campaign.is_own)
             && period.leadership.is_none_or(|leadership| leadership.end.is_none());
-        if !is_witnessed && !is_campaigning {
+        if !is_witnessed && campaigning == 0 {
             return false;
         }
     }

@@ -68,14 +68,19 @@ impl RunContext<'_> {
         }
 
         // In other logs, the cluster is new if its first leader has one of the first terms, or its
-        // first server started empty.
+        // first server started empty. The log must show the election, since an excerpt or a server
+        // that joins may name that leader much later.
         let first = first?;
         let starts = self.history.members.iter().filter_map(|member| member.lives.first()?.start);
         let is_empty = |start: usize| match self.log.events[start].what {
             EventKind::Start { last: Some(last), .. } => last.index == 0,
             _ => false,
         };
+        let shows_election = first.has_victory
+            || self.history.campaigns.iter().any(|campaign| {
+                campaign.begin < first.begin && (1..=first.term).contains(&campaign.term)
+            });
         let is_new = (1..=2).contains(&first.term) || starts.min().is_some_and(is_empty);
-        is_new.then_some(first.begin)
+        (is_new && shows_election).then_some(first.begin)
     }
 }

@@ -254,7 +254,7 @@ impl Records {
         self.skipped += 1;
         let (stream, product) = (&mut self.streams[stream], self.output.product);
         let is_own = product.is_some() && (product == server || stream.production.is_none());
-        stream.note_quiet_line(number, line.time, collected, is_own);
+        stream.note_quiet_line(number, line, collected, is_own);
     }
 
     /// Adjusts the line's events so that each process has exactly one launch, on a line with a

@@ -12,6 +12,7 @@
 
 use super::TimeZone;
 use super::envelope::Envelope;
+use super::line::Line;
 use super::time::{SECOND_US, Timestamp};
 use super::unsupported::Survey;
 use crate::context::{Detail, Format};
@@ -19,6 +20,14 @@ use std::collections::BTreeSet;
 
 /// Lines that follow each other within this time may belong to one launch.
 const LAUNCH_US: u64 = SECOND_US;
+
+/// Words of the lines that a new etcd process prints before it announces its launch.
+const ETCD_PREAMBLE: [&str; 4] = [
+    "environment variable",
+    "'data-dir' was empty",
+    "server has been already initialized",
+    "configuring peer listeners",
+];
 
 /// The number and the time of a line without an event.
 pub(super) type TimedLine = (u32, Timestamp);
@@ -63,6 +72,8 @@ struct QuietLines {
     last: Option<TimedLine>,
     /// The server's last line that was followed by a pause of at least [`LAUNCH_US`].
     before_pause: Option<TimedLine>,
+    /// Whether the lines since that pause are the first of a new process.
+    is_launching: bool,
     /// The last line of any program.
     end: Option<TimedLine>,
 }
@@ -125,12 +136,12 @@ impl Stream {
     pub(super) fn note_quiet_line(
         &mut self,
         number: u32,
-        own: Option<Timestamp>,
+        quiet_line: &Line,
         collected: Option<Timestamp>,
         is_own: bool,
     ) {
         // The collector's time can stand in for the server's only if the two have not differed.
-        let time = match (own, collected) {
+        let time = match (quiet_line.time, collected) {
             (Some(time), _) => time,
             (None, Some(time)) if is_own && self.last == self.last_collected => time,
             (None, _) => return,
@@ -150,6 +161,12 @@ impl Stream {
         let line = Some((number, time));
         self.quiet.end = line;
         if is_own {
+            let previous = self.quiet.last.map(|(_, time)| time).or(self.last);
+            if previous.is_some_and(|previous| time.us.saturating_sub(previous.us) >= LAUNCH_US) {
+                self.quiet.is_launching = self.production == Some(Format::Etcd)
+                    && self.launch.is_none()
+                    && ETCD_PREAMBLE.iter().any(|words| quiet_line.text.contains(words));
+            }
             self.quiet.before_pause = self.quiet.last_before(time);
             self.quiet.first = self.quiet.first.or(line);
             self.quiet.last = line;
@@ -207,11 +224,14 @@ impl Stream {
     }
 
     /// Returns the server's last line, and a later one of another program, each with its detail.
-    pub(super) fn last_lines(&self) -> [Option<(TimedLine, Option<Detail>)>; 2] {
-        let QuietLines { last, end, .. } = self.quiet;
-        let own = last.map(|line| (line, Some(Detail::Alive)));
+    /// If the file ends as a new process begins, the last line of the old one comes first.
+    pub(super) fn last_lines(&self) -> [Option<(TimedLine, Option<Detail>)>; 3] {
+        let QuietLines { last, end, before_pause, is_launching, .. } = self.quiet;
+        let former = before_pause.filter(|_| is_launching).map(|line| (line, Some(Detail::Alive)));
+        let detail = if is_launching { Detail::Launch } else { Detail::Alive };
+        let own = last.map(|line| (line, Some(detail)));
         let foreign = if end == last { None } else { end.map(|line| (line, None)) };
-        [own, foreign]
+        [former, own, foreign]
     }
 }
 

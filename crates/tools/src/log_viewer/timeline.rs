@@ -142,10 +142,11 @@ impl LoadedLog {
             outages.map(|period| (self.part(period.from_us), self.part(period.until_us), period));
         let outages: Vec<_> = outages.filter(|(from, until, _)| until - from >= GAP_MIN).collect();
         // A production system such as etcd logs only changes of state, so its outage may have been
-        // longer than the period that the lines prove.
-        let is_bound = self.log().contexts()[self.run().events.start].format.is_production();
-        let bound = if is_bound { "at least " } else { "" };
+        // longer than the period that the lines prove. So may one at either edge of any log.
+        let is_production = self.log().contexts()[self.run().events.start].format.is_production();
         let lengths = outages.iter().map(|&(from, until, period)| {
+            let is_bound = is_production || period.from_us <= begin || period.until_us >= end;
+            let bound = if is_bound { "at least " } else { "" };
             let length = logs::Span(period.until_us.saturating_sub(period.from_us));
             let length = if is_bound { length.floor() } else { length };
             Label::Outage { from, until, text: format!("no leader for {bound}{length}") }

@@ -16,7 +16,7 @@
 //! # Caveats
 //!
 //! - Servers notice a failure only after an election timeout. A shorter one leaves no trace, and
-//!   neither does a pause of all servers at once.
+//!   neither does a pause of all servers whose logs are given.
 //! - If the log does not state the timeout, upper bounds assume the product's default.
 //! - Times are compared across servers, so they are only as good as the clocks.
 

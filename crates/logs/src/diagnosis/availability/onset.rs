@@ -21,9 +21,11 @@ const NEAR_EVENTS: usize = 200;
 
 /// Returns the earliest time at which the trouble that `event` first shows can have begun.
 pub(super) fn earliest_us(cx: &RunContext, event: usize) -> u64 {
+    let is_loss =
+        |event| matches!(cx.detail(event), Some(Detail::LostLeader { .. } | Detail::QuorumLost));
     let limit_us = match cx.leadership_before(event) {
         // The trouble began after the leader's election, which belongs to a separate outage.
-        Some(leadership) if leadership.is_identified() => {
+        Some(leadership) if leadership.is_identified() && !is_loss(leadership.begin) => {
             cx.at_us(leadership.begin).saturating_add(cx.rounding_us(leadership.begin) + 1)
         }
         _ => cx.whole_run().from_us,

@@ -55,8 +55,6 @@ fn outage(cx: &RunContext, window: TimeRange) -> Option<Outage> {
         return None;
     }
 
-    // The length has an upper bound only if the log shows both ends of the window.
-    let has_beginning = before.is_some() || window.from_us > run.from_us;
     let is_brief =
         !is_ongoing && window.length_us() <= timing.timeout_us + 2 * timing.resolution_us;
     let replaced = cx.leadership_before(window.events[0]);
@@ -67,11 +65,39 @@ fn outage(cx: &RunContext, window: TimeRange) -> Option<Outage> {
         from_us: window.from_us,
         until_us: window.until_us,
         least_us: certain.iter().map(|range| range.length_us()).sum(),
-        most_us: (has_beginning && !is_ongoing).then_some(length_us),
+        most_us: (has_beginning(cx, window) && !is_ongoing).then_some(length_us),
         is_ongoing: is_ongoing && !has_later_leader(cx),
         is_planned: is_brief && replaced.is_some_and(|leadership| leadership.transfer.is_some()),
         events,
     })
+}
+
+/// Whether the log shows that the cluster worked before the window. The first line of a log is no
+/// such sign, since an excerpt may begin at any time in an outage.
+fn has_beginning(cx: &RunContext, window: TimeRange) -> bool {
+    let [first, _] = window.events;
+    let is_inside = window.from_us > cx.whole_run().from_us;
+    let before = cx.period_at(first).leadership;
+    if !cx.is_production() {
+        return is_inside || before.is_some();
+    }
+    let Some(leadership) = before else {
+        // Another server's file may begin earlier than that of the one in trouble.
+        let lives = &cx.history.member(cx.log.events[first].server).lives;
+        return lives.first().is_some_and(|life| cx.at_us(life.first()) < window.from_us);
+    };
+
+    // A first leader that is deposed at once may only have interrupted an earlier outage.
+    let timing = cx.timelines.timing;
+    let is_interlude = cx.setup_end.is_none()
+        && cx.leaderships().next().is_some_and(|earliest| {
+            earliest.is_identified()
+                && cx.elapsed_us(earliest.begin, first)
+                    <= timing.timeout_us / 2 + timing.resolution_us
+        });
+    let is_announced =
+        leadership.transfer.is_some_and(|transfer| cx.at_us(transfer) == window.from_us);
+    is_announced || (is_inside && !is_interlude)
 }
 
 /// Whether the trouble at the end belongs to a term before the last leader's, so that only a wrong

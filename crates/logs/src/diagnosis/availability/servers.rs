@@ -6,7 +6,7 @@
 use super::ranges::{Ranges, TimeRange};
 use crate::diagnosis::history::Life;
 use crate::diagnosis::run_context::RunContext;
-use crate::{Format, Server};
+use crate::{Detail, Format, Server};
 
 /// The times at which a server is known to have been up or down.
 pub(in crate::diagnosis) struct Presence {
@@ -80,8 +80,12 @@ fn known_down(
     let (last, until) = (life.last(), restart.unwrap_or(cx.run.events.end));
     let seen = between(&member.sightings, last, until).last().copied();
     // A sighting just after the server's last line may be a message that was still in flight. A
-    // later one comes from a life that the log lacks.
-    let seen = seen.filter(|seen| cx.elapsed_us(last, *seen) > cx.timelines.timing.timeout_us);
+    // later one comes from a life that the log lacks, and so does a new connection after a stop.
+    let seen = seen.filter(|seen| {
+        let has_reconnected =
+            life.stop.is_some() && matches!(cx.detail(*seen), Some(Detail::Reachable { .. }));
+        has_reconnected || cx.elapsed_us(last, *seen) > cx.timelines.timing.timeout_us
+    });
     // etcd reports a lost peer once, and again when it is back. So the peer stayed down for as long
     // as the reporter's log goes on.
     let watched_until = |report: usize| {

@@ -58,7 +58,9 @@ impl Scan<'_> {
                 // Only a leader can lose its quorum, even if no line has shown it leading.
                 if self.state(server).leading.is_none() && !self.has_just_led(server) {
                     let term = self.member(server).term.max(context.own_term(event));
-                    self.leadership(at, server, term);
+                    if !self.is_superseded(at, server, term) {
+                        self.leadership(at, server, term);
+                    }
                 }
                 self.end_leadership(at, server, EndKind::QuorumLost);
             }
@@ -111,6 +113,21 @@ impl Scan<'_> {
         {
             self.mark_active(at, leadership);
         }
+    }
+
+    /// Whether a leader that steps down at `at` came before the latest known one. A log may begin
+    /// after a successor's election, and before the old leader notices.
+    fn is_superseded(&self, at: usize, server: Server, term: u32) -> bool {
+        // The server's next line may be the first to give its term.
+        let next =
+            self.history.member(server).life_at(at).and_then(|life| {
+                life.events.get(life.events.partition_point(|event| *event <= at))
+            });
+        let term = term.max(next.map_or(0, |next| self.log.events[*next].what.term()));
+        self.history
+            .leaderships
+            .last()
+            .is_some_and(|latest| latest.end.is_none() && term < latest.term)
     }
 
     fn has_just_led(&self, server: Server) -> bool {

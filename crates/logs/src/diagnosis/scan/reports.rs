@@ -118,11 +118,12 @@ impl Scan<'_> {
         match known.last_mut() {
             Some((_, current)) if *current == voters => {}
             // An old list only counts if it shows more voters than are known, before any change.
-            Some((_, current)) if is_replay && !is_leader => {
+            Some((since, current)) if is_replay && !is_leader => {
                 if self.has_reconfigured || !current.is_subset(voters) {
                     return;
                 }
-                if self.history.leaderships.is_empty() {
+                let is_same_replay = start.is_some_and(|start| start <= *since);
+                if self.history.leaderships.is_empty() || is_same_replay {
                     *current = voters;
                 } else {
                     known.push((at, voters));

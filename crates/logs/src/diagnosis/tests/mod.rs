@@ -1,6 +1,7 @@
 //! Tests of diagnoses on short logs: their exact wording, and claims that they must not make.
 
 mod evidence;
+mod excerpts;
 mod production;
 mod timelines;
 

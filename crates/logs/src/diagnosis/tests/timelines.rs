@@ -136,6 +136,12 @@ fn an_outage_without_an_end_has_no_greatest_length() {
 }
 
 #[test]
+fn an_outage_without_a_beginning_has_no_greatest_length() {
+    let diagnosis = diagnose(&[REPLACED], &[2]);
+    assert!(matches!(outages_ms(&diagnosis)[..], [(_, None)]), "{diagnosis:?}");
+}
+
+#[test]
 fn a_step_down_at_the_end_of_one_log_does_not_show_that_the_cluster_is_stuck() {
     let diagnosis = diagnose(&[LED, &[(30_000, 1, "quorum"), (30_000, 1, "follower")]], &[1]);
     assert_eq!((diagnosis.health, outages_ms(&diagnosis)), (Health::Unknown, vec![(0, None)]));

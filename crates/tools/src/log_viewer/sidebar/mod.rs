@@ -110,8 +110,8 @@ impl Sidebar {
     fn common(analysis: &Analysis) -> Self {
         let log = &analysis.report.log;
         let is_production = log.formats().iter().any(|format| format.is_production());
-        let (checked, unchecked): (Vec<_>, Vec<_>) = (analysis.report.verdicts.iter())
-            .partition(|verdict| verdict.broken > 0 || verdict.is_checked() && verdict.checks > 0);
+        let (checked, unchecked): (Vec<_>, Vec<_>) =
+            (analysis.report.verdicts.iter()).partition(|verdict| analysis.has_checked(verdict));
         let checks = |verdicts: Vec<&Verdict>| {
             verdicts.into_iter().map(|verdict| check(verdict, is_production)).collect()
         };

@@ -52,7 +52,8 @@ fn input(log: &Log, notices_shown: usize) -> String {
 }
 
 fn checked(analysis: &Analysis) -> String {
-    let checked = analysis.report.verdicts.iter().filter(|verdict| verdict.is_checked()).count();
+    let checked =
+        analysis.report.verdicts.iter().filter(|verdict| analysis.has_checked(verdict)).count();
     format!("{checked} of {} invariants could be checked.", Property::ALL.len())
 }
 
@@ -66,7 +67,7 @@ fn unchecked(analysis: &Analysis) -> String {
     let mut text = checked(analysis) + "\n";
     // Advice on what to print helps only those who write the program that made the log.
     let can_print = !log.formats().iter().any(|format| format.is_production());
-    for verdict in verdicts.iter().filter(|verdict| !verdict.is_checked()) {
+    for verdict in verdicts.iter().filter(|verdict| !analysis.has_checked(verdict)) {
         text += &format!("  not checked: {}\n", verdict.promise.meaning());
         if can_print {
             text.extend(verdict.missing.iter().map(|need| format!("    print {}\n", need.print())));
