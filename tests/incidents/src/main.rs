@@ -56,6 +56,9 @@ struct Options {
     /// The number of reports that must be right, instead of four in five.
     #[arg(long, value_name = "NUMBER")]
     min_right: Option<usize>,
+    /// The distance between the cuts at which excerpts of the logs begin and end.
+    #[arg(long, value_name = "LINES", default_value = "11")]
+    cut_every: NonZeroUsize,
     /// The number of clusters that run at once.
     #[arg(long, default_value = "6")]
     jobs: NonZeroUsize,
@@ -99,6 +102,8 @@ fn run(options: &Options) -> Result<bool> {
     let falsehoods: usize = grades.iter().map(|grade| grade.falsehoods.len()).sum();
     let total = cases.len();
     let failed = total - grades.len();
+    let reports: usize = grades.iter().map(|grade| grade.reports).sum();
+    println!("Reports on whole, altered and cut logs: {reports}.");
     println!("Right: {right} of {total}. False statements: {falsehoods}. Not graded: {failed}.");
     let min_right = options.min_right.unwrap_or((4 * total).div_ceil(5));
     if right < min_right {
@@ -160,7 +165,8 @@ fn grade_one(options: &Options, out: &Path, (product, incident): Case) -> Result
         let file = fs::File::create(&record)?;
         serde_json::to_writer(file, &incident.stage(product, &logs)?)?;
     }
-    Grade::new(product, incident, &serde_json::from_slice(&fs::read(record)?)?, &logs)
+    let truth = serde_json::from_slice(&fs::read(record)?)?;
+    Grade::new(product, incident, &truth, &logs, options.cut_every)
 }
 
 /// Returns the name of a case's folder, such as `etcd-kill-leader`.

@@ -15,12 +15,16 @@ pub struct Claims {
     pub headline: String,
     /// All sentences of the headline, the account and the causes, with their suggestions.
     pub sentences: Vec<String>,
+    /// The time from the first event to the last.
+    pub span: Interval,
     pub notices: String,
     pub violations: usize,
     /// The state at the end, for each cluster found.
     pub health: Vec<Health>,
     /// Each server's displayed name, and the real server if there is one.
     pub servers: Vec<(String, Option<usize>)>,
+    /// The real servers whose own lines were read.
+    pub speakers: Vec<usize>,
     pub server_states: Vec<(usize, ServerState, Interval)>,
     pub cluster_states: Vec<(ClusterState, Interval)>,
     pub outages: Vec<Outage>,
@@ -64,6 +68,9 @@ impl Claims {
         let interval = |from: u64, until: u64| origin + from..origin + until;
         let violations = analysis.report.findings.len() + analysis.suspicions.len();
         let mut claims = Self { violations, notices: log.notices().concat(), ..Self::default() };
+        if let Some((first, last)) = log.events.first().zip(log.events.last()) {
+            claims.span = interval(first.at_us, last.at_us);
+        }
         for (run, diagnosis) in log.run_details().iter().zip(&analysis.diagnoses) {
             // A server is recognized by its name or ID, or else by the file of its first line.
             let real = |server: Server| {
@@ -83,6 +90,8 @@ impl Claims {
             claims.sentences.extend(texts.map(str::to_owned));
             claims.health.push(diagnosis.health);
             claims.causes.extend(diagnosis.causes.iter().map(|cause| cause.kind));
+
+            claims.speakers.extend(run.speakers.iter().filter_map(real));
 
             // A timeline can be checked only if it belongs to a real server.
             for timeline in &diagnosis.servers {

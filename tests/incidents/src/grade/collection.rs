@@ -4,6 +4,7 @@
 //! files, warnings only, or one server's clock being wrong. The log reader must say nothing false
 //! about any of them.
 
+use super::excerpt::Excerpt;
 use crate::cluster::log_name;
 use jiff::SignedDuration;
 use jiff::civil::DateTime;
@@ -39,6 +40,13 @@ static TIME: LazyLock<Regex> = LazyLock::new(|| {
 /// A server and the text of its log.
 pub type ServerLog = (usize, String);
 
+/// The complete logs of an incident.
+pub struct Logs<'a> {
+    pub by_server: &'a [ServerLog],
+    /// Every line with its server, by time.
+    pub merged: Vec<(usize, &'a str)>,
+}
+
 /// One form in which the logs are given to the log reader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Collection {
@@ -53,7 +61,11 @@ pub enum Collection {
     /// Only warnings and errors.
     Warnings,
     /// All files, but this server's clock is off by so many seconds.
-    Skewed { server: usize, seconds: i64 },
+    Skewed {
+        server: usize,
+        seconds: i64,
+    },
+    Excerpt(Excerpt),
 }
 
 impl Collection {
@@ -72,11 +84,13 @@ impl Collection {
     }
 
     /// Returns the name and the text of each file.
-    pub fn files(self, logs: &[ServerLog]) -> Vec<(String, String)> {
-        if self == Self::Stern {
-            return vec![("stern.txt".to_owned(), interleave(logs))];
+    pub fn files(self, logs: &Logs) -> Vec<(String, String)> {
+        match self {
+            Self::Stern => return vec![("stern.txt".to_owned(), with_prefixes(logs))],
+            Self::Excerpt(excerpt) => return excerpt.files(logs),
+            _ => {}
         }
-        let files = logs.iter().flat_map(|(own, text)| {
+        let files = logs.by_server.iter().flat_map(|(own, text)| {
             let name = log_name(*own);
             match self {
                 Self::Alone(server) if server != *own => Vec::new(),
@@ -97,6 +111,7 @@ impl fmt::Display for Collection {
         match self {
             Self::Plain => f.write_str("all files"),
             Self::Alone(server) => write!(f, "{} alone", log_name(*server)),
+            Self::Excerpt(excerpt) => excerpt.fmt(f),
             Self::Rotated => f.write_str("rotated"),
             Self::Stern => f.write_str("with stern's prefixes"),
             Self::Warnings => f.write_str("warnings only"),
@@ -104,6 +119,22 @@ impl fmt::Display for Collection {
                 write!(f, "{} at {seconds:+} s", log_name(*server))
             }
         }
+    }
+}
+
+impl<'a> Logs<'a> {
+    pub fn new(by_server: &'a [ServerLog]) -> Self {
+        let mut lines = Vec::new();
+        for (server, text) in by_server {
+            // A line without a time, or with an earlier one, stays behind the line before it.
+            let mut latest = None;
+            for line in text.lines() {
+                latest = latest.max(TIME.captures(line).map(|found| parse(&found)));
+                lines.push((latest, (*server, line)));
+            }
+        }
+        lines.sort_by_key(|(time, _)| *time);
+        Self { by_server, merged: lines.into_iter().map(|(_, line)| line).collect() }
     }
 }
 
@@ -122,18 +153,11 @@ fn rotate(name: &str, text: &str) -> Vec<(String, String)> {
 }
 
 /// Merges the logs by time, with the prefixes of stern, which follows the logs of Kubernetes pods.
-fn interleave(logs: &[ServerLog]) -> String {
-    let mut lines = Vec::new();
-    for (server, text) in logs {
-        // A line without a time, or with an earlier one, stays behind the line before it.
-        let mut latest = None;
-        for line in text.lines() {
-            latest = latest.max(TIME.captures(line).map(|found| parse(&found)));
-            lines.push((latest, format!("{} server {line}\n", pod_name(*server))));
-        }
-    }
-    lines.sort_by_key(|(time, _)| *time);
-    lines.into_iter().map(|(_, line)| line).collect()
+fn with_prefixes(logs: &Logs) -> String {
+    logs.merged
+        .iter()
+        .map(|(server, line)| format!("{} server {line}\n", pod_name(*server)))
+        .collect()
 }
 
 fn warnings(text: &str) -> String {

@@ -4,7 +4,7 @@
 //! stays false when its ends are moved by the `Slack`.
 
 use super::claims::Claims;
-use super::{SECOND_US, Slack, overlap_us, show};
+use super::{SECOND_US, SLACK_US, Slack, overlap_us, show};
 use crate::incident::Incident;
 use crate::node::NAMES;
 use crate::truth::{Interval, ProcessState, Truth};
@@ -57,8 +57,22 @@ impl Check<'_> {
         let Claims { violations, health, causes, .. } = self.claims;
         self.refute(*violations > 0, "an invariant was violated".to_owned());
         self.refute(health.len() > 1, "there were several clusters".to_owned());
-        let recovers = incident != Incident::NoRecovery;
-        self.refute(recovers && health.contains(&Health::Stuck), "it ended stuck".to_owned());
+        let end_us = self.claims.span.end;
+        let end = end_us.saturating_sub(SLACK_US)..end_us + SLACK_US;
+        // The gap after the last write is only the end of the recording, if the cluster recovered.
+        let ends_without_writes = self.truth.write_gaps().any(|gap| {
+            let is_failure = gap.end < u64::MAX || incident == Incident::NoRecovery;
+            is_failure && gap.end - gap.start > SECOND_US && overlap_us(&gap, &end) > 0
+        });
+        self.refute(
+            !ends_without_writes && health.contains(&Health::Stuck),
+            "it ended stuck".to_owned(),
+        );
+        let first_leader = self.truth.leaders.first();
+        let begins_later = first_leader
+            .is_some_and(|first| first.at_us + self.slack.point_us < self.claims.span.start);
+        let shows_founding = self.claims.headline.contains("after the first election");
+        self.refute(begins_later && shows_founding, "the log had the first election".to_owned());
         for cause in causes {
             self.refute(!is_possible(*cause, incident), format!("a cause was {}", cause.name()));
         }
@@ -143,7 +157,16 @@ impl Check<'_> {
             let claim = |bound, us| format!("the outage {} took at {bound} {us} µs", show(window));
 
             // The upper bound must cover the time in which the cluster certainly could not commit.
-            let real = self.truth.outages.iter().filter(|real| overlap_us(real, &inner) > 0);
+            // That includes the time before the log, if no write has succeeded since.
+            let continues = |real: &Interval| {
+                let is_between = |write: &Interval| (real.end..window.start).contains(&write.end);
+                real.start < self.claims.span.start && !self.truth.writes.iter().any(is_between)
+            };
+            let real = self
+                .truth
+                .outages
+                .iter()
+                .filter(|real| overlap_us(real, &inner) > 0 || continues(real));
             let least_us: u64 = real.map(|real| real.end - real.start).sum();
             if let Some(most_us) = outage.most_us {
                 self.refute(most_us + self.slack.length_us < least_us, claim("most", most_us));

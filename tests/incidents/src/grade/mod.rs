@@ -1,11 +1,12 @@
 //! Grades the log reader's diagnosis of an incident against the truth.
 //!
-//! The logs are read in every form of `collection`, and `claims` extracts what each report asserts.
-//! `falsehoods` tests every report. `omissions` tests only those from complete logs, because a part
-//! may not show the incident.
+//! The logs are read in every form of `collection` and in many an `excerpt`, and `claims` extracts
+//! what each report asserts. `falsehoods` tests every report. `omissions` tests only those from
+//! complete logs, because a part may not show the incident.
 
 mod claims;
 mod collection;
+mod excerpt;
 mod falsehoods;
 mod omissions;
 #[cfg(test)]
@@ -16,10 +17,12 @@ use crate::error::Result;
 use crate::incident::Incident;
 use crate::node::NAMES;
 use crate::product::Product;
-use crate::truth::{Interval, Truth};
+use crate::truth::{Interval, ProcessState, Truth};
 use claims::{Aliases, Claims};
-use collection::Collection;
-use raftbank_logs::{Analysis, Examination, FileSet, Health, Options};
+use collection::{Collection, Logs};
+use excerpt::Excerpt;
+use raftbank_logs::{Analysis, ClusterState, Examination, FileSet, Health, Options};
+use std::num::NonZeroUsize;
 use std::path::Path;
 use std::{fmt, fs};
 
@@ -54,37 +57,43 @@ impl Slack {
 /// logs.
 pub struct Grade {
     headline: String,
+    pub reports: usize,
     pub falsehoods: Vec<String>,
     omissions: Vec<String>,
 }
 
 impl Grade {
     /// Grades the logs in `folder`. The files of a false report are saved beside that folder.
-    pub fn new(product: Product, incident: Incident, truth: &Truth, folder: &Path) -> Result<Self> {
+    pub fn new(
+        product: Product,
+        incident: Incident,
+        truth: &Truth,
+        folder: &Path,
+        cut_every: NonZeroUsize,
+    ) -> Result<Self> {
         let servers = (0..NAMES.len()).filter(|server| !truth.states(*server).is_empty());
         let read = |server| Ok((server, fs::read_to_string(folder.join(log_name(server)))?));
-        let logs = servers.map(read).collect::<Result<Vec<_>>>()?;
+        let texts = servers.map(read).collect::<Result<Vec<_>>>()?;
+        let logs = Logs::new(&texts);
 
         // The unaltered logs show which ID belongs to which server. Other forms may not.
         let plain = analyze(&Collection::Plain.files(&logs))?;
         let aliases = Aliases::new(&plain);
         let headline = Claims::new(&plain, &aliases).headline;
-        let mut grade = Self { headline, falsehoods: Vec::new(), omissions: Vec::new() };
-        for collection in Collection::all(&logs) {
+        let mut grade =
+            Self { headline, reports: 0, falsehoods: Vec::new(), omissions: Vec::new() };
+        let excerpts = Excerpt::all(&texts, cut_every).into_iter().map(Collection::Excerpt);
+        for collection in Collection::all(&texts).into_iter().chain(excerpts) {
             let files = collection.files(&logs);
             // A calm cluster may print no warning.
             if files.iter().all(|(_, text)| text.is_empty()) {
                 continue;
             }
+            grade.reports += 1;
             let mut claims = Claims::new(&analyze(&files)?, &aliases);
             let labelled = |text| format!("{collection}: {text}");
             let slack = Slack::new(product, collection, &claims);
-            // A server that is cut off for good is stuck, and its own log shows no more than that.
-            if incident == Incident::CutForGood
-                && collection == Collection::Alone(truth.subjects[0])
-            {
-                claims.health.retain(|health| *health != Health::Stuck);
-            }
+            excuse_lone_subject(&mut claims, incident, truth, slack);
 
             // No report may be false, but only one from complete logs must tell the whole story.
             let falsehoods = falsehoods::find(&claims, incident, truth, slack);
@@ -110,6 +119,31 @@ impl fmt::Display for Grade {
         f.write_str(&self.headline)?;
         self.falsehoods.iter().try_for_each(|claim| write!(f, "\n  FALSE: {claim}"))?;
         self.omissions.iter().try_for_each(|fact| write!(f, "\n  MISSING: {fact}"))
+    }
+}
+
+/// Removes the claims that are true of an affected server, if its log is the only one and ends
+/// before it has heard from the others again.
+fn excuse_lone_subject(claims: &mut Claims, incident: Incident, truth: &Truth, slack: Slack) {
+    let [server] = claims.speakers[..] else { return };
+    if !truth.subjects.contains(&server) {
+        return;
+    }
+
+    // A server that is cut off is stuck. The last two leaders were observed after the heal.
+    let healed_us = truth.leaders.iter().nth_back(1).map_or(0, |leader| leader.at_us);
+    if incident == Incident::CutForGood || (incident.is_of_network() && claims.span.end < healed_us)
+    {
+        claims.health.retain(|health| *health != Health::Stuck);
+    }
+
+    // A leader that has just resumed still leads in its own eyes, and its pause looks like calm.
+    let has_just_resumed = truth.states(server).iter().any(|(state, during)| {
+        *state == ProcessState::Paused && claims.span.end.abs_diff(during.end) <= slack.point_us
+    });
+    if has_just_resumed && claims.outages.is_empty() {
+        claims.leaders.retain(|(leader, ..)| *leader != server);
+        claims.cluster_states.retain(|(state, _)| *state != ClusterState::Available);
     }
 }
 

@@ -1,6 +1,7 @@
 //! Checks that the grader notices each kind of mistake in an otherwise right report.
 
 use super::claims::{Claims, Outage};
+use super::excerpt::Source;
 use super::*;
 use crate::truth::{Change, Leader, ProcessState};
 use raftbank_logs::{CauseKind, ClusterState, Health, ServerState};
@@ -28,6 +29,7 @@ fn grade(edit: fn(&mut Claims)) -> (Vec<String>, Vec<String>) {
     };
     let mut claims = Claims {
         sentences: vec!["alpha was down.".to_owned()],
+        span: seconds(1, 29),
         health: vec![Health::Recovered],
         servers: vec![("alpha".to_owned(), Some(0)), ("bravo".to_owned(), Some(1))],
         server_states: vec![(0, ServerState::Down, seconds(11, 22))],
@@ -59,7 +61,11 @@ fn a_right_report_passes() {
 
 #[test]
 fn each_false_claim_is_found() {
-    let cases: [Case; 15] = [
+    let cases: [Case; 16] = [
+        ("first election", |claims| {
+            claims.span = seconds(6, 29);
+            claims.headline = "No outage after the first election.".to_owned();
+        }),
         ("violated", |claims| claims.violations = 1),
         ("several clusters", |claims| claims.health.push(Health::Steady)),
         ("stuck", |claims| claims.health[0] = Health::Stuck),
@@ -83,6 +89,25 @@ fn each_false_claim_is_found() {
 }
 
 #[test]
+fn an_excerpt_may_end_stuck_during_the_outage() {
+    let (found, _) = grade(|claims| {
+        claims.span = seconds(1, 20);
+        claims.health[0] = Health::Stuck;
+    });
+    assert!(found.is_empty(), "{found:?}");
+}
+
+#[test]
+fn a_maximum_must_cover_the_outage_before_the_first_line() {
+    let (found, _) = grade(|claims| {
+        claims.span = seconds(22, 29);
+        let window = claims.span.start..claims.span.start + 4000;
+        claims.outages = vec![Outage { window, least_us: 0, most_us: Some(4000) }];
+    });
+    assert!(matches!(&found[..], [only] if only.contains("at most")), "{found:?}");
+}
+
+#[test]
 fn each_omission_is_found() {
     let cases: [Case; 6] = [
         ("the name", |claims| claims.servers[0].0 = "3f1c".to_owned()),
@@ -103,7 +128,7 @@ fn each_collection_changes_the_logs_as_it_says() {
     let first = "2026/12/31 23:59:58 WARN: a\n2026-12-31T23:59:59.250Z [INFO] b\n";
     let logs = [(0, first.to_owned()), (1, "2026-12-31 23:59:58.500 I | c\n".to_owned())];
     let text = |collection: Collection| {
-        collection.files(&logs).into_iter().map(|(_, text)| text).collect::<String>()
+        collection.files(&Logs::new(&logs)).into_iter().map(|(_, text)| text).collect::<String>()
     };
     assert!(
         text(Collection::Skewed { server: 0, seconds: 3 })
@@ -114,6 +139,13 @@ fn each_collection_changes_the_logs_as_it_says() {
         text(Collection::Stern).lines().nth(1),
         Some("raft-1 server 2026-12-31 23:59:58.500 I | c")
     );
-    let rotated = Collection::Rotated.files(&logs[..1]);
+    let last_letters = |source, from, until| {
+        let text = text(Collection::Excerpt(Excerpt { source, from, until }));
+        text.lines().filter_map(|line| line.chars().last()).collect::<String>()
+    };
+    assert_eq!(last_letters(Source::Server(0), 0, 1), "a");
+    assert_eq!(last_letters(Source::EachFile, 0, 1), "ac");
+    assert_eq!(last_letters(Source::Merged, 1, 3), "bc");
+    let rotated = Collection::Rotated.files(&Logs::new(&logs[..1]));
     assert_eq!(rotated.iter().rev().map(|(_, text)| &**text).collect::<String>(), first);
 }
