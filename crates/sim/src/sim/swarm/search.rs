@@ -217,8 +217,10 @@ impl Search<'_> {
             }
         }
 
-        // Shrink the winner in full, and replay it with the rules that were asked for.
-        let Failure { seed, wrong, run, .. } = self.shrink(best, FINAL_STEPS, usize::MAX);
+        // Shrink the winner in full. That budget can end just after a change of seed has made some
+        // actions needless, so a brief pass follows. Then replay it with the rules that were asked for.
+        let best = self.shrink(best, FINAL_STEPS, usize::MAX);
+        let Failure { seed, wrong, run, .. } = self.shrink(best, QUICK_STEPS, usize::MAX);
         if let FailureKind::Broken(property) = wrong.kind
             && let Some(run) = with_rules(*run, rules, property)
         {
@@ -241,7 +243,8 @@ impl Search<'_> {
 }
 
 fn shrinking(actions: usize, steps: u64) -> Progress {
-    Progress::Shrinking { actions, percent: (steps * 100 / (COMPARE_STEPS + FINAL_STEPS)).min(100) }
+    let budget = COMPARE_STEPS + FINAL_STEPS + QUICK_STEPS;
+    Progress::Shrinking { actions, percent: (steps * 100 / budget).min(100) }
 }
 
 /// Returns the settings with less hashing and no signatures.
