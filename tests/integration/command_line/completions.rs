@@ -13,9 +13,9 @@ fn each_script_has_the_names_of_lessons_prepared_runs_and_rules() {
 }
 
 #[test]
-fn zsh_offers_files_beside_the_lessons_of_run_and_compare() {
+fn zsh_offers_files_beside_the_names_of_run_compare_and_change() {
     let script = text(&raftbank(&["completions", "zsh"]).stdout);
-    assert_eq!(script.matches(r#""files:file:_files""#).count(), 2);
+    assert_eq!(script.matches(r#""files:file:_files""#).count(), 3);
 }
 
 #[cfg(unix)]
@@ -27,6 +27,7 @@ fn bash_offers_names_and_files() {
         ("run --tr", "--trace"),
         ("run two_leaders_at", "two_leaders_at_once"),
         ("compare --json doub", "double_spend\ndouble check.txt"),
+        ("change forget-v", "forget-vote"),
         ("search --rule-off exa", "exactly-once"),
         // Without candidates, Bash offers the files itself.
         ("check ''", ""),

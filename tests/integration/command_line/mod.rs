@@ -17,6 +17,7 @@ mod interrupt;
 mod lab;
 mod lessons;
 mod logs;
+mod near_misses;
 mod parsers;
 mod search;
 mod swarm;

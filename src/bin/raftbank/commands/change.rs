@@ -12,10 +12,9 @@ use crate::support::terminal::{self, Progress, errln};
 use clap::Args;
 use raftbank::input::{Fragment, repair_fragment};
 use raftbank_change::{
-    FIGURE_2, Failure, LIMITS, LinkError, Mistake, Moment, Report, SUGGESTIONS, script_of_link,
-    search,
+    FIGURE_2, Failure, LIMITS, LinkError, Mistake, Moment, Report, script_of_link, search,
 };
-use raftbank_text::thousands;
+use raftbank_text::{list_with, thousands};
 use serde_json::json;
 use std::process::ExitCode;
 
@@ -25,8 +24,7 @@ const UNREADABLE: u8 = 2;
 
 #[derive(Args)]
 pub struct Arguments {
-    /// A script, or a link to a change. '-' reads standard input.
-    #[arg(required_unless_present = "print")]
+    #[arg(required_unless_present = "print", help = file_help())]
     file: Option<String>,
     /// Prints the unchanged script, to start from.
     #[arg(long, conflicts_with_all = ["file", "json", "seed"])]
@@ -37,6 +35,11 @@ pub struct Arguments {
     /// Prints the result as one line of JSON.
     #[arg(long)]
     json: bool,
+}
+
+fn file_help() -> String {
+    let names = list_with(names::changes(), "or");
+    format!("A script ('-' reads standard input), a link, or a prepared change: {names}")
 }
 
 #[derive(Debug, thiserror::Error)]
@@ -117,13 +120,20 @@ fn so_far(arguments: &Arguments, passed: u64, has_failure: bool) -> String {
     if arguments.json { format!("{json}\n") } else { headline + "\n" }
 }
 
-/// Returns the script that an argument holds as a link, or names as a file.
+/// Returns the script that an argument holds as a link, or names as a file or a suggested change.
 fn read(argument: &str) -> Result<String, ChangeError> {
     if let Some(code) = link_code(argument) {
         return follow(&code);
     }
     playable::refuse_homework(argument)?;
-    let text = source::read_file(argument)?;
+    let resembles_name =
+        || !argument.contains(['.', '/']) && names::closest(argument, names::changes()).is_some();
+    let text = match source::read_file(argument) {
+        Err(SourceError::NotFound | SourceError::Folder) if resembles_name() => {
+            return follow(argument);
+        }
+        read => read?,
+    };
     // A script may have a link in a comment, but isn't one word.
     match link_code(&text) {
         Some(code) if text.split_whitespace().count() == 1 => follow(&code),
@@ -133,8 +143,7 @@ fn read(argument: &str) -> Result<String, ChangeError> {
 
 /// Returns the script that a link's code holds or names.
 fn follow(code: &str) -> Result<String, ChangeError> {
-    let known = SUGGESTIONS.iter().map(|change| change.name);
-    script_of_link(code).map_err(|error| match (error, names::closest(code, known)) {
+    script_of_link(code).map_err(|error| match (error, names::closest(code, names::changes())) {
         (LinkError::UnknownName, Some(name)) => ChangeError::Misspelt(name),
         (error, _) => error.into(),
     })

@@ -28,7 +28,8 @@ pub struct Arguments {
     /// input. Quote each link, because the shell takes an '&' for a command.
     #[arg(value_name = "LINK or FILE", required = true)]
     sources: Vec<String>,
-    /// Prints the rows as CSV, for a spreadsheet.
+    /// Prints the rows as CSV, in UTF-8 without a byte order mark. Excel needs that mark for names
+    /// such as José, and Download CSV in the page adds it.
     #[arg(long)]
     csv: bool,
 }

@@ -55,7 +55,7 @@ const NOTES: &[Notes] = &[
             "raftbank change --print > raft.rhai",
             "raftbank change raft.rhai",
             "# Try a prepared change: a server forgets its vote when it restarts.",
-            r##"raftbank change "#change=forget-vote""##,
+            "raftbank change forget-vote",
         ],
         exit_codes: "0 if no failure was found, 1 if one was, 2 if the script cannot be read.",
     },

@@ -1,12 +1,11 @@
 //! `raftbank run`: replays a saved or shared run, or plays a scenario.
 //!
-//! A run is a seed, settings and actions, which always give the same events. Its seal is a checksum
-//! of those events. A scenario is a script, which is played first to get its runs. Every run is
-//! replayed under the checkers, and the flags choose what is printed.
+//! A scenario is played first to get its runs. Every run is replayed under the checkers, and the
+//! flags choose what is printed.
 
 use crate::support::open_run::{Opened, Print, display_name, replay};
 use crate::support::terminal::{self, errln, outln};
-use crate::support::{evidence, playable, solution, trace};
+use crate::support::{evidence, playable, solution, source, trace};
 use clap::Args;
 use raftbank::base::verdict::Verdict;
 use raftbank::scenario::library::{Chapter, core_path};
@@ -20,12 +19,15 @@ use std::num::NonZeroUsize;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
+/// The exit code that clap uses too.
+const BAD_ARGUMENTS: u8 = 2;
+
 #[derive(Args)]
 pub struct Arguments {
     /// A run as the page exports it, a link to one, a scenario as text, or a scenario of the
     /// library by its name; '-' reads standard input. The link of a solved challenge is graded
     /// again.
-    #[arg(value_name = "FILE or LINK", required_unless_present = "list")]
+    #[arg(value_name = "FILE or LINK", required_unless_present_any = ["list", "link"])]
     file: Option<String>,
     /// Prints every event with the state of its server, as lines of JSON.
     #[arg(long)]
@@ -64,7 +66,14 @@ pub fn main(arguments: &Arguments) -> ExitCode {
         list();
         return ExitCode::SUCCESS;
     }
-    let file = arguments.file.as_deref().unwrap_or_default();
+    let Some(file) = &arguments.file else {
+        let taken =
+            arguments.link.as_deref().filter(|word| !word.is_empty() && !word.contains("://"));
+        let file = taken.map_or("FILE".to_owned(), source::name);
+        errln!("--link takes the next word for the page's address, so name the run first:");
+        errln!("  raftbank run {file} --link");
+        return ExitCode::from(BAD_ARGUMENTS);
+    };
     match play(file, arguments) {
         Ok(true) => ExitCode::SUCCESS,
         Ok(false) => ExitCode::FAILURE,

@@ -6,8 +6,9 @@
 
 mod text;
 
+use crate::support::files;
+use crate::support::source::{self, SourceError};
 use crate::support::terminal::{self, errln};
-use crate::support::{files, source};
 use clap::Args;
 use raftbank::audit::{Conviction, Excerpt, Lie, NoProof, Report};
 use raftbank::base::verdict::Verdict;
@@ -43,6 +44,13 @@ pub fn main(arguments: &Arguments) -> ExitCode {
     }
     let (names, excerpts): (Vec<_>, Vec<_>) = inputs.into_iter().unzip();
     let report = Report::of(&excerpts);
+
+    // If no name is that of a file, a verdict would only repeat the errors.
+    let missing = NoProof::Unreadable(SourceError::NotFound.to_string());
+    if !arguments.json && excerpts.iter().all(|excerpt| excerpt.as_ref().err() == Some(&missing)) {
+        names.iter().for_each(|name| errln!("{name}: {missing}"));
+        return ExitCode::from(report.verdict().exit_code());
+    }
     let text = if arguments.json {
         as_json(&names, &report)
     } else {

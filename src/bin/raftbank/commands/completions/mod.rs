@@ -1,7 +1,7 @@
 //! `raftbank completions`: prints the script with which a shell completes the arguments.
 //!
-//! clap generates it. Its scripts complete an argument either as a name or as a file, but `run` and
-//! `compare` take both, so each script gets a small addition.
+//! clap generates it. Its scripts complete an argument either as a name or as a file, but some
+//! commands take both, so each script gets a small addition.
 
 use crate::support::{names, terminal};
 use clap::{Arg, Args, Command, ValueHint};
@@ -10,8 +10,14 @@ use raftbank::nakamoto::Protocol;
 use std::collections::BTreeSet;
 use std::process::ExitCode;
 
-/// The commands that take the name of a lesson in place of a file.
-const PLAYERS: [&str; 2] = ["run", "compare"];
+/// Returns the built-in names that a command takes in place of a file.
+fn names_for(command: &Command) -> Option<Vec<&'static str>> {
+    match command.get_name() {
+        "run" | "compare" => Some(names::playable().collect()),
+        "change" => Some(names::changes().collect()),
+        _ => None,
+    }
+}
 
 #[derive(Args)]
 pub struct Arguments {
@@ -29,29 +35,35 @@ fn script(shell: Shell) -> String {
     let mut script = Vec::new();
     clap_complete::generate(shell, &mut program, "raftbank", &mut script);
     let script = String::from_utf8_lossy(&script).into_owned();
-    let names = names::playable().collect::<Vec<_>>().join(" ");
-    let players = PLAYERS.join(" ");
+    let with_names = program
+        .get_subcommands()
+        .filter_map(|command| Some((command.get_name(), names_for(command)?.join(" "))));
     match shell {
         Shell::Bash => {
             script + &include_str!("files.bash").replace("VALUE_FLAGS", &value_flags(&program))
         }
-        Shell::Zsh => script.replace(
-            &format!(":({names})'"),
-            &format!(r#":{{_alternative "lessons:lesson:({names})" "files:file:_files"}}'"#),
-        ),
-        Shell::Fish => format!(
-            "{script}complete -c raftbank -n '__fish_seen_subcommand_from {players}' -a '{names}'\n"
-        ),
+        Shell::Zsh => with_names.fold(script, |script, (_, names)| {
+            script.replace(
+                &format!(":({names})'"),
+                &format!(r#":{{_alternative "names:name:({names})" "files:file:_files"}}'"#),
+            )
+        }),
+        Shell::Fish => with_names.fold(script, |script, (command, names)| {
+            let condition = format!("__fish_seen_subcommand_from {command}");
+            format!("{script}complete -c raftbank -n '{condition}' -a '{names}'\n")
+        }),
         _ => script,
     }
 }
 
 /// Tells clap the values of the arguments that the commands check themselves.
 fn with_candidates(command: Command) -> Command {
-    let is_player = PLAYERS.contains(&command.get_name());
+    let names = names_for(&command);
     command.mut_args(|argument| {
-        if is_player && argument.is_positional() {
-            return argument.value_parser(names::playable().collect::<Vec<_>>());
+        if let Some(names) = &names
+            && argument.is_positional()
+        {
+            return argument.value_parser(names.clone());
         }
         match argument.get_value_names().and_then(<[_]>::first).map(|name| name.as_str()) {
             Some("FILE") => argument.value_hint(ValueHint::FilePath),
