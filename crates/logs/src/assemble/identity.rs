@@ -101,11 +101,17 @@ fn listed_names(names: &Names, directory: &Directory) -> BTreeMap<Server, String
             |own: &&str| names.iter().filter(|named| host(named.1) == Some(own)).count() == 1;
         let hosts = texts().filter_map(host).filter(is_alone);
         let ids = texts().flat_map(|text| directory.addresses.keys(text));
+        // A name with an address of its own belongs to another server on this host.
+        let host_names = hosts.flat_map(|own| {
+            let has_address =
+                move |name| directory.names.keys(name).any(|key| host(key) == Some(own));
+            directory.names.values(own).filter(move |name| !has_address(name))
+        });
 
         // Prefer a name for the ID or address, then one for a host with a single server, then the
         // ID itself.
         let name = only(keys.flat_map(|key| directory.names.values(key)))
-            .or_else(|| only(hosts.flat_map(|host| directory.names.values(host))))
+            .or_else(|| only(host_names))
             .or_else(|| only(ids).filter(|id| is_readable(id)))?;
         Some((server, name.to_owned()))
     };

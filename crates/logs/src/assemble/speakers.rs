@@ -135,6 +135,7 @@ fn match_addresses(records: &Records, names: &mut Names) {
             // These may name the speaker itself.
             (_, Some(Detail::MemberAdded { .. } | Detail::MemberRemoved { .. })) => continue,
             (_, Some(Detail::Members(members))) => voters = voters.max(members.len()),
+            (_, Some(Detail::LeaderIs { .. })) => {}
             _ => own.extend(named.iter().filter(|server| *server != event.server)),
         }
         addresses.extend(named.iter());
@@ -272,11 +273,12 @@ pub(super) fn notice(records: &Records, ids: &[String], names: &[String]) -> Opt
             speakers.insert(event.server);
             let is_stated = |server: &Server| origin.has_speaker || *server != event.server;
             identified.extend(named.iter().filter(is_stated));
-            // A leader may name itself, and so may a member that is added or removed.
+            // A leader may name itself, and so may a list or a change of members.
             if !matches!(
                 context.detail,
                 Some(
                     Detail::LeaderIs { .. }
+                        | Detail::Members(_)
                         | Detail::MemberAdded { .. }
                         | Detail::MemberRemoved { .. }
                 )

@@ -146,7 +146,12 @@ fn is_stuck(cx: &RunContext, causes: &[Explanation]) -> bool {
         };
         let campaigning = last_lines.filter(|what| !is_cut_short(what)).count();
         // The servers that do not campaign may have a leader whose election the log lacks.
-        if outage.least_us == 0 && cx.run.speakers.len() > campaigning.max(1) {
+        let is_up = |server: &Server| {
+            cx.presence(*server).downtimes.last().is_none_or(|downtime| downtime.restart.is_some())
+        };
+        let calm = cx.run.speakers.iter().filter(is_up).count().saturating_sub(campaigning);
+        let are_most_calm = campaigning > 0 && 2 * calm > cx.run.speakers.len();
+        if are_most_calm || (outage.least_us == 0 && cx.run.speakers.len() > campaigning.max(1)) {
             return false;
         }
         let is_witnessed = !period.failed.is_empty()

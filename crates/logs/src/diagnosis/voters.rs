@@ -2,7 +2,7 @@
 
 use super::history::{Leadership, Size};
 use super::run_context::RunContext;
-use crate::{EventKind, Format, Servers};
+use crate::{Detail, EventKind, Format, Servers};
 
 impl RunContext<'_> {
     /// Returns the known voters at `event`, and the number of all voters.
@@ -51,6 +51,10 @@ impl RunContext<'_> {
                 return Some(second.begin);
             }
         }
+        if let Some(restart) = self.restart_after_vault_init() {
+            let second = self.leaderships().find(|leadership| leadership.term == 3);
+            return Some(second.map_or(restart, |leadership| leadership.begin));
+        }
 
         // A new HashiCorp cluster elects its first leader in term 2, but followers do not name it.
         // If no leader of that term is known, the elections in it mark the founding.
@@ -82,5 +86,16 @@ impl RunContext<'_> {
             });
         let is_new = (1..=2).contains(&first.term) || starts.min().is_some_and(is_empty);
         (is_new && shows_election).then_some(first.begin)
+    }
+
+    /// Finds the start that ends Vault's initialization, even if the log lacks an election around it.
+    fn restart_after_vault_init(&self) -> Option<usize> {
+        let init = self.run.events.clone().find(|event| {
+            let line = || self.log.line(self.log.events[*event].line);
+            self.detail(*event) == Some(Detail::ShutdownBegan)
+                && line().is_some_and(|line| line.contains("root token generated"))
+        })?;
+        let lives = &self.history.member(self.log.events[init].server).lives;
+        lives.iter().filter_map(|life| life.start).find(|start| *start > init)
     }
 }

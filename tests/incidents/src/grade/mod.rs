@@ -21,7 +21,7 @@ use crate::truth::{Interval, ProcessState, Truth};
 use claims::{Aliases, Claims};
 use collection::{Collection, Logs};
 use excerpt::Excerpt;
-use raftbank_logs::{Analysis, ClusterState, Examination, FileSet, Health, Options};
+use raftbank_logs::{Analysis, CauseKind, ClusterState, Examination, FileSet, Health, Options};
 use std::num::NonZeroUsize;
 use std::path::Path;
 use std::{fmt, fs};
@@ -94,6 +94,9 @@ impl Grade {
             let labelled = |text| format!("{collection}: {text}");
             let slack = Slack::new(product, collection, &claims);
             excuse_lone_subject(&mut claims, incident, truth, slack);
+            if matches!(collection, Collection::Excerpt(_)) {
+                excuse_founding(&mut claims, truth);
+            }
 
             // No report may be false, but only one from complete logs must tell the whole story.
             let falsehoods = falsehoods::find(&claims, incident, truth, slack);
@@ -144,6 +147,16 @@ fn excuse_lone_subject(claims: &mut Claims, incident: Incident, truth: &Truth, s
     if has_just_resumed && claims.outages.is_empty() {
         claims.leaders.retain(|(leader, ..)| *leader != server);
         claims.cluster_states.retain(|(state, _)| *state != ClusterState::Available);
+    }
+}
+
+/// Removes the causes that are true while a new cluster's servers join, if the log begins then.
+fn excuse_founding(claims: &mut Claims, truth: &Truth) {
+    // A leader is observed once before all founders are voters, and again just after.
+    if truth.leaders.get(1).is_some_and(|founded| claims.span.start < founded.at_us) {
+        claims
+            .causes
+            .retain(|cause| !matches!(cause, CauseKind::NotAVoter | CauseKind::MembershipChange));
     }
 }
 

@@ -19,7 +19,9 @@ impl Scan<'_> {
         let server = event.server;
         let is_alias = |leader| self.history.is_alias(leader, self.speakers);
         match context.detail {
-            Some(Detail::LeaderIs { leader, term }) if !is_alias(leader) => {
+            Some(Detail::LeaderIs { leader, term })
+                if !is_alias(leader) || self.differs_by_address(leader) =>
+            {
                 let leadership = self.leadership(at, leader, term);
                 self.accept(at, server, leadership);
             }
@@ -128,6 +130,15 @@ impl Scan<'_> {
             .leaderships
             .last()
             .is_some_and(|latest| latest.end.is_none() && term < latest.term)
+    }
+
+    /// Whether a server and the latest leader have two addresses, so that they are two servers.
+    fn differs_by_address(&self, server: Server) -> bool {
+        let has_address =
+            |server: Server| self.log.ids().get(server.index()).is_some_and(|id| id.contains(':'));
+        self.history.leaderships.last().is_some_and(|latest| {
+            latest.leader != server && has_address(latest.leader) && has_address(server)
+        })
     }
 
     fn has_just_led(&self, server: Server) -> bool {

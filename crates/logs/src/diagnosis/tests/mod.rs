@@ -2,6 +2,7 @@
 
 mod evidence;
 mod excerpts;
+mod hashicorp_excerpts;
 mod production;
 mod timelines;
 
