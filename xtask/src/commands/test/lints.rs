@@ -64,6 +64,8 @@ pub fn windows(Context { build_env, .. }: &mut Context) -> Result<()> {
     for package in ["raftbank", "raftbank-host", "raftbank-tester", "xtask", "e2e", "incidents"] {
         cargo.args(["--package", package]);
     }
+    // Porcupine brings Criterion, which compiles a C file. Nothing is linked, so any compiler will do.
+    cargo.envs([("TARGET_CC", "cc"), ("TARGET_AR", "ar"), ("CRATE_CC_NO_DEFAULTS", "1")]);
     add_page(build_env, &mut cargo)?;
     deny_warnings(&mut cargo)
 }
