@@ -73,7 +73,9 @@ const RECOVER_ALL: &str = "return (async () => {
     })()";
 
 /// Script that returns the balance on Bob's card.
-const SHOWN: &str = "return Number(document.querySelector('[data-client=Bob] .bal').textContent)";
+const SHOWN: &str = "
+    const card = document.querySelector('[data-client=Bob]').closest('.wallet');
+    return Number(card.querySelector('b').textContent)";
 
 pub fn measure(bench: &mut Bench) {
     // One bank, at two speeds. Each kill comes a little later, to meet another moment of a write.
