@@ -261,6 +261,8 @@ fn measured_periods(cx: &RunContext) -> Vec<Period> {
         let mut rest = cx.range(leadership.begin, end.unwrap_or(cx.last_event()));
         if let Some(outage) = cx.timelines.outage_at(rest.until_us) {
             rest.until_us = outage.from_us.max(rest.from_us);
+        } else if is_current && let Some(pause_us) = cx.timelines.possible_pause_us {
+            rest.until_us = pause_us;
         }
 
         // Cut out the times in which it had no quorum, but keep at least one piece.

@@ -77,6 +77,9 @@ fn for_operator(cx: &RunContext, health: Health, cause: Option<&Explanation>) ->
         (_, Some(leadership)) if !leadership.is_identified() => {
             Some(format!("The last recognised leader is {}.", cx.name(leadership.leader)))
         }
+        (_, Some(leadership)) if cx.timelines.possible_pause_us.is_some() => {
+            Some(format!("{} at the end, as far as it knows.", leads(cx, leadership)))
+        }
         (_, Some(leadership)) => Some(format!("{} at the end.", leads(cx, leadership))),
         (Health::Stuck, _) => None,
         _ if has_unnamed_leader => Some(

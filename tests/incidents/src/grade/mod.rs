@@ -17,11 +17,11 @@ use crate::error::Result;
 use crate::incident::Incident;
 use crate::node::NAMES;
 use crate::product::Product;
-use crate::truth::{Interval, ProcessState, Truth};
+use crate::truth::{Interval, Truth};
 use claims::{Aliases, Claims};
 use collection::{Collection, Logs};
 use excerpt::Excerpt;
-use raftbank_logs::{Analysis, CauseKind, ClusterState, Examination, FileSet, Health, Options};
+use raftbank_logs::{Analysis, CauseKind, Examination, FileSet, Health, Options};
 use std::num::NonZeroUsize;
 use std::path::Path;
 use std::{fmt, fs};
@@ -93,7 +93,7 @@ impl Grade {
             let mut claims = Claims::new(&analyze(&files)?, &aliases);
             let labelled = |text| format!("{collection}: {text}");
             let slack = Slack::new(product, collection, &claims);
-            excuse_lone_subject(&mut claims, incident, truth, slack);
+            excuse_lone_subject(&mut claims, incident, truth);
             if matches!(collection, Collection::Excerpt(_)) {
                 excuse_founding(&mut claims, truth);
             }
@@ -127,7 +127,7 @@ impl fmt::Display for Grade {
 
 /// Removes the claims that are true of an affected server, if its log is the only one and ends
 /// before it has heard from the others again.
-fn excuse_lone_subject(claims: &mut Claims, incident: Incident, truth: &Truth, slack: Slack) {
+fn excuse_lone_subject(claims: &mut Claims, incident: Incident, truth: &Truth) {
     let [server] = claims.speakers[..] else { return };
     if !truth.subjects.contains(&server) {
         return;
@@ -138,15 +138,6 @@ fn excuse_lone_subject(claims: &mut Claims, incident: Incident, truth: &Truth, s
     if incident == Incident::CutForGood || (incident.is_of_network() && claims.span.end < healed_us)
     {
         claims.health.retain(|health| *health != Health::Stuck);
-    }
-
-    // A leader that has just resumed still leads in its own eyes, and its pause looks like calm.
-    let has_just_resumed = truth.states(server).iter().any(|(state, during)| {
-        *state == ProcessState::Paused && claims.span.end.abs_diff(during.end) <= slack.point_us
-    });
-    if has_just_resumed && claims.outages.is_empty() {
-        claims.leaders.retain(|(leader, ..)| *leader != server);
-        claims.cluster_states.retain(|(state, _)| *state != ClusterState::Available);
     }
 }
 

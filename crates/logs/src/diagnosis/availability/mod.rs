@@ -132,6 +132,8 @@ pub(super) struct Timelines {
     pub unavailable: Ranges,
     pub available: Ranges,
     pub outages: Vec<Outage>,
+    /// The time from which the last leader may have been paused, and replaced without knowing it.
+    pub possible_pause_us: Option<u64>,
 }
 
 /// Fills in `cx.timelines`. Each step reads the results of those before it.
@@ -141,6 +143,7 @@ pub(super) fn build(cx: &mut RunContext) {
     cx.timelines.presences = servers.clone().map(|server| Presence::of(cx, server)).collect();
     cx.timelines.contacts = servers.map(|server| Contact::of(cx, server)).collect();
     cx.timelines.unavailable = unavailable::find(cx);
+    cx.timelines.possible_pause_us = onset::possible_pause_us(cx);
     (cx.timelines.outages, cx.timelines.available) = outages::find(cx);
 }
 

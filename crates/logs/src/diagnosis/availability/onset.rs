@@ -102,3 +102,17 @@ fn unnoticed_since_us(cx: &RunContext, event: usize) -> Option<u64> {
         }
     }
 }
+
+/// Returns when the last leader fell silent, if its log is the only one and ends just after that
+/// silence. A paused leader prints some lines when it resumes, before it learns of its successor.
+pub(super) fn possible_pause_us(cx: &RunContext) -> Option<u64> {
+    let leadership = cx.last_period().leadership.filter(|leadership| leadership.end.is_none())?;
+    if !cx.has_measured_outages() || cx.run.speakers.iter().ne([leadership.leader]) {
+        return None;
+    }
+    let last = cx.last_event();
+    let before =
+        (leadership.begin..last).rfind(|event| cx.elapsed_us(*event, last) > DELIVERY_US)?;
+    let was_silent = cx.elapsed_us(before, before + 1) > cx.timelines.timing.timeout_us;
+    was_silent.then(|| cx.at_us(before))
+}

@@ -156,7 +156,10 @@ fn undisputed(cx: &RunContext) -> Ranges {
             || matches!(cx.log.events[range.events[0]].what, EventKind::Lead { .. })
             || cx.has_all_voters(range.events[1])
     });
-    led.map(|range| range.ending_at(range.until_us.saturating_sub(detection_us))).collect()
+    let awake_until_us = cx.timelines.possible_pause_us.unwrap_or(OPEN_US);
+    let end_us =
+        |range: &TimeRange| range.until_us.saturating_sub(detection_us).min(awake_until_us);
+    led.map(|range| range.ending_at(end_us(range))).collect()
 }
 
 /// The search for the windows of a production log.

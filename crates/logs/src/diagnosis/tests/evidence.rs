@@ -1,7 +1,7 @@
 //! Tests of the evidence that a diagnosis requires in free text, in excerpts, and across clocks.
 
 use super::{ELECTED, analyze, analyze_files, diagnose, etcd, heartbeats, kinds, repeat};
-use crate::{CauseKind, Health};
+use crate::{CauseKind, ClusterState, Diagnosis, Health};
 
 const TEST: &str = "Test (3A): a hard time ...\n";
 const PASSED: &str = "  ... Passed --   4.0  3   70    9000    0\n";
@@ -187,6 +187,25 @@ fn a_leaders_delays_count_only_near_the_end_of_its_leadership() {
     };
     assert!(delayed_at(48).causes[0].suggests.is_some());
     assert_eq!(delayed_at(2).causes[0].suggests, None);
+}
+
+#[test]
+fn a_leader_that_may_just_have_resumed_cannot_vouch_for_its_silence() {
+    let late = "failed to send out heartbeat on time (exceeded the 100ms timeout for 4s)";
+    let lines = [(1, "a1 became leader at term 3"), (20, late), (21, late)];
+    let is_available = |diagnosis: &Diagnosis| {
+        diagnosis.cluster.iter().any(|interval| interval.state == ClusterState::Available)
+    };
+
+    let cut = diagnose(&etcd(&lines[..2]));
+    assert!(cut.headline.ends_with("at the end, as far as it knows."), "{}", cut.headline);
+    assert!(!is_available(&cut));
+    assert_eq!(cut.periods[0].until_us, cut.periods[0].from_us);
+
+    // A second later, it would have heard of a successor.
+    let whole = diagnose(&etcd(&lines));
+    assert!(whole.headline.ends_with("leads term 3 at the end."), "{}", whole.headline);
+    assert!(is_available(&whole));
 }
 
 #[test]
