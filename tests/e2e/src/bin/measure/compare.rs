@@ -5,26 +5,21 @@
 //! from the press until both sides are drawn. The time of the attacks lasts from the press until
 //! the page has all 1,000, and includes starting the worker.
 
-use crate::{Bench, frame_rate, percentile};
+use crate::{Bench, frame_rate, percentile, run_long_script};
 use e2e::Page;
 use serde_json::json;
-use std::time::{Duration, Instant};
 
 const ROUNDS: usize = 3;
 const OPEN_LIMIT_S: f64 = 3.0;
 const ATTACKS_LIMIT_S: f64 = 5.0;
-const PRESS_TIMEOUT: Duration = Duration::from_secs(600);
 
-/// Script that presses the button with one text, and records the seconds until the page has another.
+/// Script that presses the button with one text, and returns the seconds until the page has another.
 const PRESS: &str = "
     const [button, result] = arguments;
-    window.pressSeconds = null;
-    (async () => {
-      const start = performance.now();
-      [...document.querySelectorAll('button')].find((it) => it.textContent === button).click();
-      while (!document.body.textContent.includes(result)) await new Promise(requestAnimationFrame);
-      window.pressSeconds = (performance.now() - start) / 1000;
-    })()";
+    const start = performance.now();
+    [...document.querySelectorAll('button')].find((it) => it.textContent === button).click();
+    while (!document.body.textContent.includes(result)) await new Promise(requestAnimationFrame);
+    return (performance.now() - start) / 1000";
 
 /// Script that starts another count whenever one ends, which it does before the frames are measured.
 const KEEP_COUNTING: &str = "
@@ -84,16 +79,8 @@ fn in_race<T>(bench: &Bench, options: &str, work: impl AsyncFnOnce(&Page) -> T) 
 }
 
 async fn press(page: &Page, button: &str, result: &str) -> f64 {
-    page.run(PRESS, vec![json!(button), json!(result)]).await;
-    // On a slow machine, the result takes longer than the driver waits for one script.
-    let start = Instant::now();
-    loop {
-        if let Some(seconds) = page.run("return window.pressSeconds", vec![]).await.as_f64() {
-            return seconds;
-        }
-        assert!(start.elapsed() < PRESS_TIMEOUT, "{button} took longer than {PRESS_TIMEOUT:?}");
-        tokio::time::sleep(Duration::from_millis(500)).await;
-    }
+    let seconds = run_long_script(page, PRESS, vec![json!(button), json!(result)]).await;
+    seconds.as_f64().expect("the script returns a number")
 }
 
 fn median(measure: impl Fn() -> f64) -> f64 {

@@ -24,9 +24,11 @@ mod steps;
 use clap::Parser;
 use e2e::{Browser, Driver, Page};
 use raftbank_host::{Server, Site};
+use serde_json::Value;
 use std::error::Error;
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::time::{Duration, Instant};
 use tokio::runtime::{Builder, Runtime};
 
 /// One benchmark result.
@@ -143,6 +145,23 @@ fn serve(folder: &Path) -> Result<Server, Box<dyn Error>> {
         }
     }
     Ok(Server::local(Site::memory(files))?)
+}
+
+/// Runs a script that may `await` for longer than the driver waits, by polling for its result.
+async fn run_long_script(page: &Page, script: &str, arguments: Vec<Value>) -> Value {
+    const TIMEOUT: Duration = Duration::from_secs(600);
+    let begin = format!(
+        "window.ended = null; (async () => {{ {script} }})().then((result) => ended = [result])"
+    );
+    page.run(&begin, arguments).await;
+    let start = Instant::now();
+    loop {
+        if let Some(result) = page.run("return window.ended", vec![]).await.get(0) {
+            return result.clone();
+        }
+        assert!(start.elapsed() < TIMEOUT, "this took longer than {TIMEOUT:?}: {script}");
+        tokio::time::sleep(Duration::from_millis(200)).await;
+    }
 }
 
 fn format_row(measurement: &Measurement) -> String {

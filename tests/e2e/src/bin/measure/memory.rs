@@ -6,19 +6,16 @@
 //! hours the engine is still filling its checkpoint budget, so the growth limit applies to the
 //! second half only. The last hour should take no longer than the first.
 
-use crate::Bench;
+use crate::{Bench, run_long_script};
 use e2e::Page;
 use serde_json::json;
-use std::time::{Duration, Instant};
+use std::time::Instant;
 
 /// Allowed growth during the second half, in MB. It leaves slack for the allocator.
 const GROWTH_LIMIT_MB: f64 = 4.0;
 
 /// Limit for the engine's memory plus the JavaScript heap, in MB.
 const TOTAL_LIMIT_MB: f64 = 100.0;
-
-/// Wall-clock timeout for simulating one hour.
-const HOUR_TIMEOUT: Duration = Duration::from_secs(600);
 
 /// Script that keeps the WebAssembly module's exports, whose memory is read later.
 const PROBE: &str =
@@ -47,7 +44,7 @@ pub fn measure(bench: &mut Bench, hours: u32) {
         let mut samples = Vec::new();
         for hour in 1..=hours {
             let started = Instant::now();
-            simulate_hour(page).await;
+            run_long_script(page, "await raftbank.run(3600000)", vec![]).await;
             let took = started.elapsed().as_secs_f64();
             let memory_usage = memory_usage(page).await;
             println!("hour {hour:2}: {took:.0} s, {:.0} MB, {:.1} MB", memory_usage.engine, memory_usage.heap);
@@ -76,18 +73,6 @@ pub fn measure(bench: &mut Bench, hours: u32) {
     bench.record("both together", last.1.engine + last.1.heap, "MB", Some(TOTAL_LIMIT_MB));
     bench.record("nodes after 1 h", first.1.nodes, "", None);
     bench.record(format!("nodes after {hours} h"), last.1.nodes, "", None);
-}
-
-/// Runs one virtual hour. It polls for the end, so that no single script has to wait that long.
-async fn simulate_hour(page: &Page) {
-    let begin = "window.passed = false;
-                 raftbank.run(3600000).then(() => window.passed = true);";
-    page.run(begin, vec![]).await;
-    let start = Instant::now();
-    while page.run("return window.passed", vec![]).await != json!(true) {
-        assert!(start.elapsed() < HOUR_TIMEOUT, "an hour took longer than {HOUR_TIMEOUT:?}");
-        tokio::time::sleep(Duration::from_millis(200)).await;
-    }
 }
 
 async fn memory_usage(page: &Page) -> MemoryUsage {
