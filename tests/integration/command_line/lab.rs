@@ -133,6 +133,9 @@ fn bad_input_is_named() {
         (&FIGURE_8, &["--down", "S6"], "there is no log for S6"),
         (&FIGURE_8, &["--fast-backup"], "--fast-backup needs --leader"),
         (&["Question 3:", "1 1"], &[], "row 1: “Question 3:” is not a log"),
+        (&["exam 2.txt"], &[], "exam 2.txt: there is no such file"),
+        (&["exams/final"], &[], "exams/final: there is no such file"),
+        (&["S1: 1 x"], &[], "S1, index 2"),
     ] {
         let output = lab(logs, flags);
         assert_eq!(output.status.code(), Some(2));

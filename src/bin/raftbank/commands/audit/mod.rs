@@ -7,7 +7,7 @@
 mod text;
 
 use crate::support::files;
-use crate::support::source::{self, SourceError};
+use crate::support::source;
 use crate::support::terminal::{self, errln};
 use clap::Args;
 use raftbank::audit::{Conviction, Excerpt, Lie, NoProof, Report};
@@ -46,9 +46,13 @@ pub fn main(arguments: &Arguments) -> ExitCode {
     let report = Report::of(&excerpts);
 
     // If no name is that of a file, a verdict would only repeat the errors.
-    let missing = NoProof::Unreadable(SourceError::NotFound.to_string());
-    if !arguments.json && excerpts.iter().all(|excerpt| excerpt.as_ref().err() == Some(&missing)) {
-        names.iter().for_each(|name| errln!("{name}: {missing}"));
+    let is_missing = |path: &PathBuf| !source::is_stdin(path) && !path.exists();
+    if !arguments.json && report.banks == 0 && arguments.files.iter().all(is_missing) {
+        for (name, excerpt) in names.iter().zip(&excerpts) {
+            if let Err(why) = excerpt {
+                errln!("{name}: {why}");
+            }
+        }
         return ExitCode::from(report.verdict().exit_code());
     }
     let text = if arguments.json {

@@ -19,7 +19,8 @@ use raftbank_lab::{
     AppendEntries, AppendError, Backup, Commit, CommitError, Delivery, Givens, Layout, Logs,
     MAX_LOGS, Notation, Question, ReadError, Reading, Repair, Table, parse_term, words,
 };
-use std::path::Path;
+use std::ffi::OsStr;
+use std::path::{Path, is_separator};
 use std::process::ExitCode;
 
 const BAD_INPUT: u8 = 2;
@@ -153,6 +154,14 @@ fn names_file(argument: &str) -> bool {
     source::is_stdin(path) || (path.exists() && !is_log)
 }
 
+/// Whether an argument has an extension such as `.txt`, or is one word with a folder.
+fn looks_like_path(argument: &str) -> bool {
+    let extension = Path::new(argument).extension().and_then(OsStr::to_str).unwrap_or_default();
+    let has_extension = extension.len() > 1 && extension.chars().all(char::is_alphabetic);
+    let is_word = argument.contains(char::is_alphabetic) && !argument.contains([' ', '\n', ':']);
+    has_extension || (is_word && argument.contains(is_separator))
+}
+
 impl Exercise {
     /// Reads the exercise, and answers the questions about a given leader, follower or message.
     fn solve(arguments: &Arguments) -> Result<Self, LabError> {
@@ -212,7 +221,13 @@ impl Exercise {
             return Self::of_link(Fragment::new(&fragment));
         }
         let table = match text.as_deref() {
-            Some(text) => Table::read(text, &arguments.read_as)?,
+            Some(text) => Table::read(text, &arguments.read_as).map_err(|error| {
+                if rows == [text] && looks_like_path(text) {
+                    LabError::Source { name: source::name(text), error: SourceError::NotFound }
+                } else {
+                    error.into()
+                }
+            })?,
             None => Table::read_rows(&rows, &arguments.read_as)?,
         };
         let reading = Some((table.notation, words::reading(&table)));
