@@ -173,7 +173,11 @@ impl Sidebar {
         let reported = tester::findings(analysis, Some(focus.run));
         let has_violation = focus.finding.is_some() || focus.failure.is_some();
         sidebar.add_tester_findings(analysis, &reported, has_violation);
-        sidebar.add_diagnosis(log, diagnosis, focus.failure.is_some());
+        let has_advice = focus.finding.is_some()
+            || reported.first().is_some_and(|first| first.next_step.is_some());
+        let advice_title = if has_advice { "What else to look at" } else { NEXT_STEP };
+        // Faults that `raftbank test` injected call for no advice.
+        sidebar.add_diagnosis(log, diagnosis, focus.failure.is_none().then_some(advice_title));
         for suspicion in analysis.suspicions.iter().take(SUSPICIONS_MAX) {
             let text =
                 format!("{} This is not proof: {}.", suspicion.finding.text, suspicion.reason);
@@ -202,8 +206,13 @@ impl Sidebar {
         }
     }
 
-    /// Adds the diagnosis. Omits advice on next steps if `raftbank test` injected the faults.
-    fn add_diagnosis(&mut self, log: &Log, diagnosis: &Diagnosis, is_injected: bool) {
+    /// Adds the diagnosis, with its advice on next steps if that has a title.
+    fn add_diagnosis(
+        &mut self,
+        log: &Log,
+        diagnosis: &Diagnosis,
+        advice_title: Option<&'static str>,
+    ) {
         let evidence = |statements: &[Statement]| {
             let evidence = statements.iter().map(|statement| Evidence {
                 text: statement.text.clone(),
@@ -212,14 +221,13 @@ impl Sidebar {
             });
             evidence.collect()
         };
-        let has_advice = self.sections.iter().any(|section| section.title == NEXT_STEP);
-        let advice_title = if has_advice { "What else to look at" } else { NEXT_STEP };
         for (position, cause) in diagnosis.causes.iter().enumerate() {
             let title = if position == 0 { "The logs show" } else { "They also show" };
             self.add(title, None, evidence(&cause.shown));
             self.add("That suggests", cause.suggests.clone(), Vec::new());
-            let next_step = (!is_injected).then(|| cause.next_step.clone());
-            self.add(advice_title, next_step, Vec::new());
+            if let Some(title) = advice_title {
+                self.add(title, Some(cause.next_step.clone()), Vec::new());
+            }
         }
         let headline = (diagnosis.headline != self.headline).then(|| diagnosis.headline.clone());
         self.add("What happened", headline, evidence(&diagnosis.account));

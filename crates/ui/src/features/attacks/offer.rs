@@ -3,7 +3,7 @@
 use super::plan::remedies;
 use super::{Kind, Plan, Sandbox, Sequence};
 use crate::model::command::{Command, Travel};
-use crate::model::queries::actions::pay;
+use crate::model::queries::actions::default_payment;
 use raftbank_sim::sim::history::Branches;
 use raftbank_sim::sim::{Action, Simulation};
 use raftbank_text::capitalize;
@@ -46,7 +46,7 @@ impl Offer {
         let Some(kind) = sequence.next(own) else {
             return Self::new("See all results", Command::NextAttack);
         };
-        let payment = pay(own.world()).map(|(label, _)| label.replacen("Pay", "pay", 1));
+        let payment = default_payment(own.world()).map(|(words, _)| words);
         let attack = match kind {
             Kind::Payment => payment.as_deref().unwrap_or_default(),
             Kind::Crash => "crash the leader",

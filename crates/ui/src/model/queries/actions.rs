@@ -6,6 +6,7 @@ use raftbank_bank::bank::Operation;
 use raftbank_bank::base::{ClientId, Endpoint, ServerId, majority};
 use raftbank_bank::channel::Groups;
 use raftbank_sim::sim::{Action, World};
+use raftbank_text::capitalize;
 
 /// The amount of the default payment.
 const AMOUNT: u64 = 10;
@@ -14,12 +15,17 @@ const AMOUNT: u64 = 10;
 /// other client who can afford it. If nobody can, the first one tries. Returns `None` if there is
 /// only one client.
 pub fn pay(world: &World) -> Option<(String, Action)> {
+    default_payment(world).map(|(words, action)| (capitalize(&words), action))
+}
+
+/// Like [`pay`], with words that fit inside a sentence.
+pub(crate) fn default_payment(world: &World) -> Option<(String, Action)> {
     let clients = client_ids(world);
     let [first, to, ..] = clients[..] else { return None };
     let mut payers = clients.iter().copied().filter(|client| *client != to);
     let client = payers.find(|client| can_afford(world, *client)).unwrap_or(first);
     let operation = Operation::Transfer { to: to.account(), amount: AMOUNT };
-    Some((format!("Pay {to} {AMOUNT}"), Action::Submit { client, operation, via: None }))
+    Some((format!("pay {to} {AMOUNT}"), Action::Submit { client, operation, via: None }))
 }
 
 /// Whether a client's committed balance covers the default payment, or is unknown.

@@ -10,7 +10,7 @@ use crate::model::workspace::requests::{
 };
 use crate::text::prose::{number, out_of};
 use raftbank_bank::bank::{Operation, RequestId};
-use raftbank_bank::base::{Map, ServerId, Span, Time};
+use raftbank_bank::base::{Endpoint, Map, ServerId, Span, Time};
 use raftbank_bank::chain::Block;
 use raftbank_bank::channel::DropReason;
 use raftbank_bank::client::{Event as ClientEvent, RequestState, Status};
@@ -188,6 +188,13 @@ impl WaterfallBuilder<'_> {
         rows
     }
 
+    /// Returns the sender of the message whose arrival ended a leg, or caused its last event.
+    fn last_sender(&self, leg: &Leg) -> Option<Endpoint> {
+        let last = self.trace.get(*leg.moments.get(1)?)?;
+        let cause = || self.trace.get(last.cause?)?.what.envelope();
+        Some(last.what.envelope().or_else(cause)?.from)
+    }
+
     /// Returns the event that starts (0) or ends (1) a phase.
     fn event_kind(&self, leg: &Leg, index: usize) -> Option<&EventKind> {
         self.trace.get(*leg.moments.get(index)?).map(|event| &event.what)
@@ -227,7 +234,8 @@ impl WaterfallBuilder<'_> {
         };
         let (kind, name, note) = match LegKind::of(leg) {
             Some(LegKind::Channel) => {
-                let through = leg.text.starts_with("through ").then(|| leg.text.clone());
+                let is_relayed = matches!(self.last_sender(leg), Some(Endpoint::Server(_)));
+                let through = is_relayed.then(|| leg.text.clone());
                 (Activity::Asked, format!("{client} to {}", server_of(last)), through)
             }
             Some(LegKind::Mempool) => {
