@@ -3,7 +3,7 @@
 use raftbank_bank::base::{Rules, Span, Time};
 use raftbank_engine::scenario::{Scenario, parse_action, prepare_exactly};
 use raftbank_sim::sim::history::{Branches, History};
-use raftbank_sim::sim::{Config, Disks, Simulation, swarm};
+use raftbank_sim::sim::{Config, Disks, Run, Simulation, swarm};
 
 /// Creates a simulation in which nothing has happened yet.
 pub(crate) fn new_simulation(config: Config, seed: u64) -> Simulation {
@@ -36,9 +36,21 @@ pub(crate) fn play(statements: &str) -> Branches {
     let text = format!("# A test.\n{}", statements.replace("; ", "\n"));
     let scenario = Scenario::parse(&text).expect("the scenario parses");
     let playback = prepare_exactly(&scenario).expect("the scenario plays");
-    let mut replay = History::replay(playback.run).expect("the run is valid");
+    Branches::new(history_of(playback.run))
+}
+
+/// Replays a run to its end, and keeps its past.
+pub(crate) fn history_of(run: Run) -> History {
+    let mut replay = History::replay(run).expect("the run is valid");
     while !replay.advance(10_000).expect("the replay is deterministic") {}
-    Branches::new(replay.into_history())
+    replay.into_history()
+}
+
+/// Replays a run to its end.
+pub(crate) fn end_of(run: Run) -> Simulation {
+    let mut replay = run.replay().expect("the run is valid");
+    while !replay.advance(10_000).expect("the replay is deterministic") {}
+    replay.into_simulation()
 }
 
 /// Returns the time `ms` milliseconds after the start.

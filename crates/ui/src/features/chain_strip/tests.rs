@@ -9,10 +9,10 @@ use crate::features::workspace::testing::{Bank, act, advance, from_history, from
 use crate::model::selection::UiState;
 use crate::model::workspace::heights::Position;
 use crate::platform::address::Display;
+use crate::testing::history_of;
 use expect_test::expect;
 use raftbank_bank::base::{Index, Rules, ServerId, Time};
 use raftbank_bank::chain::Header;
-use raftbank_sim::sim::history::History;
 use raftbank_sim::sim::swarm;
 
 /// The room for diagram and strip on a laptop, a phone and a tablet, and at 200% zoom.
@@ -209,9 +209,7 @@ fn the_chips_page_through_the_whole_chain() {
 fn in_random_runs_the_main_row_is_linked_and_claims_only_real_commits() {
     let mut forks = 0;
     for seed in 0..12 {
-        let mut replay = History::replay(swarm::sample(seed, Rules::ALL_ON)).unwrap();
-        while !replay.advance(10_000).unwrap() {}
-        let mut bank = from_history(replay.into_history());
+        let mut bank = from_history(history_of(swarm::sample(seed, Rules::ALL_ON)));
         let end = bank.shown().world().now();
         for part in 1..=12 {
             bank.look_at(bank.viewed().id(), Time(end.0 / 12 * part));

@@ -5,7 +5,7 @@ mod forks;
 use super::card::Look;
 use super::steps::STEPS;
 use super::*;
-use crate::testing::{act, fresh, run_ms, sample_random_run};
+use crate::testing::{act, end_of, fresh, run_ms, sample_random_run};
 use raftbank_bank::base::{Rule, Rules, Span};
 use raftbank_nakamoto::{Example, Settings};
 use raftbank_sim::sim::swarm::{Options, run_with};
@@ -240,9 +240,7 @@ fn a_violation_under_raft_is_not_hidden() {
     let options =
         Options { rules: Rules::ALL_ON.without(Rule::ExactlyOnce), digest: false, sought: None };
     let failure = (0..200).find_map(|seed| run_with(seed, &options).err()).unwrap();
-    let mut replay = failure.run.replay().unwrap();
-    while !replay.advance(u64::MAX).unwrap() {}
-    let view = compared(replay.simulation(), Settings::default(), WIDE);
+    let view = compared(&end_of(*failure.run), Settings::default(), WIDE);
     assert_eq!(
         view.violation.unwrap(),
         "Under Raft, Exactly Once is violated. Workspace shows how."

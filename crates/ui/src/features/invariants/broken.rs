@@ -4,9 +4,9 @@ use super::Page;
 use super::checks::{Checked, require};
 use crate::features::sidebar::violation;
 use crate::model::queries::{is_paid_in, leader, running};
-use crate::testing::{play, run_ms};
+use crate::testing::{history_of, play, run_ms};
 use raftbank_bank::base::Index;
-use raftbank_sim::sim::history::{Branches, History};
+use raftbank_sim::sim::history::Branches;
 use raftbank_sim::sim::{ActionKind, Simulation, World};
 
 pub(super) fn check(simulation: &Simulation, page: &Page) -> Checked {
@@ -76,10 +76,8 @@ fn a_bank_that_a_lie_has_forked_is_described_truly_before_and_after_a_reload() {
         let world = bank.shown().world();
         let mut reloaded = Simulation::new(world.config().clone(), 1, world.disks()).unwrap();
         run_ms(&mut reloaded, 2_000);
-        let mut replay = History::replay(reloaded.to_run()).unwrap();
-        while !replay.advance(10_000).unwrap() {}
 
-        for bank in [bank, Branches::new(replay.into_history())] {
+        for bank in [bank, Branches::new(history_of(reloaded.to_run()))] {
             let page = Page::of(&bank);
             assert_eq!(check(bank.shown(), &page), Ok(()));
             assert_eq!(page.diagram.clients[1].balance, Some(101));

@@ -14,6 +14,7 @@ use crate::features::workspace::testing::{Bank, from_history};
 use crate::features::workspace::{chain, ledger};
 use crate::model::selection::UiState;
 use crate::model::workspace::heights::BlocksPane;
+use crate::testing::history_of;
 use raftbank_bank::bank::Operation;
 use raftbank_bank::base::{Endpoint, Set};
 use raftbank_engine::scenario::library::{Chapter, Entry, LIBRARY, find};
@@ -22,7 +23,6 @@ use raftbank_engine::scenario::{
 };
 use raftbank_nakamoto::{Comparison, Settings};
 use raftbank_sim::action::ActionKind;
-use raftbank_sim::sim::history::History;
 use std::rc::Rc;
 
 /// The width of Compare and the race on a phone, where the most is left out.
@@ -56,9 +56,7 @@ struct Evidence {
 }
 
 pub(super) fn replay(shown: &LessonStep, moment: Moment) -> Bank {
-    let mut replay = History::replay(moment.part_of(&shown.playback.run)).unwrap();
-    while !replay.advance(10_000).unwrap() {}
-    from_history(replay.into_history())
+    from_history(history_of(moment.part_of(&shown.playback.run)))
 }
 
 impl Evidence {

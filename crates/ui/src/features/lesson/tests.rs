@@ -4,6 +4,7 @@ use crate::features::lesson::narration;
 use crate::features::lesson::player::{LessonPlayer, Phase, PlaybackRequest, Source};
 use crate::features::sidebar::{AnswerState, Narration, Tone};
 use crate::model::workspace::Tab;
+use crate::testing::end_of;
 use raftbank_bank::base::{Rule, Span};
 use raftbank_engine::scenario::{
     Difference, Grading, Moment, Scenario, Submission, library, parse_action,
@@ -33,9 +34,7 @@ fn reader(text: &str) -> LessonPlayer {
 
 /// Replays the lesson up to a moment.
 fn world_at(player: &LessonPlayer, moment: Moment) -> Simulation {
-    let mut replay = moment.part_of(&player.playback().run).replay().expect("the run exists");
-    while !replay.advance(1_000).expect("the replay advances") {}
-    replay.into_simulation()
+    end_of(moment.part_of(&player.playback().run))
 }
 
 fn narration(player: &LessonPlayer) -> Narration {

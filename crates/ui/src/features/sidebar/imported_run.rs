@@ -38,6 +38,11 @@ pub enum Origin {
 }
 
 impl ImportedRun {
+    /// Describes a run without a caption, a warning or a cover.
+    pub(crate) fn new(origin: Origin, name: Option<&str>) -> Self {
+        Self { origin, name: name.map(Into::into), caption: None, warning: None, cover_until: None }
+    }
+
     /// Returns the title that names the run's origin.
     pub fn what(&self) -> &'static str {
         match self.origin {

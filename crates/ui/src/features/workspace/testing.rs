@@ -1,6 +1,7 @@
 //! Test fixtures for view models: small simulated clusters with a history that tests can branch.
 
 use crate::model::queries::leader_id;
+use crate::testing::history_of;
 use raftbank_bank::base::{ServerId, Span, Time};
 use raftbank_bank::disk::MemoryDisk;
 use raftbank_engine::scenario::{Scenario, parse_action, play_exactly};
@@ -42,9 +43,7 @@ pub(crate) fn from_history(history: History) -> Bank {
 pub(crate) fn from_scenario(text: &str) -> Bank {
     let scenario = Scenario::parse(text).expect("the scenario parses");
     let (_, simulation) = play_exactly(&scenario).expect("the scenario plays");
-    let mut replay = History::replay(simulation.to_run()).expect("the run is valid");
-    while !replay.advance(1_000).expect("the replay is deterministic") {}
-    from_history(replay.into_history())
+    from_history(history_of(simulation.to_run()))
 }
 
 /// Advances simulated time by `ms` milliseconds.

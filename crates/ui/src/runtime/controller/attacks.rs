@@ -3,7 +3,6 @@
 //! [`attacks`](crate::features::attacks) explains the sequence, its plans and its sandboxes.
 
 use super::Controller;
-use super::switch::named;
 use crate::features::attacks::{Attacker, Ending, Extent, Kind, Offer, Panel, Plan, Sandbox, Step};
 use crate::features::lesson::tour;
 use crate::features::sidebar::imported_run::Origin;
@@ -53,7 +52,7 @@ impl Controller {
         let campaign = own.attacks.in_sandbox(sandbox);
         let (history, actions) = sandbox.open(own.branches.live().history());
         self.session.expect_import();
-        self.show_imported(history, named(Origin::Memory, "An attack"));
+        self.show_imported(history, Origin::Memory, "An attack");
         let run = &mut self.session.run;
         run.script = Script { branch: Some(run.branches.viewed().id()), ..Script::of(actions) };
         run.attacks = campaign;

@@ -6,7 +6,6 @@
 //! lesson's step can show it too, or the race between an attacker's chain and the honest one.
 
 use super::Controller;
-use super::switch::named;
 use crate::features::compare::steps::STEPS;
 use crate::features::compare::{CompareOptions, CompareView, Compared, Content, example_run};
 use crate::features::diagram::controls::{Controls, PayForm};
@@ -146,7 +145,7 @@ impl Controller {
         if self.session.run.imported.is_none() || self.session.run.script.reader.is_some() {
             let name = if self.session.run.imported.is_none() { OWN_RUN } else { LESSON_RUN };
             let history = self.branches().viewed().history().clone();
-            self.show_imported(history, named(Origin::Compare, name));
+            self.show_imported(history, Origin::Compare, name);
         }
         self.begin_compare(CompareOptions::new(settings, None));
     }
@@ -165,7 +164,7 @@ impl Controller {
     fn replay(&mut self, run: Run, name: &str, options: CompareOptions) {
         let start =
             Simulation::new(run.config, run.seed, run.disks).expect("the run has just played");
-        self.show_imported(History::new(start), named(Origin::Compare, name));
+        self.show_imported(History::new(start), Origin::Compare, name);
         let branch = Some(self.branches().viewed().id());
         self.session.run.script = Script { branch, ..Script::of(run.actions) };
         self.session.run.pauses_at = Some(run.until);

@@ -8,7 +8,6 @@
 //! which the user must reach a goal.
 
 use super::lesson_loader::{BLOCKING_MS, Loading};
-use super::switch::named;
 use super::{Controller, Platform};
 use crate::features::learn::editor::Problem;
 use crate::features::learn::progress::Progress;
@@ -184,7 +183,7 @@ impl Controller {
         // A speed that the user chose outside a lesson does not carry over into it.
         let has_user_speed =
             self.session.run.script.has_user_speed && self.session.run.script.reader.is_some();
-        self.show_imported(history, named(Origin::Lesson, reader.prepared().title()));
+        self.show_imported(history, Origin::Lesson, reader.prepared().title());
         self.skip_announcements();
 
         // The rest of the lesson's actions become the run's script.

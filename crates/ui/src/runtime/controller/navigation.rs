@@ -1,7 +1,6 @@
 //! Navigation between the bank, the panels, Learn (the list of lessons) and the tools that fill the
 //! page, such as the Log lab.
 
-use super::switch::named;
 use super::{Controller, Effect};
 use crate::features::sidebar::imported_run::Origin;
 use crate::model::command::{Command, CompareCommand};
@@ -101,7 +100,7 @@ impl Controller {
             Ok(simulation) => simulation,
             Err(error) => return self.show_notice(&error.to_string()),
         };
-        self.show_imported(History::new(simulation), named(Origin::Lab, "Your logs"));
+        self.show_imported(History::new(simulation), Origin::Lab, "Your logs");
         down.into_iter().for_each(|server| self.act(Action::Crash { server }));
         match candidate {
             Some(server) => self.act(Action::Nudge { server }),

@@ -3,7 +3,6 @@
 //! while the user's own bank is suspended), in one of the timeline's tabs.
 
 use super::Controller;
-use super::switch::named;
 use crate::features::search::{Replayed, Search, Status, View, settings};
 use crate::features::sidebar::imported_run::Origin;
 use crate::features::timeline::{RunTab, Speed, TimelineBar, nearest_speed};
@@ -99,10 +98,10 @@ impl Controller {
         let Some(replayed) = failure.open(tab) else { return };
         let history = replayed.history.clone();
         let announcement = replayed.view.headline.as_str().into();
-        let imported = named(Origin::Search, replayed.name);
+        let name = replayed.name;
         active.tab = tab;
         let end = history.tip().world().now();
-        self.show_imported(history, imported);
+        self.show_imported(history, Origin::Search, name);
 
         // Watching it from the start takes about `WATCH_MS`, and stops at the end.
         self.session.run.speed = Speed::Fixed(nearest_speed(end.0 / WATCH_MS));

@@ -56,7 +56,8 @@ impl Controller {
         }
     }
 
-    pub(super) fn show_imported(&mut self, history: History, imported: ImportedRun) {
+    pub(super) fn show_imported(&mut self, history: History, origin: Origin, name: &str) {
+        let imported = ImportedRun::new(origin, Some(name));
         self.switch(|session| session.show_imported(history, imported));
     }
 
@@ -99,9 +100,4 @@ impl Controller {
         let look = InitialView { from: None, chosen, speed, caption };
         Run { name, look, ..self.tip().to_run() }
     }
-}
-
-/// Describes an imported run that has only a name.
-pub(super) fn named(origin: Origin, name: &str) -> ImportedRun {
-    ImportedRun { origin, name: Some(name.into()), caption: None, warning: None, cover_until: None }
 }

@@ -163,12 +163,10 @@ impl Session {
         // The caption, the warning and the cover were about the old run. A new bank does not go
         // by its name either.
         let keeps_name = change != Change::Started || self.run.compare.is_some();
-        let (origin, name) = match &self.run.imported {
-            Some(old) if keeps_name => (old.origin, old.name.clone()),
-            _ => (Origin::Memory, None),
-        };
-        run.imported =
-            Some(ImportedRun { origin, name, caption: None, warning: None, cover_until: None });
+        run.imported = Some(match &self.run.imported {
+            Some(old) if keeps_name => ImportedRun::new(old.origin, old.name.as_deref()),
+            _ => ImportedRun::new(Origin::Memory, None),
+        });
         let count = |run: &OpenRun| run.live_world().actions().len() + run.script.steps.len();
         let has_same_actions = change == Change::Replayed && count(&run) == count(&self.run);
         run.attacks = self.run.attacks.for_successor(run.live_world(), has_same_actions);

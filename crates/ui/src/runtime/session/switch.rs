@@ -258,10 +258,7 @@ impl Session {
     /// Shows the bank that could not be stored, as an imported run.
     pub(super) fn run_in_memory(&mut self) {
         let Some(run) = self.refused.take() else { return };
-        let name = checked_name(&run.entry.name).ok().map(Into::into);
-        let origin = Origin::Memory;
-        let imported =
-            ImportedRun { origin, name, caption: None, warning: None, cover_until: None };
+        let imported = ImportedRun::new(Origin::Memory, checked_name(&run.entry.name).ok());
         self.expect_import();
         self.show_import(OpenRun { imported: Some(imported), ..*run });
     }

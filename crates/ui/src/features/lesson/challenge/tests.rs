@@ -8,7 +8,7 @@ use crate::model::command::{Command, LessonCommand};
 use crate::model::queries::faults::edits_a_disk;
 use crate::model::queries::losses::{self, LossKind, losses};
 use crate::model::queries::rules;
-use crate::testing::{act, new_simulation, run_ms, sample_random_run};
+use crate::testing::{act, end_of, new_simulation, run_ms, sample_random_run};
 use raftbank_bank::base::{Index, Rule, Rules, Span};
 use raftbank_engine::scenario::{Scenario, library, parse_action, prepare_lesson_exactly};
 use raftbank_sim::sim::{Config, Simulation};
@@ -26,9 +26,7 @@ impl Visit {
         let entry = library::find(library::LOSE_MONEY).unwrap();
         let lesson = prepare_lesson_exactly(&Scenario::parse(entry.text()).unwrap()).unwrap();
         let mut player = LessonPlayer::new(Rc::new(lesson), Source::Course(entry), index);
-        let mut replay = player.from().part_of(&player.playback().run).replay().unwrap();
-        while !replay.advance(1_000).unwrap() {}
-        let simulation = replay.into_simulation();
+        let simulation = end_of(player.from().part_of(&player.playback().run));
         player.begin_attempt(&simulation);
         Self { player, simulation }
     }

@@ -6,6 +6,7 @@ use crate::features::lesson::player::{LessonPlayer, Source};
 use crate::features::race::RaceOptions;
 use crate::features::sidebar::{ButtonStyle, Narration};
 use crate::model::command::{Command, CompareCommand};
+use crate::testing::end_of;
 use raftbank_bank::base::{ServerId, Time};
 use raftbank_engine::scenario::library::find;
 use raftbank_engine::scenario::{Scenario, prepare_lesson_exactly};
@@ -20,9 +21,7 @@ fn last_page(name: &str, source: Source) -> (Narration, Simulation) {
     let scenario = Scenario::parse(find(name).unwrap().text()).unwrap();
     let player =
         LessonPlayer::new(Rc::new(prepare_lesson_exactly(&scenario).unwrap()), source, usize::MAX);
-    let mut replay = player.from().part_of(&player.playback().run).replay().unwrap();
-    while !replay.advance(10_000).unwrap() {}
-    let run = replay.into_simulation();
+    let run = end_of(player.from().part_of(&player.playback().run));
     (narration::narration(&player, &run).unwrap(), run)
 }
 

@@ -6,11 +6,12 @@ use crate::features::lesson::player::{Phase, PlaybackRequest, Source};
 use crate::model::queries::actions::is_cut;
 use crate::model::queries::logs::Logs;
 use crate::model::queries::most_advanced;
+use crate::testing::history_of;
 use raftbank_bank::bank::Transaction;
 use raftbank_bank::base::{Index, Span};
 use raftbank_bank::disk::MemoryDisk;
 use raftbank_engine::scenario::{Scenario, library, parse_action, prepare_lesson_exactly};
-use raftbank_sim::sim::history::{History, Moment};
+use raftbank_sim::sim::history::Moment;
 use test_effort::effort;
 
 fn tour_text() -> &'static str {
@@ -24,9 +25,7 @@ fn open(text: &str, step: usize) -> LessonPlayer {
 }
 
 fn replay(run: Run) -> Branches {
-    let mut replay = History::replay(run).expect("the run is valid");
-    while !replay.advance(10_000).expect("the run replays") {}
-    Branches::new(replay.into_history())
+    Branches::new(history_of(run))
 }
 
 /// A visitor's tour, driven as the page drives it.

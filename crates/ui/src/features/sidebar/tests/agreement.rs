@@ -8,7 +8,7 @@ use crate::features::workspace::chain::chain;
 use crate::features::workspace::heights::BlocksPane;
 use crate::features::workspace::ledger::ledger;
 use crate::model::selection::{Selection, UiState, ViewState};
-use crate::testing::{act, fresh, run_ms};
+use crate::testing::{act, fresh, history_of, run_ms};
 use crate::text::typeset::typeset;
 use raftbank_bank::base::Rules;
 use raftbank_bank::base::{Endpoint, Index, ServerId, reached_by_quorum};
@@ -82,9 +82,7 @@ fn a_block_that_can_still_win_is_not_said_to_be_lost() {
 fn old_blocks(step: usize) -> Branches {
     let text = library::find("old_blocks_do_not_count").unwrap().text();
     let lesson = prepare_exactly(&Scenario::parse(text).unwrap()).unwrap();
-    let mut replay = History::replay(lesson.steps[step].from.part_of(&lesson.run)).unwrap();
-    while !replay.advance(1_000).unwrap() {}
-    Branches::new(replay.into_history())
+    Branches::new(history_of(lesson.steps[step].from.part_of(&lesson.run)))
 }
 
 /// Whether a leader can commit, computed independently of `ClusterView`.

@@ -2,6 +2,7 @@
 
 use super::super::violation;
 use crate::model::command::Command;
+use crate::testing::end_of;
 use expect_test::expect;
 use raftbank_bank::base::Rule;
 use raftbank_engine::scenario::{Scenario, prepare_exactly};
@@ -13,9 +14,7 @@ use raftbank_sim::trace::EventId;
 pub(crate) fn play_to_end(text: &str) -> Simulation {
     let output = prepare_exactly(&Scenario::parse(text).expect("the scenario parses"))
         .expect("the scenario plays");
-    let mut replay = output.run.replay().expect("the run replays");
-    while !replay.advance(1_000).expect("the replay advances") {}
-    replay.into_simulation()
+    end_of(output.run)
 }
 
 /// Returns the narration of the violation that occurs without a rule, with its suggested jump.

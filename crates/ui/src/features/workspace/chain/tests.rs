@@ -7,10 +7,10 @@ use crate::features::workspace::testing::{Bank, act, advance, from_history, with
 use crate::model::selection::{Selection, UiState, ViewState};
 use crate::model::tamper::Tampering;
 use crate::platform::address::Display;
+use crate::testing::history_of;
 use expect_test::expect;
 use raftbank_bank::base::{Index, Rules, Time};
 use raftbank_engine::scenario::{Scenario, library, prepare_exactly};
-use raftbank_sim::sim::history::History;
 use raftbank_sim::sim::swarm;
 use std::rc::Rc;
 
@@ -110,9 +110,7 @@ fn in_a_fork_the_view_and_the_strip_show_the_same_chain() {
 #[test]
 fn in_random_runs_the_view_and_the_strip_show_the_same_chain() {
     for seed in 0..6 {
-        let mut replay = History::replay(swarm::sample(seed, Rules::ALL_ON)).unwrap();
-        while !replay.advance(10_000).unwrap() {}
-        let mut bank = from_history(replay.into_history());
+        let mut bank = from_history(history_of(swarm::sample(seed, Rules::ALL_ON)));
         let end = bank.shown().world().now();
         for part in 1..=12 {
             bank.look_at(bank.viewed().id(), Time(end.0 / 12 * part));
@@ -148,9 +146,11 @@ fn a_refused_disk_is_shown_with_the_amount_that_it_holds() {
     let unmined = text.replace(forgery, r#"change S5 block/2 '"amount":10' to '"amount":90'"#);
     let at = |text: &str, step: usize| {
         let lesson = prepare_exactly(&Scenario::parse(text).unwrap()).unwrap();
-        let mut replay = History::replay(lesson.steps[step].from.part_of(&lesson.run)).unwrap();
-        while !replay.advance(1_000).unwrap() {}
-        let rows = chain(&from_history(replay.into_history()), &UiState::default()).rows;
+        let rows = chain(
+            &from_history(history_of(lesson.steps[step].from.part_of(&lesson.run))),
+            &UiState::default(),
+        )
+        .rows;
         let cards = rows.iter().skip(1).flat_map(|row| &row.blocks);
         cards.map(|block| block.card.name() + "\n").collect::<String>()
     };

@@ -5,11 +5,10 @@ use crate::features::workspace::axis::View;
 use crate::features::workspace::axis::drawing::{Size, Target, TimeView};
 use crate::features::workspace::testing::{act, advance, bank, from_history};
 use crate::model::selection::UiState;
-use crate::testing::{at, sample_random_run};
+use crate::testing::{at, history_of, sample_random_run};
 use expect_test::expect;
 use raftbank_bank::base::Rules;
 use raftbank_bank::client::Status;
-use raftbank_sim::sim::history::History;
 use raftbank_sim::sim::swarm;
 use test_effort::effort;
 
@@ -94,9 +93,10 @@ fn waiting_matches_the_clients_at_any_moment_of_random_runs() {
         sample_random_run(seed, 1, |simulation| {
             samples.push((simulation.world().now(), pending_in(simulation)))
         });
-        let mut replay = History::replay(swarm::sample(seed, Rules::ALL_ON)).expect("it is valid");
-        while !replay.advance(1_000).expect("the replay is deterministic") {}
-        let charts = charts(&from_history(replay.into_history()), &UiState::default());
+        let charts = charts(
+            &from_history(history_of(swarm::sample(seed, Rules::ALL_ON))),
+            &UiState::default(),
+        );
         let chart = waiting(&charts);
         // A moment's value is the one after its last step.
         for pair in samples.windows(2).filter(|pair| pair[0].0 < pair[1].0) {

@@ -256,15 +256,10 @@ pub(crate) fn small_bank(identity: u64) -> History {
     bank::create(small_config(), 7, Identity(identity)).unwrap()
 }
 
-pub(crate) fn imported(origin: Origin, name: Option<&str>) -> ImportedRun {
-    let name = name.map(Into::into);
-    ImportedRun { origin, name, caption: None, warning: None, cover_until: None }
-}
-
 /// Shows a run from a link, in which Alice has paid 1.
 pub(crate) fn show_imported(session: &mut Session, identity: u64) {
     let name = format!("Run {identity}");
-    session.show_imported(small_bank(identity), imported(Origin::Link, Some(&name)));
+    session.show_imported(small_bank(identity), ImportedRun::new(Origin::Link, Some(&name)));
     pay(session, 1);
 }
 

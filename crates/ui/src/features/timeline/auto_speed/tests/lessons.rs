@@ -4,6 +4,7 @@ use super::*;
 use crate::features::lesson::player::{LessonPlayer, Source};
 use crate::features::timeline::{SPEED_DEFAULT, SPEEDS};
 use crate::runtime::session::Script;
+use crate::testing::end_of;
 use raftbank_engine::scenario::library::{LIBRARY, LOSE_MONEY};
 use raftbank_engine::scenario::{Moment, Scenario, prepare_lesson_exactly};
 use raftbank_sim::sim::Stamped;
@@ -46,9 +47,7 @@ impl Performance {
     fn of(mut reader: LessonPlayer) -> Self {
         let (from, run): (Moment, _) = (reader.from(), &reader.playback().run);
         let actions = run.actions[from.actions..].to_vec().into();
-        let mut replay = from.part_of(run).replay().expect("the run exists");
-        while !replay.advance(10_000).expect("the replay advances") {}
-        let simulation = replay.into_simulation();
+        let simulation = end_of(from.part_of(run));
         reader.begin_attempt(&simulation);
         Self { simulation, actions, script: Script { reader: Some(reader), ..Script::default() } }
     }
