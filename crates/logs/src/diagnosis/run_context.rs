@@ -115,11 +115,18 @@ impl<'a> RunContext<'a> {
         }
 
         // Some followers may have left to campaign. If every voter's log is there, none of them
-        // won, so a leader that won and never stepped down still leads.
-        let is_unopposed = period.leaderless_from.is_none()
-            || leadership.end.is_none()
+        // won, so a leader that won and never stepped down still leads. But if they cannot reach it
+        // and it prints nothing, its log may only have been cut.
+        let misses_leader =
+            |server| self.history.member(server).unreachable.contains(leadership.leader);
+        let is_unopposed = period.leaderless_from.is_none_or(|from| {
+            let has_vanished =
+                leadership.last_active < from && period.challengers.iter().any(misses_leader);
+            leadership.end.is_none()
                 && leadership.has_victory
-                && self.has_all_voters(self.last_event());
+                && !has_vanished
+                && self.has_all_voters(self.last_event())
+        });
         (is_unopposed && self.timelines.ongoing_outage().is_none()).then_some(leadership)
     }
 

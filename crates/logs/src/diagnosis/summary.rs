@@ -5,7 +5,7 @@ use super::history::Leadership;
 use super::run_context::{RunContext, times};
 use super::{CauseKind, Health, lengths};
 use crate::read::time::SECOND_US;
-use crate::{EventKind, Format, Server, Span};
+use crate::{Detail, EventKind, Format, Server, Span};
 use raftbank_text::plural;
 
 /// A run is unstable after this many unplanned leader changes, each after a short tenure.
@@ -141,13 +141,14 @@ fn is_stuck(cx: &RunContext, causes: &[Explanation]) -> bool {
         }
         // A server that became a follower again may have found a leader.
         let leaderless = cx.contacts().filter_map(|contact| contact.ongoing());
-        let last_lines =
-            leaderless.map(|leaderless| cx.log.events[leaderless.range.events[1]].what);
-        // etcd names that leader only in its next line.
-        let is_cut_short = |what: &EventKind| {
-            cx.history.format == Format::Etcd && matches!(what, EventKind::Follow { .. })
+        let last_lines = leaderless.map(|leaderless| leaderless.range.events[1]);
+        // etcd names that leader only in its next line. A leader that has just stepped down may
+        // likewise be about to hear of its successor.
+        let is_cut_short = |event: usize| match cx.log.events[event].what {
+            EventKind::Follow { .. } => cx.history.format == Format::Etcd,
+            _ => cx.detail(event) == Some(Detail::QuorumLost),
         };
-        let campaigning = last_lines.filter(|what| !is_cut_short(what)).count();
+        let campaigning = last_lines.filter(|event| !is_cut_short(*event)).count();
         // The servers that do not campaign may have a leader whose election the log lacks.
         let is_up = |server: &Server| {
             cx.presence(*server).downtimes.last().is_none_or(|downtime| downtime.restart.is_some())

@@ -2,7 +2,11 @@
 
 use super::history::{Leadership, Size};
 use super::run_context::RunContext;
+use crate::read::time::SECOND_US;
 use crate::{Detail, EventKind, Format, Servers};
+
+/// A campaign that is older than this when a leader is first named is not taken for its election.
+const ELECTION_MAX_US: u64 = 3 * SECOND_US;
 
 impl RunContext<'_> {
     /// Returns the known voters at `event`, and the number of all voters.
@@ -82,7 +86,9 @@ impl RunContext<'_> {
         };
         let shows_election = first.has_victory
             || self.history.campaigns.iter().any(|campaign| {
-                campaign.begin < first.begin && (1..=first.term).contains(&campaign.term)
+                campaign.begin < first.begin
+                    && (1..=first.term).contains(&campaign.term)
+                    && self.elapsed_us(campaign.begin, first.begin) <= ELECTION_MAX_US
             });
         let is_new = (1..=2).contains(&first.term) || starts.min().is_some_and(is_empty);
         (is_new && shows_election).then_some(first.begin)

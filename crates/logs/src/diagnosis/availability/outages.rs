@@ -198,6 +198,7 @@ impl<'a> Search<'a> {
         let troubles = troubles.map(|trouble| {
             let window = match changes.within(trouble).last() {
                 Some(change) if trouble.until_us - change.until_us <= DELIVERY_US => trouble,
+                _ if self.ends_with_victory(trouble) => trouble,
                 _ => self.until_recovery(trouble),
             };
             if changes.at(trouble.from_us).is_some() {
@@ -242,6 +243,17 @@ impl<'a> Search<'a> {
             _ => self.until_recovery(cx.range(first, latest)),
         };
         Some(window.starting_at(from_us))
+    }
+
+    /// Whether the trouble ends as a server follows a leader that has just won.
+    fn ends_with_victory(&self, trouble: TimeRange) -> bool {
+        let (cx, [first, last]) = (self.cx, trouble.events);
+        matches!(cx.log.events[last].what, EventKind::Follow { .. })
+            && cx.period_at(last).leadership.is_some_and(|won| {
+                won.has_victory
+                    && won.begin > first
+                    && cx.elapsed_us(won.begin, last) <= DELIVERY_US
+            })
     }
 
     /// Extends a time of trouble to the next evidence of a leader.

@@ -77,14 +77,17 @@ fn between_leaders(cx: &RunContext, period: &LeaderPeriod) -> Option<TimeRange> 
         return Some(cx.range(end, period.next_begin()?));
     }
 
-    // Otherwise the log must show the roles of all voters.
-    if !cx.history.shows.roles || !cx.has_all_voters(end) || lacks_victory {
+    // Otherwise the log must show the roles of all voters. A candidate that is not among them
+    // shows that their list is out of date.
+    let (voters, _) = cx.voters_at(end);
+    let has_all_voters = cx.has_all_voters(end) && period.challengers.is_subset(voters);
+    if !cx.history.shows.roles || !has_all_voters || lacks_victory {
         return None;
     }
     // Every voter would have printed its win, as far as its log goes. So no leader existed until
     // the successor, or until the first of those logs ends.
     let mut until = period.next.map_or(cx.last_event(), |next| next.begin);
-    for voter in cx.voters_at(end).0.iter() {
+    for voter in voters.iter() {
         let lives = &cx.history.member(voter).lives;
 
         // Follow the voter from its life at `end` through each later one whose start is in the log

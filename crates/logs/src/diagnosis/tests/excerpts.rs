@@ -127,3 +127,12 @@ fn whole_seconds_among_exact_times_do_not_reverse_a_file() {
     let notices = analyze(&[&lines]).report.log.notices().concat();
     assert!(!notices.contains("backwards"), "{notices}");
 }
+
+#[test]
+fn a_late_vote_request_does_not_show_the_first_election() {
+    let headline = diagnose(&[&[
+        (1100, "raft: a1 [logterm: 2, index: 8, vote: b2] rejected MsgVote from c3 [logterm: 1, index: 3] at term 2"),
+        (20_100, "raft: raft.node: a1 elected leader b2 at term 2"),
+    ]]).headline;
+    assert!(!headline.contains("first election"), "{headline}");
+}

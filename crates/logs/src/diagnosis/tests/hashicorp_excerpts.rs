@@ -1,13 +1,16 @@
 //! Tests excerpts of Nomad's and Vault's logs, which often lack the lines that identify a server.
 
 use super::{analyze_files, kinds};
-use crate::{Analysis, Health};
+use crate::{Analysis, ClusterState, Health};
 
 /// The lines of one file, as (second, message).
 type Lines<'a> = [(u32, &'a str)];
 
 const LOADS: &str = r#"raft: initial configuration: index=1 servers="[{Suffrage:Voter ID:a Address:h:1} {Suffrage:Voter ID:b Address:h:2} {Suffrage:Voter ID:c Address:h:3}]""#;
 const FIRST_LEADS: &str = r#"raft: entering leader state: leader="Node at h:1 [Leader]""#;
+const WINS: &str = "raft: election won: term=5 tally=2";
+const STEPS_DOWN: &str = "raft: failed to contact quorum of nodes, stepping down";
+const MISSES_FIRST: &str = r#"raft: failed to make requestVote RPC: target="{Voter a h:1}" error="context deadline exceeded""#;
 const NAMES_SECOND: &str =
     "raft: rejecting pre-vote request since we have a leader: from=h:1 leader=h:2 leader-id=b";
 
@@ -67,12 +70,53 @@ fn a_leader_counts_even_if_its_own_file_ends_before_it_names_itself() {
 
 #[test]
 fn a_calm_majority_may_have_elected_a_leader_before_its_lines_begin() {
-    let steps_down = "raft: failed to contact quorum of nodes, stepping down";
     let again = campaigns(1);
     let analysis = analyze(&[
-        &[(1, FIRST_LEADS), (10, steps_down), (11, &again), (13, &again), (15, &again)],
+        &[(1, FIRST_LEADS), (10, STEPS_DOWN), (11, &again), (13, &again), (15, &again)],
         &[(11, &campaigns(2)), (12, &follows(2))],
         &[(14, "raft: failed to contact: server-id=a time=2s")],
     ]);
     assert_ne!(analysis.diagnoses[0].health, Health::Stuck);
+}
+
+#[test]
+fn an_unreachable_leader_does_not_lead_beyond_the_end_of_its_file() {
+    let analysis = analyze(&[
+        &[(1, LOADS), (2, WINS), (2, FIRST_LEADS)],
+        &[(1, LOADS), (1, &follows(2))],
+        &[(1, LOADS), (20, &campaigns(3)), (21, &follows(3)), (30, MISSES_FIRST)],
+    ]);
+    let headline = &analysis.diagnoses[0].headline;
+    assert!(!headline.contains("leads"), "{headline}");
+}
+
+#[test]
+fn a_log_that_ends_as_its_leader_steps_down_shows_no_stuck_cluster() {
+    let analysis = analyze(&[&[(1, LOADS), (2, WINS), (2, FIRST_LEADS), (20, STEPS_DOWN)]]);
+    assert_eq!(analysis.diagnoses[0].health, Health::Unknown);
+}
+
+#[test]
+fn a_victory_ends_an_outage_that_began_before_the_log() {
+    let line = |time: &str, text: &str| format!("2031-05-06T07:00:{time}Z [INFO]  {text}\n");
+    let tries = |port| {
+        (10..18).map(|second| line(&format!("{second}.100"), &campaigns(port))).collect::<String>()
+    };
+    let winner = tries(1) + &line("18.100", &WINS.replace('5', "6")) + &line("18.100", FIRST_LEADS);
+    let loser = tries(2) + &line("18.110", &follows(2));
+    let analysis = analyze_files([("one.log", winner), ("two.log", loser)]);
+    assert_eq!(analysis.diagnoses[0].health, Health::Recovered);
+}
+
+#[test]
+fn an_outdated_list_of_voters_proves_no_outage() {
+    let alone =
+        r#"raft: initial configuration: index=1 servers="[{Suffrage:Voter ID:a Address:h:1}]""#;
+    let refused = MISSES_FIRST.replace("context deadline exceeded", "connect: connection refused");
+    let analysis = analyze(&[
+        &[(1, alone), (2, WINS), (2, FIRST_LEADS), (3, alone), (3, &follows(1))],
+        &[(40, &campaigns(2)), (40, &refused), (41, &refused)],
+    ]);
+    let cluster = &analysis.diagnoses[0].cluster;
+    assert!(cluster.iter().all(|span| span.state != ClusterState::Unavailable), "{cluster:?}");
 }
