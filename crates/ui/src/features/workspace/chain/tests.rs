@@ -146,11 +146,8 @@ fn a_refused_disk_is_shown_with_the_amount_that_it_holds() {
     let unmined = text.replace(forgery, r#"change S5 block/2 '"amount":10' to '"amount":90'"#);
     let at = |text: &str, step: usize| {
         let lesson = prepare_exactly(&Scenario::parse(text).unwrap()).unwrap();
-        let rows = chain(
-            &from_history(history_of(lesson.steps[step].from.part_of(&lesson.run))),
-            &UiState::default(),
-        )
-        .rows;
+        let bank = from_history(history_of(lesson.steps[step].from.part_of(&lesson.run)));
+        let rows = chain(&bank, &UiState::default()).rows;
         let cards = rows.iter().skip(1).flat_map(|row| &row.blocks);
         cards.map(|block| block.card.name() + "\n").collect::<String>()
     };

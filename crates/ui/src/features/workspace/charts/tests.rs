@@ -93,10 +93,8 @@ fn waiting_matches_the_clients_at_any_moment_of_random_runs() {
         sample_random_run(seed, 1, |simulation| {
             samples.push((simulation.world().now(), pending_in(simulation)))
         });
-        let charts = charts(
-            &from_history(history_of(swarm::sample(seed, Rules::ALL_ON))),
-            &UiState::default(),
-        );
+        let bank = from_history(history_of(swarm::sample(seed, Rules::ALL_ON)));
+        let charts = charts(&bank, &UiState::default());
         let chart = waiting(&charts);
         // A moment's value is the one after its last step.
         for pair in samples.windows(2).filter(|pair| pair[0].0 < pair[1].0) {
