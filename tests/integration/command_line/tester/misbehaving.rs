@@ -52,6 +52,8 @@ fn a_program_that_does_not_start_gets_no_verdict() {
 
 #[test]
 fn the_reason_why_a_file_does_not_start_is_named() {
+    // On macOS, a script without a `#!` line starts and then dies. This one does so everywhere.
+    const LOSES_ITS_FIRST_LINE: &str = "#!/bin/sh\necho 'print(1)' >script; exit 2\n";
     for (content, mode, command, expected) in [
         ("#!/no/such/ruby -w\n", "+x", "--bin script", "the interpreter /no/such/ruby,"),
         ("#! /usr/bin/env no-such-ruby\n", "+x", "--bin script", "the interpreter no-such-ruby,"),
@@ -61,6 +63,7 @@ fn the_reason_why_a_file_does_not_start_is_named() {
         ("#!/bin/sh\n", "-x", "--bin script", "chmod +x"),
         ("\u{feff}#!/bin/sh\n", "+x", "--bin script", "byte order mark"),
         ("print(1)\n", "+x", "--bin script", "does not begin with a #! line"),
+        (LOSES_ITS_FIRST_LINE, "+x", "--lockstep --bin script", "does not begin with a #! line"),
         ("", "+x", "-- 'sh ./script'", "without quotes"),
         ("", "+x", "-- source.txt", "write ./source.txt"),
     ] {

@@ -62,7 +62,8 @@ impl Program<'_> {
         let name = Path::new(&self.command[0]);
         let obstacle = match &error {
             RunError::Spawn { cause, .. } => spawn_obstacle(name, cause),
-            // With `#!/usr/bin/env`, a process starts and then dies.
+            // With `#!/usr/bin/env`, a process starts and then dies. So it does on macOS without a
+            // `#!` line, because that system gives such a file to `/bin/sh`.
             RunError::Init(failure) if failure.status.is_some() => {
                 locate(name).and_then(|path| script_obstacle(&path))
             }
@@ -98,7 +99,7 @@ fn spawn_obstacle(name: &Path, cause: &io::Error) -> Option<Obstacle> {
     }
 }
 
-/// Finds what is wrong with a script's `#!` line.
+/// Finds what is wrong with a script's `#!` line, or that it has none.
 fn script_obstacle(path: &Path) -> Option<Obstacle> {
     let mut head = Vec::new();
     File::open(path).ok()?.take(HEAD_BYTES).read_to_end(&mut head).ok()?;
@@ -106,7 +107,10 @@ fn script_obstacle(path: &Path) -> Option<Obstacle> {
     if head.starts_with("\u{feff}#!") {
         return Some(Obstacle::ByteOrderMark);
     }
-    let line = head.strip_prefix("#!")?.split('\n').next()?;
+    let Some(line) = head.split('\n').next()?.strip_prefix("#!") else {
+        // The header of a compiled program has zero bytes, and text has none.
+        return (!head.contains('\0')).then_some(Obstacle::Format);
+    };
     let mut words = line.split([' ', '\t']).filter(|word| !word.is_empty());
     let missing = match words.next()? {
         first if !Path::new(first).exists() => first,
