@@ -9,6 +9,8 @@
 
 #[path = "../released/3065275c/api/mod.rs"]
 mod api_3065275c;
+#[path = "../released/3a1f8f4d/api/mod.rs"]
+mod api_3a1f8f4d;
 #[path = "../released/46b5c647/api/mod.rs"]
 mod api_46b5c647;
 #[path = "../released/610e3e1/api/mod.rs"]
@@ -32,7 +34,7 @@ mod ui_paths_fa2ac1b;
 use raftbank::base::verdict::Verdict;
 use raftbank::base::{Revision, Time};
 use raftbank::check::Property;
-use raftbank::scenario::{Scenario, library, play, prepare, to_text};
+use raftbank::scenario::{Homework, Scenario, library, play, prepare, to_text};
 use raftbank::sim::run::link;
 use raftbank::sim::{Replay, Run, RunError, Simulation};
 use serde_json::{Value, json};
@@ -43,7 +45,7 @@ const RELEASES: [&str; 4] = ["bef1916", "fa2ac1b", "b2d0f07", "610e3e1"];
 
 /// The releases from 0.4.0 on, in the order of their engine revisions. Each has the files of a whole
 /// browser profile.
-const PROFILE_RELEASES: [&str; 2] = ["46b5c647", "3065275c"];
+const PROFILE_RELEASES: [&str; 3] = ["46b5c647", "3065275c", "3a1f8f4d"];
 
 fn read(path: &str) -> String {
     let path = format!("{}/tests/released/{path}", env!("CARGO_MANIFEST_DIR"));
@@ -114,10 +116,24 @@ fn violated(replay: &Replay) -> Vec<Property> {
 
 #[test]
 fn runs_from_revision_4_on_replay_to_their_seals() {
-    for (release, revision) in PROFILE_RELEASES.into_iter().zip((4..).map(Revision)) {
-        for name in ["payments", "faults", "members"] {
-            let violated = violated(&replay_sealed(&format!("{release}/{name}.link"), revision));
-            assert!(violated.is_empty(), "{release} {name}: {violated:?}");
+    // Release 0.4.0 did not record the balances of its runs.
+    for (release, revision, name, amounts) in [
+        ("46b5c647", 4, "payments", None),
+        ("46b5c647", 4, "faults", None),
+        ("46b5c647", 4, "members", None),
+        ("3065275c", 5, "payments", Some([90, 85, 125])),
+        ("3065275c", 5, "faults", Some([91, 102, 107])),
+        ("3065275c", 5, "members", Some([121, 106, 73])),
+        ("3a1f8f4d", 6, "payments", Some([90, 85, 125])),
+        ("3a1f8f4d", 6, "faults", Some([84, 111, 105])),
+        ("3a1f8f4d", 6, "members", Some([118, 80, 102])),
+    ] {
+        let replay = replay_sealed(&format!("{release}/{name}.link"), Revision(revision));
+        let violated = violated(&replay);
+        assert!(violated.is_empty(), "{release} {name}: {violated:?}");
+        if let Some([alice, bob, carol]) = amounts {
+            let expected = json!({ "Alice": alice, "Bob": bob, "Carol": carol });
+            assert_eq!(balances(replay.simulation()), expected, "{release} {name}");
         }
     }
 }
@@ -128,16 +144,39 @@ fn a_run_of_revision_4_keeps_its_violation() {
     assert!(violated.contains(&Property::Linearizability), "{violated:?}");
 }
 
+/// Another test replays the link of the run, and plays the lesson.
 #[test]
-fn runs_of_revision_5_end_with_their_balances() {
-    for (name, expected) in [
-        ("payments", json!({ "Alice": 90, "Bob": 85, "Carol": 125 })),
-        ("faults", json!({ "Alice": 91, "Bob": 102, "Carol": 107 })),
-        ("members", json!({ "Alice": 121, "Bob": 106, "Carol": 73 })),
-    ] {
-        let replay = replay_sealed(&format!("3065275c/{name}.link"), Revision(5));
-        assert_eq!(balances(replay.simulation()), expected, "{name}");
+fn a_run_and_a_lesson_are_the_same_in_a_file_and_in_a_link() {
+    let linked = Run::from_json(&unpack(&read("3a1f8f4d/faults.link"))).unwrap();
+    assert_eq!(Run::from_json(&read("3a1f8f4d/faults.run.json")), Ok(linked));
+    assert_eq!(unpack(&read("3a1f8f4d/lesson_text.link")), read("3a1f8f4d/lesson.txt"));
+}
+
+#[test]
+fn an_export_without_a_seal_ends_with_its_balances() {
+    let replay = open(&read("3a1f8f4d/faults.export.json")).unwrap();
+    assert_eq!(replay.verdict(), Verdict::CannotTell);
+    assert_eq!(balances(replay.simulation()), json!({ "Alice": 84, "Bob": 111, "Carol": 105 }));
+}
+
+/// A grade shows neither, but the times decide which of two answers counts, and the revisions on
+/// which engine the work is graded.
+#[test]
+fn homework_keeps_its_times_and_its_revisions() {
+    let text = unpack(read("3a1f8f4d/homework.link").trim_start_matches("#homework="));
+    let homework = Homework::from_json(&text).unwrap();
+    let [_, _, _, _, course_challenge, own_challenge, own_lesson] = homework.lessons() else {
+        panic!("it has seven lessons: {text}");
+    };
+
+    assert_eq!(own_lesson.revision(), Revision(6));
+    for challenge in [course_challenge, own_challenge] {
+        let revisions: Vec<_> = challenge.solution.as_ref().unwrap().revisions().collect();
+        assert_eq!(revisions, [Revision(6)]);
     }
+    let answers = own_lesson.first_answers().into_iter();
+    let times: Vec<_> = answers.map(|answer| Some(answer?.unix_seconds)).collect();
+    assert_eq!(times, [Some(1_798_858_097), None]);
 }
 
 /// Up to engine revision 2, the parser's message is part of a server's stop event, and so of the

@@ -1,15 +1,18 @@
 //! Tests that the links and scripts of Change Raft from release 0.4.0 on still open the same edited
 //! Raft, and that the search finds the same kind of failure in it.
 
-use super::command_line::{folder, run_in};
+use super::command_line::{assert_has_fields, folder, run_in};
 use super::{PROFILE_RELEASES, read, read_json};
 use raftbank_change::{FIGURE_2, script_of_link};
 use serde_json::Value;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Each release, with the script that its `change.link` opens.
-const LINKED_SCRIPTS: [(&str, &str); 2] =
-    [("46b5c647", "change.rhai"), ("3065275c", "change_earlier_1.rhai")];
+const LINKED_SCRIPTS: [(&str, &str); 3] = [
+    ("46b5c647", "change.rhai"),
+    ("3065275c", "change_earlier_1.rhai"),
+    ("3a1f8f4d", "change_earlier_1.rhai"),
+];
 
 /// Searches a script or a link in which a failure must be found, and returns the JSON report.
 #[track_caller]
@@ -24,23 +27,6 @@ fn assert_loses_a_payment(report: &Value, property: &str, steps_max: usize) {
     assert!(steps <= steps_max, "the run has {steps} steps");
     assert_eq!(report["headline"], format!("This Raft loses a payment, in {steps} steps."));
     assert_eq!(report["failure"]["property"], property);
-}
-
-/// Lists the path and the type of every field. All items of an array have the same path.
-fn fields(json: &Value, path: &str) -> BTreeSet<String> {
-    let leaf = |type_name: &str| BTreeSet::from([format!("{path}: {type_name}")]);
-    match json {
-        Value::Object(object) => {
-            object.iter().flat_map(|(key, value)| fields(value, &format!("{path}.{key}"))).collect()
-        }
-        Value::Array(items) => {
-            items.iter().flat_map(|child| fields(child, &format!("{path}[]"))).collect()
-        }
-        Value::String(_) => leaf("string"),
-        Value::Number(_) => leaf("number"),
-        Value::Bool(_) => leaf("boolean"),
-        Value::Null => leaf("null"),
-    }
 }
 
 /// A link holds its edits by line number, so any other text would alter what released links open.
@@ -62,34 +48,45 @@ fn the_link_opens_exactly_its_script() {
 
 #[test]
 fn the_script_and_its_link_get_a_report_with_the_released_fields() {
+    // Releases that have the same link share one report.
+    let mut reports = BTreeMap::new();
     for (release, script) in LINKED_SCRIPTS {
-        let actual = report(release, script);
-        assert_loses_a_payment(&actual, "election_safety", 5);
-        assert_eq!(report(release, read(&format!("{release}/change.link")).trim()), actual);
+        let link = read(&format!("{release}/change.link")).trim().to_owned();
+        let actual = reports.entry(link).or_insert_with_key(|link| {
+            let actual = report(release, script);
+            assert_loses_a_payment(&actual, "election_safety", 5);
+            assert_eq!(report(release, link), actual);
+            actual
+        });
 
         // The run itself depends on the search, so its values are not compared.
-        let released = fields(&read_json(&format!("{release}/change.expected.json")), "");
-        let missing = &released - &fields(&actual, "");
-        assert!(missing.is_empty(), "the report lacks {missing:?} of {release}");
+        assert_has_fields(actual, &read_json(&format!("{release}/change.expected.json")), release);
     }
 }
 
 #[test]
 fn the_stored_draft_violates_leader_completeness() {
+    let mut searched = BTreeSet::new();
     for release in PROFILE_RELEASES {
         let storage = read_json(&format!("{release}/localStorage.json"));
-        assert_eq!(storage["raftbank-change-draft"], read(&format!("{release}/change_draft.rhai")));
-        assert_loses_a_payment(&report(release, "change_draft.rhai"), "leader_completeness", 6);
+        let draft = read(&format!("{release}/change_draft.rhai"));
+        assert_eq!(storage["raftbank-change-draft"], draft);
+        if searched.insert(draft) {
+            assert_loses_a_payment(&report(release, "change_draft.rhai"), "leader_completeness", 6);
+        }
     }
 }
 
 #[test]
 fn the_stored_earlier_edits_open_exactly_their_scripts() {
-    let storage = read_json("3065275c/localStorage.json");
-    let codes = storage["raftbank-change-earlier"].as_str().unwrap().lines();
-    let scripts: Vec<_> = codes.map(|code| script_of_link(code).unwrap()).collect();
-    let expected = ["3065275c/change_earlier_1.rhai", "3065275c/change_earlier_2.rhai"].map(read);
-    assert_eq!(scripts, expected);
+    for release in ["3065275c", "3a1f8f4d"] {
+        let storage = read_json(&format!("{release}/localStorage.json"));
+        let codes = storage["raftbank-change-earlier"].as_str().unwrap().lines();
+        let scripts: Vec<_> = codes.map(|code| script_of_link(code).unwrap()).collect();
+        let expected =
+            [1, 2].map(|number| read(&format!("{release}/change_earlier_{number}.rhai")));
+        assert_eq!(scripts, expected, "{release}");
+    }
 }
 
 #[test]

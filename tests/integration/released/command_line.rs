@@ -5,7 +5,7 @@ use super::{PROFILE_RELEASES, read};
 use clap::Args;
 use raftbank::input::Fragment;
 use serde_json::Value;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::mem::discriminant;
 use std::path::{Path, PathBuf};
@@ -71,6 +71,30 @@ fn assert_extends_file(output: &str, file: &str) {
     assert_extends(&serde_json::from_str(output).unwrap(), &released, file);
 }
 
+/// Lists the path and the type of every field. All items of an array have the same path.
+fn fields(json: &Value, path: &str) -> BTreeSet<String> {
+    let leaf = |type_name: &str| BTreeSet::from([format!("{path}: {type_name}")]);
+    match json {
+        Value::Object(object) => {
+            object.iter().flat_map(|(key, value)| fields(value, &format!("{path}.{key}"))).collect()
+        }
+        Value::Array(items) => {
+            items.iter().flat_map(|child| fields(child, &format!("{path}[]"))).collect()
+        }
+        Value::String(_) => leaf("string"),
+        Value::Number(_) => leaf("number"),
+        Value::Bool(_) => leaf("boolean"),
+        Value::Null => leaf("null"),
+    }
+}
+
+/// Checks that today's JSON has every field of a release's, with the same type but any value.
+#[track_caller]
+pub(super) fn assert_has_fields(actual: &Value, released: &Value, release: &str) {
+    let missing = &fields(released, "") - &fields(actual, "");
+    assert!(missing.is_empty(), "the report lacks {missing:?} of {release}");
+}
+
 /// Lists the commands and flags of a help text, each with whether it takes a value.
 fn options(help: &str) -> Vec<(&str, bool)> {
     let rows = help.lines().filter_map(|line| line.strip_prefix("  "));
@@ -97,7 +121,7 @@ fn every_command_and_flag_still_exists() {
 /// From 0.4.0 on, `cli.txt` has no command lines, so each command is read from its usage line.
 #[test]
 fn every_command_and_flag_from_release_0_4_on_still_exists() {
-    for (release, commands) in PROFILE_RELEASES.into_iter().zip([12, 13]) {
+    for (release, commands) in PROFILE_RELEASES.into_iter().zip([12, 13, 13]) {
         let helps = read(&format!("{release}/cli.txt"));
         let sections: Vec<_> = helps.split("Usage: raftbank ").skip(1).collect();
         assert_eq!(sections.len(), commands, "{release}");
@@ -156,7 +180,9 @@ fn the_receipt_and_the_evidence_hold() {
     let report: Value = serde_json::from_str(&audit_evidence("b2d0f07")).unwrap();
     assert_eq!((&report["ok"], &report["verdict"]), (&true.into(), &"holds".into()));
     assert_eq!(report["files"].as_array().unwrap().len(), 9);
-    assert_extends_file(&audit_evidence("610e3e1"), "610e3e1/audit.expected.json");
+    for release in ["610e3e1", "3a1f8f4d"] {
+        assert_extends_file(&audit_evidence(release), &format!("{release}/audit.expected.json"));
+    }
     for release in RELEASES {
         let report = run(release, &["audit", "receipt.json"]);
         assert!(report.contains("Alice paid Carol 7"), "{release}: {report}");
@@ -171,7 +197,7 @@ fn a_servers_saved_state_agrees_with_the_receipt() {
 
 #[test]
 fn the_solution_still_solves_its_challenge() {
-    for release in RELEASES {
+    for release in ["b2d0f07", "610e3e1", "3a1f8f4d"] {
         let output = run(release, &["run", &read(&format!("{release}/solution.link"))]);
         assert!(output.contains("\nsolved at "), "{release}: {output}");
     }
@@ -179,9 +205,11 @@ fn the_solution_still_solves_its_challenge() {
 
 #[test]
 fn the_link_to_a_step_opens_its_lesson() {
-    for release in RELEASES {
+    for (release, lesson) in
+        [("b2d0f07", "terms"), ("610e3e1", "terms"), ("3a1f8f4d", "why_more_than_half")]
+    {
         let link = read(&format!("{release}/lesson_step.link"));
-        assert_eq!(run(release, &["run", &link]), run(release, &["run", "terms"]), "{release}");
+        assert_eq!(run(release, &["run", &link]), run(release, &["run", lesson]), "{release}");
     }
 }
 
@@ -189,6 +217,19 @@ fn the_link_to_a_step_opens_its_lesson() {
 fn csv_rows(text: &str) -> Vec<BTreeMap<String, String>> {
     let mut reader = csv::Reader::from_reader(text.as_bytes());
     reader.deserialize().collect::<Result<_, _>>().unwrap()
+}
+
+/// Grades a link or a file, and compares each row with the release's CSV. New columns are allowed.
+#[track_caller]
+fn assert_same_csv(release: &str, source: &str, csv: &str, row_count: usize) {
+    let released = csv_rows(&read(&format!("{release}/{csv}")));
+    let actual = csv_rows(&run(release, &["grade", "--csv", source]));
+    assert_eq!((actual.len(), released.len()), (row_count, row_count), "{release} {csv}");
+    for (actual, released) in actual.iter().zip(&released) {
+        for (column, cell) in released {
+            assert_eq!(actual.get(column), Some(cell), "{column} of {release}: {released:?}");
+        }
+    }
 }
 
 #[test]
@@ -201,26 +242,37 @@ fn handed_in_work_gets_the_same_grade() {
         let table = run(release, &["grade", link.trim()]);
         let words = table.split_whitespace().collect::<Vec<_>>().join(" ");
         assert!(words.contains(row), "{table}");
+        assert_same_csv(release, link.trim(), "grade.expected.csv", 1);
+    }
+}
 
-        // New columns are allowed.
-        let released = csv_rows(&read(&format!("{release}/grade.expected.csv")));
-        let actual = csv_rows(&run(release, &["grade", "--csv", link.trim()]));
-        assert_eq!((actual.len(), released.len()), (1, 1));
-        for (column, cell) in &released[0] {
-            assert_eq!(actual[0].get(column), Some(cell), "{release} {column}");
-        }
+#[test]
+fn homework_solutions_and_a_class_of_release_0_6_get_the_same_grades() {
+    let homework = read("3a1f8f4d/homework.link");
+    for (source, csv, row_count) in [
+        (homework.trim(), "grade.expected.csv", 1),
+        ("solutions.txt", "solutions.expected.csv", 18),
+        ("class.zip", "class.expected.csv", 3),
+    ] {
+        assert_same_csv("3a1f8f4d", source, csv, row_count);
     }
 }
 
 /// The lesson's own expectations decide the exit code.
 #[test]
-fn a_lesson_in_the_syntax_of_release_0_5_plays() {
-    run("3065275c", &["run", "lesson.txt"]);
+fn lessons_in_the_syntax_of_a_release_play() {
+    for (release, file) in
+        [("3065275c", "lesson.txt"), ("3a1f8f4d", "lesson.txt"), ("3a1f8f4d", "challenge.txt")]
+    {
+        run(release, &["run", file]);
+    }
 }
 
 #[test]
 fn lab_exercises_get_the_same_answers() {
-    for (release, name) in [("b2d0f07", "lab"), ("610e3e1", "lab"), ("610e3e1", "lab_repair")] {
+    for (release, name) in
+        [("b2d0f07", "lab"), ("610e3e1", "lab"), ("610e3e1", "lab_repair"), ("3a1f8f4d", "lab")]
+    {
         let output = run(release, &["lab", "--json", &read(&format!("{release}/{name}.link"))]);
         assert_extends_file(&output, &format!("{release}/{name}.expected.json"));
     }
@@ -232,15 +284,19 @@ fn lab_exercises_get_the_same_answers() {
 
 #[test]
 fn compare_links_give_the_same_results() {
-    for name in ["compare", "compare_example"] {
-        let output = run("610e3e1", &["compare", "--json", &read(&format!("610e3e1/{name}.link"))]);
-        assert_extends_file(&output, &format!("610e3e1/{name}.expected.json"));
+    for (release, name) in
+        [("610e3e1", "compare"), ("610e3e1", "compare_example"), ("3a1f8f4d", "compare")]
+    {
+        let output = run(release, &["compare", "--json", &read(&format!("{release}/{name}.link"))]);
+        assert_extends_file(&output, &format!("{release}/{name}.expected.json"));
     }
 }
 
 #[test]
 fn the_race_of_a_link_agrees_with_its_released_count() {
+    // Both releases have the same link, so one race serves both.
     let link = read("610e3e1/race.link");
+    assert_eq!(link.trim(), read("3a1f8f4d/race.link").trim());
     let value = |key| Fragment::of(&link).get(key).unwrap();
     let line = format!(
         "race --json --share {}% --confirmations {} --trials 200 --seed 7",
@@ -248,8 +304,9 @@ fn the_race_of_a_link_agrees_with_its_released_count() {
         value("confirmations")
     );
     let output = run("610e3e1", &line.split(' ').collect::<Vec<_>>());
+    assert_extends_file(&output, "3a1f8f4d/race.expected.json");
 
-    // That release's attacks succeeded a little too seldom, so a seed's count has been corrected.
+    // The attacks of 0.3.0 succeeded a little too seldom, so a seed's count has been corrected.
     let mut released: Value = serde_json::from_str(&read("610e3e1/race.expected.json")).unwrap();
     let actual: Value = serde_json::from_str(&output).unwrap();
     let [low, high] = [0, 1].map(|end| released["interval_95"][end].as_f64().unwrap());
@@ -262,6 +319,18 @@ fn the_race_of_a_link_agrees_with_its_released_count() {
     assert_extends(&actual, &released, "race");
 }
 
+/// The numbers depend on the search, so they are not compared.
+#[test]
+fn the_deep_search_prints_the_released_fields() {
+    let output = run("3a1f8f4d", &["swarm", "--deep", "10000", "--seeds", "0..1", "--json"]);
+    let released = read("3a1f8f4d/deep.expected.json");
+    assert_eq!((output.lines().count(), released.lines().count()), (2, 2), "{output}");
+    let parse = |line: &str| serde_json::from_str::<Value>(line).unwrap();
+    for (actual, released) in output.lines().zip(released.lines()) {
+        assert_has_fields(&parse(actual), &parse(released), "3a1f8f4d");
+    }
+}
+
 #[test]
 fn a_scenario_plays_and_its_exported_text_prints_the_same_log() {
     let lines = |file| run("610e3e1/check", &["run", "--lines", file]);
@@ -269,13 +338,17 @@ fn a_scenario_plays_and_its_exported_text_prints_the_same_log() {
     assert_eq!(lines("leader_crash.exported.txt"), log);
     // This text names no revision, so its timing may change.
     assert!(lines("leader_crash.txt").contains(" CRASH S1\n"));
+    // Release 0.6.0 has the same text, which need not be played again.
+    assert_eq!(read("3a1f8f4d/check/leader_crash.txt"), read("610e3e1/check/leader_crash.txt"));
 }
 
 #[test]
 fn logs_get_the_same_diagnosis() {
-    for (path, log, code) in
-        [("610e3e1/check", "leader_crash.log", 0), ("610e3e1/go_lab", "failure.log", 1)]
-    {
+    for (path, log, code) in [
+        ("610e3e1/check", "leader_crash.log", 0),
+        ("610e3e1/go_lab", "failure.log", 1),
+        ("3a1f8f4d/check", "leader_crash.log", 0),
+    ] {
         let output = run_in(&folder(path), &["check", "--json", log], code);
         assert_extends_file(&output, &format!("{path}/check.expected.json"));
     }

@@ -57,6 +57,7 @@ fn expected_bank(release: &str, name: &Value) -> Value {
 /// Starts a bank of a profile, and checks its settings, its balances and every server's chain.
 fn assert_starts_as_expected(release: &str, name: &Value, keys: Keys) {
     let bank = expected_bank(release, name);
+    let snapshots = keys.keys().filter(|key| key.ends_with("/snapshot")).count();
     let simulation = start(keys);
     let world = simulation.world();
     assert_eq!(bank["seed"], world.seed(), "{release} {name}");
@@ -72,14 +73,22 @@ fn assert_starts_as_expected(release: &str, name: &Value, keys: Keys) {
 
     // The new leader has added a block, so the stored chain ends below the tip.
     let commit = bank["commit"].as_u64().unwrap();
+    let mut whole_chains = 0;
     for (id, node) in world.nodes() {
         let server = node.server().unwrap();
         let block = |height: u64| server.block_at(Index(height)).unwrap();
         assert_eq!(json!(block(commit).hash()), bank["tip_hash"], "{release} {name} {id}");
+
+        // A snapshot has replaced this server's first blocks, and does not count their payments.
+        if server.block_at(Index(1)).is_none() {
+            continue;
+        }
+        whole_chains += 1;
         let receipts = (1..=commit).flat_map(|height| block(height).receipts());
         let payments = receipts.filter(|(_, outcome)| *outcome == Outcome::Applied).count();
         assert_eq!(bank["payments"], payments, "{release} {name} {id}");
     }
+    assert_eq!(whole_chains + snapshots, world.nodes().count(), "{release} {name}");
 }
 
 /// Returns the records of a store of the database `raftbank-banks`: JSON text under each bank's id.

@@ -246,6 +246,19 @@ mod tests {
     }
 
     #[test]
+    fn the_links_of_release_0_6_0_keep_their_target_and_their_display() {
+        let lecture = include_str!("../../../../tests/released/3a1f8f4d/lecture.link").trim();
+        assert_eq!(LinkTarget::of(lecture), Some(LinkTarget::Lesson("terms")));
+        assert_eq!(Display::of(lecture), Display::Lecture);
+
+        let embed = include_str!("../../../../tests/released/3a1f8f4d/embed.link").trim();
+        let run = include_str!("../../../../tests/released/3a1f8f4d/payments.link").trim();
+        assert_eq!(LinkTarget::of(embed), Some(LinkTarget::Run(run.trim_start_matches("#run="))));
+        assert_eq!(Display::of(embed), Display::Embed);
+        assert_eq!(EmbedParts::of(embed), EmbedParts::Clock);
+    }
+
+    #[test]
     fn the_offline_worker_knows_the_addresses_of_the_side_tools() {
         let worker = include_str!("../../../../www/worker.js");
         let keys = [CHANGE, GRADE, HOMEWORK, LAB, LOG_VIEWER].join("|");

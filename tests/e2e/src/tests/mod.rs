@@ -280,6 +280,8 @@ pub const TESTS: &[Test] = tests![
     released::a_released_change_draft_is_opened_and_searched,
     released::a_released_profile_keeps_its_progress_homework_and_drafts,
     released::a_released_tab_keeps_its_tour_and_its_attacks,
+    released::a_released_profile_keeps_its_written_work_and_its_log,
+    released::a_released_tab_keeps_its_lesson_its_attacks_and_its_class,
     released::a_newer_bank_is_left_untouched,
     faults::each_new_bank_has_its_own_keys,
     share::a_link_is_copied_over_plain_http [Firefox],

@@ -23,7 +23,9 @@ const RESTORE_STORAGE: &str = "
       request.onerror = () => reject(request.error);
     });
     return (async () => {
-      for (const name of ['raftbank', 'raftbank-banks']) await result(indexedDB.deleteDatabase(name));
+      for (const name of ['raftbank', 'raftbank-banks', 'raftbank-work', 'raftbank-own-log']) {
+        await result(indexedDB.deleteDatabase(name));
+      }
       for (const name of new Set(files.map((file) => file.database))) {
         const stores = files.filter((file) => file.database === name);
         const request = indexedDB.open(name, stores[0].version ?? 1);

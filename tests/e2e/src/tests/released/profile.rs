@@ -1,8 +1,9 @@
 //! Tests of the releases from 0.4.0 on, whose files hold a whole browser profile and the links that
 //! were made in it.
 
-use super::{open_journal, read, restore_storage};
+use super::{UNFLUSHED_STORAGE, open_journal, read, restore_storage};
 use crate::tests::banks::{expect_status, listed, open_list};
+use crate::tests::lab::wait_for_fragment;
 use e2e::{Locator, Page};
 use serde_json::{Value, json};
 
@@ -13,24 +14,53 @@ struct Profile {
     names: [&'static str; 3],
     /// The bank in `downloaded.bank.json`.
     downloaded: &'static str,
-    /// The script that `change.link` opens.
-    linked_script: &'static str,
+    /// The script that `change.link` opens, unless an earlier release has the same link and draft.
+    linked_script: Option<&'static str>,
 }
 
-const PROFILES: [Profile; 2] = [
+const PROFILES: [Profile; 3] = [
     Profile {
         release: "46b5c647",
         names: ["Holiday", "Café “Zürich”", "Rent"],
         downloaded: "Café “Zürich”",
-        linked_script: "change.rhai",
+        linked_script: Some("change.rhai"),
     },
     Profile {
         release: "3065275c",
         names: ["Attacked", "Paper “Zürich”", "Rent"],
         downloaded: "Paper “Zürich”",
-        linked_script: "change_earlier_1.rhai",
+        linked_script: Some("change_earlier_1.rhai"),
+    },
+    Profile {
+        release: "3a1f8f4d",
+        names: ["Attacked", "Paper “Zürich”", "Rent"],
+        downloaded: "Paper “Zürich”",
+        linked_script: None,
     },
 ];
+
+/// Script that writes the log viewer's store. JSON cannot hold a `File`, so the sample has only a name
+/// in its place, and the second argument is the text.
+const RESTORE_LOG: &str = "
+    const [{ database, version, store, records }, text] = arguments;
+    const request = indexedDB.open(database, version);
+    request.onupgradeneeded = () => {
+      const created = request.result.createObjectStore(store);
+      for (const [key, value] of records) {
+        created.put(Array.isArray(value) ? value.map(({ name }) => new File([text], name)) : value, key);
+      }
+    };
+    return new Promise((resolve, reject) => {
+      request.onsuccess = () => resolve(request.result.close());
+      request.onerror = () => reject(request.error);
+    })";
+
+/// Script that returns the JSON in a homework link.
+const UNPACK_HOMEWORK: &str = "
+    const base64 = arguments[0].split('#homework=2.')[1].replaceAll('-', '+').replaceAll('_', '/');
+    const bytes = Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0));
+    const inflated = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate-raw'));
+    return new Response(inflated).json()";
 
 fn read_json(path: &str) -> Value {
     serde_json::from_str(&read(path)).unwrap_or_else(|error| panic!("{path}: {error}"))
@@ -38,7 +68,12 @@ fn read_json(path: &str) -> Value {
 
 /// Leaves the page, and writes all that a release stored in one browser profile.
 async fn restore_profile(page: &Page, release: &str) {
-    let stores = ["indexedDB.json", "indexedDB.banks.entries.json", "indexedDB.banks.keys.json"];
+    let mut stores =
+        vec!["indexedDB.json", "indexedDB.banks.entries.json", "indexedDB.banks.keys.json"];
+    // Release 0.6.0 added the copy of written work.
+    if !["46b5c647", "3065275c"].contains(&release) {
+        stores.push("indexedDB.work.json");
+    }
     restore_storage(page, release, &read(&format!("{release}/localStorage.json")), &stores).await;
 }
 
@@ -163,8 +198,13 @@ pub async fn a_released_hand_in_link_is_marked(page: &Page) {
     page.text_field("Links to grade").appears().await;
     page.drop_file(&homework).await;
     page.find("table", "Class").shows("1 of 2 right").await;
-    let csv = page.download(&sidebar.button("Download CSV")).await.text;
-    for line in read("3065275c/grade.expected.csv").lines() {
+    expect_csv(page, "3065275c/grade.expected.csv").await;
+}
+
+/// Downloads the class's CSV, and compares it with a released one, except for the first column.
+async fn expect_csv(page: &Page, released: &str) {
+    let csv = page.download(&page.sidebar().button("Download CSV")).await.text;
+    for line in read(released).lines() {
         let (_, cells) = line.split_once(',').expect("it has several cells");
         assert!(csv.contains(cells), "{csv} lacks {cells}");
     }
@@ -192,6 +232,7 @@ async fn expect_item(page: &Page, list: &Locator<'_>, title: &str, status: &str)
 /// The number of steps depends on the search, so it is not compared.
 pub async fn a_released_change_link_opens_its_script(page: &Page) {
     for Profile { release, linked_script, .. } in PROFILES {
+        let Some(linked_script) = linked_script else { continue };
         let result = page.region("Result");
         page.state().await;
         let link = read(&format!("{release}/change.link"));
@@ -209,7 +250,10 @@ pub async fn a_released_change_link_opens_its_script(page: &Page) {
 
 /// A draft is the visitor's own, so its result appears without a prediction.
 pub async fn a_released_change_draft_is_opened_and_searched(page: &Page) {
-    for Profile { release, .. } in PROFILES {
+    for Profile { release, linked_script, .. } in PROFILES {
+        if linked_script.is_none() {
+            continue;
+        }
         let result = page.region("Result");
         open_profile(page, release).await;
         page.button("Change Raft").click().await;
@@ -230,7 +274,7 @@ pub async fn a_released_profile_keeps_its_progress_homework_and_drafts(page: &Pa
     page.button("Learn").click().await;
     expect_lesson_drafts(page).await;
     page.button("Change Raft").click().await;
-    expect_earlier_edits(page).await;
+    expect_earlier_edits(page, "3065275c", [37, 70]).await;
     expect_homework_grade(page, &link).await;
 }
 
@@ -256,6 +300,10 @@ async fn hand_in(page: &Page) -> String {
     lessons.shows("Zoë’s majority").await;
     expect_item(page, &lessons, "Wake the bank", "solved").await;
     assert_eq!(lessons.any("listitem").count().await, 3);
+    homework_link(page).await
+}
+
+async fn homework_link(page: &Page) -> String {
     page.wait_for("there is a link", async || {
         Some(page.text_field("Link").value().await).filter(|link| link.contains("#homework="))
     })
@@ -285,10 +333,10 @@ async fn expect_lesson_drafts(page: &Page) {
     page.sidebar().shows("Three of five servers are down.").await;
 }
 
-/// Opens both earlier edits of 0.5.0 from the menu of *Change Raft*. Native tests search them.
-async fn expect_earlier_edits(page: &Page) {
-    for (line, file) in [(37, "change_earlier_1.rhai"), (70, "change_earlier_2.rhai")] {
-        let script = read(&format!("3065275c/{file}"));
+/// Opens both earlier edits from the menu of *Change Raft*, which names each by its first changed line.
+async fn expect_earlier_edits(page: &Page, release: &str, lines: [u32; 2]) {
+    for (line, file) in lines.into_iter().zip(["change_earlier_1.rhai", "change_earlier_2.rhai"]) {
+        let script = read(&format!("{release}/{file}"));
         page.button("Suggested changes").click().await;
         page.named(&format!("Your earlier edit line {line}:")).click().await;
         let is_open = async || page.text_field("The script").value().await == script;
@@ -296,14 +344,18 @@ async fn expect_earlier_edits(page: &Page) {
     }
 }
 
-/// A tab carries its sessionStorage across a reload, which may be the one into a newer release.
-pub async fn a_released_tab_keeps_its_tour_and_its_attacks(page: &Page) {
-    restore_profile(page, "3065275c").await;
+/// Opens the page on a release's profile and sessionStorage. A tab carries that across a reload, which
+/// may be the one into a newer release.
+async fn open_tab(page: &Page, release: &str) {
+    restore_profile(page, release).await;
     let restore_tab =
         "for (const pair of Object.entries(arguments[0])) sessionStorage.setItem(...pair)";
-    page.run(restore_tab, vec![read_json("3065275c/sessionStorage.json")]).await;
+    page.run(restore_tab, vec![read_json(&format!("{release}/sessionStorage.json"))]).await;
     page.go(page.address()).await;
+}
 
+pub async fn a_released_tab_keeps_its_tour_and_its_attacks(page: &Page) {
+    open_tab(page, "3065275c").await;
     page.sidebar().shows("3. Copies").await;
     let expected = read_json("3065275c/expected.json");
     page.wait_patiently("five servers have the balances of the tour", async || {
@@ -318,4 +370,82 @@ pub async fn a_released_tab_keeps_its_tour_and_its_attacks(page: &Page) {
     expect_status(page, "Saved").await;
     page.set_real_time_speed().await;
     page.region("Your attacks").shows("6 survived, no money lost").await;
+}
+
+pub async fn a_released_tab_keeps_its_lesson_its_attacks_and_its_class(page: &Page) {
+    open_tab(page, "3a1f8f4d").await;
+    page.sidebar().shows("Your first answer counts: “They rise”").await;
+
+    // The tab has stored two attacks, and this reload is the third.
+    page.button("Leave").click().await;
+    expect_status(page, "Saved").await;
+    page.set_real_time_speed().await;
+    page.region("Your attacks").shows("3 survived, no money lost").await;
+
+    page.open_from_learn("Grade homework").await;
+    page.find("table", "Class").shows("3 of 7 right").await;
+    expect_csv(page, "3a1f8f4d/grades.page.csv").await;
+}
+
+pub async fn a_released_profile_keeps_its_written_work_and_its_log(page: &Page) {
+    let release = "3a1f8f4d";
+    let sample = |file: &str| read(&format!("{release}/{file}"));
+    restore_profile(page, release).await;
+    let log_store = read_json(&format!("{release}/indexedDB.own_log.json"));
+    page.run(RESTORE_LOG, vec![log_store, sample("check/leader_crash.log").into()]).await;
+    page.go(page.address()).await;
+    expect_status(page, "Saved").await;
+
+    // A new link has the released answers, with their times and their revisions.
+    page.open_from_learn("Hand in your answers").await;
+    page.sidebar().shows("It holds 5 lessons and 2 challenges.").await;
+    let unpack = async |link: &str| page.run(UNPACK_HOMEWORK, vec![link.trim().into()]).await;
+    let link = homework_link(page).await;
+    assert_eq!(unpack(&link).await, unpack(&sample("homework.link")).await);
+
+    page.button("Learn").click().await;
+    page.button("Write a lesson").click().await;
+    let editor = page.text_field("Text of the lesson");
+    assert_eq!(editor.value().await, sample("lesson.txt"));
+    for draft in [sample("challenge.txt").as_str(), "title \"First draft\""] {
+        page.button("Restore the previous text").click().await;
+        let is_restored = async || editor.value().await.starts_with(draft);
+        page.wait_until(&format!("the editor has {draft}"), is_restored).await;
+    }
+
+    page.go(&format!("{}#change", page.address())).await;
+    assert_eq!(page.text_field("The script").value().await, sample("change_draft.rhai"));
+    expect_earlier_edits(page, release, [37, 142]).await;
+
+    page.go(&format!("{}#lab", page.address())).await;
+    for fragment in [sample("lab.link").trim(), "#lab=1.7-1.7-1&ask=election"] {
+        page.button("Your earlier logs").click().await;
+        wait_for_fragment(page, fragment).await;
+    }
+
+    page.go(&format!("{}#own-raft", page.address())).await;
+    page.sidebar().shows("The leader changed once, and S3 leads term 2 at the end.").await;
+
+    expect_work_from_its_copy(page, release).await;
+}
+
+/// Opens the page on nothing but a release's copy of written work in IndexedDB, which must bring
+/// back each text of its localStorage.
+async fn expect_work_from_its_copy(page: &Page, release: &str) {
+    restore_storage(page, release, UNFLUSHED_STORAGE, &["indexedDB.work.json"]).await;
+    page.go(page.address()).await;
+    page.state().await;
+
+    let storage = read_json(&format!("{release}/localStorage.json"));
+    let copy = read_json(&format!("{release}/indexedDB.work.json"));
+    let records = copy["records"].as_array().expect("it lists records");
+    assert_eq!(records.len(), 9);
+    for record in records {
+        let key = record[0].as_str().expect("a key is text");
+        page.wait_until(&format!("localStorage has the text of {key}"), async || {
+            page.run("return localStorage.getItem(arguments[0])", vec![key.into()]).await
+                == storage[key]
+        })
+        .await;
+    }
 }

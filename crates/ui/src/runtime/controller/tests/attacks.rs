@@ -132,6 +132,22 @@ fn the_progress_of_release_0_5_0_is_continued() {
     assert_eq!(ending.rows[1].description, "You cut off S4, the leader.");
 }
 
+#[test]
+fn the_progress_of_release_0_6_0_is_continued() {
+    let stored = include_str!("../../../../../../tests/released/3a1f8f4d/sessionStorage.json");
+    let stored: serde_json::Value = serde_json::from_str(stored).unwrap();
+    let mut tab = Tab::open(signed(3), 0x6a01_a30f_65d3_1313);
+    tab.controller.restore_attacks(stored["raftbank-attacks"].as_str().unwrap());
+    for _ in 0..PRESSES {
+        if tab.controller.ending().is_none() {
+            tab.follow(1);
+        }
+    }
+    let ending = tab.controller.ending().unwrap();
+    assert_eq!(ending.rows[0].description, "You crashed S2, the leader.");
+    assert_eq!(ending.rows[1].description, "You cut off S3, the leader, and S1.");
+}
+
 /// Lets Alice pay, and drops the first message of a kind.
 fn pay_and_drop(tab: &mut Tab, kind: PacketKind) {
     tab.press("Pay Bob");

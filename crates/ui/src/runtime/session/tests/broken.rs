@@ -127,6 +127,19 @@ fn a_lie_that_0_5_left_without_proof_is_not_ruled_out() {
 }
 
 #[test]
+fn a_broken_bank_that_0_6_downloaded_names_its_liar() {
+    let file = include_str!("../../../../../../tests/released/3a1f8f4d/broken.bank.json");
+    let site = Site::with_bank();
+    let mut session = site.open();
+    assert_eq!(site.send_to_banks(&mut session, BanksCommand::Import(file.to_owned())), []);
+    assert_eq!(session.run.entry.name.as_str(), "Lied to");
+    assert_eq!(bobs_card(&session), 108);
+    assert!(alarm(&session).unwrap().says.starts_with("Bob’s 10 are gone."));
+    assert!(blame(&session).starts_with("S1 was told to lie"), "{}", blame(&session));
+    check_way_out(&site, session);
+}
+
+#[test]
 fn a_lie_is_named_after_a_reload_and_after_a_change_of_bank() {
     let (site, mut session, [leader, liar, honest]) = signed_bank();
     act(&mut session, &format!("lie {liar} forget-blocks; crash {honest}; Alice: transfer Bob 10"));
