@@ -7,6 +7,7 @@
 mod evidence;
 mod interrupt;
 mod misbehaving;
+mod open_files;
 mod planted;
 mod starters;
 

@@ -8,6 +8,7 @@
 mod arguments;
 mod go_lab;
 mod lockstep;
+mod open_files;
 mod output;
 mod process;
 mod program;
@@ -37,6 +38,9 @@ const LOG_FILE: &str = "failure.log";
 const LOG_MARKER: &str = "RAFTBANK TEST ";
 const PLAN_FILE: &str = "failure.json";
 
+/// The largest cluster that a seed chooses, if the user names no size.
+const DEFAULT_NODES_MAX: u8 = 5;
+
 #[derive(Debug, thiserror::Error)]
 enum Error {
     #[error("{cause}\nThis happened in {run}.")]
@@ -51,6 +55,8 @@ enum Error {
     Exists(PathBuf),
     #[error("the fault 'crash' needs --lockstep, because a node has no disk in real time")]
     CrashInRealTime,
+    #[error(transparent)]
+    OpenFiles(#[from] open_files::TooFewFiles),
     #[error(transparent)]
     GoLab(#[from] go_lab::LabError),
 }
@@ -95,8 +101,17 @@ fn test(arguments: &Arguments) -> Result<ExitCode, Error> {
     let interrupt = Interrupt::catch();
     let tester = Tester::new(&command, arguments.log_stderr, &interrupt);
     let mut summary = match &plan {
-        Some(plan) => tester.replay(plan)?,
-        None => tester.search(arguments.settings()?, &arguments.scope())?,
+        Some(plan) => {
+            open_files::make_room(1, plan.node_count())?;
+            tester.replay(plan)?
+        }
+        None => {
+            let settings = arguments.settings()?;
+            let node_count = settings.node_count.unwrap_or(DEFAULT_NODES_MAX);
+            let mut scope = arguments.scope();
+            scope.jobs = open_files::make_room(scope.jobs, node_count)?;
+            tester.search(settings, &scope)?
+        }
     };
     // A failure that cannot be saved is still reported.
     let files = write_files(&summary, arguments).unwrap_or_else(|error| {

@@ -118,13 +118,18 @@ impl<'a> Tester<'a> {
     /// Measures the election timeout, and detects whether the node saves to disk, is deterministic,
     /// and resets on `init`.
     fn calibrate(&mut self, settings: &mut Settings, scope: &Scope) -> Result<(), Error> {
-        let mut pool = Pool::new(self.program, false);
         // The first run has no faults. In lockstep, a second one forces a change of leader.
         let plans = [Settings::calm_plan, Settings::failover_plan];
         for make_plan in &plans[..if settings.lockstep { 2 } else { 1 }] {
             let plan = make_plan(settings);
-            pool.clear();
+            let mut pool = Pool::new(self.program, false);
             let (report, transcript) = in_run(&plan, execute(&plan, self.program, &mut pool))?;
+            // The same plan in the same processes must give the same output.
+            let may_reuse = settings.lockstep && !self.needs_fresh && report.failure.is_none();
+            let again = may_reuse.then(|| execute(&plan, self.program, &mut pool));
+            // The limit of open files may leave no room for a second cluster beside this one.
+            drop(pool);
+
             if report.failure.is_some() {
                 return self.conclude(&plan, None, Ok((report, transcript)), true);
             }
@@ -145,9 +150,7 @@ impl<'a> Tester<'a> {
             {
                 settings.faults.push(FaultKind::Crash);
             }
-            if settings.lockstep && !self.needs_fresh {
-                // The same plan in the same processes must give the same output.
-                let again = execute(&plan, self.program, &mut pool);
+            if let Some(again) = again {
                 let difference = again.map(|(_, again)| transcript.difference(&again));
                 self.judge_reuse(&plan, &transcript, difference)?;
             }
@@ -364,6 +367,8 @@ impl<'a> Tester<'a> {
             }
             report.broken_at_ms(property)
         });
+        // The limit of open files may leave no room for a second cluster beside this one.
+        drop(pool);
         if let Some(attempts) = limit.stopped_after() {
             self.summary.notices.push(format!(
                 "Shrinking stopped after {attempts} attempts, so a shorter plan may fail too."
