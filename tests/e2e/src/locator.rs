@@ -111,8 +111,10 @@ impl<'a> Locator<'a> {
     /// Replaces a field's content by typing. The old content is selected and deleted with keys, so
     /// that the page receives input events.
     pub async fn fill(&self, text: &str) {
-        let [control, delete] = [Key::Control, Key::Backspace].map(char::from);
-        let keys = format!("{control}a{control}{delete}{text}");
+        // On macOS, Control+A only moves to the start of the line.
+        let modifier = if cfg!(target_os = "macos") { Key::Command } else { Key::Control };
+        let [modifier, delete] = [modifier, Key::Backspace].map(char::from);
+        let keys = format!("{modifier}a{modifier}{delete}{text}");
         self.act(async |element| element.send_keys(&keys).await).await;
     }
 
