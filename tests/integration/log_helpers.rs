@@ -48,7 +48,7 @@ fn the_rust_helper_prints_readable_lines() {
          say(format!(\"VOTE S{{me}} -> S{{peer}} term={{term}}\"));\n\
          say(\"LEAD S1 term=4\".into()); say(\"LEAD S3 term=4\".into()); }}\n"
     );
-    let compile = ["rustc", "--edition=2021", "-o", "say", "say.rs"];
+    let compile = ["rustc", "--edition=2021", "say.rs"];
     check("Rust", "say.rs", &program, &[&compile, &["./say"]]);
 }
 

@@ -48,7 +48,8 @@ fn only_files_inside_the_folder_are_served() {
         ("GET /missing", "404", ""),
         ("GET /../private", "404", ""),
         ("GET /%2e%2e/private", "404", ""),
-        (&format!("GET /{}", private.display()), "404", ""),
+        // On Windows, the temporary folder's path has the user's name, which may have a space.
+        (&format!("GET /{}", private.display().to_string().replace(' ', "%20")), "404", ""),
     ] {
         let (head, body) = request(&server, line, "gzip");
         assert_eq!((&head[9..12], &body[..]), (status, expected.as_bytes()), "{line}");
