@@ -34,10 +34,26 @@ pub fn on_bare_machine(variables: &[(&str, &str)], body: impl FnOnce()) {
 
 /// Puts a program on that machine's PATH, which only prints this version.
 pub fn install_stand_in(name: &str, version: &str) -> PathBuf {
+    install_script(name, &script_printing(version))
+}
+
+/// Puts a script on that machine's PATH.
+pub fn install_script(name: &str, script: &str) -> PathBuf {
     let program = Path::new(&env::var_os(INSIDE).unwrap()).join(name);
-    fs::write(&program, script_printing(version)).unwrap();
+    // Writing through a link would overwrite the real program.
+    if program.is_symlink() {
+        fs::remove_file(&program).unwrap();
+    }
+    fs::write(&program, script).unwrap();
     fs::set_permissions(&program, fs::Permissions::from_mode(0o755)).unwrap();
     program
+}
+
+/// Puts a program on that machine's PATH, which only records its arguments. Returns the file in
+/// which each call adds a line, with each argument in brackets.
+pub fn install_recorder(name: &str) -> PathBuf {
+    let script = "#!/bin/sh\n{ printf '[%s]' \"$@\"; echo; } >> \"$0.calls\"\n";
+    install_script(name, script).with_extension("calls")
 }
 
 pub fn script_printing(version: &str) -> String {

@@ -45,7 +45,7 @@ pub enum TaskError {
     MissingPrograms(Vec<&'static str>),
     #[error(
         "nothing was installed. Install the packages yourself, or repeat the command with --yes:\n  \
-         sudo apt-get install --no-install-recommends {0}"
+         sudo apt-get update && sudo apt-get {0}"
     )]
     InstallDeclined(String),
     #[error("this shallow clone lacks commit {0}, which is a release. Run `git fetch --unshallow`")]

@@ -4,7 +4,7 @@
 //! system service: apt-get runs with service starts disabled, and etcd, whose package exists to run
 //! one, is only unpacked into the user's cache.
 
-use crate::browser::{self, Browser};
+use crate::browser::{self, Browser, chrome};
 use crate::build_env::{BuildEnv, find_on_path, tools_folder};
 use crate::child::{output_of, run};
 use crate::consent::{Consent, is_root};
@@ -12,6 +12,7 @@ use crate::error::{Result, TaskError, cannot};
 use crate::tools::{NPM, Need};
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
 
 /// Settings that stop package scripts from starting or restarting services, under systemd, System V
 /// init and needrestart. Unlike a `policy-rc.d` file, they leave nothing behind if we are killed.
@@ -28,20 +29,41 @@ pub struct Missing {
 }
 
 /// Offers to install, all at once, those of the missing programs that apt-get has.
-pub fn offer(build_env: &BuildEnv, missing: &[Missing], consent: Consent) -> Result<()> {
+pub fn offer(missing: &[Missing], consent: Consent) -> Result<()> {
     let packages: Vec<_> = missing.iter().flat_map(|program| program.packages).copied().collect();
+    offer_packages(&["install"], &packages, consent)
+}
+
+/// Offers to install what a list asks for, in lines such as `libgtk-3-0 (>= 3.9) | libgtk-4-1`.
+pub fn offer_dependencies(list: &str, consent: Consent) -> Result<()> {
+    let dependencies: Vec<_> = list.lines().filter(|line| is_dependency(line)).collect();
+    offer_packages(&["satisfy", "--no-remove"], &dependencies, consent)
+}
+
+/// Whether a line is only a dependency. A downloaded list must not give apt-get an option or a
+/// `Conflicts:`, nor end the quotes in the command that the user is told to type.
+fn is_dependency(line: &str) -> bool {
+    let is_plain = |letter: char| letter.is_ascii_lowercase() || letter.is_ascii_digit();
+    line.starts_with(is_plain)
+        && line.chars().all(|letter| is_plain(letter) || " +-.:~()<=>|".contains(letter))
+}
+
+/// Offers to run apt-get's `action` on these packages, unless there are none, or there is no apt-get.
+fn offer_packages(action: &[&str], packages: &[&str], consent: Consent) -> Result<()> {
     if packages.is_empty() || !has_apt() {
         return Ok(());
     }
-    println!("The tests need these Debian packages: {}", packages.join(" "));
-    if !consent.allows("Install them with `sudo apt-get install`?") {
-        return Err(TaskError::InstallDeclined(packages.join(" ")));
+    let action = [action, &["--no-install-recommends"]].concat();
+    println!("The tests need these Debian packages: {}", packages.join(", "));
+    if !consent.allows(&format!("Install them with `sudo apt-get {}`?", action[0])) {
+        let arguments = format!("{} '{}'", action.join(" "), packages.join("' '"));
+        return Err(TaskError::InstallDeclined(arguments));
     }
     println!("Installing them with apt-get (once; a few minutes).");
-    let install = [&["install", "-y", "--no-install-recommends"], &packages[..]].concat();
+    let install = [&action[..], &["-y"], packages].concat();
     for arguments in [vec!["update"], install] {
         let words = apt_command(is_root(), &arguments);
-        run(build_env.command(words[0]).args(&words[1..]))?;
+        run(Command::new(words[0]).args(&words[1..]).stdin(Stdio::null()))?;
     }
     Ok(())
 }
@@ -113,9 +135,9 @@ pub fn find_missing(build_env: &BuildEnv, needs: &[Need]) -> Result<Vec<Missing>
     let mut missing = Vec::new();
     let mut add = |advice, packages| missing.push(Missing { advice, packages });
     if is_needed(Need::Chromium) && !Browser::Chromium.is_installed()? {
-        add(browser::CHROMIUM_ADVICE, chromium_packages()?);
+        add(unless_downloaded(browser::CHROMIUM_ADVICE)?, chromium_packages()?);
     } else if is_needed(Need::AnyBrowser) && !Browser::preferred()?.is_installed()? {
-        add(browser::ANY_ADVICE, chromium_packages()?);
+        add(unless_downloaded(browser::ANY_ADVICE)?, chromium_packages()?);
     }
     if is_needed(Need::Firefox) && !Browser::Firefox.is_installed()? {
         add(browser::FIREFOX_ADVICE, unless_ubuntu(&["firefox-esr"]));
@@ -159,6 +181,11 @@ pub fn find_missing(build_env: &BuildEnv, needs: &[Need]) -> Result<Vec<Missing>
     Ok(missing)
 }
 
+/// Returns this advice on getting a browser, unless the downloaded one only lacks its libraries.
+fn unless_downloaded(advice: &'static str) -> Result<&'static str> {
+    Ok(if chrome::loader_error()?.is_some() { browser::LIBRARIES_ADVICE } else { advice })
+}
+
 /// Returns no packages beside a Chrome from elsewhere, which Debian's driver need not fit.
 fn chromium_packages() -> Result<&'static [&'static str]> {
     let browser = Browser::Chromium.program()?;
@@ -181,7 +208,7 @@ fn unless_ubuntu(packages: &'static [&'static str]) -> &'static [&'static str] {
     if is_ubuntu { &[] } else { packages }
 }
 
-fn has_apt() -> bool {
+pub fn has_apt() -> bool {
     Path::new("/etc/debian_version").is_file() && find_on_path("apt-get").is_some()
 }
 
@@ -201,5 +228,15 @@ mod tests {
         assert!(command.starts_with("sudo env ") && command.ends_with(" apt-get -qq install npm"));
         assert!(command.contains(" SYSTEMD_OFFLINE=1 RUNLEVEL=1 "), "{command}");
         assert_eq!(apt_command(true, &["update"])[0], "env");
+    }
+
+    #[test]
+    fn a_dependency_may_have_versions_and_alternatives_but_nothing_else() {
+        for line in ["wget", "libstdc++6 (>= 2:4.9-2~rc1)", "libgtk-3-0 (<< 4) | libgtk-4-1"] {
+            assert!(is_dependency(line), "{line}");
+        }
+        for line in ["", "# a note", "--purge", "Conflicts: wget", "a' 'b", "a; b", "a\u{1b}"] {
+            assert!(!is_dependency(line), "{line}");
+        }
     }
 }

@@ -39,6 +39,18 @@ pub fn find_driver(browser: Option<&Path>) -> Result<Option<PathBuf>> {
     Ok(on_path.or(Download::Driver { milestone }.find_in(&tools_folder()?)))
 }
 
+/// Returns the loader's error if the browser is the downloaded one, and does not start. The archive
+/// for Linux relies on system libraries, which a machine without a desktop lacks.
+pub fn loader_error() -> Result<Option<String>> {
+    let downloaded = Download::Browser.find_in(&tools_folder()?).filter(|_| OS == "linux");
+    let browser = find_browser()?.filter(|browser| Some(browser) == downloaded.as_ref());
+    Ok(browser.and_then(|browser| match Command::new(browser).arg("--version").output() {
+        Ok(output) if output.status.success() => None,
+        Ok(output) => Some(String::from_utf8_lossy(&output.stderr).trim().to_owned()),
+        Err(error) => Some(error.to_string()),
+    }))
+}
+
 /// Returns a browser's milestone: the first number of its version, which its driver must share.
 pub fn milestone_of_browser(browser: &Path) -> Option<u32> {
     if !cfg!(windows) {

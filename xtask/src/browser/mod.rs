@@ -26,6 +26,9 @@ pub const FIREFOX_ADVICE: &str =
 pub const ANY_ADVICE: &str = "Firefox, or Chrome with a chromedriver of the same version, on PATH \
     or named in the variables FIREFOX, CHROME and CHROMEDRIVER. A snap does not work";
 
+pub const LIBRARIES_ADVICE: &str = "the system libraries of the downloaded Chrome, which the file \
+    deb.deps beside it lists. On Debian and Ubuntu, repeat the command with --yes";
+
 /// A browser in which tests run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Browser {
@@ -57,7 +60,8 @@ impl Browser {
     }
 
     pub fn is_installed(self) -> Result<bool> {
-        Ok(self.programs()?.iter().all(|(_, program)| program.is_some()))
+        let lacks_libraries = self == Self::Chromium && chrome::loader_error()?.is_some();
+        Ok(!lacks_libraries && self.programs()?.iter().all(|(_, program)| program.is_some()))
     }
 
     /// Passes the paths of the browser and its driver to a child process.

@@ -6,7 +6,7 @@ use crate::build_env::BuildEnv;
 use crate::consent::Consent;
 use crate::error::Result;
 use crate::system_packages;
-use crate::tools::{self, Need};
+use crate::tools::{self, Need, WASM};
 
 /// Finds or installs all these prerequisites. `is_approved` is the flag `--yes`.
 pub fn provide_all(build_env: &mut BuildEnv, needs: &[Need], is_approved: bool) -> Result<()> {
@@ -15,13 +15,14 @@ pub fn provide_all(build_env: &mut BuildEnv, needs: &[Need], is_approved: bool) 
 }
 
 /// Offers to install the missing system packages, and then to download Chrome if it is still missing.
+/// It also adds the page's target, so that a user without rustup hears of it before the slow steps.
 ///
 /// A refusal or a failed attempt is only printed, because other work may not need these programs.
 /// A variable that names no program is an error.
 pub fn offer(build_env: &BuildEnv, needs: &[Need], is_approved: bool) -> Result<()> {
     let consent = Consent::of_user(is_approved);
     let missing = system_packages::find_missing(build_env, needs)?;
-    if let Err(reason) = system_packages::offer(build_env, &missing, consent) {
+    if let Err(reason) = system_packages::offer(&missing, consent) {
         eprintln!("cargo xtask: {reason}");
     }
     let needs_chromium = needs.contains(&Need::Chromium)
@@ -32,6 +33,11 @@ pub fn offer(build_env: &BuildEnv, needs: &[Need], is_approved: bool) -> Result<
     {
         eprintln!("cargo xtask: {reason}");
     }
+    if needs.contains(&Need::Target(WASM))
+        && let Err(reason) = tools::provide_target(build_env, WASM)
+    {
+        eprintln!("cargo xtask: {reason}");
+    }
     Ok(())
 }
 
@@ -39,4 +45,25 @@ pub fn offer(build_env: &BuildEnv, needs: &[Need], is_approved: bool) -> Result<
 pub fn provide(build_env: &mut BuildEnv, needs: &[Need]) -> Result<()> {
     system_packages::require(build_env, needs)?;
     needs.iter().try_for_each(|need| tools::provide(build_env, *need))
+}
+
+#[cfg(all(test, target_os = "linux"))]
+mod tests {
+    use super::*;
+    use crate::bare_machine::{install_recorder, install_stand_in, on_bare_machine};
+    use std::fs;
+
+    #[test]
+    fn the_pages_target_is_looked_for_at_the_start_and_its_absence_stops_nothing() {
+        on_bare_machine(&[], || {
+            let build_env = BuildEnv::open().unwrap();
+            install_stand_in("rustc", "/no/such/folder");
+            offer(&build_env, &[Need::Target(WASM)], false).unwrap();
+
+            let calls = install_recorder("rustup");
+            offer(&build_env, &[], false).unwrap();
+            offer(&build_env, &[Need::Target(WASM)], false).unwrap();
+            assert_eq!(fs::read_to_string(calls).unwrap(), format!("[target][add][{WASM}]\n"));
+        });
+    }
 }

@@ -1,19 +1,24 @@
 //! Tests the downloads against a stand-in for Chrome for Testing on loopback.
 
 use super::*;
-use crate::bare_machine::{install_stand_in, on_bare_machine, script_printing};
-use crate::browser::Browser;
+use crate::bare_machine::{
+    install_recorder, install_script, install_stand_in, on_bare_machine, script_printing,
+};
+use crate::browser::{Browser, LIBRARIES_ADVICE};
+use crate::build_env::BuildEnv;
 use crate::child::output;
+use crate::tools::Need;
 use raftbank_host::{Server, Site};
 use serde_json::json;
 use std::io::{Cursor, Write};
-use std::thread;
 use tempfile::TempDir;
 use zip::ZipWriter;
 use zip::write::SimpleFileOptions;
 
 const BROWSERS: &str = "last-known-good-versions-with-downloads.json";
 const DRIVERS: &str = "latest-versions-per-milestone-with-downloads.json";
+
+const LOADER_ERROR: &str = "error while loading shared libraries: libsound.so.2";
 
 /// A site whose stable browser is 150, with drivers for 149 and 150.
 struct StandIn {
@@ -43,20 +48,37 @@ impl StandIn {
         Self { folder, server }
     }
 
+    /// Starts a site whose browser fails as the loader does, until `sudo` has been called.
+    fn with_browser_that_lacks_libraries() -> Self {
+        let site = Self::start();
+        let check =
+            format!("[ -e \"$PATH/sudo.calls\" ] || {{ echo '{LOADER_ERROR}' >&2; exit 127; }}");
+        let script = format!("#!/bin/sh\n{check}\necho 'chrome 150.0'\n");
+        fs::write(site.folder.path().join("chrome-150.zip"), archive_of("chrome", &script))
+            .unwrap();
+        site
+    }
+
     fn offer(&self, consent: Consent) -> Result<(), DownloadError> {
         offer_from(self.server.address(), consent)
     }
 }
 
-/// Returns an archive whose program is behind a link, as the libraries of Chrome for macOS are.
 fn archive(product: &str, milestone: u32) -> Vec<u8> {
+    archive_of(product, &script_printing(&format!("{product} {milestone}.0")))
+}
+
+/// Returns an archive whose program is behind a link, as the libraries of Chrome for macOS are.
+fn archive_of(product: &str, script: &str) -> Vec<u8> {
     let folder = format!("{product}-{}", platform());
     let options = SimpleFileOptions::default().unix_permissions(0o755);
     let mut zip = ZipWriter::new(Cursor::new(Vec::new()));
     zip.add_symlink(format!("{folder}/{product}"), "Current/program", options).unwrap();
     zip.add_symlink(format!("{folder}/Current"), "1.0", options).unwrap();
     zip.start_file(format!("{folder}/1.0/program"), options).unwrap();
-    zip.write_all(script_printing(&format!("{product} {milestone}.0")).as_bytes()).unwrap();
+    zip.write_all(script.as_bytes()).unwrap();
+    zip.start_file(format!("{folder}/deb.deps"), options).unwrap();
+    zip.write_all(b"libsound2 (>= 1:1.0~rc1)\n--purge\n\nlibold | libnew\n").unwrap();
     zip.finish().unwrap().into_inner()
 }
 
@@ -131,5 +153,109 @@ fn a_failed_download_names_its_cause_and_does_not_spoil_the_next() {
         }
         StandIn::start().offer(Consent::Given).unwrap();
         assert_eq!(versions(), ["chrome 150.0", "chromedriver 150.0"]);
+    });
+}
+
+#[test]
+#[ignore = "needs curl; `cargo xtask test --all` runs it"]
+fn without_apt_get_a_browser_that_lacks_libraries_gets_advice_on_them() {
+    on_bare_machine(&[], || {
+        // A driver must not make that browser look usable.
+        install_stand_in("chromedriver", "ChromeDriver 150.0");
+        let site = StandIn::with_browser_that_lacks_libraries();
+        let error = site.offer(Consent::Given).unwrap_err().to_string();
+        assert!(error.ends_with(LOADER_ERROR), "{error}");
+
+        let build_env = BuildEnv::open().unwrap();
+        for need in [Need::AnyBrowser, Need::Chromium] {
+            let error = system_packages::require(&build_env, &[need]).unwrap_err().to_string();
+            assert!(error.ends_with(LIBRARIES_ADVICE), "{error}");
+        }
+
+        install_stand_in("google-chrome", "Google Chrome 150.0");
+        assert!(Browser::Chromium.is_installed().unwrap());
+    });
+}
+
+#[test]
+#[ignore = "needs curl; `cargo xtask test --all` runs it"]
+fn a_new_browser_gets_its_libraries_and_then_its_driver() {
+    on_debian(|calls| {
+        StandIn::with_browser_that_lacks_libraries().offer(Consent::Given).unwrap();
+        assert_eq!(versions(), ["chrome 150.0", "chromedriver 150.0"]);
+
+        let calls = fs::read_to_string(calls).unwrap();
+        let calls: Vec<_> = calls.lines().map(|call| call.split_once("[-qq]").unwrap().1).collect();
+        let satisfy = "[satisfy][--no-remove][--no-install-recommends][-y]\
+                       [libsound2 (>= 1:1.0~rc1)][libold | libnew]";
+        assert_eq!(calls, ["[update]", satisfy]);
+    });
+}
+
+#[test]
+#[ignore = "needs curl; `cargo xtask test --all` runs it"]
+fn a_browser_in_the_cache_gets_its_libraries_but_only_with_consent() {
+    on_debian(|calls| {
+        let site = StandIn::with_browser_that_lacks_libraries();
+        let address = site.server.address().trim_end_matches('/');
+        install(Download::Browser, address, &tools_folder().unwrap()).unwrap();
+        fs::remove_file(site.folder.path().join("chrome-150.zip")).unwrap();
+
+        let error = site.offer(Consent::Denied).unwrap_err().to_string();
+        let command = "sudo apt-get satisfy --no-remove --no-install-recommends \
+                       'libsound2 (>= 1:1.0~rc1)' 'libold | libnew'";
+        assert!(error.ends_with(command), "{error}");
+        assert!(!calls.exists());
+
+        site.offer(Consent::Given).unwrap();
+        assert_eq!(versions(), ["chrome 150.0", "chromedriver 150.0"]);
+    });
+}
+
+#[test]
+#[ignore = "needs curl; `cargo xtask test --all` runs it"]
+fn a_browser_that_starts_gets_no_packages() {
+    on_debian(|calls| {
+        StandIn::start().offer(Consent::Given).unwrap();
+        assert!(!calls.exists());
+    });
+}
+
+#[test]
+fn a_curl_from_a_snap_is_passed_over() {
+    on_bare_machine(&[], || {
+        let folder = tempfile::tempdir().unwrap();
+        let file = folder.path().join("index.json");
+        install_script("curl", "#!/bin/sh\n# This stands for /snap/bin/curl.\nexit 23\n");
+        assert!(matches!(fetch("address", &file), Err(DownloadError::NoClient)));
+
+        install_stand_in("wget", "from wget");
+        fetch("address", &file).unwrap();
+        assert_eq!(fs::read_to_string(file).unwrap(), "from wget\n");
+    });
+}
+
+#[test]
+fn a_rename_outlasts_a_passing_obstacle() {
+    let folder = tempfile::tempdir().unwrap();
+    let [from, to] = ["from", "to"].map(|name| folder.path().join(name));
+    fs::create_dir(&from).unwrap();
+    fs::write(&to, "A folder cannot replace a file.").unwrap();
+    thread::scope(|scope| {
+        scope.spawn(|| rename_patiently(&from, &to).unwrap());
+        thread::sleep(Duration::from_millis(100));
+        fs::remove_file(&to).unwrap();
+    });
+    assert!(to.is_dir());
+}
+
+/// Runs a test with stand-ins for apt-get and sudo, and gives it the file of sudo's calls. On other
+/// distributions, where no packages are offered, it does nothing.
+fn on_debian(body: impl FnOnce(&Path)) {
+    on_bare_machine(&[], || {
+        install_recorder("apt-get");
+        if system_packages::has_apt() {
+            body(&install_recorder("sudo"));
+        }
     });
 }
