@@ -99,6 +99,14 @@ mod tests {
         }
     }
 
+    /// cargo-about only warns when a clarification in `about.toml` no longer fits its crate.
+    #[test]
+    fn a_licence_without_a_copyright_holder_comes_with_the_crates_authors() {
+        let notices = NOTICES.split("<h3").filter(|text| text.contains("&lt;copyright holders"));
+        let nameless = notices.flat_map(str::lines).find(|line| line.ends_with("</a></li>"));
+        assert_eq!(nameless, None, "clarify it in about.toml, and run `cargo xtask notices`");
+    }
+
     #[test]
     fn the_targets_are_those_of_a_release() {
         let workflow = include_str!("../../../.github/workflows/release.yml");
