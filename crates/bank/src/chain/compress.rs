@@ -1,7 +1,11 @@
-//! SHA-256 of a header for four nonces at once (FIPS 180-4 §6.2).
+//! SHA-256 of a header for several nonces at once (FIPS 180-4 §6.2).
 //!
-//! Each step works on [`Lanes`], the same word of four hashes. In a header's second SHA-256 block,
-//! words 0 to 4 hold height, term and difficulty, words 5 and 6 the nonce, the rest the padding:
+//! Each step works on a vector, whose lanes hold the same word of several hashes. The rounds are
+//! written once, for any [`Words`]. `fearless_simd` compiles them for each instruction set, and
+//! chooses one at run time: 4 lanes in a browser and on Arm, 8 with AVX2, and 16 with AVX-512.
+//!
+//! In a header's second SHA-256 block, words 0 to 4 hold height, term and difficulty, words 5 and 6
+//! the nonce, the rest the padding:
 //!
 //! | word | 0, 1 | 2, 3 | 4 | 5, 6 | 7 | 8–14 | 15 |
 //! |---|---|---|---|---|---|---|---|
@@ -9,11 +13,13 @@
 //!
 //! So the first five rounds and words 16 to 19 of the schedule are the same for all nonces, and are
 //! computed once. Only the first word of the hash is computed, because no difficulty needs more.
+//!
+//! Every function below [`search`] is `#[inline(always)]`, because only inlined code is compiled for
+//! the chosen instruction set. For the same reason, no closure computes with a vector.
 
-use super::Header;
-use super::lanes::{LANES, Lanes};
 use super::midstate::Midstate;
-use std::array;
+use fearless_simd::prelude::*;
+use fearless_simd::{Level, dispatch};
 use std::ops::Range;
 
 /// Position of the nonce's first word in the second block. Earlier words do not depend on it.
@@ -22,133 +28,124 @@ const FIRST_NONCE_WORD: usize = 5;
 /// The first word of the schedule beyond word 15 that depends on the nonce.
 const FIRST_NONCE_SCHEDULE: usize = 20;
 
-/// Unrolls a loop, for the rounds whose words are partly constant. Unrolling the other rounds too
-/// makes wasm slower, because browsers run out of registers.
-macro_rules! unrolled {
-    ($t:ident in $($value:literal)* $body:block) => {
-        $({
-            let $t: usize = $value;
-            $body
-        })*
-    };
+/// Returns the lowest of these nonces for which the hash's first word has no bit of `mask` set.
+/// It uses the widest vectors of `level`.
+pub(super) fn search(
+    level: Level,
+    midstate: &Midstate,
+    nonces: Range<u64>,
+    mask: u32,
+) -> Option<u64> {
+    dispatch!(level, simd => search_widest(simd, midstate, nonces, mask))
 }
 
-/// The parts of a header's second SHA-256 block that are precomputed for all nonces.
-#[derive(Clone, Debug)]
-pub(super) struct SecondBlock {
-    /// The first word of the midstate (the state after the first SHA-256 block), which the final
-    /// step adds.
+#[inline(always)]
+fn search_widest<S: Simd>(
+    simd: S,
+    midstate: &Midstate,
+    nonces: Range<u64>,
+    mask: u32,
+) -> Option<u64> {
+    SecondBlock::<S, S::u32s>::new(simd, midstate).search(nonces, mask)
+}
+
+/// A vector of `u32` lanes for the instruction set `S`. Addition wraps, as SHA-256 requires.
+trait Words<S: Simd>: SimdInt<S, Element = u32> {}
+
+impl<S: Simd, W: SimdInt<S, Element = u32>> Words<S> for W {}
+
+/// A header's second SHA-256 block, with all that does not depend on the nonce precomputed.
+struct SecondBlock<S, W> {
+    simd: S,
+    /// The first word of the midstate, which the final step adds.
     midstate_first: u32,
     /// The state after the rounds that do not depend on the nonce, `a` to `h`.
-    state: [u32; 8],
-    /// Words 0 to 19 of the message schedule, with the nonce's words set to zero.
-    schedule: [u32; FIRST_NONCE_SCHEDULE],
+    state: [W; 8],
+    /// The message schedule. Each attempt writes the words that depend on its nonces.
+    schedule: [W; 64],
 }
 
-impl SecondBlock {
-    /// Precomputes a header, ignoring its nonce.
-    pub(super) fn new(header: &Header) -> Self {
-        let Midstate { state: midstate, second } = Midstate::new(header);
-
-        let mut schedule = [0; FIRST_NONCE_SCHEDULE];
-        for (word, bytes) in schedule.iter_mut().zip(second.chunks_exact(4)) {
-            *word = u32::from_be_bytes(bytes.try_into().expect("chunks of four"));
+impl<S: Simd, W: Words<S>> SecondBlock<S, W> {
+    #[inline(always)]
+    fn new(simd: S, midstate: &Midstate) -> Self {
+        let mut schedule = [W::simd_from(simd, 0); 64];
+        for (word, bytes) in schedule.iter_mut().zip(midstate.second.as_chunks().0) {
+            *word = W::simd_from(simd, u32::from_be_bytes(*bytes));
         }
         // `t` numbers the rounds and their words, as in FIPS 180-4.
         for t in 16..FIRST_NONCE_SCHEDULE {
-            let [before_2, before_7, before_15, before_16] =
-                [2, 7, 15, 16].map(|back| Lanes::splat(schedule[t - back]));
-            let word = small_sigma_1(before_2) + before_7 + small_sigma_0(before_15) + before_16;
-            schedule[t] = word.to_array()[0];
+            schedule[t] = schedule_word(&schedule, t);
         }
-        let mut state = midstate.map(Lanes::splat);
+        let mut state = [W::simd_from(simd, 0); 8];
+        for (lanes, word) in state.iter_mut().zip(midstate.state) {
+            *lanes = W::simd_from(simd, word);
+        }
         for t in 0..FIRST_NONCE_WORD {
-            round(&mut state, Lanes::splat(schedule[t].wrapping_add(K[t])));
+            state = round(state, schedule[t] + K[t]);
         }
-        let state = state.map(|lanes| lanes.to_array()[0]);
-        Self { midstate_first: midstate[0], state, schedule }
+        Self { simd, midstate_first: midstate.state[0], state, schedule }
     }
 
-    /// Returns the lowest of these nonces for which the hash's first word has no bit of `mask` set.
-    pub(super) fn search(&self, nonces: Range<u64>, mask: u32) -> Option<u64> {
-        let found = nonces.clone().step_by(LANES).find_map(|first| {
-            let lane = self.first_words(first).iter().position(|word| word & mask == 0)?;
-            Some(first.saturating_add(lane as u64))
-        });
-        // The last vector may extend past the range.
-        found.filter(|nonce| nonces.contains(nonce))
+    #[inline(always)]
+    fn search(&mut self, nonces: Range<u64>, mask: u32) -> Option<u64> {
+        for first in nonces.clone().step_by(W::LEN) {
+            let words = self.first_words(first);
+            // The last vector may extend past the range.
+            for (nonce, word) in (first..nonces.end).zip(words.as_slice()) {
+                if word & mask == 0 {
+                    return Some(nonce);
+                }
+            }
+        }
+        None
     }
 
-    /// Returns the hash's first word for four consecutive nonces, starting at `nonce` and wrapping
-    /// at `u64::MAX`.
-    #[inline]
-    pub(super) fn first_words(&self, nonce: u64) -> [u32; LANES] {
-        let nonces: [u64; LANES] = array::from_fn(|lane| nonce.wrapping_add(lane as u64));
+    /// Returns the hash's first word for consecutive nonces, starting at `first` and wrapping at
+    /// `u64::MAX`.
+    #[inline(always)]
+    fn first_words(&mut self, first: u64) -> W {
+        let Self { simd, schedule, .. } = self;
         // The header stores the nonce little-endian, and SHA-256 reads its words big-endian.
-        let nonce_words = [
-            Lanes::from(nonces.map(|nonce| (nonce as u32).swap_bytes())),
-            Lanes::from(nonces.map(|nonce| ((nonce >> 32) as u32).swap_bytes())),
-        ];
-        let mut state = self.state.map(Lanes::splat);
+        let swapped = |lane: usize| first.wrapping_add(lane as u64).swap_bytes();
+        schedule[FIRST_NONCE_WORD] = W::from_fn(*simd, |lane| (swapped(lane) >> 32) as u32);
+        schedule[FIRST_NONCE_WORD + 1] = W::from_fn(*simd, |lane| swapped(lane) as u32);
 
-        // The schedule looks back 16 words, so a ring buffer of 16 is enough.
-        let mut ring: [Lanes; 16] = array::from_fn(|t| Lanes::splat(self.schedule[t]));
-        ring[FIRST_NONCE_WORD..][..2].copy_from_slice(&nonce_words);
-        unrolled!(t in 5 6 7 8 9 10 11 12 13 14 15 {
-            round(&mut state, ring[t] + Lanes::splat(K[t]));
-        });
-        unrolled!(t in 16 17 18 19 {
-            ring[t % 16] = Lanes::splat(self.schedule[t]);
-            round(&mut state, ring[t % 16] + Lanes::splat(K[t]));
-        });
-        for t in FIRST_NONCE_SCHEDULE..64 {
-            ring[t % 16] = small_sigma_1(ring[(t - 2) % 16])
-                + ring[(t - 7) % 16]
-                + small_sigma_0(ring[(t - 15) % 16])
-                + ring[t % 16];
-            round(&mut state, ring[t % 16] + Lanes::splat(K[t]));
+        let mut state = self.state;
+        for t in FIRST_NONCE_WORD..FIRST_NONCE_SCHEDULE {
+            state = round(state, schedule[t] + K[t]);
         }
-        (state[0] + Lanes::splat(self.midstate_first)).to_array()
+        for t in FIRST_NONCE_SCHEDULE..64 {
+            schedule[t] = schedule_word(schedule, t);
+            state = round(state, schedule[t] + K[t]);
+        }
+        state[0] + self.midstate_first
     }
+}
+
+/// Computes word `t` of the schedule from the 16 words before it.
+#[inline(always)]
+fn schedule_word<S: Simd, W: Words<S>>(schedule: &[W; 64], t: usize) -> W {
+    let (far, near) = (schedule[t - 15], schedule[t - 2]);
+    let small_sigma_0 = rotate_right(far, 7) ^ rotate_right(far, 18) ^ (far >> 3);
+    let small_sigma_1 = rotate_right(near, 17) ^ rotate_right(near, 19) ^ (near >> 10);
+    schedule[t - 16] + small_sigma_0 + schedule[t - 7] + small_sigma_1
 }
 
 /// Runs one SHA-256 round. `word` is the schedule word plus the round constant.
 #[inline(always)]
-fn round(state: &mut [Lanes; 8], word: Lanes) {
-    let [a, b, c, d, e, f, g, h] = *state;
-    let temporary_1 = h + word + choose(e, f, g) + big_sigma_1(e);
-    let temporary_2 = majority(a, b, c) + big_sigma_0(a);
-    *state = [temporary_1 + temporary_2, a, b, c, d + temporary_1, e, f, g];
+fn round<S: Simd, W: Words<S>>([a, b, c, d, e, f, g, h]: [W; 8], word: W) -> [W; 8] {
+    let choice = g ^ (e & (f ^ g));
+    let majority = b ^ ((a ^ b) & (b ^ c));
+    let big_sigma_0 = rotate_right(a, 2) ^ rotate_right(a, 13) ^ rotate_right(a, 22);
+    let big_sigma_1 = rotate_right(e, 6) ^ rotate_right(e, 11) ^ rotate_right(e, 25);
+    let temporary_1 = h + word + choice + big_sigma_1;
+    let temporary_2 = majority + big_sigma_0;
+    [temporary_1 + temporary_2, a, b, c, d + temporary_1, e, f, g]
 }
 
 #[inline(always)]
-fn choose(x: Lanes, y: Lanes, z: Lanes) -> Lanes {
-    x.select(y, z)
-}
-
-#[inline(always)]
-fn majority(x: Lanes, y: Lanes, z: Lanes) -> Lanes {
-    y ^ ((x ^ y) & (y ^ z))
-}
-
-#[inline(always)]
-fn big_sigma_0(x: Lanes) -> Lanes {
-    x.rotate_right(2) ^ x.rotate_right(13) ^ x.rotate_right(22)
-}
-
-#[inline(always)]
-fn big_sigma_1(x: Lanes) -> Lanes {
-    x.rotate_right(6) ^ x.rotate_right(11) ^ x.rotate_right(25)
-}
-
-#[inline(always)]
-fn small_sigma_0(x: Lanes) -> Lanes {
-    x.rotate_right(7) ^ x.rotate_right(18) ^ x.shift_right(3)
-}
-
-#[inline(always)]
-fn small_sigma_1(x: Lanes) -> Lanes {
-    x.rotate_right(17) ^ x.rotate_right(19) ^ x.shift_right(10)
+fn rotate_right<S: Simd, W: Words<S>>(words: W, bits: u32) -> W {
+    (words >> bits) | (words << (32 - bits))
 }
 
 /// The round constants (FIPS 180-4 §4.2.2).

@@ -1,21 +1,58 @@
-//! Tests the four-lane SHA-256 against the `sha2` crate and against known values.
+//! Tests the vectors' SHA-256 against the `sha2` crate and against known values, at each width and
+//! with each instruction set of this processor.
 
 use super::*;
 use crate::base::{Hash, Index, Term};
+use crate::chain::Header;
 use crate::chain::midstate::INITIAL;
+use fearless_simd::{u32x4, u32x8, u32x16};
 
 fn header(nonce: u64) -> Header {
     let [parent, body_root] = [Hash::of(b"parent"), Hash::of(b"body")];
     Header { parent, body_root, height: Index(7), term: Term(3), difficulty: 12, nonce }
 }
 
-/// Computes the expected first words with `sha2`.
-fn plain(header: &Header, nonce: u64) -> [u32; LANES] {
-    array::from_fn(|lane| {
-        let nonce = nonce.wrapping_add(lane as u64);
-        let hash = Header { nonce, ..*header }.hash();
+/// Returns the instruction sets that this processor has.
+fn levels() -> Vec<Level> {
+    let best = Level::new();
+    let older = cfg_select! {
+        target_arch = "x86_64" => {
+            [
+                best.as_sse2().map(Level::Sse2),
+                best.as_sse4_2().map(Level::Sse4_2),
+                best.as_avx2().map(Level::Avx2),
+            ]
+        }
+        _ => { [None] }
+    };
+    older.into_iter().flatten().chain([best]).collect()
+}
+
+/// Returns the first words of 4, 8 and 16 hashes. A vector that is wider than the instruction set's
+/// consists of several, so every processor tests every width.
+fn first_words_at_each_width<S: Simd>(simd: S, header: &Header) -> [Vec<u32>; 3] {
+    fn first_words<S: Simd, W: Words<S>>(simd: S, header: &Header) -> Vec<u32> {
+        let mut block = SecondBlock::<S, W>::new(simd, &Midstate::new(header));
+        block.first_words(header.nonce).as_slice().to_vec()
+    }
+    [
+        first_words::<S, u32x4<S>>(simd, header),
+        first_words::<S, u32x8<S>>(simd, header),
+        first_words::<S, u32x16<S>>(simd, header),
+    ]
+}
+
+/// Compares the hashes from this header's nonce on with `sha2`'s.
+fn assert_agrees_with_sha2(header: &Header) {
+    let first_word = |lane| {
+        let hash = Header { nonce: header.nonce.wrapping_add(lane), ..*header }.hash();
         u32::from_be_bytes(hash.0[..4].try_into().expect("four bytes"))
-    })
+    };
+    let expected = [4, 8, 16].map(|width| Vec::from_iter((0..width).map(first_word)));
+    for level in levels() {
+        let words = dispatch!(level, simd => first_words_at_each_width(simd, header));
+        assert_eq!(words, expected, "{level:?}, {header:?}");
+    }
 }
 
 #[test]
@@ -25,33 +62,33 @@ fn lanes_match_a_known_hash() {
     let [parent, body_root] = [Hash::ZERO; 2];
     let (height, term) = (Index(1), Term(1));
     let header = Header { parent, body_root, height, term, difficulty: 12, nonce: 0 };
-    assert_eq!(
-        SecondBlock::new(&header).first_words(0),
-        [0x0163_c050, 0xcc91_6623, 0x4ba2_e9a5, 0xda0a_0779]
-    );
+    let [four, ..] = dispatch!(Level::new(), simd => first_words_at_each_width(simd, &header));
+    assert_eq!(four, [0x0163_c050, 0xcc91_6623, 0x4ba2_e9a5, 0xda0a_0779]);
 }
 
 #[test]
 fn lanes_agree_with_sha2_where_the_nonce_carries() {
-    let prepared = SecondBlock::new(&header(99));
-    let carry = u64::from(u32::MAX);
-    for nonce in [0, 1, 255, 256, carry - 3, carry - 2, carry - 1, carry, carry + 1, u64::MAX - 3] {
-        assert_eq!(prepared.first_words(nonce), plain(&header(0), nonce), "from {nonce}");
+    for carry in [255, u64::from(u32::MAX), u64::MAX] {
+        for before in 0..=16 {
+            assert_agrees_with_sha2(&header(carry - before));
+        }
     }
-    assert_eq!(prepared.first_words(u64::MAX), plain(&header(0), u64::MAX), "round the end");
 }
 
 #[test]
 fn both_searches_find_the_nonce_that_sha2_finds() {
-    let lanes = SecondBlock::new(&header(0));
     let midstate = Midstate::new(&header(0));
-    for start in (0..40).chain([u64::from(u32::MAX) - 9, u64::MAX - 20]) {
-        for length in 0..20 {
+    let mask = 0b1111 << 28;
+    for start in (0..40).chain([u64::from(u32::MAX) - 9, u64::MAX - 40]) {
+        for length in 0..=40 {
             let nonces = start..start + length;
             let expected =
-                nonces.clone().find(|nonce| header(*nonce).hash().leading_zero_bits() >= 3);
-            assert_eq!(lanes.search(nonces.clone(), 7 << 29), expected, "{nonces:?}");
-            assert_eq!(midstate.search(nonces.clone(), 7 << 29), expected, "{nonces:?}");
+                nonces.clone().find(|nonce| header(*nonce).hash().leading_zero_bits() >= 4);
+            assert_eq!(midstate.search(nonces.clone(), mask), expected, "{nonces:?}");
+            for level in levels() {
+                let found = search(level, &midstate, nonces.clone(), mask);
+                assert_eq!(found, expected, "{level:?}, {nonces:?}");
+            }
         }
     }
 }
@@ -93,9 +130,7 @@ mod properties {
         ) {
             let [parent, body_root] = [Hash(parent), Hash(body_root)];
             let (height, term) = (Index(height), Term(term));
-            let header = Header { parent, body_root, height, term, difficulty, nonce: 0 };
-            let words = SecondBlock::new(&header).first_words(nonce);
-            prop_assert_eq!(words, plain(&header, nonce));
+            assert_agrees_with_sha2(&Header { parent, body_root, height, term, difficulty, nonce });
         }
     }
 }

@@ -3,6 +3,7 @@
 
 use super::Header;
 use sha2::block_api::compress256;
+use std::ops::Range;
 
 /// The initial hash value (FIPS 180-4 §5.3.3).
 pub(super) const INITIAL: [u32; 8] = [
@@ -32,9 +33,8 @@ impl Midstate {
     }
 
     /// Returns the lowest of these nonces for which the hash's first word has no bit of `mask` set.
-    /// `sha2` uses the processor's SHA instructions if available.
-    #[cfg(not(target_feature = "simd128"))]
-    pub fn search(&self, nonces: std::ops::Range<u64>, mask: u32) -> Option<u64> {
+    /// It hashes with `sha2`, which uses the processor's SHA instructions if there are any.
+    pub fn search(&self, nonces: Range<u64>, mask: u32) -> Option<u64> {
         const NONCE_OFFSET: usize = Header::LEN - 64 - size_of::<u64>();
         // Work in batches: loading a block right after storing part of it stalls the processor.
         const BATCH: usize = 8;

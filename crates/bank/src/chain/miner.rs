@@ -1,10 +1,8 @@
 //! Proof of work: the search for a nonce that makes the block hash meet the difficulty.
 
-#[cfg(target_feature = "simd128")]
-use super::compress::SecondBlock as Prepared;
-#[cfg(not(target_feature = "simd128"))]
-use super::midstate::Midstate as Prepared;
-use super::{Block, Candidate, Header};
+use super::midstate::Midstate;
+use super::{Block, Candidate, Header, compress};
+use fearless_simd::Level;
 
 /// Searches for a candidate's nonce, counting upwards, in slices of any size.
 ///
@@ -15,7 +13,7 @@ use super::{Block, Candidate, Header};
 pub struct Miner {
     candidate: Candidate,
     /// The precomputed part of the hash, which does not depend on the nonce.
-    prepared: Prepared,
+    midstate: Midstate,
     /// The bits of the hash's first word that must be zero.
     mask: u32,
     first_nonce: u64,
@@ -38,9 +36,9 @@ impl Miner {
 
     /// Creates a miner that starts at this nonce, so that several can share a candidate.
     pub fn starting_at(candidate: Candidate, first_nonce: u64) -> Self {
-        let prepared = Prepared::new(candidate.header());
+        let midstate = Midstate::new(candidate.header());
         let mask = leading_bits(candidate.header());
-        Self { candidate, prepared, mask, first_nonce, cursor: first_nonce, found: None }
+        Self { candidate, midstate, mask, first_nonce, cursor: first_nonce, found: None }
     }
 
     /// Tries up to `attempts` more nonces, and stops at the first valid one. After that, every call
@@ -50,7 +48,14 @@ impl Miner {
             return self.found;
         }
         let end = self.cursor.checked_add(attempts).expect("the attempts fit a u64");
-        self.found = self.prepared.search(self.cursor..end, self.mask).map(|nonce| Found { nonce });
+        let nonces = self.cursor..end;
+        let level = Level::new();
+        let nonce = if is_sha2_faster_than(level) {
+            self.midstate.search(nonces, self.mask)
+        } else {
+            compress::search(level, &self.midstate, nonces, self.mask)
+        };
+        self.found = nonce.map(|nonce| Found { nonce });
         self.cursor = self.found.map_or(end, |found| found.nonce + 1);
         self.found
     }
@@ -74,6 +79,21 @@ impl Miner {
         assert!(block.meets_difficulty(), "the nonce meets the difficulty");
         block
     }
+}
+
+/// Whether `sha2` hashes faster than this processor's vectors. Both find the same nonces.
+///
+/// A SHA instruction does two rounds of one hash. That takes fewer cycles than a vector's share,
+/// unless the vector has the 16 lanes and the rotation of AVX-512.
+fn is_sha2_faster_than(level: Level) -> bool {
+    let has_faster_instructions = cfg_select! {
+        any(target_arch = "x86", target_arch = "x86_64") => {
+            is_x86_feature_detected!("sha") && level.as_avx512().is_none()
+        }
+        target_arch = "aarch64" => { std::arch::is_aarch64_feature_detected!("sha2") }
+        _ => { false }
+    };
+    has_faster_instructions || level.is_fallback()
 }
 
 /// Returns a mask of the top `difficulty` bits of a word. The difficulty never exceeds 32.

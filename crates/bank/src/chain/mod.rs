@@ -30,8 +30,8 @@
 //! SHA-256 consumes its input in 64-byte blocks. The header's first 64 bytes are the parent hash
 //! and the body root. They do not depend on the nonce, so the miner compresses them once (the
 //! *midstate*). The other fields and the padding fit in the second block, so each attempt costs one
-//! compression instead of two. In a browser, SIMD runs four attempts at once. The result is still
-//! plain SHA-256 of [`Header::encode`], which any tool can check.
+//! compression instead of two. The processor's vectors run 4 to 16 attempts at once. The result is
+//! still plain SHA-256 of [`Header::encode`], which any tool can check.
 //!
 //! # Caveats
 //!
@@ -47,13 +47,10 @@
 
 mod block;
 mod candidate;
-#[cfg(any(test, target_feature = "simd128"))]
 mod compress;
 pub mod forge;
 mod genesis;
 mod header;
-#[cfg(any(test, target_feature = "simd128"))]
-mod lanes;
 mod midstate;
 mod miner;
 mod proof;
