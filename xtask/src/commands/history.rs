@@ -1,8 +1,12 @@
 //! Finds the commits of earlier releases, which a copy of the sources may lack.
 
-use crate::build_env::BuildEnv;
-use crate::child::output_of;
+use super::archive;
+use crate::build_env::{BuildEnv, cache_folder};
+use crate::child::{output_of, run};
 use crate::error::{Result, TaskError};
+use crate::files::temporary_folder;
+use std::path::PathBuf;
+use tempfile::TempDir;
 
 /// Fails unless the clone has a release's commit. The error says whether git can fetch it.
 pub fn require_commit(build_env: &BuildEnv, commit: &'static str) -> Result<()> {
@@ -14,4 +18,19 @@ pub fn require_commit(build_env: &BuildEnv, commit: &'static str) -> Result<()> 
     } else {
         Err(TaskError::NoHistory(commit))
     }
+}
+
+/// Unpacks a release's sources outside the clone, where cargo does not read both configurations.
+pub fn export(build_env: &BuildEnv, commit: &'static str) -> Result<TempDir> {
+    require_commit(build_env, commit)?;
+    let sources = temporary_folder()?;
+    let packed = sources.path().join("sources.tar.gz");
+    run(build_env.command("git").args(["archive", commit, "--output"]).arg(&packed))?;
+    archive::unpack(&packed, sources.path())?;
+    Ok(sources)
+}
+
+/// Returns the folder in the user's cache that keeps what was built from a release.
+pub fn cache_of(commit: &str) -> Result<PathBuf> {
+    Ok(cache_folder()?.join("releases").join(commit))
 }

@@ -3,7 +3,7 @@
 //! Each is the median of five, with one bank and again with a hundred. The times are taken in the
 //! page, from the press to the next frame after the result is there.
 
-use crate::{Bench, percentile};
+use crate::{Bench, Limit, percentile};
 use e2e::Page;
 
 const ROUNDS: usize = 5;
@@ -39,8 +39,8 @@ const FIRST_PAYMENT: &str = "return (async () => {
 pub fn measure(bench: &mut Bench) {
     for banks in [1, 100] {
         let (list_ms, payment_ms) =
-            bench.in_new_browser(async |page| time_with(page, bench.server.address(), banks).await);
-        let limit = Some(200.0);
+            bench.in_new_browser(async |page| time_with(page, &bench.address, banks).await);
+        let limit = Some(Limit::Peer);
         bench.record(format!("opening a list of {banks}"), percentile(list_ms, 0.5), "ms", limit);
         let label = format!("from a reload to a first payment, with a list of {banks}");
         bench.record(label, percentile(payment_ms, 0.5), "ms", None);

@@ -4,11 +4,9 @@
 //! *Skip* until the result is drawn, and includes starting the worker. The memory is that of the
 //! module after the same search on the page's own thread, where it can be read.
 
-use crate::{Bench, percentile};
+use crate::{Bench, Limit, percentile};
 use serde_json::json;
 
-const MEDIAN_LIMIT_S: f64 = 1.0;
-const SLOWEST_LIMIT_S: f64 = 10.0;
 const MEMORY_LIMIT_MB: f64 = 200.0;
 
 /// Script that starts the search, and returns its seconds and whether it found a failure.
@@ -31,7 +29,7 @@ const MEMORY: &str = "
 
 pub fn measure(bench: &mut Bench) {
     // Read the titles of the suggested changes from the page.
-    let address = format!("{}#change", bench.server.address());
+    let address = format!("{}#change", bench.address);
     let titles = bench.in_new_browser(async |page| {
         page.go(&address).await;
         page.button("Search unchanged Raft").appears().await;
@@ -60,19 +58,19 @@ pub fn measure(bench: &mut Bench) {
         format!("Change Raft, median of {count} harmful changes"),
         percentile(harmful.clone(), 0.5),
         "s",
-        Some(MEDIAN_LIMIT_S),
+        Some(Limit::Peer),
     );
-    bench.record(
-        "       the slowest of them",
-        percentile(harmful, 1.0),
-        "s",
-        Some(SLOWEST_LIMIT_S),
-    );
+    bench.record("       the slowest of them", percentile(harmful, 1.0), "s", Some(Limit::Peer));
     bench.record(
         "       the slowest search that finds nothing",
         percentile(others, 1.0),
         "s",
-        Some(SLOWEST_LIMIT_S),
+        Some(Limit::Peer),
     );
-    bench.record("       its memory", percentile(memory, 1.0), "MB", Some(MEMORY_LIMIT_MB));
+    bench.record(
+        "       its memory",
+        percentile(memory, 1.0),
+        "MB",
+        Some(Limit::AtMost(MEMORY_LIMIT_MB)),
+    );
 }

@@ -5,13 +5,11 @@
 //! from the press until both sides are drawn. The time of the attacks lasts from the press until
 //! the page has all 1,000, and includes starting the worker.
 
-use crate::{Bench, frame_rate, percentile, run_long_script};
+use crate::{Bench, Limit, frame_rate, percentile, run_long_script};
 use e2e::Page;
 use serde_json::json;
 
 const ROUNDS: usize = 3;
-const OPEN_LIMIT_S: f64 = 3.0;
-const ATTACKS_LIMIT_S: f64 = 5.0;
 
 /// Script that presses the button with one text, and returns the seconds until the page has another.
 const PRESS: &str = "
@@ -28,7 +26,7 @@ const KEEP_COUNTING: &str = "
 
 pub fn measure(bench: &mut Bench) {
     let [short, long] = [10, 100].map(|minutes| median(|| open_seconds(bench, minutes)));
-    bench.record("Compare, opening a run of 10 minutes", short, "s", Some(OPEN_LIMIT_S));
+    bench.record("Compare, opening a run of 10 minutes", short, "s", Some(Limit::Peer));
     bench.record("       of 100 minutes, with progress", long, "s", None);
     bench.record("       100 minutes against 10", long / short, "×", None);
 
@@ -38,7 +36,7 @@ pub fn measure(bench: &mut Bench) {
                 press(page, "Run 1,000 attacks", " of 1,000").await
             })
         });
-        bench.record(format!("1,000 attacks, {options}"), seconds, "s", Some(ATTACKS_LIMIT_S));
+        bench.record(format!("1,000 attacks, {options}"), seconds, "s", Some(Limit::Peer));
     }
 
     // Measure the frame rate twice: while one attack plays, and while a worker counts others too.
@@ -57,7 +55,7 @@ pub fn measure(bench: &mut Bench) {
 /// Makes a run of this many virtual minutes, and returns the seconds that Compare takes to open it.
 fn open_seconds(bench: &Bench, minutes: u64) -> f64 {
     bench.in_new_browser(async |page| {
-        page.go(bench.server.address()).await;
+        page.go(&bench.address).await;
         page.state().await;
         page.pause().await;
         page.run("raftbank.act('load 1/s')", vec![]).await;
@@ -72,7 +70,7 @@ fn open_seconds(bench: &Bench, minutes: u64) -> f64 {
 /// Runs `work` in a new browser that shows the race with these options of its address.
 fn in_race<T>(bench: &Bench, options: &str, work: impl AsyncFnOnce(&Page) -> T) -> T {
     bench.in_new_browser(async |page| {
-        page.go(&format!("{}#{options}", bench.server.address())).await;
+        page.go(&format!("{}#{options}", bench.address)).await;
         page.button("Run 1,000 attacks").appears().await;
         work(page).await
     })

@@ -14,14 +14,10 @@
 //! number of frames. Those are CPU time, so unlike the probe's wall-clock time they do not grow on
 //! a busy machine.
 
-use crate::{Bench, percentile};
+use crate::{Bench, Limit, percentile};
 use e2e::Page;
-use raftbank_host::Server;
 use serde_json::{Value, json};
 use std::time::Duration;
-
-/// Limit for a frame's script and layout time, at the 95th percentile.
-const LIMIT_MS: f64 = 8.0;
 
 /// Minimum number of messages in flight before measuring starts.
 const IN_FLIGHT: u64 = 200;
@@ -77,22 +73,14 @@ const LOAD: &str = "
     }, 50);
     return 'a script'";
 
-pub fn measure(bench: &mut Bench, peer: Option<&Server>) {
-    let address = bench.server.address().to_owned();
-    measure_at(bench, &address, "frame", &["1/50 speed", "1× speed"]);
-    if let Some(peer) = peer {
-        measure_at(bench, peer.address(), "the peer's frame", &["1× speed"]);
-    }
-}
-
-/// Measures the page at this address, at each speed and with each pair of views.
-fn measure_at(bench: &mut Bench, address: &str, title: &str, speeds: &[&str]) {
+/// Measures the page at each speed, and with each pair of views.
+pub fn measure(bench: &mut Bench) {
     let mut samples = Vec::new();
     bench.in_new_browser(async |page| {
         // Start a large cluster under load, and let the network fill with messages.
         page.add_init_script(PROBE).await;
         page.resize(WINDOW.0, WINDOW.1).await;
-        page.go(address).await;
+        page.go(&bench.address).await;
         page.set_real_time_speed().await;
         page.run(CLUSTER, vec![]).await;
         let load = page.run(LOAD, vec![]).await;
@@ -102,7 +90,7 @@ fn measure_at(bench: &mut Bench, address: &str, title: &str, speeds: &[&str]) {
         // Count CPU time, which other processes do not affect.
         let time = json!({ "timeDomain": "threadTicks" });
         page.devtools("Performance.enable", time).await;
-        for speed in speeds {
+        for speed in ["1/50 speed", "1× speed"] {
             page.find("combobox", "Speed").choose(speed).await;
             samples.push((format!("{speed}, without the workspace"), sample_frames(page).await));
             page.open_tab(VIEWS[0]).await;
@@ -117,8 +105,8 @@ fn measure_at(bench: &mut Bench, address: &str, title: &str, speeds: &[&str]) {
     });
     for (label, (frames, cpu_seconds, messages)) in samples {
         let count = frames.len();
-        let label = format!("{title}, 95th percentile: {label} ({messages} in flight)");
-        bench.record(label, percentile(frames.clone(), 0.95), "ms", Some(LIMIT_MS));
+        let label = format!("frame, 95th percentile: {label} ({messages} in flight)");
+        bench.record(label, percentile(frames.clone(), 0.95), "ms", Some(Limit::Peer));
         bench.record(format!("       median of {count}"), percentile(frames, 0.5), "ms", None);
         bench.record(
             "       mean of the processor's time",

@@ -4,13 +4,11 @@
 //! the paste until the table is complete, and includes fetching the lessons. The longest wait for a
 //! frame shows whether the page stays responsive meanwhile.
 
-use crate::Bench;
+use crate::{Bench, Limit};
 use serde_json::json;
 use std::path::Path;
 use std::process::{Command, Stdio};
 use std::{env, fs};
-
-const LIMIT_S: f64 = 10.0;
 
 /// A lesson that would mine for hours.
 const COSTLY: &str = "# Costly.\ncluster difficulty=24 attempts=10000000 election=100s-200s\n\
@@ -47,7 +45,7 @@ pub fn measure(bench: &mut Bench, class: Option<&Path>) {
         None => generate_links(),
     };
     let students = links.lines().count();
-    let address = format!("{}#grade", bench.server.address());
+    let address = format!("{}#grade", bench.address);
     let lesson = json!({ "lesson": { "text": COSTLY }, "questions": "", "answers": [] });
     let costly = json!({ "version": 1, "name": "Eve", "lessons": [lesson] }).to_string();
     let [alone, behind] = [None, Some(costly)].map(|first| {
@@ -63,8 +61,8 @@ pub fn measure(bench: &mut Bench, class: Option<&Path>) {
             serde_json::from_value::<[f64; 2]>(result).expect("the script returns two times")
         })
     });
-    bench.record(format!("Grade homework, {students} students"), alone[0], "s", Some(LIMIT_S));
-    bench.record("       behind one costly link", behind[0], "s", Some(LIMIT_S));
+    bench.record(format!("Grade homework, {students} students"), alone[0], "s", Some(Limit::Peer));
+    bench.record("       behind one costly link", behind[0], "s", Some(Limit::Peer));
     bench.record("       the longest wait for a frame", alone[1].max(behind[1]), "ms", None);
 }
 

@@ -4,7 +4,7 @@
 //! page's main thread and for its whole renderer process, so a busy machine does not raise them.
 //! Every call of `window.raftbank` wakes the page, so none is made during the minute.
 
-use crate::Bench;
+use crate::{Bench, Limit};
 use e2e::Page;
 use serde_json::json;
 use std::time::Duration;
@@ -13,9 +13,6 @@ use tokio::time::sleep;
 /// Limit for a resting tab, in percent of one core.
 const LIMIT_PERCENT: f64 = 2.0;
 
-/// Limit for the time from an input to the next frame: one frame at 60 a second.
-const WAKE_LIMIT_MS: f64 = 17.0;
-
 /// Duration of each sample.
 const SAMPLE: Duration = Duration::from_secs(10);
 
@@ -23,18 +20,21 @@ const SAMPLE: Duration = Duration::from_secs(10);
 /// of that commit.
 const UNTIL_REST: Duration = Duration::from_secs(65);
 
-/// Script that records the start of each of the page's frames, and the first move of the pointer.
+/// Script that records the start of each of the page's frames, and of each of the browser's after a
+/// move of the pointer.
 const PROBE: &str = "
     const ask = window.requestAnimationFrame.bind(window);
     window.frameTimes = [];
     window.requestAnimationFrame = (work) =>
-      ask((at) => { frameTimes.push(performance.now()); work(at); });
-    addEventListener('pointermove', () => (window.movedAt ??= performance.now()), true);";
+      ask((at) => { frameTimes.push(at); work(at); });
+    window.framesSinceMove = [];
+    const count = () => ask((at) => { framesSinceMove.push(at); count(); });
+    addEventListener('pointermove', count, { capture: true, once: true });";
 
-/// Script that returns the time from that move to the next frame, once there has been one.
-const WAKE_TIME: &str = "
-    const next = frameTimes.find((time) => time >= window.movedAt);
-    return next === undefined ? null : next - movedAt";
+/// Script that returns how many of those frames the page let pass, once it has drawn one.
+const MISSED_FRAMES: &str = "
+    const missed = framesSinceMove.findIndex((at) => frameTimes.includes(at));
+    return missed < 0 ? null : missed";
 
 /// The cost of a tab during one sample.
 struct Usage {
@@ -50,31 +50,42 @@ struct Counters {
     renderer: f64,
 }
 
-pub fn measure(bench: &mut Bench) {
-    let address = bench.server.address().to_owned();
-    let (awake, resting, wake_ms) = bench.in_new_browser(async |page| {
-        page.add_init_script(PROBE).await;
-        page.go(&address).await;
-        page.devtools("Performance.enable", json!({ "timeDomain": "threadTicks" })).await;
-        page.wait_patiently("a block is committed", async || page.commit_index().await > 0).await;
-        let awake = sample(page).await;
-        sleep(UNTIL_REST - SAMPLE).await;
-        (awake, sample(page).await, wake(page).await)
+/// Measures a bank in its first minute, in which it draws its heartbeats.
+pub fn measure_calm(bench: &mut Bench) {
+    let usage = bench.in_new_browser(async |page| {
+        start(page, &bench.address).await;
+        sample(page).await
     });
-    for (when, usage, limit) in
-        [("in its first minute", awake, None), ("after a minute", resting, Some(LIMIT_PERCENT))]
-    {
+    usage.record(bench, "in its first minute", Limit::Peer);
+}
+
+/// Measures a bank that rests, and wakes it.
+pub fn measure_rest(bench: &mut Bench) {
+    let (usage, missed_frames) = bench.in_new_browser(async |page| {
+        start(page, &bench.address).await;
+        sleep(UNTIL_REST).await;
+        (sample(page).await, wake(page).await)
+    });
+    usage.record(bench, "after a minute", Limit::AtMost(LIMIT_PERCENT));
+    let label = "frames missed after a move of the pointer";
+    bench.record(label, missed_frames, "", Some(Limit::AtMost(1.0)));
+}
+
+impl Usage {
+    fn record(&self, bench: &mut Bench, when: &str, limit: Limit) {
         let label = format!("an idle tab {when}, of one core: main thread");
-        bench.record(label, usage.main_thread_percent, "%", limit);
-        bench.record("       the renderer process", usage.renderer_percent, "%", limit);
-        bench.record("       frames a second", usage.frames / SAMPLE.as_secs_f64(), "/s", None);
+        bench.record(label, self.main_thread_percent, "%", Some(limit));
+        bench.record("       the renderer process", self.renderer_percent, "%", Some(limit));
+        bench.record("       frames a second", self.frames / SAMPLE.as_secs_f64(), "/s", None);
     }
-    bench.record(
-        "from a move of the pointer to the next frame",
-        wake_ms,
-        "ms",
-        Some(WAKE_LIMIT_MS),
-    );
+}
+
+/// Opens the page, and waits for its first block.
+async fn start(page: &Page, address: &str) {
+    page.add_init_script(PROBE).await;
+    page.go(address).await;
+    page.devtools("Performance.enable", json!({ "timeDomain": "threadTicks" })).await;
+    page.wait_patiently("a block is committed", async || page.commit_index().await > 0).await;
 }
 
 async fn sample(page: &Page) -> Usage {
@@ -105,10 +116,10 @@ async fn counters(page: &Page) -> Counters {
     }
 }
 
-/// Moves the pointer, and returns the milliseconds until the page's next frame.
+/// Moves the pointer, and returns the number of frames that pass before the page draws again.
 async fn wake(page: &Page) -> f64 {
-    page.run("window.movedAt = undefined", vec![]).await;
     let event = json!({ "type": "mouseMoved", "x": 600, "y": 300 });
     page.devtools("Input.dispatchMouseEvent", event).await;
-    page.wait_for("the page draws again", async || page.run(WAKE_TIME, vec![]).await.as_f64()).await
+    page.wait_for("the page draws again", async || page.run(MISSED_FRAMES, vec![]).await.as_f64())
+        .await
 }

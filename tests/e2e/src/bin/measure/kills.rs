@@ -85,7 +85,7 @@ pub fn measure(bench: &mut Bench) {
             for kill in 0..KILLS {
                 let after = Duration::from_millis(2000 + 137 * kill);
                 let (before, recovered) =
-                    kill_once(page, bench.server.address(), (speed, burst), after).await;
+                    kill_once(page, &bench.address, (speed, burst), after).await;
                 shown += before - OPENING;
                 lost += before.saturating_sub(recovered);
             }
@@ -99,9 +99,7 @@ pub fn measure(bench: &mut Bench) {
     bench.in_new_browser(async |page| {
         for kill in 0..KILLS {
             let after = Duration::from_millis(2000 + 137 * kill);
-            for (before, recovered) in
-                kill_while_switching(page, bench.server.address(), after).await
-            {
+            for (before, recovered) in kill_while_switching(page, &bench.address, after).await {
                 shown += before - OPENING;
                 lost += before.saturating_sub(recovered);
             }

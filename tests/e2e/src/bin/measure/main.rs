@@ -1,8 +1,8 @@
-//! Benchmarks the built page in a browser and prints each result next to its limit.
+//! Benchmarks the built page in a browser, beside a peer, and prints each result next to its limit.
 //!
-//! `cargo xtask measure` builds the page and runs this program. Exceeding a limit is not an error,
-//! because every result depends on the machine's speed and load. Each module's header describes its
-//! method.
+//! `cargo xtask measure` builds the page, and the last release's as the peer, and runs this program.
+//! Exceeding a limit is not an error, because other load on the machine can cause it. Each module's
+//! header describes its method.
 
 // This program measures wall-clock time. No simulation depends on it.
 #![allow(clippy::disallowed_types)]
@@ -17,6 +17,7 @@ mod idle;
 mod kills;
 mod memory;
 mod paint;
+mod report;
 mod search;
 mod speed;
 mod steps;
@@ -24,27 +25,19 @@ mod steps;
 use clap::Parser;
 use e2e::{Browser, Driver, Page};
 use raftbank_host::{Server, Site};
+use report::{Limit, Measurement, Row};
 use serde_json::Value;
 use std::error::Error;
-use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
+use std::{fs, mem};
 use tokio::runtime::{Builder, Runtime};
 
-/// One benchmark result.
-struct Measurement {
-    label: String,
-    value: f64,
-    unit: &'static str,
-    /// The highest acceptable value.
-    limit: Option<f64>,
-}
-
-/// The browser driver, the server of the page, and the results so far.
+/// The browser driver, the page that is being measured, and its results so far.
 struct Bench {
     runtime: Runtime,
     driver: Driver,
-    server: Server,
+    address: String,
     measurements: Vec<Measurement>,
 }
 
@@ -59,17 +52,21 @@ impl Bench {
         })
     }
 
-    /// Prints a result at once, and keeps it for the final table.
     fn record(
         &mut self,
         label: impl Into<String>,
         value: f64,
         unit: &'static str,
-        limit: Option<f64>,
+        limit: Option<Limit>,
     ) {
-        let measurement = Measurement { label: label.into(), value, unit, limit };
-        println!("{}", format_row(&measurement));
-        self.measurements.push(measurement);
+        self.measurements.push(Measurement { label: label.into(), value, unit, limit });
+    }
+
+    /// Runs one benchmark on a server's page, and returns its results.
+    fn run(&mut self, server: &Server, measure: &dyn Fn(&mut Self)) -> Vec<Measurement> {
+        self.address = server.address().to_owned();
+        measure(self);
+        mem::take(&mut self.measurements)
     }
 }
 
@@ -80,7 +77,7 @@ struct Arguments {
     /// Hours of virtual time for the memory measurement.
     #[arg(default_value_t = 24)]
     hours: u32,
-    /// Another build, to compare loading, speed and frames with.
+    /// The folder of another build, to compare the times with.
     #[arg(long)]
     peer: Option<PathBuf>,
     /// The program `raftbank`, to compare the search with.
@@ -92,7 +89,7 @@ struct Arguments {
     /// A file with one homework link on each line, to grade instead of the generated class.
     #[arg(long)]
     class: Option<PathBuf>,
-    #[arg(long, value_parser = ["paint", "steps", "speed", "frames", "idle", "search", "compare", "change", "grade", "banks", "kills", "memory"])]
+    #[arg(long, value_parser = ["paint", "steps", "speed", "frames", "calm", "idle", "search", "compare", "change", "grade", "banks", "kills", "memory"])]
     only: Vec<String>,
 }
 
@@ -104,32 +101,45 @@ fn main() -> Result<(), Box<dyn Error>> {
     let mut bench = Bench {
         runtime,
         driver: Driver::start(Browser::Chromium),
-        server,
+        address: String::new(),
         measurements: Vec::new(),
     };
 
-    // Run the chosen benchmarks. Each prints its results as it gets them.
-    let mut part = |name: &str, measure: &dyn Fn(&mut Bench)| {
-        if only.is_empty() || only.iter().any(|chosen| chosen == name) {
-            measure(&mut bench);
-        }
-    };
-    part("paint", &|bench| paint::measure(bench, peer.as_ref()));
-    part("steps", &steps::measure);
-    part("speed", &|bench| speed::measure(bench, peer.as_ref()));
-    part("frames", &|bench| frames::measure(bench, peer.as_ref()));
-    part("idle", &idle::measure);
-    part("search", &|bench| search::measure(bench, &native, searches));
-    part("compare", &compare::measure);
-    part("change", &change::measure);
-    part("grade", &|bench| grade::measure(bench, class.as_deref()));
-    part("banks", &banks::measure);
-    part("kills", &kills::measure);
-    part("memory", &|bench| memory::measure(bench, hours));
+    // The two pages take turns, so that a change in the machine's speed affects both.
+    let mut rows = Vec::new();
+    let mut part =
+        |name: &str, rounds: usize, peer: Option<&Server>, measure: &dyn Fn(&mut Bench)| {
+            if !only.is_empty() && !only.iter().any(|chosen| chosen == name) {
+                return;
+            }
+            let (mut own_rounds, mut peer_rounds) = (Vec::new(), Vec::new());
+            for _ in 0..rounds {
+                own_rounds.push(bench.run(&server, measure));
+                peer_rounds.extend(peer.map(|peer| bench.run(peer, measure)));
+            }
+            for row in Row::medians(&own_rounds, &peer_rounds) {
+                println!("{row}");
+                rows.push(row);
+            }
+        };
+    let peer = peer.as_ref();
+    part("paint", 5, peer, &paint::measure);
+    part("steps", 1, peer, &steps::measure);
+    part("speed", 3, peer, &speed::measure);
+    part("frames", 1, peer, &frames::measure);
+    part("calm", 5, peer, &idle::measure_calm);
+    part("idle", 1, None, &idle::measure_rest);
+    part("search", 1, peer, &|bench| search::measure(bench, &native, searches));
+    part("compare", 1, peer, &compare::measure);
+    part("change", 1, peer, &change::measure);
+    part("grade", 1, peer, &|bench| grade::measure(bench, class.as_deref()));
+    part("banks", 1, peer, &banks::measure);
+    part("kills", 1, None, &kills::measure);
+    part("memory", 1, None, &|bench| memory::measure(bench, hours));
 
-    println!("\n{:<62} {:>12}  limit", "all figures", "measured");
-    for measurement in &bench.measurements {
-        println!("{}", format_row(measurement));
+    println!("\n{}", Row::heading());
+    for row in rows {
+        println!("{row}");
     }
     Ok(())
 }
@@ -162,15 +172,6 @@ async fn run_long_script(page: &Page, script: &str, arguments: Vec<Value>) -> Va
         assert!(start.elapsed() < TIMEOUT, "this took longer than {TIMEOUT:?}: {script}");
         tokio::time::sleep(Duration::from_millis(200)).await;
     }
-}
-
-fn format_row(measurement: &Measurement) -> String {
-    let Measurement { label, value, unit, limit } = measurement;
-    let limit = limit.map_or(String::new(), |limit| {
-        let verdict = if *value <= limit { "" } else { "  OVER" };
-        format!("{limit} {unit}{verdict}")
-    });
-    format!("{label:<62} {:>12}  {limit}", format!("{value:.1} {unit}"))
 }
 
 /// Returns the percentile given by `fraction`, from 0 to 1, or 0 if there are no values.

@@ -6,7 +6,7 @@
 //! hours the engine is still filling its checkpoint budget, so the growth limit applies to the
 //! second half only. The last hour should take no longer than the first.
 
-use crate::{Bench, run_long_script};
+use crate::{Bench, Limit, run_long_script};
 use e2e::Page;
 use serde_json::json;
 use std::time::Instant;
@@ -30,7 +30,7 @@ struct MemoryUsage {
 }
 
 pub fn measure(bench: &mut Bench, hours: u32) {
-    let address = bench.server.address().to_owned();
+    let address = bench.address.clone();
     let (samples, load) = bench.in_new_browser(async |page| {
         page.add_init_script(PROBE).await;
         page.go(&address).await;
@@ -67,10 +67,15 @@ pub fn measure(bench: &mut Bench, hours: u32) {
         ("JavaScript's heap", middle.1.heap, last.1.heap),
     ] {
         bench.record(format!("{label} after {half} h"), halfway, "MB", None);
-        let limit = Some(halfway + GROWTH_LIMIT_MB);
+        let limit = Some(Limit::AtMost(halfway + GROWTH_LIMIT_MB));
         bench.record(format!("{label} after {hours} h"), at_end, "MB", limit);
     }
-    bench.record("both together", last.1.engine + last.1.heap, "MB", Some(TOTAL_LIMIT_MB));
+    bench.record(
+        "both together",
+        last.1.engine + last.1.heap,
+        "MB",
+        Some(Limit::AtMost(TOTAL_LIMIT_MB)),
+    );
     bench.record("nodes after 1 h", first.1.nodes, "", None);
     bench.record(format!("nodes after {hours} h"), last.1.nodes, "", None);
 }

@@ -6,20 +6,15 @@
 //! The server compresses with gzip, and the browser is throttled to 10 Mbit/s with 20 ms of
 //! latency.
 
-use crate::{Bench, percentile};
+use crate::{Bench, Limit};
 use e2e::Page;
-use raftbank_host::Server;
 use serde_json::json;
 use std::time::Duration;
 
-/// Number of measurements. The median is reported.
-const ROUNDS: usize = 5;
-
-/// Each milestone's label, the selector that shows that it was reached, and its limit in
-/// milliseconds.
-const MILESTONES: [(&str, &str, f64); 2] = [
-    ("first useful paint", "svg .server", 500.0),
-    ("the bank moves", "[aria-label=Cluster] [data-server]", 2000.0),
+/// Each milestone's label, and the selector that shows that it was reached.
+const MILESTONES: [(&str, &str); 2] = [
+    ("first useful paint", "svg .server"),
+    ("the bank moves", "[aria-label=Cluster] [data-server]"),
 ];
 
 /// Script that records when the first frame containing an element has been painted.
@@ -32,48 +27,34 @@ const PROBE: &str = "
       painted.port2.postMessage(null);
     });";
 
-pub fn measure(bench: &mut Bench, peer: Option<&Server>) {
-    let address = bench.server.address().to_owned();
-    let idle = Duration::from_secs(3);
+pub fn measure(bench: &mut Bench) {
     // On few cores, the browser's own start competes with the page.
-    measure_after(bench, &address, Duration::ZERO, "browser just started");
-    measure_after(bench, &address, idle, "browser idle");
-    if let Some(peer) = peer {
-        measure_after(bench, peer.address(), idle, "browser idle, the peer");
-    }
+    measure_after(bench, Duration::ZERO, "browser just started");
+    measure_after(bench, Duration::from_secs(3), "browser idle");
 }
 
 /// Measures a first and a second visit, the first starting `delay` after the browser.
-fn measure_after(bench: &mut Bench, address: &str, delay: Duration, label: &str) {
+fn measure_after(bench: &mut Bench, delay: Duration, label: &str) {
     let probe: String =
-        MILESTONES.iter().map(|(_, element, _)| format!("waitFor('{element}');")).collect();
-    let mut visits = Vec::new();
-    for _ in 0..ROUNDS {
-        visits.push(bench.in_new_browser(async |page| {
-            page.add_init_script(&format!("{PROBE}{probe}")).await;
-            page.devtools("Network.enable", json!({})).await;
-            let link = json!({ "offline": false, "latency": 20, "downloadThroughput": 1_250_000, "uploadThroughput": -1 });
-            page.devtools("Network.emulateNetworkConditions", link).await;
-            std::thread::sleep(delay);
-            page.go(address).await;
-            let first = painted(page).await;
+        MILESTONES.iter().map(|(_, element)| format!("waitFor('{element}');")).collect();
+    let visits = bench.in_new_browser(async |page| {
+        page.add_init_script(&format!("{PROBE}{probe}")).await;
+        page.devtools("Network.enable", json!({})).await;
+        let link = json!({ "offline": false, "latency": 20, "downloadThroughput": 1_250_000, "uploadThroughput": -1 });
+        page.devtools("Network.emulateNetworkConditions", link).await;
+        std::thread::sleep(delay);
+        page.go(&bench.address).await;
+        let first = painted(page).await;
 
-            // The second visit starts once the service worker has cached the page.
-            let is_cached = "return caches.keys().then((it) => it.length > 1 && navigator.serviceWorker.controller !== null)";
-            page.wait_until("the page is kept", async || page.run(is_cached, vec![]).await == json!(true)).await;
-            page.reload().await;
-            [first, painted(page).await]
-        }));
-    }
-    for (visit, name) in ["first visit", "next visit"].into_iter().enumerate() {
-        for (milestone, (title, _, limit)) in MILESTONES.into_iter().enumerate() {
-            let times = visits.iter().map(|visits| visits[visit][milestone]).collect();
-            bench.record(
-                format!("{title}, {name}, {label}"),
-                percentile(times, 0.5),
-                "ms",
-                Some(limit),
-            );
+        // The second visit starts once the service worker has cached the page.
+        let is_cached = "return caches.keys().then((it) => it.length > 1 && navigator.serviceWorker.controller !== null)";
+        page.wait_until("the page is kept", async || page.run(is_cached, vec![]).await == json!(true)).await;
+        page.reload().await;
+        [("first visit", first), ("next visit", painted(page).await)]
+    });
+    for (visit, times) in visits {
+        for ((title, _), time) in MILESTONES.into_iter().zip(times) {
+            bench.record(format!("{title}, {visit}, {label}"), time, "ms", Some(Limit::Peer));
         }
     }
 }
@@ -86,5 +67,5 @@ async fn painted(page: &Page) -> [f64; 2] {
     })
     .await;
     let painted = page.run("return window.painted", vec![]).await;
-    MILESTONES.map(|(_, element, _)| painted[element].as_f64().unwrap_or(f64::INFINITY))
+    MILESTONES.map(|(_, element)| painted[element].as_f64().unwrap_or(f64::INFINITY))
 }

@@ -8,7 +8,7 @@
 //! The time to a failure runs from the start of the worker until the result is on the page. A
 //! search that finds nothing counts as infinite.
 
-use crate::{Bench, frame_rate, percentile};
+use crate::{Bench, Limit, frame_rate, percentile};
 use e2e::Page;
 use serde_json::Value;
 use std::path::Path;
@@ -23,8 +23,6 @@ const SEEDS: u64 = 2_000;
 
 /// The page may be three times as slow as one native job.
 const SLOWDOWN_LIMIT: f64 = 3.0;
-
-const FAILURE_LIMIT_S: f64 = 10.0;
 
 const SAFETY_RULES: [&str; 12] = [
     "election-restriction",
@@ -82,7 +80,12 @@ fn rate(bench: &mut Bench, native: &Path) {
     let natively = percentile(natively, 0.5);
     bench.record("search, seeds a second in the page", in_page, "/s", None);
     bench.record("       in one native job", natively, "/s", None);
-    bench.record("       native against the page", natively / in_page, "×", Some(SLOWDOWN_LIMIT));
+    bench.record(
+        "       native against the page",
+        natively / in_page,
+        "×",
+        Some(Limit::AtMost(SLOWDOWN_LIMIT)),
+    );
 }
 
 /// Repeats the page's search with `raftbank search`, and returns its seconds.
@@ -134,14 +137,14 @@ fn time_to_failure(bench: &mut Bench, rule: &str, rounds: usize) {
     let found = actions.len();
     let actions = percentile(actions, 0.5);
     let label = format!("failure, median: {rule} ({found} of {rounds}, {actions} actions)");
-    bench.record(label, percentile(seconds, 0.5), "s", Some(FAILURE_LIMIT_S));
+    bench.record(label, percentile(seconds, 0.5), "s", Some(Limit::Peer));
 }
 
 /// Runs `work` in a new browser, on a paused five-server bank with these rules off.
 fn in_page_with<T>(bench: &Bench, rules_off: &[&str], work: impl AsyncFnOnce(&Page) -> T) -> T {
     bench.in_new_browser(async |page| {
         page.add_init_script(PROBE).await;
-        page.go(bench.server.address()).await;
+        page.go(&bench.address).await;
         page.start_with(5, rules_off).await;
         work(page).await
     })

@@ -4,18 +4,17 @@
 //! from the start of navigation, all on the browser's clock. Each visit uses a fresh profile, and
 //! so has other keys, other hashes and other mining luck.
 
-use crate::{Bench, percentile};
+use crate::{Bench, Limit, percentile};
 use e2e::Page;
 
 const VISITS: usize = 7;
 
-/// Each step's label, and its limit in seconds.
-const STEPS: [(&str, Option<f64>); 5] = [
-    ("first leader", Some(6.0)),
-    ("payment", Some(8.0)),
-    ("payment after the leader's crash", Some(18.0)),
-    ("payment in a partition", None),
-    ("leader after a reload", Some(6.0)),
+const STEPS: [&str; 5] = [
+    "first leader",
+    "payment",
+    "payment after the leader's crash",
+    "payment in a partition",
+    "leader after a reload",
 ];
 
 /// Script that records when a leader first appears, and how long after the last press each of
@@ -33,13 +32,13 @@ const PROBE: &str = "
     }, 25);";
 
 pub fn measure(bench: &mut Bench) {
-    let address = bench.server.address().to_owned();
+    let address = bench.address.clone();
     let visit = |_| bench.in_new_browser(async |page| visit(page, &address).await);
     let visits: Vec<_> = (0..VISITS).map(visit).collect();
-    for (step, (label, limit)) in STEPS.into_iter().enumerate() {
+    for (step, label) in STEPS.into_iter().enumerate() {
         let at = |fraction| percentile(visits.iter().map(|visit| visit[step]).collect(), fraction);
-        bench.record(format!("{label}, slowest of {VISITS}"), at(1.0), "s", limit);
-        bench.record("       median", at(0.5), "s", None);
+        bench.record(format!("{label}, slowest of {VISITS}"), at(1.0), "s", None);
+        bench.record("       median", at(0.5), "s", Some(Limit::Peer));
         bench.record("       fastest", at(0.0), "s", None);
     }
 }
