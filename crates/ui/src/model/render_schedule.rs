@@ -12,9 +12,10 @@
 /// The interval between rounds of refreshing during playback.
 pub const REFRESH_MS: f64 = 100.0;
 
-/// The interval while events come faster than [`BUSY_EVENTS_PER_MS`]. Nearly every number and row
-/// then changes with each round, which is slow to lay out and too fast to read.
-const BUSY_REFRESH_MS: f64 = 250.0;
+/// The interval in two cases. In a calm bank, a round changes only the clock. While events come
+/// faster than [`BUSY_EVENTS_PER_MS`], nearly every number and row changes with each round, which is
+/// slow to lay out and too fast to read.
+const SLOW_REFRESH_MS: f64 = 250.0;
 
 /// Trace events per real millisecond.
 const BUSY_EVENTS_PER_MS: f64 = 1.0;
@@ -50,6 +51,15 @@ pub enum Refresh {
     All,
 }
 
+/// What has happened since the last round started.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Activity {
+    /// Only the diagram and the clock have anything new to show.
+    Calm,
+    /// The trace has grown by this many events.
+    Events(u64),
+}
+
 /// The progress of the current round of refreshing.
 #[derive(Debug, Default)]
 pub struct RenderSchedule {
@@ -78,14 +88,17 @@ impl RenderSchedule {
 
     /// Returns the work for the frame at time `at`, in milliseconds, and advances the schedule.
     pub fn take(&mut self, at: f64, is_playing: bool) -> Refresh {
-        self.take_after_events(0, at, is_playing)
+        self.take_after(Activity::Events(0), at, is_playing)
     }
 
-    /// Like [`Self::take`], given the number of trace events since the last round started.
-    pub(crate) fn take_after_events(&mut self, events: u64, at: f64, is_playing: bool) -> Refresh {
+    /// Like [`Self::take`], at the pace that suits this activity.
+    pub(crate) fn take_after(&mut self, activity: Activity, at: f64, is_playing: bool) -> Refresh {
         let elapsed = at - self.round_started_ms;
-        let is_busy = is_playing && events as f64 > BUSY_EVENTS_PER_MS * elapsed;
-        let is_time = elapsed >= if is_busy { BUSY_REFRESH_MS } else { REFRESH_MS };
+        let is_slow = match activity {
+            Activity::Calm => true,
+            Activity::Events(events) => events as f64 > BUSY_EVENTS_PER_MS * elapsed,
+        };
+        let is_time = elapsed >= if is_playing && is_slow { SLOW_REFRESH_MS } else { REFRESH_MS };
         let work = match self.next {
             _ if self.needs_full_refresh => Refresh::All,
             Some(_) if !is_playing => Refresh::All,
@@ -135,17 +148,17 @@ mod tests {
     }
 
     #[test]
-    fn rounds_are_rarer_while_many_events_happen() {
-        for (events, at, is_playing, expected) in [
-            (50, 100.0, true, Refresh::Head),
-            (500, 100.0, true, Refresh::Rest),
-            (500, 100.0, false, Refresh::All),
-            (50_000, 250.0, true, Refresh::Head),
+    fn rounds_are_rarer_while_nothing_or_much_happens() {
+        for (activity, at, is_playing, expected) in [
+            (Activity::Calm, 100.0, true, Refresh::Rest),
+            (Activity::Calm, 100.0, false, Refresh::All),
+            (Activity::Calm, 250.0, true, Refresh::Head),
+            (Activity::Events(50), 100.0, true, Refresh::Head),
+            (Activity::Events(500), 100.0, true, Refresh::Rest),
+            (Activity::Events(500), 100.0, false, Refresh::All),
+            (Activity::Events(50_000), 250.0, true, Refresh::Head),
         ] {
-            assert_eq!(
-                RenderSchedule::default().take_after_events(events, at, is_playing),
-                expected
-            );
+            assert_eq!(RenderSchedule::default().take_after(activity, at, is_playing), expected);
         }
     }
 

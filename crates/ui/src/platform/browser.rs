@@ -15,7 +15,7 @@ use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{
     Blob, Document, Element, Event, File, HtmlAnchorElement, HtmlElement, HtmlInputElement,
-    Storage, Url, Window,
+    MediaQueryList, Storage, Url, Window,
 };
 
 /// The window event with which `updates.js` announces a newer version of the page.
@@ -183,7 +183,12 @@ fn matches_media(media_query: &str) -> bool {
 }
 
 pub(crate) fn prefers_reduced_motion() -> bool {
-    matches_media("(prefers-reduced-motion: reduce)")
+    // Every frame asks, and the browser would parse the query each time. The list stays up to date.
+    thread_local! {
+        static QUERY: Option<MediaQueryList> =
+            window().match_media("(prefers-reduced-motion: reduce)").ok().flatten();
+    }
+    QUERY.with(|query| query.as_ref().is_some_and(MediaQueryList::matches))
 }
 
 /// Returns the size class to lay out for. A projector and an embed count as narrow, because they

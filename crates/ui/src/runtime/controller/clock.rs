@@ -74,6 +74,15 @@ impl Controller {
         self.clock.rest.touch();
     }
 
+    /// Whether only the diagram and the clock change. The inspector and the workspace show heartbeats
+    /// and timers too, and a second bank beside this one need not be calm.
+    pub(crate) fn is_calm(&self) -> bool {
+        let view_state = &self.screen.state.look;
+        let shows_details = view_state.selection.is_some() || view_state.workspace;
+        let shows_two_banks = self.is_diagram_replaced() || self.branches().compared().is_some();
+        self.clock.rest.has_result() && !shows_details && !shows_two_banks
+    }
+
     /// Works out, from the page as it is now, who holds the clock and whether the bank may rest.
     pub(crate) fn sync_clock(&mut self) {
         let (run, state) = (&self.session.run, &self.screen.state);

@@ -33,6 +33,7 @@ impl Driver {
         self.other_diagram.page = page;
         let emphasis = differences.as_ref().unwrap_or(&screen.state.emphasis);
         self.diagram.update(shown, view_state, emphasis);
+        self.painted_up_to = shown.trace().last_id();
         if let Some(compared) = compared {
             self.other_diagram.update(compared, view_state, emphasis);
         }

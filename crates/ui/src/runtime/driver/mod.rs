@@ -45,6 +45,7 @@ use crate::platform::address::Display;
 use crate::platform::{browser, crash_journal};
 use gloo_render::{AnimationFrame, request_animation_frame};
 use raftbank_sim::sim::World;
+use raftbank_sim::trace::EventId;
 use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -67,6 +68,8 @@ pub(crate) struct Driver {
     diagram: LiveDiagram,
     /// The diagram of the compared branch.
     other_diagram: LiveDiagram,
+    /// The newest event when the servers were painted last.
+    painted_up_to: EventId,
     /// Passes a new state of the page to the root component.
     render: Box<dyn Fn(Rc<PageModel>)>,
     /// The state that was passed last.
@@ -95,6 +98,7 @@ impl Runtime {
             frame: None,
             diagram: LiveDiagram::new(DIAGRAM_ID),
             other_diagram: LiveDiagram::new(OTHER_DIAGRAM_ID),
+            painted_up_to: EventId(0),
             render: Box::new(render),
             shown: None,
             refreshed_ms: 0.0,

@@ -26,7 +26,7 @@ use crate::features::timeline::clock_note::ClockNote;
 use crate::features::timeline::component::Playback;
 use crate::features::tracker::Tracker;
 use crate::features::workspace::ViewModel;
-use crate::model::render_schedule::{Part, Refresh};
+use crate::model::render_schedule::{Activity, Part, Refresh};
 use crate::model::selection::UiState;
 use crate::platform::address::{Display, Tool};
 use crate::platform::browser;
@@ -116,12 +116,18 @@ impl PageModel {
 impl Driver {
     /// Paints the diagram, and refreshes the part of the page that is due.
     pub(super) fn show_frame(&mut self, at: f64) {
-        let last_event = self.controller.simulation().trace().last_id().0;
+        let last_event = self.controller.simulation().trace().last_id();
+        let is_calm = self.controller.is_calm();
         // Events are announced at the start of each round of refreshing, so these are the ones
         // since.
-        let events = last_event.saturating_sub(self.controller.screen.announced_up_to.0);
+        let events = last_event.0.saturating_sub(self.controller.screen.announced_up_to.0);
+        let activity = if is_calm { Activity::Calm } else { Activity::Events(events) };
         let is_advancing = self.controller.is_advancing();
-        match self.controller.screen.schedule.take_after_events(events, at, is_advancing) {
+        match self.controller.screen.schedule.take_after(activity, at, is_advancing) {
+            // In a calm bank, only an event changes the servers.
+            Refresh::Rest if is_calm && is_advancing && last_event == self.painted_up_to => {
+                self.paint_motion();
+            }
             Refresh::Rest => self.paint(),
             Refresh::Head => self.refresh_head(),
             Refresh::Part(part) => {

@@ -23,6 +23,10 @@ const SVG: &str = "http://www.w3.org/2000/svg";
 const DRAG_AWAY: &str = "<title>Drag it away to cut it off</title>";
 const DRAG_BACK: &str = "<title>Drop it on another server to join that one’s group</title>";
 
+/// The positions of a timer, about one for each pixel of its ring. Each write makes the browser style
+/// and paint that server again.
+const TIMER_STEPS: f64 = 200.0;
+
 /// Writes a diagram into the DOM.
 #[derive(Default)]
 pub(crate) struct Painter {
@@ -253,6 +257,10 @@ impl CachedElement {
     /// Updates the ring that shows the election timeout or mining.
     fn turn(&mut self, dial: Dial, is_leader: bool) {
         let Some(element) = &self.dial else { return };
+        let dial = match dial {
+            Dial::Timer(left) => Dial::Timer((left * TIMER_STEPS).round() / TIMER_STEPS),
+            other => other,
+        };
         let (dashes, offset) = dial.dashes(is_leader);
         set_if_changed(element, "stroke-dasharray", &mut self.dashes.0, dashes);
         set_if_changed(element, "stroke-dashoffset", &mut self.dashes.1, offset);
