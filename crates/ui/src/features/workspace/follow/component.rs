@@ -34,6 +34,9 @@ pub fn follow_view(model: &Follow, send: &Callback<Command>) -> Html {
         let onclick = press(send, Command::Dock(WorkspaceCommand::Follow(next)));
         html! { <button type="button" aria-pressed={is_on.to_string()} {onclick}>{ label }</button> }
     };
+    let listed = |listed: &RequestItem| {
+        html! { <ListedRequest key={listed.id.to_string()} listed={listed.clone()} {send} /> }
+    };
     html! {
         <div class={classes!("follow", term_tint(chart.term), format!("of-{}", chart.summary.status.word()))}>
             <div class="view-filter" role="toolbar" aria-label="Follow">
@@ -49,19 +52,26 @@ pub fn follow_view(model: &Follow, send: &Callback<Command>) -> Html {
                 { toggle("Zoom to replication", state.is_zoomed, FollowState { is_zoomed: !state.is_zoomed, ..state }) }
                 { toggle("Follow the longest wait", state.request.is_none(), FollowState { request: None, ..state }) }
             </div>
-            <ul class="requests" aria-label="Requests">{ for model.requests.iter().map(|listed| request(listed, send)) }</ul>
+            <ul class="requests" aria-label="Requests">{ for model.requests.iter().map(listed) }</ul>
             { waterfall(chart, send) }
         </div>
     }
 }
 
-/// Renders an entry of the list as a button that selects its request.
-fn request(listed: &RequestItem, send: &Callback<Command>) -> Html {
+#[derive(Properties, PartialEq)]
+struct RequestProps {
+    listed: RequestItem,
+    send: Callback<Command>,
+}
+
+/// An entry of the list, as a button that selects its request. It is rendered only when it changes.
+#[component]
+fn ListedRequest(RequestProps { listed, send }: &RequestProps) -> Html {
     let onclick = press(send, Command::Select(Some(Selection::Request(listed.id))));
     let name = format!("{} {} {}", listed.id.client, listed.what, listed.took);
     let status = listed.summary.status;
     html! {
-        <li key={listed.id.to_string()}>
+        <li>
             <button type="button" class={listed.waits.then_some("waits")} aria-pressed={listed.is_followed.to_string()}
                 aria-label={name} {onclick}>
                 { status.glyph().view() }<b>{ listed.id.client.to_string() }</b>

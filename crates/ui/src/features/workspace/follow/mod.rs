@@ -26,12 +26,14 @@ pub struct Follow {
 }
 
 /// An entry in the list of requests.
+#[derive(Clone, PartialEq)]
 pub struct RequestItem {
     pub id: RequestId,
     /// The operation, such as `pays Bob 4` or `150 to Bob, refused: insufficient funds`.
     pub what: String,
     pub summary: RequestSummary,
-    /// The latency, such as `118 ms` or `46 ms so far`.
+    /// The latency, such as `118 ms`. A pending request has `46 ms so far` if it is followed, and
+    /// otherwise its start, such as `since 2.418 s`.
     pub took: String,
     /// Whether the request is still pending.
     pub waits: bool,

@@ -9,6 +9,7 @@ use crate::model::workspace::requests::{
     LegKind, RequestStatus, RequestSummary, is_refused_at_once,
 };
 use crate::text::prose::{number, out_of};
+use crate::text::time::format_time;
 use raftbank_bank::bank::{Operation, RequestId};
 use raftbank_bank::base::{Endpoint, Map, ServerId, Span, Time};
 use raftbank_bank::chain::Block;
@@ -53,7 +54,12 @@ pub fn view(simulation: &Simulation, state: FollowState) -> Follow {
                 Operation::Transfer { to, amount } => format!("pays {to} {amount}"),
                 Operation::Balance => "checks the balance".to_owned(),
             },
-            took: if waits { format!("{time} so far") } else { time },
+            took: match (waits, index == followed) {
+                (false, _) => time,
+                (true, true) => format!("{time} so far"),
+                // A running time in every row would have the whole list laid out in each refresh.
+                (true, false) => format!("since {}", format_time(request.submitted_at)),
+            },
             waits,
             is_followed: index == followed,
         }
