@@ -9,6 +9,7 @@ use std::process::{Command, Stdio};
 use std::{env, fs};
 
 /// Paths and tools that all child processes share.
+#[derive(Clone)]
 pub struct BuildEnv {
     /// The clone's top folder.
     pub root: PathBuf,
@@ -34,10 +35,10 @@ impl BuildEnv {
         Ok(build_env)
     }
 
-    /// Puts a folder ahead of PATH for child processes.
+    /// Puts a folder ahead of PATH, and of the folders added earlier, for child processes.
     pub fn add_folder(&mut self, folder: PathBuf) {
         if !self.folders.contains(&folder) {
-            self.folders.push(folder);
+            self.folders.insert(0, folder);
         }
     }
 

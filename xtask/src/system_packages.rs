@@ -208,8 +208,9 @@ fn unless_ubuntu(packages: &'static [&'static str]) -> &'static [&'static str] {
     if is_ubuntu { &[] } else { packages }
 }
 
-pub fn has_apt() -> bool {
-    Path::new("/etc/debian_version").is_file() && find_on_path("apt-get").is_some()
+/// Whether this is Debian or a relative. A few other systems have an apt-get without dpkg.
+fn has_apt() -> bool {
+    ["apt-get", "dpkg"].iter().all(|program| find_on_path(program).is_some())
 }
 
 /// The settings go through `env`, because sudo drops the caller's environment.

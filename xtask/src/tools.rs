@@ -122,11 +122,15 @@ fn provide_components(build_env: &BuildEnv) -> Result<()> {
 
 /// Adds Rust's standard library for a target, unless it is installed.
 pub fn provide_target(build_env: &BuildEnv, target: &str) -> Result<()> {
+    let what = format!("Rust's {target} target");
+    with_rustup(build_env, &["target", "add", target], &what, || has_target(build_env, target))
+}
+
+/// Whether Rust's standard library for a target is installed.
+pub fn has_target(build_env: &BuildEnv, target: &str) -> bool {
     let mut rustc = build_env.command("rustc");
     let libraries = output_of(rustc.args(["--print", "target-libdir", "--target", target]));
-    let is_installed = || libraries.as_ref().is_some_and(|folder| Path::new(folder).is_dir());
-    let what = format!("Rust's {target} target");
-    with_rustup(build_env, &["target", "add", target], &what, is_installed)
+    libraries.is_some_and(|folder| Path::new(&folder).is_dir())
 }
 
 /// Adds a part of Rust with these arguments of rustup, unless it is installed.
@@ -203,7 +207,7 @@ fn wasm_bindgen(root: &Path) -> Result<Tool> {
     Ok(Tool { package: "wasm-bindgen-cli", source: Source::Registry, ..tool })
 }
 
-/// The part of wasm-bindgen that building the page needs. It binds every module that xtask builds.
+/// The part of wasm-bindgen that building the page needs.
 fn small_bindgen(root: &Path) -> Result<Tool> {
     Ok(Tool {
         package: "raftbank-bindgen",
@@ -233,7 +237,7 @@ fn provide_tool(build_env: &mut BuildEnv, tool: &Tool) -> Result<()> {
     Ok(())
 }
 
-/// Compiles [`small_bindgen`], if it is missing, on the cores that `meanwhile` leaves idle.
+/// Compiles [`small_bindgen`], if there is no [`bindgen`], on the cores that `meanwhile` leaves idle.
 pub fn provide_bindgen_during(
     build_env: &BuildEnv,
     meanwhile: impl FnOnce() -> Result<()>,
@@ -249,11 +253,17 @@ pub fn provide_bindgen_during(
     tool.check()
 }
 
-/// Returns the path of [`fast_bindgen`] if that has been compiled, and otherwise of [`small_bindgen`].
+/// Returns the path of a program that binds modules. That is the first in the cache of
+/// [`fast_bindgen`], [`small_bindgen`] and the whole [`wasm_bindgen`], which the tests install.
+/// With none, it is where [`small_bindgen`] will be.
 pub fn bindgen(build_env: &BuildEnv) -> Result<PathBuf> {
-    let fast = fast_bindgen(&build_env.root)?;
-    let tool = if fast.is_in(&fast.home()?) { fast } else { small_bindgen(&build_env.root)? };
-    Ok(tool.home()?.join("bin").join(format!("{}{}", tool.package, env::consts::EXE_SUFFIX)))
+    let root = &build_env.root;
+    for tool in [fast_bindgen(root)?, small_bindgen(root)?, wasm_bindgen(root)?] {
+        if tool.is_in(&tool.home()?) {
+            return tool.first_program();
+        }
+    }
+    small_bindgen(root)?.first_program()
 }
 
 /// Returns a digest of the sources of [`small_bindgen`]. Its version is wasm-bindgen's, and so does
@@ -317,6 +327,12 @@ impl Tool {
             name.push_str("-optimised");
         }
         Ok(tools_folder()?.join(name))
+    }
+
+    /// Returns the path that the tool's first program has in the user's cache.
+    fn first_program(&self) -> Result<PathBuf> {
+        let name = format!("{}{}", self.programs[0], env::consts::EXE_SUFFIX);
+        Ok(self.home()?.join("bin").join(name))
     }
 
     fn is_on_path(&self) -> bool {

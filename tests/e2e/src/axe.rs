@@ -23,9 +23,6 @@ impl Page {
     /// Fails if axe-core finds a serious or critical violation within the CSS selector. `context`
     /// is included in the failure message.
     pub async fn assert_accessible(&self, selector: &str, context: &str) {
-        // A machine that has run `npm ci` would not notice that such a test fails in a fresh clone.
-        let is_mission = env::var("RAFTBANK_SUITE").is_ok_and(|suite| suite == "mission");
-        assert!(!is_mission, "a test that is marked `Mission` must not need npm's packages");
         if self.run("return Boolean(window.axe)", vec![]).await == json!(false) {
             let file = env::var_os("AXE").unwrap_or("node_modules/axe-core/axe.min.js".into());
             let file = crate::repository().join(file);

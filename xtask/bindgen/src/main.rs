@@ -6,15 +6,21 @@
 use std::error::Error;
 use wasm_bindgen_cli_support::Bindgen;
 
-const USAGE: &str = "usage: raftbank-bindgen [--strip] MODULE FOLDER";
+/// The arguments are also wasm-bindgen's, so that xtask can run either program.
+const USAGE: &str =
+    "usage: raftbank-bindgen --target=web --no-typescript MODULE --out-dir FOLDER [STRIP]
+STRIP is --remove-name-section --remove-producers-section";
 
 fn main() -> Result<(), Box<dyn Error>> {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
     match arguments.iter().map(String::as_str).collect::<Vec<_>>()[..] {
         ["--version"] => println!("raftbank-bindgen {}", env!("CARGO_PKG_VERSION")),
-        ref words @ ([module, folder] | ["--strip", module, folder]) => {
-            // wasm-bindgen names the functions that it adds, even in a stripped module.
-            let is_stripped = words[0] == "--strip";
+        ["--target=web", "--no-typescript", module, "--out-dir", folder, ref strip @ ..] => {
+            let is_stripped = match strip {
+                [] => false,
+                ["--remove-name-section", "--remove-producers-section"] => true,
+                _ => return Err(USAGE.into()),
+            };
             Bindgen::new()
                 .input_path(module)
                 .web(true)?

@@ -88,7 +88,8 @@ pub struct TestOptions {
     /// Runs only this step. Can be given several times.
     #[arg(long, value_name = "STEP", value_parser = step_names())]
     pub only: Vec<String>,
-    /// Runs the formatter's check, Clippy and the native tests. It needs nothing but Rust.
+    /// Runs the formatter's check, Clippy and the native tests. It needs nothing but Rust. If the
+    /// WebAssembly target is installed, Clippy also checks the page's components.
     #[arg(long, conflicts_with_all = ["only", "all", "explore", "release"])]
     pub quick: bool,
     /// Adds the lints, the published page and more browsers, and runs the slow tests at full size.
@@ -144,7 +145,7 @@ pub struct MeasureOptions {
     /// Measures the last build of the page instead of building it again.
     #[arg(long)]
     pub built: bool,
-    /// Another build of the page, to compare loading, speed and frames with.
+    /// Another build of the page, to compare the times with. Default: the last release's.
     #[arg(long, value_name = "FOLDER")]
     pub peer: Option<PathBuf>,
     /// Measures only this part, such as "speed". A wrong name lists them. Can be given several times.

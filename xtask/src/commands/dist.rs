@@ -35,7 +35,8 @@ pub fn dist(mut build_env: BuildEnv, options: &DistOptions) -> Result<()> {
         }
     };
     let mut cargo = build_env.cargo();
-    cargo.args(["build", "--locked", "--profile", "dist", "--bin", "raftbank"]);
+    cargo.args(["build", "--locked", "--profile", "dist"]);
+    cargo.args(["--package", "raftbank", "--bin", "raftbank"]);
     cargo.args(["--features", "page", "--target", &release.target]).env("RAFTBANK_PAGE", &site);
     // RUSTFLAGS would silently replace these flags.
     cargo.arg(adding_rustflags("build", rustflags(&release.target))).env_remove("RUSTFLAGS");

@@ -147,9 +147,9 @@ mod tests {
             fs::write(root.join(source), "changed").unwrap();
             let mut reported =
                 std::iter::from_fn(|| changes.recv_timeout(Duration::from_secs(60)).ok());
-            // macOS also reports what was created just before the watch began.
+            // Other systems also report folders, or what was created just before the watch began.
             let is_from_set_up = |path: &PathBuf| {
-                cfg!(target_os = "macos") && (path.is_dir() || path.ends_with("src/read.rs"))
+                !cfg!(target_os = "linux") && (path.is_dir() || path.ends_with("src/read.rs"))
             };
             assert_eq!(reported.find(|path| !is_from_set_up(path)), Some(root.join(source)));
         }

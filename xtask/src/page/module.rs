@@ -66,8 +66,13 @@ impl Module {
         if fs::read_to_string(&stamp_file).ok().as_ref() != Some(&stamp) {
             empty(&glue)?;
             let mut command = build_env.command(bindgen(build_env)?);
-            command.args((profile == PUBLISHED).then_some("--strip"));
-            run(command.arg(&compiled).arg(&glue))?;
+            command.args(["--target=web", "--no-typescript"]).arg(&compiled);
+            command.arg("--out-dir").arg(&glue);
+            // wasm-bindgen names the functions that it adds, even in a stripped module.
+            if profile == PUBLISHED {
+                command.args(["--remove-name-section", "--remove-producers-section"]);
+            }
+            run(&mut command)?;
             if glue.join("snippets").exists() {
                 return Err(TaskError::Snippets);
             }
@@ -103,7 +108,7 @@ mod tests {
     /// One feature more in a common crate compiles everything above it again, which takes minutes.
     #[test]
     fn the_side_tools_and_the_tests_in_the_browser_reuse_the_build_of_the_page() {
-        let web_tests = ["raftbank", PAGE.program];
+        let web_tests = ["web", PAGE.program];
         for (packages, edges) in [(&[SIDE_TOOLS.program][..], "normal"), (&web_tests, "normal,dev")]
         {
             for kind in ["no-proc-macro", "build"] {

@@ -249,13 +249,11 @@ fn a_rename_outlasts_a_passing_obstacle() {
     assert!(to.is_dir());
 }
 
-/// Runs a test with stand-ins for apt-get and sudo, and gives it the file of sudo's calls. On other
-/// distributions, where no packages are offered, it does nothing.
+/// Runs a test with stand-ins for Debian's programs, and gives it the file of sudo's calls.
 fn on_debian(body: impl FnOnce(&Path)) {
     on_bare_machine(&[], || {
         install_recorder("apt-get");
-        if system_packages::has_apt() {
-            body(&install_recorder("sudo"));
-        }
+        install_recorder("dpkg");
+        body(&install_recorder("sudo"));
     });
 }

@@ -12,7 +12,7 @@ use crate::files::temporary_folder;
 use crate::page::module::PAGE;
 use crate::page::{self, Extent, side_tools};
 use crate::system_packages::webkit_packages;
-use crate::tools::WASM;
+use crate::tools::{Need, WASM};
 use std::process::Command;
 
 /// The test that pays Bob from the diagram.
@@ -33,20 +33,23 @@ pub fn local_page(Context { build_env, .. }: &mut Context) -> Result<()> {
 pub fn mission(context: &mut Context) -> Result<()> {
     let browser = Browser::preferred()?;
     print_versions(&context.build_env, browser)?;
-    let mut tests = e2e(&context.build_env, browser, "")?;
-    tests.env("RAFTBANK_PAGE", context.build_env.work(LOCAL_PAGE)).env("RAFTBANK_SUITE", "mission");
+    let mut tests = e2e(context, browser, "")?;
+    let page = context.result_of("page", context.build_env.work(LOCAL_PAGE));
+    tests.env("RAFTBANK_PAGE", page).env("RAFTBANK_SUITE", "mission");
     run_counting(&mut tests, &mut context.test_counts)
 }
 
 /// Runs all of a browser's tests on the published page.
 pub fn published(context: &mut Context, browser: Browser) -> Result<()> {
     print_versions(&context.build_env, browser)?;
-    run_counting(&mut e2e(&context.build_env, browser, "")?, &mut context.test_counts)
+    run_counting(&mut e2e(context, browser, "")?, &mut context.test_counts)
 }
 
 pub fn updates(context: &mut Context) -> Result<()> {
-    let mut tests = e2e(&context.build_env, Browser::Chromium, "")?;
-    tests.arg("--ignored").env("RAFTBANK_OLD_PAGE", newcomer::old_page()?);
+    let mut tests = e2e(context, Browser::Chromium, "")?;
+    tests
+        .arg("--ignored")
+        .env("RAFTBANK_OLD_PAGE", context.result_of("old-release", newcomer::old_page()?));
     run_counting(&mut tests, &mut context.test_counts)
 }
 
@@ -54,11 +57,7 @@ pub fn wasm_tests(context: &mut Context) -> Result<()> {
     let mut cargo = context.build_env.cargo();
     // With the page's profile and features, the tests reuse its build.
     cargo.args(["test", "--target", WASM, "--profile", page::LOCAL, "--test", "web"]);
-    cargo.args(["--package", "raftbank", "--package", PAGE.program]).env_remove("RUSTFLAGS");
-    // These tests run none of this code.
-    for package in ["raftbank-lab", "raftbank-logs", "regex-automata", "aho-corasick"] {
-        cargo.arg("--config").arg(format!("profile.local.package.{package}.opt-level=0"));
-    }
+    cargo.args(["--package", "web", "--package", PAGE.program]).env_remove("RUSTFLAGS");
     // A slow test would otherwise be reported as one that was never found.
     cargo.env("WASM_BINDGEN_TEST_TIMEOUT", "300");
     // With the engine's own frames in it, a failure's message would be hard to find.
@@ -90,7 +89,7 @@ pub fn program(context: &mut Context) -> Result<()> {
         "logs_are_taken_from_the_command_line",
         "a_tests_failure_is_drawn",
     ] {
-        let mut tests = e2e(&context.build_env, Browser::Chromium, test)?;
+        let mut tests = e2e(context, Browser::Chromium, test)?;
         tests.arg("--exact").env("RAFTBANK_PROGRAM", &program);
         run_counting(&mut tests, &mut context.test_counts)?;
     }
@@ -99,14 +98,26 @@ pub fn program(context: &mut Context) -> Result<()> {
 
 /// Runs one end-to-end test on the page that is served at an address.
 pub fn run_at(context: &mut Context, browser: Browser, test: &str, address: &str) -> Result<()> {
-    let mut tests = e2e(&context.build_env, browser, test)?;
+    let mut tests = e2e(context, browser, test)?;
     run_counting(tests.arg("--exact").env("RAFTBANK_ADDRESS", address), &mut context.test_counts)
 }
 
 /// Returns the command for a browser's end-to-end tests whose names start with `name`.
-fn e2e(build_env: &BuildEnv, browser: Browser, name: &str) -> Result<Command> {
-    let mut tests = programs::command(build_env, "--test", "e2e")?;
-    tests.arg(format!("{}{name}", browser.prefix())).env("RAFTBANK_PAGE", build_env.dist());
+fn e2e(context: &Context, browser: Browser, name: &str) -> Result<Command> {
+    let need = match browser {
+        Browser::Chromium => Need::Chromium,
+        Browser::Firefox => Need::Firefox,
+        Browser::WebKit => Need::WebKit,
+    };
+    let takes_any = context.needs.contains(&Need::AnyBrowser) && browser == Browser::preferred()?;
+    assert!(takes_any || context.needs.contains(&need), "the step has not declared {need:?}");
+
+    let mut tests = programs::command(&context.build_env, "--test", "e2e")?;
+    tests.arg(format!("{}{name}", browser.prefix())).env("RAFTBANK_PAGE", context.published_page());
+    // The tests would otherwise read axe-core from the packages that another step has installed.
+    if !context.needs.contains(&Need::Npm) {
+        tests.env("AXE", "undeclared Need::Npm");
+    }
     browser.pass_to(&mut tests)?;
     Ok(tests)
 }

@@ -50,11 +50,11 @@ pub fn clippy_glue(Context { build_env, .. }: &mut Context) -> Result<()> {
 pub fn clippy_wasm(Context { build_env, .. }: &mut Context) -> Result<()> {
     let mut cargo = lint(build_env);
     cargo.args(["--target", WASM, "--lib", "--bins"]).env_remove("RUSTFLAGS");
-    for package in ["raftbank", "raftbank-page", "raftbank-ui", "raftbank-tools"] {
+    for package in ["raftbank", "raftbank-page", "raftbank-ui", "raftbank-tools", "web"] {
         cargo.args(["--package", package]);
     }
     // Not --tests: unit tests and their dependencies only build natively.
-    deny_warnings(cargo.args(["--features", "raftbank/ui", "--test", "web"]))
+    deny_warnings(cargo.args(["--features", "raftbank/ui", "--test", "web", "--test", "ui_paths"]))
 }
 
 pub fn windows(Context { build_env, .. }: &mut Context) -> Result<()> {

@@ -1,7 +1,8 @@
 //! `cargo xtask test`: runs the steps of a tier, and prints a summary.
 //!
 //! A step is one check, such as Clippy or the tests in a browser, and a tier is the set of steps
-//! that a flag selects. [`steps`] lists them all, and [`plan`] chooses among them.
+//! that a flag selects. [`steps`] lists them all, and [`plan`] chooses among them. A step gets only
+//! the programs and the earlier results that it declares there, so it also runs alone.
 
 mod browsers;
 mod lints;
@@ -11,32 +12,79 @@ mod outcome;
 mod plan;
 mod sized_tests;
 pub mod steps;
+#[cfg(unix)]
+mod undeclared;
 
 use super::args::TestOptions;
 use super::prerequisites;
 use crate::build_env::BuildEnv;
 use crate::error::{Result, TaskError};
 use crate::test_counts::TestCounts;
-use crate::tools::Need;
+use crate::tools::{Need, WASM, has_target};
 use outcome::Outcome;
 use plan::{Plan, Size};
 use std::collections::BTreeSet;
+use std::path::PathBuf;
 use std::time::Instant;
 use steps::Step;
 
 pub use newcomer::weigh;
 
-/// The state that the steps share.
+/// All that one step may use.
 pub struct Context {
     build_env: BuildEnv,
     size: Size,
-    /// The prerequisites that earlier steps have found or installed.
-    provided: Vec<Need>,
+    needs: Vec<Need>,
+    /// The earlier steps whose results this one has declared.
+    after: &'static [&'static str],
     test_counts: TestCounts,
 }
 
+impl Context {
+    /// Returns the path of an earlier step's result. If this step has not declared that one, the path
+    /// leads nowhere, and says why.
+    fn result_of(&self, earlier: &str, path: PathBuf) -> PathBuf {
+        if self.after.contains(&earlier) {
+            path
+        } else {
+            format!("undeclared step {earlier}").into()
+        }
+    }
+
+    fn published_page(&self) -> PathBuf {
+        self.result_of("build", self.build_env.dist())
+    }
+}
+
+/// The tools that the steps so far have found or installed.
+struct Toolbox {
+    build_env: BuildEnv,
+    provided: Vec<Need>,
+}
+
+impl Toolbox {
+    /// Installs a step's tools, and returns a context that has no others.
+    fn context_for(&mut self, step: &Step, size: Size) -> Result<Context> {
+        let needs: Vec<_> = step.needs(size).collect();
+        let mut new_needs = needs.clone();
+        new_needs.retain(|need| !self.provided.contains(need));
+        prerequisites::provide(&mut self.build_env, &new_needs)?;
+        self.provided.extend(new_needs);
+
+        let build_env = self.build_env.clone();
+        #[cfg(unix)]
+        let build_env = undeclared::hide(build_env, step.name, &needs)?;
+        let test_counts = TestCounts::default();
+        Ok(Context { build_env, size, needs, after: step.after, test_counts })
+    }
+}
+
 pub fn test(build_env: BuildEnv, options: &TestOptions) -> Result<()> {
-    let plan = Plan::of(options);
+    let has_wasm = has_target(&build_env, WASM);
+    if options.quick && !has_wasm {
+        println!("The page's components are not checked without `rustup target add {WASM}`.");
+    }
+    let plan = Plan::of(options, has_wasm);
     // Ask the user before anything slow.
     prerequisites::offer(&build_env, &plan.needs(), options.yes)?;
     run_plan(build_env, &plan)
@@ -44,12 +92,8 @@ pub fn test(build_env: BuildEnv, options: &TestOptions) -> Result<()> {
 
 /// Runs the steps. A failure or a missing program stops only the steps that depend on it.
 fn run_plan(build_env: BuildEnv, plan: &Plan) -> Result<()> {
-    let mut context = Context {
-        build_env,
-        size: plan.size,
-        provided: Vec::new(),
-        test_counts: TestCounts::default(),
-    };
+    let mut toolbox = Toolbox { build_env, provided: Vec::new() };
+    let mut test_counts = TestCounts::default();
     let mut outcomes: Vec<(&str, Outcome)> = Vec::new();
     let mut summary = String::new();
     for step in &plan.steps {
@@ -58,13 +102,15 @@ fn run_plan(build_env: BuildEnv, plan: &Plan) -> Result<()> {
         let outcome = (outcomes.iter())
             .filter(|(name, _)| step.after.contains(name))
             .find_map(|(name, outcome)| outcome.of_dependent(name))
-            .unwrap_or_else(|| run_step(step, &mut context));
+            .unwrap_or_else(|| {
+                run_step(step, toolbox.context_for(step, plan.size), &mut test_counts)
+            });
         let line = format!("{:<14}{:>7.1} s  {outcome}", step.name, start.elapsed().as_secs_f64());
         println!("== {line}");
         summary += &format!("{line}\n");
         outcomes.push((step.name, outcome));
     }
-    println!("\n{summary}{}", context.test_counts);
+    println!("\n{summary}{test_counts}");
 
     // The last lines say what to do next.
     let missing: BTreeSet<_> =
@@ -77,30 +123,28 @@ fn run_plan(build_env: BuildEnv, plan: &Plan) -> Result<()> {
     if failed.is_empty() { Ok(()) } else { Err(TaskError::StepsFailed(plan.repeating(&failed))) }
 }
 
-/// Installs a step's tools, and runs it.
-fn run_step(step: &Step, context: &mut Context) -> Outcome {
-    let failed_before = context.test_counts.failed;
-    let outcome = Outcome::of(provide_tools(step, context).and_then(|()| (step.run)(context)));
+/// Runs a step, unless its tools could not be had, and adds its tests to `total`.
+fn run_step(step: &Step, context: Result<Context>, total: &mut TestCounts) -> Outcome {
+    let mut test_counts = TestCounts::default();
+    let outcome = Outcome::of(context.and_then(|mut context| {
+        let result = (step.run)(&mut context);
+        test_counts = context.test_counts;
+        result
+    }));
     // A step that fails without reporting tests counts as one failure.
-    if outcome.is_failure() && context.test_counts.failed == failed_before {
-        context.test_counts.failed += 1;
+    if outcome.is_failure() && test_counts.failed == 0 {
+        test_counts.failed = 1;
     }
+    *total += test_counts;
     outcome
-}
-
-fn provide_tools(step: &Step, context: &mut Context) -> Result<()> {
-    let needs = step.needs(context.size).filter(|need| !context.provided.contains(need));
-    let needs: Vec<_> = needs.collect();
-    prerequisites::provide(&mut context.build_env, &needs)?;
-    context.provided.extend(needs);
-    Ok(())
 }
 
 #[cfg(all(test, target_os = "linux"))]
 mod tests {
     use super::steps::Tier::Default;
     use super::*;
-    use crate::bare_machine::on_bare_machine;
+    use crate::bare_machine::{install_stand_in, on_bare_machine};
+    use crate::child::run;
     use crate::commands::history::require_commit;
     use crate::commands::semver::BASELINE;
     use std::sync::atomic::{AtomicBool, Ordering};
@@ -126,6 +170,21 @@ mod tests {
         on_bare_machine(&[], || {
             let error = run_after(&FIRST).unwrap_err().to_string();
             assert!(error.ends_with("test --only first --only second"), "{error}");
+        });
+    }
+
+    #[test]
+    fn a_step_cannot_use_a_program_that_only_an_earlier_step_has_declared() {
+        fn use_node(context: &mut Context) -> Result<()> {
+            run(&mut context.build_env.command("node"))
+        }
+        const DECLARED: Step = Step::new(Default, "declared", "", use_node).with(&[Need::Node]);
+        const UNDECLARED: Step = Step::new(Default, "undeclared", "", use_node);
+        on_bare_machine(&[], || {
+            install_stand_in("node", "v20.0.0");
+            let plan = Plan { steps: vec![&DECLARED, &UNDECLARED], size: Size::Small };
+            let error = run_plan(BuildEnv::open().unwrap(), &plan).unwrap_err().to_string();
+            assert!(error.ends_with("test --only undeclared"), "{error}");
         });
     }
 

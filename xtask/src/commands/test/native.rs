@@ -14,7 +14,7 @@ use std::time::{SystemTime, UNIX_EPOCH};
 /// do not run beside the tests that keep every core busy.
 const TESTER_TESTS: [&str; 5] = [
     "the_testers_commands_print",
-    "command_line::tester::",
+    "raftbank_test::",
     "command_line::go_lab::",
     "the_testers_plan_fails_the_same_node_again",
     "a_go_lab_fails_with_the_same_report",
@@ -33,7 +33,7 @@ pub fn tests(context: &mut Context) -> Result<()> {
 }
 
 pub fn tester(context: &mut Context) -> Result<()> {
-    run_sized(context, "tester", &["--test", "integration"], &TESTER_TESTS)
+    run_sized(context, "tester", &["--test", "integration", "--test", "real_time"], &TESTER_TESTS)
 }
 
 pub fn doctests(context: &mut Context) -> Result<()> {

@@ -6,10 +6,9 @@
 
 use super::{Context, browsers};
 use crate::browser::Browser;
-use crate::build_env::{BuildEnv, cache_folder};
+use crate::build_env::BuildEnv;
 use crate::child::run;
-use crate::commands::archive;
-use crate::commands::history::require_commit;
+use crate::commands::history;
 use crate::commands::server::{SERVE, Server};
 use crate::error::{Result, TaskError, cannot};
 use crate::files::{copy_folder, empty, files_in, read, remove, temporary_folder};
@@ -35,9 +34,10 @@ pub fn build(Context { build_env, .. }: &mut Context) -> Result<()> {
     check_for_home_folder(&build_env.dist())
 }
 
-pub fn build_with_old_cache(Context { build_env, .. }: &mut Context) -> Result<()> {
-    let machine = Machine::new(build_env)?;
-    copy_folder(&old_page()?.with_file_name("cache"), &machine.cache())?;
+pub fn build_with_old_cache(context: &mut Context) -> Result<()> {
+    let machine = Machine::new(&context.build_env)?;
+    let cache = context.result_of("old-release", old_page()?.with_file_name("cache"));
+    copy_folder(&cache, &machine.cache())?;
     run(machine.cargo().args(["xtask", "build"]).arg(machine.folder.path().join("site")))
 }
 
@@ -61,13 +61,7 @@ pub fn old_release(Context { build_env, .. }: &mut Context) -> Result<()> {
     if page.is_dir() {
         return Ok(());
     }
-    require_commit(build_env, OLD_RELEASE)?;
-    // Outside the clone, because cargo would otherwise read both configurations.
-    let sources = temporary_folder()?;
-    let packed = sources.path().join("sources.tar.gz");
-    run(build_env.command("git").args(["archive", OLD_RELEASE, "--output"]).arg(&packed))?;
-    archive::unpack(&packed, sources.path())?;
-
+    let sources = history::export(build_env, OLD_RELEASE)?;
     let cache = page.with_file_name("cache");
     empty(&cache)?;
     let machine = Machine::new(build_env)?;
@@ -81,12 +75,12 @@ pub fn old_release(Context { build_env, .. }: &mut Context) -> Result<()> {
 
 /// Returns the folder in which [`old_release`] keeps its page.
 pub fn old_page() -> Result<PathBuf> {
-    Ok(cache_folder()?.join("releases").join(OLD_RELEASE).join("page"))
+    Ok(history::cache_of(OLD_RELEASE)?.join("page"))
 }
 
 /// Prints the size of each file of the published page, and fails if a first visit is too large.
-pub fn weigh(build_env: &BuildEnv) -> Result<()> {
-    run(build_env.command("node").arg("xtask/weigh.mjs").arg(build_env.dist()))
+pub fn weigh(build_env: &BuildEnv, page: &Path) -> Result<()> {
+    run(build_env.command("node").arg("xtask/weigh.mjs").arg(page))
 }
 
 /// Fails if a published module names the folder in which its builder's cargo keeps sources.

@@ -7,6 +7,9 @@ use crate::tools::Need;
 /// The steps of `--quick`.
 const QUICK: [&str; 4] = ["fmt", "clippy", "native", "tester"];
 
+/// The step that `--quick` adds if Rust has the page's target. Only it compiles the components.
+const QUICK_WITH_WASM: &str = "clippy-wasm";
+
 /// The size at which the slow tests run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Size {
@@ -23,9 +26,12 @@ pub struct Plan {
 }
 
 impl Plan {
-    pub fn of(options: &TestOptions) -> Self {
+    /// Chooses the steps. `has_wasm` says whether the page's target is installed.
+    pub fn of(options: &TestOptions, has_wasm: bool) -> Self {
         let is_chosen = |step: &Step| match step.tier {
-            _ if options.quick => QUICK.contains(&step.name),
+            _ if options.quick => {
+                QUICK.contains(&step.name) || has_wasm && step.name == QUICK_WITH_WASM
+            }
             _ if !options.only.is_empty() => options.only.iter().any(|name| name == step.name),
             Tier::Default if options.rest => step.has_full_size(),
             Tier::Default => !options.explore && !options.release,
@@ -67,11 +73,15 @@ mod tests {
     use crate::tools::WASM;
     use clap::Parser;
 
-    fn plan(line: &str) -> Plan {
+    fn options(line: &str) -> TestOptions {
         let Task::Test(options) = Task::parse_from(line.split(' ').skip(1)) else {
             panic!("{line}")
         };
-        Plan::of(&options)
+        options
+    }
+
+    fn plan(line: &str) -> Plan {
+        Plan::of(&options(line), false)
     }
 
     fn names(line: &str) -> Vec<&'static str> {
@@ -87,6 +97,13 @@ mod tests {
         let allowed = [Need::AnyBrowser, Need::TestRunner, Need::Target(WASM)];
         let needs = plan("cargo xtask test").needs();
         assert!(needs.iter().all(|need| allowed.contains(need)), "{needs:?}");
+    }
+
+    #[test]
+    fn the_quick_steps_check_the_components_if_their_target_is_installed() {
+        let steps = Plan::of(&options("cargo xtask test --quick"), true).steps;
+        let names = Vec::from_iter(steps.iter().map(|step| step.name));
+        assert_eq!(names, ["fmt", "clippy", "native", "tester", "clippy-wasm"]);
     }
 
     #[test]

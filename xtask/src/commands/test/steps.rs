@@ -83,7 +83,8 @@ pub const STEPS: &[Step] = &[
     Step::new(Default, "tester", "the tests of `raftbank test`, which have real time limits", native::tester)
         .larger_with(&[Node, Languages]),
     Step::new(Default, "harness", "the program that drives browsers builds", browsers::harness),
-    Step::new(Default, "page", "the page that `cargo xtask serve` builds", browsers::local_page),
+    Step::new(Default, "page", "the page that `cargo xtask serve` builds", browsers::local_page)
+        .with(&[Target(WASM), Need::TestRunner]),
     Step::new(Default, "mission", "paying, crashing, partitioning and reloading on that page", browsers::mission)
         .after(&["harness", "page"]).with(&[AnyBrowser]),
     Step::new(Default, "browser", "the wasm-bindgen tests, inside a browser", browsers::wasm_tests)
@@ -107,9 +108,9 @@ pub const STEPS: &[Step] = &[
     Step::new(All, "xtask-serve", "`cargo xtask serve` works with only Rust and an empty tool cache", newcomer::serve)
         .after(&["harness"]).with(&[AnyBrowser]),
     Step::new(All, "trunk", "`trunk serve` serves the bank, and then the side tools", browsers::trunk)
-        .after(&["harness"]).with(&[Target(WASM), Need::Trunk, Chromium]),
+        .after(&["harness"]).with(&[Target(WASM), Need::Trunk, Chromium, Npm]),
     Step::new(All, "build", "`cargo xtask build` works with only Rust and an empty tool cache", newcomer::build),
-    Step::new(All, "weight", "a first visit's download stays within its limit", |context| newcomer::weigh(&context.build_env))
+    Step::new(All, "weight", "a first visit's download stays within its limit", |context| newcomer::weigh(&context.build_env, &context.published_page()))
         .after(&["build"]).with(&[Node]),
     Step::new(All, "firefox", "the cross-browser tests pass in Firefox", |context| browsers::published(context, Browser::Firefox))
         .after(&["harness", "build"]).with(&[Need::Firefox, Fonts, Npm]),
