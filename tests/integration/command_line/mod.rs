@@ -21,8 +21,6 @@ mod near_misses;
 mod parsers;
 mod search;
 mod swarm;
-#[cfg(unix)]
-mod tester;
 
 use raftbank::bank::Operation;
 use raftbank::base::{ClientId, Rule, Rules, ServerId, Span, Time};

@@ -33,7 +33,7 @@ const WARNINGS: [&str; 11] = [
 /// A timestamp in a log. Its groups are the year, the date's separator, the month, the day, the
 /// separator before the time, and the time of day.
 static TIME: LazyLock<Regex> = LazyLock::new(|| {
-    Regex::new(r"(\d{4})([-/])(\d\d)[-/](\d\d)([T ])(\d\d:\d\d:\d\d(?:\.\d+)?)")
+    Regex::new(r"(?-u)(\d{4})([-/])(\d\d)[-/](\d\d)([T ])(\d\d:\d\d:\d\d(?:\.\d+)?)")
         .expect("the regex is valid")
 });
 

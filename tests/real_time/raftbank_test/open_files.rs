@@ -1,8 +1,8 @@
 //! Tests `raftbank test` under a low limit of open files.
 
 use super::{Folder, NO_VERDICT, PASSED, assert_contains};
-use crate::command_line::in_shell;
 use serde_json::Value;
+use std::process::Command;
 
 /// A node that acknowledges everything. It passes with `--rate 0`, where each read expects a 1.
 const NODE: &str = r#"
@@ -22,8 +22,10 @@ fn search(limit: &str, jobs: u8, code: i32) -> Value {
     folder.write("node.sh", NODE);
     let flags = "--json --lockstep --node-count 5 --rate 0 --faults none --election-timeout 300";
     let script =
-        format!("ulimit {limit} && raftbank test {flags} --seeds 0..8 --jobs {jobs} -- sh node.sh");
-    let output = in_shell("sh", &script, folder.0.path());
+        format!("ulimit {limit} && \"$0\" test {flags} --seeds 0..8 --jobs {jobs} -- sh node.sh");
+    let mut shell = Command::new("sh");
+    shell.args(["-c", &script, env!("CARGO_BIN_EXE_raftbank")]).current_dir(&folder.0);
+    let output = shell.output().unwrap();
     assert_eq!(output.status.code(), Some(code), "{script}: {output:?}");
     let mut result: Value = serde_json::from_slice(&output.stdout).unwrap();
     result["seconds"] = Value::Null;

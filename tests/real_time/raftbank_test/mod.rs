@@ -11,7 +11,6 @@ mod open_files;
 mod planted;
 mod starters;
 
-use super::text;
 use serde_json::Value;
 use std::fs;
 use std::process::{Command, Output};
@@ -39,7 +38,7 @@ impl Folder {
         let plumbing = &starter[starter.find("/** The network, the disk").unwrap()..];
         folder.write(
             "raft.mjs",
-            &[start, include_str!("../../../data/tester/raft.mjs"), plumbing].concat(),
+            &[start, include_str!("../../data/tester/raft.mjs"), plumbing].concat(),
         );
         folder
     }
@@ -78,6 +77,10 @@ impl Folder {
         assert!(content.contains(old), "{file} lacks {old}");
         self.write(file, &content.replace(old, new));
     }
+}
+
+fn text(output: &[u8]) -> String {
+    String::from_utf8(output.to_vec()).expect("it prints UTF-8")
 }
 
 #[track_caller]

@@ -7,9 +7,5 @@
 
 mod local_storage;
 mod same_everywhere;
-// Compiling it is the test, which Clippy does with this feature.
-#[cfg(feature = "ui")]
-#[path = "../released/fa2ac1b/ui_paths.rs"]
-mod ui_paths;
 
 wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_browser);

@@ -27,7 +27,7 @@ fn check(Starter { language, file, build, command, durable }: Starter) {
     let failure = folder.test(&format!("--lockstep -- {command}"), FAILED)["failure"].take();
     assert_eq!(failure["property"], "linearizable");
     assert!(failure["items"].as_array().unwrap().len() <= 2, "{failure}");
-    let guide = include_str!("../../../../docs/test-your-raft.md");
+    let guide = include_str!("../../../docs/test-your-raft.md");
     for quoted in [&failure["text"], &failure["evidence"][3]["text"]] {
         assert!(guide.contains(quoted.as_str().unwrap()), "the guide lacks {quoted}");
     }

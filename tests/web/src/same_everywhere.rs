@@ -1,10 +1,10 @@
 //! Determinism in the browser: runs must give the same pinned digests as they do natively, in
 //! `tests/integration/same_everywhere.rs`.
 
-#[path = "../data/golden/digests.rs"]
+#[path = "../../data/golden/digests.rs"]
 mod digests;
 
-use raftbank::sim::swarm;
+use raftbank_engine::sim::swarm;
 use wasm_bindgen_test::wasm_bindgen_test;
 
 #[wasm_bindgen_test]

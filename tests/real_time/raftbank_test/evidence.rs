@@ -42,7 +42,7 @@ fn an_early_first_election_is_not_taken_for_the_timeout() {
 #[test]
 #[ignore = "needs Node.js; `cargo xtask test --all` runs it"]
 fn pre_votes_and_snapshots_leave_all_invariants_checked() {
-    let extension = include_str!("../../../data/tester/extended.mjs");
+    let extension = include_str!("../../data/tester/extended.mjs");
     let folder = with_code_before("/** The network, the disk", extension);
     folder.edit("raft.mjs", "class Raft {", "class BasicRaft {");
     for (spelling, invariants) in [("paper", 9), ("flags", 9), ("unnamed", 9), ("unknown", 3)] {
@@ -135,7 +135,7 @@ fn a_death_in_the_forced_election_rules_out_a_pass() {
 #[ignore = "needs Node.js; `cargo xtask test --all` runs it"]
 fn a_follower_that_passes_on_heartbeats_is_no_leader() {
     let folder = Folder::new();
-    folder.write("relay.mjs", include_str!("../../../data/tester/relay.mjs"));
+    folder.write("relay.mjs", include_str!("../../data/tester/relay.mjs"));
     let flags = "--faults none --node-count 3 --election-timeout 500 --time-limit 3";
     let result = folder.test(&format!("{flags} -- node relay.mjs"), PASSED);
     assert_contains(&result["elections_only"], "n1 may have passed on");
