@@ -1,7 +1,7 @@
 //! Measures the miner's native hash rate, beside plain `sha2`: `cargo bench --bench mining`.
 //!
-//! Plain `sha2` uses the processor's SHA instructions where it has them, so this comparison says
-//! little about a browser; `mining_web` is the one for that.
+//! The miner saves one of the header's two compressions, and the rest of its lead comes from the
+//! processor's vectors. With SHA instructions, both may use those. `mining_web` measures a browser.
 
 #[cfg(not(target_arch = "wasm32"))]
 mod work;

@@ -1,6 +1,6 @@
 //! End-to-end test runner: drives the built page in a real browser.
 //!
-//! `cargo test --workspace --test e2e -- chromium::NAME` runs a test in a browser with a fresh
+//! `cargo test --test e2e -- chromium::NAME` runs a test in a browser with a fresh
 //! profile. A few tests also exist as `firefox::` and `webkit::`. These variables choose the page and
 //! the tests:
 //!
