@@ -54,7 +54,7 @@ pub fn clippy_wasm(Context { build_env, .. }: &mut Context) -> Result<()> {
         cargo.args(["--package", package]);
     }
     // Not --tests: unit tests and their dependencies only build natively.
-    deny_warnings(cargo.args(["--features", "raftbank/ui", "--test", "web", "--test", "ui_paths"]))
+    deny_warnings(cargo.args(["--features", "ui", "--test", "web", "--test", "ui_paths"]))
 }
 
 pub fn windows(Context { build_env, .. }: &mut Context) -> Result<()> {
@@ -102,6 +102,6 @@ fn add_page(build_env: &BuildEnv, cargo: &mut Command) -> Result<()> {
         empty(&folder)?;
         write(&folder.join("index.html"), b"")?;
     }
-    cargo.args(["--features", "raftbank/page"]).env("RAFTBANK_PAGE", folder);
+    cargo.args(["--features", "page"]).env("RAFTBANK_PAGE", folder);
     Ok(())
 }
