@@ -33,7 +33,7 @@ pub struct RequestItem {
     pub what: String,
     pub summary: RequestSummary,
     /// The latency, such as `118 ms`. A pending request has `46 ms so far` if it is followed, and
-    /// otherwise its start, such as `since 2.418 s`.
+    /// otherwise its start, such as `at 2.418 s`.
     pub took: String,
     /// Whether the request is still pending.
     pub waits: bool,

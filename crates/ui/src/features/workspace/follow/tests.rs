@@ -119,7 +119,7 @@ fn the_longest_wait_is_followed_unless_another_is_chosen() {
     assert_eq!(followed(FollowState::default()), ["pays Bob 2"]);
     let all = view(bank.shown(), FollowState::default()).requests;
     let times = [&all[0].took, &all[1].took];
-    assert!(times[0].starts_with("since ") && times[1] == "100 ms so far", "{times:?}");
+    assert!(times[0].starts_with("at ") && times[1] == "100 ms so far", "{times:?}");
     let request = all.last().map(|request| request.id);
     assert_eq!(followed(FollowState { request, is_zoomed: false }), ["pays Bob 1"]);
 }

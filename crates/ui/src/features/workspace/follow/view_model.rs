@@ -58,7 +58,7 @@ pub fn view(simulation: &Simulation, state: FollowState) -> Follow {
                 (false, _) => time,
                 (true, true) => format!("{time} so far"),
                 // A running time in every row would have the whole list laid out in each refresh.
-                (true, false) => format!("since {}", format_time(request.submitted_at)),
+                (true, false) => format!("at {}", format_time(request.submitted_at)),
             },
             waits,
             is_followed: index == followed,
