@@ -15,7 +15,7 @@ pub fn provide_all(build_env: &mut BuildEnv, needs: &[Need], is_approved: bool) 
 }
 
 /// Offers to install the missing system packages, and then to download Chrome if it is still missing.
-/// It also adds the page's target, so that a user without rustup hears of it before the slow steps.
+/// Also adds the page's target, so that a missing rustup is reported before the slow steps.
 ///
 /// A refusal or a failed attempt is only printed, because other work may not need these programs.
 /// A variable that names no program is an error.

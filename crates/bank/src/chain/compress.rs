@@ -29,7 +29,7 @@ const FIRST_NONCE_WORD: usize = 5;
 const FIRST_NONCE_SCHEDULE: usize = 20;
 
 /// Returns the lowest of these nonces for which the hash's first word has no bit of `mask` set.
-/// It uses the widest vectors of `level`.
+/// The search uses the widest vectors of the instruction set `level`.
 pub(super) fn search(
     level: Level,
     midstate: &Midstate,

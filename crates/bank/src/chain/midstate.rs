@@ -33,7 +33,7 @@ impl Midstate {
     }
 
     /// Returns the lowest of these nonces for which the hash's first word has no bit of `mask` set.
-    /// It hashes with `sha2`, which uses the processor's SHA instructions if there are any.
+    /// The hashes come from `sha2`, which uses the processor's SHA instructions if there are any.
     pub fn search(&self, nonces: Range<u64>, mask: u32) -> Option<u64> {
         const NONCE_OFFSET: usize = Header::LEN - 64 - size_of::<u64>();
         // Work in batches: loading a block right after storing part of it stalls the processor.

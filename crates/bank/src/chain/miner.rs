@@ -84,7 +84,8 @@ impl Miner {
 /// Whether `sha2` hashes faster than this processor's vectors. Both find the same nonces.
 ///
 /// A SHA instruction does two rounds of one hash. That takes fewer cycles than a vector's share,
-/// unless the vector has the 16 lanes and the rotation of AVX-512.
+/// unless the vector has the 16 lanes and the rotation of AVX-512. This is an estimate from the
+/// number of instructions, not a measurement.
 fn is_sha2_faster_than(level: Level) -> bool {
     let has_faster_instructions = cfg_select! {
         any(target_arch = "x86", target_arch = "x86_64") => {

@@ -51,7 +51,7 @@ pub enum Refresh {
     All,
 }
 
-/// What has happened since the last round started.
+/// The bank's activity since the last round started.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Activity {
     /// Only the diagram and the clock have anything new to show.
