@@ -1,16 +1,17 @@
 //! The items of `ui::story` in release 0.1.1: the sidebar's narration and the lesson player. They
 //! keep their old names here, so that code written for that release still compiles.
 
+pub mod guest;
+mod teller;
+
 use crate::features::lesson::player::LessonPlayer;
 use raftbank_sim::sim::Simulation;
-use raftbank_sim::trace::EventId;
 
-pub use crate::features::narrator::{NarrationInput as Scene, Narrator as Teller};
 pub use crate::features::sidebar::{
     AnswerOption as Bet, AnswerState as BetState, ButtonStyle as WayLook, Check, Claim,
-    Footer as Foot, FooterButton as Way, Narration as Voice, PlaybackSpeed as Tempo, Signed,
-    Suggestion as Deed, Tone,
+    Footer as Foot, FooterButton as Way, Narration as Voice, Signed, Suggestion as Deed, Tone,
 };
+pub use teller::{Scene, Teller, Tempo};
 
 /// Returns the headline's claim about the cluster's leadership, which is the same at every speed.
 pub fn claims(simulation: &Simulation, _speed: Tempo) -> Vec<Claim> {
@@ -37,10 +38,6 @@ pub mod deeds {
         let actions = Actions::of(world, &Trace::new(1));
         actions.slots.into_iter().filter_map(Slot::into_suggestion).collect()
     }
-}
-
-pub mod guest {
-    pub use crate::features::sidebar::imported_run::{ImportedRun as Guest, Origin, warning};
 }
 
 pub mod promise {
@@ -75,18 +72,6 @@ pub mod component {
 }
 
 // Methods that have been renamed since.
-
-impl Teller {
-    #[deprecated(note = "renamed to `narration`")]
-    pub fn voice(&mut self, input: &Scene) -> Voice {
-        self.narration(input)
-    }
-
-    #[deprecated(note = "renamed to `dismiss`")]
-    pub fn hear(&mut self, event: EventId) {
-        self.dismiss(event);
-    }
-}
 
 impl Voice {
     #[deprecated(note = "renamed to `acts_in_diagram`")]

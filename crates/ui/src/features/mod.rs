@@ -16,6 +16,7 @@ pub mod lesson;
 pub(crate) mod narrator;
 pub(crate) mod palette;
 pub(crate) mod race;
+pub(crate) mod run_kind;
 pub(crate) mod search;
 pub(crate) mod settings;
 pub(crate) mod share;

@@ -6,17 +6,19 @@
 
 use crate::features::lesson::narration as lesson;
 use crate::features::lesson::player::LessonPlayer;
+use crate::features::run_kind::RunKind;
 use crate::features::settings::preset::{TRY_PAPERS_RAFT, papers_raft};
 use crate::features::sidebar::actions::way_out;
 use crate::features::sidebar::banner::{self, Banner};
 use crate::features::sidebar::imported_run::{ImportedRun, Origin};
 use crate::features::sidebar::{
-    Actions, ButtonStyle, Footer, FooterButton, Headline, Narration, PlaybackSpeed, Suggestion,
-    Tone, lie, rules, violation,
+    Actions, ButtonStyle, Footer, FooterButton, Headline, Narration, Suggestion, Tone, lie, rules,
+    violation,
 };
 use crate::model::command::Command;
 use crate::model::queries::breaches::Breaches;
 use crate::model::queries::lies::{is_accused, liars};
+use crate::platform::address::Display;
 use crate::widgets::Icon;
 use raftbank_bank::base::Set;
 use raftbank_sim::check::Accountability;
@@ -27,32 +29,26 @@ use raftbank_sim::trace::EventId;
 const UNDO_MS: f64 = 12_000.0;
 
 /// The state of the page that the narration depends on.
-pub struct NarrationInput<'a> {
+pub(crate) struct NarrationInput<'a> {
     pub simulation: &'a Simulation,
+    pub kind: &'a RunKind,
+    pub display: Display,
     /// Whether the simulation shows a moment in the past.
     pub looks_back: bool,
-    /// The playback speed, which is 0 while paused.
-    pub tempo: PlaybackSpeed,
+    pub is_playing: bool,
     /// The real time, in milliseconds.
     pub at_ms: f64,
-    pub lesson: Option<&'a LessonPlayer>,
-    /// Whether the page is in projector mode, where only a few words are legible.
-    pub is_projector: bool,
     pub banners: &'a [Banner],
     /// A progress message, while something is loading.
-    pub opening: Option<String>,
-    /// The imported run, if one is shown.
-    pub guest: Option<&'a ImportedRun>,
+    pub loading: Option<String>,
     /// A description of the last operation, if it can be undone.
-    pub undone: Option<&'a str>,
-    /// Whether the page is embedded in another one, and so has no saved bank to return to.
-    pub is_frame: bool,
-}
-
-impl NarrationInput<'_> {
-    fn is_from_lab(&self) -> bool {
-        self.guest.is_some_and(|imported| imported.origin == Origin::Lab)
-    }
+    pub undoable: Option<&'a str>,
+    /// Whether this tab could keep an imported run.
+    pub can_save: bool,
+    /// The lies and edits that the bank had seen before this run began.
+    pub earlier_breaches: &'a Breaches,
+    /// Whether the answer to "Why?" is shown. Only then is the trace searched for it.
+    pub is_explaining: bool,
 }
 
 /// Chooses the sidebar's narration, and remembers what the visitor has seen.
@@ -70,14 +66,6 @@ pub struct Narrator {
     pub receipt: Option<Narration>,
     /// The notice about a bank that `localStorage` had lost, until it is dismissed.
     pub(crate) rescue: Option<Narration>,
-    /// Whether this tab saves nothing, and so cannot keep an imported run.
-    pub(crate) is_read_only: bool,
-    /// Whether the imported run is an attack's sandbox, which has its own title and way back.
-    pub(crate) is_in_sandbox: bool,
-    /// The lies and edits that the bank had seen before this run began.
-    pub(crate) earlier_breaches: Breaches,
-    /// Whether the answer to "Why?" is shown. Only then is the trace searched for it.
-    pub(crate) is_explaining: bool,
     /// The undoable operation, with the action count and the time at which it was first offered.
     undone: Option<(String, usize, f64)>,
 }
@@ -106,7 +94,7 @@ impl Narrator {
         let (world, trace) = (input.simulation.world(), input.simulation.trace());
         let mut narration = self.choose(input);
         // The actions stay in place under an alarm or a banner. A lesson decides for itself.
-        if input.lesson.is_none_or(LessonPlayer::is_away) {
+        if input.kind.lesson().is_none_or(LessonPlayer::is_away) {
             narration.actions = Some(Actions::of(world, trace));
         }
         narration.rules_off = rules::missing(world.config().rules).count();
@@ -115,7 +103,7 @@ impl Narrator {
 
     /// Returns the first narration that applies. The order of the checks is their precedence.
     fn choose(&mut self, input: &NarrationInput) -> Narration {
-        if let Some(text) = &input.opening {
+        if let Some(text) = &input.loading {
             return loading(text);
         }
         if let Some(receipt) = &self.receipt {
@@ -124,17 +112,20 @@ impl Narrator {
         if let Some(narration) = self.alarm(input).or_else(|| banner::refused(input.banners)) {
             return narration;
         }
-        let narrate = if input.is_projector { lesson::caption } else { lesson::narration };
-        if let Some(narration) = input.lesson.and_then(|player| narrate(player, input.simulation)) {
+        let narrate =
+            if input.display == Display::Lecture { lesson::caption } else { lesson::narration };
+        if let Some(narration) =
+            input.kind.lesson().and_then(|player| narrate(player, input.simulation))
+        {
             // An attempt at a challenge needs time to pass. If the visitor has made a move while
             // the clock is paused, the sidebar asks them to press Play.
-            let attempt = input.lesson.and_then(LessonPlayer::progress);
+            let attempt = input.kind.lesson().and_then(LessonPlayer::progress);
             let has_acted =
                 attempt.is_some_and(|attempt| attempt.has_acted() && !attempt.is_on_other_branch);
-            let asks_for_play =
-                has_acted && narration.acts_in_diagram() && input.tempo.us_per_ms == 0;
+            let asks_for_play = has_acted && narration.acts_in_diagram() && !input.is_playing;
             // An embedded page has no bank to return to.
-            let leave = if input.is_frame { None } else { narration.leave.clone() };
+            let leave =
+                if input.display == Display::Embed { None } else { narration.leave.clone() };
             return Narration { leave, asks_for_play, ..narration };
         }
         // A rescue notice explains why the visitor's own bank is a new one, so it goes before the
@@ -142,7 +133,7 @@ impl Narrator {
         // over its bank.
         let urgent = banner::urgent(input.banners);
         let is_stopped = urgent.as_ref().is_some_and(|banner| banner.comes_first);
-        let rescue = if input.guest.is_some() || is_stopped { None } else { self.rescue.clone() };
+        let rescue = if !input.kind.is_own() || is_stopped { None } else { self.rescue.clone() };
         rescue.or(urgent).unwrap_or_else(|| self.now(input))
     }
 
@@ -155,7 +146,7 @@ impl Narrator {
         let all_well = all_honest && rules::are_safe(world.config().rules);
         // A lesson that switches off a safety rule or has lying servers explains the outcome
         // itself.
-        if input.lesson.is_some() && !all_well {
+        if input.kind.lesson().is_some() && !all_well {
             return None;
         }
         // A proved lie goes before a violation. While the visitor steps through the check of its
@@ -173,15 +164,15 @@ impl Narrator {
         let first = violation::first(simulation).filter(|found| is_new(found.event));
         let broken = first.or_else(|| later.min_by_key(|found| found.event));
         let broken = broken.filter(|found| !self.dismissed.contains(&found.event));
-        broken.map(|found| match input.guest {
-            Some(_) => violation::narration(simulation, found),
-            None => violation::in_own_bank(simulation, found, &self.earlier_breaches),
+        broken.map(|found| match input.kind {
+            RunKind::Own => violation::in_own_bank(simulation, found, input.earlier_breaches),
+            _ => violation::narration(simulation, found),
         })
     }
 
     /// Returns a footer that offers to undo a recent operation.
     fn undone(&mut self, input: &NarrationInput) -> Option<Footer> {
-        let text = input.undone?;
+        let text = input.undoable?;
         let action_count = input.simulation.world().actions().len();
         if self.undone.as_ref().is_none_or(|(previous, ..)| previous != text) {
             self.undone = Some((text.to_owned(), action_count, input.at_ms));
@@ -199,7 +190,7 @@ impl Narrator {
         let world = input.simulation.world();
         let headline = Headline::of(world);
         // A bank stays broken when its alarm is closed.
-        let rebuild = || violation::way_out(input.simulation).filter(|_| input.guest.is_none());
+        let rebuild = || violation::way_out(input.simulation).filter(|_| input.kind.is_own());
         let mut narration = Narration {
             tone: Tone::Live,
             says: if input.looks_back { headline.at(world.now()) } else { headline.now() },
@@ -211,20 +202,28 @@ impl Narrator {
             foot: foot(input),
             ..Narration::default()
         };
-        if self.is_explaining {
+        if input.is_explaining {
             name_extensions(&mut narration, input.simulation, &headline);
         }
         link_to_alarm(&mut narration, input);
-        let narration = match input.guest {
-            Some(imported) if !input.looks_back && !self.is_in_sandbox => {
-                for_imported_run(narration, imported, input, self.is_read_only)
+        let narration = match input.kind {
+            _ if input.looks_back => narration,
+            // A sandbox has a title and a way back of its own.
+            RunKind::Own | RunKind::Sandbox(_) => narration,
+            RunKind::Imported(run) | RunKind::Compare(run, _) => {
+                for_imported_run(narration, run, input)
             }
-            _ => narration,
+            RunKind::Lesson(_) => for_imported_run(
+                narration,
+                &ImportedRun::new(Origin::Lesson, input.kind.name()),
+                input,
+            ),
         };
 
         // Undo takes the footer's place, except on a cover, in a lesson and in an embedded page.
         let is_cover = !narration.has_tracker;
-        let has_way_back = is_cover || input.lesson.is_some() || input.is_frame;
+        let has_way_back =
+            is_cover || input.kind.lesson().is_some() || input.display == Display::Embed;
         match self.undone(input) {
             Some(foot) if !has_way_back => Narration { foot, ..narration },
             _ => narration,
@@ -261,7 +260,8 @@ fn link_to_alarm(narration: &mut Narration, input: &NarrationInput) {
     let simulation = input.simulation;
     let has_proof = liars(simulation).into_iter().any(|liar| is_accused(simulation.world(), liar));
     let name = if has_proof { "Show the proved lie" } else { "Show the violated invariant" };
-    let has_alarm = input.lesson.is_none() && (has_proof || violation::first(simulation).is_some());
+    let has_alarm =
+        input.kind.lesson().is_none() && (has_proof || violation::first(simulation).is_some());
     match narration.way_out {
         _ if !has_alarm => {}
         None => {
@@ -284,23 +284,22 @@ fn for_imported_run(
     narration: Narration,
     imported: &ImportedRun,
     input: &NarrationInput,
-    is_read_only: bool,
 ) -> Narration {
     let (name, caption) = (imported.name.as_deref(), imported.caption.as_deref());
     let button = |name: &str, command| vec![FooterButton::new(name, ButtonStyle::Button, command)];
-    let footer = match input.lesson {
-        _ if input.is_frame => Footer::default(),
+    let footer = match input.kind.lesson() {
+        _ if input.display == Display::Embed => Footer::default(),
         Some(_) => lesson::return_footer(),
-        None if input.is_from_lab() => {
+        None if imported.origin == Origin::Lab => {
             Footer::new("", button("Back to the Log lab", Command::Lab(None)))
         }
-        None if is_read_only => {
+        None if !input.can_save => {
             Footer::new("Your own bank is unchanged. This tab can’t save this run.", vec![])
         }
         None => Footer::new("Your own bank is unchanged.", button("Keep this one", Command::Adopt)),
     };
-    let leave = (!input.is_frame).then_some(("Leave", Command::Return));
-    let what = imported.what();
+    let leave = (input.display != Display::Embed).then_some(("Leave", Command::Return));
+    let what = imported.title();
     let warning = imported.warning.as_ref().map(|why| ("Careful.", why.to_string()));
 
     // A run opens behind its cover, unless that would hide a warning. The cover stays until the

@@ -46,7 +46,6 @@ pub(crate) struct Campaign {
     /// The progress of *Next*. A sandbox reports to the sequence of the visitor's own bank.
     pub sequence: Sequence,
     pub plan: Option<Plan>,
-    pub sandbox: Option<Sandbox>,
     /// The attacks before this run began.
     earlier: Score,
     /// The bank before the reload that began this run, until the two have been compared.
@@ -100,17 +99,14 @@ impl Campaign {
     }
 
     /// Returns the campaign of a sandbox, which continues this one's count.
-    pub(crate) fn in_sandbox(&self, sandbox: Sandbox) -> Self {
-        Self { earlier: self.live.clone().closed(), sandbox: Some(sandbox), ..Self::default() }
+    pub(crate) fn in_sandbox(&self) -> Self {
+        Self { earlier: self.live.clone().closed(), ..Self::default() }
     }
 
-    /// Returns the campaign of a run that replaces this imported one. `has_same_actions` says that
-    /// it repeats all of this run's actions.
-    pub(crate) fn for_successor(&self, world: &World, has_same_actions: bool) -> Self {
-        let Some(sandbox) = self.sandbox else { return Self::default() };
-        let sandbox = if has_same_actions { sandbox } else { Sandbox::WITHOUT_ATTACK };
+    /// Returns the campaign of a sandbox that replaces this one.
+    pub(crate) fn for_successor(&self, sandbox: Sandbox, world: &World) -> Self {
         let plan = sandbox.loses_reply().then(|| Plan::new(lost_reply::kind(world), world));
-        Self { earlier: self.earlier.clone(), sandbox: Some(sandbox), plan, ..Self::default() }
+        Self { earlier: self.earlier.clone(), plan, ..Self::default() }
     }
 
     /// Whether *Next* has started an attack that has steps left.
@@ -123,7 +119,12 @@ impl Campaign {
     }
 
     /// Derives the score of the moment that is shown.
-    pub(crate) fn update(&mut self, branches: &Branches, attacker: Attacker) {
+    pub(crate) fn update(
+        &mut self,
+        branches: &Branches,
+        attacker: Attacker,
+        sandbox: Option<Sandbox>,
+    ) {
         let mut start = self.earlier.clone();
         if let Some(row) = self.before_reload.as_ref().map(|before| before.compare(branches)) {
             // Once the reload's result is known, it is kept with the earlier attacks. It could not
@@ -137,7 +138,7 @@ impl Campaign {
         }
         let scope = Scope {
             subject: if attacker == Attacker::Visitor { "You" } else { "Somebody" },
-            sandbox: self.sandbox,
+            sandbox,
             elsewhere: self.sequence.survived_elsewhere(),
         };
         self.score = start.with_run(branches, scope);
@@ -147,11 +148,11 @@ impl Campaign {
     }
 
     /// Returns the newest row for each part of the sequence that this run has completed.
-    pub(crate) fn results(&self) -> Vec<(Kind, Row)> {
+    pub(crate) fn results(&self, sandbox: Option<Sandbox>) -> Vec<(Kind, Row)> {
         let mut results: Vec<(Kind, Row)> = Vec::new();
         for row in self.live.rows.iter().rev() {
             if let Some(kind) = row.completes
-                && self.sandbox.is_none_or(|sandbox| sandbox.is_for(kind))
+                && sandbox.is_none_or(|sandbox| sandbox.is_for(kind))
                 && results.iter().all(|(newer, _)| *newer != kind)
             {
                 results.push((kind, row.clone()));

@@ -71,7 +71,7 @@ impl Visit {
     }
 
     fn refresh(&mut self) {
-        self.campaign.update(&self.branches, self.attacker);
+        self.campaign.update(&self.branches, self.attacker, None);
         self.heard.extend(self.campaign.announcement(
             &self.branches,
             self.attacker,
@@ -236,7 +236,7 @@ fn only_a_note_about_this_bank_is_continued() {
         [(&note[..], &visit, true), (&note[..], &other, false), ("{", &visit, false)]
     {
         let mut campaign = Campaign::after_reload(text, bank.world());
-        campaign.update(&bank.branches, Attacker::Visitor);
+        campaign.update(&bank.branches, Attacker::Visitor, None);
         assert_eq!(campaign.has_power_cut(), is_continued, "{text}");
     }
 }

@@ -15,7 +15,7 @@ use raftbank_sim::sim::{Simulation, World};
 
 pub(crate) fn score(bank: &Branches) -> Score {
     let mut campaign = Campaign::default();
-    campaign.update(bank, Attacker::Visitor);
+    campaign.update(bank, Attacker::Visitor, None);
     campaign.panel(Attacker::Visitor).expect("an own bank has the region").score
 }
 

@@ -8,7 +8,7 @@ use raftbank_sim::sim::run::Finding;
 use std::rc::Rc;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ImportedRun {
+pub(crate) struct ImportedRun {
     pub origin: Origin,
     pub name: Option<Rc<str>>,
     /// The caption that came with the run.
@@ -21,9 +21,10 @@ pub struct ImportedRun {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Origin {
+pub(crate) enum Origin {
     Link,
     File,
+    /// A lesson's run, repeated under other rules or left to the visitor.
     Lesson,
     /// Logs set up in the Log lab, the tool for exam questions.
     Lab,
@@ -31,8 +32,12 @@ pub enum Origin {
     Bug,
     /// A search for a failure.
     Search,
-    /// A copy or a prepared run that Compare, the view of Raft beside Bitcoin's rule, has opened.
-    Compare,
+    /// The copy of the visitor's own bank that Compare has made.
+    OwnCopy,
+    /// Any other run that Compare has opened, and the lesson whose last page has asked for that.
+    Compare {
+        from_lesson: Option<&'static str>,
+    },
     /// A bank that the browser's storage has refused.
     Memory,
 }
@@ -44,14 +49,14 @@ impl ImportedRun {
     }
 
     /// Returns the title that names the run's origin.
-    pub fn what(&self) -> &'static str {
+    pub(crate) fn title(&self) -> &'static str {
         match self.origin {
             Origin::Link => "A shared run",
             Origin::File => "A run from a file",
             Origin::Lesson => "A lesson",
             Origin::Lab => "Log lab",
             Origin::Bug => "The run before the bug",
-            Origin::Compare => "From Compare",
+            Origin::OwnCopy | Origin::Compare { .. } => "From Compare",
             Origin::Memory => "A bank in memory",
             Origin::Search => "From the search",
         }

@@ -125,17 +125,6 @@ pub struct Marking {
     pub(crate) remedy: Option<FooterButton>,
 }
 
-/// The playback speed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct PlaybackSpeed {
-    /// Virtual microseconds per real millisecond; 0 while paused.
-    pub us_per_ms: u64,
-}
-
-impl PlaybackSpeed {
-    pub const STILL: Self = Self { us_per_ms: 0 };
-}
-
 impl Narration {
     /// Creates a narration with only a title line and a main sentence.
     pub(super) fn titled(tone: Tone, title: &str, says: String) -> Self {

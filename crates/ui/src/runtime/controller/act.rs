@@ -4,6 +4,7 @@
 
 use super::{Controller, Effect};
 use crate::features::inspector::rejoin;
+use crate::features::run_kind::RunKind;
 use crate::features::timeline::branch_name;
 use raftbank_bank::base::ServerId;
 use raftbank_sim::sim::history::BranchError;
@@ -61,7 +62,7 @@ impl Controller {
                 None => {}
             }
             // Compare's guided steps describe a prepared example, which the run no longer matches.
-            if let Some(options) = &mut self.session.run.compare {
+            if let RunKind::Compare(_, options) = &mut self.session.run.kind {
                 options.example = None;
                 options.step = None;
                 self.session.run.pauses_at = None;

@@ -5,7 +5,7 @@
 use super::Controller;
 use crate::features::attacks::{Attacker, Ending, Extent, Kind, Offer, Panel, Plan, Sandbox, Step};
 use crate::features::lesson::tour;
-use crate::features::sidebar::imported_run::Origin;
+use crate::features::run_kind::RunKind;
 use crate::features::sidebar::{Narration, Tone, announce};
 use crate::features::sidebar_content::Content;
 use crate::model::tamper::TamperCommand;
@@ -49,12 +49,12 @@ impl Controller {
 
     fn enter(&mut self, sandbox: Sandbox) {
         let own = &self.session.run;
-        let campaign = own.attacks.in_sandbox(sandbox);
+        let campaign = own.attacks.in_sandbox();
         let (history, actions) = sandbox.open(own.branches.live().history());
         self.session.expect_import();
-        self.show_imported(history, Origin::Memory, "An attack");
+        self.show_imported(history, RunKind::Sandbox(sandbox));
         let run = &mut self.session.run;
-        run.script = Script { branch: Some(run.branches.viewed().id()), ..Script::of(actions) };
+        run.script = Script::new(actions, run.branches.viewed().id());
         run.attacks = campaign;
         self.screen.announcement = sandbox.title(self.simulation().world()).into();
         self.skip_announcements();
@@ -76,17 +76,18 @@ impl Controller {
     /// Derives the score, and reports its results to the sequence of the visitor's own bank.
     fn update_score(&mut self, attacker: Attacker) {
         let run = &mut self.session.run;
-        run.attacks.update(&run.branches, attacker);
+        let sandbox = run.kind.sandbox();
+        run.attacks.update(&run.branches, attacker, sandbox);
         if attacker == Attacker::Unknown {
             return;
         }
-        let results = run.attacks.results();
-        let is_in_sandbox = run.attacks.sandbox.is_some();
+        let results = run.attacks.results(sandbox);
+        let is_in_sandbox = sandbox.is_some();
         let own = self.session.own_bank();
         let left_at = is_in_sandbox.then(|| own.branches.live().history().tip().world().turn());
         for (kind, row) in results {
             if own.attacks.sequence.record(kind, row, left_at) && is_in_sandbox {
-                own.attacks.update(&own.branches, attacker);
+                own.attacks.update(&own.branches, attacker, None);
             }
         }
     }
@@ -99,7 +100,8 @@ impl Controller {
         // The plan is set aside meanwhile, so that its own actions do not interrupt it.
         let run = &mut self.session.run;
         let Some(mut plan) = run.attacks.plan.take() else { return false };
-        let has_result = run.attacks.results().iter().any(|(kind, _)| *kind == plan.kind);
+        let has_result =
+            run.attacks.results(run.kind.sandbox()).iter().any(|(kind, _)| *kind == plan.kind);
         let step = plan.advance(run.branches.shown(), has_result, self.platform.clock_ms());
         let has_stepped = step.is_some();
         match step {
@@ -146,9 +148,9 @@ impl Controller {
     pub(super) fn interrupt_plan(&mut self, action: &Action) {
         // Any action ends a script, so the sandbox will not lose its reply.
         let run = &mut self.session.run;
-        let ends_script = run.attacks.sandbox.is_some() && !run.script.steps.is_empty();
+        let ends_script = run.kind.sandbox().is_some() && !run.script.steps.is_empty();
         if ends_script {
-            run.attacks.sandbox = Some(Sandbox::WITHOUT_ATTACK);
+            run.kind = RunKind::Sandbox(Sandbox::WITHOUT_ATTACK);
         }
         let dropped = run.attacks.plan.take_if(|plan| ends_script || !plan.tolerates(action));
         if dropped.is_some_and(|plan| ends_script || plan.has_steps_left()) {
@@ -167,9 +169,9 @@ impl Controller {
         let last_seen = self.screen.announced_up_to;
         let Some(attacker) = self.attacker() else {
             // The tour words a step's result itself, and it must not be heard twice.
-            let reader = self.session.run.script.reader.as_ref();
-            return match reader.filter(|reader| tour::is_tour(reader) && reader.is_hands_on()) {
-                Some(reader) => tour::feedback(reader, self.simulation().world()),
+            let player = self.lesson();
+            return match player.filter(|player| tour::is_tour(player) && player.is_hands_on()) {
+                Some(player) => tour::feedback(player, self.simulation().world()),
                 None => announce::since(self.simulation(), last_seen),
             };
         };
@@ -218,7 +220,7 @@ impl Controller {
     }
 
     pub(super) fn sandbox(&self) -> Option<Sandbox> {
-        self.session.run.attacks.sandbox
+        self.session.run.kind.sandbox()
     }
 
     pub(crate) fn sandbox_title(&self) -> Option<String> {
@@ -228,14 +230,11 @@ impl Controller {
     /// Returns the person whose attacks are listed. Returns `None` in a lesson and in Compare, which
     /// report on their faults themselves, and in an embed, which has no room.
     fn attacker(&self) -> Option<Attacker> {
-        let run = &self.session.run;
-        let is_embed = self.screen.display == Display::Embed;
-        if run.script.reader.is_some() || run.compare.is_some() || is_embed {
-            None
-        } else if run.imported.is_some() && run.attacks.sandbox.is_none() {
-            Some(Attacker::Unknown)
-        } else {
-            Some(Attacker::Visitor)
+        match self.session.run.kind {
+            _ if self.screen.display == Display::Embed => None,
+            RunKind::Lesson(_) | RunKind::Compare(..) => None,
+            RunKind::Imported(_) => Some(Attacker::Unknown),
+            RunKind::Own | RunKind::Sandbox(_) => Some(Attacker::Visitor),
         }
     }
 }

@@ -92,7 +92,7 @@ impl Controller {
         // The bank must not rest while `is_needed`. A presentation must not freeze before its
         // audience. A replay, a lesson's step and an attack that is being prepared have more to
         // show.
-        let demand = run.script.demand(world.now(), self.is_in_script());
+        let demand = run.script.demand(self.lesson(), world.now(), self.is_in_script());
         let is_needed = self.screen.display == Display::Lecture
             || is_in_past
             || run.attacks.is_preparing()

@@ -13,6 +13,7 @@ use crate::features::diagram::{ClusterDiagram, Emphasis};
 use crate::features::race::RaceOptions;
 use crate::features::race::branches::RaceView;
 use crate::features::race::watch::Watch;
+use crate::features::run_kind::RunKind;
 use crate::features::sidebar::banner::Banner;
 use crate::features::sidebar::imported_run::Origin;
 use crate::model::command::{Command, CompareCommand};
@@ -38,8 +39,7 @@ const LAG_MAX: Span = Span::secs(3);
 const WIDTH_DEFAULT: u32 = 720;
 const WIDTH_PROJECTED: u32 = 790;
 
-/// The names of the copies that are compared.
-const OWN_RUN: &str = "Your run";
+/// The name of a lesson's run in Compare.
 const LESSON_RUN: &str = "The lesson’s run";
 
 #[derive(Debug)]
@@ -51,15 +51,17 @@ pub(super) struct Comparing {
 
 impl Controller {
     pub(super) fn compare_command(&mut self, command: CompareCommand) {
-        let settings = self.session.run.compare.unwrap_or_default().settings;
+        let settings = self.session.run.kind.compare_options().unwrap_or_default().settings;
         match command {
-            CompareCommand::Open if self.session.run.compare.is_some() => self.show_panel(None),
-            CompareCommand::Open
-                if self.session.run.imported.is_some() && self.sandbox().is_none() =>
-            {
-                self.compare_shown_run(settings)
-            }
-            CompareCommand::Open | CompareCommand::Steps => {
+            CompareCommand::Open => match self.session.run.kind {
+                RunKind::Compare(..) => self.show_panel(None),
+                RunKind::Imported(_) => self.begin_compare(CompareOptions::new(settings, None)),
+                RunKind::Lesson(_) => {
+                    self.compare_copy(Origin::Compare { from_lesson: None }, LESSON_RUN, settings)
+                }
+                RunKind::Own | RunKind::Sandbox(_) => self.compare_command(CompareCommand::Steps),
+            },
+            CompareCommand::Steps => {
                 let example = Some(Example::SHORT_DOUBLE_SPEND);
                 self.open_comparison(CompareOptions::new(Settings::default(), example));
             }
@@ -68,7 +70,6 @@ impl Controller {
                 self.open_comparison(CompareOptions::new(settings, example))
             }
             CompareCommand::Replay(settings) => self.compare_lesson(settings),
-            CompareCommand::Settings(_) if self.session.run.imported.is_none() => {}
             CompareCommand::Settings(settings) => self.change_settings(settings),
             CompareCommand::Resize(width) => self.screen.compare_width = Some(width),
         }
@@ -77,17 +78,31 @@ impl Controller {
     /// Applies settings. The texts of the guided steps are true only of the default settings, so a
     /// change restarts the run without the steps.
     fn change_settings(&mut self, settings: Settings) {
-        let options = self.session.run.compare.get_or_insert_default();
-        let has_changed = std::mem::replace(&mut options.settings, settings) != settings;
-        if has_changed && options.step.is_some() {
-            let options = CompareOptions::new(settings, options.example);
-            self.open_comparison(options);
+        let options = self.session.run.kind.compare_options().unwrap_or_default();
+        if options.settings != settings && options.step.is_some() {
+            self.open_comparison(CompareOptions::new(settings, options.example));
+        } else {
+            self.set_compare_options(CompareOptions { settings, ..options });
+        }
+    }
+
+    /// Shows an imported run in Compare. A run of any other kind has to be copied first.
+    fn set_compare_options(&mut self, options: CompareOptions) {
+        if let Some(run) = self.session.run.kind.description() {
+            self.session.run.kind = RunKind::Compare(run.clone(), options);
+        }
+    }
+
+    /// Closes Compare, and leaves its run open.
+    pub(super) fn end_compare(&mut self) {
+        if let RunKind::Compare(run, _) = &self.session.run.kind {
+            self.session.run.kind = RunKind::Imported(run.clone());
         }
     }
 
     /// Plays up to the end of the next step, or jumps to the end of any other.
     fn go_to_step(&mut self, step: usize) {
-        let Some(options) = &mut self.session.run.compare else { return };
+        let RunKind::Compare(_, options) = &mut self.session.run.kind else { return };
         let (Some(current), Some(next)) = (options.step, STEPS.get(step)) else { return };
         options.step = Some(step);
         // For any step but the next, `from` is already the step's end, so nothing is left to play.
@@ -113,7 +128,7 @@ impl Controller {
                 | Command::Display(Display::Lecture)
         );
         if needs_cluster {
-            self.session.run.compare = None;
+            self.end_compare();
         }
     }
 
@@ -132,47 +147,54 @@ impl Controller {
     fn open_comparison(&mut self, options: CompareOptions) {
         self.close_imported();
         match options.example {
-            Some(example) => self.replay(example_run(example), example.title, options),
-            None => self.compare_shown_run(options.settings),
+            Some(example) => self.replay(example_run(example), example.title, None, options),
+            None => self.compare_copy(Origin::OwnCopy, "Your run", options.settings),
         }
         if let Some(step) = options.step {
             self.go_to_step(step);
         }
     }
 
-    /// Compares the run that is shown. The user's own bank, or a lesson, is copied first.
-    fn compare_shown_run(&mut self, settings: Settings) {
-        if self.session.run.imported.is_none() || self.session.run.script.reader.is_some() {
-            let name = if self.session.run.imported.is_none() { OWN_RUN } else { LESSON_RUN };
-            let history = self.branches().viewed().history().clone();
-            self.show_imported(history, Origin::Compare, name);
-        }
+    /// Compares a copy of the run that is shown.
+    fn compare_copy(&mut self, origin: Origin, name: &str, settings: Settings) {
+        let history = self.branches().viewed().history().clone();
+        self.show_imported(history, RunKind::imported(origin, Some(name)));
         self.begin_compare(CompareOptions::new(settings, None));
     }
 
     /// Replays the open lesson's whole run.
     fn compare_lesson(&mut self, settings: Settings) {
         self.return_to_lesson();
-        let reader = self.session.run.script.reader.as_ref();
-        let lesson = reader.and_then(|reader| reader.source().course());
+        let player = self.lesson();
+        let lesson = player.and_then(|player| player.source().course());
         let options = CompareOptions::new(settings, None);
-        self.replay(self.simulation().to_run(), LESSON_RUN, options);
-        self.session.run.from_lesson = lesson.map(|lesson| lesson.name);
+        self.replay(
+            self.simulation().to_run(),
+            LESSON_RUN,
+            lesson.map(|lesson| lesson.name),
+            options,
+        );
     }
 
     /// Plays a run from its start, and pauses at its end.
-    fn replay(&mut self, run: Run, name: &str, options: CompareOptions) {
+    fn replay(
+        &mut self,
+        run: Run,
+        name: &str,
+        from_lesson: Option<&'static str>,
+        options: CompareOptions,
+    ) {
         let start =
             Simulation::new(run.config, run.seed, run.disks).expect("the run has just played");
-        self.show_imported(History::new(start), Origin::Compare, name);
-        let branch = Some(self.branches().viewed().id());
-        self.session.run.script = Script { branch, ..Script::of(run.actions) };
+        let kind = RunKind::imported(Origin::Compare { from_lesson }, Some(name));
+        self.show_imported(History::new(start), kind);
+        self.session.run.script = Script::new(run.actions, self.branches().viewed().id());
         self.session.run.pauses_at = Some(run.until);
         self.begin_compare(options);
     }
 
     fn begin_compare(&mut self, options: CompareOptions) {
-        self.session.run.compare = Some(options);
+        self.set_compare_options(options);
         self.select(None);
         self.screen.state.look.paying = None;
         self.play(true);
@@ -180,12 +202,12 @@ impl Controller {
 
     /// Returns the view that the lesson's step shows.
     fn step_view(&self) -> Option<View> {
-        self.session.run.script.reader.as_ref()?.step_view()
+        self.lesson()?.step_view()
     }
 
     /// Returns the options of Compare, if it is open or a lesson's step shows it.
     pub(super) fn compare_options(&self) -> Option<CompareOptions> {
-        match self.session.run.compare {
+        match self.session.run.kind.compare_options() {
             Some(options) if self.screen.display != Display::Lecture => Some(options),
             _ => (self.step_view() == Some(View::Compare)).then(CompareOptions::default),
         }
@@ -216,8 +238,8 @@ impl Controller {
 
     /// Builds the attack that a lesson's step shows. It runs while the step plays.
     pub(crate) fn race_view(&mut self) -> Option<RaceView> {
-        let reader = self.session.run.script.reader.as_ref();
-        let options = reader.and_then(|reader| RaceOptions::of_step(&reader.shown_step()?));
+        let player = self.session.run.kind.lesson();
+        let options = player.and_then(|player| RaceOptions::of_step(&player.shown_step()?));
         let seed = self.simulation().world().seed();
         let now = self.simulation().world().now();
         let width = self.compare_width();
@@ -228,20 +250,20 @@ impl Controller {
             return None;
         }
         let options = options?;
-        let reader = reader?;
-        let step = reader.step()?;
+        let player = player?;
+        let step = player.step()?;
 
         // The attack is as far along as the step. A step that takes no time shows its end, once its
         // question is answered.
         let part = match step.stop.at.since(step.from.at).0 {
-            0 => f64::from(u8::from(!reader.is_asking())),
+            0 => f64::from(u8::from(!player.is_asking())),
             length => now.max(step.from.at).since(step.from.at).0 as f64 / length as f64,
         };
         let watch = self.race.get_or_insert_with(|| Watch::new(options, seed));
         watch.seek_part(part.min(1.0));
         let mut view = RaceView::of(watch, width.into());
         // The attack's chances of success could give away the answer to the step's question.
-        if reader.is_asking() {
+        if player.is_asking() {
             view.chances.clear();
         }
         Some(view)
@@ -299,14 +321,14 @@ impl Controller {
         };
 
         // The list of runs has the examples and the own bank. Any other run needs an entry.
-        let name = self.session.run.imported.as_ref().and_then(|imported| imported.name.as_deref());
-        let is_listed = options.example.is_some() || name == Some(OWN_RUN);
-        let other_run = (!is_listed).then(|| name.unwrap_or("This run").to_owned());
+        let kind = &self.session.run.kind;
+        let is_listed = options.example.is_some() || kind.is_from(Origin::OwnCopy);
+        let other_run = (!is_listed).then(|| kind.name().unwrap_or("This run").to_owned());
         Some(CompareView {
             options,
             other_run,
             content,
-            is_in_lesson: self.session.run.compare.is_none(),
+            is_in_lesson: kind.lesson().is_some(),
             is_from_lesson: self.compared_lesson().is_some(),
             form: self.pay_form(),
         })

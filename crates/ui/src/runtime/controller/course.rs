@@ -3,7 +3,9 @@
 
 use super::{Controller, Effect, Start};
 use crate::features::lesson::player::Source;
+use crate::features::run_kind::RunKind;
 use crate::features::sidebar::banner::Banner;
+use crate::features::sidebar::imported_run::Origin;
 use crate::model::command::Command;
 use raftbank_engine::scenario::library::{Entry, LIBRARY};
 use raftbank_engine::scenario::{Scenario, library, to_text};
@@ -90,17 +92,24 @@ impl Controller {
 
     /// Returns the name of the lesson whose run is open in Compare.
     pub(super) fn compared_lesson(&self) -> Option<&'static str> {
-        self.session.run.compare.and(self.session.run.from_lesson)
+        let RunKind::Compare(run, _) = &self.session.run.kind else { return None };
+        if let Origin::Compare { from_lesson } = run.origin { from_lesson } else { None }
     }
 
     /// Handles *Leave*. Compare and the race (the simulated double-spend attack) return to the
     /// lesson that opened them, and everything else to the user's own bank.
     pub(super) fn leave(&mut self, was_racing: bool) {
-        match self.compared_lesson() {
-            Some(name) => self.begin_lesson(name),
+        match self.session.run.kind {
+            RunKind::Compare(..) if let Some(name) = self.compared_lesson() => {
+                self.begin_lesson(name)
+            }
             // The race only covered the lesson.
-            None if was_racing && self.session.run.script.reader.is_some() => {}
-            None => {
+            RunKind::Lesson(_) if was_racing => {}
+            RunKind::Own
+            | RunKind::Imported(_)
+            | RunKind::Compare(..)
+            | RunKind::Lesson(_)
+            | RunKind::Sandbox(_) => {
                 self.cancel_loading();
                 self.execute_in_session(&Command::Return);
             }
@@ -109,15 +118,14 @@ impl Controller {
 
     pub(super) fn edit_lesson(&mut self) {
         // The editor tells a new request by its allocation.
-        self.lessons.run_text =
-            self.session.run.script.reader.as_ref().map(|reader| (*reader.text).into());
+        self.lessons.run_text = self.lesson().map(|player| (*player.text).into());
     }
 
     /// Writes the run as a scenario, for Learn's editor.
     pub(super) fn show_text(&mut self) {
-        let reader = self.session.run.script.reader.as_ref();
+        let player = self.lesson();
         // A scenario's claim is the sentence that says what it shows.
-        let claim = reader.map_or("What was done to this bank.", |reader| &reader.playback().claim);
+        let claim = player.map_or("What was done to this bank.", |player| &player.playback().claim);
         match to_text(&self.tip().to_run(), claim) {
             Ok(text) => self.lessons.run_text = Some(text.into()),
             Err(why) => self.show_notice(&format!("the run has no text: {why}")),

@@ -120,7 +120,7 @@ impl Controller {
     /// Brings the state that follows from the run up to date. Called before the page is built.
     pub(crate) fn process_events(&mut self) {
         self.screen.spent_button.take_if(|spent| spent.until_ms <= self.platform.clock_ms());
-        self.sync_reader_branch();
+        self.sync_lesson_branch();
         self.follow_attacks();
         self.sync_tampering();
         self.sync_clock();

@@ -94,7 +94,7 @@ impl Controller {
         self.homework = HomeworkState::default();
         self.lessons.progress = Progress::default();
         // The open lesson still shows the last student's answers or moves.
-        if self.session.run.script.reader.is_some() {
+        if self.lesson().is_some() {
             self.close_imported();
         }
     }

@@ -33,27 +33,27 @@ impl Controller {
     /// Whether what is done in the open lesson is the student's own work. A projector shows a lesson
     /// to a class, and a review shows the work in a link.
     pub(super) fn is_own_work(&self) -> bool {
-        let reader = self.session.run.script.reader.as_ref();
+        let player = self.lesson();
         self.screen.display != Display::Lecture
-            && reader.is_some_and(|reader| !reader.is_reviewing())
+            && player.is_some_and(|player| !player.is_reviewing())
             && self.platform.has_sidebar()
     }
 
-    fn homework_reader(&self) -> Option<&LessonPlayer> {
-        self.lesson_reader().filter(|reader| reader.is_homework() && self.is_own_work())
+    fn homework_player(&self) -> Option<&LessonPlayer> {
+        self.followed_lesson().filter(|player| player.is_homework() && self.is_own_work())
     }
 
     /// Returns the answer that counts for the question of the open step.
     fn first_answer(&self) -> Option<FirstAnswer> {
-        let reader = self.homework_reader()?;
-        let question = reader.question_index()?;
-        let mut blank = Record::blank(reader);
+        let player = self.homework_player()?;
+        let question = player.question_index()?;
+        let mut blank = Record::blank(player);
         blank.work.update_questions();
         self.homework.workbook.find(&blank)?.work.first_answers()[question]
     }
 
     pub(super) fn awaits_first_answer(&self) -> bool {
-        self.homework_reader().is_some_and(LessonPlayer::is_asking) && self.first_answer().is_none()
+        self.homework_player().is_some_and(LessonPlayer::is_asking) && self.first_answer().is_none()
     }
 
     pub(super) fn remind_of_question(&mut self) {
@@ -64,10 +64,10 @@ impl Controller {
     /// Keeps the chosen option, or that none was chosen, if this is the question's first answer.
     pub(super) fn note_answer(&mut self, chosen: Option<usize>) {
         self.sync_homework();
-        if let Some(reader) = self.homework_reader().filter(|_| self.awaits_first_answer())
-            && let Some(question) = reader.question_index()
+        if let Some(player) = self.homework_player().filter(|_| self.awaits_first_answer())
+            && let Some(question) = player.question_index()
         {
-            let mut record = Record::blank(reader);
+            let mut record = Record::blank(player);
             let mut answers = record.work.first_answers();
             answers[question] =
                 Some(FirstAnswer { chosen, unix_seconds: self.platform.unix_seconds() });
@@ -79,12 +79,12 @@ impl Controller {
     /// Keeps the open lesson if it is finished or solved, or has answers from an earlier release.
     pub(super) fn note_lesson(&mut self) {
         self.sync_homework();
-        let Some(reader) = self.homework_reader() else { return };
-        let unclaimed = former::unclaimed(self.platform.work(), &self.homework.workbook, reader);
-        let mut record = Record::blank(reader);
-        record.work.solution = reader.own_solution(self.tip().world());
+        let Some(player) = self.homework_player() else { return };
+        let unclaimed = former::unclaimed(self.platform.work(), &self.homework.workbook, player);
+        let mut record = Record::blank(player);
+        record.work.solution = player.own_solution(self.tip().world());
         let is_done =
-            if record.has_challenge { record.work.solution.is_some() } else { reader.is_done() };
+            if record.has_challenge { record.work.solution.is_some() } else { player.is_done() };
         for record in unclaimed.into_iter().chain(is_done.then_some(record)) {
             self.keep_work(record);
         }
@@ -121,7 +121,7 @@ impl Controller {
 
     pub(super) fn marking(&self) -> Option<Marking> {
         marking::line(
-            self.homework_reader()?,
+            self.homework_player()?,
             self.first_answer(),
             self.keeping(),
             self.homework.is_reminding,

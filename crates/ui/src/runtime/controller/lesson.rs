@@ -13,12 +13,13 @@ use crate::features::learn::editor::Problem;
 use crate::features::learn::progress::Progress;
 use crate::features::lesson::challenge_progress::ChallengeProgress;
 use crate::features::lesson::player::{LessonPlayer, Phase, PlaybackRequest};
-use crate::features::sidebar::imported_run::Origin;
+use crate::features::run_kind::RunKind;
 use crate::features::timeline::auto_speed::Pacer;
 use crate::model::command::LessonCommand;
 use crate::model::selection::Panel;
 use crate::platform::address::Display;
 use crate::platform::work::PROGRESS_KEY;
+use crate::runtime::session::Script;
 use raftbank_engine::scenario::Moment;
 use raftbank_engine::scenario::library::Entry;
 use raftbank_sim::sim::Action;
@@ -48,28 +49,32 @@ impl LessonState {
 }
 
 impl Controller {
+    pub(super) fn lesson(&self) -> Option<&LessonPlayer> {
+        self.session.run.kind.lesson()
+    }
+
     /// Returns the open lesson, unless the user has left its script by acting.
-    pub(crate) fn lesson_reader(&self) -> Option<&LessonPlayer> {
-        self.session.run.script.reader.as_ref().filter(|reader| !reader.is_away())
+    pub(crate) fn followed_lesson(&self) -> Option<&LessonPlayer> {
+        self.lesson().filter(|player| !player.is_away())
     }
 
     /// Whether the open lesson has reached its challenge.
     pub(crate) fn has_challenge(&self) -> bool {
-        self.session.run.script.reader.as_ref().and_then(LessonPlayer::progress).is_some()
+        self.lesson().and_then(LessonPlayer::progress).is_some()
     }
 
     /// Returns `step` or `challenge` while a lesson shows one, and otherwise nothing.
     pub(crate) fn lesson_phase(&self) -> &'static str {
-        match self.lesson_reader() {
-            Some(reader) if reader.step().is_some() => "step",
-            Some(reader) if reader.progress().is_some() => "challenge",
+        match self.followed_lesson() {
+            Some(player) if player.step().is_some() => "step",
+            Some(player) if player.progress().is_some() => "challenge",
             _ => "",
         }
     }
 
     /// Whether a lesson waits for the answer to a question, which the page must not give away.
     pub(super) fn is_asking(&self) -> bool {
-        self.session.run.script.reader.as_ref().is_some_and(|reader| reader.is_asking())
+        self.lesson().is_some_and(|player| player.is_asking())
     }
 
     pub(super) fn lesson_command(&mut self, command: LessonCommand) {
@@ -78,7 +83,7 @@ impl Controller {
             return;
         }
         self.return_to_lesson();
-        self.sync_reader_branch();
+        self.sync_lesson_branch();
         self.cancel_replay();
         match command {
             LessonCommand::Next if self.awaits_first_answer() => return self.remind_of_question(),
@@ -89,19 +94,19 @@ impl Controller {
             _ => {}
         }
 
-        // Going back needs a replay. Until that finishes, the old reader state stays in place.
-        let before = self.session.run.script.reader.clone();
-        let Some(reader) = &mut self.session.run.script.reader else { return };
+        // Going back needs a replay. Until that finishes, the old player state stays in place.
+        let Some(player) = self.session.run.kind.lesson_mut() else { return };
+        let before = player.clone();
         let simulation = self.session.run.branches.shown();
         let request = match command {
-            LessonCommand::Next | LessonCommand::GiveUp => reader.proceed(),
-            LessonCommand::Back => reader.back(simulation),
-            LessonCommand::Again => reader.restart(simulation),
-            LessonCommand::Solve => reader.solve(simulation),
-            LessonCommand::Hint => reader.hint(),
-            LessonCommand::ChooseRule(is_choosing) => reader.choose_rule(is_choosing),
-            LessonCommand::Round(index) => reader.start_round(index, simulation),
-            LessonCommand::Answer(answer) => reader.answer(answer),
+            LessonCommand::Next | LessonCommand::GiveUp => player.proceed(),
+            LessonCommand::Back => player.back(simulation),
+            LessonCommand::Again => player.restart(simulation),
+            LessonCommand::Solve => player.solve(simulation),
+            LessonCommand::Hint => player.hint(),
+            LessonCommand::ChooseRule(is_choosing) => player.choose_rule(is_choosing),
+            LessonCommand::Round(index) => player.start_round(index, simulation),
+            LessonCommand::Answer(answer) => player.answer(answer),
             LessonCommand::Free => {
                 self.abandon_script();
                 return self.play(true);
@@ -109,10 +114,8 @@ impl Controller {
         };
         match request {
             PlaybackRequest::From(moment) => {
-                if let Some(reader) = std::mem::replace(&mut self.session.run.script.reader, before)
-                {
-                    self.return_to(reader, moment);
-                }
+                let next = std::mem::replace(player, before);
+                self.return_to(next, moment);
             }
             request => {
                 self.enter_tour_step();
@@ -131,15 +134,17 @@ impl Controller {
         }
     }
 
-    /// Tells the reader whether the viewed branch is the one that a challenge grades.
-    pub(super) fn sync_reader_branch(&mut self) {
+    /// Tells the player whether the viewed branch is the one that a challenge grades.
+    pub(super) fn sync_lesson_branch(&mut self) {
         self.follow_branch_in_tour();
         let is_other =
             self.session.run.script.branch != Some(self.session.run.branches.viewed().id());
-        self.session.run.script.reader.iter_mut().for_each(|reader| reader.see_branch(is_other));
+        if let Some(player) = self.session.run.kind.lesson_mut() {
+            player.see_branch(is_other);
+        }
     }
 
-    /// Plays, skips or replays as the reader has asked.
+    /// Plays, skips or replays as the player has asked.
     pub(super) fn apply_request(&mut self, request: PlaybackRequest) {
         match request {
             PlaybackRequest::Stay => {}
@@ -151,13 +156,13 @@ impl Controller {
             }
             PlaybackRequest::Rush => {
                 self.session.run.script.is_waiting = false;
-                let stop = self.session.run.script.reader.as_ref().and_then(LessonPlayer::stop);
+                let stop = self.lesson().and_then(LessonPlayer::stop);
                 self.session.run.script.fast_forward_to = stop.map(|stop| stop.at);
                 self.fast_forward(BLOCKING_MS);
             }
             PlaybackRequest::From(moment) => {
-                if let Some(reader) = self.session.run.script.reader.clone() {
-                    self.return_to(reader, moment);
+                if let Some(player) = self.lesson().cloned() {
+                    self.return_to(player, moment);
                 }
             }
         }
@@ -178,22 +183,18 @@ impl Controller {
     }
 
     /// Shows a lesson's run, replayed up to a moment, and continues the lesson from there.
-    pub(super) fn show_lesson(&mut self, history: History, mut reader: LessonPlayer, at: Moment) {
-        reader.let_visitor_move(self.screen.display != Display::Lecture);
+    pub(super) fn show_lesson(&mut self, history: History, mut player: LessonPlayer, at: Moment) {
+        player.let_visitor_move(self.screen.display != Display::Lecture);
         // A speed that the user chose outside a lesson does not carry over into it.
-        let has_user_speed =
-            self.session.run.script.has_user_speed && self.session.run.script.reader.is_some();
-        self.show_imported(history, Origin::Lesson, reader.prepared().title());
+        let has_user_speed = self.session.run.script.has_user_speed && self.lesson().is_some();
+        let plays = player.phase() == Phase::Watching || player.is_hands_on();
+        let steps = player.script(at).to_vec();
+        self.show_imported(history, RunKind::Lesson(Box::new(player)));
         self.skip_announcements();
 
         // The rest of the lesson's actions become the run's script.
-        let script = &mut self.session.run.script;
-        script.branch = Some(self.session.run.branches.viewed().id());
-        script.steps = reader.script(at).to_vec().into();
-        script.has_user_speed = has_user_speed;
-        let plays = reader.phase() == Phase::Watching || reader.is_hands_on();
-        script.is_waiting = !plays;
-        script.reader = Some(reader);
+        let script = Script::new(steps, self.branches().viewed().id());
+        self.session.run.script = Script { has_user_speed, is_waiting: !plays, ..script };
 
         // A step waits until it has been read, unless it plays at once or the visitor acts in it.
         self.enter_tour_step();
@@ -209,11 +210,11 @@ impl Controller {
     fn begin_attempt(&mut self) {
         let is_due =
             |progress: &ChallengeProgress| progress.attempt().is_none() && !progress.shows_solution;
-        if let Some(reader) = &mut self.session.run.script.reader
-            && reader.progress().is_some_and(is_due)
+        if let Some(player) = self.session.run.kind.lesson_mut()
+            && player.progress().is_some_and(is_due)
         {
             self.session.run.script.is_waiting = false;
-            reader.begin_attempt(self.session.run.branches.shown());
+            player.begin_attempt(self.session.run.branches.shown());
         }
     }
 
@@ -222,23 +223,23 @@ impl Controller {
     pub(super) fn reach_stop(&mut self) {
         // `raftbank.run` does not pause between steps.
         let is_scripted = self.lessons.scripted_runs > 0;
-        let Some(reader) = &mut self.session.run.script.reader else { return };
-        let before = reader.clone();
-        let request = match reader.on_stop_reached() {
-            PlaybackRequest::Stay if is_scripted => reader.proceed(),
+        let Some(player) = self.session.run.kind.lesson_mut() else { return };
+        let before = player.clone();
+        let request = match player.on_stop_reached() {
+            PlaybackRequest::Stay if is_scripted => player.proceed(),
             request => request,
         };
         match request {
-            // The reader stays at the end of this run until the next one has loaded.
+            // The player stays at the end of this run until the next one has loaded.
             PlaybackRequest::From(moment) => {
-                let next = std::mem::replace(reader, before);
+                let next = std::mem::replace(player, before);
                 self.session.run.script.is_waiting = true;
                 self.play(false);
                 return self.load_next_run(next, moment);
             }
             _ if is_scripted => {}
             PlaybackRequest::Rush => {
-                self.session.run.script.fast_forward_to = reader.stop().map(|stop| stop.at)
+                self.session.run.script.fast_forward_to = player.stop().map(|stop| stop.at)
             }
             _ => {
                 self.session.run.script.is_waiting = true;
@@ -254,8 +255,8 @@ impl Controller {
     /// why, and at each stop of the tour.
     pub(super) fn grade(&mut self) {
         if self.is_in_script()
-            && let Some(reader) = &mut self.session.run.script.reader
-            && reader.observe(self.session.run.branches.shown())
+            && let Some(player) = self.session.run.kind.lesson_mut()
+            && player.observe(self.session.run.branches.shown())
         {
             if self.lessons.scripted_runs == 0 {
                 self.session.run.script.is_waiting = true;
@@ -267,7 +268,7 @@ impl Controller {
 
     /// Whether all these actions are allowed now. Only a challenge forbids any.
     pub(crate) fn allows(&self, actions: &[Action]) -> bool {
-        let challenge = self.session.run.script.reader.as_ref().and_then(LessonPlayer::progress);
+        let challenge = self.lesson().and_then(LessonPlayer::progress);
         !self.is_in_script() || challenge.is_none_or(|progress| progress.allows_all(actions))
     }
 
@@ -279,25 +280,24 @@ impl Controller {
         let was_waiting = std::mem::take(&mut self.session.run.script.is_waiting);
         // The visitor's tour waits within a step, so time goes on but the step stays.
         let ends_step = was_waiting && !self.is_in_own_tour();
-        match &mut self.session.run.script.reader {
-            Some(reader) if ends_step => reader.proceed(),
+        match self.session.run.kind.lesson_mut() {
+            Some(player) if ends_step => player.proceed(),
             _ => PlaybackRequest::Stay,
         }
     }
 
     /// Saves the user's own progress in the lesson, and what there is to hand in.
     pub(super) fn save_progress(&mut self) {
-        let Some(reader) = self.session.run.script.reader.as_ref().filter(|_| self.is_own_work())
-        else {
+        let Some(player) = self.lesson().filter(|_| self.is_own_work()) else {
             return;
         };
         // A teacher's variant of a lesson may keep its title, but is not that lesson.
-        if let Some(lesson) = reader.lesson().filter(|_| reader.source().course().is_some()) {
+        if let Some(lesson) = player.lesson().filter(|_| player.source().course().is_some()) {
             // Some challenges have rounds in place of steps. Those are not resumed, because the
             // challenge always opens with all rules on.
-            let step = if reader.has_rounds() { 0 } else { reader.step_index() };
-            let steps = if reader.has_rounds() { 0 } else { reader.prepared().step_count() };
-            self.note_progress(lesson, step, steps, reader.is_done());
+            let step = if player.has_rounds() { 0 } else { player.step_index() };
+            let steps = if player.has_rounds() { 0 } else { player.prepared().step_count() };
+            self.note_progress(lesson, step, steps, player.is_done());
         }
         self.note_lesson();
     }

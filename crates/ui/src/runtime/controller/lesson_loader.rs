@@ -59,11 +59,11 @@ pub(super) enum Loading {
     /// Playing the scenario off screen. `text` is kept for error messages.
     Preparing { preparation: Box<Preparation>, text: Rc<str>, source: Source, start: Start },
     /// Grading a solution of the scenario's challenge.
-    Grading { grading: Box<Regrading>, reader: Box<LessonPlayer>, submission: Submission },
+    Grading { grading: Box<Regrading>, player: Box<LessonPlayer>, submission: Submission },
     /// Replaying the run up to the moment `to`. Progress is shown from `shown_from_ms` on.
     Replaying {
         replay: Box<HistoryReplay>,
-        reader: Box<LessonPlayer>,
+        player: Box<LessonPlayer>,
         to: Moment,
         shown_from_ms: f64,
     },
@@ -116,27 +116,27 @@ impl Controller {
     }
 
     /// Replays a lesson up to a moment, and continues from there.
-    pub(super) fn return_to(&mut self, reader: LessonPlayer, to: Moment) {
-        self.begin_replay(reader, to, 0.0);
+    pub(super) fn return_to(&mut self, player: LessonPlayer, to: Moment) {
+        self.begin_replay(player, to, 0.0);
         self.continue_loading(BLOCKING_MS);
     }
 
     /// Loads a lesson's next run in the coming frames: the open run cannot be replaced while it
     /// steps.
-    pub(super) fn load_next_run(&mut self, reader: LessonPlayer, to: Moment) {
-        self.begin_replay(reader, to, self.platform.clock_ms() + NEXT_RUN_MS);
+    pub(super) fn load_next_run(&mut self, player: LessonPlayer, to: Moment) {
+        self.begin_replay(player, to, self.platform.clock_ms() + NEXT_RUN_MS);
     }
 
-    fn begin_replay(&mut self, reader: LessonPlayer, to: Moment, shown_from_ms: f64) {
+    fn begin_replay(&mut self, player: LessonPlayer, to: Moment, shown_from_ms: f64) {
         // On the page, the tour (the introductory lesson) goes on in the bank that the visitor has
         // changed. On a projector, it replays its own scenario as any other lesson does.
         let is_projector = self.screen.display == Display::Lecture;
-        let kept = if is_projector { None } else { tour::kept_bank(&reader) };
-        match History::replay(kept.unwrap_or_else(|| to.part_of(&reader.playback().run))) {
+        let kept = if is_projector { None } else { tour::kept_bank(&player) };
+        match History::replay(kept.unwrap_or_else(|| to.part_of(&player.playback().run))) {
             Ok(replay) => {
                 let replay = Box::new(replay);
-                let reader = Box::new(reader);
-                let loading = Loading::Replaying { replay, reader, to, shown_from_ms };
+                let player = Box::new(player);
+                let loading = Loading::Replaying { replay, player, to, shown_from_ms };
                 self.lessons.loading = Some(loading);
             }
             Err(error) => self.show_notice(&error.to_string()),
@@ -171,26 +171,26 @@ impl Controller {
                     Err(error) => self.report_scenario_error(&text, &error),
                 }
             }
-            Loading::Grading { mut grading, reader, submission } => {
+            Loading::Grading { mut grading, player, submission } => {
                 match grading.advance(STEPS_PER_CLOCK_CHECK) {
                     Ok(None) => {
-                        let loading = Loading::Grading { grading, reader, submission };
+                        let loading = Loading::Grading { grading, player, submission };
                         self.lessons.loading = Some(loading);
                     }
                     Ok(Some(grade)) => {
                         let end = grade.playback.end;
-                        self.return_to(reader.reviewing(submission, grade), end);
+                        self.return_to(player.reviewing(submission, grade), end);
                     }
                     Err(error) => self.report_grading_error(&error),
                 }
             }
-            Loading::Replaying { mut replay, reader, to, shown_from_ms } => {
+            Loading::Replaying { mut replay, player, to, shown_from_ms } => {
                 match replay.advance(STEPS_PER_CLOCK_CHECK) {
                     Ok(false) => {
                         self.lessons.loading =
-                            Some(Loading::Replaying { replay, reader, to, shown_from_ms })
+                            Some(Loading::Replaying { replay, player, to, shown_from_ms })
                     }
-                    Ok(true) => self.show_lesson(replay.into_history(), *reader, to),
+                    Ok(true) => self.show_lesson(replay.into_history(), *player, to),
                     Err(error) => self.show_notice(&error.to_string()),
                 }
             }
@@ -218,25 +218,25 @@ impl Controller {
             Start::Answers(_) => lesson.step_count(),
         };
 
-        // The reader gets what has come with the request. A solution must be graded first.
-        let mut reader = Box::new(LessonPlayer::new(lesson.clone(), source, index));
-        reader.text = text;
+        // The player gets what has come with the request. A solution must be graded first.
+        let mut player = Box::new(LessonPlayer::new(lesson.clone(), source, index));
+        player.text = text;
         match start {
             Start::At(_) | Start::Linked(_) => {}
-            Start::InBank(_, run) => tour::keep_bank(&mut reader, *run),
-            Start::Answers(work) => reader.handed_in = Some(work),
+            Start::InBank(_, run) => tour::keep_bank(&mut player, *run),
+            Start::Answers(work) => player.handed_in = Some(work),
             Start::Solution(submission, work) => {
-                reader.handed_in = work;
+                player.handed_in = work;
                 let scenario =
-                    Scenario::parse(&reader.text).expect("the text has just been played");
+                    Scenario::parse(&player.text).expect("the text has just been played");
                 let grading =
                     Box::new(Regrading::new(scenario, submission.clone()).reusing(&lesson));
-                self.lessons.loading = Some(Loading::Grading { grading, reader, submission });
+                self.lessons.loading = Some(Loading::Grading { grading, player, submission });
                 return;
             }
         }
-        let from = reader.from();
-        self.return_to(*reader, from);
+        let from = player.from();
+        self.return_to(*player, from);
     }
 
     fn report_grading_error(&mut self, error: &SubmissionError) {

@@ -134,13 +134,13 @@ impl Controller {
     /// Cancels all work, so that no further frame is needed.
     pub(crate) fn close(&mut self) {
         self.cancel_loading();
+        self.end_compare();
         let run = &mut self.session.run;
         run.playing = false;
         run.seeking = None;
         run.forgery = None;
         run.attacks.plan = None;
         self.screen.spent_button = None;
-        run.compare = None;
         run.script.fast_forward_to = None;
         self.search = None;
         self.screen.needs_paint = false;

@@ -2,6 +2,7 @@
 //! page, such as the Log lab.
 
 use super::{Controller, Effect};
+use crate::features::run_kind::RunKind;
 use crate::features::sidebar::imported_run::Origin;
 use crate::model::command::{Command, CompareCommand};
 use crate::model::selection::Panel;
@@ -100,7 +101,10 @@ impl Controller {
             Ok(simulation) => simulation,
             Err(error) => return self.show_notice(&error.to_string()),
         };
-        self.show_imported(History::new(simulation), Origin::Lab, "Your logs");
+        self.show_imported(
+            History::new(simulation),
+            RunKind::imported(Origin::Lab, Some("Your logs")),
+        );
         down.into_iter().for_each(|server| self.act(Action::Crash { server }));
         match candidate {
             Some(server) => self.act(Action::Nudge { server }),

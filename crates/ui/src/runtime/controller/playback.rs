@@ -6,7 +6,7 @@
 use super::frame::{STEPS_PER_CLOCK_CHECK, WORK_MS};
 use super::{Controller, Platform};
 use crate::features::lesson::player::PlaybackRequest;
-use crate::features::timeline::auto_speed::{Advance, Playhead, Speeds};
+use crate::features::timeline::auto_speed::{Advance, Playhead};
 use crate::features::timeline::lag::LagMeter;
 use crate::features::timeline::{SPEED_DEFAULT, Speed};
 use crate::model::command::LessonCommand;
@@ -35,13 +35,6 @@ pub(super) fn saved_speed(platform: &dyn Platform, display: Display) -> Speed {
 }
 
 impl Controller {
-    /// Returns the speed at which the narration must be readable, in virtual microseconds per real
-    /// millisecond. At Auto, that is the speed of the messages that matter.
-    pub(super) fn narration_speed(&self) -> u64 {
-        let auto = || (Speeds::of(self.simulation().world()).message as u64).max(1);
-        self.session.run.speed.us_per_ms().unwrap_or_else(auto)
-    }
-
     pub(super) fn set_auto_speed(&mut self, is_on: bool) {
         if is_on {
             self.set_speed(Speed::Auto);
@@ -67,11 +60,9 @@ impl Controller {
         let pause = self.session.run.pauses_at.filter(|at| is_live && from < *at);
         let until = pause.unwrap_or(Time(u64::MAX));
 
-        // Compare draws no messages, so nothing there needs a slow speed. Its steps have no speed
-        // control, and ignore the user's choice.
-        let options = self.compare_options();
         // Compare (Raft beside Bitcoin's rule) draws no messages, so it has a fixed speed of its
         // own for Auto. Its guided steps have no speed control, and ignore the user's choice.
+        let options = self.compare_options();
         let compared = self.is_diagram_replaced().then(|| options.unwrap_or_default().auto_speed());
         let has_speed_control = options.is_none_or(|options| options.step.is_none());
         let chosen = if has_speed_control { self.session.run.speed.us_per_ms() } else { None };
@@ -99,7 +90,8 @@ impl Controller {
 
     fn play_at_auto_speed(&mut self, ms: f64, until: Time) {
         let script = &self.session.run.script;
-        let demand = script.demand(self.simulation().world().now(), self.is_in_script());
+        let demand =
+            script.demand(self.lesson(), self.simulation().world().now(), self.is_in_script());
         let mut pacer = std::mem::take(&mut self.session.run.pacer);
         let deadline_ms = self.platform.clock_ms() + WORK_MS;
         pacer.play(&mut Frame { controller: self, until, deadline_ms, calls: 0 }, ms, demand);
@@ -130,7 +122,8 @@ impl Controller {
     /// moves to the next step.
     pub(super) fn play_to_next_event(&mut self) {
         self.finish_seek();
-        if self.is_in_script() && self.lesson_reader().is_some_and(|reader| reader.step().is_some())
+        if self.is_in_script()
+            && self.followed_lesson().is_some_and(|player| player.step().is_some())
         {
             return self.lesson_command(LessonCommand::Next);
         }

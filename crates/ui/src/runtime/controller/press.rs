@@ -22,7 +22,7 @@ impl Controller {
         self.finish_seek();
         let [.., slot] = Actions::of(self.simulation().world(), self.simulation().trace()).slots;
         let is_in_slot = slot.command == Some(Command::Act(action.clone()));
-        if self.lesson_reader().is_none() && self.simulation().world().check(&action).is_ok() {
+        if self.followed_lesson().is_none() && self.simulation().world().check(&action).is_ok() {
             self.make_room_for(action.kind());
         }
         self.act(action);

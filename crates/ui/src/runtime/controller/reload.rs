@@ -2,6 +2,7 @@
 
 use super::Controller;
 use crate::features::attacks::Campaign;
+use crate::features::run_kind::RunKind;
 use crate::features::sidebar::imported_run::Origin;
 use serde::{Deserialize, Serialize};
 
@@ -12,6 +13,8 @@ pub(crate) enum SavedScreen {
     Run(String),
     /// A run that was started from the Log lab, as JSON.
     LabRun(String),
+    /// Compare's copy of the user's own bank, as JSON.
+    OwnCopy(String),
     /// A scenario's text, and the current step.
     #[serde(rename = "Story")]
     Lesson(String, usize),
@@ -24,30 +27,33 @@ pub(crate) enum SavedScreen {
 impl Controller {
     /// Returns the run that is on screen, unless a reload is to open the user's own bank.
     pub(crate) fn saved_screen(&self) -> Option<SavedScreen> {
-        let run = &self.session.run;
-        Some(match (&run.script.reader, &run.imported) {
+        Some(match &self.session.run.kind {
+            RunKind::Own => return None,
             // Somebody else's work must not come back as a lesson that this user has finished.
-            (Some(reader), _) if reader.is_reviewing() => return None,
-            (Some(reader), _) => {
-                let (text, step) = (reader.text.to_string(), reader.step_index());
+            RunKind::Lesson(player) if player.is_reviewing() => return None,
+            RunKind::Lesson(player) => {
+                let (text, step) = (player.text.to_string(), player.step_index());
                 match self.tour_bank() {
                     Some(run) => SavedScreen::Tour(text, step, run.to_json()),
                     None => SavedScreen::Lesson(text, step),
                 }
             }
-            (None, Some(_)) if self.sandbox().is_some() => SavedScreen::Sandbox,
-            (None, Some(imported)) if imported.origin == Origin::Lab => {
-                SavedScreen::LabRun(self.run_for_export().to_json())
+            RunKind::Sandbox(_) => SavedScreen::Sandbox,
+            RunKind::Imported(imported) | RunKind::Compare(imported, _) => {
+                let run = self.run_for_export().to_json();
+                match imported.origin {
+                    Origin::Lab => SavedScreen::LabRun(run),
+                    Origin::OwnCopy => SavedScreen::OwnCopy(run),
+                    _ => SavedScreen::Run(run),
+                }
             }
-            (None, Some(_)) => SavedScreen::Run(self.run_for_export().to_json()),
-            (None, None) => return None,
         })
     }
 
     /// Returns the open lesson's name in the course. It is empty for any other lesson.
     pub(crate) fn saved_lesson_name(&self) -> Option<&'static str> {
-        let reader = self.session.run.script.reader.as_ref()?;
-        Some(reader.source().course().map_or("", |entry| entry.name))
+        let player = self.lesson()?;
+        Some(player.source().course().map_or("", |entry| entry.name))
     }
 
     /// Writes down the attacks on the user's own bank, also while another run covers it.

@@ -161,7 +161,7 @@ impl Controller {
     pub(super) fn dismiss_banner(&mut self, index: usize) {
         let is_refusal = self.session.dismiss(index).is_some_and(|banner| banner.is_refusal());
         // Until its error is dismissed, the link stays in the address, so a newer page can retry it.
-        if is_refusal && self.session.run.imported.is_none() {
+        if is_refusal && self.session.run.kind.is_own() {
             self.effects.push_back(Effect::ClearLink);
         }
     }

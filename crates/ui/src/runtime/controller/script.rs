@@ -70,7 +70,7 @@ impl Controller {
 
     /// Returns the lesson's next stop, if the simulation has reached it.
     fn reached_stop(&self) -> Option<Moment> {
-        let stop = self.session.run.script.reader.as_ref().and_then(LessonPlayer::stop);
+        let stop = self.lesson().and_then(LessonPlayer::stop);
         stop.filter(|stop| self.is_at(*stop))
     }
 
@@ -87,9 +87,9 @@ impl Controller {
         let was_waiting = std::mem::take(&mut self.session.run.script.is_waiting);
         self.session.run.script.fast_forward_to = None;
         let is_in_tour = self.is_in_own_tour();
-        if let Some(reader) = &mut self.session.run.script.reader {
-            reader.act();
-            self.session.run.playing |= was_waiting && (reader.is_away() || is_in_tour);
+        if let Some(player) = self.session.run.kind.lesson_mut() {
+            player.act();
+            self.session.run.playing |= was_waiting && (player.is_away() || is_in_tour);
         }
     }
 }

@@ -3,6 +3,7 @@
 //! while the user's own bank is suspended), in one of the timeline's tabs.
 
 use super::Controller;
+use crate::features::run_kind::RunKind;
 use crate::features::search::{Replayed, Search, Status, View, settings};
 use crate::features::sidebar::imported_run::Origin;
 use crate::features::timeline::{RunTab, Speed, TimelineBar, nearest_speed};
@@ -101,7 +102,7 @@ impl Controller {
         let name = replayed.name;
         active.tab = tab;
         let end = history.tip().world().now();
-        self.show_imported(history, Origin::Search, name);
+        self.show_imported(history, RunKind::imported(Origin::Search, Some(name)));
 
         // Watching it from the start takes about `WATCH_MS`, and stops at the end.
         self.session.run.speed = Speed::Fixed(nearest_speed(end.0 / WATCH_MS));
@@ -123,7 +124,7 @@ impl Controller {
     }
 
     fn shows_search_result(&self) -> bool {
-        self.session.run.imported.as_ref().is_some_and(|imported| imported.origin == Origin::Search)
+        self.session.run.kind.is_from(Origin::Search)
     }
 
     /// Returns the result that is shown, unless the user has since changed its run.
@@ -145,10 +146,10 @@ impl Controller {
     pub(super) fn with_search(&self, mut timeline: TimelineBar) -> TimelineBar {
         let Some(active) = &self.search else { return timeline };
         let Some(failure) = &active.search.failure else { return timeline };
-        let shown = match self.session.run.imported {
-            None => SearchTab::Own,
-            Some(_) if self.shows_search_result() => active.tab,
-            Some(_) => return timeline,
+        let shown = match self.session.run.kind {
+            RunKind::Own => SearchTab::Own,
+            _ if self.shows_search_result() => active.tab,
+            _ => return timeline,
         };
         let tabs = failure.tabs().map(|(tab, name)| RunTab { tab, name, is_shown: tab == shown });
         timeline.runs = tabs.collect();

@@ -61,7 +61,7 @@ impl Controller {
             _ => session.run.config.network,
         };
         let config = Config { network, ..world.config().clone() };
-        let keeping = if session.run.imported.is_some() {
+        let keeping = if !session.run.kind.is_own() {
             Keeping::Imported
         } else if !session.status().is_saved() {
             Keeping::Unsaved

@@ -60,7 +60,7 @@ impl Controller {
             Shortcut::Back => self.back_command()?,
             Shortcut::Keys => Command::Show(Some(Panel::Keys)),
             Shortcut::Beat => Command::Beat,
-            Shortcut::BeatBack if self.lesson_reader().is_some() => {
+            Shortcut::BeatBack if self.followed_lesson().is_some() => {
                 Command::Story(LessonCommand::Back)
             }
             Shortcut::BeatBack => Command::Travel(Travel::PreviousMark),

@@ -21,7 +21,7 @@ impl Controller {
         }
         // The tour's bank grows from one server to five, but how it does is another lesson.
         let members =
-            if self.tour_reader().is_some() { MemberBlocks::Brief } else { MemberBlocks::Full };
+            if self.tour_player().is_some() { MemberBlocks::Brief } else { MemberBlocks::Full };
         let mut strip = Strip::build(&run.branches, state, self.screen.display, members)?;
         // The note predicts which branch will win, and a lesson may be asking just that.
         if self.is_asking() {

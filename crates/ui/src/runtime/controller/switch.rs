@@ -3,7 +3,7 @@
 
 use super::frame::WORK_MS;
 use super::{Controller, Effect};
-use crate::features::sidebar::imported_run::{ImportedRun, Origin};
+use crate::features::run_kind::RunKind;
 use crate::features::timeline::rest::Rest;
 use crate::features::timeline::start_time;
 use crate::model::command::Command;
@@ -56,9 +56,8 @@ impl Controller {
         }
     }
 
-    pub(super) fn show_imported(&mut self, history: History, origin: Origin, name: &str) {
-        let imported = ImportedRun::new(origin, Some(name));
-        self.switch(|session| session.show_imported(history, imported));
+    pub(super) fn show_imported(&mut self, history: History, kind: RunKind) {
+        self.switch(|session| session.show_imported(history, kind));
     }
 
     pub(super) fn close_imported(&mut self) {
@@ -89,9 +88,10 @@ impl Controller {
     /// Returns the current run as it is exported: with its name, caption, selection and speed, but
     /// without a seal (the checksum that a replay computes).
     pub(crate) fn run_for_export(&self) -> Run {
-        let imported = self.session.run.imported.as_ref();
-        let name = imported.and_then(|imported| imported.name.as_deref()).map(str::to_owned);
-        let caption = imported.and_then(|imported| imported.caption.as_deref()).map(str::to_owned);
+        let kind = &self.session.run.kind;
+        let name = kind.name().map(str::to_owned);
+        let caption =
+            kind.description().and_then(|imported| imported.caption.as_deref()).map(str::to_owned);
         let chosen = match self.screen.state.look.selection {
             Some(Selection::Server(server)) => Some(server),
             _ => None,

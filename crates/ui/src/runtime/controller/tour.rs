@@ -19,24 +19,24 @@ use std::rc::Rc;
 const SKIP_MAX: Span = Span::secs(1);
 
 impl Controller {
-    pub(super) fn tour_reader(&self) -> Option<&LessonPlayer> {
-        self.session.run.script.reader.as_ref().filter(|reader| tour::is_tour(reader))
+    pub(super) fn tour_player(&self) -> Option<&LessonPlayer> {
+        self.lesson().filter(|player| tour::is_tour(player))
     }
 
     /// Whether one of the tour's steps is open.
     pub(super) fn is_in_tour(&self) -> bool {
-        self.tour_reader().is_some_and(|reader| reader.shown_step().is_some())
+        self.tour_player().is_some_and(|player| player.shown_step().is_some())
     }
 
     /// Whether one of the tour's steps is open, and the visitor makes its moves.
     pub(super) fn is_in_own_tour(&self) -> bool {
-        self.is_in_tour() && self.tour_reader().is_some_and(LessonPlayer::is_hands_on)
+        self.is_in_tour() && self.tour_player().is_some_and(LessonPlayer::is_hands_on)
     }
 
     /// Handles *Next* within a step: plays on from a stop, or else skips the wait for the next one.
     /// Returns false if *Next* leaves the step.
     pub(super) fn continue_tour_step(&mut self) -> bool {
-        if !self.tour_reader().is_some_and(tour::is_under_way) {
+        if !self.tour_player().is_some_and(tour::is_under_way) {
             return false;
         }
         if self.is_playing() && !self.session.run.script.is_waiting {
@@ -50,18 +50,18 @@ impl Controller {
 
     /// Lets the tour choose the server for a request that names none.
     pub(super) fn route_in_tour(&self, action: &mut Action) {
-        if let Some(reader) = self.tour_reader() {
-            tour::route_request(reader, action, self.simulation().world());
+        if let Some(player) = self.tour_player() {
+            tour::route_request(player, action, self.simulation().world());
         }
     }
 
     /// Clears what the tour's last step has left on screen, and sets the bank up for this one.
     pub(super) fn enter_tour_step(&mut self) {
         let run = &mut self.session.run;
-        let Some(reader) = run.script.reader.as_mut().filter(|reader| tour::is_tour(reader)) else {
+        let Some(player) = run.kind.lesson_mut().filter(|player| tour::is_tour(player)) else {
             return;
         };
-        tour::set_up(reader, &mut run.branches, &mut run.mirror);
+        tour::set_up(player, &mut run.branches, &mut run.mirror);
         self.platform.record_progress(self.tip());
         // The step says how it was set up, so a screen reader needs none of those events.
         self.skip_announcements();
@@ -79,14 +79,14 @@ impl Controller {
         let run = &mut self.session.run;
         let viewed = run.branches.viewed();
         if run.script.branch != Some(viewed.id())
-            && let Some(reader) = &mut run.script.reader
-            && tour::is_tour(reader)
-            && reader.is_hands_on()
+            && let Some(player) = run.kind.lesson_mut()
+            && tour::is_tour(player)
+            && player.is_hands_on()
         {
             run.script.branch = Some(viewed.id());
             // A stop belongs to the branch that is left.
             run.playing |= std::mem::take(&mut run.script.is_waiting);
-            tour::enter_branch(reader, viewed.history().tip());
+            tour::enter_branch(player, viewed.history().tip());
         }
     }
 
@@ -97,21 +97,21 @@ impl Controller {
         // The tour must be hands-on exactly if it is not on a projector. One that the visitor has
         // left is not switched.
         let is_mismatched =
-            |reader: &&LessonPlayer| !reader.is_away() && reader.is_hands_on() == is_projector;
-        let Some(mut reader) = self.tour_reader().filter(is_mismatched).cloned() else {
+            |player: &&LessonPlayer| !player.is_away() && player.is_hands_on() == is_projector;
+        let Some(mut player) = self.tour_player().filter(is_mismatched).cloned() else {
             return false;
         };
-        let bank = tour::kept_bank(&reader).unwrap_or_else(|| self.tip().to_run());
-        tour::keep_bank(&mut reader, bank);
-        let from = reader.from();
-        self.return_to(reader, from);
+        let bank = tour::kept_bank(&player).unwrap_or_else(|| self.tip().to_run());
+        tour::keep_bank(&mut player, bank);
+        let from = player.from();
+        self.return_to(player, from);
         true
     }
 
     /// Returns the visitor's bank in the tour, for a reload.
     pub(crate) fn tour_bank(&self) -> Option<Run> {
-        let reader = self.tour_reader()?;
-        if reader.is_hands_on() { Some(self.tip().to_run()) } else { tour::kept_bank(reader) }
+        let player = self.tour_player()?;
+        if player.is_hands_on() { Some(self.tip().to_run()) } else { tour::kept_bank(player) }
     }
 
     /// Opens the tour after a reload. If the run cannot be read, the step says that its bank is new.
@@ -126,7 +126,7 @@ impl Controller {
     /// Shows the forged copy of the chain, if a slide has just ended with one.
     pub(super) fn show_forgery(&mut self) {
         let world = self.simulation().world();
-        let Some(edit) = self.tour_reader().and_then(|reader| tour::forgery(reader, world)) else {
+        let Some(edit) = self.tour_player().and_then(|player| tour::forgery(player, world)) else {
             return;
         };
         self.follow_edit_in_strip(edit.height());

@@ -9,8 +9,7 @@ use crate::features::lesson::step_view::{Gestures, names_mining, names_prev_log,
 use crate::features::lesson::tour::is_tour;
 use crate::features::narrator::NarrationInput;
 use crate::features::share::print::Printout;
-use crate::features::sidebar::imported_run::Origin;
-use crate::features::sidebar::{Narration, PlaybackSpeed};
+use crate::features::sidebar::Narration;
 use crate::features::timeline::TimelineBar;
 use crate::features::workspace::ViewModel;
 use crate::model::queries::labels;
@@ -27,40 +26,35 @@ const LABEL_MS_MIN: u64 = 1_000;
 impl Controller {
     /// Builds the sidebar's narration, and sets the diagram's highlights to match it.
     pub(crate) fn narration(&mut self) -> Rc<Narration> {
-        if let Some(reader) = &mut self.session.run.script.reader {
+        if let Some(player) = self.session.run.kind.lesson_mut() {
             let has_forged = self.screen.state.emphasis.tampered.is_some();
-            reader.observe_tour(self.session.run.branches.shown(), has_forged);
+            player.observe_tour(self.session.run.branches.shown(), has_forged);
         }
 
         // The narrator chooses among a lesson, a banner, an alarm and the state of the bank.
         let banners = self.session.banners();
-        let us_per_ms = if self.is_playing() { self.narration_speed() } else { 0 };
         let undone = self.session.undo_message();
         let input = NarrationInput {
             simulation: self.session.run.branches.shown(),
             looks_back: self.session.run.branches.viewed().looks_back(),
-            tempo: PlaybackSpeed { us_per_ms },
+            is_playing: self.is_playing(),
             at_ms: self.platform.clock_ms(),
-            lesson: self.session.run.script.reader.as_ref(),
-            is_projector: self.screen.display == Display::Lecture,
+            kind: &self.session.run.kind,
+            display: self.screen.display,
             banners: &banners,
-            opening: self.loading_progress(),
-            guest: self.session.run.imported.as_ref(),
-            undone: undone.as_deref(),
-            is_frame: self.screen.display == Display::Embed,
+            loading: self.loading_progress(),
+            undoable: undone.as_deref(),
+            can_save: self.session.can_save(),
+            earlier_breaches: &self.session.run.earlier_breaches,
+            is_explaining: self.screen.state.is_explaining,
         };
-        self.screen.narrator.is_read_only = !self.session.can_save();
-        self.screen.narrator.earlier_breaches.clone_from(&self.session.run.earlier_breaches);
-        self.screen.narrator.is_in_sandbox = self.sandbox().is_some();
-        self.screen.narrator.is_explaining = self.screen.state.is_explaining;
         let mut narration = self.screen.narrator.narration(&input);
         self.keep_spent_button(&mut narration);
         if narration.is_lesson() {
             narration.marking = self.marking();
         }
         // The diagram keeps its layout while an alarm, a banner or loading replaces a lesson's text.
-        narration.is_about_raft = input.lesson.is_some_and(|lesson| lesson.is_about_raft())
-            || input.guest.is_some_and(|imported| imported.origin == Origin::Lab);
+        narration.is_about_raft = input.kind.is_about_raft();
 
         // The diagram highlights what the text is about.
         let emphasis = &mut self.screen.state.emphasis;
@@ -105,7 +99,7 @@ impl Controller {
             progress: self.lessons.progress.clone(),
             problem: self.lessons.problem.clone(),
             run_text: self.lessons.run_text.clone(),
-            has_open_lesson: self.session.run.script.reader.is_some(),
+            has_open_lesson: self.lesson().is_some(),
         })
     }
 
@@ -135,8 +129,8 @@ impl Controller {
         inspector: Option<&Inspector>,
         has_answers: Option<bool>,
     ) -> Printout {
-        let lesson = self.lesson_reader().and_then(|reader| {
-            Printout::of_lesson(reader.prepared(), has_answers.unwrap_or(reader.is_done()))
+        let lesson = self.followed_lesson().and_then(|player| {
+            Printout::of_lesson(player.prepared(), has_answers.unwrap_or(player.is_done()))
         });
         lesson.unwrap_or_else(|| {
             let inspector = if narration.comes_first { None } else { inspector };
@@ -155,7 +149,7 @@ impl Controller {
 
     /// Returns what the diagram must know about the rest of the page.
     pub(crate) fn page_context(&self) -> PageContext {
-        let lesson = self.session.run.script.reader.as_ref();
+        let lesson = self.lesson();
         let challenge = lesson.filter(|_| self.is_in_script());
         let gestures = challenge.and_then(|lesson| Gestures::of(lesson, self.simulation().world()));
         PageContext {
@@ -173,7 +167,7 @@ impl Controller {
     pub(crate) fn labelled_messages(&self, before: &[MessageId]) -> Vec<MessageId> {
         let (run, world) = (&self.session.run, self.simulation().world());
         // At Auto speed the pacer chooses the labels, except while a lesson's step plays.
-        let is_scripted = run.script.reader.as_ref().is_some_and(|reader| reader.stop().is_some());
+        let is_scripted = run.kind.lesson().is_some_and(|player| player.stop().is_some());
         let is_slow =
             |us_per_ms: u64| us_per_ms * LABEL_MS_MIN <= world.channel().settings().delay_max.0;
         match run.speed.us_per_ms() {

@@ -58,13 +58,12 @@ impl Controller {
     pub(crate) fn follow_step_view(&mut self) -> bool {
         // A projector has no workspace.
         let is_projector = self.screen.display == Display::Lecture;
-        let reader = if is_projector { None } else { self.lesson_reader() };
-        let step = reader.and_then(|reader| {
-            Some((reader.step_index(), workspace_view(reader, self.screen.state.form)?))
+        let player = if is_projector { None } else { self.followed_lesson() };
+        let step = player.and_then(|player| {
+            Some((player.step_index(), workspace_view(player, self.screen.state.form)?))
         });
         // Open the Ledger for the lab's logs, because the diagram fits only a few entries.
-        let imported = self.session.run.imported.as_ref();
-        let is_from_lab = imported.is_some_and(|imported| imported.origin == Origin::Lab);
+        let is_from_lab = self.session.run.kind.is_from(Origin::Lab);
         let state = &mut self.screen.state;
         let has_room = state.form == ScreenSize::Wide;
         let step = step.or((is_from_lab && has_room).then_some((0, Tab::Ledger)));

@@ -96,7 +96,7 @@ impl Driver {
     pub(super) fn bank_list(&self) -> Option<BankList> {
         (self.controller.screen.state.look.panel == Some(Panel::Banks)).then(|| {
             let branches = self.controller.branches();
-            let shows_own = self.controller.session.run.imported.is_none()
+            let shows_own = self.controller.session.run.kind.is_own()
                 && branches.viewed().id() == branches.live().id();
             let list =
                 BankList::of(self.controller.session.listing(), shows_own, browser::unix_ms());

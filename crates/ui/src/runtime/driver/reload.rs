@@ -105,14 +105,8 @@ pub(crate) fn restore(runtime: &Runtime) {
         return;
     };
     match saved {
-        SavedScreen::Run(run) => {
-            let address = browser::address();
-            // The run was open in Compare if the address says so.
-            let is_compared = Fragment::of(&address).has(COMPARE);
-            let options = if is_compared { CompareOptions::of(&address).ok() } else { None };
-            let settings = options.map(|options| options.settings);
-            open_run::open_compared(runtime, &run, Origin::File, settings);
-        }
+        SavedScreen::Run(run) => reopen(runtime, &run, Origin::File),
+        SavedScreen::OwnCopy(run) => reopen(runtime, &run, Origin::OwnCopy),
         SavedScreen::Sandbox => {
             runtime.with(|driver| {
                 driver.reset_address();
@@ -137,4 +131,12 @@ pub(crate) fn restore(runtime: &Runtime) {
             runtime.with(|driver| driver.controller.reopen_lesson(name, &text, step));
         }
     }
+}
+
+/// Opens a run's JSON, in Compare if the address says so.
+fn reopen(runtime: &Runtime, run: &str, origin: Origin) {
+    let address = browser::address();
+    let is_compared = Fragment::of(&address).has(COMPARE);
+    let options = if is_compared { CompareOptions::of(&address).ok() } else { None };
+    open_run::open_compared(runtime, run, origin, options.map(|options| options.settings));
 }

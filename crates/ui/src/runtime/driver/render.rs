@@ -283,8 +283,7 @@ impl Driver {
 
     /// Sets the window title from the run's name and the rules that are switched off.
     fn update_title(&mut self, rules_off: usize) {
-        let imported = self.controller.session.run.imported.as_ref();
-        let name = imported.and_then(|imported| imported.name.as_deref());
+        let name = self.controller.session.run.kind.name();
         let title = match self.controller.navigation.tool {
             Some(Tool::Lab(_)) => window_title(Some("Log lab"), Rules::ALL_ON),
             Some(Tool::Change(_)) => window_title(Some("Change Raft"), Rules::ALL_ON),

@@ -133,7 +133,7 @@ impl Driver {
     }
 
     fn lesson_share(&self) -> Option<LessonShare> {
-        self.controller.lesson_reader().map(LessonShare::of)
+        self.controller.followed_lesson().map(LessonShare::of)
     }
 
     /// Changes an option, and rebuilds the link if it depends on that option.
@@ -203,13 +203,14 @@ impl Driver {
         let Some((ticket, sharing)) = self.next_link() else { return };
         let run = sharing.run_with_options();
         let options = sharing.options.clone();
-        let reader = self.controller.lesson_reader();
-        let lesson = reader.map(|reader| (LessonShare::of(reader), reader.text.clone()));
+        let player = self.controller.followed_lesson();
+        let lesson = player.map(|player| (LessonShare::of(player), player.text.clone()));
 
         // A run that is open in Compare opens there again, with the same settings.
-        let compared = self.controller.session.run.compare.map_or(String::new(), |compare| {
-            format!("&{}", CompareOptions::new(compare.settings, None).fragment())
-        });
+        let compared =
+            self.controller.session.run.kind.compare_options().map_or(String::new(), |compare| {
+                format!("&{}", CompareOptions::new(compare.settings, None).fragment())
+            });
 
         // Compression is asynchronous, and the ticket tells whether the link is still wanted then.
         let runtime = runtime.clone();

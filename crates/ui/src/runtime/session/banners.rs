@@ -29,9 +29,9 @@ impl Session {
     }
 
     /// Returns the warning that the user's own bank is not saved, until it is dismissed. It is
-    /// hidden while an imported run is shown, which is when `own` holds that bank.
+    /// hidden while an imported run is shown.
     fn save_warning(&self) -> Option<Banner> {
-        let is_shown = self.own.is_none() && !self.saver.is_warning_dismissed;
+        let is_shown = self.run.kind.is_own() && !self.saver.is_warning_dismissed;
         if is_shown { self.saver.reason().cloned() } else { None }
     }
 

@@ -1,12 +1,11 @@
 //! Executes the commands that decide which run is shown and what is stored.
-//!
-//! `self.own` is `Some` while an imported run (a lesson, a link or a file) is shown, and then holds
-//! the user's suspended bank.
 
 use super::banks::{Job, Output};
 use super::switch::{Change, Target};
 use super::{Load, LoadTicket, OpenMode, OpenRun, Session, SessionError, Undo, bank, bank_file};
+use crate::features::attacks::Sandbox;
 use crate::features::compare::CompareOptions;
+use crate::features::run_kind::RunKind;
 use crate::features::sidebar::banner::Banner;
 use crate::features::sidebar::imported_run::{ImportedRun, Origin};
 use crate::model::command::{BankId, BanksCommand, Command, Travel};
@@ -42,12 +41,7 @@ impl Session {
             }
             Command::Rules(rules) => return self.switch_rules(*rules),
             Command::Undo => self.undo()?,
-            // An imported run can become one of the user's banks, but a lesson or a sandbox cannot.
-            Command::Adopt if self.run.attacks.sandbox.is_some() => {}
-            Command::Adopt if !self.can_save() => return Err(SessionError::NoAccess),
-            Command::Adopt if self.own.is_some() && self.run.script.reader.is_none() => {
-                self.begin_switch(Target::Imported, Change::Kept);
-            }
+            Command::Adopt => self.adopt()?,
             // Taking a new ticket cancels whatever is loading.
             Command::Return => {
                 self.begin_load();
@@ -80,6 +74,20 @@ impl Session {
             }
             BanksCommand::RunInMemory => self.run_in_memory(),
             BanksCommand::Rebuild => self.rebuild()?,
+        }
+        Ok(())
+    }
+
+    /// Starts to make the run that is shown one of the user's banks, if its kind allows that.
+    fn adopt(&mut self) -> Result<(), SessionError> {
+        match self.run.kind {
+            RunKind::Own | RunKind::Lesson(_) | RunKind::Sandbox(_) => {}
+            RunKind::Imported(_) | RunKind::Compare(..) => {
+                if !self.can_save() {
+                    return Err(SessionError::NoAccess);
+                }
+                self.begin_switch(Target::Imported, Change::Kept);
+            }
         }
         Ok(())
     }
@@ -157,20 +165,29 @@ impl Session {
     /// Lets a run follow the one that is shown. After the user's own bank, it becomes a new bank, and
     /// the ticket of that switch is returned. After an imported run, it counts as imported too.
     fn continue_with(&mut self, mut run: OpenRun, change: Change) -> Option<LoadTicket> {
-        if self.own.is_none() {
-            return Some(self.begin_switch(Target::Run(Box::new(run)), change));
-        }
         // The caption, the warning and the cover were about the old run. A new bank does not go
         // by its name either.
-        let keeps_name = change != Change::Started || self.run.compare.is_some();
-        run.imported = Some(match &self.run.imported {
-            Some(old) if keeps_name => ImportedRun::new(old.origin, old.name.as_deref()),
-            _ => ImportedRun::new(Origin::Memory, None),
-        });
-        let count = |run: &OpenRun| run.live_world().actions().len() + run.script.steps.len();
-        let has_same_actions = change == Change::Replayed && count(&run) == count(&self.run);
-        run.attacks = self.run.attacks.for_successor(run.live_world(), has_same_actions);
-        run.compare = self.run.compare.map(|options| CompareOptions::new(options.settings, None));
+        let name = self.run.kind.name();
+        run.kind = match &self.run.kind {
+            RunKind::Own => return Some(self.begin_switch(Target::Run(Box::new(run)), change)),
+            RunKind::Imported(_) | RunKind::Lesson(_) if change == Change::Started => {
+                RunKind::imported(Origin::Memory, None)
+            }
+            RunKind::Imported(old) => RunKind::imported(old.origin, name),
+            RunKind::Lesson(_) => RunKind::imported(Origin::Lesson, name),
+            RunKind::Compare(old, options) => RunKind::Compare(
+                ImportedRun::new(old.origin, name),
+                CompareOptions::new(options.settings, None),
+            ),
+            RunKind::Sandbox(old) => {
+                let count =
+                    |run: &OpenRun| run.live_world().actions().len() + run.script.steps.len();
+                let is_repeated = change == Change::Replayed && count(&run) == count(&self.run);
+                let sandbox = if is_repeated { *old } else { Sandbox::WITHOUT_ATTACK };
+                run.attacks = self.run.attacks.for_successor(sandbox, run.live_world());
+                RunKind::Sandbox(sandbox)
+            }
+        };
         self.undo = Some(Undo::Replaced(self.show_successor(run)));
         None
     }
@@ -207,7 +224,7 @@ impl Session {
         if before == id {
             return Ok(());
         }
-        if self.own.is_none() {
+        if self.run.kind.is_own() {
             self.begin_switch(Target::Branch(id), change);
             return Ok(());
         }

@@ -5,6 +5,7 @@
 //! warning.
 
 use super::{Arrival, LoadTicket, OpenRun, Script};
+use crate::features::run_kind::RunKind;
 use crate::features::sidebar::imported_run::{ImportedRun, Origin, warning};
 use crate::features::timeline::Speed;
 use crate::model::queries::faults;
@@ -176,8 +177,7 @@ impl Load {
 
         // The actions after the opening moment are applied during playback.
         let view = self.run.look;
-        let branch = Some(run.branches.viewed().id());
-        run.script = Script { branch, ..Script::of(self.pending_actions) };
+        run.script = Script::new(self.pending_actions, run.branches.viewed().id());
         run.arrival = Arrival { notice: self.note, selected: view.chosen, ..Arrival::default() };
 
         // A shared run without a speed was made at Auto. Other runs keep the user's speed.
@@ -187,7 +187,7 @@ impl Load {
         }
         match self.mode {
             OpenMode::Import(origin) => {
-                run.imported = Some(ImportedRun {
+                run.kind = RunKind::Imported(ImportedRun {
                     origin,
                     name: self.run.name.map(Into::into),
                     caption: view.caption.map(Into::into),

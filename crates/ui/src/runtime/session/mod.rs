@@ -53,8 +53,8 @@ pub(crate) use storage::Storage;
 pub(crate) use undo::Undo;
 
 use crate::features::banks::{Entry, NameError, SaveStatus};
+use crate::features::run_kind::RunKind;
 use crate::features::sidebar::banner::Banner;
-use crate::features::sidebar::imported_run::{ImportedRun, Origin};
 use crate::features::timeline::Speed;
 use crate::model::command::BankId;
 use archive::Archive;
@@ -75,7 +75,7 @@ pub(crate) struct Session {
     /// The last change that can be undone.
     pub undo: Option<Undo>,
     /// The user's own bank, while an imported run is shown.
-    own: Option<Box<OpenRun>>,
+    suspended: Option<Box<OpenRun>>,
     saver: Saver,
     archive: Archive,
     /// The banks in `localStorage` that are not the user's own, and have yet to be archived.
@@ -161,7 +161,7 @@ impl Session {
         let mut session = Self {
             run,
             undo: None,
-            own: None,
+            suspended: None,
             saver,
             archive: Archive::default(),
             strays: Vec::new(),
@@ -194,28 +194,28 @@ impl Session {
 
     /// Returns whether what is shown is saved, or why it is not.
     pub(crate) fn status(&self) -> SaveStatus {
-        let branches = &self.run.branches;
-        match (&self.run.imported, self.saver.reason()) {
-            (Some(_), _) if self.run.script.reader.is_some() => SaveStatus::Lesson,
-            (Some(_), _) if self.run.compare.is_some_and(|options| options.step.is_some()) => {
-                SaveStatus::Example
-            }
-            (_, Some(reason)) if self.own.is_none() || !self.can_save() => {
+        let viewed = self.run.branches.viewed().id();
+        let usual = match &self.run.kind {
+            // Nobody expects these to be saved, whatever the state of the storage.
+            RunKind::Lesson(_) => return SaveStatus::Lesson,
+            RunKind::Compare(_, options) if options.step.is_some() => return SaveStatus::Example,
+            RunKind::Imported(_) | RunKind::Compare(..) => SaveStatus::Imported,
+            RunKind::Sandbox(_) => SaveStatus::Sandbox,
+            RunKind::Own if viewed != self.run.branches.live().id() => SaveStatus::Branch(viewed),
+            RunKind::Own => SaveStatus::Saved,
+        };
+        match self.saver.reason() {
+            Some(reason) if self.run.kind.is_own() || !self.can_save() => {
                 SaveStatus::Storage(reason.clone())
             }
-            (_, None) if !self.saver.is_saved() => SaveStatus::Embed,
-            (Some(_), _) if self.run.attacks.sandbox.is_some() => SaveStatus::Sandbox,
-            (Some(_), _) => SaveStatus::Imported,
-            _ if branches.viewed().id() != branches.live().id() => {
-                SaveStatus::Branch(branches.viewed().id())
-            }
-            _ => SaveStatus::Saved,
+            None if !self.saver.is_saved() => SaveStatus::Embed,
+            _ => usual,
         }
     }
 
     /// Returns whether the browser saves the live branch of the run that is shown.
     pub(crate) fn saves_live_branch(&self) -> bool {
-        self.own.is_none() && self.saver.is_saved()
+        self.run.kind.is_own() && self.saver.is_saved()
     }
 
     /// Returns whether this tab may write to the browser's storage.
@@ -231,7 +231,7 @@ impl Session {
 
     /// Returns whether the own bank is shown although another tab has taken it over.
     pub(crate) fn is_stale(&self) -> bool {
-        self.own.is_none() && self.saver.is_superseded()
+        self.run.kind.is_own() && self.saver.is_superseded()
     }
 
     /// Returns whether the shown run has been switched since the last call.
@@ -247,15 +247,15 @@ impl Session {
     }
 
     /// Shows an imported run, and suspends the own bank.
-    pub(crate) fn show_imported(&mut self, history: History, imported: ImportedRun) {
+    pub(crate) fn show_imported(&mut self, history: History, kind: RunKind) {
         // A speed that the user chose outside a lesson does not carry over into it.
         let is_chosen_in_lesson =
-            self.run.script.has_user_speed && self.run.script.reader.is_some();
-        let speed = match imported.origin {
-            Origin::Lesson if !is_chosen_in_lesson => Speed::Auto,
+            self.run.script.has_user_speed && self.run.kind.lesson().is_some();
+        let speed = match kind {
+            RunKind::Lesson(_) if !is_chosen_in_lesson => Speed::Auto,
             _ => self.own_bank().speed,
         };
-        self.show_import(OpenRun { speed, imported: Some(imported), ..OpenRun::new(history) });
+        self.show_import(OpenRun { speed, kind, ..OpenRun::new(history) });
     }
 
     fn show_import(&mut self, mut run: OpenRun) {
@@ -263,18 +263,17 @@ impl Session {
         run.sticky_banners.extend(
             self.run.sticky_banners.iter().find(|banner| **banner == Banner::NewVersion).cloned(),
         );
-        let name = run.imported.as_ref().and_then(|imported| imported.name.as_deref());
-        let name: String = name.unwrap_or("This run").chars().take(NAME_MAX).collect();
+        let name: String = run.kind.name().unwrap_or("This run").chars().take(NAME_MAX).collect();
         // The branch keeps its default name if this one is not allowed.
         let _ = run.branches.rename(run.branches.live().id(), &name);
         let before = self.switch_to(run);
-        self.own.get_or_insert(before);
+        self.suspended.get_or_insert(before);
         self.record_import();
     }
 
     /// Returns from an imported run to the own bank.
     pub(crate) fn close_imported(&mut self) {
-        if let Some(own) = self.own.take() {
+        if let Some(own) = self.suspended.take() {
             self.undo = Some(Undo::Left(self.switch_to(*own)));
         }
     }
@@ -314,11 +313,11 @@ impl Session {
     }
 
     pub(crate) fn own_run(&self) -> &OpenRun {
-        self.own.as_deref().unwrap_or(&self.run)
+        self.suspended.as_deref().unwrap_or(&self.run)
     }
 
     pub(super) fn own_bank(&mut self) -> &mut OpenRun {
-        self.own.as_deref_mut().unwrap_or(&mut self.run)
+        self.suspended.as_deref_mut().unwrap_or(&mut self.run)
     }
 
     /// Shows a successor of the current run, with its banners, and returns the old run.

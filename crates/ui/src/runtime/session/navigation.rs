@@ -6,6 +6,7 @@
 
 use super::{Session, Undo};
 use crate::features::compare::CompareOptions;
+use crate::features::run_kind::RunKind;
 use crate::features::sidebar::imported_run::Origin;
 use crate::platform::address::{self, COMPARE, Destination, Display, LinkTarget, Tool};
 use raftbank_input::Fragment;
@@ -129,7 +130,7 @@ impl Session {
 
     /// Shows the latest imported run again, and returns false if it is gone.
     fn resume_imported(&mut self) -> bool {
-        self.own.is_some() || (matches!(self.undo, Some(Undo::Left(_))) && self.undo().is_ok())
+        !self.run.kind.is_own() || (matches!(self.undo, Some(Undo::Left(_))) && self.undo().is_ok())
     }
 
     fn take_route(&mut self, route: Route) -> Route {
@@ -143,10 +144,12 @@ impl Session {
 
     /// Returns the place of the open run, which is shown unless Learn or a tool covers it.
     pub(crate) fn run_place(&self) -> Place {
-        match (self.run.compare, &self.run.imported) {
-            (Some(options), _) => Place::Compare(options),
-            (None, Some(imported)) => Place::Imported(imported.name.clone()),
-            (None, None) => Place::Bank,
+        match &self.run.kind {
+            RunKind::Own => Place::Bank,
+            RunKind::Compare(_, options) => Place::Compare(*options),
+            RunKind::Imported(_) | RunKind::Lesson(_) | RunKind::Sandbox(_) => {
+                Place::Imported(self.run.kind.name().map(Into::into))
+            }
         }
     }
 
@@ -185,7 +188,7 @@ impl Session {
     }
 
     fn address_of(&self, place: &Place, address: &str, display: Display) -> String {
-        let lesson = self.run.script.reader.as_ref().and_then(|reader| reader.source().course());
+        let lesson = self.run.kind.lesson().and_then(|player| player.source().course());
         let destination = match (place, lesson) {
             (Place::Imported(_), Some(lesson)) => {
                 return address::write(address, Some(LinkTarget::Lesson(lesson.name)), display);
@@ -193,8 +196,7 @@ impl Session {
             (Place::Imported(_), None) => Destination::Imported,
             (Place::Compare(options), _) => {
                 // A shared comparison keeps its run in the address.
-                let origin = self.run.imported.as_ref().map(|imported| imported.origin);
-                let is_shared = origin == Some(Origin::Link);
+                let is_shared = self.run.kind.is_from(Origin::Link);
                 let link = if is_shared { LinkTarget::of(address) } else { None };
                 let run = link.map(|target| target.pair() + "&");
                 Destination::Compare((run.unwrap_or_default() + &options.fragment()).into())

@@ -18,7 +18,7 @@ impl Session {
     pub(super) fn rebuild(&mut self) -> Result<(), SessionError> {
         // A second press finds the bank that the first has made.
         let shown = self.run.branches.shown();
-        if self.own.is_some() || shown.checkers().is_clean() {
+        if !self.run.kind.is_own() || shown.checkers().is_clean() {
             return Ok(());
         }
         let mut run = rebuilt(shown.world()).ok_or(SessionError::NoSoundDisk)?.starting();

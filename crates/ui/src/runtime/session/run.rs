@@ -6,10 +6,9 @@ use super::slots::{self, Slot};
 use super::storage::Storage;
 use crate::features::attacks::Campaign;
 use crate::features::banks::Entry;
-use crate::features::compare::CompareOptions;
 use crate::features::lesson::player::LessonPlayer;
+use crate::features::run_kind::RunKind;
 use crate::features::sidebar::banner::Banner;
-use crate::features::sidebar::imported_run::ImportedRun;
 use crate::features::timeline::auto_speed::{Demand, Pacer};
 use crate::features::timeline::lag::LagMeter;
 use crate::features::timeline::{SPEEDS, Speed};
@@ -35,12 +34,7 @@ pub(crate) struct OpenRun {
     pub earlier_breaches: Breaches,
     /// The settings for the next reset.
     pub config: Config,
-    /// The description of an imported run. `None` for the user's own bank.
-    pub imported: Option<ImportedRun>,
-    /// The options of Compare, while this run is compared. Only an imported run can be.
-    pub compare: Option<CompareOptions>,
-    /// The name of the lesson whose last page opened this run in Compare.
-    pub from_lesson: Option<&'static str>,
+    pub kind: RunKind,
     pub script: Script,
     /// Tampered blocks that are being mined again.
     pub forgery: Option<Forgery>,
@@ -85,9 +79,7 @@ impl OpenRun {
             entry: Entry::default(),
             former_banks: Vec::new(),
             earlier_breaches: Breaches::default(),
-            imported: None,
-            compare: None,
-            from_lesson: None,
+            kind: RunKind::Own,
             script: Script::default(),
             forgery: None,
             seeking: None,
@@ -157,8 +149,6 @@ impl OpenRun {
 /// The remaining actions of a lesson or a shared run.
 #[derive(Debug, Default)]
 pub(crate) struct Script {
-    /// The player of the lesson, which knows its step and its answers. A shared run has none.
-    pub reader: Option<LessonPlayer>,
     pub steps: VecDeque<Stamped>,
     /// Whether the lesson is waiting for the user to continue.
     pub is_waiting: bool,
@@ -171,20 +161,24 @@ pub(crate) struct Script {
 }
 
 impl Script {
-    /// Creates a script without a lesson.
-    pub(crate) fn of(steps: Vec<Stamped>) -> Self {
-        Self { steps: steps.into(), ..Self::default() }
+    pub(crate) fn new(steps: Vec<Stamped>, branch: BranchId) -> Self {
+        Self { steps: steps.into(), branch: Some(branch), ..Self::default() }
     }
 
     /// Returns what the script waits for at `now`, which automatic speed takes into account. It
     /// waits for nothing unless the end of its branch `is_shown`.
-    pub(crate) fn demand(&self, now: Time, is_shown: bool) -> Demand {
-        let attempt = self.reader.as_ref().and_then(|reader| reader.progress()?.attempt());
+    pub(crate) fn demand(
+        &self,
+        lesson: Option<&LessonPlayer>,
+        now: Time,
+        is_shown: bool,
+    ) -> Demand {
+        let attempt = lesson.and_then(|player| player.progress()?.attempt());
         let attempt = attempt.filter(|attempt| *attempt.outcome() == Outcome::Open);
-        match (&self.reader, attempt) {
+        match (lesson, attempt) {
             _ if !is_shown => Demand::Nothing,
-            (Some(reader), _) if reader.stop().is_some() => {
-                Demand::Step(SPEEDS[reader.pace()].1 as f64)
+            (Some(player), _) if player.stop().is_some() => {
+                Demand::Step(SPEEDS[player.pace()].1 as f64)
             }
             // The challenge's goal is met, and only has to last long enough.
             (_, Some(attempt)) if attempt.held(now).is_some() => Demand::Clock,

@@ -16,8 +16,9 @@ use super::slots::{self, ExchangeError, Slot};
 use super::undo::{Fate, LeftBank};
 use super::{LoadTicket, OpenRun, Session, SessionError, Storage, Undo, bank, names};
 use crate::features::banks::{Entry, checked_name};
+use crate::features::run_kind::RunKind;
 use crate::features::sidebar::banner::Banner;
-use crate::features::sidebar::imported_run::{ImportedRun, Origin};
+use crate::features::sidebar::imported_run::Origin;
 use crate::model::command::BankId;
 use raftbank_bank::disk::{DiskError, Image, MemoryDisk};
 use raftbank_sim::sim::Mirror;
@@ -163,7 +164,7 @@ impl Session {
                 (known, Some(branch.name().to_owned()), branch.history().tip())
             }
             Target::Imported | Target::Listed(_) => {
-                let name = self.run.imported.as_ref().and_then(|imported| imported.name.as_deref());
+                let name = self.run.kind.name();
                 let tip = self.run.branches.viewed().history().tip();
                 (Entry { is_used: true, ..Entry::default() }, name.map(str::to_owned), tip)
             }
@@ -209,10 +210,9 @@ impl Session {
                 Ok(LeftBank::Branch(left))
             }
             Target::Imported | Target::Listed(_) => {
-                let left = self.own.take().ok_or(SessionError::Cancelled)?;
+                let left = self.suspended.take().ok_or(SessionError::Cancelled)?;
                 run.branches.make_live(run.branches.viewed().id(), &mut throwaway)?;
-                run.imported = None;
-                run.compare = None;
+                run.kind = RunKind::Own;
                 run.pauses_at = None;
                 run.inherit_banners(&left);
                 Ok(LeftBank::Run(left))
@@ -258,9 +258,9 @@ impl Session {
     /// Shows the bank that could not be stored, as an imported run.
     pub(super) fn run_in_memory(&mut self) {
         let Some(run) = self.refused.take() else { return };
-        let imported = ImportedRun::new(Origin::Memory, checked_name(&run.entry.name).ok());
+        let kind = RunKind::imported(Origin::Memory, checked_name(&run.entry.name).ok());
         self.expect_import();
-        self.show_import(OpenRun { imported: Some(imported), ..*run });
+        self.show_import(OpenRun { kind, ..*run });
     }
 
     /// Saves the user's own bank, which lives in memory. The storage must hold no other open bank
@@ -270,7 +270,7 @@ impl Session {
         own.update_entry();
         let image = bank::with_entry(own.image()?, &own.entry);
         self.store(&image, None)?;
-        self.saver.attach(self.own.as_deref_mut().unwrap_or(&mut self.run));
+        self.saver.attach(self.suspended.as_deref_mut().unwrap_or(&mut self.run));
         Ok(())
     }
 

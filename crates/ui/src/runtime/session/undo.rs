@@ -2,6 +2,7 @@
 
 use super::switch::{Change, Target};
 use super::{OpenRun, Session, SessionError};
+use crate::features::run_kind::RunKind;
 use crate::model::command::BankId;
 use raftbank_sim::sim::Simulation;
 use raftbank_sim::sim::history::{Branch, BranchId};
@@ -70,7 +71,7 @@ impl Session {
             }
             Undo::Replaced(_) => "The run has started again.",
             // Compare is one press away anyway.
-            Undo::Left(run) if run.compare.is_some() => return None,
+            Undo::Left(run) if matches!(run.kind, RunKind::Compare(..)) => return None,
             Undo::Left(_) => "You are back at your own bank.",
             Undo::MadeLive(_) => "You go on with this branch. It is not saved.",
             Undo::Dropped(_) => "The branch is dropped.",
@@ -110,7 +111,7 @@ impl Session {
                 self.go_on_with(id, Change::Returned)?;
             }
             Some(Undo::Replaced(run)) => drop(self.switch_to(*run)),
-            Some(Undo::Left(imported)) => self.own = Some(self.switch_to(*imported)),
+            Some(Undo::Left(imported)) => self.suspended = Some(self.switch_to(*imported)),
             Some(Undo::Dropped(branch)) => self.run.branches.restore(*branch),
             Some(Undo::Repaired(branch, before)) => self.undo_repair(branch, *before)?,
         }

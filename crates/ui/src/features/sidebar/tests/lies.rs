@@ -1,9 +1,11 @@
 //! Tests the sidebar's narration of proved lies and of receipts.
 
-use super::super::{Check, Narration, PlaybackSpeed, lie, receipt};
+use super::super::{Check, Narration, lie, receipt};
 use super::violations::play_to_end;
 use crate::features::narrator::NarrationInput;
 use crate::features::narrator::Narrator;
+use crate::features::run_kind::RunKind;
+use crate::platform::address::Display;
 use expect_test::{Expect, expect};
 use raftbank_bank::base::ClientId;
 use raftbank_engine::scenario::{Scenario, play_exactly};
@@ -154,15 +156,16 @@ fn narrate(simulation: &Simulation) -> Narration {
     Narrator::default().narration(&NarrationInput {
         simulation,
         looks_back: false,
-        tempo: PlaybackSpeed::STILL,
+        kind: &RunKind::Own,
+        display: Display::Page,
+        is_playing: false,
         at_ms: 0.0,
-        lesson: None,
-        is_projector: false,
         banners: &[],
-        opening: None,
-        guest: None,
-        undone: None,
-        is_frame: false,
+        loading: None,
+        undoable: None,
+        can_save: true,
+        earlier_breaches: &Default::default(),
+        is_explaining: false,
     })
 }
 

@@ -100,8 +100,8 @@ impl Controller {
         self.receive_lesson(name, Some(text), Start::At(step));
     }
 
-    pub(super) fn reader(&self) -> &LessonPlayer {
-        self.session.run.script.reader.as_ref().expect("a lesson is open")
+    pub(super) fn player(&self) -> &LessonPlayer {
+        self.lesson().expect("a lesson is open")
     }
 }
 

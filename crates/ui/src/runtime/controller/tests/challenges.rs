@@ -44,10 +44,10 @@ fn a_challenge_pauses_when_it_is_won_and_can_be_tried_again() {
     controller.send(act("pause S1"));
     controller.send(Command::Play(true));
     controller.watch();
-    assert!(controller.reader().is_done());
+    assert!(controller.player().is_done());
 
     controller.send(Command::Story(LessonCommand::Again));
-    assert!(!controller.reader().is_done());
+    assert!(!controller.player().is_done());
     assert_eq!(controller.now(), start);
 }
 

@@ -1,8 +1,10 @@
 //! Tests of opening and leaving Compare, and of the steps of its double spend.
 
 use super::browser::{act, open};
+use super::tab::{Tab, signed};
 use crate::features::compare::Content;
 use crate::features::compare::steps::STEPS;
+use crate::features::sidebar::imported_run::Origin;
 use crate::model::command::{Command, CompareCommand};
 use crate::runtime::controller::Controller;
 use crate::testing::at;
@@ -66,4 +68,21 @@ fn comparing_the_own_bank_works_on_a_copy() {
     controller.send(Command::Return);
     assert_eq!(controller.now(), at(1_000));
     assert!(controller.simulation().world().actions().is_empty());
+}
+
+#[test]
+fn the_own_run_is_known_by_its_origin_and_not_by_its_name() {
+    let other_run = |tab: &mut Tab| {
+        tab.send(Command::Compare(CompareCommand::Open));
+        tab.controller.compare_view().unwrap().other_run
+    };
+    let tab = &mut Tab::open(signed(3), 7);
+    tab.send(Command::Compare(CompareCommand::Run(None)));
+    tab.send(Command::Work(true));
+    assert_eq!(other_run(tab), None);
+    tab.reload();
+    assert_eq!(other_run(tab), None);
+
+    tab.import(&tab.controller.run_for_export().to_json(), Origin::Link);
+    assert_eq!(other_run(tab).as_deref(), Some("Your run"));
 }

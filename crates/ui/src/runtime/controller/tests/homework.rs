@@ -56,8 +56,8 @@ impl Controller {
 
     /// Goes through the remaining steps, and gives this answer to every question.
     fn take_steps(&mut self, answer: usize) {
-        while self.reader().step().is_some() {
-            let is_asking = self.reader().is_asking();
+        while self.player().step().is_some() {
+            let is_asking = self.player().is_asking();
             self.press(if is_asking { LessonCommand::Answer(answer) } else { LessonCommand::Next });
         }
     }
@@ -70,7 +70,7 @@ impl Controller {
     fn win_by(&mut self, action: &str) {
         self.send(act(action));
         self.skip_ms(3_000);
-        assert!(self.reader().is_done());
+        assert!(self.player().is_done());
     }
 
     fn open_panel(&mut self) -> HandInForm {
@@ -124,7 +124,7 @@ fn lessons_that_ask_at_the_same_step_keep_their_own_first_answers() {
     for (name, answer) in taken {
         let mut controller = browser.open(Display::Page);
         controller.open_lesson(name, 0);
-        assert!(controller.reader().is_asking(), "{name} begins with a question");
+        assert!(controller.player().is_asking(), "{name} begins with a question");
         controller.take_steps(answer);
     }
     let expected = taken.map(|(name, answer)| {
@@ -177,9 +177,9 @@ fn a_lesson_is_the_courses_after_a_reload_or_as_a_copy_but_not_as_a_variant() {
     let terms = Source::Course(library::find(TERMS).unwrap());
     let mut controller = open();
     controller.reopen_lesson(TERMS, text(TERMS), QUESTION);
-    assert_eq!(*controller.reader().source(), terms);
+    assert_eq!(*controller.player().source(), terms);
     controller.open_copy(text(TERMS), Some(text(TERMS).to_owned()), Start::At(0));
-    assert_eq!(*controller.reader().source(), terms);
+    assert_eq!(*controller.player().source(), terms);
 
     let variant = text(TERMS).replace("predict \"", "predict \"Quick: ");
     controller.open_copy(&variant, Some(text(TERMS).to_owned()), Start::At(0));
@@ -193,7 +193,7 @@ fn the_tour_the_projector_a_shown_solution_and_the_work_in_a_link_do_not_count()
     let mut author = open();
     author.open_lesson(CHALLENGE, 0);
     author.win_by("pause S1");
-    let solution = author.reader().submission().unwrap();
+    let solution = author.player().submission().unwrap();
     let answers = HandIn::new("Bob", &prepared(text(TERMS)), vec![Some(0)]);
 
     let browser = Browser::default();
@@ -252,7 +252,7 @@ fn of_the_rounds_only_the_last_is_handed_in_and_the_panel_says_so() {
         let run = &lesson.runs()[round].run;
         let actions = run.actions[made..].iter().map(|done| (done.at, Some(done.action.clone())));
         for (at, action) in actions.chain([(run.until, None)]) {
-            while controller.now() < at && !controller.reader().is_done() {
+            while controller.now() < at && !controller.player().is_done() {
                 controller.resume_lesson();
                 controller.run_until(at, f64::INFINITY);
             }

@@ -21,8 +21,8 @@ fn next_plays_a_step_and_waits_at_the_following_one() {
 
     controller.send(Command::Story(LessonCommand::Next));
     controller.watch();
-    assert_eq!(controller.reader().step_index(), 1);
-    assert_eq!(controller.reader().phase(), Phase::Reading);
+    assert_eq!(controller.player().step_index(), 1);
+    assert_eq!(controller.player().phase(), Phase::Reading);
 }
 
 #[test]
@@ -34,7 +34,7 @@ fn back_replays_the_run_up_to_the_previous_step() {
     assert!(controller.now() > start);
 
     controller.send(Command::Story(LessonCommand::Back));
-    assert_eq!(controller.reader().step_index(), 0);
+    assert_eq!(controller.player().step_index(), 0);
     assert_eq!(controller.now(), start);
 }
 
@@ -57,7 +57,7 @@ fn an_action_leaves_the_lesson_and_ends_its_pause() {
     let mut controller = open();
     controller.open_lesson(TERMS, 0);
     controller.send(act("crash S1"));
-    assert!(controller.reader().is_away());
+    assert!(controller.player().is_away());
     assert!(controller.session.run.script.steps.is_empty());
     assert!(controller.is_playing());
 }
@@ -68,10 +68,10 @@ fn a_slow_machine_shows_the_bank_until_the_lesson_has_loaded() {
     controller.send(Command::Play(false));
     controller.open_lesson(TERMS, 0);
     assert!(controller.loading_progress().is_some());
-    assert_eq!(controller.session.run.imported, None);
+    assert!(controller.session.run.kind.is_own());
 
     controller.watch();
-    assert_eq!(controller.reader().step_index(), 0);
+    assert_eq!(controller.player().step_index(), 0);
 }
 
 #[test]
@@ -79,7 +79,7 @@ fn a_lesson_that_cannot_be_fetched_leaves_only_a_banner() {
     let mut controller = open();
     controller.receive_lesson(TERMS, None, Start::At(0));
     assert!(matches!(controller.session.run.sticky_banners[..], [Banner::NoLesson { .. }]));
-    assert_eq!(controller.session.run.imported, None);
+    assert!(controller.session.run.kind.is_own());
 }
 
 #[test]

@@ -77,3 +77,13 @@ fn a_calm_bank_rests_until_the_next_command() {
     controller.send(Command::Work(true));
     assert!(controller.is_advancing());
 }
+
+#[test]
+fn a_lesson_opens_at_auto_speed() {
+    let mut controller = open();
+    controller.send(Command::Speed(11));
+    controller.open_lesson("who_may_lead", 0);
+    assert_eq!(controller.session.run.speed, Speed::Auto);
+    controller.send(Command::Return);
+    assert_eq!(controller.session.run.speed, Speed::Fixed(11));
+}

@@ -43,7 +43,7 @@ fn each_slide_of_the_tour_rests_on_its_result_in_one_run() {
         earlier_actions = actions;
         controller.send(Command::Beat);
     }
-    assert!(controller.reader().is_done());
+    assert!(controller.player().is_done());
 
     controller.send(Command::Story(LessonCommand::Back));
     assert_eq!(resting_slide(&mut controller), expected[7]);

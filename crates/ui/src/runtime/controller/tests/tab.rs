@@ -107,8 +107,7 @@ impl Tab {
             let can_commit = !world.view().connected_voters().is_empty();
             let is_awaited =
                 world.leader().is_none() || world.clients().any(|client| client.unanswered() > 0);
-            let plays_step =
-                run.script.reader.as_ref().is_some_and(|reader| reader.stop().is_some());
+            let plays_step = run.kind.lesson().is_some_and(|player| player.stop().is_some());
             let is_busy = run.attacks.is_preparing() || plays_step || (can_commit && is_awaited);
             if !is_busy || !self.controller.needs_frame() {
                 return;
@@ -134,11 +133,9 @@ impl Tab {
         self.controller.restore_attacks(&note);
         self.controller.skip_to_first_election();
         match saved {
-            Some(SavedScreen::Run(run) | SavedScreen::LabRun(run)) => {
-                let run = Run::from_json(&run).unwrap();
-                let load = self.controller.session.load(run, OpenMode::Import(Origin::File));
-                self.replay(load.unwrap());
-            }
+            Some(SavedScreen::Run(run)) => self.import(&run, Origin::File),
+            Some(SavedScreen::LabRun(run)) => self.import(&run, Origin::Lab),
+            Some(SavedScreen::OwnCopy(run)) => self.import(&run, Origin::OwnCopy),
             Some(SavedScreen::Tour(text, step, run)) => {
                 self.controller.resume_tour(&text, step, &run)
             }
@@ -177,6 +174,12 @@ impl Tab {
         if self.controller.is_in_tour() {
             self.controller.narration();
         }
+    }
+
+    pub(super) fn import(&mut self, run: &str, origin: Origin) {
+        let load =
+            self.controller.session.load(Run::from_json(run).unwrap(), OpenMode::Import(origin));
+        self.replay(load.unwrap());
     }
 
     fn replay(&mut self, mut load: Load) {

@@ -99,9 +99,9 @@ fn no_way_of_going_on_passes_a_stop_of_the_election() {
         assert_eq!(reports, expected);
 
         controller.send(Command::Play(true));
-        assert_eq!(controller.reader().step_index(), ELECTION, "Play only lets time pass");
+        assert_eq!(controller.player().step_index(), ELECTION, "Play only lets time pass");
         controller.send(NEXT);
-        assert_eq!(controller.reader().step_index(), ELECTION + 1);
+        assert_eq!(controller.player().step_index(), ELECTION + 1);
     }
 }
 

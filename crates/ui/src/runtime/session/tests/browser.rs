@@ -1,6 +1,7 @@
 //! A fake of the browser's storage and of its archive, and helpers that put banks into them.
 
-use crate::features::sidebar::imported_run::{ImportedRun, Origin};
+use crate::features::run_kind::RunKind;
+use crate::features::sidebar::imported_run::Origin;
 use crate::model::command::{BankId, BanksCommand, Command};
 use crate::runtime::session::{
     Access, ArchiveError, Environment, OpenRun, Output, Reply, Request, Session, Storage, bank,
@@ -259,7 +260,7 @@ pub(crate) fn small_bank(identity: u64) -> History {
 /// Shows a run from a link, in which Alice has paid 1.
 pub(crate) fn show_imported(session: &mut Session, identity: u64) {
     let name = format!("Run {identity}");
-    session.show_imported(small_bank(identity), ImportedRun::new(Origin::Link, Some(&name)));
+    session.show_imported(small_bank(identity), RunKind::imported(Origin::Link, Some(&name)));
     pay(session, 1);
 }
 

@@ -137,7 +137,7 @@ fn a_second_tab_keeps_no_run_and_calls_no_branch_your_bank() {
     let mut second = site.open_with(Access::Read(Storage::new(site.clone())));
     show_imported(&mut second, 2);
     assert_eq!(site.send(&mut second, Command::Adopt), [Output::Failed(SessionError::NoAccess)]);
-    assert!(second.run.imported.is_some());
+    assert!(!second.run.kind.is_own());
     assert_eq!(second.undo_message(), None);
 
     site.send(&mut second, Command::Return);

@@ -1,7 +1,6 @@
 //! Tests of the speed across lessons, shared runs and new banks.
 
 use super::browser::{START_AGAIN, Site, show_imported, small_bank};
-use crate::features::sidebar::imported_run::{ImportedRun, Origin};
 use crate::features::timeline::Speed;
 
 #[test]
@@ -19,14 +18,4 @@ fn a_shared_runs_speed_stays_with_it_but_a_choice_carries_over() {
     assert_eq!(session.run.speed, Speed::Fixed(9));
     site.send(&mut session, START_AGAIN);
     assert_eq!(session.run.speed, Speed::Fixed(9));
-}
-
-#[test]
-fn a_lesson_opens_at_auto_speed() {
-    let mut session = Site::with_bank().open();
-    session.choose_speed(Speed::Fixed(11));
-    session.show_imported(small_bank(2), ImportedRun::new(Origin::Lesson, None));
-    assert_eq!(session.run.speed, Speed::Auto);
-    session.close_imported();
-    assert_eq!(session.run.speed, Speed::Fixed(11));
 }

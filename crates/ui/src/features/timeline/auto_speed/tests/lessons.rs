@@ -17,7 +17,7 @@ const FRAME_MS: f64 = 1000.0 / 60.0;
 struct Performance {
     simulation: Simulation,
     actions: VecDeque<Stamped>,
-    script: Script,
+    player: LessonPlayer,
 }
 
 impl Playhead for Performance {
@@ -36,27 +36,25 @@ impl Playhead for Performance {
                 }
                 None => self.simulation.advance(limit),
             };
-        if let Some(reader) = &mut self.script.reader {
-            reader.observe(&self.simulation);
-        }
+        self.player.observe(&self.simulation);
         advance
     }
 }
 
 impl Performance {
-    fn of(mut reader: LessonPlayer) -> Self {
-        let (from, run): (Moment, _) = (reader.from(), &reader.playback().run);
+    fn of(mut player: LessonPlayer) -> Self {
+        let (from, run): (Moment, _) = (player.from(), &player.playback().run);
         let actions = run.actions[from.actions..].to_vec().into();
         let simulation = end_of(from.part_of(run));
-        reader.begin_attempt(&simulation);
-        Self { simulation, actions, script: Script { reader: Some(reader), ..Script::default() } }
+        player.begin_attempt(&simulation);
+        Self { simulation, actions, player }
     }
 
     /// Plays until `is_over`, and returns the real seconds.
     fn until(&mut self, is_over: impl Fn(&Self) -> bool) -> f64 {
         let (mut pacer, mut seconds) = (Pacer::default(), 0.0);
         while !is_over(self) && seconds < SECONDS_MAX {
-            let demand = self.script.demand(self.world().now(), true);
+            let demand = Script::default().demand(Some(&self.player), self.world().now(), true);
             pacer.play(self, FRAME_MS, demand);
             seconds += FRAME_MS / 1000.0;
         }
@@ -73,24 +71,22 @@ fn no_lesson_or_challenge_drags_at_auto_speed() {
     for entry in LIBRARY.iter().filter(|entry| entry.name != LOSE_MONEY) {
         let scenario = Scenario::parse(entry.text()).expect("the lesson parses");
         let lesson = Rc::new(prepare_lesson_exactly(&scenario).expect("the lesson plays"));
-        let reader = |step| LessonPlayer::new(lesson.clone(), Source::Course(entry), step);
+        let player = |step| LessonPlayer::new(lesson.clone(), Source::Course(entry), step);
         let (mut auto, mut fixed) = (0.0, 0.0);
-        for reader in (0..lesson.step_count()).map(reader) {
-            let stop = reader.stop().expect("a step has an end").at;
-            let paced = seconds_at(stop.since(reader.from().at), reader.pace());
+        for player in (0..lesson.step_count()).map(player) {
+            let stop = player.stop().expect("a step has an end").at;
+            let paced = seconds_at(stop.since(player.from().at), player.pace());
             fixed += paced;
             let seconds =
-                Performance::of(reader).until(|performance| performance.world().now() >= stop);
+                Performance::of(player).until(|performance| performance.world().now() >= stop);
             assert!(seconds > paced / 2.0 - 0.1, "{}: a step flashes by", entry.name);
             auto += seconds;
             steps.push(seconds);
         }
         println!("{}: steps {auto:.0} s, fixed {fixed:.0} s", entry.name);
         if let Some(challenge) = lesson.challenge() {
-            let mut attempt = Performance::of(reader(lesson.step_count()));
-            let is_won = |performance: &Performance| {
-                performance.script.reader.iter().any(LessonPlayer::is_done)
-            };
+            let mut attempt = Performance::of(player(lesson.step_count()));
+            let is_won = |performance: &Performance| performance.player.is_done();
             let auto = attempt.until(is_won);
             let fixed = seconds_at(attempt.world().now().since(challenge.from.at), SPEED_DEFAULT);
             println!("{}: solution {auto:.0} s, fixed {fixed:.0} s", entry.name);

@@ -30,14 +30,14 @@ fn opened(text: &str, start: Start) -> Controller {
 fn an_old_solution_is_solved_and_shared_unchanged_and_a_new_attempt_is_current() {
     let old = Submission::from_json(OF_REVISION_4).unwrap();
     let mut controller = opened(text(CHALLENGE), Start::Solution(old, None));
-    assert!(controller.reader().grade().unwrap().result.is_ok());
+    assert!(controller.player().grade().unwrap().result.is_ok());
     assert_eq!(controller.tip().world().config().rules.revision, Revision(4));
-    assert_eq!(controller.reader().submission().unwrap().to_json(), OF_REVISION_4.trim());
+    assert_eq!(controller.player().submission().unwrap().to_json(), OF_REVISION_4.trim());
 
     controller.press(LessonCommand::Again);
     controller.win_by("pause S1");
     assert_eq!(controller.tip().world().config().rules.revision, Revision::CURRENT);
-    assert!(controller.reader().submission().unwrap().revisions().eq([Revision::CURRENT]));
+    assert!(controller.player().submission().unwrap().revisions().eq([Revision::CURRENT]));
 }
 
 #[test]
@@ -46,14 +46,14 @@ fn old_work_on_a_teachers_lesson_has_its_own_answers_and_its_own_start() {
     let answers = then.questions().map(|question| Some(question.right)).collect();
     let work = HandIn::new("Ada", &then, answers);
     let controller = opened(CHANGED, Start::Answers(work.clone()));
-    assert_eq!(work.marks(controller.reader().prepared()), Ok(vec![Mark::Right]));
+    assert_eq!(work.marks(controller.player().prepared()), Ok(vec![Mark::Right]));
 
     let from = then.challenge().unwrap().from;
     assert_ne!(from, prepared(CHANGED).challenge().unwrap().from);
     let solution = Submission::new(then.last_run().run.actions[from.actions..].to_vec());
     let mut controller =
         opened(CHANGED, Start::Solution(solution.with_revision(Revision(4)), None));
-    assert!(controller.reader().grade().unwrap().result.is_ok());
+    assert!(controller.player().grade().unwrap().result.is_ok());
     controller.press(LessonCommand::Back);
     assert_eq!(controller.simulation().world().steps(), from.steps);
 }
@@ -93,5 +93,5 @@ fn a_teachers_lesson_with_an_open_question_goes_on_on_the_revision_that_grades_i
     let mut controller = open();
     controller.edit(HandInCommand::Restore(Homework::new("Ada", vec![begun]).to_json()));
     controller.begin_scenario(CHANGED, 0);
-    assert_eq!(controller.reader().prepared().revision(), Revision(4));
+    assert_eq!(controller.player().prepared().revision(), Revision(4));
 }

@@ -2,6 +2,7 @@
 
 use super::super::tab::{Tab, View};
 use crate::features::invariants;
+use crate::features::run_kind::RunKind;
 use crate::model::command::{BankId, BanksCommand, Command, LessonCommand};
 use crate::model::queries::losses;
 use crate::model::tamper::TamperCommand;
@@ -38,10 +39,10 @@ impl Memory {
     }
 
     fn note_answer(&mut self, tab: &Tab, chosen: Option<usize>) {
-        let reader = tab.controller.reader();
-        let question = reader.step().unwrap().question.as_ref().unwrap();
+        let player = tab.controller.player();
+        let question = player.step().unwrap().question.as_ref().unwrap();
         self.marks
-            .entry((reader.text.to_string(), question.text.clone()))
+            .entry((player.text.to_string(), question.text.clone()))
             .or_insert(question.mark(chosen));
     }
 
@@ -65,7 +66,7 @@ pub(super) fn response(tab: &Tab, command: &Command, before: &View, after: &View
     }
     // A lesson and Compare report on a payment in their own way.
     let run = &tab.controller.session.run;
-    let is_free = run.script.reader.is_none() && run.compare.is_none();
+    let is_free = !matches!(run.kind, RunKind::Lesson(_) | RunKind::Compare(..));
     if is_free && matches!(command, Command::Act(Action::Submit { .. })) && !after.has_tracker {
         return Err("a new payment has no tracker".to_owned());
     }
@@ -81,7 +82,7 @@ const CLAIMS: [Claim; 7] = [
     ("All the rules are on", |tab| !has_untolerated_fault(tab.world().actions())),
     ("has_lost: false", |tab| losses::losses(tab.world()).is_empty()),
     ("An unsaved", |tab| !tab.controller.session.status().is_saved()),
-    ("back at your own bank", |tab| tab.controller.session.run.imported.is_none()),
+    ("back at your own bank", |tab| tab.controller.session.run.kind.is_own()),
     // This visitor opens nobody else's run, except for a lesson's.
     ("Somebody ", |tab| tab.has_opened_lesson),
 ];

@@ -88,7 +88,7 @@ const OPEN_TOUR: Move = Do("open the tour", |_| Some(Command::Lesson(TOUR)));
 const TAMPER: Move = Do("press a block", press_block);
 
 const ONWARD: Move = Do("go on in the lesson", |tab| {
-    tab.controller.lesson_reader()?.shown_step()?;
+    tab.controller.followed_lesson()?.shown_step()?;
     unless_covered(tab, Command::Story(LessonCommand::Next))
 });
 

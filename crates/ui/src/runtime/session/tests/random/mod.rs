@@ -4,7 +4,8 @@
 mod checks;
 
 use super::browser::{Contents, QUOTA, Site, pay, small_bank, small_config, step_back};
-use crate::features::sidebar::imported_run::{ImportedRun, Origin};
+use crate::features::run_kind::RunKind;
+use crate::features::sidebar::imported_run::Origin;
 use crate::model::command::{BanksCommand, Command, Travel};
 use crate::model::selection::Panel;
 use crate::platform::address::Display;
@@ -228,7 +229,7 @@ impl Tab {
             Step::Compare => {
                 self.session.expect_import();
                 let history = self.session.run.branches.viewed().history().clone();
-                self.session.show_imported(history, ImportedRun::new(Origin::Compare, None));
+                self.session.show_imported(history, RunKind::imported(Origin::OwnCopy, None));
                 self.end_view();
             }
             Step::OpenLink => {
